@@ -30,6 +30,7 @@ pub(crate) struct Arguments {
 }
 
 #[derive(Debug, Subcommand)]
+#[command(defer = true)]
 pub(crate) enum CliCommand {
     /// Run a scenario and show what happened, when and why
     Run(RunArguments),
