@@ -193,7 +193,7 @@ pub struct Gossip<V> {
     leaves_out: bool,
     packets: u64,
     /// An empty buffer, kept for the next step.
-    spare: PeerEffects<V>,
+    spare: Option<Box<PeerEffects<V>>>,
 }
 
 /// A host as the network sees it.
@@ -224,7 +224,7 @@ impl<V: Payload> Gossip<V> {
             notices: Vec::new(),
             leaves_out: true,
             packets: 0,
-            spare: PeerEffects::new(),
+            spare: None,
         }
     }
 
@@ -349,7 +349,7 @@ impl<V: Payload> Gossip<V> {
 
     /// Handles all events up to and including a time.
     pub fn run_until(&mut self, end: SimTime, links: &mut impl Links) {
-        if !links.are_smooth() {
+        if !self.deferring.is_empty() && !links.are_smooth() {
             self.stop_deferring();
         }
         while self.queue.peek_time().is_some_and(|due| due <= end) {

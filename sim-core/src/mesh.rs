@@ -26,7 +26,7 @@ use std::sync::Arc;
 use self::container::Container;
 use self::network::{FirewallMark, MeshNetwork};
 use self::resolver::NamedNetwork;
-use crate::kernel::{SortedMap, StateDigest};
+use crate::kernel::{Shared, SortedMap, StateDigest};
 use crate::model::{
     AttachedNetwork, BackendChange, BackendEvent, EndpointRecord, HostId, NetworkId, PortConfig,
     RecordChange, RecordEvent, ServiceId, TaskId, TransportProtocol,
@@ -50,8 +50,8 @@ pub(crate) enum Refusal {
 #[derive(Clone, Debug, StateDigest)]
 pub(crate) struct Mesh {
     networks: SortedMap<NetworkId, MeshNetwork>,
-    /// The node's own containers, by task. In boxes, so that looking for one of many reads little memory.
-    containers: SortedMap<TaskId, Box<Container>>,
+    /// The node's own containers, by task. Those without networks and ports are all alike, and share their memory.
+    containers: SortedMap<TaskId, Shared<Container>>,
     /// Ports published in host mode, which lead to a container of this node.
     #[digest(skip = "follows from the containers")]
     host_ports: SortedMap<(TransportProtocol, u16), Target>,
@@ -92,7 +92,12 @@ impl Mesh {
         networks.iter().filter(|network| !network.node_local).for_each(|network| self.join(network));
         // Names are resolved in this order.
         networks.sort_by(|one, other| (one.internal, &one.name).cmp(&(other.internal, &other.name)));
-        self.containers.insert(task, Box::new(Container { networks, ..Container::default() }));
+        let container = Container { networks, ..Container::default() };
+        let container = match self.containers.last_key_value() {
+            Some((_, last)) if container.is_unconnected() && last.is_unconnected() => last.clone(),
+            Some(_) | None => Shared::new(container),
+        };
+        self.containers.insert(task, container);
     }
 
     /// The process of a container starts. Its host-mode ports are open from now on.
@@ -101,7 +106,10 @@ impl Mesh {
             let target = Target { task, host, address: Ipv4Addr::UNSPECIFIED };
             self.host_ports.insert((port.protocol, port.published_port), target);
         }
-        self.containers.entry(task).or_default().host_ports = host_ports;
+        let container = self.containers.entry(task).or_default();
+        if container.host_ports != host_ports {
+            container.host_ports = host_ports;
+        }
     }
 
     /// Adds a container to load balancing after it has started, and has become healthy if it has a health check.
@@ -109,6 +117,9 @@ impl Mesh {
     pub(crate) fn enable(&mut self, task: TaskId, mut records: Vec<EndpointRecord>) {
         records.retain(|record| self.networks.contains_key(&record.id.network));
         let container = self.containers.entry(task).or_default();
+        if records.is_empty() && container.records.is_empty() {
+            return;
+        }
         for (before, after) in container.enable(records) {
             self.apply(before.as_ref(), Some(&after));
             self.changes.push(RecordChange::Publish(after));

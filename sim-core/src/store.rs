@@ -274,14 +274,18 @@ impl Store {
             self.tasks_of_node.put(node, Some(Vec::new()));
         }
         let tasks = self.tasks_of_node.get_mut(node).expect("it was added");
-        if let Err(place) = tasks.binary_search(&task) {
+        if tasks.last().is_none_or(|last| *last < task) {
+            tasks.push(task);
+        } else if let Err(place) = tasks.binary_search(&task) {
             tasks.insert(place, task);
         }
     }
 
     fn leaves_node(&mut self, node: NodeId, task: TaskId) {
         let Some(tasks) = self.tasks_of_node.get_mut(node) else { return };
-        if let Ok(place) = tasks.binary_search(&task) {
+        if tasks.pop_if(|last| *last == task).is_none()
+            && let Ok(place) = tasks.binary_search(&task)
+        {
             tasks.remove(place);
         }
         if tasks.is_empty() {

@@ -24,6 +24,9 @@ impl SimulatedCluster {
         while self.finish_leave(effects) {
             self.follow_orders(effects);
         }
+        if !effects.has_messages() {
+            return;
+        }
         let mut outbox = std::mem::take(&mut self.outbox);
         effects.swap_outbox(&mut outbox);
         for (from, to, cause, message) in outbox.drain(..) {

@@ -13,8 +13,10 @@ use crate::kernel::{Digest, LookupMap, SortedMap, StateDigest};
 pub(super) struct Broadcasts<S, M> {
     /// The messages in sending order, but with the newest at the end of each list. No list is empty.
     queue: SortedMap<Place, VecDeque<Queued<S, M>>>,
-    /// The number of each subject's message.
-    marks: LookupMap<S, u32>,
+    /// The number of each subject's message, once a message may have replaced another one.
+    marks: Option<LookupMap<S, u32>>,
+    /// Number of messages.
+    length: usize,
     /// Number of packets that had room for all messages. In each such round, every message was sent once.
     rounds: i64,
     /// Sum of the lengths of all messages.
@@ -37,15 +39,15 @@ struct Queued<S, M> {
 
 impl<S: Copy + Eq + Hash, M: Clone> Broadcasts<S, M> {
     pub(super) fn new() -> Self {
-        Broadcasts { queue: SortedMap::new(), marks: LookupMap::default(), rounds: 0, size_bytes: 0, next: 0 }
+        Broadcasts { queue: SortedMap::new(), marks: None, length: 0, rounds: 0, size_bytes: 0, next: 0 }
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.queue.is_empty()
+        self.length == 0
     }
 
     pub(super) fn len(&self) -> usize {
-        self.marks.len()
+        self.length
     }
 
     /// All messages in sending order.
@@ -60,24 +62,41 @@ impl<S: Copy + Eq + Hash, M: Clone> Broadcasts<S, M> {
 
     /// True if a message about this subject is queued.
     pub(super) fn contains(&self, subject: S) -> bool {
-        self.marks.get(&subject).is_some()
+        match &self.marks {
+            Some(marks) => marks.get(&subject).is_some(),
+            None => self.queue.values().flatten().any(|queued| queued.subject == subject),
+        }
     }
 
     /// Queues a message. It replaces an earlier one about the same subject.
     pub(super) fn push(&mut self, subject: S, size_bytes: u32, message: M) {
-        self.next += 1;
-        let number = self.next;
-        if let Some(earlier) = self.marks.insert(subject, number) {
+        let queue = &self.queue;
+        let marks = || queue.values().flatten().map(|queued| (queued.subject, queued.number)).collect();
+        if let Some(earlier) = self.marks.get_or_insert_with(marks).get(&subject).copied() {
             self.drop_queued(earlier);
         }
+        self.push_first(subject, size_bytes, message);
+    }
+
+    /// Queues a message about a subject that has none in the queue.
+    pub(super) fn push_first(&mut self, subject: S, size_bytes: u32, message: M) {
+        self.next += 1;
+        let number = self.next;
+        if let Some(marks) = &mut self.marks {
+            marks.insert(subject, number);
+        }
+        self.length += 1;
         self.size_bytes += u64::from(size_bytes);
         let place = (-self.rounds, Reverse(size_bytes));
-        put(self.queue.entry(place).or_default(), Queued { number, subject, message });
+        self.queue.entry(place).or_default().push_back(Queued { number, subject, message });
     }
 
     /// Takes the messages for one packet with this much room, where each takes `overhead` additional bytes. A message
     /// is dropped once it was sent `limit` times.
     pub(super) fn take(&mut self, room: &mut u32, overhead: u32, limit: u32, into: &mut Vec<M>) {
+        if self.is_empty() {
+            return;
+        }
         let all = u32::try_from(self.packed_bytes(overhead)).ok();
         let Some(rest) = all.and_then(|all| room.checked_sub(all)) else {
             return self.take_some(room, overhead, limit, into);
@@ -143,12 +162,16 @@ impl<S: Copy + Eq + Hash, M: Clone> Broadcasts<S, M> {
         if queued.is_empty() {
             self.queue.remove(&place);
         }
+        self.length -= 1;
         self.size_bytes -= u64::from(place.1.0);
     }
 
     /// Forgets a message that has left the queue.
     fn forget(&mut self, size_bytes: u32, queued: &Queued<S, M>) {
-        self.marks.remove(&queued.subject);
+        if let Some(marks) = &mut self.marks {
+            marks.remove(&queued.subject);
+        }
+        self.length -= 1;
         self.size_bytes -= u64::from(size_bytes);
     }
 }
@@ -173,7 +196,7 @@ fn put<S, M>(queued: &mut VecDeque<Queued<S, M>>, message: Queued<S, M>) {
 impl<S, M> StateDigest for Broadcasts<S, M> {
     fn digest(&self, digest: &mut Digest) {
         // The content of the queue follows from the state of the sender, but not how often each message was sent.
-        let Self { queue, marks: _, rounds, size_bytes: _, next } = self;
+        let Self { queue, marks: _, length: _, rounds, size_bytes: _, next } = self;
         digest.u64(u64::from(*next));
         for ((sent, Reverse(size_bytes)), queued) in queue {
             for Queued { number, .. } in queued.iter().rev() {

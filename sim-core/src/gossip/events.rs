@@ -95,7 +95,7 @@ impl<V: Payload> Gossip<V> {
         let Some(peer) = self.peers.get_mut(id) else { return };
         let host = peer.host;
         let site = self.sites.get_mut(host).expect("peers have hosts");
-        let mut effects = std::mem::take(&mut self.spare);
+        let mut effects = self.spare.take().unwrap_or_default();
         peer.make_up_ticks(self.now, &mut site.rng);
         std::mem::swap(&mut self.versions, &mut effects.versions);
         act(peer, &mut site.rng, &mut effects);
@@ -103,7 +103,7 @@ impl<V: Payload> Gossip<V> {
         self.stop_missed_deferring();
         self.reconsider(id, links);
         self.perform(id, host, &mut effects, links);
-        self.spare = effects;
+        self.spare = Some(effects);
     }
 
     fn perform(&mut self, id: PeerId, host: HostId, effects: &mut PeerEffects<V>, links: &mut impl Links) {
@@ -115,6 +115,9 @@ impl<V: Payload> Gossip<V> {
         }
         if let Some(tick) = tick.take() {
             self.arm_tick(id, tick, links);
+        }
+        if datagrams.len() + multicasts.len() + dials.len() + changes.len() + notices.len() == 0 {
+            return;
         }
         for (to, datagram) in datagrams.drain(..) {
             self.send(host, to, datagram, links);

@@ -37,6 +37,8 @@ struct Joined<V> {
     /// The peer's own versions are sent before those of others.
     own: Broadcasts<RecordKey, TableEvent<V>>,
     relayed: Broadcasts<RecordKey, TableEvent<V>>,
+    /// False until a version leaves the table. Until then, no record is relayed twice.
+    has_dropped: bool,
 }
 
 /// Records and memberships of one peer.
@@ -308,7 +310,7 @@ impl<V: Payload> Tables<V> {
                     joined.tombstones.get(&record.id).map_or(0, |expires| expires.since(now).as_secs());
                 TableEvent { record: Arc::clone(record), residual: SimDuration::from_secs(left) }
             }));
-            events[first..].sort_unstable_by_key(|event| event.record.key);
+            events[first..].sort_by_key(|event| event.record.key);
         }
         events
     }
@@ -430,7 +432,7 @@ impl<V: Payload> Tables<V> {
 impl<V: Payload> Joined<V> {
     fn new(in_sync: bool) -> Self {
         let (own, relayed) = (Broadcasts::new(), Broadcasts::new());
-        Joined { in_sync, tombstones: SortedMap::new(), sum: 0, own, relayed }
+        Joined { in_sync, tombstones: SortedMap::new(), sum: 0, own, relayed, has_dropped: false }
     }
 
     fn has_queued(&self) -> bool {
@@ -452,19 +454,25 @@ impl<V: Payload> Joined<V> {
     fn remove(&mut self, record: &TableRecord<V>) {
         self.sum = self.sum.wrapping_sub(record.hash);
         self.tombstones.remove(&record.id);
+        self.has_dropped = true;
     }
 
     fn relay(&mut self, event: &TableEvent<V>, by_sync: bool) {
         if by_sync && self.relayed.len() > super::limits::QUEUE_MAX_ON_SYNC {
             return;
         }
-        self.relayed.push(event.record.key, event.record.size_bytes, event.clone());
+        let TableRecord { key, size_bytes, .. } = *event.record;
+        if self.has_dropped {
+            self.relayed.push(key, size_bytes, event.clone());
+        } else {
+            self.relayed.push_first(key, size_bytes, event.clone());
+        }
     }
 
     /// Adds the tables of a network to the state hash, with these records.
     fn digest(&self, records: Vec<&TableRecord<V>>, digest: &mut Digest) {
         // The sum follows from the records.
-        let Self { in_sync, tombstones, sum: _, own, relayed } = self;
+        let Self { in_sync, tombstones, sum: _, own, relayed, has_dropped: _ } = self;
         digest.bool(*in_sync);
         digest.u64(records.len() as u64);
         for record in records {

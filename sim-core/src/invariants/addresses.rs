@@ -1,5 +1,6 @@
 //! No address and no port of the routing mesh has two holders, and no task gets past NEW without its
 //! addresses (spec networking 11, I1 to I3).
+use std::net::Ipv4Addr;
 
 use super::Invariant;
 use crate::cluster::SimulatedCluster;
@@ -45,11 +46,11 @@ fn check(store: &Store) -> Result<(), String> {
     let gateways = store.networks().flat_map(|network| {
         network.allocated.iter().flatten().map(|allocated| (network.id, allocated.gateway))
     });
-    let mut held = SortedSet::new();
-    for (network, address) in attached.chain(virtual_ips).chain(gateways) {
-        if !held.insert((network, address)) {
-            return Err(format!("{address} is held twice on {network:?}"));
-        }
+    let held = attached.chain(virtual_ips).chain(gateways);
+    let mut held: Vec<_> = held.map(|(network, address)| (network, address.to_bits())).collect();
+    held.sort_unstable();
+    if let Some([(network, address), _]) = held.windows(2).find(|pair| pair[0] == pair[1]) {
+        return Err(format!("{} is held twice on {network:?}", Ipv4Addr::from_bits(*address)));
     }
     let mut ports = SortedSet::new();
     for port in endpoints().flat_map(|endpoint| &endpoint.ports) {

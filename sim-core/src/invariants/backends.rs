@@ -57,6 +57,11 @@ impl Invariant for KnownBackends {
             && (!self.has_split || know_each_other(cluster));
         self.healthy_for = if is_healthy { self.healthy_for + 1 } else { 0 };
         self.powers = powers;
+        if self.healthy_for < HEALTHY - SPREAD {
+            // What changes now has spread before the next check.
+            self.unchanged_for = 0;
+            return Ok(());
+        }
         let (truth, joined) = (enabled(cluster), joined(cluster));
         let is_unchanged = truth == self.truth && joined == self.joined;
         self.unchanged_for = if is_unchanged { self.unchanged_for + 1 } else { 0 };

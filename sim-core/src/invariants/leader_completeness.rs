@@ -34,8 +34,9 @@ impl Invariant for LeaderCompleteness {
         }
         let index = raft.commit_index();
         if index > self.committed.index && raft.term() >= self.checked_term {
-            let term =
-                raft.term_at(index).ok_or(format!("{host:?} committed {index}, which it does not have"))?;
+            let term = raft
+                .term_at(index)
+                .ok_or_else(|| format!("{host:?} committed {index}, which it does not have"))?;
             self.committed = EntryId { term, index };
         }
         Ok(())

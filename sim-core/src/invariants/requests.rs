@@ -17,7 +17,8 @@ pub(super) struct Requests {
     /// Failed requests that facts have reported.
     told: SortedMap<TrafficId, u64>,
     ended: SortedMap<TaskId, SimTime>,
-    answered: IdMap<TrafficId, IdMap<TaskId, u64>>,
+    /// The answers to each source at the last check: all, and those of each task.
+    answered: IdMap<TrafficId, (u64, IdMap<TaskId, u64>)>,
     /// Traffic time at the last check.
     looked: SimTime,
     /// When seconds, tasks and nodes were last summed.
@@ -89,12 +90,17 @@ impl Requests {
     /// A task that has answered since the last check must have been listening at some point since then,
     /// unless links may have delayed the answer.
     fn answers(&mut self, id: TrafficId, tally: &Tally, cluster: &SimulatedCluster) -> Result<(), String> {
-        let answered = self.answered.get_or_insert_with(id, IdMap::new);
-        for (task, count) in tally.answered_by() {
+        let (checked, answered) = self.answered.get_or_insert_with(id, Default::default);
+        // The newest tasks give the answers, so the search for them ends early.
+        let mut tasks = tally.answered_by().rev();
+        while *checked < tally.total().answered
+            && let Some((task, count)) = tasks.next()
+        {
             let before = answered.insert(task, count).unwrap_or(0);
             if before == count {
                 continue;
             }
+            *checked += count - before;
             let listened =
                 cluster.traffic.listens_from(task).is_some_and(|from| from <= cluster.traffic.now());
             if !listened {

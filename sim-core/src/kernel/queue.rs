@@ -16,12 +16,12 @@
 //! **Why the order is exact.** `pop` takes the smaller of the first key in `due` and the first key in `late`. Both
 //! are ordered by the whole key, and every key in the wheel is later. Once both are empty, the first bucket of the
 //! wheel becomes `due`, sorted by the whole key, and `near_until` becomes the end of this bucket. A push compares its
-//! time with `near_until` and goes to `late` or to the wheel, so the split stays correct.
+//! time with `near_until` and goes to the near part or to the wheel, so the split stays correct.
 //!
 //! **Why it is fast.** With many pending events, nearly all pushes append to a bucket, and nearly all pops take the
-//! end of a sorted list. With few, the wheel stays empty and `late` is simply a small heap. If `late` grows, it is
-//! spilled into the wheel. Where that is impossible, it is still a heap, so an event costs O(log n) on average over
-//! the run, whatever the pattern of pushes and pops.
+//! end of a sorted list. With few, the wheel stays empty: a key that is among the next ones is sorted into `due`, and
+//! `late` is a small heap of the others. If `late` grows, it is spilled into the wheel. Where that is impossible, it is
+//! still a heap, so an event costs O(log n) on average over the run, whatever the pattern of pushes and pops.
 //!
 //! Cancelling an event frees its payload at once. Its key stays behind and is skipped later; when such keys outnumber
 //! the live ones, they are swept out. Memory therefore depends on the largest number of events pending at one time,
@@ -67,6 +67,9 @@ struct Key(u128);
 /// The number of late keys above which the wheel is faster than the heap.
 const LATE_MAX: usize = 48;
 
+/// The number of sorted keys that a push moves at most.
+const NEXT_FEW: usize = 16;
+
 /// The number of keys of cancelled events that is always tolerated, because a sweep visits all buckets.
 const STALE_MAX: usize = 1024;
 
@@ -111,7 +114,11 @@ impl<T> EventQueue<T> {
     pub fn push(&mut self, at: SimTime, payload: T) -> TimerId {
         assert!(at >= self.now, "an event at {at} is pushed after the one at {} has happened", self.now);
         let id = self.slots.insert(payload);
-        self.place(Key::new(at, id));
+        let key = Key::new(at, id);
+        if at <= self.near_until && self.insert_due(key) {
+            return id;
+        }
+        self.place(key);
         if self.late.len() > LATE_MAX {
             self.spill();
         }
@@ -133,7 +140,7 @@ impl<T> EventQueue<T> {
     pub fn peek_time(&mut self) -> Option<SimTime> {
         loop {
             let key = self.first()?;
-            if self.slots.holds(key.id()) {
+            if self.stale == 0 || self.slots.holds(key.id()) {
                 return Some(key.time());
             }
             self.remove_first();
@@ -163,6 +170,21 @@ impl<T> EventQueue<T> {
     pub fn pending(&self) -> impl Iterator<Item = (SimTime, &T)> {
         let near = self.due.iter().chain(self.late.iter().map(|Reverse(key)| key));
         near.chain(self.wheel.keys()).filter_map(|key| Some((key.time(), self.slots.get(key.id())?)))
+    }
+
+    /// Sorts a near key into `due` if it is among the next few, as messages are. False if it is not.
+    fn insert_due(&mut self, key: Key) -> bool {
+        let mut place = self.due.len();
+        if place >= SMALL || place > NEXT_FEW && self.due[place - NEXT_FEW - 1] < key {
+            return false;
+        }
+        self.due.push(key);
+        while place > 0 && self.due[place - 1] < key {
+            self.due[place] = self.due[place - 1];
+            place -= 1;
+        }
+        self.due[place] = key;
+        true
     }
 
     /// Puts a key on its side of `near_until`.

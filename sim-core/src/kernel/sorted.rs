@@ -11,7 +11,7 @@ use std::borrow::Borrow;
 use std::fmt;
 use std::ops::{Bound, RangeBounds};
 
-use self::chunks::{Chunk, Chunks, IntoEntries, Position};
+use self::chunks::{Chunk, Chunks, IntoEntries, Position, chunk_of, search};
 pub use self::set::{SetIter, SortedSet};
 use super::{Digest, StateDigest};
 
@@ -48,13 +48,13 @@ impl<K, V> SortedMap<K, V> {
     /// True if the map is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.chunks.filled().is_empty()
+        self.chunks.len() == 0
     }
 
     /// Number of entries.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.chunks.filled().iter().map(Vec::len).sum()
+        self.chunks.len()
     }
 
     /// All entries in order.
@@ -114,6 +114,11 @@ impl<K, V> SortedMap<K, V> {
         self.chunks.clear();
     }
 
+    /// Removes and returns all entries in order. The map keeps its memory.
+    pub(crate) fn drain(&mut self) -> std::vec::Drain<'_, (K, V)> {
+        self.chunks.drain()
+    }
+
     /// Keeps only the entries that pass a test.
     pub fn retain(&mut self, mut keeps: impl FnMut(&K, &mut V) -> bool) {
         for chunk in self.chunks.as_mut() {
@@ -148,22 +153,11 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        let chunks = self.chunks.filled();
-        let chunk = match chunks {
-            [] | [_] => 0,
-            [others @ .., _] => {
-                let ends_before =
-                    |chunk: &Chunk<K, V>| chunk.last().is_some_and(|(last, _)| last.borrow() < key);
-                // New objects have the highest ids.
-                if others.last().is_some_and(ends_before) {
-                    others.len()
-                } else {
-                    others.partition_point(ends_before)
-                }
-            }
+        let (chunk, entries) = match &self.chunks {
+            Chunks::One(entries) => (0, &entries[..]),
+            Chunks::Many(chunks, _) => chunk_of(chunks, key),
         };
-        let Some(entries) = chunks.get(chunk) else { return Err((0, 0)) };
-        match entries.binary_search_by(|(found, _)| found.borrow().cmp(key)) {
+        match search(entries, key) {
             Ok(index) => Ok((chunk, index)),
             Err(index) => Err((chunk, index)),
         }
@@ -244,7 +238,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         let end = match range.end_bound() {
             Bound::Unbounded => (chunks.len(), 0),
             Bound::Included(key) if ends_here(key) => {
-                (start.0, start.1 + rest.partition_point(|(found, _)| found.borrow() <= key))
+                (start.0, start.1 + rest.iter().take_while(|(found, _)| found.borrow() <= key).count())
             }
             Bound::Included(key) => behind(key),
             Bound::Excluded(key) => from(key),

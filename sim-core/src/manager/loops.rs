@@ -252,8 +252,7 @@ impl LeaderLoops {
     /// Lets the next routine in the queue handle its events until it has to wait for a write. False if no
     /// routine has events.
     pub(crate) fn turn(&mut self, store: &Store, effects: &mut Effects) -> bool {
-        let Some(routine) = self.events.next_ready() else { return false };
-        let mut turn = self.events.begin_turn(routine);
+        let Some((routine, mut turn)) = self.events.next_turn() else { return false };
         // Looked up once for all events, of which there are many.
         let owner = self.loops.get_mut(routine.owner).expect("only running loops get events");
         let mut handle = |event: StoreEvent<'_>, effects: &mut Effects, requests: &mut LoopRequests| {
@@ -265,7 +264,10 @@ impl LeaderLoops {
         while pushed == Some(self.requests.writes.pushed()) || !self.requests.writes.is_waiting(routine) {
             pushed = Some(self.requests.writes.pushed());
             match turn.next_event() {
-                None => return true,
+                None => {
+                    self.events.end_turn(routine);
+                    return true;
+                }
                 Some(QueuedEvent::Change(change, cause)) => {
                     effects.set_cause(cause);
                     handle(StoreEvent::Change(&change.object), effects, &mut self.requests);
@@ -280,7 +282,6 @@ impl LeaderLoops {
                 Some(QueuedEvent::End) => handle(StoreEvent::Commit, effects, &mut self.requests),
             }
         }
-        self.events.interrupt_turn(routine, turn);
         self.requests.writes.interrupt(routine);
         true
     }

@@ -101,11 +101,14 @@ pub(crate) struct Transport {
     peers: SortedMap<RaftId, Peer>,
     #[digest(skip = "follows from the calls under way")]
     calls: SortedMap<CallId, RaftId>,
+    /// The number of peers that were removed.
+    #[digest(skip = "follows from the peers")]
+    draining: usize,
 }
 
 impl Transport {
     pub(crate) fn new(own: NodeId) -> Self {
-        Transport { own, peers: SortedMap::new(), calls: SortedMap::new() }
+        Transport { own, peers: SortedMap::new(), calls: SortedMap::new(), draining: 0 }
     }
 
     /// Adds a peer, or changes the address of a known one. A new peer is health-checked first, and messages
@@ -128,6 +131,7 @@ impl Transport {
     /// Health checks and attempts to reconnect are cancelled.
     pub(crate) fn remove(&mut self, id: RaftId, effects: &mut Effects) {
         let Some(peer) = self.peers.get_mut(&id) else { return };
+        self.draining += usize::from(peer.removed.is_none());
         (peer.removed, peer.active) = (Some(effects.now() + DRAIN_TIMEOUT), false);
         let asks =
             |under_way: &mut UnderWay| matches!(under_way.carries, Carries::FirstCheck | Carries::Dial);
@@ -141,7 +145,7 @@ impl Transport {
     /// True while the queue of a removed peer is still being sent, during which Raft is blocked. If the peer
     /// does not answer, that ends after two failed messages.
     pub(crate) fn is_draining(&self) -> bool {
-        self.peers.values().any(|peer| peer.removed.is_some())
+        self.draining > 0
     }
 
     /// Whether the last message to the peer has succeeded.
@@ -255,6 +259,7 @@ impl Transport {
         let Some((message, cause)) = peer.queue.pop_front() else {
             if peer.removed.is_some() {
                 self.peers.remove(&id);
+                self.draining -= 1;
             }
             return;
         };

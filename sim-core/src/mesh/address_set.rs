@@ -1,17 +1,17 @@
 //! A set of addresses. It suits the endpoints of a network, whose addresses are close to each other.
 use std::net::Ipv4Addr;
 
-use crate::kernel::SortedMap;
+use crate::kernel::LookupMap;
 
 /// Addresses in groups of 64.
 #[derive(Clone, Debug, Default)]
-pub(super) struct AddressSet(SortedMap<u32, u64>);
+pub(super) struct AddressSet(LookupMap<u32, u64>);
 
 impl AddressSet {
     /// Adds an address. False if the set had it already.
     pub(super) fn insert(&mut self, address: Ipv4Addr) -> bool {
         let (group, bit) = place(address);
-        let members = self.0.entry(group).or_default();
+        let members = self.0.get_or_default(group);
         let is_new = *members & bit == 0;
         *members |= bit;
         is_new

@@ -276,9 +276,14 @@ fn in_order<'a>(
     destinations: &'a [Destination],
     earlier: &'a SortedMap<u32, Vec<Backend>>,
 ) -> impl Iterator<Item = (&'a Arc<EndpointRecord>, bool)> {
-    let mut records: Vec<_> = records(destinations, earlier).collect();
-    records.sort_by_cached_key(|(record, _)| record.id.task);
-    records.into_iter()
+    let records: Vec<_> = records(destinations, earlier).collect();
+    // Task and index as one number, which sorts several times as fast as a pair.
+    let key = |((record, _), index): (&(&Arc<EndpointRecord>, bool), u64)| {
+        u64::from(record.id.task.0) << 32 | index
+    };
+    let mut order: Vec<u64> = records.iter().zip(0..).map(key).collect();
+    order.sort_unstable();
+    order.into_iter().map(move |key| records[key as u32 as usize])
 }
 
 #[cfg(test)]

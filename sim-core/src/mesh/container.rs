@@ -17,6 +17,11 @@ pub(super) struct Container {
 }
 
 impl Container {
+    /// True if it has neither networks nor ports.
+    pub(super) fn is_unconnected(&self) -> bool {
+        self.networks.is_empty() && self.host_ports.is_empty() && self.records.is_empty()
+    }
+
     /// Sets the endpoints of a container that joins load balancing. Returns each record with its predecessor.
     pub(super) fn enable(
         &mut self,

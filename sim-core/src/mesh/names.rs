@@ -74,13 +74,9 @@ impl NameTable {
     }
 
     fn remove(&mut self, name: &str, address: Ipv4Addr, holder: NameOwner) {
-        self.retain(name, |entry| *entry != (address, holder));
-    }
-
-    fn retain(&mut self, name: &str, stays: impl FnMut(&(Ipv4Addr, NameOwner)) -> bool) {
         let name = name.to_ascii_lowercase();
         let Some(entries) = self.forward.get_mut(&name) else { return };
-        entries.retain(stays);
+        entries.remove(&(address, holder));
         if entries.is_empty() {
             self.forward.remove(&name);
         }

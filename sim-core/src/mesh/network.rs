@@ -121,9 +121,14 @@ impl MeshNetwork {
     }
 
     fn mark_of(&self, service: &ServiceRecord) -> Option<FirewallMark> {
-        let marks = self.of_service.get(&service.id)?;
         let ports = &service.ingress_ports;
         let has_ports = |known: &Arc<_>| Arc::ptr_eq(known, ports) || known == ports;
+        // Most news is about the latest service.
+        let (mark, latest) = self.balancers.last_key_value()?;
+        if latest.service == service.id && has_ports(&latest.ports) {
+            return Some(*mark);
+        }
+        let marks = self.of_service.get(&service.id)?;
         marks.iter().copied().find(|mark| has_ports(&self.balancers[mark].ports))
     }
 

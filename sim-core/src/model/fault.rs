@@ -5,7 +5,7 @@ use super::{HostId, ZoneId};
 use crate::kernel::{Ppm, SimDuration};
 
 /// One end of a link.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Place {
     /// One host.
     Host(HostId),

@@ -189,7 +189,7 @@ impl<I: ObjectId, T> IdMap<I, T> {
     }
 
     /// All pairs in id order.
-    pub fn iter(&self) -> impl Iterator<Item = (I, &T)> {
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = (I, &T)> {
         self.slots.iter().enumerate().filter_map(|(index, slot)| Some((I::from_index(index), slot.as_ref()?)))
     }
 

@@ -219,6 +219,16 @@ impl Task {
         }
     }
 
+    /// Shares the memory of the parts that are equal to those of another task.
+    pub(crate) fn share_with(&mut self, other: &Task) {
+        if self.service_annotations == other.service_annotations {
+            self.service_annotations = Arc::clone(&other.service_annotations);
+        }
+        if self.endpoint == other.endpoint {
+            self.endpoint.clone_from(&other.endpoint);
+        }
+    }
+
     /// True if two versions of a task mean the same to its node: they differ only in status and version.
     pub(crate) fn asks_the_same_as(&self, other: &Task) -> bool {
         let Task {

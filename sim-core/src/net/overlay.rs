@@ -4,7 +4,7 @@
 //! zones, the later one counts as long as it lasts.
 
 use super::{Link, Topology};
-use crate::kernel::{DebugText, Ppm, SimDuration, SortedMap, StateDigest};
+use crate::kernel::{DebugText, LookupMap, Ppm, SimDuration, SortedMap, StateDigest};
 use crate::model::{FactId, Fault, Heading, HostId, ObjectId, Place, SwarmPort};
 
 /// The combined faults of one direction, each with the fact that caused it.
@@ -45,33 +45,31 @@ pub(super) struct Overlays {
     now: SortedMap<(Place, Place), Way>,
     /// The faults that were healed last, with the fact of the repair.
     #[digest(skip = "healed faults only serve as causes")]
-    healed: SortedMap<(Place, Place), (Overlay, FactId)>,
-    /// The places from which ways with faults lead. Most places have none.
+    healed: LookupMap<(Place, Place), (Overlay, FactId)>,
+    /// The keys of `now`. Most ways have no faults.
     #[digest(skip = "follows from `now`")]
-    senders: Places,
+    faulty: WayFilter,
 }
 
-/// A set of places, of which some more may seem to be members.
-#[derive(Clone, Copy, Debug, Default)]
-struct Places(u64);
+/// A set of ways, of which some more may seem to be members: for each sender, a bit for each receiver.
+#[derive(Clone, Debug, Default)]
+struct WayFilter([u32; u32::BITS as usize]);
 
-impl Places {
-    fn bit(place: Place) -> u64 {
-        let number = match place {
-            Place::Host(host) => host.index(),
-            Place::Zone(zone) => u64::BITS as usize - 1 - zone.index() % u64::BITS as usize,
-        };
-        1 << (number % u64::BITS as usize)
+impl WayFilter {
+    fn number(place: Place) -> usize {
+        let count = u32::BITS as usize;
+        match place {
+            Place::Host(host) => host.index() % count,
+            Place::Zone(zone) => count - 1 - zone.index() % count,
+        }
     }
 
-    fn may_contain(self, place: Place) -> bool {
-        self.0 & Self::bit(place) != 0
+    fn insert(&mut self, (from, to): (Place, Place)) {
+        self.0[Self::number(from)] |= 1 << Self::number(to);
     }
-}
 
-impl FromIterator<Place> for Places {
-    fn from_iter<I: IntoIterator<Item = Place>>(places: I) -> Self {
-        Places(places.into_iter().fold(0, |bits, place| bits | Self::bit(place)))
+    fn may_contain(&self, (from, to): (Place, Place)) -> bool {
+        self.0[Self::number(from)] & 1 << Self::number(to) != 0
     }
 }
 
@@ -198,7 +196,7 @@ impl Overlays {
     /// All faults that affect packets with this heading on their way from one host to another.
     pub(super) fn between(&self, topology: &Topology, from: HostId, to: HostId, heading: Heading) -> Overlay {
         let known = |way: &(Place, Place)| {
-            let way = self.senders.may_contain(way.0).then(|| self.now.get(way))?;
+            let way = self.faulty.may_contain(*way).then(|| self.now.get(way))?;
             way.map(|way| &way.overlay)
         };
         sum_between(topology, from, to, heading, known)
@@ -207,10 +205,8 @@ impl Overlays {
     /// True if no fault affects packets from one host to another.
     pub(super) fn spare(&self, topology: &Topology, from: HostId, to: HostId) -> bool {
         let places = |host| [Place::Host(host), Place::Zone(topology.zone_of(host))];
-        let affects = |sender: Place| {
-            self.senders.may_contain(sender)
-                && places(to).iter().any(|receiver| self.now.contains_key(&(sender, *receiver)))
-        };
+        let has_faults = |way| self.faulty.may_contain(way) && self.now.contains_key(&way);
+        let affects = |sender| places(to).into_iter().any(|receiver| has_faults((sender, receiver)));
         self.is_empty() || !places(from).into_iter().any(affects)
     }
 
@@ -261,7 +257,7 @@ impl Overlays {
             known.overlay = Overlay::of(&known.troubles);
             is_change |= known.overlay.effect() != before;
         }
-        self.note_senders();
+        self.note_faulty();
         is_change
     }
 
@@ -288,12 +284,13 @@ impl Overlays {
                 self.now.remove(&way);
             }
         }
-        self.note_senders();
+        self.note_faulty();
         is_change
     }
 
-    fn note_senders(&mut self) {
-        self.senders = self.now.keys().map(|(from, _)| *from).collect();
+    fn note_faulty(&mut self) {
+        self.faulty = WayFilter::default();
+        self.now.keys().for_each(|way| self.faulty.insert(*way));
     }
 }
 

@@ -105,6 +105,9 @@ impl SwarmNode {
 
     /// Answers the clients whose containers have stopped, or run again.
     pub(super) fn answer_container_waits(&mut self) {
+        if self.life.clients.containers.is_empty() {
+            return;
+        }
         let agent = self.agent.as_ref();
         let is_done = |wait: &mut ContainerWait| !agent.is_some_and(|agent| agent.is_acted_on(wait.task));
         let done: Vec<ContainerWait> = self.life.clients.containers.extract_if(.., is_done).collect();

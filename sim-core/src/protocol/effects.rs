@@ -159,6 +159,11 @@ impl Effects {
         self.outbox.push((self.host, to, self.cause, message));
     }
 
+    /// True if there are messages that are not routed yet.
+    pub(crate) fn has_messages(&self) -> bool {
+        !self.outbox.is_empty()
+    }
+
     /// Hands over the messages that are not routed yet, in exchange for a list whose memory is reused.
     pub(crate) fn swap_outbox(&mut self, room: &mut Vec<(HostId, HostId, FactId, RpcMessage)>) {
         room.clear();

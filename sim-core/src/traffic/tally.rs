@@ -115,7 +115,7 @@ impl Tally {
     }
 
     /// The number of requests that each task has answered.
-    pub fn answered_by(&self) -> impl Iterator<Item = (TaskId, u64)> {
+    pub fn answered_by(&self) -> impl DoubleEndedIterator<Item = (TaskId, u64)> {
         self.answered_by.iter().map(|(task, count)| (task, *count))
     }
 

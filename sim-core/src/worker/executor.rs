@@ -208,7 +208,9 @@ impl Executor {
         for change in &assignments.changes {
             match change {
                 Assignment::Update { task, cause } => {
-                    listed.insert(task.id);
+                    if assignments.complete {
+                        listed.insert(task.id);
+                    }
                     if context.because(*cause, |context| update_or_accept(tasks, task, context)) {
                         let had_container = task.status.state >= TaskState::Starting;
                         fresh.push((task.id, tasks_lost_because.filter(|_| had_container).unwrap_or(*cause)));

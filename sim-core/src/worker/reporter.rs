@@ -73,9 +73,15 @@ impl Reporter {
 
     /// Queues a status. It replaces a pending one, unless its state is lower.
     pub(super) fn report(&mut self, task: TaskId, status: &TaskStatus, cause: FactId) {
-        let older = self.pending.get(&task).filter(|pending| pending.status.state > status.state);
-        if older.is_none() {
-            self.pending.insert(task, StatusReport { status: Arc::new(status.clone()), cause });
+        match self.pending.get_mut(&task) {
+            Some(pending) if pending.status.state > status.state => {}
+            Some(pending) => {
+                Arc::make_mut(&mut pending.status).clone_from(status);
+                pending.cause = cause;
+            }
+            None => {
+                self.pending.insert(task, StatusReport { status: Arc::new(status.clone()), cause });
+            }
         }
     }
 
@@ -85,8 +91,9 @@ impl Reporter {
         if self.outstanding.is_some() || self.pending.is_empty() {
             return;
         }
-        let updates: Arc<[StatusUpdate]> = std::mem::take(&mut self.pending)
-            .into_iter()
+        let updates: Arc<[StatusUpdate]> = self
+            .pending
+            .drain()
             .map(|(task, StatusReport { status, cause })| StatusUpdate { task, status, cause })
             .collect();
         let call = effects.ids.mint_call(Component::Agent);

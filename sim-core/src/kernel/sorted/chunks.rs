@@ -1,4 +1,9 @@
 //! The lists in which a sorted map keeps its entries.
+use std::borrow::Borrow;
+use std::cmp::Ordering;
+
+/// The number of entries that a search passes in one step.
+const STRIDE: usize = 8;
 
 /// Entries in the order of their keys.
 pub(super) type Chunk<K, V> = Vec<(K, V)>;
@@ -9,13 +14,54 @@ pub(super) type Position = (usize, usize);
 pub(super) type IntoEntries<K, V> =
     std::iter::Chain<std::vec::IntoIter<(K, V)>, std::iter::Flatten<std::vec::IntoIter<Chunk<K, V>>>>;
 
+/// The chunk in which a key belongs, with its index.
+#[inline(never)]
+pub(super) fn chunk_of<'a, K: Borrow<Q>, V, Q: Ord + ?Sized>(
+    chunks: &'a [Chunk<K, V>],
+    key: &Q,
+) -> (usize, &'a [(K, V)]) {
+    let [others @ .., _] = chunks else { return (0, &[]) };
+    let ends_before = |chunk: &Chunk<K, V>| chunk.last().is_some_and(|(last, _)| last.borrow() < key);
+    // New objects have the highest ids.
+    let index = if others.last().is_some_and(ends_before) {
+        others.len()
+    } else {
+        others.partition_point(ends_before)
+    };
+    (index, &chunks[index])
+}
+
+/// The index of a key in a chunk, or the index at which it would be inserted.
+///
+/// The search goes backwards, first in strides: most keys that are asked for are recent ids. And unlike those of a binary
+/// search, its reads do not wait for each other if the chunk is not in the cache.
+#[inline]
+pub(super) fn search<K: Borrow<Q>, V, Q: Ord + ?Sized>(
+    mut entries: &[(K, V)],
+    key: &Q,
+) -> Result<usize, usize> {
+    while let Some((before, [(first, _), ..])) = entries.split_last_chunk::<STRIDE>()
+        && first.borrow() > key
+    {
+        entries = before;
+    }
+    while let [before @ .., (last, _)] = entries {
+        match last.borrow().cmp(key) {
+            Ordering::Greater => entries = before,
+            Ordering::Equal => return Ok(before.len()),
+            Ordering::Less => break,
+        }
+    }
+    Err(entries.len())
+}
+
 /// All chunks of a map. Most maps are small, so they have one chunk without a list around it.
 #[derive(Clone)]
 pub(super) enum Chunks<K, V> {
     /// The only chunk, which may be empty.
     One(Chunk<K, V>),
-    /// No chunk is empty.
-    Many(Vec<Chunk<K, V>>),
+    /// Chunks of which none is empty, and the number of their entries.
+    Many(Vec<Chunk<K, V>>, usize),
 }
 
 impl<K, V> Chunks<K, V> {
@@ -23,20 +69,28 @@ impl<K, V> Chunks<K, V> {
         Chunks::One(Vec::new())
     }
 
+    /// The number of entries.
+    pub(super) fn len(&self) -> usize {
+        match self {
+            Chunks::One(chunk) => chunk.len(),
+            Chunks::Many(_, length) => *length,
+        }
+    }
+
     /// The chunks that have entries.
     pub(super) fn filled(&self) -> &[Chunk<K, V>] {
         match self {
             Chunks::One(chunk) if chunk.is_empty() => &[],
             Chunks::One(chunk) => std::slice::from_ref(chunk),
-            Chunks::Many(chunks) => chunks,
+            Chunks::Many(chunks, _) => chunks,
         }
     }
 
-    /// All chunks, to change their entries. [`Chunks::tidy`] has to follow if some may have become empty.
+    /// All chunks, to change their entries. [`Chunks::tidy`] has to follow if entries were removed.
     pub(super) fn as_mut(&mut self) -> &mut [Chunk<K, V>] {
         match self {
             Chunks::One(chunk) => std::slice::from_mut(chunk),
-            Chunks::Many(chunks) => chunks,
+            Chunks::Many(chunks, _) => chunks,
         }
     }
 
@@ -44,7 +98,8 @@ impl<K, V> Chunks<K, V> {
     pub(super) fn filling(&mut self, index: usize) -> &mut Chunk<K, V> {
         match self {
             Chunks::One(chunk) => chunk,
-            Chunks::Many(chunks) => {
+            Chunks::Many(chunks, length) => {
+                *length += 1;
                 if chunks.is_empty() {
                     chunks.push(Vec::new());
                 }
@@ -53,12 +108,13 @@ impl<K, V> Chunks<K, V> {
         }
     }
 
-    /// Inserts a chunk. The caller fills it if it is empty.
+    /// Inserts a chunk with entries that were split off another one. The caller fills it if it is empty.
     pub(super) fn insert(&mut self, index: usize, chunk: Chunk<K, V>) {
         if let Chunks::One(only) = self {
-            *self = Chunks::Many(vec![std::mem::take(only)]);
+            let length = only.len() + chunk.len();
+            *self = Chunks::Many(vec![std::mem::take(only)], length);
         }
-        if let Chunks::Many(chunks) = self {
+        if let Chunks::Many(chunks, _) = self {
             chunks.insert(index, chunk);
         }
     }
@@ -67,7 +123,8 @@ impl<K, V> Chunks<K, V> {
     pub(super) fn take(&mut self, (chunk, index): Position) -> (K, V) {
         match self {
             Chunks::One(entries) => entries.remove(index),
-            Chunks::Many(chunks) => {
+            Chunks::Many(chunks, length) => {
+                *length -= 1;
                 let entry = chunks[chunk].remove(index);
                 if chunks[chunk].is_empty() {
                     chunks.remove(chunk);
@@ -77,10 +134,11 @@ impl<K, V> Chunks<K, V> {
         }
     }
 
-    /// Drops the chunks that have become empty.
+    /// Drops the chunks that have become empty, and counts the entries again.
     pub(super) fn tidy(&mut self) {
-        if let Chunks::Many(chunks) = self {
+        if let Chunks::Many(chunks, length) = self {
             chunks.retain(|chunk| !chunk.is_empty());
+            *length = chunks.iter().map(Vec::len).sum();
         }
     }
 
@@ -88,31 +146,39 @@ impl<K, V> Chunks<K, V> {
     pub(super) fn split_off(&mut self, (chunk, index): Position) -> Self {
         let mut behind = match self {
             Chunks::One(entries) => Chunks::One(entries.split_off(index.min(entries.len()))),
-            Chunks::Many(chunks) if chunk < chunks.len() => {
+            Chunks::Many(chunks, _) if chunk < chunks.len() => {
                 let mut behind = chunks.split_off(chunk);
                 let rest = behind[0].split_off(index);
                 chunks.push(std::mem::replace(&mut behind[0], rest));
-                Chunks::Many(behind)
+                Chunks::Many(behind, 0)
             }
-            Chunks::Many(_) => Chunks::new(),
+            Chunks::Many(..) => Chunks::new(),
         };
         behind.tidy();
         self.tidy();
         behind
     }
 
+    /// Removes and returns all entries. A single chunk keeps its memory.
+    pub(super) fn drain(&mut self) -> std::vec::Drain<'_, (K, V)> {
+        if let Chunks::Many(chunks, _) = self {
+            *self = Chunks::One(chunks.drain(..).flatten().collect());
+        }
+        self.as_mut()[0].drain(..)
+    }
+
     /// Removes all entries.
     pub(super) fn clear(&mut self) {
         match self {
             Chunks::One(chunk) => chunk.clear(),
-            Chunks::Many(_) => *self = Chunks::new(),
+            Chunks::Many(..) => *self = Chunks::new(),
         }
     }
 
     pub(super) fn into_entries(self) -> IntoEntries<K, V> {
         let (one, many) = match self {
             Chunks::One(chunk) => (chunk, Vec::new()),
-            Chunks::Many(chunks) => (Vec::new(), chunks),
+            Chunks::Many(chunks, _) => (Vec::new(), chunks),
         };
         one.into_iter().chain(many.into_iter().flatten())
     }

@@ -82,7 +82,7 @@ impl AssignmentSet {
     pub(super) fn take_message(&mut self, complete: bool) -> Assignments {
         Assignments {
             complete,
-            changes: std::mem::take(&mut self.changes).into_values().collect(),
+            changes: self.changes.drain().map(|(_, change)| change).collect(),
             files: std::mem::take(&mut self.file_changes).into_values().collect(),
         }
     }

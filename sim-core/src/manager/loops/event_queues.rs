@@ -2,8 +2,9 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use super::MAIN_ROUTINE;
 use super::control_loop::Routine;
-use crate::kernel::{SortedMap, SortedSet, StateDigest};
+use crate::kernel::{SortedMap, StateDigest};
 use crate::model::FactId;
 use crate::store::{Change, ChangeSet};
 
@@ -38,17 +39,32 @@ pub(super) enum QueuedEvent<'a> {
 
 /// The queue of a routine whose turn it is.
 #[derive(Debug)]
-pub(super) struct Turn(Option<VecDeque<Pending>>);
+pub(super) struct Turn<'a>(&'a mut RoutineEvents);
 
 /// The events of all routines.
 #[derive(Clone, Debug, Default, StateDigest)]
 pub(super) struct EventQueues {
-    queues: SortedMap<Routine, VecDeque<Pending>>,
+    /// The main routine of a loop keeps its entry, because every commit needs it. Others have one while they have events
+    /// or a pending turn.
+    #[digest(value = open_queues(routines))]
+    routines: SortedMap<Routine, RoutineEvents>,
     /// Routines with a pending turn, in order.
     ready: VecDeque<Routine>,
-    /// The same routines as a set.
-    #[digest(skip = "follows from the pending turns")]
-    queued: SortedSet<Routine>,
+}
+
+/// The events of one routine.
+#[derive(Clone, Debug, Default)]
+struct RoutineEvents {
+    pending: VecDeque<Pending>,
+    /// True from the first event until a turn ends without interruption.
+    is_open: bool,
+    /// True if a turn is pending.
+    is_ready: bool,
+}
+
+fn open_queues(routines: &SortedMap<Routine, RoutineEvents>) -> Vec<(&Routine, &VecDeque<Pending>)> {
+    let open = routines.iter().filter(|(_, events)| events.is_open);
+    open.map(|(routine, events)| (routine, &events.pending)).collect()
 }
 
 impl Commit {
@@ -74,28 +90,36 @@ impl EventQueues {
     }
 
     fn put(&mut self, routine: Routine, events: Pending) {
-        self.queues.entry(routine).or_default().push_back(events);
+        let queue = self.routines.entry(routine).or_default();
+        queue.pending.push_back(events);
+        queue.is_open = true;
+    }
+
+    /// Notes that a turn of the routine is pending. False if one was already.
+    fn set_ready(&mut self, routine: Routine) -> bool {
+        !std::mem::replace(&mut self.routines.entry(routine).or_default().is_ready, true)
     }
 
     /// Schedules a turn of the routine after all others, unless one is pending.
     pub(super) fn queue(&mut self, routine: Routine) {
-        if self.queued.insert(routine) {
+        if self.set_ready(routine) {
             self.ready.push_back(routine);
         }
     }
 
     /// Schedules a turn of the routine before all others, unless one is pending.
     pub(super) fn queue_first(&mut self, routine: Routine) {
-        if self.queued.insert(routine) {
+        if self.set_ready(routine) {
             self.ready.push_front(routine);
         }
     }
 
-    /// Takes the routine whose turn is next.
-    pub(super) fn next_ready(&mut self) -> Option<Routine> {
+    /// Begins the next turn. If it is interrupted, its remaining events stay in the queue.
+    pub(super) fn next_turn(&mut self) -> Option<(Routine, Turn<'_>)> {
         let routine = self.ready.pop_front()?;
-        self.queued.remove(&routine);
-        Some(routine)
+        let events = self.routines.get_mut(&routine).expect("a routine with a pending turn has an entry");
+        events.is_ready = false;
+        Some((routine, Turn(events)))
     }
 
     /// True if no turn is pending.
@@ -103,21 +127,19 @@ impl EventQueues {
         self.ready.is_empty()
     }
 
-    /// Takes the queue of a routine out, for its turn.
-    pub(super) fn begin_turn(&mut self, routine: Routine) -> Turn {
-        Turn(self.queues.remove(&routine))
-    }
-
-    /// Keeps what is left of an interrupted turn.
-    pub(super) fn interrupt_turn(&mut self, routine: Routine, turn: Turn) {
-        self.queues.extend(turn.0.map(|pending| (routine, pending)));
+    /// Ends a turn in which a routine has handled all its events.
+    pub(super) fn end_turn(&mut self, routine: Routine) {
+        if routine.number != MAIN_ROUTINE {
+            self.routines.remove(&routine);
+        }
     }
 }
 
-impl Turn {
+impl Turn<'_> {
     /// Takes the next event.
     pub(super) fn next_event(&mut self) -> Option<QueuedEvent<'_>> {
-        let pending = self.0.as_mut()?;
+        let RoutineEvents { pending, is_open, .. } = self.0;
+        *is_open = !pending.is_empty();
         if matches!(pending.front()?, Pending::From(commit, position) if *position < commit.changes.len()) {
             let Some(Pending::From(commit, position)) = pending.front_mut() else { return None };
             *position += 1;

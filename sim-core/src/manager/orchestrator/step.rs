@@ -84,7 +84,12 @@ pub(super) fn remove_all(store: &Store, service: ServiceId) -> Vec<OrchestratorS
 pub(super) fn create(wanted: &NewTask, transaction: &mut Transaction<'_>) -> Result<(), StoreError> {
     let id = transaction.mint_task();
     let cluster = transaction.store().cluster().cloned();
-    transaction.create_task(wanted.build(id, cluster.as_deref(), transaction.now()))
+    let mut task = wanted.build(id, cluster.as_deref(), transaction.now());
+    // Tasks are created service by service, so the previous one usually has the same labels and ports.
+    if let Some(previous) = id.0.checked_sub(1).and_then(|id| transaction.store().task(TaskId(id))) {
+        task.share_with(previous);
+    }
+    transaction.create_task(task)
 }
 
 /// Deletes a task, which may already be deleted.

@@ -27,7 +27,7 @@ const ATTACHMENTS_TIMEOUT: SimDuration = SimDuration::from_secs(30);
 /// How often it checks for them (spec networking 1).
 const ATTACHMENTS_POLL: SimDuration = SimDuration::from_millis(100);
 
-/// The container of a task, and the operations in progress.
+/// The container of a task, and the operations in progress. What few tasks need is in boxes.
 #[derive(Clone, Debug, Default, StateDigest)]
 pub(super) struct Controller {
     container: Option<Container>,
@@ -39,14 +39,14 @@ pub(super) struct Controller {
     #[digest(value = attachments_awaited.map(|(poll, _)| poll))]
     attachments_awaited: Option<(Alarm, SimTime)>,
     /// Set while the preparation waits for a registry that is slow or away: when it ends, and the answer.
-    #[digest(items = registry_awaited.iter().map(|(alarm, _)| alarm))]
-    registry_awaited: Option<(Alarm, RegistryAnswer)>,
+    #[digest(items = registry_awaited.iter().map(|awaited| awaited.0))]
+    registry_awaited: Option<Box<(Alarm, RegistryAnswer)>>,
     /// Why a preparation failed after waiting.
     #[digest(value = unprepared.is_some() || unstarted.is_some())]
-    unprepared: Option<OperationError>,
+    unprepared: Option<Box<OperationError>>,
     /// Why the process did not start.
     #[digest(skip = "added with `unprepared`")]
-    unstarted: Option<OperationError>,
+    unstarted: Option<Box<OperationError>>,
     /// True if the container was shut down because it was unhealthy.
     shut_down_unhealthy: bool,
 }
@@ -128,7 +128,7 @@ impl Controller {
         if !knows && !answer.takes.is_zero() {
             let due = context.effects.now() + answer.takes;
             let alarm = Alarm::set(AgentTimer::Operation(task.id), due, context.effects);
-            self.registry_awaited = Some((alarm, answer));
+            self.registry_awaited = Some(Box::new((alarm, answer)));
             return Ok(());
         }
         self.registry_answered(answer, owner, context)
@@ -202,7 +202,7 @@ impl Controller {
     }
 
     fn stop_awaiting_registry(&mut self, effects: &mut Effects) {
-        if let Some((alarm, _)) = self.registry_awaited.take() {
+        if let Some((alarm, _)) = self.registry_awaited.take().as_deref() {
             alarm.cancel(effects);
         }
     }
@@ -236,7 +236,7 @@ impl Controller {
     ) -> Option<StepOutcome> {
         let Some(container) = &self.container else {
             return match operation {
-                ControllerCall::Prepare => self.unprepared.clone().map(Err),
+                ControllerCall::Prepare => self.unprepared.as_deref().cloned().map(Err),
                 ControllerCall::Start | ControllerCall::Wait => {
                     Some(Err(OperationError::NoSuchContainer(site.container_name(task))))
                 }
@@ -255,7 +255,7 @@ impl Controller {
     /// later operation it is enough that the process runs.
     fn outcome_of_start(&self, container: &Container) -> Option<StepOutcome> {
         match container {
-            Container::Created => self.unstarted.clone().map(Err),
+            Container::Created => self.unstarted.as_deref().cloned().map(Err),
             Container::Restarting { code, .. } if self.start_watched => Some(self.outcome_of_exit(*code)),
             Container::Creating { .. } | Container::Starting { .. } | Container::Restarting { .. } => None,
             Container::Running(process) => {
@@ -277,7 +277,7 @@ impl Controller {
         let owner = Owner { task, site: context.site };
         owner.record_event(ContainerEvent::Pulled, context.effects);
         if wanted {
-            self.unprepared = self.create(owner, context.effects).err();
+            self.unprepared = self.create(owner, context.effects).err().map(Box::new);
         }
     }
 
@@ -297,11 +297,13 @@ impl Controller {
             return self.check_attachments(operation, deadline, owner, context);
         }
         if let AgentTimer::Operation(_) = timer
-            && let Some((_, answer)) =
-                self.registry_awaited.take_if(|(alarm, _)| alarm.is_due(context.effects))
+            && let Some((_, answer)) = self
+                .registry_awaited
+                .take_if(|awaited| awaited.0.is_due(context.effects))
+                .map(|awaited| *awaited)
         {
             if operation == Some(ControllerCall::Prepare) {
-                self.unprepared = self.registry_answered(answer, owner, context).err();
+                self.unprepared = self.registry_answered(answer, owner, context).err().map(Box::new);
             }
             return;
         }
@@ -317,7 +319,7 @@ impl Controller {
             AgentTimer::Engine(_) => match container.engine_done(owner, context.ports, effects) {
                 Ok(true) if operation != Some(ControllerCall::Shutdown) => owner.enable(effects),
                 Ok(_) => {}
-                Err(error) => self.unstarted = Some(error),
+                Err(error) => self.unstarted = Some(Box::new(error)),
             },
             AgentTimer::Exit(_) => {
                 container.exit(owner, effects);
@@ -358,7 +360,7 @@ impl Controller {
         context: &mut Context<'_>,
     ) {
         if operation == Some(ControllerCall::Prepare) {
-            self.unprepared = self.prepare_networks(deadline, owner, context).err();
+            self.unprepared = self.prepare_networks(deadline, owner, context).err().map(Box::new);
         }
     }
 
