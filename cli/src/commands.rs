@@ -19,7 +19,7 @@ pub(crate) mod why;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use scenarios::reporting::{describe, expectations};
-use scenarios::runner::{self, RunObserver, RunOptions, RunOutcome};
+use scenarios::runner::RunOutcome;
 use scenarios::{Scenario, ScenarioOptions};
 
 use crate::arguments::Selection;
@@ -30,10 +30,9 @@ use crate::source::ScenarioSource;
 fn simulate(
     scenario: &Scenario,
     label: &str,
-    options: RunOptions,
-    observer: &mut dyn RunObserver,
+    run: impl FnOnce() -> RunOutcome,
 ) -> Result<RunOutcome, CliError> {
-    catch_unwind(AssertUnwindSafe(|| runner::run(scenario, options, observer))).map_err(|_| {
+    catch_unwind(AssertUnwindSafe(run)).map_err(|_| {
         let run = format!("please report this with the scenario {label} and the seed {}", scenario.seed);
         CliError::Bug { run }
     })

@@ -151,8 +151,9 @@ struct Before {
 
 impl Trial<'_> {
     pub(crate) fn run(&self) -> Outcome {
-        let keep = if self.tells { Keep::Story } else { Keep::Nothing };
+        let keep = if self.tells { Keep::Facts } else { Keep::Nothing };
         let mut cluster = Cluster::new(Arc::clone(&self.setup), self.seed, keep);
+        cluster.omit_learned_backends();
         if !self.setup.timeline.is_empty() {
             cluster.run_for(TO_NOTICE);
         }

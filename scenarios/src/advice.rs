@@ -244,9 +244,9 @@ impl Trial {
     /// service does not get as far as it did there.
     #[must_use]
     pub fn run(&self) -> Option<RunOutcome> {
-        let options = RunOptions { keep: Keep::Story, ..RunOptions::default() };
+        let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
         let mut observer = NoRunObserver;
-        let mut run = ScenarioRun::new(&self.scenario, options, &mut observer);
+        let mut run = ScenarioRun::new(&self.scenario, options, &mut observer).for_story();
         while run.next_slice() {
             if work(run.simulation()) > self.goal.work * WORK_GROWTH {
                 return None;

@@ -137,6 +137,11 @@ impl Cluster {
         Cluster { simulation, recorder, commands, is_checked: false }
     }
 
+    /// Saves memory in large clusters with published services: see [`Recorder::omit_learned_backends`].
+    pub fn omit_learned_backends(&mut self) {
+        Arc::make_mut(&mut self.recorder).omit_learned_backends();
+    }
+
     /// The current virtual time.
     #[must_use]
     pub fn now(&self) -> SimTime {

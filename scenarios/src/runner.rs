@@ -90,6 +90,13 @@ pub fn run(scenario: &Scenario, options: RunOptions, observer: &mut dyn RunObser
     run.finish()
 }
 
+/// Like [`run`], but keeps only the facts that the texts of reports need: see [`Recorder::omit_learned_backends`].
+pub fn run_for_story(scenario: &Scenario, options: RunOptions, observer: &mut dyn RunObserver) -> RunOutcome {
+    let mut run = ScenarioRun::new(scenario, options, observer).for_story();
+    while run.next_slice() {}
+    run.finish()
+}
+
 /// A run in progress, executed in slices.
 pub(crate) struct ScenarioRun<'a> {
     progress: Progress<'a>,
@@ -107,6 +114,12 @@ impl<'a> ScenarioRun<'a> {
         let slice = SimDuration::from_nanos((setup.until.as_nanos() / SLICES).max(1));
         let progress = Progress::new(scenario, setup, scenario.seed, options);
         ScenarioRun { progress, slice, observer }
+    }
+
+    /// Keeps only the facts that the texts of reports need.
+    pub(crate) fn for_story(mut self) -> Self {
+        self.progress.cluster.omit_learned_backends();
+        self
     }
 
     /// Continues by a slice, or to the next stop if that is nearer. Returns false if the run is over.

@@ -83,8 +83,9 @@ fn looking_at_a_run_does_not_change_it() {
 #[test]
 fn a_story_lacks_only_what_nodes_learn_of_the_backends_of_others() {
     let scenario = of_library("availability-tour");
-    let recording = |keep| run(&scenario, RunOptions { keep, ..RunOptions::default() }).recording;
-    let (all, story) = (recording(Keep::Facts), recording(Keep::Story));
+    let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
+    let all = run(&scenario, options.clone()).recording;
+    let story = runner::run_for_story(&scenario, options, &mut NoRunObserver).recording;
     let mut lacking = all.facts.iter().filter(|record| story.fact(record.id).is_none()).peekable();
     assert!(lacking.peek().is_some());
     assert!(

@@ -7,7 +7,7 @@ mod specs;
 pub use specs::{Existence, SpecHistory};
 
 use crate::cluster::View;
-use crate::kernel::{LookupMap, SimTime};
+use crate::kernel::{BitSet, SimTime};
 use crate::metrics::{Measurement, Metrics, ObjectIndex, Origins, Totals};
 use crate::model::{BackendEvent, Fact, FactId, FactRecord};
 use crate::progress::{Clients, ServiceProgress};
@@ -26,9 +26,6 @@ pub enum Keep {
     Nothing,
     /// All facts are kept.
     Facts,
-    /// All facts are kept, except that a node learned of a backend from another one. A large cluster has such a fact
-    /// for each node and replica. No other fact follows from them, and the texts of reports do not mention them.
-    Story,
 }
 
 /// Observes a run from its start.
@@ -37,8 +34,8 @@ pub struct Recorder {
     metrics: Metrics,
     keep: Keep,
     facts: Vec<FactRecord>,
-    /// The kept facts about backends.
-    backends: LookupMap<FactId, ()>,
+    /// The kept facts about backends, if those that follow from them are left out.
+    backends: Option<BitSet>,
     specs: SpecHistory,
     /// Waiting clients, if facts are kept or [`Recorder::follow_clients`] was called.
     clients: Option<Clients>,
@@ -78,7 +75,7 @@ impl Recorder {
             metrics: Metrics::new(objects),
             keep,
             facts: Vec::new(),
-            backends: LookupMap::default(),
+            backends: None,
             specs: SpecHistory::default(),
             clients,
             at_start: None,
@@ -94,6 +91,12 @@ impl Recorder {
     /// Follows waiting clients even if no facts are kept. Call this before the run.
     pub fn follow_clients(&mut self, simulation: &Simulation) {
         self.clients.get_or_insert_with(|| Clients::new(simulation.view().setup()));
+    }
+
+    /// From now on, does not keep the facts that a node learned of a backend from another one. A large cluster has one
+    /// for each node and replica. No other fact follows from them, and the texts of reports do not mention them.
+    pub fn omit_learned_backends(&mut self) {
+        self.backends.get_or_insert_default();
     }
 
     /// The waiting clients, if they are followed.
@@ -126,12 +129,12 @@ impl Recorder {
 
     /// Keeps a fact if it is asked for.
     fn keep(&mut self, record: &FactRecord) {
-        if let (Keep::Story, Fact::Backends { event, .. }) = (self.keep, &record.fact) {
+        if let (Some(backends), Fact::Backends { event, .. }) = (&mut self.backends, &record.fact) {
             // What a node learns from another one follows from what that one has recorded about the same backend.
-            if *event == BackendEvent::Added && self.backends.get(&record.cause).is_some() {
+            if *event == BackendEvent::Added && backends.contains(record.cause.0 as usize) {
                 return;
             }
-            self.backends.insert(record.id, ());
+            backends.insert(record.id.0 as usize);
         }
         let count = self.facts.len();
         if count == self.facts.capacity() && count >= LONG_LIST {

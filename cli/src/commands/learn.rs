@@ -2,7 +2,7 @@
 use std::io::{IsTerminal, Write};
 
 use scenarios::lessons::{Language, Lesson, all, wrapped};
-use scenarios::runner::{NoRunObserver, RunOptions};
+use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions, library};
 use sim_core::record::Keep;
 
@@ -110,7 +110,8 @@ fn story(lesson: &Lesson) -> Result<String, CliError> {
     let scenario = Scenario::parse(text, &lesson.scenario, &ScenarioOptions::default());
     let scenario = scenario.map_err(|errors| CliError::Scenarios(vec![errors]))?;
     let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-    let outcome = simulate(&scenario, &lesson.scenario, options, &mut NoRunObserver)?;
+    let outcome =
+        simulate(&scenario, &lesson.scenario, || runner::run(&scenario, options, &mut NoRunObserver))?;
     let (from, to) = lesson.shows;
     let is_shown = |line: &&str| {
         let second = line.split('.').next().and_then(|second| second.trim().parse::<u64>().ok());

@@ -6,7 +6,7 @@ use reports::{
     metrics_json, open_metrics, page_json, perfetto_json, report_with, run_json_with, trace_header,
     trace_line,
 };
-use scenarios::runner::{RunObserver, RunOptions, RunOutcome};
+use scenarios::runner::{self, RunObserver, RunOptions, RunOutcome};
 use scenarios::{NoSuchTask, Scenario};
 use sim_core::View;
 use sim_core::kernel::SimTime;
@@ -51,9 +51,9 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     observer.write_line(|| trace_header(&info));
     let RunArguments { check, .. } = *arguments;
     let shows_all = check || arguments.report.is_some() || arguments.perfetto.is_some();
-    let keep = if shows_all { Keep::Facts } else { Keep::Story };
-    let options = RunOptions { keep, check, hash_every_second: check, explain };
-    let outcome = simulate(&scenario, &source.label, options, &mut observer)?;
+    let run = if shows_all { runner::run } else { runner::run_for_story };
+    let options = RunOptions { keep: Keep::Facts, check, hash_every_second: check, explain };
+    let outcome = simulate(&scenario, &source.label, || run(&scenario, options, &mut observer))?;
     let simulation = &outcome.simulation;
     let (raft, page) = observer.finish()?;
     let raft = raft.map(|raft| raft.finish(simulation.now(), simulation.view()));

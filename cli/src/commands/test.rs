@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use rayon::iter::{IntoParallelRefIterator, ParallelIterator};
 use reports::{Text, Tone, expectation_lines};
-use scenarios::runner::{NoRunObserver, RunOptions, RunOutcome};
+use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use scenarios::{Scenario, ScenarioOptions};
 
 use super::{expectations, simulate};
@@ -107,7 +107,9 @@ fn run_all(jobs: &[Job], arguments: &TestArguments, pins: &BTreeMap<PathBuf, Pin
 fn run_one(job: &Job, arguments: &TestArguments, pins: &BTreeMap<PathBuf, Pins>) -> Finished {
     let TestArguments { check, .. } = *arguments;
     let options = RunOptions { check, hash_every_second: check, ..RunOptions::default() };
-    let Ok(outcome) = simulate(&job.scenario, &job.label, options, &mut NoRunObserver) else {
+    let Ok(outcome) =
+        simulate(&job.scenario, &job.label, || runner::run(&job.scenario, options, &mut NoRunObserver))
+    else {
         let mut text = heading(job, false);
         text.push(Tone::Bad, "  internal error: an assertion in the simulator failed");
         text.end_line();

@@ -1,6 +1,6 @@
 //! `swarm-sim why`: explains the state of a task, node, service, command or traffic source.
 use reports::{Run, why};
-use scenarios::runner::{NoRunObserver, RunOptions};
+use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::suggest;
 use sim_core::record::Keep;
 
@@ -20,7 +20,7 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
     }
     scenario.setup.until = at;
     let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-    let outcome = simulate(&scenario, &source.label, options, &mut NoRunObserver)?;
+    let outcome = simulate(&scenario, &source.label, || runner::run(&scenario, options, &mut NoRunObserver))?;
     let run = Run {
         scenario: &describe(&scenario, &source.label),
         recording: &outcome.recording,
