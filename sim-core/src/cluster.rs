@@ -162,8 +162,10 @@ impl SimulatedCluster {
                 clients.fire(timer, engine_state, effects)
             });
         }
+        let has_endpoints = self.may_have_endpoints();
         let Host { node, mesh, .. } = self.host_mut(id);
         if let Timer::Agent(AgentTimer::Engine(_)) = timer
+            && has_endpoints
             && let Some(agent) = &mut node.agent
         {
             agent.set_mesh_ports(mesh.open_ports().collect());

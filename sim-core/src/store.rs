@@ -6,6 +6,7 @@
 mod change;
 mod facts;
 mod ports;
+mod slots;
 mod transaction;
 
 pub use change::{Change, ChangeSet, Delta, ObjectChange};
@@ -16,7 +17,8 @@ pub use transaction::{StoreError, Transaction};
 use std::sync::Arc;
 
 use self::ports::PublishedPorts;
-use crate::kernel::{Digest, SortedMap, SortedSet, StateDigest};
+use self::slots::SlotIndex;
+use crate::kernel::{Digest, SortedMap, StateDigest};
 use crate::model::spec::TransportProtocol;
 use crate::model::{
     Cluster, File, FileId, FileKind, Network, NetworkId, Node, NodeId, PagedMap, Service, ServiceId, Slot,
@@ -39,8 +41,7 @@ pub struct Store {
     tasks: PagedMap<TaskId, Arc<Task>>,
     networks: PagedMap<NetworkId, Arc<Network>>,
     files: PagedMap<FileId, Arc<File>>,
-    /// Tasks by service and slot, for the queries of the orchestrators.
-    tasks_of_service: SortedSet<SlotTask>,
+    tasks_of_service: SlotIndex,
     /// The tasks of each node, in id order.
     tasks_of_node: PagedMap<NodeId, Vec<TaskId>>,
     /// Services by name in lower case, because names are unique regardless of case.
@@ -53,25 +54,6 @@ pub struct Store {
     sum: u64,
     /// Hash over the sequence of applied change sets.
     chain: u64,
-}
-
-/// A task in the order of services, then slots, then tasks. As one number, it is quickly compared.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct SlotTask(u128);
-
-impl SlotTask {
-    fn new(service: Option<ServiceId>, slot: Slot, task: TaskId) -> Self {
-        let service = service.map_or(0, |service| u128::from(service.0) + 1);
-        SlotTask(service << 64 | u128::from(slot.0) << 32 | u128::from(task.0))
-    }
-
-    fn of(task: &Task) -> Self {
-        SlotTask::new(task.service, task.slot, task.id)
-    }
-
-    fn task(self) -> TaskId {
-        TaskId(self.0 as u32)
-    }
 }
 
 impl Store {
@@ -150,18 +132,12 @@ impl Store {
 
     /// The tasks of a service, ordered by slot, then by id.
     pub fn tasks_of_service(&self, service: ServiceId) -> impl Iterator<Item = &Arc<Task>> {
-        self.tasks_of_slots(service, Slot(0), Slot(u32::MAX))
+        self.tasks_of_service.of_service(service).map(|task| self.indexed(task))
     }
 
     /// The tasks of one slot of a service, in id order.
     pub fn tasks_of_slot(&self, service: ServiceId, slot: Slot) -> impl Iterator<Item = &Arc<Task>> {
-        self.tasks_of_slots(service, slot, slot)
-    }
-
-    fn tasks_of_slots(&self, service: ServiceId, from: Slot, to: Slot) -> impl Iterator<Item = &Arc<Task>> {
-        let first = SlotTask::new(Some(service), from, TaskId(0));
-        let last = SlotTask::new(Some(service), to, TaskId(u32::MAX));
-        self.tasks_of_service.range(first..=last).map(|place| self.indexed(place.task()))
+        self.tasks_of_service.of_slot(service, slot).map(|task| self.indexed(task))
     }
 
     /// The tasks of a node, in id order.
@@ -251,10 +227,10 @@ impl Store {
         let id = old.as_ref().or(new.as_ref()).expect("a change has an object").id;
         if old.is_none() || new.is_none() {
             if let Some(old) = old {
-                self.tasks_of_service.remove(&SlotTask::of(old));
+                self.tasks_of_service.remove(old);
             }
             if let Some(new) = new {
-                self.tasks_of_service.insert(SlotTask::of(new));
+                self.tasks_of_service.insert(new);
             }
         }
         let (before, after) = (old.as_ref().and_then(|t| t.node), new.as_ref().and_then(|t| t.node));

@@ -125,6 +125,11 @@ impl SimulatedCluster {
         }
     }
 
+    /// False until the first endpoint is published. No node has a load balancer before that.
+    pub(super) fn may_have_endpoints(&self) -> bool {
+        self.gossip_bridge.gossip.is_some() || self.setup.without_gossip
+    }
+
     /// Runs gossip until just before `before`, or until a node learns something new. Returns the time of the latter.
     pub(crate) fn gossip_until(&mut self, before: SimTime) -> Option<SimTime> {
         let GossipBridge { gossip, disturbed, .. } = &mut self.gossip_bridge;
@@ -144,7 +149,7 @@ impl SimulatedCluster {
             let record = |shared: GossipRecord| shared.0;
             let event =
                 RecordEvent { previous: change.previous.map(record), current: change.current.map(record) };
-            let mesh = &mut self.hosts.get_mut(host).expect("peers run on hosts").mesh;
+            let mesh = &mut *self.hosts.get_mut(host).expect("peers run on hosts").mesh;
             if event.current.is_some() || !self.setup.sabotage.is(Defect::KeepBackends) {
                 mesh.handle(&event);
             }

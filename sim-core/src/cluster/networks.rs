@@ -12,7 +12,7 @@ impl SimulatedCluster {
             if matches!(order, NetworkOrder::LeaveSwarm) {
                 self.departing.push((id, because));
             }
-            let mesh = &mut self.host_mut(id).mesh;
+            let mesh = &mut *self.host_mut(id).mesh;
             carry_out(mesh, id, order);
             let (changes, backends) = (mesh.take_changes(), mesh.take_backend_changes());
             self.update_traffic(id, because, &backends);

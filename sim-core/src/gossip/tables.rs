@@ -310,7 +310,7 @@ impl<V: Payload> Tables<V> {
                     joined.tombstones.get(&record.id).map_or(0, |expires| expires.since(now).as_secs());
                 TableEvent { record: Arc::clone(record), residual: SimDuration::from_secs(left) }
             }));
-            events[first..].sort_by_key(|event| event.record.key);
+            events[first..].sort_by_cached_key(|event| event.record.key);
         }
         events
     }

@@ -6,11 +6,11 @@ use super::history::History;
 use super::ids::IdSource;
 use super::outages::Outages;
 use super::{Event, Generations, LogId, NetworkOrder, RpcMessage, Timer};
-use crate::kernel::SimTime;
 use crate::kernel::queue::{EventQueue, TimerId};
 use crate::kernel::trace::LogPlace;
+use crate::kernel::{SimTime, SortedMap};
 use crate::model::setup::Registries;
-use crate::model::{Explanations, Fact, FactId, HostId, PortConfig, TaskId};
+use crate::model::{Explanations, Fact, FactId, HostId, PortConfig, TaskId, TaskState, TaskStatus};
 use crate::store::ChangeSet;
 
 /// All that a component can do to the world outside it: record facts, set timers and send messages. Facts and timers
@@ -39,6 +39,8 @@ pub(crate) struct Effects {
     orders: Vec<(HostId, FactId, NetworkOrder)>,
     /// The ports of the latest endpoint.
     ports: Arc<[PortConfig]>,
+    /// The latest status of a task in each state.
+    statuses: SortedMap<TaskState, Arc<TaskStatus>>,
 }
 
 impl Effects {
@@ -61,6 +63,7 @@ impl Effects {
             outbox: Vec::new(),
             orders: Vec::new(),
             ports: Arc::from([]),
+            statuses: SortedMap::new(),
         };
         effects.fact(Fact::Start);
         effects
@@ -129,6 +132,15 @@ impl Effects {
             self.ports = ports.into();
         }
         Arc::clone(&self.ports)
+    }
+
+    /// The status of a task. Tasks that were assigned together take each step at the same instant, and share one.
+    pub(crate) fn status(&mut self, status: TaskStatus) -> Arc<TaskStatus> {
+        let latest = self.statuses.entry(status.state).or_default();
+        if **latest != status {
+            *latest = Arc::new(status);
+        }
+        Arc::clone(latest)
     }
 
     /// Records the changes of a committed entry, unless another manager has applied it before. Returns, for each

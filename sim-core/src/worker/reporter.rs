@@ -72,16 +72,10 @@ impl Reporter {
     }
 
     /// Queues a status. It replaces a pending one, unless its state is lower.
-    pub(super) fn report(&mut self, task: TaskId, status: &TaskStatus, cause: FactId) {
-        match self.pending.get_mut(&task) {
-            Some(pending) if pending.status.state > status.state => {}
-            Some(pending) => {
-                Arc::make_mut(&mut pending.status).clone_from(status);
-                pending.cause = cause;
-            }
-            None => {
-                self.pending.insert(task, StatusReport { status: Arc::new(status.clone()), cause });
-            }
+    pub(super) fn report(&mut self, task: TaskId, status: &Arc<TaskStatus>, cause: FactId) {
+        let older = self.pending.get(&task).filter(|pending| pending.status.state > status.state);
+        if older.is_none() {
+            self.pending.insert(task, StatusReport { status: Arc::clone(status), cause });
         }
     }
 

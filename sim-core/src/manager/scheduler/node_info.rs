@@ -48,7 +48,9 @@ pub(super) struct TrackedTask {
 impl TrackedTask {
     fn of(task: &Task) -> Self {
         let reserved = reservations(task);
-        let holds_any = reserved.is_some() || !task.assigned_generic.is_empty();
+        let holds_any = reserved
+            .is_some_and(|reserved| (reserved.memory_bytes, reserved.nano_cpus) != (0, 0))
+            || !task.assigned_generic.is_empty();
         let held = holds_any.then(|| {
             Box::new(Resources {
                 memory_bytes: reserved.map_or(0, |reserved| reserved.memory_bytes),

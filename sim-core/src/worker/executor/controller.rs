@@ -36,8 +36,8 @@ pub(super) struct Controller {
     /// The delay before the stop signal, if one is running.
     pause: Option<Alarm>,
     /// Set while the preparation waits for addresses of the node: the next check and the deadline.
-    #[digest(value = attachments_awaited.map(|(poll, _)| poll))]
-    attachments_awaited: Option<(Alarm, SimTime)>,
+    #[digest(value = attachments_awaited.as_ref().map(|awaited| awaited.0))]
+    attachments_awaited: Option<Box<(Alarm, SimTime)>>,
     /// Set while the preparation waits for a registry that is slow or away: when it ends, and the answer.
     #[digest(items = registry_awaited.iter().map(|awaited| awaited.0))]
     registry_awaited: Option<Box<(Alarm, RegistryAnswer)>>,
@@ -109,7 +109,7 @@ impl Controller {
         }
         let timer = AgentTimer::Operation(owner.task.id);
         let poll = Alarm::set(timer, now + ATTACHMENTS_POLL, context.effects);
-        self.attachments_awaited = Some((poll, deadline));
+        self.attachments_awaited = Some(Box::new((poll, deadline)));
         Ok(())
     }
 
@@ -194,7 +194,7 @@ impl Controller {
 
     /// Stops waiting for addresses of the node. False if the preparation was not waiting.
     pub(super) fn stop_awaiting_attachments(&mut self, effects: &mut Effects) -> bool {
-        let awaited = self.attachments_awaited.take();
+        let awaited = self.attachments_awaited.take().map(|awaited| *awaited);
         if let Some((poll, _)) = awaited {
             poll.cancel(effects);
         }
@@ -291,8 +291,10 @@ impl Controller {
     ) {
         let owner = Owner { task, site: context.site };
         if let AgentTimer::Operation(_) = timer
-            && let Some((_, deadline)) =
-                self.attachments_awaited.take_if(|(poll, _)| poll.is_due(context.effects))
+            && let Some((_, deadline)) = self
+                .attachments_awaited
+                .take_if(|awaited| awaited.0.is_due(context.effects))
+                .map(|awaited| *awaited)
         {
             return self.check_attachments(operation, deadline, owner, context);
         }

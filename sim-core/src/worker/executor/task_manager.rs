@@ -28,7 +28,7 @@ pub(super) struct TaskManager {
     #[digest(value = (task.meta.version, task.desired_state as u32))]
     task: Arc<Task>,
     #[digest(debug)]
-    status: TaskStatus,
+    status: Arc<TaskStatus>,
     /// The fact that caused the status.
     cause: FactId,
     activity: Activity,
@@ -54,16 +54,27 @@ enum Activity {
     LeftBehind,
 }
 
+/// The status starts as the one in the task. The agent does not keep when and by which manager it was applied.
+fn first_status(task: &Task) -> TaskStatus {
+    TaskStatus { applied_at: None, applied_by: None, ..task.status.clone() }
+}
+
 impl TaskManager {
     /// Accepts a new task and reports that, or rejects it if its mounts are invalid.
     pub(super) fn accept(task: Arc<Task>, context: &mut Context<'_>) -> Self {
-        let mut manager = TaskManager::new(task, Activity::Paused, Controller::default(), context.effects);
-        match invalid_mount(&mounts_of(&manager.task, context.site)) {
-            Some(error) if manager.status.state < TaskState::Starting => {
-                transition::refuse(&mut manager.status, error);
-            }
-            Some(_) | None => transition::accept(&mut manager.status),
+        let mut status = first_status(&task);
+        match invalid_mount(&mounts_of(&task, context.site)) {
+            Some(error) if status.state < TaskState::Starting => transition::refuse(&mut status, error),
+            Some(_) | None => transition::accept(&mut status),
         }
+        let (status, cause) = (context.effects.status(status), context.effects.cause());
+        let manager = TaskManager {
+            task,
+            status,
+            cause,
+            activity: Activity::Paused,
+            controller: Controller::default(),
+        };
         manager.report(context.reporter);
         manager
     }
@@ -84,13 +95,8 @@ impl TaskManager {
     ) -> Self {
         assert_eq!(task.status.state, TaskState::Running, "a task is running at the start");
         let controller = Controller::at_start(Owner { task: &task, site }, ports, effects);
-        TaskManager::new(task, Activity::Busy(ControllerCall::Wait), controller, effects)
-    }
-
-    /// The status starts as the one in the task. The agent does not keep when and by which manager it was applied.
-    fn new(task: Arc<Task>, activity: Activity, controller: Controller, effects: &Effects) -> Self {
-        let status = TaskStatus { applied_at: None, applied_by: None, ..task.status.clone() };
-        TaskManager { task, status, cause: effects.cause(), activity, controller }
+        let (status, cause) = (effects.status(first_status(&task)), effects.cause());
+        TaskManager { task, status, cause, activity: Activity::Busy(ControllerCall::Wait), controller }
     }
 
     /// True while the task is assigned to this node.
@@ -208,8 +214,9 @@ impl TaskManager {
             match transition::next(self.status.state, self.task.desired_state) {
                 Next::Pause => return self.activity = Activity::Paused,
                 Next::Become(state, message) => {
-                    transition::advance(&mut self.status, (state, message), context.effects.now());
-                    self.changed(context);
+                    let mut status = TaskStatus::clone(&self.status);
+                    transition::advance(&mut status, (state, message), context.effects.now());
+                    self.set_status(status, context);
                 }
                 Next::Operate(operation) => {
                     self.activity = Activity::Busy(operation);
@@ -255,21 +262,23 @@ impl TaskManager {
         if let Some(end) = self.controller.end().filter(|_| operation != ControllerCall::Shutdown) {
             context.effects.set_cause(end);
         }
+        let mut status = TaskStatus::clone(&self.status);
         match outcome {
-            Ok(()) => transition::advance(&mut self.status, operation.success(), now),
-            Err(error) => transition::fail(&mut self.status, error.to_string().into(), now),
+            Ok(()) => transition::advance(&mut status, operation.success(), now),
+            Err(error) => transition::fail(&mut status, error.to_string().into(), now),
         }
-        if self.status.state.is_terminal() {
-            self.status.exit_code = self.controller.exit_code();
+        if status.state.is_terminal() {
+            status.exit_code = self.controller.exit_code();
         }
-        self.changed(context);
+        self.set_status(status, context);
     }
 
-    fn changed(&mut self, context: &mut Context<'_>) {
+    fn set_status(&mut self, mut status: TaskStatus, context: &mut Context<'_>) {
         self.cause = context.effects.cause();
-        let has_ports = self.has_process() && !self.status.state.is_terminal();
+        let has_ports = self.has_process() && !status.state.is_terminal();
         let bound = if has_ports { context.ports.of(self.task.id) } else { &[] };
-        self.status.ports = bound.to_vec();
+        status.ports = bound.to_vec();
+        self.status = context.effects.status(status);
         self.report(context.reporter);
     }
 
