@@ -130,6 +130,12 @@ impl SimulatedCluster {
         self.gossip_bridge.gossip.is_some() || self.setup.without_gossip
     }
 
+    /// From now on, gossip sends every packet and probe.
+    #[cfg(test)]
+    pub(crate) fn leave_no_gossip_out(&mut self) {
+        self.gossip_bridge.gossip.as_mut().expect("gossip runs").leave_nothing_out();
+    }
+
     /// Runs gossip until just before `before`, or until a node learns something new. Returns the time of the latter.
     pub(crate) fn gossip_until(&mut self, before: SimTime) -> Option<SimTime> {
         let GossipBridge { gossip, disturbed, .. } = &mut self.gossip_bridge;

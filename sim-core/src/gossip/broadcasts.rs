@@ -242,7 +242,8 @@ mod tests {
     #[test]
     fn a_newer_message_replaces_an_older_one_and_short_ones_fill_the_packet() {
         let mut queue = Broadcasts::new();
-        queue.push(1, 48, "old");
+        queue.push_first(1, 48, "old");
+        assert!(queue.contains(1) && !queue.contains(2));
         queue.push(1, 40, "new");
         queue.push(2, 90, "long");
         queue.push(3, 10, "short");

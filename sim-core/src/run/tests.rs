@@ -8,13 +8,13 @@ use super::*;
 use crate::kernel::Ppm;
 use crate::model::command::{ClientWait, DockerCommand, ServiceCommand, ServiceCreate};
 use crate::model::setup::{ClientCommand, HostSetup, LinkSetup, SwarmPart};
-use crate::model::{CommandId, Fault, Place, ServiceSpec, ZoneId};
+use crate::model::{CommandId, EndpointSpec, Fault, Place, PortConfig, ServiceSpec, ZoneId};
 
 const MANAGERS: u32 = 5;
 const HOSTS: u32 = 8;
 
 /// Five managers and three workers in two zones, with a service and faults. Each fault has a time in seconds.
-fn disturbed_cluster(faults: &[(u64, Fault)]) -> Setup {
+fn disturbed_cluster(spec: ServiceSpec, faults: &[(u64, Fault)]) -> Setup {
     let mut setup = Setup { until: SimTime::from_secs(7_200), ..Setup::default() };
     let zones = [ZoneId(0), ZoneId(1)];
     for zone in zones {
@@ -33,7 +33,6 @@ fn disturbed_cluster(faults: &[(u64, Fault)]) -> Setup {
         host.part = if number < MANAGERS { SwarmPart::Manager } else { SwarmPart::Worker };
         setup.hosts.insert(HostId(number), host);
     }
-    let spec = ServiceSpec::replicated("web", "app", 10);
     let create = ServiceCreate { spec, networks: Vec::new(), wait: ClientWait::Detach, resolve_image: true };
     let command = Arc::new(DockerCommand::Service(ServiceCommand::Create(Box::new(create))));
     let commands = vec![ClientCommand { id: CommandId(0), line: "service create".into(), command }];
@@ -75,7 +74,7 @@ proptest! {
         seed: u64,
         faults in vec((0_u64..7_200, any_fault()), 0..5),
     ) {
-        let setup = Arc::new(disturbed_cluster(&faults));
+        let setup = Arc::new(disturbed_cluster(ServiceSpec::replicated("web", "app", 10), &faults));
         let run = |looks_ahead: bool| {
             let mut simulation = Simulation::new(Arc::clone(&setup), seed);
             if !looks_ahead {
@@ -85,6 +84,27 @@ proptest! {
                 simulation.run_until(SimTime::from_secs(end), &mut NoObserver);
                 (simulation.trace_hash(), simulation.state_hash(), simulation.events())
             })
+        };
+        prop_assert_eq!(run(true), run(false));
+    }
+
+    #[test]
+    fn gossip_rounds_and_probes_without_news_can_be_left_out(
+        seed: u64,
+        faults in vec((606_u64..900, any_fault()), 0..5),
+    ) {
+        let ports = vec![PortConfig { published_port: 8080, target_port: 80, ..PortConfig::default() }];
+        let endpoint = Some(EndpointSpec { ports, ..EndpointSpec::default() });
+        let spec = ServiceSpec { endpoint, ..ServiceSpec::replicated("web", "app", 10) };
+        let setup = Arc::new(disturbed_cluster(spec, &faults));
+        let run = |leaves_out: bool| {
+            let mut simulation = Simulation::new(Arc::clone(&setup), seed);
+            simulation.run_until(SimTime::from_secs(605), &mut NoObserver);
+            if !leaves_out {
+                simulation.cluster.leave_no_gossip_out();
+            }
+            simulation.run_until(SimTime::from_secs(1_200), &mut NoObserver);
+            simulation.trace_hash()
         };
         prop_assert_eq!(run(true), run(false));
     }

@@ -13,6 +13,7 @@ enum Change {
     PopFirst,
     SplitOff(u16),
     KeepOdd,
+    DrainAndRefill,
 }
 
 fn changes() -> impl Strategy<Value = Change> {
@@ -23,6 +24,7 @@ fn changes() -> impl Strategy<Value = Change> {
         1 => Just(Change::PopFirst),
         1 => (0..600_u16).prop_map(Change::SplitOff),
         1 => Just(Change::KeepOdd),
+        1 => Just(Change::DrainAndRefill),
     ]
 }
 
@@ -46,9 +48,14 @@ proptest! {
                 Change::PopFirst => prop_assert_eq!(map.pop_first(), model.pop_first()),
                 Change::SplitOff(key) => {
                     let (mut behind, expected) = (map.split_off(&key), model.split_off(&key));
-                    prop_assert!(behind.iter().eq(&expected));
+                    prop_assert!(behind.iter().eq(&expected) && behind.len() == expected.len());
                     map.append(&mut behind);
                     model.extend(expected);
+                }
+                Change::DrainAndRefill => {
+                    let entries: Vec<_> = map.drain().collect();
+                    prop_assert!(map.is_empty() && entries.iter().copied().eq(model.clone()));
+                    map.extend(entries);
                 }
                 Change::KeepOdd => {
                     map.retain(|key, _| key % 2 == 1);

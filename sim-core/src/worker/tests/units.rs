@@ -81,7 +81,7 @@ fn final_status_is_never_lost_and_arrives_in_order() {
         if let Some(state) = STATES.get(next[task]) {
             next[task] += 1;
             let status = TaskStatus { state: *state, ..TaskStatus::default() };
-            reporter.report(TaskId(task as u32), &status, FactId(0));
+            reporter.report(TaskId(task as u32), &status.into(), FactId(0));
         }
         opening += 1;
         let opening = CallId { caller: Component::Client, number: opening / 10 };
