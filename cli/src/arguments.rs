@@ -29,6 +29,8 @@ pub(crate) struct Arguments {
     pub(crate) command: CliCommand,
 }
 
+// Only the arguments of the typed command are built. They are added last, so a doc comment on one of their structs would
+// replace the description of the command.
 #[derive(Debug, Subcommand)]
 #[command(defer = true)]
 pub(crate) enum CliCommand {
@@ -67,7 +69,7 @@ pub(crate) enum CliCommand {
     Conform(ConformArguments),
 }
 
-/// The scenario to run, and changes to it.
+// The scenario to run, and changes to it.
 #[derive(Args, Debug)]
 pub(crate) struct Selection {
     /// Scenario file, name of a scenario in the library, or - for standard input

@@ -33,7 +33,7 @@ pub(crate) struct ServeArguments {
     pub(crate) tls: TlsArguments,
 }
 
-/// The flags that docker's own daemon has for TLS.
+// The flags that docker's own daemon has for TLS.
 #[derive(Args, Debug)]
 pub(crate) struct TlsArguments {
     /// Encrypt connections to the port
