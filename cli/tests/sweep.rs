@@ -346,3 +346,17 @@ fn a_parameter_that_changes_nothing_is_named() {
     assert!(ran.stdout.contains("\nunused makes no difference: "), "{}", ran.stdout);
     assert!(!ran.stdout.contains("tasks makes no difference"), "{}", ran.stdout);
 }
+
+#[test]
+fn two_managers_are_never_the_best() {
+    let folder = folder("sweep-managers");
+    let answer = |name| run(&folder, &["sweep", name, "--seeds", "0..10", "--vary", "managers=2,3"]).stdout;
+    let wished = answer("enough-managers");
+    assert!(
+        wished.contains("Best:  managers=3: 100 %") && wished.contains("Worst: managers=2: 0 %"),
+        "{wished}"
+    );
+    // This one shows what goes wrong with two, and passes only then.
+    let feared = answer("how-many-managers");
+    assert!(feared.contains("expects something to go wrong") && !feared.contains("Best"), "{feared}");
+}

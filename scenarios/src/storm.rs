@@ -10,6 +10,7 @@ mod fault_generator;
 mod minimise;
 mod plan;
 mod storm_observer;
+mod waiver;
 
 use std::any::Any;
 use std::collections::BTreeSet;
@@ -24,6 +25,7 @@ pub use self::excuse::Excuse;
 use self::plan::Expected;
 pub use self::plan::{CONVERGENCE_BOUND, StormPlan};
 use self::storm_observer::{StormObserver, no_node_accepts_tasks};
+pub use self::waiver::Waiver;
 pub use crate::compat::storm::*;
 use crate::runner::{Judgement, RunOptions, RunOutcome, ScenarioRun, Verdict};
 use crate::{Scenario, ScenarioOptions};
@@ -74,6 +76,18 @@ pub struct StormOutcome {
     pub excuses: BTreeSet<Excuse>,
 }
 
+/// How a storm ended, and what was checked.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct StormReport {
+    /// How it ended.
+    pub outcome: StormOutcome,
+    /// Why some checks did not apply.
+    pub waivers: BTreeSet<Waiver>,
+    /// The hash of its trace, as far as it ran.
+    pub trace_hash: u64,
+}
+
 /// Generates the storm of a seed and runs it. Returns it if it fails.
 #[must_use]
 pub fn run(seed: u64, minutes: u32, sabotage: Sabotage) -> Option<StormFailure> {
@@ -83,10 +97,16 @@ pub fn run(seed: u64, minutes: u32, sabotage: Sabotage) -> Option<StormFailure> 
 /// Generates the storm of a seed and runs it.
 #[must_use]
 pub fn outcome(seed: u64, minutes: u32, sabotage: Sabotage) -> StormOutcome {
+    report(seed, minutes, sabotage).outcome
+}
+
+/// Like [`outcome`], and says what was checked.
+#[must_use]
+pub fn report(seed: u64, minutes: u32, sabotage: Sabotage) -> StormReport {
     let plan = StormPlan::drawn(seed, minutes);
-    let Observed { findings, excuses } = observe(&plan, sabotage, |_| true);
+    let Observed { findings, excuses, waivers, trace_hash } = observe(&plan, sabotage, |_| true);
     let failure = findings.into_iter().next().map(|finding| StormFailure { finding, plan });
-    StormOutcome { failure, excuses }
+    StormReport { outcome: StormOutcome { failure, excuses }, waivers, trace_hash }
 }
 
 impl StormFailure {
@@ -115,6 +135,8 @@ pub fn findings_until(plan: &StormPlan, invariant: &str, sabotage: Sabotage) -> 
 struct Observed {
     findings: Vec<Finding>,
     excuses: BTreeSet<Excuse>,
+    waivers: BTreeSet<Waiver>,
+    trace_hash: u64,
 }
 
 /// Runs a storm to its end, to a violation for which `is_enough` holds, or to a failed assertion.
@@ -135,7 +157,7 @@ fn observe(plan: &StormPlan, sabotage: Sabotage, is_enough: impl Fn(&Violation) 
         findings.push(Finding::assertion(payload.as_ref(), running.simulation().now()));
     }
     if !findings.is_empty() {
-        return Observed { findings, excuses: BTreeSet::new() };
+        return Observed { findings, trace_hash: running.simulation().trace_hash(), ..Observed::default() };
     }
     let outcome = running.finish();
     let observed = judge(plan, &outcome, &observer);
@@ -154,7 +176,9 @@ fn judge(plan: &StormPlan, outcome: &RunOutcome, observer: &StormObserver) -> Ob
     let all_ready = ready == plan.hosts().len() as u64 + misreported.ghosts;
     let nowhere_to_run = misreported.down + misreported.old > 0 && no_node_accepts_tasks(view);
     let gave_up = view.setup().hosts.iter().any(|(host, _)| view.considers_itself_gone(host));
-    let mut observed = Observed::default();
+    let mut observed = Observed { trace_hash: outcome.simulation.trace_hash(), ..Observed::default() };
+    observed.waivers.extend(observer.has_lost_log.then_some(Waiver::LostLog));
+    observed.waivers.extend(plan.falls_apart.then_some(Waiver::Split));
     for (expected, judged) in Expected::ALL.into_iter().zip(&outcome.judgements) {
         let has_failed = judged.verdict == Verdict::Failed;
         match expected {

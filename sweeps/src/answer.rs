@@ -36,6 +36,11 @@ impl Summary {
         if self.cells.len() == 1 {
             return plain(verdict);
         }
+        if self.expects_trouble && !pass_alike(best, worst) {
+            return plain(format!(
+                "{verdict}\nThe combinations cannot be ranked: the scenario expects something to go wrong, so those that pass may be the worse ones."
+            ));
+        }
         let notices = |cell: &Cell| cell.figures.contains_key("time_to_detect_seconds");
         let is_tie = best.passed.part.total_cmp(&worst.passed.part).is_eq();
         if is_tie && self.cells.iter().any(notices) && !self.cells.iter().all(notices) {

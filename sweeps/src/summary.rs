@@ -7,6 +7,7 @@ use crate::rows::{Row, quoted};
 use crate::statistics::{Share, Spread};
 use crate::sweep::Sweep;
 use crate::table::{Table, figure, named, percent};
+use crate::trouble::expects_trouble;
 
 /// Figures that matter to the users of a cluster, the most important first. A table shows the first few that vary.
 pub(crate) const HARMS: [&str; 7] = [
@@ -48,6 +49,8 @@ pub struct Summary {
     is_stack: bool,
     /// True if tasks go to the same nodes with every seed.
     places_alike: bool,
+    /// True if the scenario expects something to go wrong.
+    pub(crate) expects_trouble: bool,
     /// The varied parameters whose values make no difference in any run.
     without_effect: Vec<String>,
     /// One for each combination of values.
@@ -67,11 +70,21 @@ impl Summary {
             Some(Cell::new(values, groups.get(&key)?))
         };
         let cells = sweep.cells().into_iter().filter_map(cell).collect();
-        let places_alike = sweep.places_alike();
+        let scenario = sweep.first_scenario();
+        let places_alike = scenario.as_ref().is_some_and(|scenario| sweep.places_alike(scenario));
+        let expects_trouble =
+            scenario.is_some_and(|scenario| scenario.expectations.iter().any(expects_trouble));
         let varied = sweep.vary.iter().filter(|varied| varied.values.len() > 1);
         let idle = varied.filter(|varied| has_no_effect(&varied.name, rows));
         let without_effect = idle.map(|varied| varied.name.clone()).collect();
-        Summary { label: sweep.label.clone(), is_stack: sweep.is_stack, places_alike, without_effect, cells }
+        Summary {
+            label: sweep.label.clone(),
+            is_stack: sweep.is_stack,
+            places_alike,
+            expects_trouble,
+            without_effect,
+            cells,
+        }
     }
 
     /// The answer in one sentence, a table of the cells, and how to repeat the worst runs.

@@ -8,8 +8,9 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use rayon::iter::{ParallelBridge, ParallelIterator};
 use scenarios::runner::families;
-use scenarios::{Scenario, ScenarioErrors, ScenarioOptions};
+use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, storm};
 use serde::{Deserialize, Serialize};
+use sim_core::model::Sabotage;
 use sim_core::model::setup::Ties;
 use stacks::{Client, FileError};
 
@@ -63,6 +64,9 @@ pub struct Sweep {
     pub vary: Vec<Varied>,
     /// The first seed, and the one behind the last.
     seeds: (u64, u64),
+    /// The minutes of faults, if each seed has its own storm instead of the scenario.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    storm_minutes: Option<u32>,
 }
 
 /// Why a sweep cannot run.
@@ -98,12 +102,7 @@ impl Sweep {
         seeds: Range<u64>,
     ) -> Result<Self, SweepError> {
         let refused = |problem: String, help: &str| Err(SweepError::Refused(problem, help.to_owned()));
-        if seeds.is_empty() {
-            return refused(
-                "there are no seeds".to_owned(),
-                "write the first one and the one behind the last: 0..100",
-            );
-        }
+        check_seeds(&seeds)?;
         let count = vary.iter().try_fold(1_usize, |count, one| count.checked_mul(one.values.len()));
         if count.is_none_or(|count| count > CELLS_MAX) {
             return refused(format!("there are more than {CELLS_MAX} combinations"), "vary fewer values");
@@ -131,6 +130,7 @@ impl Sweep {
             variables: BTreeMap::new(),
             vary,
             seeds: (seeds.start, seeds.end),
+            storm_minutes: None,
         };
         sweep.parse(&noting)?;
         let read = read.into_inner();
@@ -138,6 +138,32 @@ impl Sweep {
         let variables = named(&client.variables, texts);
         let files = read.iter().map(|(path, content)| (path.clone(), BASE64_STANDARD.encode(content)));
         Ok(Sweep { files: files.collect(), variables, ..sweep })
+    }
+
+    /// The storms of these seeds, each with this many virtual minutes of faults. See [`Row::of_storm`] for their rows.
+    ///
+    /// # Errors
+    /// If there are no seeds.
+    pub fn of_storms(minutes: u32, seeds: Range<u64>) -> Result<Self, SweepError> {
+        check_seeds(&seeds)?;
+        Ok(Sweep {
+            format: FORMAT,
+            label: "storms".to_owned(),
+            is_stack: false,
+            scenario: String::new(),
+            folder: String::new(),
+            files: BTreeMap::new(),
+            variables: BTreeMap::new(),
+            vary: Vec::new(),
+            seeds: (seeds.start, seeds.end),
+            storm_minutes: Some(minutes),
+        })
+    }
+
+    /// The minutes of faults, if this is a sweep of storms.
+    #[must_use]
+    pub fn storm_minutes(&self) -> Option<u32> {
+        self.storm_minutes
     }
 
     /// Reads a sweep from JSON.
@@ -152,6 +178,7 @@ impl Sweep {
         if sweep.format != FORMAT {
             return Err(refused(format!("format {} of sweeps is not known", sweep.format)));
         }
+        check_seeds(&sweep.seeds())?;
         Ok(sweep)
     }
 
@@ -195,7 +222,7 @@ impl Sweep {
     /// The scenario of each cell.
     ///
     /// # Errors
-    /// If one of them is wrong, which [`Sweep::new`] has excluded.
+    /// If one of them is wrong, which [`Sweep::new`] has excluded, or if this is a sweep of storms.
     pub fn scenarios(&self) -> Result<Vec<Scenario>, SweepError> {
         let files = |path: &str| {
             let content = self.files.get(path).ok_or(FileError::NotFound)?;
@@ -205,16 +232,18 @@ impl Sweep {
         self.parse(&client)
     }
 
-    /// True if tasks go to the same nodes with every seed, and there are several.
-    pub(crate) fn places_alike(&self) -> bool {
+    /// The scenario of the first cell.
+    pub(crate) fn first_scenario(&self) -> Option<Scenario> {
         let first = |one: &Varied| Varied { name: one.name.clone(), values: one.values[..1].to_vec() };
         let one_cell = Sweep { vary: self.vary.iter().map(first).collect(), ..self.clone() };
+        one_cell.scenarios().ok()?.pop()
+    }
+
+    /// True if the tasks of a scenario go to the same nodes with every seed, and there are several.
+    pub(crate) fn places_alike(&self, scenario: &Scenario) -> bool {
         let is_varied = self.vary.iter().any(|one| one.name == "settings.ties");
-        let is_alike = |scenario: &Scenario| {
-            scenario.setup.settings.ties == Ties::ById && !scenario.setup.timeline.is_empty()
-        };
-        let scenarios = one_cell.scenarios().unwrap_or_default();
-        !is_varied && self.seeds().count() > 1 && scenarios.first().is_some_and(is_alike)
+        let is_alike = scenario.setup.settings.ties == Ties::ById && !scenario.setup.timeline.is_empty();
+        !is_varied && self.seeds().count() > 1 && is_alike
     }
 
     fn parse(&self, client: &Client<'_>) -> Result<Vec<Scenario>, SweepError> {
@@ -236,20 +265,34 @@ impl Sweep {
     /// of each seed as soon as those of all earlier seeds are done.
     ///
     /// # Errors
-    /// As for [`Sweep::scenarios`].
+    /// If the scenario of a cell is wrong.
     pub fn run(&self, done: &mut (dyn FnMut(Vec<Row>) + Send)) -> Result<(), SweepError> {
+        if let Some(minutes) = self.storm_minutes {
+            self.run_seeds(done, |seed| {
+                vec![Row::of_storm(seed, &storm::report(seed, minutes, Sabotage::default()))]
+            });
+            return Ok(());
+        }
         let scenarios = self.scenarios()?;
         let families = families(&scenarios);
         let cells = self.cells();
-        let waiting = std::sync::Mutex::new((self.seeds.0, BTreeMap::new(), done));
-        self.seeds().par_bridge().for_each(|seed| {
+        self.run_seeds(done, |seed| {
             let mut rows: Vec<Option<Row>> = cells.iter().map(|_| None).collect();
             for family in &families {
                 family.run(seed, &mut |place, outcome| {
                     rows[place] = Some(Row::new(seed, &cells[place], outcome));
                 });
             }
-            let rows: Vec<Row> = rows.into_iter().flatten().collect();
+            rows.into_iter().flatten().collect()
+        });
+        Ok(())
+    }
+
+    /// Runs all seeds in parallel, and passes their rows on in order.
+    fn run_seeds(&self, done: &mut (dyn FnMut(Vec<Row>) + Send), run: impl Fn(u64) -> Vec<Row> + Sync) {
+        let waiting = std::sync::Mutex::new((self.seeds.0, BTreeMap::new(), done));
+        self.seeds().par_bridge().for_each(|seed| {
+            let rows = run(seed);
             let mut waiting = waiting.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
             let (next, early, done) = &mut *waiting;
             early.insert(seed, rows);
@@ -258,8 +301,15 @@ impl Sweep {
                 *next += 1;
             }
         });
-        Ok(())
     }
+}
+
+fn check_seeds(seeds: &Range<u64>) -> Result<(), SweepError> {
+    if seeds.is_empty() {
+        let help = "write the first one and the one behind the last: 0..100";
+        return Err(SweepError::Refused("there are no seeds".to_owned(), help.to_owned()));
+    }
+    Ok(())
 }
 
 /// The variables that these texts name, and HOME, which paths may need. The others stay here: they may be secret.

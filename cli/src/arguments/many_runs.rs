@@ -17,6 +17,13 @@ pub(crate) struct SweepArguments {
     /// The file is a stack file: sweep its first deployment
     #[arg(long)]
     pub(crate) stack: bool,
+    /// Run the storm of each seed instead of a scenario, as `swarm-sim storm` does
+    #[arg(long, conflicts_with_all = ["file", "stack", "vary", "shard", "merge"])]
+    pub(crate) storms: bool,
+    /// Virtual minutes of faults per storm
+    #[arg(long, value_name = "N", default_value_t = 60, value_parser = whole_number(1, 10_000_u32))]
+    #[arg(requires = "storms", conflicts_with_all = ["file", "shard", "merge"])]
+    pub(crate) minutes: u32,
     /// Run each combination with these seeds; 0..100 means a hundred seeds, 0 to 99
     #[arg(long, value_name = "A..B", value_parser = seed_range, default_value = "0..100")]
     pub(crate) seeds: Range<u64>,

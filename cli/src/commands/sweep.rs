@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use reports::counted;
 use sweeps::{Row, Summary, Sweep, SweepError, arrow, csv, distribution, heat_map, parquet};
 
-use super::new;
+use super::{new, storm};
 use crate::arguments::SweepArguments;
 use crate::failure::CliError;
 use crate::files::{remove, write};
@@ -15,6 +15,9 @@ use crate::{ExitStatus, output, parallel, progress};
 
 const SWEEP: &str = "sweep.json";
 const RUNS: &str = "runs.jsonl";
+const SUMMARY: &str = "summary.csv";
+const DISTRIBUTION: &str = "distribution.svg";
+const HEAT_MAP: &str = "heat-map.svg";
 
 pub(crate) fn run(arguments: &SweepArguments) -> Result<ExitStatus, CliError> {
     let SweepArguments { plan, shard, merge, jobs, .. } = arguments;
@@ -24,13 +27,7 @@ pub(crate) fn run(arguments: &SweepArguments) -> Result<ExitStatus, CliError> {
     if let Some(folder) = merge {
         return join(folder, *jobs);
     }
-    let Some(file) = &arguments.file else {
-        let problem = "`swarm-sim sweep` needs a scenario";
-        return Err(CliError::refused(problem, crate::source::library_list()));
-    };
-    let source = if arguments.stack { new::from_stack(file)? } else { ScenarioSource::find(file)? };
-    let mut sweep = new_sweep(&source, file, arguments.vary.clone(), arguments.seeds.clone())?;
-    sweep.is_stack = arguments.stack;
+    let sweep = asked_for(arguments)?;
     if let Some(folder) = plan {
         return split(&sweep, folder, arguments.shards, arguments.force);
     }
@@ -38,6 +35,21 @@ pub(crate) fn run(arguments: &SweepArguments) -> Result<ExitStatus, CliError> {
     let folder = arguments.out.clone().unwrap_or_else(|| format!("sweep-{name}").into());
     let rows = run_here(&sweep, &folder, *jobs, arguments.force)?;
     publish(&sweep, &rows, &folder)
+}
+
+/// The sweep that the arguments describe.
+fn asked_for(arguments: &SweepArguments) -> Result<Sweep, CliError> {
+    if arguments.storms {
+        return Sweep::of_storms(arguments.minutes, arguments.seeds.clone()).map_err(refused);
+    }
+    let Some(file) = &arguments.file else {
+        let problem = "`swarm-sim sweep` needs a scenario";
+        return Err(CliError::refused(problem, crate::source::library_list()));
+    };
+    let source = if arguments.stack { new::from_stack(file)? } else { ScenarioSource::find(file)? };
+    let mut sweep = new_sweep(&source, file, arguments.vary.clone(), arguments.seeds.clone())?;
+    sweep.is_stack = arguments.stack;
+    Ok(sweep)
 }
 
 /// `name` is what a command calls the scenario.
@@ -181,15 +193,23 @@ fn read(path: &Path) -> Vec<Row> {
 
 /// Writes the tables and charts, and prints what they say.
 fn publish(sweep: &Sweep, rows: &[Row], folder: &Path) -> Result<ExitStatus, CliError> {
-    let summary = Summary::new(sweep, rows);
     write(&folder.join("runs.csv"), &csv(rows))?;
     for (name, table) in [("runs.parquet", parquet(rows)), ("runs.arrow", arrow(rows))] {
         let file = folder.join(name);
         fs::write(&file, table).map_err(|error| CliError::file(&file, "write", error))?;
     }
-    write(&folder.join("summary.csv"), &summary.csv())?;
-    for (name, chart) in [("distribution.svg", distribution(&summary)), ("heat-map.svg", heat_map(&summary))]
-    {
+    if let Some(minutes) = sweep.storm_minutes() {
+        // Another sweep may have left these.
+        [SUMMARY, DISTRIBUTION, HEAT_MAP].iter().try_for_each(|name| remove(&folder.join(name)))?;
+        let status = storm::publish(rows, |seed| {
+            format!("swarm-sim storm --seeds {seed}..{} --minutes {minutes}", seed + 1)
+        })?;
+        output::print_remark(&format!("All runs are in {}", folder.display()));
+        return Ok(status);
+    }
+    let summary = Summary::new(sweep, rows);
+    write(&folder.join(SUMMARY), &summary.csv())?;
+    for (name, chart) in [(DISTRIBUTION, distribution(&summary)), (HEAT_MAP, heat_map(&summary))] {
         match chart {
             Some(svg) => write(&folder.join(name), &svg)?,
             None => remove(&folder.join(name))?,

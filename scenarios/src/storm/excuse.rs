@@ -26,6 +26,31 @@ pub enum Excuse {
     ConsidersItselfGone,
 }
 
+impl Excuse {
+    /// All excuses, in order.
+    pub const ALL: &[Excuse] = &[
+        Excuse::LateLeader,
+        Excuse::LostReports,
+        Excuse::StaysDown,
+        Excuse::KeepsOldState,
+        Excuse::StaysReady,
+        Excuse::ConsidersItselfGone,
+    ];
+
+    /// Its name in tables: `late-leader`.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Excuse::LateLeader => "late-leader",
+            Excuse::LostReports => "lost-reports",
+            Excuse::StaysDown => "stays-down",
+            Excuse::KeepsOldState => "keeps-old-state",
+            Excuse::StaysReady => "stays-ready",
+            Excuse::ConsidersItselfGone => "considers-itself-gone",
+        }
+    }
+}
+
 /// The reason, as a sentence without its full stop.
 impl fmt::Display for Excuse {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -17,6 +17,8 @@ pub(super) struct StormObserver {
     /// Nodes whose state the leader has not written, because it dropped the report.
     unwritten: BTreeSet<NodeId>,
     has_lost_reports: bool,
+    /// True if a member of the Raft cluster has come back without its log.
+    pub(super) has_lost_log: bool,
     leader: Option<HostId>,
     /// The leader, if any, and since when.
     led_since: SimTime,
@@ -92,6 +94,8 @@ impl RunObserver for StormObserver {
         } else if let Fact::Lost { loss: Loss::Reports { nodes, .. }, .. } = &record.fact {
             self.unwritten.extend(nodes);
             self.has_lost_reports = true;
+        } else if let Fact::Lost { loss: Loss::Log, .. } = &record.fact {
+            self.has_lost_log = true;
         } else if let Fact::NodeStatus { node, to: NodeState::Ready, .. } = &record.fact {
             self.unwritten.remove(node);
         }

@@ -1,0 +1,87 @@
+//! Storms as the runs of a sweep, and what they say together.
+use std::collections::BTreeMap;
+use std::fmt::Display;
+
+use scenarios::storm::{Excuse, StormReport, Waiver};
+
+use crate::rows::Row;
+use crate::table::counted;
+
+/// The number of seeds that are listed for one reason.
+const LISTED: usize = 10;
+
+impl Row {
+    /// The row of a storm. What made it fail is its only expectation. Its figures are `excused{reason=NAME}` and
+    /// `unchecked{reason=NAME}`, with the value 1, for the reasons that apply.
+    #[must_use]
+    pub fn of_storm(seed: u64, report: &StormReport) -> Self {
+        let failure = report.outcome.failure.as_ref();
+        let excuses = report.outcome.excuses.iter().map(excused);
+        let reasons = excuses.chain(report.waivers.iter().map(unchecked));
+        Row {
+            seed,
+            parameters: BTreeMap::new(),
+            hash: format!("{:016x}", report.trace_hash),
+            passed: failure.is_none(),
+            expectations: failure
+                .map(|failed| (failed.finding.to_string(), Some(false)))
+                .into_iter()
+                .collect(),
+            figures: reasons.map(|name| (name, 1.0)).collect(),
+        }
+    }
+}
+
+fn excused(excuse: &Excuse) -> String {
+    format!("excused{{reason={}}}", excuse.name())
+}
+
+fn unchecked(waiver: &Waiver) -> String {
+    format!("unchecked{{reason={}}}", waiver.name())
+}
+
+/// What was the real system's own doing in the storms that passed: a line for each reason, with its first seeds. Empty if
+/// there was nothing.
+#[must_use]
+pub fn storm_remarks(rows: &[Row]) -> String {
+    let late = "Some that passed did not fully recover in time, but neither would the real system:";
+    let spared = "Not checked where the real system gives no guarantee:";
+    section(late, Excuse::ALL, excused, rows) + &section(spared, Waiver::ALL, unchecked, rows)
+}
+
+fn section<R: Display>(heading: &str, reasons: &[R], figure: fn(&R) -> String, rows: &[Row]) -> String {
+    let line = |reason| {
+        let figure = figure(reason);
+        let storms: Vec<&Row> =
+            rows.iter().filter(|row| row.passed && row.figures.contains_key(&figure)).collect();
+        let mut seeds: Vec<String> = storms.iter().take(LISTED).map(|row| row.seed.to_string()).collect();
+        if storms.len() > LISTED {
+            seeds.push(format!("and {} more", storms.len() - LISTED));
+        }
+        (!storms.is_empty())
+            .then(|| format!("  {reason} ({}: {})\n", counted(storms.len(), "storm"), seeds.join(", ")))
+    };
+    let lines: String = reasons.iter().filter_map(line).collect();
+    if lines.is_empty() { lines } else { format!("{heading}\n{lines}") }
+}
+
+#[cfg(test)]
+mod tests {
+    use scenarios::storm::report;
+    use sim_core::model::Sabotage;
+
+    use super::*;
+
+    #[test]
+    fn reasons_are_listed_only_for_storms_that_passed() {
+        let row = Row::of_storm(6_182, &report(6_182, 10, Sabotage::default()));
+        assert!(row.passed && row.figures.contains_key("excused{reason=late-leader}"), "{row:?}");
+        let rows: Vec<Row> = (0..13).map(|seed| Row { seed, passed: seed > 0, ..row.clone() }).collect();
+        let remarks = storm_remarks(&rows);
+        assert!(
+            remarks.contains("delayed it (12 storms: 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, and 2 more)\n"),
+            "{remarks}"
+        );
+        assert_eq!(storm_remarks(&rows[..1]), "");
+    }
+}
