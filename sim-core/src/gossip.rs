@@ -4,10 +4,14 @@
 //! Each `Peer` is one process and knows only what it has received. [`Gossip`] owns all peers, their common clock and
 //! the packets between them. An implementation of [`Links`] decides what happens to packets on the way.
 //!
-//! **What is omitted because it changes nothing.** A probe over healthy links between two processes with nothing to
-//! spread is answered without packets. Versions of records are not sent over a healthy link to a peer that has them,
-//! and ticks that would send nothing else are made up for later. Two peers with the same state do not list it to each
-//! other. The random draws that lead there still take place, so later events do not depend on the omission.
+//! **What is omitted because it changes nothing.** Versions of records are not sent over a healthy link to a peer that
+//! has them, and ticks that would send nothing else are made up for later. The random draws that lead there still take
+//! place, so later events do not depend on the omission.
+//!
+//! **What is decided when it begins.** A probe over healthy links between two processes with nothing to spread is
+//! answered without packets, and two peers with the same state do not list it to each other. News that arises within
+//! that round trip travels with a later packet (decisions: messages and faults).
+//!
 //! [`Gossip::leave_nothing_out`] disables all of this for tests.
 //!
 //! **What is shared.** Peers that have run for a while have nearly the same state. Each version of a record is kept once,
@@ -190,7 +194,10 @@ pub struct Gossip<V> {
     queue: EventQueue<GossipEvent<V>>,
     changes: Vec<(SimTime, HostId, TableChange<V>)>,
     notices: Vec<(SimTime, Notice)>,
+    /// True if ticks and packets without news are omitted.
     leaves_out: bool,
+    /// True if probes and exchanges without news are decided when they begin.
+    decides_early: bool,
     packets: u64,
     /// An empty buffer, kept for the next step.
     spare: Option<Box<PeerEffects<V>>>,
@@ -223,6 +230,7 @@ impl<V: Payload> Gossip<V> {
             changes: Vec::new(),
             notices: Vec::new(),
             leaves_out: true,
+            decides_early: true,
             packets: 0,
             spare: None,
         }
@@ -231,6 +239,12 @@ impl<V: Payload> Gossip<V> {
     /// From now on, also does the work that changes nothing.
     pub fn leave_nothing_out(&mut self) {
         self.leaves_out = false;
+        self.never_decide_early();
+    }
+
+    /// From now on, probes and exchanges send all their packets.
+    pub(crate) fn never_decide_early(&mut self) {
+        self.decides_early = false;
     }
 
     /// Adds a host without a process. The names of its random streams contain its name.

@@ -130,10 +130,10 @@ impl SimulatedCluster {
         self.gossip_bridge.gossip.is_some() || self.setup.without_gossip
     }
 
-    /// From now on, gossip sends every packet and probe.
+    /// The gossip, once it runs.
     #[cfg(test)]
-    pub(crate) fn leave_no_gossip_out(&mut self) {
-        self.gossip_bridge.gossip.as_mut().expect("gossip runs").leave_nothing_out();
+    pub(crate) fn gossip_mut(&mut self) -> Option<&mut Gossip<impl Payload + use<>>> {
+        self.gossip_bridge.gossip.as_mut()
     }
 
     /// Runs gossip until just before `before`, or until a node learns something new. Returns the time of the latter.

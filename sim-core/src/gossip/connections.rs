@@ -49,7 +49,7 @@ impl<V: Payload> Gossip<V> {
                 .push(now + leg.times(2), GossipEvent::Dialled { peer: from, dialled, succeeded: false });
             return;
         };
-        let pointless = self.leaves_out && self.know_the_same(from, target, &purpose, links);
+        let pointless = self.decides_early && self.know_the_same(from, target, &purpose, links);
         let arrives = now + leg.times(3);
         let message = match purpose {
             Purpose::PushPull if pointless => {
@@ -67,7 +67,7 @@ impl<V: Payload> Gossip<V> {
                     StreamMessage::NothingNew
                 } else {
                     let clock = self.peers.get_mut(from).expect("it dials").tables.tick();
-                    let spares_known = self.leaves_out && self.answers_at_once(here, there, links);
+                    let spares_known = self.decides_early && self.answers_at_once(here, there, links);
                     let receiver = spares_known.then_some(target);
                     let tables = &self.peers.get(from).expect("it dials").tables;
                     let records = tables.records_for(receiver, now, &networks, &self.versions);

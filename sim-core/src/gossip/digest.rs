@@ -16,6 +16,7 @@ impl<V: Payload> StateDigest for Gossip<V> {
             // These follow from the peers, and omitted work changes nothing.
             deferring: _,
             leaves_out: _,
+            decides_early: _,
             packets: _,
             queue,
             // These are empty between events.

@@ -168,7 +168,7 @@ impl<V: Payload> Gossip<V> {
         let mut target = None;
         self.step(id, links, |peer, rng, effects| target = peer.turn_to_probe(now, rng, effects));
         let Some(target) = target else { return };
-        if self.leaves_out && self.is_effortless(id, target, links) {
+        if self.decides_early && self.is_effortless(id, target, links) {
             self.step(id, links, |peer, _, effects| peer.probe_without_effort(now, effects));
         } else {
             self.step(id, links, |peer, _, effects| peer.probe(now, target, effects));

@@ -1,4 +1,4 @@
-//! Omits packets, probes and exchanges whose outcome is certain. This changes nothing.
+//! Omits packets, probes and exchanges that have no news when they begin.
 //!
 //! Each shortcut needs healthy links and processes that react at once. The receiver would ignore whatever is omitted.
 use super::message::{Purpose, TableEvent, TableRecord};

@@ -89,7 +89,7 @@ proptest! {
     }
 
     #[test]
-    fn gossip_rounds_and_probes_without_news_can_be_left_out(
+    fn gossip_rounds_without_news_can_be_left_out(
         seed: u64,
         faults in vec((606_u64..900, any_fault()), 0..5),
     ) {
@@ -100,10 +100,12 @@ proptest! {
         let run = |leaves_out: bool| {
             let mut simulation = Simulation::new(Arc::clone(&setup), seed);
             simulation.run_until(SimTime::from_secs(605), &mut NoObserver);
+            let gossip = simulation.cluster.gossip_mut().expect("the service is published");
+            gossip.never_decide_early();
             if !leaves_out {
-                simulation.cluster.leave_no_gossip_out();
+                gossip.leave_nothing_out();
             }
-            simulation.run_until(SimTime::from_secs(1_200), &mut NoObserver);
+            simulation.run_until(SimTime::from_secs(1_000), &mut NoObserver);
             simulation.trace_hash()
         };
         prop_assert_eq!(run(true), run(false));

@@ -105,7 +105,8 @@ fn sweeping_out_cancelled_events_leaves_the_others_in_order() {
 fn one_instant_keeps_its_order_when_the_near_part_is_spilled() {
     let mut queue = EventQueue::new();
     queue.push(nanos(1_000_000), "far");
-    (64..64 + LATE_MAX as u64).for_each(|at| _ = queue.push(nanos(at), "near"));
+    (0..=NEXT_FEW).for_each(|_| _ = queue.push(nanos(64), "near"));
+    (64..=64 + LATE_MAX as u64).for_each(|at| _ = queue.push(nanos(at), "near"));
     assert_eq!(queue.pop(), Some((nanos(64), "near")));
     assert_eq!(queue.near_until, nanos(127));
     queue.push(nanos(127), "first");
