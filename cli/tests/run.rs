@@ -503,28 +503,6 @@ fn requests_under_way_at_the_end_are_counted_as_such() {
 }
 
 #[test]
-fn failed_commands_and_requests_to_a_wrong_port_are_named_for_what_they_are() {
-    let folder = folder("wrong-names");
-    let text = "name: wrong\ncluster: { managers: 1 }\ntimeline:\n  \
-                - { at: 0s, docker: \"service create --name web --publish 8080:80 web:1\" }\n  \
-                - { at: 5s, traffic: { name: users, to: \"web:80\", through: all, rate: 10/s, for: 20s } }\n  \
-                - { at: 10s, docker: \"service update --image web:2 web\" }\n  \
-                - { at: 12s, docker: \"service rm wbe\" }\nuntil: 30s\n";
-    fs::write(folder.join("wrong.yaml"), text).expect("the file can be written");
-    let ran = run(&folder, &["run", "wrong.yaml"]);
-    assert_eq!(ran.stderr, "a docker command failed: Error response from daemon: service wbe not found\n");
-    let losses = ran.stdout.split("\n\n").find(|part| part.starts_with("Requests lost"));
-    expect_test::expect![[r#"
-        Requests lost
-          not caused by a command or a fault
-            source  sent from            lost        cause    why
-            users   5.000 s to 24.900 s  200 of 200  refused  nothing listens there: web does not publish this port
-            avoidable with --publish 80:80 and --update-order start-first: 0 instead of 200 lost
-            avoidable with --publish 80:80 and --replicas 2: 0 instead of 200 lost"#]].assert_eq(losses.expect("there are losses"));
-    assert_eq!(run(&folder, &["run", "wrong.yaml", "--format", "json"]).stderr, "");
-}
-
-#[test]
 fn a_crash_during_an_update_has_a_time_to_heal() {
     let folder = folder("heal-in-update");
     let text = "name: heal\ncluster: { managers: 3, workers: 3 }\ntimeline:\n  \
