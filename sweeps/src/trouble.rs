@@ -3,7 +3,7 @@ use scenarios::{
     ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, RequestCount, TrafficCondition, When,
 };
 
-/// True if an expectation holds only if a command or requests fail, or if there is no leader.
+/// True if the expected outcome is a failed command, failed requests or a swarm without a leader.
 pub(crate) fn expects_trouble(expectation: &Expectation) -> bool {
     let is_leaderless = |condition: &ClusterCondition| matches!(condition, ClusterCondition::Leader(hosts) if hosts.is_empty());
     let loses_requests = |condition: &TrafficCondition| {
