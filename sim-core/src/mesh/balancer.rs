@@ -277,7 +277,7 @@ fn in_order<'a>(
     earlier: &'a SortedMap<u32, Vec<Backend>>,
 ) -> impl Iterator<Item = (&'a Arc<EndpointRecord>, bool)> {
     let records: Vec<_> = records(destinations, earlier).collect();
-    // Task and index as one number, which sorts several times as fast as a pair.
+    // Task and index as one number, which sorts faster than a pair.
     let key = |((record, _), index): (&(&Arc<EndpointRecord>, bool), u64)| {
         u64::from(record.id.task.0) << 32 | index
     };
