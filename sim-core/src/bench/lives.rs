@@ -13,11 +13,12 @@
 //!   that got a new task under this leader.
 //! - [`updates_say_what_they_wait_for`]: an update whose status is not final has an updater that reports what
 //!   it is waiting for, or every live task is up to date. (A rollback of a global service keeps its status if
-//!   all its tasks were given up.)
+//!   all its tasks were given up or are on paused nodes. So does a rollback to an equal spec, if the
+//!   updater that goes on then fails to roll back.)
 //! - [`services_recover`]: after a repair and without new faults, every service has its tasks within
-//!   [`recovery_bound`].
+//!   [`recovery_bound`]. The repair includes a scale-up if a scale-down has left slots that were given up.
 //! - [`needless_commits_change_nothing`]: a commit that changes no task, node or service, made while nothing
-//!   is pending, does not affect the outcome.
+//!   is pending or due within [`REAPER_INTERVAL`], does not affect the outcome.
 mod agents;
 mod life;
 mod plan;
@@ -31,7 +32,9 @@ pub use self::life::{AFTERLIFE, Life, recovery_bound};
 pub use self::plan::{ImageKind, LifePlan, PlannedChange, PlannedEvent, PlannedService, lives};
 pub use crate::compat::lives::*;
 use crate::kernel::SimDuration;
-use crate::model::{Service, ServiceId, ServiceMode, Slot, Task, TaskState, UpdateOrder, UpdateState};
+use crate::model::{
+    Availability, Service, ServiceId, ServiceMode, Slot, Task, TaskState, UpdateOrder, UpdateState,
+};
 
 /// Interval at which the task reaper runs (spec orchestration 13.2).
 pub const REAPER_INTERVAL: SimDuration = SimDuration::from_millis(250);
@@ -144,12 +147,10 @@ pub fn updates_say_what_they_wait_for(plan: &LifePlan) -> Result<(), TestCaseErr
             let state = service.update_status.as_ref().map(|status| status.state);
             if matches!(state, Some(UpdateState::Updating | UpdateState::RollbackStarted)) {
                 let mut tasks = life.store().tasks_of_service(service.id);
-                let is_old = tasks.any(|task| {
-                    task.desired_state <= TaskState::Running && task.spec_version != service.spec_version
-                });
+                let is_old = tasks.any(|task| needs_update(life, service, task));
                 let is_worked_on = life.update_waits(service.id).is_some();
                 prop_assert!(
-                    is_worked_on || !is_old,
+                    is_worked_on || !is_old || life.cannot_roll_back(service),
                     "{}: {:?}, but no updater works on it",
                     service.name(),
                     state
@@ -160,6 +161,14 @@ pub fn updates_say_what_they_wait_for(plan: &LifePlan) -> Result<(), TestCaseErr
     })
 }
 
+/// True if a live task is outdated. A global service leaves paused nodes alone (spec orchestration 8.1).
+fn needs_update(life: &Life<'_>, service: &Service, task: &Task) -> bool {
+    let node = task.node.and_then(|node| life.store().node(node));
+    let is_paused = node.is_some_and(|node| node.spec.availability == Availability::Pause);
+    let is_left_alone = is_paused && service.spec.mode == ServiceMode::Global;
+    task.desired_state <= TaskState::Running && task.spec != service.spec.task && !is_left_alone
+}
+
 /// Checks that every service has its tasks within the bound once all faults are repaired.
 ///
 /// # Errors
@@ -167,6 +176,7 @@ pub fn updates_say_what_they_wait_for(plan: &LifePlan) -> Result<(), TestCaseErr
 pub fn services_recover(plan: &LifePlan) -> Result<(), TestCaseError> {
     let mut life = Life::new(plan);
     life.play(|_| Ok(()))?;
+    scale_to_given_up_slots(&mut life);
     life.heal();
     let bound = recovery_bound(&life);
     life.pass(bound);
@@ -190,6 +200,21 @@ pub fn services_recover(plan: &LifePlan) -> Result<(), TestCaseError> {
     Ok(())
 }
 
+/// Slots without attempts left count as replicas even after a scale-down, and can displace those that run (spec
+/// orchestration 7.3). A service that may have such a surplus is scaled to all its slots.
+fn scale_to_given_up_slots(life: &mut Life<'_>) {
+    let services: Vec<_> = life.store().services().cloned().collect();
+    for (number, service) in services.iter().enumerate() {
+        let ServiceMode::Replicated { replicas } = service.spec.mode else { continue };
+        let gives_up = service.spec.task.restart.is_some_and(|restart| restart.max_attempts > 0);
+        let slots = slots(life, service).len() as u64;
+        if gives_up && slots > replicas {
+            let wish = PlannedChange::Scale { service: number, replicas: slots };
+            life.happens(&PlannedEvent { after_ms: 0, wish });
+        }
+    }
+}
+
 /// Checks that commits without any change do not affect the outcome.
 ///
 /// # Errors
@@ -197,12 +222,8 @@ pub fn services_recover(plan: &LifePlan) -> Result<(), TestCaseError> {
 pub fn needless_commits_change_nothing(plan: &LifePlan) -> Result<(), TestCaseError> {
     let (mut plain, mut noisy) = (Life::new(plan), Life::new(plan));
     for happening in &plan.happenings {
-        for life in [&mut plain, &mut noisy] {
-            life.wait_for(happening);
-        }
-        if noisy.is_calm() {
-            noisy.commit_needlessly();
-        }
+        plain.wait_for(happening);
+        noisy.wait_noisily_for(happening);
         for life in [&mut plain, &mut noisy] {
             life.happens(happening);
         }
@@ -216,40 +237,4 @@ pub fn needless_commits_change_nothing(plan: &LifePlan) -> Result<(), TestCaseEr
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    proptest! {
-        #![proptest_config(ProptestConfig { cases: 32, ..ProptestConfig::default() })]
-
-        #[test]
-        fn every_write_is_permitted(plan in lives()) {
-            states_move_forward(&plan)?;
-        }
-
-        #[test]
-        fn a_slot_has_no_more_than_its_surplus(plan in lives()) {
-            surplus_is_bounded(&plan)?;
-        }
-
-        #[test]
-        fn old_tasks_are_kept_up_to_the_limit(plan in lives()) {
-            history_is_bounded(&plan)?;
-        }
-
-        #[test]
-        fn an_update_ends_or_says_what_it_waits_for(plan in lives()) {
-            updates_say_what_they_wait_for(&plan)?;
-        }
-
-        #[test]
-        fn healed_and_left_alone_every_service_recovers(plan in lives()) {
-            services_recover(&plan)?;
-        }
-
-        #[test]
-        fn a_commit_that_says_nothing_changes_nothing(plan in lives()) {
-            needless_commits_change_nothing(&plan)?;
-        }
-    }
-}
+mod tests;

@@ -1,9 +1,10 @@
 //! Plays a plan, instant by instant.
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use proptest::prelude::*;
 
+use super::REAPER_INTERVAL;
 use super::agents::{Agents, PREPARE, START, report};
 use super::plan::{ImageKind, LifePlan, PlannedChange, PlannedEvent};
 use crate::UpdateWaits;
@@ -12,9 +13,9 @@ use crate::bench::{
 };
 use crate::kernel::{SimDuration, SimTime};
 use crate::model::{
-    Availability, Cluster, ClusterId, ClusterSpec, HostId, Node, NodeDescription, NodeId, NodeRole,
-    NodeState, NodeStatus, Resources, Service, ServiceId, ServiceMode, ServiceSpec, Slot, Task, TaskId,
-    TaskState, UpdateState,
+    Availability, Cluster, ClusterId, ClusterSpec, FailureAction, HostId, Node, NodeDescription, NodeId,
+    NodeRole, NodeState, NodeStatus, Resources, Service, ServiceId, ServiceMode, ServiceSpec, Slot, Task,
+    TaskId, TaskState, UpdateState,
 };
 
 /// Time for which a life continues after its last event.
@@ -39,6 +40,8 @@ pub struct Life<'a> {
     images: u64,
     leads_since: SimTime,
     seen: BTreeMap<TaskId, (TaskState, TaskState)>,
+    /// Services whose last change was a rollback to an equal spec, which does not cancel their updater.
+    rolled_back_in_place: BTreeSet<ServiceId>,
 }
 
 impl<'a> Life<'a> {
@@ -54,6 +57,7 @@ impl<'a> Life<'a> {
             images: 0,
             leads_since: SimTime::ZERO,
             seen: BTreeMap::new(),
+            rolled_back_in_place: BTreeSet::new(),
         };
         life.set_up();
         life.bench.start();
@@ -230,15 +234,40 @@ impl<'a> Life<'a> {
         }
     }
 
-    /// True if nothing is pending but timers.
-    pub(super) fn is_calm(&self) -> bool {
+    /// True if the updater of a service would roll back after a failure, but a manual rollback has taken its previous
+    /// spec. It then ends without a word (spec orchestration 9.8).
+    pub(super) fn cannot_roll_back(&self, service: &Service) -> bool {
+        let action = service.spec.update.map(|update| update.failure_action);
+        action == Some(FailureAction::Rollback) && self.rolled_back_in_place.contains(&service.id)
+    }
+
+    /// Like [`Life::wait_for`], with a needless commit shortly before the event if all is calm then.
+    pub(super) fn wait_noisily_for(&mut self, happening: &PlannedEvent) {
+        let wait = SimDuration::from_millis(happening.after_ms);
+        let due = self.now() + wait;
+        if wait >= REAPER_INTERVAL {
+            self.pass(wait.saturating_sub(REAPER_INTERVAL));
+            if self.is_calm() {
+                self.commit_needlessly();
+            }
+        }
+        self.pass(due.since(self.now()));
+    }
+
+    /// True if nothing is pending but timers, and none of them is due before the reaper would run. Even a needless commit
+    /// starts the reaper's timer (spec orchestration 13.2), which would then delete tasks earlier.
+    fn is_calm(&mut self) -> bool {
+        let until = self.now() + REAPER_INTERVAL;
+        if self.bench.next_time().is_some_and(|next| next <= until) {
+            return false;
+        }
         let waits_for_node =
             |task: &Arc<Task>| task.node.is_none() && task.desired_state <= TaskState::Running;
         self.agents.last_commit + CALM <= self.now() && !self.store().tasks().any(waits_for_node)
     }
 
     /// Commits an update of the cluster object that changes nothing.
-    pub(super) fn commit_needlessly(&mut self) {
+    fn commit_needlessly(&mut self) {
         let cluster = Cluster::clone(self.store().cluster().expect("every life has a cluster"));
         self.write(|transaction| transaction.update_cluster(cluster));
         self.run_until_idle();
@@ -267,6 +296,7 @@ impl<'a> Life<'a> {
         let seen = Arc::clone(self.store().service(id).expect("no plan removes a service"));
         let mut spec = ServiceSpec::clone(&seen.spec);
         change(&mut spec);
+        self.rolled_back_in_place.remove(&id);
         let updated =
             self.bench.transact(|transaction| update_service(transaction, id, seen.meta.version, spec));
         updated.expect("specs of plans are valid");
@@ -275,7 +305,10 @@ impl<'a> Life<'a> {
     /// Rolls a service back, if it has a previous spec.
     fn roll_back(&mut self, id: ServiceId) {
         let seen = Arc::clone(self.store().service(id).expect("no plan removes a service"));
-        if seen.previous_spec.is_some() {
+        if let Some(previous) = &seen.previous_spec {
+            if *previous == seen.spec {
+                self.rolled_back_in_place.insert(id);
+            }
             let done =
                 self.bench.transact(|transaction| rollback_service(transaction, id, seen.meta.version));
             done.expect("there is a previous spec");
