@@ -1,7 +1,7 @@
 //! Tries what may prevent lost requests, each change in a run of its own.
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use rayon::iter::{IntoParallelRefIterator, ParallelIterator};
+use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
 use reports::{LossCounts, Remedy, Run, ScenarioInfo};
 use scenarios::Scenario;
 use scenarios::advice::{self, Trial};
@@ -42,7 +42,7 @@ fn run_all(trials: &[Trial]) -> Vec<Option<Remedy>> {
             losses: losses(&outcome?),
         })
     };
-    parallel::run(None, &bar, || trials.par_iter().map(run).collect())
+    parallel::run(None, &bar, || trials.par_iter().with_max_len(1).map(run).collect())
 }
 
 fn losses(outcome: &RunOutcome) -> LossCounts {

@@ -2,7 +2,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use rayon::iter::{IntoParallelIterator, ParallelIterator};
+use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::image_name;
 use sim_core::model::{NetworkId, ServiceMode, ServiceSpec};
@@ -204,7 +204,7 @@ fn run_all(trials: Vec<Trial<'_>>, tick: &(dyn Fn() + Sync)) -> Vec<Outcome> {
         tick();
         outcome
     };
-    trials.into_par_iter().map(run).collect()
+    trials.into_par_iter().with_max_len(1).map(run).collect()
 }
 
 /// Finds out what a deployment will do, by trying it. `tick` is called after each run.

@@ -2,7 +2,7 @@
 use std::path::{Path, PathBuf};
 
 use indicatif::ProgressBar;
-use rayon::iter::{IntoParallelIterator, ParallelIterator};
+use rayon::iter::{ParallelBridge, ParallelIterator};
 use reports::{Text, Tone, counted};
 use scenarios::storm::{self, StormFailure as FailedStorm};
 use sim_core::model::Sabotage;
@@ -25,9 +25,12 @@ pub(crate) fn run(arguments: &StormArguments) -> Result<ExitStatus, CliError> {
         bar.inc(1);
         Ok(row)
     };
+    // Storms differ much in length, so each thread takes one at a time.
     let rows: Result<Vec<Row>, CliError> =
-        parallel::run(*jobs, &bar, || seeds.clone().into_par_iter().map(run).collect());
-    publish(&rows?, |seed| format!("swarm-sim run {} --check", file_of(seed, out).display()))
+        parallel::run(*jobs, &bar, || seeds.clone().par_bridge().map(run).collect());
+    let mut rows: Vec<Row> = rows?;
+    rows.sort_by_key(|row| row.seed);
+    publish(&rows, |seed| format!("swarm-sim run {} --check", file_of(seed, out).display()))
 }
 
 /// Prints what storms have shown. `command` repeats the failed storm of a seed.

@@ -2,7 +2,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use rayon::iter::{IntoParallelRefIterator, ParallelIterator};
+use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
 use reports::{Text, Tone, expectation_lines};
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use scenarios::{Scenario, ScenarioOptions};
@@ -101,7 +101,7 @@ fn run_all(jobs: &[Job], arguments: &TestArguments, pins: &BTreeMap<PathBuf, Pin
         bar.inc(1);
         finished
     };
-    parallel::run(arguments.jobs, &bar, || jobs.par_iter().map(run).collect())
+    parallel::run(arguments.jobs, &bar, || jobs.par_iter().with_max_len(1).map(run).collect())
 }
 
 fn run_one(job: &Job, arguments: &TestArguments, pins: &BTreeMap<PathBuf, Pins>) -> Finished {
