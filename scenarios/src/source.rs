@@ -96,36 +96,48 @@ impl<'a> SourceText<'a> {
 
     /// The place of some bytes whose line and column are known.
     fn mark(&self, line: usize, column: usize, start: usize, end: usize, pointer: &str) -> Location {
-        let until_break = |c: &char| !matches!(c, '\n' | '\r');
-        let before = self.text[..start].chars().rev().take_while(until_break).take(EXCERPT_MAX + 1);
-        let mut before: Vec<char> = before.collect();
-        before.reverse();
-        let mut behind: Vec<char> =
-            self.text[start..].chars().take_while(until_break).take(EXCERPT_MAX + 1).collect();
+        let (before, behind) = self.text.split_at(start);
+        let mut before = last_of_line(before, EXCERPT_MAX + 1);
+        let mut behind = first_of_line(behind, EXCERPT_MAX + 1);
         let (mut left, mut right) = ("", "");
-        if before.len() + behind.len() > EXCERPT_MAX {
-            if before.len() > CONTEXT {
-                before.drain(..before.len() - CONTEXT);
-                left = "... ";
+        if before.chars().count() + behind.chars().count() > EXCERPT_MAX {
+            let shown = last_of_line(before, CONTEXT);
+            if shown.len() < before.len() {
+                (before, left) = (shown, "... ");
             }
-            if behind.len() > EXCERPT_MAX - before.len() {
-                behind.truncate(EXCERPT_MAX - before.len());
-                right = " ...";
+            let shown = first_of_line(behind, EXCERPT_MAX - before.chars().count());
+            if shown.len() < behind.len() {
+                (behind, right) = (shown, " ...");
             }
         }
-        let width = self.text[start..end].chars().take_while(until_break).take(behind.len()).count();
-        let shown = before.iter().chain(&behind).map(|c| if c.is_control() { ' ' } else { *c });
+        let width = behind[..behind.len().min(end - start)].chars().count();
+        let mut excerpt = [left, before, behind, right].concat();
+        if !excerpt.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
+            excerpt = excerpt.replace(char::is_control, " ");
+        }
         Location {
             file: self.name.to_owned(),
             line,
             column,
             pointer: pointer.to_owned(),
-            excerpt: format!("{left}{}{right}", shown.collect::<String>()),
-            mark: left.len() + before.len(),
+            excerpt,
+            mark: left.len() + before.chars().count(),
             width: width.max(1),
             bytes: (start, end),
         }
     }
+}
+
+/// The first line of a text, or its first characters if it has more than `most`.
+fn first_of_line(text: &str, most: usize) -> &str {
+    let ends = |(count, (_, c)): &(usize, (usize, char))| *count == most || matches!(c, '\n' | '\r');
+    text.char_indices().enumerate().find(ends).map_or(text, |(_, (end, _))| &text[..end])
+}
+
+/// The last line of a text, or its last characters if it has more than `most`.
+fn last_of_line(text: &str, most: usize) -> &str {
+    let ends = |(count, (_, c)): &(usize, (usize, char))| *count == most || matches!(c, '\n' | '\r');
+    text.char_indices().rev().enumerate().find(ends).map_or(text, |(_, (at, c))| &text[at + c.len_utf8()..])
 }
 
 #[cfg(test)]

@@ -122,6 +122,11 @@ impl SimulatedCluster {
     /// Reads the memory that the next heartbeats will need, without any effect. In a large cluster that memory is no
     /// longer in the cache. Loading it in one go is faster than waiting for it heartbeat by heartbeat.
     pub(crate) fn prefetch<'a>(&self, events: impl Iterator<Item = &'a Event>) {
+        /// The memory of so many hosts stays in the cache.
+        const FEW: usize = 64;
+        if self.setup.hosts.len() <= FEW {
+            return;
+        }
         let senders = events.filter_map(|event| match event {
             Event::Fire { host, timer: Timer::Agent(AgentTimer::Heartbeat), .. } => Some(*host),
             Event::Fire { .. } | Event::Deliver(_) | Event::Traffic | Event::Stimulus(_) => None,

@@ -5,12 +5,14 @@
 //! the store decides when to apply it.
 mod change;
 mod facts;
+mod known_hashes;
 mod ports;
 mod slots;
 mod transaction;
 
 pub use change::{Change, ChangeSet, Delta, ObjectChange};
 pub(crate) use facts::emit_facts;
+pub(crate) use known_hashes::KnownHashes;
 pub(crate) use transaction::Ids;
 pub use transaction::{StoreError, Transaction};
 
@@ -190,10 +192,10 @@ impl Store {
     }
 
     /// The sum of object hashes, recomputed from all objects to check the running sum.
-    pub(crate) fn recounted_sum(&self) -> u64 {
+    pub(crate) fn recounted_sum(&self, known: &mut KnownHashes) -> u64 {
         let cluster = self.cluster.iter().map(change::hash_of);
-        let nodes = self.nodes.values().map(change::hash_of);
-        let services = self.services.values().map(change::hash_of);
+        let nodes = self.nodes.values().map(|node| known.nodes.of(node.id, node));
+        let services = self.services.values().map(|service| known.services.of(service.id, service));
         let tasks = self.tasks.values().map(change::hash_of);
         let networks = self.networks.values().map(change::hash_of);
         let files = self.files.values().map(change::hash_of);

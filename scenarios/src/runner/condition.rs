@@ -109,9 +109,10 @@ fn absent(seen: String) -> Observation {
 
 /// Combines conditions: all must hold, and the observed value of each is shown.
 fn all<C>(conditions: &[C], look: impl Fn(&C) -> (bool, String)) -> Observation {
-    let looks: Vec<(bool, String)> = conditions.iter().map(look).collect();
-    let seen: Vec<&str> = looks.iter().map(|(_, seen)| seen.as_str()).collect();
-    Observation { holds: looks.iter().all(|(holds, _)| *holds), seen: seen.join(", "), undecided: false }
+    let both =
+        |(holds, seen): (bool, String), (too, more): (bool, String)| (holds && too, seen + ", " + &more);
+    let (holds, seen) = conditions.iter().map(look).reduce(both).unwrap_or((true, String::new()));
+    Observation { holds, seen, undecided: false }
 }
 
 /// The current service with this name.

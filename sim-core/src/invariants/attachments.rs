@@ -17,6 +17,8 @@ pub(super) struct IngressAttachments {
     leader: Option<HostId>,
     /// Number of sweeps for which each node has been in the wrong state.
     wrong: SortedMap<NodeId, u32>,
+    /// The chain of the store at the last sweep, if no node was in the wrong state.
+    in_order: Option<u64>,
 }
 
 impl Invariant for IngressAttachments {
@@ -38,6 +40,9 @@ impl Invariant for IngressAttachments {
 
 impl IngressAttachments {
     fn look(&mut self, store: &Store) -> Result<(), String> {
+        if self.in_order == Some(store.chain()) {
+            return Ok(());
+        }
         let ingress = store.networks().find(|network| network.spec.ingress);
         let ingress = ingress.filter(|network| network.allocated.is_some()).map(|network| network.id);
         let wrong = std::mem::take(&mut self.wrong);
@@ -58,6 +63,7 @@ impl IngressAttachments {
             }
             self.wrong.insert(node.id, sweeps);
         }
+        self.in_order = self.wrong.is_empty().then(|| store.chain());
         Ok(())
     }
 }

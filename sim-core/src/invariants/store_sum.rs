@@ -4,7 +4,7 @@ use super::Invariant;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::SortedMap;
 use crate::model::HostId;
-use crate::store::Store;
+use crate::store::{KnownHashes, Store};
 
 /// Sweeps between two recounts. None is missed, because a wrong sum stays wrong.
 const PERIOD: usize = 60;
@@ -18,6 +18,7 @@ pub(super) struct StoreSum {
     /// Chain of each host's store at the last recount.
     chains: SortedMap<HostId, u64>,
     sweeps: usize,
+    hashes: KnownHashes,
 }
 
 impl Invariant for StoreSum {
@@ -37,14 +38,14 @@ impl Invariant for StoreSum {
                 changed.entry(chain).or_default().push((id, manager.store()));
             }
         }
-        changed.values().try_for_each(|alike| check(alike, self.sweeps / PERIOD))
+        changed.values().try_for_each(|alike| check(alike, self.sweeps / PERIOD, &mut self.hashes))
     }
 }
 
 /// Compares the sums of stores with equal chains, and recounts one of them.
-fn check(alike: &[(HostId, &Store)], turn: usize) -> Result<(), String> {
+fn check(alike: &[(HostId, &Store)], turn: usize, hashes: &mut KnownHashes) -> Result<(), String> {
     let (id, store) = alike[turn % alike.len()];
-    let recounted = store.recounted_sum();
+    let recounted = store.recounted_sum(hashes);
     if store.sum() != recounted {
         let running = store.sum();
         return Err(format!("{id:?} has the sum {running:016x}, but its objects add up to {recounted:016x}"));

@@ -24,18 +24,6 @@ impl<K: Hash + Eq, V> LookupMap<K, V> {
         self.0.get(key)
     }
 
-    pub(crate) fn get_mut(&mut self, key: &K) -> Option<&mut V> {
-        self.0.get_mut(key)
-    }
-
-    /// The value of a key. Inserts the default if there is none.
-    pub(crate) fn get_or_default(&mut self, key: K) -> &mut V
-    where
-        V: Default,
-    {
-        self.0.entry(key).or_default()
-    }
-
     /// Sets the value of a key and returns the previous one.
     pub(crate) fn insert(&mut self, key: K, value: V) -> Option<V> {
         self.0.insert(key, value)

@@ -71,6 +71,14 @@ impl WayFilter {
     fn may_contain(&self, (from, to): (Place, Place)) -> bool {
         self.0[Self::number(from)] & 1 << Self::number(to) != 0
     }
+
+    /// False if it has no way from one host or its zone to another host or its zone.
+    #[inline]
+    fn may_connect(&self, topology: &Topology, from: HostId, to: HostId) -> bool {
+        let numbers = |host| [Place::Host(host), Place::Zone(topology.zone_of(host))].map(Self::number);
+        let ([host, zone], [to_host, to_zone]) = (numbers(from), numbers(to));
+        (self.0[host] | self.0[zone]) & (1 << to_host | 1 << to_zone) != 0
+    }
 }
 
 impl Overlay {
@@ -194,7 +202,11 @@ impl Overlays {
     }
 
     /// All faults that affect packets with this heading on their way from one host to another.
+    #[inline]
     pub(super) fn between(&self, topology: &Topology, from: HostId, to: HostId, heading: Heading) -> Overlay {
+        if !self.faulty.may_connect(topology, from, to) {
+            return Overlay::default();
+        }
         let known = |way: &(Place, Place)| {
             let way = self.faulty.may_contain(*way).then(|| self.now.get(way))?;
             way.map(|way| &way.overlay)

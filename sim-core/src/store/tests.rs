@@ -29,7 +29,7 @@ impl Fixture {
             self.store.apply(&changes);
             self.version += 1;
         }
-        assert_eq!(self.store.sum(), self.store.recounted_sum());
+        assert_eq!(self.store.sum(), self.store.recounted_sum(&mut KnownHashes::default()));
         result
     }
 

@@ -5,6 +5,7 @@ use super::cluster_view::ClusterView;
 use super::departures::BackendPath;
 use super::request::TrafficRequest;
 use super::server::{AnnouncedState, End};
+use super::source::RequestSource;
 use crate::kernel::SortedSet;
 use crate::mesh::Target;
 use crate::model::{FactId, HostId, NetworkId, ObjectId, TaskId, TrafficId};
@@ -35,14 +36,13 @@ impl TrafficEngine {
         entry: HostId,
         cluster: &impl ClusterView,
     ) -> Option<FactId> {
-        let plan = &self.sources[source.index()].plan;
-        let path = BackendPath::of(plan);
+        let RequestSource { plan, path, .. } = &self.sources[source.index()];
         let announced = |task: &TaskId| {
             let server = self.servers.get(*task)?;
             let AnnouncedState::Ready(because) = server.announced else { return None };
             // A client only resolves names on its own networks.
             let leads = |(network, one): &&(NetworkId, BackendPath)| {
-                *one == path && client.is_none_or(|client| cluster.is_attached(entry, client, *network))
+                one == path && client.is_none_or(|client| cluster.is_attached(entry, client, *network))
             };
             let (network, _) = server.paths.iter().find(leads)?;
             (!cluster.knows_backend_on(entry, *network, *task)).then_some((server.host, because))

@@ -1,7 +1,6 @@
 //! Sends requests: chooses the client, the entry node and the backend.
 use super::client::{Addresses, ClientKey, Connection, IDLE_MAX};
 use super::cluster_view::{self, ClusterView};
-use super::departures::BackendPath;
 use super::request::{FailedAttempt, Kind, Phase, RequestId, TrafficRequest};
 use super::server::End;
 use super::source::RequestSource;
@@ -365,8 +364,8 @@ impl TrafficEngine {
 
     /// Why a node has lost its last backend. If there never was one, the cause is the start of the source.
     fn last_loss_at(&self, source: TrafficId, entry: Option<HostId>) -> FactId {
-        let RequestSource { plan, begun, .. } = &self.sources[source.index()];
-        self.servers.last_loss(entry, &BackendPath::of(plan), &plan.service).unwrap_or(*begun)
+        let RequestSource { plan, path, begun, .. } = &self.sources[source.index()];
+        self.servers.last_loss(entry, path, &plan.service).unwrap_or(*begun)
     }
 
     /// The fact that the source of a request has begun.

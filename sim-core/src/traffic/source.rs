@@ -1,6 +1,7 @@
 //! A source of requests: when the next one is due, which client sends it, and through which node.
 
 use super::client::{Client, ClientKey};
+use super::departures::BackendPath;
 use super::entries::EntryNodes;
 use super::request::List;
 use super::tally::Tally;
@@ -13,6 +14,8 @@ use crate::model::{FactId, HostId};
 pub(super) struct RequestSource {
     #[digest(skip = "never changes")]
     pub(super) plan: Plan,
+    #[digest(skip = "follows from the plan")]
+    pub(super) path: BackendPath,
     pub(super) rng: Stream,
     /// The fact that recorded its start, and the time at which it ends.
     pub(super) begun: FactId,
@@ -44,6 +47,7 @@ impl RequestSource {
         RequestSource {
             rng,
             plan: plan.clone(),
+            path: BackendPath::of(plan),
             begun: FactId(0),
             ends: SimTime::ZERO,
             turn: 0,
