@@ -13,8 +13,8 @@
 //!   that got a new task under this leader.
 //! - [`updates_say_what_they_wait_for`]: an update whose status is not final has an updater that reports what
 //!   it is waiting for, or every live task is up to date. (A rollback of a global service keeps its status if
-//!   all its tasks were given up or are on paused nodes. So does a rollback to an equal spec, if the
-//!   updater that goes on then fails to roll back.)
+//!   all its tasks were given up or are on paused nodes. So does a rollback to an equal spec, which
+//!   does not replace an updater that is about to end.)
 //! - [`services_recover`]: after a repair and without new faults, every service has its tasks within
 //!   [`recovery_bound`]. The repair includes a scale-up if a scale-down has left slots that were given up.
 //! - [`needless_commits_change_nothing`]: a commit that changes no task, node or service, made while nothing

@@ -3,12 +3,12 @@
 //! The next step of a task follows from its object alone. If the object changes and requires another step,
 //! the current one is dropped. The agent of a node that is not READY does nothing, and starts its steps again
 //! when the node is back.
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::bench::{Bench, ChangeSet, Delta, ObjectChange, StoreError, World};
 use crate::kernel::{SimDuration, SimTime};
-use crate::model::{Node, NodeId, NodeState, ServiceId, Task, TaskId, TaskState, TaskStatus};
+use crate::model::{Node, NodeId, NodeState, Service, ServiceId, Task, TaskId, TaskState, TaskStatus};
 
 /// Time until an agent receives a task.
 const DISPATCH: SimDuration = SimDuration::from_millis(100);
@@ -32,6 +32,8 @@ pub(super) struct Agents {
     /// Per service: tasks that ended, and changes of its object, since the last check.
     pub(super) changes: BTreeMap<ServiceId, u64>,
     pub(super) last_commit: SimTime,
+    /// Services that were rolled back to an equal spec, and not updated since.
+    pub(super) rolled_back_in_place: BTreeSet<ServiceId>,
 }
 
 impl Agents {
@@ -90,6 +92,16 @@ impl Agents {
         }
     }
 
+    fn handle_service(&mut self, delta: &Delta<Service>) {
+        self.count(delta.id());
+        let (Some(old), Some(new)) = (&delta.old, &delta.new) else { return };
+        if new.previous_spec.is_some() {
+            self.rolled_back_in_place.remove(&new.id);
+        } else if old.previous_spec.as_ref() == Some(&old.spec) {
+            self.rolled_back_in_place.insert(new.id);
+        }
+    }
+
     fn count(&mut self, service: ServiceId) {
         *self.changes.entry(service).or_default() += 1;
     }
@@ -111,7 +123,7 @@ impl World for Agents {
                     self.steps.remove(&delta.id());
                 }
                 ObjectChange::Node(delta) => self.handle_node(delta, bench),
-                ObjectChange::Service(delta) => self.count(delta.id()),
+                ObjectChange::Service(delta) => self.handle_service(delta),
                 ObjectChange::Cluster(_) | ObjectChange::Network(_) | ObjectChange::File(_) => {}
             }
         }

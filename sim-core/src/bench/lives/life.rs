@@ -1,5 +1,5 @@
 //! Plays a plan, instant by instant.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use proptest::prelude::*;
@@ -40,8 +40,6 @@ pub struct Life<'a> {
     images: u64,
     leads_since: SimTime,
     seen: BTreeMap<TaskId, (TaskState, TaskState)>,
-    /// Services whose last change was a rollback to an equal spec, which does not cancel their updater.
-    rolled_back_in_place: BTreeSet<ServiceId>,
 }
 
 impl<'a> Life<'a> {
@@ -57,7 +55,6 @@ impl<'a> Life<'a> {
             images: 0,
             leads_since: SimTime::ZERO,
             seen: BTreeMap::new(),
-            rolled_back_in_place: BTreeSet::new(),
         };
         life.set_up();
         life.bench.start();
@@ -234,11 +231,11 @@ impl<'a> Life<'a> {
         }
     }
 
-    /// True if the updater of a service would roll back after a failure, but a manual rollback has taken its previous
-    /// spec. It then ends without a word (spec orchestration 9.8).
+    /// True if a service that rolls back after failures was last rolled back to an equal spec. That starts no new updater
+    /// while the old one exists, which ends with its first rollback (spec orchestration 9.1, 9.8).
     pub(super) fn cannot_roll_back(&self, service: &Service) -> bool {
         let action = service.spec.update.map(|update| update.failure_action);
-        action == Some(FailureAction::Rollback) && self.rolled_back_in_place.contains(&service.id)
+        action == Some(FailureAction::Rollback) && self.agents.rolled_back_in_place.contains(&service.id)
     }
 
     /// Like [`Life::wait_for`], with a needless commit shortly before the event if all is calm then.
@@ -296,7 +293,6 @@ impl<'a> Life<'a> {
         let seen = Arc::clone(self.store().service(id).expect("no plan removes a service"));
         let mut spec = ServiceSpec::clone(&seen.spec);
         change(&mut spec);
-        self.rolled_back_in_place.remove(&id);
         let updated =
             self.bench.transact(|transaction| update_service(transaction, id, seen.meta.version, spec));
         updated.expect("specs of plans are valid");
@@ -305,10 +301,7 @@ impl<'a> Life<'a> {
     /// Rolls a service back, if it has a previous spec.
     fn roll_back(&mut self, id: ServiceId) {
         let seen = Arc::clone(self.store().service(id).expect("no plan removes a service"));
-        if let Some(previous) = &seen.previous_spec {
-            if *previous == seen.spec {
-                self.rolled_back_in_place.insert(id);
-            }
+        if seen.previous_spec.is_some() {
             let done =
                 self.bench.transact(|transaction| rollback_service(transaction, id, seen.meta.version));
             done.expect("there is a previous spec");

@@ -49,6 +49,9 @@ const SERVICE: PlannedService = PlannedService {
     max_attempts: 0,
 };
 
+const ROLLS_BACK: PlannedService =
+    PlannedService { parallelism: 1, delay_ms: 500, failure_action: FailureAction::Rollback, ..SERVICE };
+
 /// A life on two nodes. Each change follows the one before after some milliseconds.
 fn plan(services: &[PlannedService], changes: &[(u64, PlannedChange)]) -> LifePlan {
     let happenings = changes.iter().map(|&(after_ms, wish)| PlannedEvent { after_ms, wish }).collect();
@@ -104,14 +107,28 @@ fn a_rollback_of_a_global_service_never_ends_if_all_nodes_are_paused() -> Result
 /// UPD-033
 #[test]
 fn an_updater_that_outlives_a_manual_rollback_cannot_roll_back() -> Result<(), TestCaseError> {
-    let action = FailureAction::Rollback;
-    let service =
-        PlannedService { is_global: true, parallelism: 1, delay_ms: 500, failure_action: action, ..SERVICE };
+    let service = PlannedService { is_global: true, ..ROLLS_BACK };
     let changes = [
         (10, PlannedChange::Image { service: 0, kind: ImageKind::Fails }),
         // An update that changes nothing, so that the previous spec equals the present one.
         (10, PlannedChange::Scale { service: 0, replicas: 0 }),
         (10, PlannedChange::RollBack { service: 0 }),
+    ];
+    let plan = LifePlan { nodes: 4, ..plan(&[service], &changes) };
+    let mut life = Life::new(&plan);
+    life.play(|_| Ok(()))?;
+    assert_eq!(first_service(&life).1, Some(UpdateState::RollbackStarted));
+    updates_say_what_they_wait_for(&plan)
+}
+
+#[test]
+fn an_automatic_rollback_to_an_equal_spec_starts_no_updater() -> Result<(), TestCaseError> {
+    let service = PlannedService { is_global: true, starts_first: true, ..ROLLS_BACK };
+    let changes = [
+        (10, PlannedChange::Image { service: 0, kind: ImageKind::Fails }),
+        (10, PlannedChange::Force { service: 0 }),
+        (1300, PlannedChange::RollBack { service: 0 }),
+        (10, PlannedChange::Scale { service: 0, replicas: 0 }),
     ];
     let plan = LifePlan { nodes: 4, ..plan(&[service], &changes) };
     let mut life = Life::new(&plan);
