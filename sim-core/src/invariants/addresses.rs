@@ -12,7 +12,7 @@ use crate::store::Store;
 /// since the last sweep is still in order.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Addresses {
-    /// Chains of the stores that were in order at the last sweep.
+    /// Chains of the stores that were in order when one had last changed.
     in_order: SortedSet<u64>,
 }
 
@@ -22,6 +22,9 @@ impl Invariant for Addresses {
     }
 
     fn sweep(&mut self, cluster: &SimulatedCluster) -> Result<(), String> {
+        if cluster.managers().all(|(_, manager)| self.in_order.contains(&manager.store().chain())) {
+            return Ok(());
+        }
         let mut in_order = SortedSet::new();
         for store in cluster.managers().map(|(_, manager)| manager.store()) {
             if in_order.insert(store.chain()) && !self.in_order.contains(&store.chain()) {
