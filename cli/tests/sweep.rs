@@ -356,6 +356,7 @@ fn two_managers_are_never_the_best() {
         wished.contains("Best:  managers=3: 100 %") && wished.contains("Worst: managers=2: 0 %"),
         "{wished}"
     );
+    assert!(wished.contains("They notice no lost node with managers=2.\n"), "{wished}");
     // This one shows what goes wrong with two, and passes only then.
     let feared = answer("how-many-managers");
     assert!(feared.contains("expects something to go wrong") && !feared.contains("Best"), "{feared}");

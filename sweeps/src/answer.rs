@@ -1,7 +1,7 @@
 //! The answer of a sweep in a few sentences: whether all is well, and which combinations do best and worst.
 use std::cmp::Ordering;
 
-use crate::statistics::FEWEST;
+use crate::statistics::{FEWEST, Mean};
 use crate::summary::{Cell, Summary};
 use crate::table::{counted, figure, named, percent};
 
@@ -18,9 +18,10 @@ pub(crate) struct Answer {
     pub(crate) counts_others: bool,
 }
 
-/// Compares combinations, by how often they pass and then by the harms that all their runs have.
+/// Compares combinations, by how often they pass and then by the harms that all their runs have. Harms count by their
+/// mean: a median would hide an outage that hits less than half of the runs.
 struct Ranking<'a> {
-    cells: &'a [Cell],
+    summary: &'a Summary,
     harms: Vec<String>,
 }
 
@@ -41,9 +42,8 @@ impl Summary {
                 "{verdict}\nThe combinations cannot be ranked: the scenario expects something to go wrong, so those that pass may be the worse ones."
             ));
         }
-        let notices = |cell: &Cell| cell.figures.contains_key("time_to_detect_seconds");
         let is_tie = best.passed.part.total_cmp(&worst.passed.part).is_eq();
-        if is_tie && self.cells.iter().any(notices) && !self.cells.iter().all(notices) {
+        if is_tie && !self.unaware().is_empty() {
             return plain(format!(
                 "{verdict}\nThe combinations cannot be ranked: with some, the loss of a node is not noticed before the end."
             ));
@@ -57,23 +57,22 @@ impl Summary {
             });
         }
         let some_pass = self.cells.iter().any(|cell| !cell.expectations.is_empty() && cell.passed.part > 0.0);
+        let alike = [ranking.alike(best, Ordering::Less), ranking.alike(worst, Ordering::Greater)];
+        let best = ranking.first_of_equals(best, worst);
+        let worst = ranking.first_of_equals(worst, best);
         let harm = ranking.deciding_harm(best, worst);
         let described = |cell: &Cell| {
             let share = format!("{} of the runs meet them", percent(cell.passed.part));
-            let harm =
-                harm.map(|name| format!("{} {}", named(name), figure(name, cell.figures[name].median)));
+            let harm = harm.map(|name| {
+                format!("{} {} on average", named(name), figure(name, ranking.mean(cell, name).value))
+            });
             some_pass.then_some(share).into_iter().chain(harm).collect::<Vec<_>>().join(", ")
-        };
-        let alike = [ranking.alike(best, Ordering::Less), ranking.alike(worst, Ordering::Greater)];
-        let called = |cell: &Cell, alike: usize| match alike {
-            0 => cell.name(),
-            _ => format!("{}, and {}", cell.name(), counted(alike, "other")),
         };
         let text = format!(
             "{verdict}\nBest:  {}: {}\nWorst: {}: {}",
-            called(best, alike[0]),
+            best.name_with(alike[0]),
             described(best),
-            called(worst, alike[1]),
+            worst.name_with(alike[1]),
             described(worst)
         );
         Answer { text, counts_others: alike != [0, 0] }
@@ -109,13 +108,13 @@ impl<'a> Ranking<'a> {
         let is_everywhere = |name: &String| {
             cells.iter().all(|cell| cell.figures.get(name).is_some_and(|spread| spread.count == cell.runs))
         };
-        Ranking { cells, harms: summary.shown().into_iter().filter(is_everywhere).collect() }
+        Ranking { summary, harms: summary.shown().into_iter().filter(is_everywhere).collect() }
     }
 
-    /// The first harm that the best combination clearly has less of than the worst, or the first one with a lower median.
+    /// The first harm that the best combination clearly has less of than the worst, or the first one with a lower mean.
     fn deciding_harm(&self, best: &Cell, worst: &Cell) -> Option<&String> {
-        let is_clear = |name: &&String| by_interval(name, best, worst).is_gt();
-        let is_lower = |name: &&String| by_median(name, best, worst).is_gt();
+        let is_clear = |name: &&String| self.by_interval(name, best, worst).is_gt();
+        let is_lower = |name: &&String| self.by_mean(name, best, worst).is_gt();
         self.harms.iter().find(is_clear).or_else(|| self.harms.iter().find(is_lower))
     }
 
@@ -125,24 +124,38 @@ impl<'a> Ranking<'a> {
         let among = |cells: &mut dyn Iterator<Item = &'a Cell>| {
             cells.reduce(|known, cell| if self.by_worth(cell, known) == wins { cell } else { known })
         };
-        let mut found = among(&mut self.cells.iter())?;
+        let mut found = among(&mut self.summary.cells.iter())?;
         for _ in 0..STEPS_MAX {
-            let clearer = among(&mut self.cells.iter().filter(|cell| self.clearly(cell, found) == wins));
+            let clearer =
+                among(&mut self.summary.cells.iter().filter(|cell| self.clearly(cell, found) == wins));
             let Some(clearer) = clearer else { break };
             found = clearer;
         }
         Some(found)
     }
 
+    /// The first combination of the sweep that only chance sets apart from the best or the worst one, so that the answer
+    /// does not change with the seeds. It passes as often, and differs as clearly from the opposite one.
+    fn first_of_equals(&self, cell: &'a Cell, opposite: &Cell) -> &'a Cell {
+        let wins = self.clearly(cell, opposite);
+        let cells = &self.summary.cells;
+        let is_equal = |other: &&Cell| {
+            other.passed == cell.passed
+                && self.clearly(other, opposite) == wins
+                && cells.iter().all(|third| self.clearly(third, other) != wins)
+        };
+        cells.iter().find(is_equal).unwrap_or(cell)
+    }
+
     /// How many others there are that a combination does not clearly beat, or lose to.
     fn alike(&self, cell: &Cell, beaten: Ordering) -> usize {
-        let others = self.cells.iter().filter(|other| !std::ptr::eq(*other, cell));
+        let others = self.summary.cells.iter().filter(|other| !std::ptr::eq(*other, cell));
         others.filter(|other| self.clearly(other, cell) != beaten).count()
     }
 
     /// Compares what was measured.
     fn by_worth(&self, one: &Cell, other: &Cell) -> Ordering {
-        let by_harm = || self.harms.iter().map(|name| by_median(name, one, other));
+        let by_harm = || self.harms.iter().map(|name| self.by_mean(name, one, other));
         one.passed
             .part
             .total_cmp(&other.passed.part)
@@ -160,21 +173,28 @@ impl<'a> Ranking<'a> {
         if !pass_alike(one, other) {
             return passes;
         }
-        let by_harm = || self.harms.iter().map(|name| by_interval(name, one, other));
+        let by_harm = || self.harms.iter().map(|name| self.by_interval(name, one, other));
         passes.then_with(|| by_harm().fold(Ordering::Equal, Ordering::then))
     }
-}
 
-/// `Greater` if the first has less of a harm. Figures that are written alike are equally good.
-fn by_median(harm: &str, one: &Cell, other: &Cell) -> Ordering {
-    let [one, other] = [one, other].map(|cell| cell.figures[harm].median);
-    if figure(harm, one) == figure(harm, other) { Ordering::Equal } else { other.total_cmp(&one) }
-}
+    /// `Greater` if the first has less of a harm on average. Figures that are written alike are equally good.
+    fn by_mean(&self, harm: &str, one: &Cell, other: &Cell) -> Ordering {
+        let [one, other] = [one, other].map(|cell| self.mean(cell, harm).value);
+        if figure(harm, one) == figure(harm, other) { Ordering::Equal } else { other.total_cmp(&one) }
+    }
 
-/// `Greater` if the first has less of a harm by more than chance explains.
-fn by_interval(harm: &str, one: &Cell, other: &Cell) -> Ordering {
-    let [one, other] = [one, other].map(|cell| cell.figures[harm].interval);
-    one.zip(other).map_or(Ordering::Equal, |(one, other)| apart(other, one))
+    /// The same, if the difference is more than chance explains.
+    fn by_interval(&self, harm: &str, one: &Cell, other: &Cell) -> Ordering {
+        if self.by_mean(harm, one, other).is_eq() {
+            return Ordering::Equal;
+        }
+        let [one, other] = [one, other].map(|cell| self.mean(cell, harm).interval);
+        one.zip(other).map_or(Ordering::Equal, |(one, other)| apart(other, one))
+    }
+
+    fn mean(&self, cell: &Cell, harm: &str) -> Mean {
+        self.summary.mean(cell, harm).expect("only harms that all runs have are ranked")
+    }
 }
 
 /// Compares intervals, which are equal if they overlap.
@@ -201,14 +221,17 @@ mod tests {
 
     /// The answer for two values, each with how many of a hundred runs pass and how many requests each run loses.
     fn answer(cells: [(u64, f64); 2]) -> String {
+        answer_to(2, |seed, x| (seed < cells[x].0, cells[x].1 + f64::from(u8::from(seed.is_multiple_of(2)))))
+    }
+
+    /// The same for any number of values, from whether the run of a seed and a value passes and how many requests it loses.
+    fn answer_to(values: usize, run: impl Fn(u64, usize) -> (bool, f64)) -> String {
         let text = "{ name: a, params: { x: 0 }, cluster: { managers: 1 }, until: 10s, expect: [ { at: 9s, cluster: { ready: 1 } } ] }";
-        let varied = Varied { name: "x".to_owned(), values: vec!["0".to_owned(), "1".to_owned()] };
+        let varied = Varied { name: "x".to_owned(), values: (0..values).map(|x| x.to_string()).collect() };
         let sweep = Sweep::new(text, "a", &Client::without_files(), vec![varied], 0..100);
         let sweep = sweep.expect("the scenario is right");
         let row = |seed: u64, x: usize| {
-            let (passing, lost) = cells[x];
-            let passed = seed < passing;
-            let failed = lost + f64::from(u8::from(seed.is_multiple_of(2)));
+            let (passed, failed) = run(seed, x);
             Row {
                 seed,
                 parameters: [("x".to_owned(), x.to_string())].into(),
@@ -218,8 +241,31 @@ mod tests {
                 figures: [("requests_failed_total".to_owned(), failed)].into(),
             }
         };
-        let rows: Vec<Row> = (0..100).flat_map(|seed| [row(seed, 0), row(seed, 1)]).collect();
+        let rows: Vec<Row> = (0..100)
+            .flat_map(|seed| (0..values).map(move |x| (seed, x)))
+            .map(|(seed, x)| row(seed, x))
+            .collect();
         Summary::new(&sweep, &rows).answer().text
+    }
+
+    #[test]
+    fn the_first_of_equally_good_combinations_is_named() {
+        let said =
+            answer_to(3, |seed, x| (true, [11.0, 10.0, 200.0][x] + if seed < 50 { 20.0 } else { 0.0 }));
+        assert!(said.contains("Best:  x=0, and 1 other: ") && said.contains("Worst: x=2: "), "{said}");
+    }
+
+    #[test]
+    fn an_outage_counts_even_if_most_runs_are_spared() {
+        let said = answer_to(2, |seed, x| (true, [if seed < 40 { 100.0 } else { 0.0 }, 17.0][x]));
+        assert!(
+            said.contains("Best:  x=1: 100 % of the runs meet them, requests failed 17 on average"),
+            "{said}"
+        );
+        assert!(
+            said.contains("Worst: x=0: 100 % of the runs meet them, requests failed 40 on average"),
+            "{said}"
+        );
     }
 
     #[test]
@@ -229,7 +275,10 @@ mod tests {
         assert!(answer([(97, 200.0), (60, 0.0)]).contains("Best:  x=0: 97 %"));
         assert!(answer([(97, 5.0), (95, 5.0)]).contains("do about equally well"));
         let said = answer([(0, 200.0), (0, 0.0)]);
-        assert!(said.contains("No run meets all expectations.\nBest:  x=1: requests failed 0.5\n"), "{said}");
+        assert!(
+            said.contains("No run meets all expectations.\nBest:  x=1: requests failed 0.5 on average\n"),
+            "{said}"
+        );
         let said = answer([(90, 5.0), (83, 0.0)]);
         assert!(said.contains("the runs are too few"), "{said}");
     }

@@ -79,6 +79,33 @@ impl Spread {
     }
 }
 
+/// The mean of a figure over the runs that have it.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Mean {
+    pub(crate) value: f64,
+    /// The interval of the true mean. None if there are too few runs.
+    pub(crate) interval: Option<(f64, f64)>,
+}
+
+impl Mean {
+    /// The mean of at least one value.
+    pub(crate) fn new(values: &[f64]) -> Self {
+        Mean::among(values, 1)
+    }
+
+    /// The same for one of several means, whose intervals contain all true values together in 19 of 20 cases.
+    fn among(values: &[f64], means: usize) -> Self {
+        let count = float(values.len());
+        let value = values.iter().sum::<f64>() / count;
+        let interval = (values.len() >= FEWEST).then(|| {
+            let squares = values.iter().map(|one| (one - value).powi(2)).sum::<f64>();
+            let half = student(sure_of_all(means), count - 1.0) * (squares / (count - 1.0) / count).sqrt();
+            (value - half, value + half)
+        });
+        Mean { value, interval }
+    }
+}
+
 /// The mean difference of pairs, and the ends of its interval. None if there are too few.
 #[must_use]
 pub fn difference(pairs: &[(f64, f64)]) -> Option<(f64, f64, f64)> {
@@ -87,14 +114,9 @@ pub fn difference(pairs: &[(f64, f64)]) -> Option<(f64, f64, f64)> {
 
 /// The same for one of several differences, whose intervals contain all true values together in 19 of 20 cases.
 pub(crate) fn difference_among(pairs: &[(f64, f64)], differences: usize) -> Option<(f64, f64, f64)> {
-    if pairs.len() < FEWEST {
-        return None;
-    }
-    let count = float(pairs.len());
-    let mean = pairs.iter().map(|(before, after)| after - before).sum::<f64>() / count;
-    let squares = pairs.iter().map(|(before, after)| (after - before - mean).powi(2)).sum::<f64>();
-    let half = student(sure_of_all(differences), count - 1.0) * (squares / (count - 1.0) / count).sqrt();
-    Some((mean, mean - half, mean + half))
+    let changes: Vec<f64> = pairs.iter().map(|(before, after)| after - before).collect();
+    let Mean { value, interval } = Mean::among(&changes, differences);
+    interval.map(|(low, high)| (value, low, high))
 }
 
 /// The same for pairs of shares, which are 0 or 1 in each run (Agresti and Min 2005).

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use crate::answer::Answer;
 use crate::rows::{Row, quoted};
-use crate::statistics::{Share, Spread};
+use crate::statistics::{Mean, Share, Spread};
 use crate::sweep::Sweep;
-use crate::table::{Table, figure, named, percent};
+use crate::table::{Table, counted, figure, named, percent};
 use crate::trouble::expects_trouble;
 
 /// Figures that matter to the users of a cluster, the most important first. A table shows the first few that vary.
@@ -53,6 +53,8 @@ pub struct Summary {
     pub(crate) expects_trouble: bool,
     /// The varied parameters whose values make no difference in any run.
     without_effect: Vec<String>,
+    /// The mean of each figure, by the values of a combination.
+    means: BTreeMap<Vec<(String, String)>, BTreeMap<String, Mean>>,
     /// One for each combination of values.
     pub cells: Vec<Cell>,
 }
@@ -65,9 +67,13 @@ impl Summary {
         for row in rows {
             groups.entry(&row.parameters).or_default().push(row);
         }
+        let mut means = BTreeMap::new();
         let cell = |values: Vec<(String, String)>| {
             let key: BTreeMap<String, String> = values.iter().cloned().collect();
-            Some(Cell::new(values, groups.get(&key)?))
+            let rows = groups.get(&key)?;
+            let figures = by_figure(rows).into_iter().map(|(name, all)| (name.clone(), Mean::new(&all)));
+            means.insert(values.clone(), figures.collect());
+            Some(Cell::new(values, rows))
         };
         let cells = sweep.cells().into_iter().filter_map(cell).collect();
         let scenario = sweep.first_scenario();
@@ -83,8 +89,14 @@ impl Summary {
             places_alike,
             expects_trouble,
             without_effect,
+            means,
             cells,
         }
+    }
+
+    /// The mean of a figure in a combination. None if no run has the figure.
+    pub(crate) fn mean(&self, cell: &Cell, figure: &str) -> Option<Mean> {
+        self.means.get(&cell.values)?.get(figure).copied()
     }
 
     /// The answer in one sentence, a table of the cells, and how to repeat the worst runs.
@@ -125,6 +137,14 @@ impl Summary {
         if counts_others {
             text += "Combinations that differ no more than by chance are counted together.\n";
         }
+        if let [first, others @ ..] = &self.unaware()[..]
+            && shown.iter().any(|name| name.starts_with("replica_time_lost"))
+        {
+            text += &format!(
+                "Replica time lost counts what the managers know. They notice no lost node with {}.\n",
+                first.name_with(others.len())
+            );
+        }
         if self.places_alike {
             text += "All runs place tasks alike. Real swarms choose among equal nodes at random: add `--vary settings.ties=seeded`.\n";
         }
@@ -135,6 +155,13 @@ impl Summary {
         text += &self.failures();
         text += &self.worst_runs();
         text
+    }
+
+    /// The combinations in which managers notice no loss of a node, although they do in others.
+    pub(crate) fn unaware(&self) -> Vec<&Cell> {
+        let notices = |cell: &&Cell| cell.figures.contains_key("time_to_detect_seconds");
+        let (aware, unaware): (Vec<_>, Vec<_>) = self.cells.iter().partition(notices);
+        if aware.is_empty() { Vec::new() } else { unaware }
     }
 
     /// How many runs have docker commands that fail, which is easy to overlook.
@@ -160,9 +187,9 @@ impl Summary {
         }
         let varies = |name: &&&String| ranges[**name].0 < ranges[**name].1;
         let between = |name: &String| {
-            let medians = self.cells.iter().filter_map(|cell| Some(cell.figures.get(name)?.median));
+            let means = self.cells.iter().filter_map(|cell| Some(self.mean(cell, name)?.value));
             let (low, high) =
-                medians.fold((f64::MAX, f64::MIN), |(low, high), one| (low.min(one), high.max(one)));
+                means.fold((f64::MAX, f64::MIN), |(low, high), one| (low.min(one), high.max(one)));
             (high - low).max(0.0)
         };
         let of = |harm: &'static str| ranges.keys().filter(move |name| name.split('{').next() == Some(harm));
@@ -261,7 +288,6 @@ impl Summary {
 impl Cell {
     fn new(values: Vec<(String, String)>, rows: &[&Row]) -> Self {
         let mut expectations: BTreeMap<&String, (usize, usize)> = BTreeMap::new();
-        let mut figures: BTreeMap<&String, Vec<f64>> = BTreeMap::new();
         let mut largest: BTreeMap<&String, (f64, u64)> = BTreeMap::new();
         for row in rows {
             for (name, held) in &row.expectations {
@@ -270,7 +296,6 @@ impl Cell {
                 *all += usize::from(held.is_some());
             }
             for (name, value) in &row.figures {
-                figures.entry(name).or_default().push(*value);
                 let known = largest.entry(name).or_insert((*value, row.seed));
                 if *value > known.0 {
                     *known = (*value, row.seed);
@@ -296,7 +321,7 @@ impl Cell {
             expectations: reached
                 .map(|(name, (count, all))| (name.clone(), Share::new(count, all)))
                 .collect(),
-            figures: figures
+            figures: by_figure(rows)
                 .into_iter()
                 .filter_map(|(name, all)| Some((name.clone(), Spread::new(all)?)))
                 .collect(),
@@ -311,6 +336,20 @@ impl Cell {
         let values: Vec<String> = self.values.iter().map(|(name, value)| format!("{name}={value}")).collect();
         if values.is_empty() { "the scenario as it is".to_owned() } else { values.join(", ") }
     }
+
+    /// The same with a number of other combinations: `lost_at=10s, and 2 others`.
+    pub(crate) fn name_with(&self, others: usize) -> String {
+        if others == 0 { self.name() } else { format!("{}, and {}", self.name(), counted(others, "other")) }
+    }
+}
+
+/// The values of each figure, in the order of the runs that have it.
+fn by_figure<'a>(rows: &[&'a Row]) -> BTreeMap<&'a String, Vec<f64>> {
+    let mut figures: BTreeMap<&String, Vec<f64>> = BTreeMap::new();
+    for (name, value) in rows.iter().flat_map(|row| &row.figures) {
+        figures.entry(name).or_default().push(*value);
+    }
+    figures
 }
 
 /// True if runs that differ only in the value of a parameter are the same.

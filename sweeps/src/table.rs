@@ -54,7 +54,7 @@ pub(crate) fn figure(name: &str, value: f64) -> String {
         (true, size) if size < 100.0 => format!("{value:.1} s"),
         (true, _) => format!("{value:.0} s"),
         (false, size) if size.fract() == 0.0 || size >= 10.0 => format!("{value:.0}"),
-        (false, _) => format!("{value:.2}").trim_end_matches('0').to_owned(),
+        (false, _) => format!("{value:.2}").trim_end_matches('0').trim_end_matches('.').to_owned(),
     }
 }
 
@@ -78,6 +78,7 @@ mod tests {
         assert_eq!(figure("time_to_heal_seconds{service=web}", 15.94), "15.9 s");
         assert_eq!(figure("time_to_heal_seconds", 0.25), "250 ms");
         assert_eq!([3.0, 0.5, 56.5].map(|value| figure("task_failures_total", value)), ["3", "0.5", "56"]);
+        assert_eq!([2.998, 0.001].map(|value| figure("task_failures_total", value)), ["3", "0"]);
         assert_eq!([1.0, 0.9999, 0.5, 0.0].map(percent), ["100 %", ">99.9 %", "50 %", "0 %"]);
     }
 }
