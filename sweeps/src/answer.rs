@@ -68,13 +68,22 @@ impl Summary {
             });
             some_pass.then_some(share).into_iter().chain(harm).collect::<Vec<_>>().join(", ")
         };
-        let text = format!(
+        let mut text = format!(
             "{verdict}\nBest:  {}: {}\nWorst: {}: {}",
             best.name_with(alike[0]),
             described(best),
             worst.name_with(alike[1]),
             described(worst)
         );
+        if let Some((cell, harm)) = ranking.less_harmful(best) {
+            let [less, more] = [cell, best].map(|cell| figure(harm, ranking.mean(cell, harm).value));
+            text += &format!(
+                "\nLeast harm: {}: {} {less} instead of {more} on average, but {} of the runs meet the expectations",
+                cell.name(),
+                named(harm),
+                percent(cell.passed.part)
+            );
+        }
         Answer { text, counts_others: alike != [0, 0] }
     }
 
@@ -145,6 +154,15 @@ impl<'a> Ranking<'a> {
                 && cells.iter().all(|third| self.clearly(third, other) != wins)
         };
         cells.iter().find(is_equal).unwrap_or(cell)
+    }
+
+    /// The combination with the least of the first harm, if it passes less often than the best one but does clearly less
+    /// harm. Expectations may describe what happens with one setting, rather than what is wanted.
+    fn less_harmful(&self, best: &Cell) -> Option<(&'a Cell, &String)> {
+        let harm = self.harms.first().filter(|_| self.summary.unaware().is_empty())?;
+        let cells = self.summary.cells.iter().filter(|cell| cell.passed.part < best.passed.part);
+        let cells = cells.filter(|cell| self.by_interval(harm, cell, best).is_gt());
+        Some((cells.min_by(|one, other| self.by_mean(harm, other, one))?, harm))
     }
 
     /// How many others there are that a combination does not clearly beat, or lose to.
@@ -246,6 +264,15 @@ mod tests {
             .map(|(seed, x)| row(seed, x))
             .collect();
         Summary::new(&sweep, &rows).answer().text
+    }
+
+    #[test]
+    fn less_harm_is_named_even_if_its_runs_fail() {
+        let said = answer([(100, 200.0), (0, 0.0)]);
+        let line =
+            "\nLeast harm: x=1: requests failed 0.5 instead of 200 on average, but 0 % of the runs meet";
+        assert!(said.contains("Best:  x=0: ") && said.contains(line), "{said}");
+        assert!(!answer([(100, 0.0), (0, 200.0)]).contains("Least harm"));
     }
 
     #[test]
