@@ -150,6 +150,12 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), CliError
     Ok(())
 }
 
+/// True if a file has services and no cluster. Pipes are not looked into, because they can be read only once.
+pub(crate) fn is_stack(file: &str) -> bool {
+    let bytes = Path::new(file).is_file().then(|| File::open(file).and_then(read).ok()).flatten();
+    bytes.is_some_and(|bytes| !is_scenario(&bytes, false))
+}
+
 /// False for a Compose file, and for anything without a cluster in a subfolder: reports and settings are often there.
 fn is_scenario(bytes: &[u8], is_deeper: bool) -> bool {
     keys(bytes).is_none_or(|keys| {

@@ -308,6 +308,23 @@ fn a_stack_needs_room_for_what_a_lost_host_ran() {
     let ran = run(&folder, &["size", "stack.yaml", "--keep", "99.99%", "--most", "8", "--memory", "8g"]);
     assert!(ran.stdout.starts_with("4 workers are enough"), "{}{}", ran.stdout, ran.stderr);
     assert!(ran.stdout.contains("2   not all tasks run"), "{}", ran.stdout);
+    let comma = run(&folder, &["size", "stack.yaml", "--keep", "99,99 %", "--most", "8", "--memory", "8g"]);
+    assert_eq!(comma.stdout, ran.stdout, "{}", comma.stderr);
+}
+
+#[test]
+fn a_stack_file_needs_no_flag() {
+    let folder = folder("stack-without-flag");
+    fs::write(folder.join("web.yml"), "services: { web: { image: app } }\n").expect("the folder is there");
+    for arguments in [
+        &["survive", "web.yml", "--seeds", "0..1", "--orders", "2"][..],
+        &["compare", "web.yml", "web.yml", "--seeds", "0..6"],
+        &["sweep", "web.yml", "--seeds", "0..2", "--force"],
+    ] {
+        let (plain, flagged) = (run(&folder, arguments), run(&folder, &[arguments, &["--stack"]].concat()));
+        assert!(!plain.stdout.is_empty(), "{arguments:?}: {}", plain.stderr);
+        assert_eq!(plain.stdout, flagged.stdout);
+    }
 }
 
 #[test]

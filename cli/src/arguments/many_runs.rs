@@ -11,7 +11,7 @@ use super::whole_number;
 
 #[derive(Args, Debug)]
 pub(crate) struct SweepArguments {
-    /// Scenario file, - for standard input, or a name in the library
+    /// Scenario or stack file, - for standard input, or a name in the library
     #[arg(value_name = "SCENARIO", conflicts_with_all = ["shard", "merge"])]
     pub(crate) file: Option<String>,
     /// The file is a stack file: sweep its first deployment
@@ -55,7 +55,7 @@ pub(crate) struct SweepArguments {
 
 #[derive(Args, Debug)]
 pub(crate) struct CompareArguments {
-    /// Scenario file, or a name in the library
+    /// Scenario or stack file, or a name in the library
     #[arg(value_name = "SCENARIO")]
     pub(crate) file: String,
     /// Another scenario, or other settings for this one: NAME=VALUE[,NAME=VALUE]; twice to compare these with each other
@@ -74,7 +74,7 @@ pub(crate) struct CompareArguments {
 
 #[derive(Args, Debug)]
 pub(crate) struct SurviveArguments {
-    /// Scenario file, or a name in the library; the losses begin at its end
+    /// Scenario or stack file, or a name in the library; the losses begin at its end
     #[arg(value_name = "SCENARIO")]
     pub(crate) file: String,
     /// The file is a stack file: lose hosts after its first deployment
@@ -130,14 +130,14 @@ pub(crate) struct SizeArguments {
 
 fn part(text: &str) -> Result<f64, String> {
     let number = text.trim().trim_end_matches('%');
-    let percent = number.trim_end().parse().ok();
+    let percent = number.trim_end().replace(',', ".").parse().ok();
     let percent = percent.filter(|percent| (0.0..100.0).contains(percent));
     if number == text.trim() && percent.is_some_and(|percent| percent <= 1.0) {
         return Err("expected a percentage: write 99.9%".to_owned());
     }
     percent
         .map(|percent: f64| percent / 100.0)
-        .ok_or_else(|| "expected less than 100%, such as 99.9%".to_owned())
+        .ok_or_else(|| "expected a percentage below 100%, such as 99.9%".to_owned())
 }
 
 fn days(text: &str) -> Result<f64, String> {

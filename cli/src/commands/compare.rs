@@ -7,7 +7,7 @@ use super::new;
 use super::sweep::{new_sweep, rows};
 use crate::arguments::CompareArguments;
 use crate::failure::CliError;
-use crate::source::ScenarioSource;
+use crate::source::{ScenarioSource, is_stack};
 use crate::{ExitStatus, output};
 
 /// One of the two sides: a scenario, and what is changed in it.
@@ -22,9 +22,10 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
         let problem = "there are too few seeds to tell differences from chance";
         return Err(CliError::refused(problem, format!("use at least {FEWEST}, such as `--seeds 0..100`")));
     }
+    let stack = *stack || is_stack(file);
     // Two stacks are compared service by service, so both get the same name.
     let source =
-        |file: &str| if *stack { new::from_stack_as(file, "stack") } else { ScenarioSource::find(file) };
+        |file: &str| if stack { new::from_stack_as(file, "stack") } else { ScenarioSource::find(file) };
     let sides = sides(file, &arguments.others)?;
     let run = |side: &Side<'_>| {
         let changes = side.changes.map_or(Ok(Vec::new()), changes)?;
@@ -33,7 +34,7 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
     let both = [run(&sides[0])?, run(&sides[1])?];
     let names = sides.each_ref().map(|side| side.changes.unwrap_or(side.file));
     output::print_plain(&compared(names, [&both[0], &both[1]]))?;
-    if *stack {
+    if stack {
         output::print_remark(
             "Only first deployments were compared. `plan -c NEW --was OLD` runs the update from one to the other.",
         );

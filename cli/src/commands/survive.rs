@@ -6,7 +6,7 @@ use super::new;
 use crate::arguments::SurviveArguments;
 use crate::failure::CliError;
 use crate::files::{check_trace, write};
-use crate::source::ScenarioSource;
+use crate::source::{ScenarioSource, is_stack};
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> {
@@ -14,8 +14,8 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     if let Some(out) = out {
         check_trace(out, file, *force)?;
     }
-    let source =
-        if *stack { new::from_stack_for(file, out.as_deref())? } else { ScenarioSource::find(file)? };
+    let stack = *stack || is_stack(file);
+    let source = if stack { new::from_stack_for(file, out.as_deref())? } else { ScenarioSource::find(file)? };
     let mistakes = |errors| CliError::Scenarios(vec![errors]);
     let text = source.text().map_err(mistakes)?;
     // Each seed has another placement, unless the scenario decides about ties.

@@ -10,7 +10,7 @@ use super::{new, storm};
 use crate::arguments::SweepArguments;
 use crate::failure::CliError;
 use crate::files::{remove, write};
-use crate::source::ScenarioSource;
+use crate::source::{ScenarioSource, is_stack};
 use crate::{ExitStatus, output, parallel, progress};
 
 const SWEEP: &str = "sweep.json";
@@ -46,9 +46,10 @@ fn asked_for(arguments: &SweepArguments) -> Result<Sweep, CliError> {
         let problem = "`swarm-sim sweep` needs a scenario";
         return Err(CliError::refused(problem, crate::source::library_list()));
     };
-    let source = if arguments.stack { new::from_stack(file)? } else { ScenarioSource::find(file)? };
+    let stack = arguments.stack || is_stack(file);
+    let source = if stack { new::from_stack(file)? } else { ScenarioSource::find(file)? };
     let mut sweep = new_sweep(&source, file, arguments.vary.clone(), arguments.seeds.clone())?;
-    sweep.is_stack = arguments.stack;
+    sweep.is_stack = stack;
     Ok(sweep)
 }
 
