@@ -148,3 +148,13 @@ fn no_needless_commit_is_made_just_before_a_task_ends() -> Result<(), TestCaseEr
     let plan = LifePlan { nodes: 3, ..plan(&[PlannedService { replicas: 2, ..SERVICE }, SERVICE], &changes) };
     needless_commits_change_nothing(&plan)
 }
+
+#[test]
+fn a_calm_life_gets_its_needless_commit() {
+    let plan = plan(&[SERVICE], &[(5_000, PlannedChange::Label { service: 0 })]);
+    let mut life = Life::new(&plan);
+    let version = |life: &Life<'_>| life.store().cluster().map(|cluster| cluster.meta.version);
+    let before = version(&life);
+    life.wait_noisily_for(&plan.happenings[0]);
+    assert!(version(&life) > before);
+}
