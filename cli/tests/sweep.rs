@@ -378,3 +378,28 @@ fn two_managers_are_never_the_best() {
     let feared = answer("how-many-managers");
     assert!(feared.contains("expects something to go wrong") && !feared.contains("Best"), "{feared}");
 }
+
+#[test]
+fn a_single_replica_is_not_the_best_because_most_crashes_miss_it() {
+    let folder = folder("sweep-rare-outage");
+    let scenario = r#"name: checkout
+params: { replicas: 2, lost: 30s }
+cluster: { managers: 3, workers: 4, settings: { ties: seeded } }
+timeline:
+  - { at: 0s, docker: "service create --detach --name pay --replicas ${replicas} --publish 443:8443 pay:3" }
+  - { at: 15s, traffic: { name: buyers, to: "pay:443", through: manager-1, rate: 10/s, for: 80s } }
+  - { at: "${lost}", fault: { crash: worker-2 } }
+until: 2m
+"#;
+    fs::write(folder.join("pay.yaml"), scenario).expect("the folder is there");
+    let ran = run(
+        &folder,
+        &["sweep", "pay.yaml", "--vary", "replicas=1,2,4,7", "--vary", "lost=20s..60s/20s", "--out", "runs"],
+    );
+    assert!(ran.stdout.contains("the runs are too few"), "{}{}", ran.stdout, ran.stderr);
+    let map = fs::read_to_string(folder.join("runs/heat-map.svg")).expect("two parameters are varied");
+    assert!(
+        map.contains("requests failed (buyers) on average") && !map.lines().any(|line| line == "0"),
+        "{map}"
+    );
+}

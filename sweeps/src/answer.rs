@@ -11,6 +11,9 @@ const STEPS_MAX: usize = 20;
 /// Combinations that pass less often by more than this are not as good, whatever else was measured.
 const PASSES_ALIKE: f64 = 0.05;
 
+/// Means that differ by more than this part of the larger one are not alike, even if chance may explain it.
+const MEANS_ALIKE: f64 = 0.2;
+
 /// What a sweep says in a few sentences.
 pub(crate) struct Answer {
     pub(crate) text: String,
@@ -49,7 +52,7 @@ impl Summary {
             ));
         }
         if ranking.clearly(best, worst).is_eq() {
-            return plain(match pass_alike(best, worst) {
+            return plain(match pass_alike(best, worst) && ranking.harm_alike(best, worst) {
                 true => format!("{verdict}\nThe combinations do about equally well."),
                 false => format!(
                     "{verdict}\nThe combinations cannot be ranked: the runs are too few to tell their differences from chance."
@@ -150,6 +153,7 @@ impl<'a> Ranking<'a> {
         let cells = &self.summary.cells;
         let is_equal = |other: &&Cell| {
             other.passed == cell.passed
+                && self.harm_alike(other, cell)
                 && self.clearly(other, opposite) == wins
                 && cells.iter().all(|third| self.clearly(third, other) != wins)
         };
@@ -191,8 +195,26 @@ impl<'a> Ranking<'a> {
         if !pass_alike(one, other) {
             return passes;
         }
-        let by_harm = || self.harms.iter().map(|name| self.by_interval(name, one, other));
-        passes.then_with(|| by_harm().fold(Ordering::Equal, Ordering::then))
+        passes.then_with(|| self.by_clear_harm(one, other))
+    }
+
+    /// The first harm that clearly differs decides, unless a more important one points the other way.
+    fn by_clear_harm(&self, one: &Cell, other: &Cell) -> Ordering {
+        let mut orders = self.harms.iter().map(|name| self.by_interval(name, one, other)).enumerate();
+        let Some((place, order)) = orders.find(|(_, order)| order.is_ne()) else { return Ordering::Equal };
+        let objects = |name: &String| self.by_large_difference(name, one, other) == order.reverse();
+        if self.harms[..place].iter().any(objects) { Ordering::Equal } else { order }
+    }
+
+    fn harm_alike(&self, one: &Cell, other: &Cell) -> bool {
+        self.harms.iter().all(|name| self.by_large_difference(name, one, other).is_eq())
+    }
+
+    /// `Greater` if the first has much less of a harm on average, whether by chance or not.
+    fn by_large_difference(&self, harm: &str, one: &Cell, other: &Cell) -> Ordering {
+        let [mean, others] = [one, other].map(|cell| self.mean(cell, harm).value);
+        let is_large = (mean - others).abs() > MEANS_ALIKE * mean.max(others);
+        if is_large { self.by_mean(harm, one, other) } else { Ordering::Equal }
     }
 
     /// `Greater` if the first has less of a harm on average. Figures that are written alike are equally good.

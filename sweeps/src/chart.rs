@@ -77,8 +77,8 @@ pub fn distribution(summary: &Summary) -> Option<String> {
     draw(&mut svg).ok().map(|()| svg)
 }
 
-/// How many runs pass for each pair of values, or the main figure if that is the same everywhere. None unless two
-/// parameters are varied.
+/// How many runs pass for each pair of values, or the mean of the main figure if that is the same everywhere. None unless
+/// two parameters are varied.
 #[must_use]
 pub fn heat_map(summary: &Summary) -> Option<String> {
     let [(across, _), (down, _)] = &summary.cells.first()?.values[..] else { return None };
@@ -96,14 +96,14 @@ pub fn heat_map(summary: &Summary) -> Option<String> {
     let first = summary.cells[0].passed.part;
     let is_same = summary.cells.iter().all(|cell| cell.passed.part.total_cmp(&first).is_eq());
     let harm = summary.main_figure().filter(|_| is_same);
-    let median = |cell: &Cell| Some(cell.figures.get(harm.as_ref()?)?.median);
-    let highest = summary.cells.iter().filter_map(median).fold(f64::MIN_POSITIVE, f64::max);
+    let mean = |cell: &Cell| Some(summary.mean(cell, harm.as_ref()?)?.value);
+    let highest = summary.cells.iter().filter_map(mean).fold(f64::MIN_POSITIVE, f64::max);
     let place = |values: &[&str], value: &str| values.iter().position(|known| *known == value);
     let size = |count: usize| i32::try_from(count).unwrap_or(i32::MAX);
     let mut svg = String::new();
     let draw = |svg: &mut String| -> Drawn {
         let height = 100 + 34 * u32::try_from(rows.len()).unwrap_or(100);
-        let described = |cell: &Cell| match (&harm, median(cell)) {
+        let described = |cell: &Cell| match (&harm, mean(cell)) {
             (Some(name), Some(value)) => (value / highest, figure(name, value)),
             (Some(_), None) => (0.0, "-".to_owned()),
             (None, _) => (cell.passed.part, percent(cell.passed.part)),
@@ -114,7 +114,7 @@ pub fn heat_map(summary: &Summary) -> Option<String> {
         // Very many columns get no texts.
         let step = if columns.len() > CELLS_MAX { 12 } else { widest.max().unwrap_or(0).clamp(56, 220) };
         let all = u32::try_from(126 + step * size(columns.len()))?;
-        let what = harm.as_ref().map_or("runs that pass".to_owned(), |name| named(name));
+        let what = harm.as_ref().map_or("runs that pass".to_owned(), |name| named(name) + " on average");
         let title = format!("{what}, by {across} and {down}");
         // A letter of the title is a little wider than one of the labels.
         let all = all.max(WIDTH).max(40 + 9 * u32::try_from(title.chars().count())?);
