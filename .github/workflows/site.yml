@@ -16,7 +16,7 @@ jobs:
       - run: rustup target add wasm32-unknown-unknown
       - run: cargo build --profile web --target wasm32-unknown-unknown -p browser
       - run: npm ci && npm run site
-        working-directory: viewer/web
+        working-directory: tools/viewer/web
       - uses: actions/upload-pages-artifact@v4
         with: { path: target/site }
       - id: deployment

@@ -12,7 +12,7 @@ const TESTED: [&str; 8] = [
     "scenarios/library",
     "scenarios/tests",
     "scenarios/testdata",
-    "cli/tests",
+    "tests/cli",
 ];
 
 fn workspace() -> PathBuf {

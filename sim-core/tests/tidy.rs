@@ -24,24 +24,21 @@ const LAYERS: &[&[&str]] = &[
 const LOOPS: &[&str] =
     &["allocator", "scheduler", "orchestrator", "reaper", "enforcer", "dispatcher", "ca", "role_manager"];
 
-/// The crates of the workspace, each with those that it may use.
-const CRATES: &[(&str, &[&str])] = &[
-    ("sim-derive", &[]),
-    ("sim-core", &["sim-derive"]),
-    ("scenarios", &["sim-core", "reports", "stacks"]),
-    ("reports", &["sim-core"]),
-    ("stacks", &[]),
-    ("plans", &["sim-core", "scenarios", "reports", "stacks"]),
-    ("conformance", &["sim-core", "scenarios", "stacks"]),
-    ("benches", &["sim-core", "scenarios", "reports"]),
-    ("viewer", &["sim-core", "scenarios", "reports", "stacks"]),
-    ("browser", &["stacks", "viewer"]),
-    ("daemon", &["sim-core", "scenarios", "reports", "stacks", "viewer"]),
-    ("sweeps", &["sim-core", "scenarios", "stacks"]),
-    (
-        "cli",
-        &["sim-core", "scenarios", "reports", "conformance", "stacks", "plans", "viewer", "daemon", "sweeps"],
-    ),
+/// The crates of the workspace from the bottom up, each with its folder. A crate uses those of lower layers only.
+const CRATES: &[&[(&str, &str)]] = &[
+    &[("sim-derive", "sim-core/derive")],
+    &[("sim-core", "sim-core"), ("stacks", "docker/stacks")],
+    &[("reports", "reports")],
+    &[("scenarios", "scenarios")],
+    &[
+        ("plans", "tools/plans"),
+        ("sweeps", "tools/sweeps"),
+        ("viewer", "tools/viewer"),
+        ("conformance", "conformance"),
+        ("benches", "benches"),
+    ],
+    &[("daemon", "tools/daemon"), ("browser", "tools/viewer/browser")],
+    &[("swarm-sim", "")],
 ];
 
 /// Lines that a source file may have.
@@ -71,7 +68,7 @@ fn sources(folder: &Path) -> Vec<(PathBuf, String)> {
 /// All source files of the workspace. A crate has a `src`, and may have the other folders.
 fn all_sources() -> Vec<(PathBuf, String)> {
     let mut found = Vec::new();
-    for krate in CRATES.iter().map(|(name, _)| workspace().join(name)) {
+    for krate in CRATES.concat().into_iter().map(|(_, folder)| workspace().join(folder)) {
         found.extend(sources(&krate.join("src")));
         let others = ["tests", "benches", "examples"].map(|folder| krate.join(folder));
         found.extend(others.iter().filter(|folder| folder.is_dir()).flat_map(|folder| sources(folder)));
@@ -235,11 +232,14 @@ fn control_loops_do_not_know_each_other() {
 
 #[test]
 fn crates_depend_on_those_below_them() {
-    for (name, allowed) in CRATES {
-        let manifest =
-            fs::read_to_string(workspace().join(name).join("Cargo.toml")).expect("a crate has a manifest");
-        for (other, _) in CRATES {
-            assert!(!depends(&manifest, other) || allowed.contains(other), "{name} depends on {other}");
+    for (height, layer) in CRATES.iter().enumerate() {
+        for (name, folder) in *layer {
+            let manifest = workspace().join(folder).join("Cargo.toml");
+            let manifest = fs::read_to_string(manifest).expect("a crate has a manifest");
+            let own = manifest.split("\n[workspace]").next().expect("a split has a first part");
+            for (other, _) in CRATES[height..].concat() {
+                assert!(!depends(own, other), "{name} depends on {other}");
+            }
         }
     }
 }

@@ -1,0 +1,8 @@
+//! All tests of this crate, as one test program, which builds faster than many.
+mod cases;
+mod emptiness;
+mod engine_outputs;
+mod engines;
+mod orchestration;
+mod refusals;
+mod scheduler;

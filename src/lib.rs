@@ -1,0 +1,3 @@
+//! A deterministic simulator of Docker Swarm clusters.
+
+pub use scenarios::{Cluster, Scenario};

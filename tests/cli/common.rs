@@ -1,0 +1,93 @@
+//! Runs the program in a separate folder for each test.
+use std::fs;
+use std::io::{Read, Write};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+/// The result of a run of the program.
+#[derive(Debug)]
+pub struct ProgramOutput {
+    /// Exit code.
+    pub code: i32,
+    /// Standard output.
+    pub stdout: String,
+    /// Standard error.
+    pub stderr: String,
+}
+
+/// An empty folder inside cargo's temporary folder, named after the test.
+pub fn folder(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).expect("the folder can be made");
+    folder
+}
+
+/// The program with arguments, ready to run in a folder, as in a pipe.
+pub fn command(folder: &Path, arguments: &[&str]) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-sim"));
+    command
+        .args(arguments)
+        .current_dir(folder)
+        .env_remove("NO_COLOR")
+        .env_remove("CARGO")
+        .env_remove("CLICOLOR_FORCE");
+    command
+}
+
+/// Runs the program.
+pub fn run(folder: &Path, arguments: &[&str]) -> ProgramOutput {
+    finish(command(folder, arguments))
+}
+
+/// Runs a scenario file and returns one section of the report, without its heading.
+pub fn section(heading: &str, file: &Path) -> String {
+    let name = file.file_stem().and_then(|name| name.to_str()).expect("names are text");
+    let ran = run(&folder(&format!("{heading}-{name}")), &["run", file.to_str().expect("the path is text")]);
+    let has_errors = ran.stderr.lines().any(|line| !line.starts_with("a docker command failed: "));
+    assert!(ran.code == 0 && !has_errors, "{}", ran.stderr);
+    let (_, section) = ran.stdout.split_once(&format!("\n{heading}\n")).expect("the report has the section");
+    let section = section.split("\n\n").next().unwrap_or(section).trim_end();
+    format!("{section}\n")
+}
+
+/// Runs a command to its end.
+pub fn finish(mut command: Command) -> ProgramOutput {
+    let output = command.output().expect("the program runs");
+    let text = |bytes: Vec<u8>| String::from_utf8(bytes).expect("the program prints text");
+    ProgramOutput {
+        code: output.status.code().expect("the program ends by itself"),
+        stdout: text(output.stdout),
+        stderr: text(output.stderr),
+    }
+}
+
+/// The names of all files in a folder, in order.
+pub fn files(folder: &Path) -> Vec<String> {
+    let entries = fs::read_dir(folder).expect("the folder can be read");
+    let mut names: Vec<String> = entries
+        .map(|entry| entry.expect("the folder can be read").file_name().to_string_lossy().into())
+        .collect();
+    names.sort();
+    names
+}
+
+/// A small scenario, with one expectation.
+pub fn scenario(expectation: &str) -> String {
+    format!(
+        "name: small\nseed: 7\ncluster: {{ managers: 1, workers: 2 }}\ntimeline:\n  \
+         - {{ at: 0s, id: create, docker: \"service create --name web --replicas 4 nginx\" }}\n  \
+         - {{ at: 10s, fault: {{ crash: worker-1 }} }}\nuntil: 40s\nexpect:\n  - {expectation}\n"
+    )
+}
+
+/// Sends a request over a connection, and returns the status and body of the answer.
+pub fn exchange(mut stream: impl Read + Write, line: &str, headers: &str, body: &str) -> (u16, String) {
+    let length = body.len();
+    write!(stream, "{line} HTTP/1.1\r\nConnection: close\r\nContent-Length: {length}\r\n{headers}\r\n{body}")
+        .expect("it reads");
+    let mut answer = String::new();
+    stream.read_to_string(&mut answer).expect("it answers");
+    let (head, body) = answer.split_once("\r\n\r\n").expect("an answer has a head");
+    (head.split(' ').nth(1).expect("a status").parse().expect("a number"), body.to_owned())
+}

@@ -1,0 +1,74 @@
+//! `swarm-sim open` from outside.
+use std::io::{BufRead, BufReader};
+use std::net::TcpStream;
+use std::process::{Child, Stdio};
+
+use crate::common::{command, exchange, folder, run};
+
+/// A page that is served until the test ends.
+struct Served {
+    program: Child,
+    host: String,
+}
+
+impl Served {
+    fn new() -> Self {
+        let mut command = command(&folder("open"), &["open", "--no-browser"]);
+        let mut program = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("it starts");
+        let mut address = String::new();
+        let output = program.stdout.take().expect("its output is piped");
+        BufReader::new(output).read_line(&mut address).expect("it prints its address");
+        let host = address.trim().trim_start_matches("http://").trim_end_matches('/').to_owned();
+        Served { program, host }
+    }
+
+    /// The status and body of the answer.
+    fn ask(&self, line: &str, headers: &str, body: &str) -> (u16, String) {
+        exchange(TcpStream::connect(&self.host).expect("it listens"), line, headers, body)
+    }
+}
+
+impl Drop for Served {
+    fn drop(&mut self) {
+        let _ = self.program.kill();
+        let _ = self.program.wait();
+    }
+}
+
+#[test]
+fn the_page_is_served_and_its_questions_are_answered() {
+    let served = Served::new();
+    let own = format!("Host: {}\r\n", served.host);
+    let (status, page) = served.ask("GET /", &own, "");
+    assert_eq!(status, 200);
+    assert!(page.contains("A worker loses power."), "the page begins with a run");
+    let question =
+        r#"{"ask":"run","name":"worker-failure","add":[{"at":"10s","docker":"service scale web=2"}]}"#;
+    let (status, answer) = served.ask("POST /ask", &own, question);
+    assert_eq!(status, 200);
+    assert!(answer.contains(r#"- { at: 10s, docker: \"service scale web=2\" }"#), "{}", &answer[..400]);
+    assert_eq!(served.ask("GET /etc/passwd", &own, "").0, 404);
+}
+
+#[test]
+fn other_pages_get_no_answer() {
+    let served = Served::new();
+    let own = format!("Host: {}\r\n", served.host);
+    let foreign = [format!("{own}Origin: http://example.com\r\n"), "Host: example.com\r\n".to_owned()];
+    for headers in foreign {
+        let (status, answer) = served.ask("POST /ask", &headers, r#"{"ask":"library"}"#);
+        assert_eq!((status, answer.as_str()), (403, "this address answers only the page of swarm-sim\n"));
+    }
+}
+
+#[test]
+fn a_wrong_file_is_explained_before_anything_is_served() {
+    let folder = folder("open-wrong");
+    let ran = run(&folder, &["open", "worker-failur", "--no-browser"]);
+    assert_eq!(ran.code, 2);
+    assert!(ran.stderr.contains("did you mean `worker-failure`?"), "{}", ran.stderr);
+    std::fs::write(folder.join("wrong.yaml"), "name: wrong\n").expect("the folder is there");
+    let ran = run(&folder, &["open", "wrong.yaml", "--no-browser"]);
+    assert_eq!((ran.code, ran.stdout.as_str()), (2, ""));
+    assert!(ran.stderr.contains("wrong.yaml:1"), "{}", ran.stderr);
+}

@@ -1,0 +1,130 @@
+//! `swarm-sim plan`, `new` and `import` on real files.
+use std::fs;
+use std::path::Path;
+
+use crate::common::{folder, run};
+use serde_json::Value;
+
+/// The example that the README shows.
+fn shop(name: &str) -> String {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/shop").join(name);
+    path.to_str().expect("the path is text").to_owned()
+}
+
+fn readme() -> String {
+    fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("README.md")).expect("it exists")
+}
+
+#[test]
+fn the_readme_shows_a_real_plan() {
+    let arguments =
+        ["-c", &shop("docker-stack.yml"), "--was", &shop("deployed.yml"), "--images", &shop("images.yml")];
+    let ran = run(&folder("readme-plan"), &[&["plan"], &arguments[..]].concat());
+    assert_eq!((ran.code, ran.stderr.as_str()), (1, ""));
+    assert!(readme().contains(&ran.stdout), "README.md does not have this plan:\n{}", ran.stdout);
+}
+
+#[test]
+fn exit_codes_tell_problems_from_changes_and_errors() {
+    let folder = folder("plan-codes");
+    let (old, new) = (shop("deployed.yml"), shop("docker-stack.yml"));
+    let code = |arguments: &[&str]| run(&folder, &[&["plan"], arguments].concat()).code;
+    assert_eq!(code(&["-c", &old, "--was", &old]), 0);
+    assert_eq!(code(&["-c", &old, "--was", &old, "--fail-on", "change"]), 0);
+    assert_eq!(code(&["-c", &old, "--fail-on", "change"]), 1);
+    assert_eq!(code(&["-c", &new, "--was", &old, "--fail-on", "never"]), 0);
+    assert_eq!(code(&["-c", "missing.yml"]), 2);
+    fs::write(folder.join("bad.yml"), "services: {web: {image: w, port: 80}}").expect("it can be written");
+    let ran = run(&folder, &["plan", "-c", "bad.yml"]);
+    assert_eq!((ran.code, ran.stdout.as_str()), (2, ""));
+    assert!(ran.stderr.contains("bad.yml:1:"), "{}", ran.stderr);
+}
+
+#[test]
+fn a_file_of_images_has_their_key_and_no_calls() {
+    let folder = folder("plan-images");
+    let refused = |text: &str, problem: &str| {
+        fs::write(folder.join("images.yml"), text).expect("it can be written");
+        let ran = run(&folder, &["plan", "-c", &shop("deployed.yml"), "--images", "images.yml"]);
+        assert!(ran.code == 2 && ran.stderr.contains(problem), "{}", ran.stderr);
+    };
+    refused("shop/web: { server: { listens_after: 2s } }", "does not have the key `images`");
+    refused("images: { shop/web: { server: { calls: ['api:80'] } } }", "does not follow the calls");
+    refused("images: { shop/web: { servers: {} } }", "unknown key `servers`");
+}
+
+#[test]
+fn requests_need_a_published_port_and_constraints_two_equals_signs() {
+    let folder = folder("plan-load");
+    let stack = "services:\n  web: { image: w, ports: ['80:80'] }\n  db: { image: d, deploy: { placement: { constraints: [node.role = manager] } } }\n";
+    fs::write(folder.join("stack.yml"), stack).expect("it can be written");
+    let ran = run(&folder, &["plan", "-c", "stack.yml", "--load", "db=5"]);
+    assert!(ran.code == 2 && ran.stderr.contains("`db` publishes no port"), "{}", ran.stderr);
+    let remedy = "write constraints such as `node.role == manager`";
+    let ran = run(&folder, &["plan", "-c", "stack.yml", "--load", "web=5"]);
+    assert!(ran.code == 1 && ran.stdout.contains(remedy), "{}", ran.stdout);
+    let ran = run(&folder, &["run", "--stack", "stack.yml"]);
+    assert!(ran.code == 2 && ran.stderr.contains(remedy), "{}", ran.stderr);
+}
+
+#[test]
+fn programs_get_one_object() {
+    let ran = run(&folder("plan-json"), &["plan", "-c", &shop("deployed.yml"), "--format", "json"]);
+    let plan: Value = serde_json::from_str(&ran.stdout).expect("it is JSON");
+    assert_eq!(plan["schema"], "swarm-sim/plan/1");
+    assert_eq!(plan["services"].as_array().map(Vec::len), Some(3));
+}
+
+#[test]
+fn a_new_scenario_runs_and_holds() {
+    let folder = folder("new");
+    fs::copy(shop("deployed.yml"), folder.join("stack.yml")).expect("it can be copied");
+    let ran = run(&folder, &["new", "--stack", "stack.yml"]);
+    assert_eq!((ran.code, ran.stderr.as_str()), (0, ""));
+    fs::write(folder.join("new.yaml"), ran.stdout).expect("it can be written");
+    let ran = run(&folder, &["test", "new.yaml"]);
+    assert_eq!(ran.code, 0, "{}{}", ran.stdout, ran.stderr);
+    let ran = run(&folder, &["run", "--stack", "stack.yml"]);
+    assert!(ran.code == 0 && ran.stdout.contains("Creating service new_web"), "{}", ran.stdout);
+}
+
+/// A small cluster with one service, as `docker inspect` shows it.
+const DUMP: &str = r#"
+[{"ID": "n1", "Spec": {"Role": "manager", "Availability": "active"}, "Description": {"Hostname": "one"}, "Status": {"State": "ready"}}]
+[{"ID": "s1", "Version": {"Index": 9}, "Spec": {
+    "Name": "web", "Mode": {"Replicated": {"Replicas": 1}},
+    "TaskTemplate": {"ContainerSpec": {"Image": "web:1", "Env": ["TOKEN=hunter2"]}}
+}}]
+[{"ID": "t1", "ServiceID": "s1", "NodeID": "n1", "Slot": 1, "DesiredState": "running", "Status": {"State": "running"},
+  "Spec": {"ContainerSpec": {"Image": "web:1", "Env": ["TOKEN=hunter2"]}}}]
+"#;
+
+#[test]
+fn an_imported_cluster_goes_on_where_it_was() {
+    let folder = folder("import");
+    fs::write(folder.join("dump.json"), DUMP).expect("it can be written");
+    let ran = run(&folder, &["import", "dump.json"]);
+    assert_eq!((ran.code, ran.stderr.as_str()), (0, ""));
+    assert!(ran.stdout.contains("TOKEN=(removed)") && !ran.stdout.contains("hunter2"), "{}", ran.stdout);
+    assert!(run(&folder, &["import", "dump.json", "--values"]).stdout.contains("hunter2"));
+    let scenario = ran.stdout.replace("timeline: []", "timeline: [{at: 5s, docker: service ps web}]");
+    fs::write(folder.join("cluster.yaml"), scenario).expect("it can be written");
+    let ran = run(&folder, &["run", "cluster.yaml"]);
+    assert!(
+        ran.code == 0 && ran.stdout.contains("web.1") && !ran.stdout.contains("is created"),
+        "{}",
+        ran.stdout
+    );
+}
+
+#[test]
+fn a_dump_that_is_none_says_what_is_wrong() {
+    let folder = folder("bad-dump");
+    let half = &DUMP[..DUMP.len() / 2];
+    for (name, text) in [("cut.json", half), ("table.txt", "ID    HOSTNAME   STATUS\nn1 *  one   Ready\n")] {
+        fs::write(folder.join(name), text).expect("it can be written");
+        let ran = run(&folder, &["import", name]);
+        assert_eq!((ran.code, ran.stdout.as_str()), (2, ""), "{name}");
+        assert!(ran.stderr.contains(name) && ran.stderr.contains("help"), "{}", ran.stderr);
+    }
+}

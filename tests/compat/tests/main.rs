@@ -1,0 +1,4 @@
+//! All tests of this crate, as one test program, which builds faster than many.
+mod program;
+mod properties;
+mod scenario_files;

@@ -1,0 +1,52 @@
+//! The page that shows a run moment by moment, in three uses: as a file with one run, served from this machine, and on a
+//! web site with the engine inside.
+//!
+//! The page itself is written in TypeScript (`tools/viewer/web`) and bundled into one file (`tools/viewer/assets/page.html`). In all
+//! uses it gets the same data, and where it can run scenarios it asks the same questions, which [`answer`] answers.
+mod answer;
+mod runs;
+
+pub use answer::answer;
+pub use runs::{RunSource, first_run};
+
+/// The bundled page, with a place for its data.
+const PAGE: &str = include_str!("../assets/page.html");
+/// What stands in this place.
+const PLACE: &str = "\"data of the page\"";
+
+/// A page that shows one run. `run` is what [`reports::page_json`] returns.
+#[must_use]
+pub fn report(run: &str) -> String {
+    page(&format!("{{\"run\":{run}}}"))
+}
+
+/// A page that asks the address it came from to run scenarios. `first` is the answer that it begins with.
+#[must_use]
+pub fn live_page(first: &str) -> String {
+    page(&format!("{{\"engine\":\"http\",\"first\":{first}}}"))
+}
+
+/// A page that follows a cluster that is served at the same address.
+#[must_use]
+pub fn session_page() -> String {
+    page("{\"engine\":\"session\"}")
+}
+
+/// Puts data into the page. Nothing in it can end the script element that it stands in.
+fn page(data: &str) -> String {
+    let (before, after) = PAGE.split_once(PLACE).expect("a test looks for the place");
+    [before, &data.replace('<', "\\u003c"), after].concat()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_users_write_cannot_leave_its_place() {
+        assert_eq!(PAGE.matches(PLACE).count(), 1);
+        let page = report("{\"about\":\"</script><script>alert(1)</script>\"}");
+        assert!(page.contains("\\u003c/script>\\u003cscript>alert(1)"));
+        assert_eq!(page.matches("<script").count(), PAGE.matches("<script").count());
+    }
+}

@@ -1,0 +1,80 @@
+/** Starts the program and a browser for the tests. */
+import { execFileSync, spawn } from 'node:child_process';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { readFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { extname, join } from 'node:path';
+import { type Browser, chromium, type Page } from 'playwright-core';
+
+const root = join(import.meta.dirname, '../../../..');
+const program = join(process.env.CARGO_TARGET_DIR ?? join(root, 'target'), 'debug/swarm-sim');
+
+/** Where Chromium is, if it is not found by this name. */
+const browserPath = process.env.CHROMIUM ?? '/usr/bin/chromium';
+
+export function startBrowser(): Promise<Browser> {
+  return chromium.launch({ executablePath: browserPath });
+}
+
+/** A page in which every error fails the test. */
+export async function openPage(browser: Browser, url: string): Promise<{ page: Page; errors: string[] }> {
+  const page = await browser.newPage({ viewport: { width: 1600, height: 900 } });
+  const errors: string[] = [];
+  page.on('console', (message) => {
+    if (message.type() === 'error') errors.push(message.text());
+  });
+  page.on('pageerror', (error) => errors.push(error.message));
+  page.on('dialog', (dialog) => {
+    errors.push(`dialog: ${dialog.message()}`);
+    void dialog.dismiss();
+  });
+  await page.goto(url);
+  return { page, errors };
+}
+
+/** The address of the report of a scenario: one of the library, or a text. */
+export function report(scenario: string): string {
+  const folder = mkdtempSync(join(tmpdir(), 'swarm-sim-'));
+  let name = scenario;
+  if (scenario.includes('\n')) {
+    name = join(folder, 'scenario.yaml');
+    writeFileSync(name, scenario);
+  }
+  const target = join(folder, 'report');
+  execFileSync(program, ['run', name, '--no-advice', '--report', target], { stdio: 'pipe', cwd: folder });
+  return `file://${target}/report.html`;
+}
+
+/** Serves the page of a scenario until `stop` is called. */
+export async function serve(scenario: string): Promise<{ address: string; stop: () => void }> {
+  const child = spawn(program, ['open', scenario, '--no-browser'], { cwd: tmpdir() });
+  const address = await new Promise<string>((resolve, reject) => {
+    child.stdout.once('data', (data: Buffer) => resolve(data.toString().trim()));
+    child.once('exit', (code) => reject(new Error(`swarm-sim has ended with code ${code ?? 'none'}`)));
+  });
+  return { address, stop: () => void child.kill() };
+}
+
+const TYPES: Record<string, string> = { '.html': 'text/html', '.js': 'text/javascript', '.wasm': 'application/wasm' };
+
+/** Serves a folder, as any static host does. */
+export async function serveFolder(folder: string): Promise<{ address: string; stop: () => void }> {
+  const server = createServer((request, response) => {
+    const path = (request.url ?? '/').replace(/[?#].*/, '').replace(/\/$/, '/index.html');
+    readFile(join(folder, path)).then(
+      (data) => response.writeHead(200, { 'content-type': TYPES[extname(path)] ?? 'text/plain' }).end(data),
+      () => response.writeHead(404).end(),
+    );
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const address = server.address();
+  if (typeof address !== 'object' || !address) throw new Error('the folder is not served');
+  return { address: `http://127.0.0.1:${address.port}/`, stop: () => void server.close() };
+}
+
+/** The hash of a run, as the program prints it. */
+export function hashOf(scenario: string): string {
+  const json = execFileSync(program, ['run', scenario, '--no-advice', '--format', 'json'], { cwd: tmpdir(), maxBuffer: 1 << 28 });
+  return (JSON.parse(json.toString()) as { hash: { trace: string } }).hash.trace;
+}
