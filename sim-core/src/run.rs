@@ -170,7 +170,8 @@ impl Simulation {
         self.run(end, end, observer);
     }
 
-    fn run(&mut self, before: SimTime, end: SimTime, observer: &mut impl Observer) {
+    // The observer is a trait object, so that the loop is compiled and optimized in this crate, not in the caller's.
+    fn run(&mut self, before: SimTime, end: SimTime, observer: &mut dyn Observer) {
         self.show(observer);
         while self.step(before, observer) {}
         self.end_instant(before, observer);
@@ -187,7 +188,7 @@ impl Simulation {
     }
 
     /// Handles the next event before this time. False if there is none.
-    fn step(&mut self, before: SimTime, observer: &mut impl Observer) -> bool {
+    fn step(&mut self, before: SimTime, observer: &mut dyn Observer) -> bool {
         let due = self.effects.queue.peek_time().filter(|due| *due < before);
         if let Some(learned) = self.cluster.gossip_until(due.unwrap_or(before)) {
             self.go_to(learned, observer);
@@ -230,7 +231,7 @@ impl Simulation {
     }
 
     /// Handles traffic up to `due`, advances the clock to it and counts the event there.
-    fn go_to(&mut self, due: SimTime, observer: &mut impl Observer) {
+    fn go_to(&mut self, due: SimTime, observer: &mut dyn Observer) {
         if due > self.effects.now() {
             self.end_instant(due, observer);
             self.cluster.serve_until(due, self.events, &self.effects);
@@ -255,7 +256,7 @@ impl Simulation {
         self.events += std::mem::take(&mut self.cluster.skipped_events);
     }
 
-    fn show(&mut self, observer: &mut impl Observer) {
+    fn show(&mut self, observer: &mut dyn Observer) {
         if !self.effects.history.trace().has_fresh() {
             return;
         }
@@ -283,7 +284,7 @@ impl Simulation {
 
     /// Lets the observer look at an instant in which facts were recorded. Traffic before `before` is handled first, up to
     /// the end of the instant.
-    fn end_instant(&mut self, before: SimTime, observer: &mut impl Observer) {
+    fn end_instant(&mut self, before: SimTime, observer: &mut dyn Observer) {
         if std::mem::take(&mut self.eventful) {
             let after = self.effects.now() + SimDuration::from_nanos(1);
             self.cluster.serve_until(after.min(before), self.events, &self.effects);

@@ -26,9 +26,9 @@ const LOOPS: &[&str] =
 
 /// The crates of the workspace from the bottom up, each with its folder. A crate uses those of lower layers only.
 const CRATES: &[&[(&str, &str)]] = &[
-    &[("sim-derive", "sim-core/derive")],
+    &[("sim-derive", "sim-core/derive"), ("docker-api", "docker/api")],
     &[("sim-core", "sim-core"), ("stacks", "docker/stacks")],
-    &[("reports", "reports")],
+    &[("reports", "reports"), ("docker-commands", "docker/commands")],
     &[("scenarios", "scenarios")],
     &[
         ("plans", "tools/plans"),

@@ -1,0 +1,1 @@
+//! The objects of the Docker Engine API as Rust types.

@@ -1,0 +1,1 @@
+//! Docker's command lines, read into the commands that the simulator knows.
