@@ -1,7 +1,7 @@
 //! The input of a report.
 use sim_core::kernel::SimTime;
 use sim_core::model::CommandId;
-use sim_core::{Recording, View, Violation};
+use sim_core::{Recording, Simulation, View, Violation};
 
 use crate::{PlacementExplanation, RaftHistory};
 
@@ -71,7 +71,24 @@ pub enum ExpectationStatus {
     NotReached,
 }
 
-impl Run<'_> {
+impl<'a> Run<'a> {
+    /// The run of a simulation so far, without state hashes, expectations, placement or Raft history. Add them with
+    /// struct update syntax: `Run { raft, ..Run::new(scenario, recording, simulation) }`.
+    #[must_use]
+    pub fn new(scenario: &'a ScenarioInfo, recording: &'a Recording, simulation: &'a Simulation) -> Self {
+        Run {
+            scenario,
+            recording,
+            view: simulation.view(),
+            trace_hash: simulation.trace_hash(),
+            state_hashes: &[],
+            expectations: &[],
+            violations: simulation.violations(),
+            placement: None,
+            raft: None,
+        }
+    }
+
     /// Hash over the state of all components at the end.
     ///
     /// # Panics

@@ -1,8 +1,19 @@
 //! What reports need to know about a scenario and its run.
-use reports::{ExpectationResult, ExpectationStatus, ScenarioInfo};
+use reports::{ExpectationResult, ExpectationStatus, Run, ScenarioInfo};
 
 use crate::Scenario;
 use crate::runner::{Judgement, RunOutcome, Verdict};
+
+/// A finished run as the input of reports. `info` comes from [`describe`], and `expectations` from [`expectations`].
+#[must_use]
+pub fn finished_run<'a>(
+    info: &'a ScenarioInfo,
+    outcome: &'a RunOutcome,
+    expectations: &'a [ExpectationResult],
+) -> Run<'a> {
+    let run = Run::new(info, &outcome.recording, &outcome.simulation);
+    Run { state_hashes: &outcome.state_hashes, expectations, ..run }
+}
 
 /// The description of a scenario. `label` names the file that it was read from.
 #[must_use]

@@ -1,6 +1,6 @@
 //! Runs scenarios for the page.
-use reports::{PageView, Remedy, Run, page_json};
-use scenarios::runner::{RunObserver, RunOptions, RunOutcome, run};
+use reports::{PageView, page_json};
+use scenarios::runner::{RunObserver, RunOptions, run};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, reporting};
 use sim_core::View;
 use sim_core::kernel::SimTime;
@@ -18,9 +18,9 @@ pub struct RunSource<'a> {
     pub seed: Option<u64>,
 }
 
-struct Watching(PageView);
+struct PageObserver(PageView);
 
-impl RunObserver for Watching {
+impl RunObserver for PageObserver {
     fn instant_over(&mut self, time: SimTime, view: View<'_>) {
         self.0.look(time, view);
     }
@@ -30,33 +30,12 @@ impl RunObserver for Watching {
 pub(crate) fn play(source: RunSource<'_>, client: &Client<'_>) -> Result<String, ScenarioErrors> {
     let options = ScenarioOptions { seed: source.seed, ..ScenarioOptions::default() };
     let scenario = Scenario::parse_beside(source.text, source.label, &options, client)?;
-    let mut watching = Watching(PageView::default());
+    let mut observer = PageObserver(PageView::default());
     let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-    let outcome = run(&scenario, options, &mut watching);
-    Ok(data(&scenario, source.label, &outcome, &watching.0, &[]))
-}
-
-/// The data of the page for a finished run.
-fn data(
-    scenario: &Scenario,
-    label: &str,
-    outcome: &RunOutcome,
-    view: &PageView,
-    remedies: &[Remedy],
-) -> String {
-    let (info, expectations) = (reporting::describe(scenario, label), reporting::expectations(outcome));
-    let run = Run {
-        scenario: &info,
-        recording: &outcome.recording,
-        view: outcome.simulation.view(),
-        trace_hash: outcome.simulation.trace_hash(),
-        state_hashes: &outcome.state_hashes,
-        expectations: &expectations,
-        violations: outcome.simulation.violations(),
-        placement: None,
-        raft: None,
-    };
-    page_json(&run, view, remedies)
+    let outcome = run(&scenario, options, &mut observer);
+    let (info, expectations) =
+        (reporting::describe(&scenario, source.label), reporting::expectations(&outcome));
+    Ok(page_json(&reporting::finished_run(&info, &outcome, &expectations), &observer.0, &[]))
 }
 
 /// The answer that a live page begins with: the run of a scenario.
