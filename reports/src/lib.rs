@@ -48,4 +48,4 @@ pub use story::story;
 pub use summary::{counted, expectation_lines, metrics_table, report, report_with};
 pub use text::{Text, Tone};
 pub use trace::{trace_header, trace_line};
-pub use why::{Answer, UnknownSubject, why};
+pub use why::{Answer, UnknownSubject, chain_of_causes, why};

@@ -73,6 +73,17 @@ pub fn why<'a>(run: &'a Run<'a>, name: &str) -> Result<Answer<'a>, UnknownSubjec
     Ok(Answer { run, subject, reasons, now: waits::now(subject, run), facts, remedies: &[] })
 }
 
+/// A fact and its causes, nearest first, one per line. The run must have kept its facts.
+#[must_use]
+pub fn chain_of_causes(run: &Run<'_>, fact: &FactRecord) -> Text {
+    let subject = fact.fact.subject();
+    let answer =
+        Answer { run, subject, reasons: Vec::new(), now: Vec::new(), facts: Vec::new(), remedies: &[] };
+    let mut text = Text::new();
+    answer.chain(fact, &mut text);
+    text
+}
+
 /// True if a fact belongs to the history of the subject. The history of a node includes that of its host, and the tasks
 /// that were assigned to it or ended there. The history of a command includes everything up to the next fact that
 /// counts as a reason.
