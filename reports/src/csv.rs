@@ -37,18 +37,35 @@ fn prefix(measurement: &Measurement, recording: &Recording) -> String {
                 (fault, fact) = (recording.census.names().fault(&fault_record.fault), id.0.to_string());
             }
             Label::Traffic(id) => traffic = recording.census.names().traffic(*id).to_owned(),
-            Label::Cause(one) => cause = one.name().to_owned(),
+            Label::Cause(failure) => cause = failure.name().to_owned(),
         }
     }
-    let cells = [service, node, host, fault, fact, traffic, cause].map(|cell| quoted(&cell));
+    let cells = [service, node, host, fault, fact, traffic, cause].map(|cell| csv_cell(&cell));
     format!("{},{}", measurement.kind().name, cells.join(","))
 }
 
-/// Quotes a cell if it contains a separator.
-fn quoted(cell: &str) -> String {
-    if cell.contains([',', '"', '\n']) {
-        format!("\"{}\"", cell.replace('"', "\"\""))
-    } else {
-        cell.to_owned()
+/// A text as a CSV cell, quoted as in RFC 4180 where necessary.
+///
+/// Against CSV injection, text that a spreadsheet would evaluate as a formula gets a leading `'`. Numbers such as `-1.5`
+/// stay as they are.
+#[must_use]
+pub fn csv_cell(text: &str) -> String {
+    let is_number = text.parse::<f64>().is_ok_and(f64::is_finite);
+    let is_formula = text.starts_with(['=', '+', '-', '@', '\t', '\r']) && !is_number;
+    let text = if is_formula { format!("'{text}") } else { text.to_owned() };
+    if text.contains([',', '"', '\n', '\r']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cells_are_never_formulas_and_numbers_stay_numbers() {
+        let cells = ["web", "a,\"b\"", "=1+1", "@sum", "-2+3", "-inf", "\r=1", "-1.5", "+2"].map(csv_cell);
+        assert_eq!(
+            cells,
+            ["web", "\"a,\"\"b\"\"\"", "'=1+1", "'@sum", "'-2+3", "'-inf", "\"'\r=1\"", "-1.5", "+2"]
+        );
     }
 }

@@ -8,6 +8,7 @@ use sim_core::model::setup::{Setup, SwarmPart};
 use crate::json::hash;
 use crate::losses::{Remedy, losses_text};
 use crate::placement::placement_text;
+use crate::plural::counted;
 use crate::text::{Text, Tone};
 use crate::traffic::traffic_table;
 use crate::words::sentence;
@@ -91,12 +92,6 @@ fn parts(setup: &Setup) -> String {
     ];
     let said = counts.into_iter().filter(|(number, ..)| *number > 0);
     said.map(|(number, word, rest)| counted(number, word) + rest).collect::<Vec<_>>().join(", ")
-}
-
-/// `1 manager`, `3 managers`.
-#[must_use]
-pub fn counted(number: u64, word: &str) -> String {
-    if number == 1 { format!("1 {word}") } else { format!("{number} {word}s") }
 }
 
 /// The output of docker's client at the end of the run.

@@ -1,6 +1,6 @@
 //! The one sentence that says how things stand: what is missing, and whether anything is done about it.
 use super::tasks::{PHASES, Phase};
-use crate::summary::counted;
+use crate::plural::counted;
 use crate::words::{Enumeration, enumerate};
 
 /// A service at a moment.

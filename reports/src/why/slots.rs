@@ -9,7 +9,7 @@ use sim_core::model::{
 };
 
 use super::waits::FinalState;
-use crate::summary::counted;
+use crate::plural::counted;
 use crate::time;
 use crate::words::{conjoin, task_end};
 

@@ -18,7 +18,7 @@ use super::slots::SlotReason;
 use crate::Run;
 use crate::backends::StaleBackends;
 use crate::losses::has_check;
-use crate::summary::counted;
+use crate::plural::counted;
 use crate::time;
 
 /// Maximum number of slots of a service that are described one by one.

@@ -1,0 +1,154 @@
+//! Tables with aligned columns, for all of the program's own output. The simulated docker client has docker's layout.
+use std::fmt;
+use std::ops::Range;
+
+use crate::text::{Text, Tone};
+
+/// A table whose columns are as wide as their widest cell, counted in characters. No line ends with a space.
+///
+/// ```
+/// let mut table = reports::Table::with_header(["service", "tasks"]).align_right(1..2);
+/// table.row(["web", "3"]);
+/// assert_eq!(table.to_string(), "service  tasks\nweb          3\n");
+/// ```
+#[derive(Clone, Debug)]
+pub struct Table {
+    lines: Vec<Line>,
+    has_header: bool,
+    indent: usize,
+    gap: usize,
+    right_aligned: Range<usize>,
+}
+
+#[derive(Clone, Debug)]
+enum Line {
+    Cells(Vec<(Tone, String)>),
+    /// Printed as it is, without affecting the widths.
+    Free(String),
+}
+
+impl Default for Table {
+    fn default() -> Self {
+        Table { lines: Vec::new(), has_header: false, indent: 0, gap: 2, right_aligned: 0..0 }
+    }
+}
+
+impl Table {
+    /// A table without a header.
+    #[must_use]
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// A table whose first line names its columns.
+    #[must_use]
+    pub fn with_header<S: Into<String>>(header: impl IntoIterator<Item = S>) -> Self {
+        let mut table = Table { has_header: true, ..Table::default() };
+        table.row(header);
+        table
+    }
+
+    /// Sets the number of spaces before each line. Default 0.
+    #[must_use]
+    pub fn indent(self, indent: usize) -> Self {
+        Table { indent, ..self }
+    }
+
+    /// Sets the number of spaces between columns. Default 2.
+    #[must_use]
+    pub fn gap(self, gap: usize) -> Self {
+        Table { gap, ..self }
+    }
+
+    /// Aligns these columns, counted from 0, to the right. By default all are aligned to the left.
+    #[must_use]
+    pub fn align_right(self, columns: Range<usize>) -> Self {
+        Table { right_aligned: columns, ..self }
+    }
+
+    /// Adds a row. It may have fewer cells than others.
+    pub fn row<S: Into<String>>(&mut self, cells: impl IntoIterator<Item = S>) {
+        self.toned_row(cells.into_iter().map(|cell| (Tone::Plain, cell.into())).collect());
+    }
+
+    /// Adds a row with a tone for each cell.
+    pub fn toned_row(&mut self, cells: Vec<(Tone, String)>) {
+        self.lines.push(Line::Cells(cells));
+    }
+
+    /// Adds an indented line that is not divided into columns, such as `and 3 more`.
+    pub fn line(&mut self, line: String) {
+        self.lines.push(Line::Free(line));
+    }
+
+    /// True if nothing follows the header.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.lines.len() == usize::from(self.has_header)
+    }
+
+    /// The table with the tones of its cells. Each line ends with a line break.
+    #[must_use]
+    pub fn to_text(&self) -> Text {
+        let widths = self.widths();
+        let mut text = Text::new();
+        for line in &self.lines {
+            match line {
+                Line::Cells(cells) => self.write_cells(cells, &widths, &mut text),
+                Line::Free(line) => text.plain(" ".repeat(self.indent) + line),
+            }
+            text.end_line();
+        }
+        text
+    }
+
+    fn widths(&self) -> Vec<usize> {
+        let mut widths = Vec::new();
+        for line in &self.lines {
+            let Line::Cells(cells) = line else { continue };
+            widths.resize(widths.len().max(cells.len()), 0);
+            for (width, (_, cell)) in widths.iter_mut().zip(cells) {
+                *width = cell.chars().count().max(*width);
+            }
+        }
+        widths
+    }
+
+    fn write_cells(&self, cells: &[(Tone, String)], widths: &[usize], text: &mut Text) {
+        // Spaces are only written when a cell follows them.
+        let mut pending = self.indent;
+        for (column, ((tone, cell), width)) in cells.iter().zip(widths).enumerate() {
+            let padding = width - cell.chars().count();
+            let (before, after) =
+                if self.right_aligned.contains(&column) { (padding, 0) } else { (0, padding) };
+            pending += before;
+            if !cell.is_empty() {
+                text.plain(" ".repeat(std::mem::take(&mut pending)));
+                text.push(*tone, cell);
+            }
+            pending += after + self.gap;
+        }
+    }
+}
+
+impl fmt::Display for Table {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.to_text().fmt(f)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn columns_fit_their_cells_and_lines_end_without_spaces() {
+        let mut table = Table::with_header(["", "tasks", "note"]).indent(1).gap(3).align_right(1..2);
+        assert!(table.is_empty());
+        table.row(["größe", "3", ""]);
+        table.line("a line that is wider than all columns".to_owned());
+        table.row(["db"]);
+        let expected = "         tasks   note\n größe       3\n a line that is wider than all columns\n db\n";
+        assert_eq!(table.to_string(), expected);
+    }
+}
