@@ -6,9 +6,6 @@ mod objects;
 mod read;
 mod redact;
 mod scenario;
-mod yaml;
-
-pub(crate) use yaml::inline;
 
 use std::collections::BTreeMap;
 use std::fmt;

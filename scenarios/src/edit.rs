@@ -1,8 +1,9 @@
 //! Edits the text of a scenario as its author would, so that comments and layout stay as they are.
+pub mod yaml;
+
 use serde_json::Value;
 use sim_core::kernel::{SimDuration, SimTime};
 
-use crate::dump::inline;
 use crate::error::ScenarioErrors;
 use crate::parse;
 use crate::source::SourceText;
@@ -17,7 +18,7 @@ use crate::yaml::{YamlEntries, YamlNode, YamlValue};
 pub fn with_entry(text: &str, file_name: &str, entry: &Value) -> Result<String, ScenarioErrors> {
     let entries = top_level(text, file_name)?;
     let at = entry["at"].as_str().and_then(|at| units::duration(at).ok());
-    let entry = inline(entry);
+    let entry = yaml::inline(entry);
     let Some((place, timeline)) = find(&entries, "timeline") else {
         return Ok(with_new_key(text, "timeline", &format!("[ {entry} ]"), &format!("\n  - {entry}")));
     };

@@ -7,6 +7,8 @@ pub(crate) mod width;
 use std::borrow::Cow;
 use std::fmt;
 
+pub use docker_commands::CommandProblem;
+
 use crate::units::UnitError;
 
 /// An error in a scenario file.
@@ -157,38 +159,6 @@ pub enum Problem {
     Refused(String),
     /// An invalid docker command line.
     Command(CommandProblem),
-}
-
-/// A problem in a docker command line.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum CommandProblem {
-    /// It is empty.
-    Empty,
-    /// A quote is not closed.
-    UnclosedQuote,
-    /// It uses shell syntax.
-    Shell(char),
-    /// Docker has no such command.
-    UnknownCommand(String),
-    /// Docker has the command, the simulator does not.
-    UnsupportedCommand(String),
-    /// The command has no such flag.
-    UnknownFlag(String),
-    /// Docker has the flag, the simulator does not.
-    UnsupportedFlag(String),
-    /// An invalid value of a flag or argument.
-    BadValue {
-        /// The flag or argument.
-        flag: String,
-        /// The value.
-        value: String,
-        /// Why it is invalid.
-        reason: String,
-    },
-    /// The command line is incomplete or contradictory.
-    Usage(String),
-    /// The client refuses a stack file: where, and in its own words.
-    StackFile(String),
 }
 
 impl ScenarioErrors {
@@ -356,30 +326,6 @@ impl NameKind {
             NameKind::Command => "command",
             NameKind::Parameter => "parameter",
             NameKind::Traffic => "traffic source",
-        }
-    }
-}
-
-impl fmt::Display for CommandProblem {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            CommandProblem::Empty => write!(f, "the command line is empty"),
-            CommandProblem::UnclosedQuote => write!(f, "the command line has an unclosed quote"),
-            CommandProblem::Shell('`') => write!(f, "shell syntax (a backquote) is not supported"),
-            CommandProblem::Shell(sign) => {
-                write!(f, "shell syntax (`{sign}`) is not supported")
-            }
-            CommandProblem::UnknownCommand(command) => write!(f, "docker has no command `{command}`"),
-            CommandProblem::UnsupportedCommand(command) => write!(f, "`docker {command}` is not supported"),
-            CommandProblem::UnknownFlag(flag) => write!(f, "unknown flag `{flag}`"),
-            CommandProblem::UnsupportedFlag(flag) => write!(f, "the flag `{flag}` is not supported"),
-            CommandProblem::BadValue { flag, value, .. } if value.is_empty() => {
-                write!(f, "{flag} needs a value")
-            }
-            CommandProblem::BadValue { flag, value, reason } => {
-                write!(f, "invalid value `{value}` for {flag}: {reason}")
-            }
-            CommandProblem::Usage(message) | CommandProblem::StackFile(message) => write!(f, "{message}"),
         }
     }
 }

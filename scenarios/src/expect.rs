@@ -5,7 +5,6 @@
 use std::fmt;
 
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::command::NodeReference;
 use sim_core::model::{
     Availability, CommandId, FailureCause, HostId, NodeState, TaskState, TrafficId, UpdateState,
 };
@@ -304,13 +303,6 @@ impl When {
             When::AtEnd => None,
         }
     }
-}
-
-/// The node that `w1#2` refers to: the second node object of host `w1`. None for any other text.
-pub(crate) fn nth_node(text: &str) -> Option<NodeReference> {
-    let (hostname, number) = text.rsplit_once('#')?;
-    let number = number.parse().ok().filter(|number| *number > 0)?;
-    Some(NodeReference::Nth { hostname: hostname.to_owned(), number })
 }
 
 impl fmt::Display for When {

@@ -26,13 +26,10 @@
 
 #[doc(hidden)]
 pub mod advice;
-pub mod api;
 pub mod cluster;
 mod compat;
-mod docker;
 pub mod dump;
 pub mod edit;
-mod engine_api;
 mod error;
 mod expect;
 mod explain;
@@ -47,15 +44,14 @@ pub mod runner;
 mod scenario;
 mod source;
 pub mod storm;
-#[doc(hidden)]
-pub mod suggest;
-#[doc(hidden)]
-pub mod units;
 mod yaml;
 
 pub use cluster::Cluster;
 pub use compat::root::*;
-pub use docker::stack_deploy;
+use docker_commands as docker;
+pub use docker_commands::{api, shell, stack_deploy};
+#[doc(hidden)]
+pub use docker_commands::{suggest, units};
 pub use error::{CommandProblem, Location, NameKind, Problem, ScenarioError, ScenarioErrors};
 pub use expect::{
     Bounds, ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ManagerCondition,

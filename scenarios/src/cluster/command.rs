@@ -162,8 +162,8 @@ impl Cluster {
             let mut hosts = setup.hosts.iter();
             setup.host(text).or_else(|| hosts.find(|(_, host)| has_address(host.address)).map(|(id, _)| id))
         };
-        let surroundings =
-            Surroundings { find_host: &find_host, client, input, input_is_read: &Cell::new(false) };
+        let input_is_read = Cell::new(false);
+        let surroundings = Surroundings::new(&find_host, client, input, &input_is_read);
         Ok(docker::parse_simulated(line, &surroundings)?)
     }
 

@@ -1,6 +1,8 @@
 //! Services to be created in a running cluster.
 use std::fmt::{self, Display};
 
+use docker_commands::shell::quote;
+
 use super::{Cluster, CommandFailure};
 
 /// A new service, with one replica unless it says otherwise. Each method stands for a flag of `docker service create`,
@@ -72,20 +74,11 @@ impl Service {
 /// The docker command that creates the service, without `docker`.
 impl Display for Service {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "service create --name={}", quoted(&self.name))?;
+        write!(f, "service create --name={}", quote(&self.name))?;
         for (name, value) in &self.flags {
-            write!(f, " --{name}={}", quoted(value))?;
+            write!(f, " --{name}={}", quote(value))?;
         }
-        write!(f, " {}", quoted(&self.image))
-    }
-}
-
-/// A word as a shell reads it.
-fn quoted(word: &str) -> String {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_./:=,@+".contains(c);
-    match !word.is_empty() && word.chars().all(is_plain) {
-        true => word.to_owned(),
-        false => format!("'{}'", word.replace('\'', r"'\''")),
+        write!(f, " {}", quote(&self.image))
     }
 }
 

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Map, Value, json};
 use stacks::api;
 
+use super::Dump;
 use super::objects::{DumpedNode, DumpedService, DumpedTask};
 use super::read::time;
 use super::redact::{self, Values};
-use super::{Dump, yaml};
+use crate::edit::yaml;
 
 /// How long a task usually needs from its creation until it runs, if its node has the image.
 const USUAL_START_MS: u128 = 700;
@@ -76,12 +77,11 @@ impl Dump {
         cluster.insert("services".to_owned(), tables.into());
         cluster.retain(|_, value| value.as_array().is_none_or(|list| !list.is_empty()));
         let mut text = self.heading();
-        text.push_str("cluster:");
-        yaml::write(&Value::Object(cluster), 2, WHOLE_LINE, &mut text);
+        text.push_str(&yaml::entry("cluster", &Value::Object(cluster)));
         let images = self.pull_times();
         if !images.is_empty() {
-            text.push_str("# Nodes without a task of these images have to pull them first.\nimages:");
-            yaml::write(&Value::Object(images), 2, WHOLE_LINE, &mut text);
+            text.push_str("# Nodes without a task of these images have to pull them first.\n");
+            text.push_str(&yaml::entry("images", &Value::Object(images)));
         }
         text.push_str(&self.timeline(&names));
         Imported { text, remarks }
@@ -185,9 +185,6 @@ fn repository(image: &str) -> &str {
     let tag = image.rfind(':').filter(|at| !image[*at..].contains('/'));
     tag.map_or(image, |at| &image[..at])
 }
-
-/// Makes a value begin on a line of its own.
-const WHOLE_LINE: usize = usize::MAX / 2;
 
 /// The names of nodes in the scenario: their hostnames, with a number if several have the same one.
 fn node_names(nodes: &[DumpedNode]) -> BTreeMap<&str, String> {

@@ -7,7 +7,7 @@ use stacks::api;
 
 use super::names::PlaceNames;
 use super::reader::{Pointer, Reader};
-use crate::engine_api;
+use crate::api::convert;
 use crate::error::Problem;
 use crate::file::{ClusterFile, ServiceFile, TaskFile, TextOrTable, YamlText};
 use crate::yaml::{YamlNode, YamlValue, typed};
@@ -22,7 +22,7 @@ pub(super) fn resolve(reader: &mut Reader<'_>, file: &ClusterFile, names: &Place
         let pointer = pointer.key("networks").index(index);
         let network: Option<api::NetworkSpec> = read(reader, node, &pointer);
         if let Some(network) = network {
-            existing.networks.extend(converted(reader, node, &pointer, engine_api::network(&network)));
+            existing.networks.extend(converted(reader, node, &pointer, convert::network(&network)));
         }
     }
     for (kind, files) in [(FileKind::Secret, &file.secrets), (FileKind::Config, &file.configs)] {
@@ -101,15 +101,15 @@ fn read_file(
         return Some(FileSpec::new(kind, name, &[]));
     }
     match kind {
-        FileKind::Secret => read(reader, node, pointer).map(|spec| engine_api::secret(&spec)),
-        FileKind::Config => read(reader, node, pointer).map(|spec| engine_api::config(&spec)),
+        FileKind::Secret => read(reader, node, pointer).map(|spec| convert::secret(&spec)),
+        FileKind::Config => read(reader, node, pointer).map(|spec| convert::config(&spec)),
     }
 }
 
 fn read_spec(reader: &mut Reader<'_>, node: &YamlNode, pointer: &Pointer) -> Option<ServiceCreate> {
     let spec: api::ServiceSpec = read(reader, node, pointer)?;
-    let mut create = converted(reader, node, pointer, engine_api::service(&spec))?;
-    engine_api::unpin(&mut create);
+    let mut create = converted(reader, node, pointer, convert::service(&spec))?;
+    convert::unpin(&mut create);
     Some(create)
 }
 

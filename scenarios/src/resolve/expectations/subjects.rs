@@ -38,7 +38,7 @@ impl ExpectationReader<'_, '_> {
         };
         let names = self.names;
         let (host, number) = self.given("node", Some(text), |reader, text, at| {
-            let (name, number) = match crate::expect::nth_node(text) {
+            let (name, number) = match docker_commands::nth_node(text) {
                 Some(sim_core::model::command::NodeReference::Nth { hostname, number }) => {
                     (hostname, Some(number))
                 }

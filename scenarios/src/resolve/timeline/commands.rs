@@ -193,12 +193,8 @@ impl Timeline<'_> {
             }
             false => line.to_owned(),
         };
-        let surroundings = Surroundings {
-            find_host: &|text| self.addresses.host_of(text),
-            client: self.client,
-            input: input.text.as_deref(),
-            input_is_read: &input.is_read,
-        };
+        let find_host = |text: &str| self.addresses.host_of(text);
+        let surroundings = Surroundings::new(&find_host, self.client, input.text.as_deref(), &input.is_read);
         let command = docker::parse_simulated(&line, &surroundings)?;
         created(&command).iter().for_each(|create| self.add_service(create));
         if let DockerCommand::Service(ServiceCommand::Update { service, changes, .. }) = &command {

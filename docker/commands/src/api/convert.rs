@@ -22,7 +22,7 @@ const BILLION: f64 = 1e9;
 ///
 /// # Errors
 /// If a subnet is not a range of IPv4 addresses.
-pub(crate) fn network(spec: &api::NetworkSpec) -> Result<NetworkSpec, String> {
+pub fn network(spec: &api::NetworkSpec) -> Result<NetworkSpec, String> {
     let (ipam_driver, pools) =
         spec.ipam.as_ref().map_or((String::new(), &[][..]), |ipam| (ipam.driver.clone(), &ipam.config[..]));
     let subnet = |pool: &api::IpamPool| {
@@ -47,7 +47,7 @@ pub(crate) fn network(spec: &api::NetworkSpec) -> Result<NetworkSpec, String> {
 }
 
 /// A secret.
-pub(crate) fn secret(spec: &api::SecretSpec) -> FileSpec {
+pub fn secret(spec: &api::SecretSpec) -> FileSpec {
     FileSpec {
         annotations: annotations(&spec.name, &spec.labels),
         driver: spec.driver.as_ref().map(driver),
@@ -57,7 +57,7 @@ pub(crate) fn secret(spec: &api::SecretSpec) -> FileSpec {
 }
 
 /// A config.
-pub(crate) fn config(spec: &api::ConfigSpec) -> FileSpec {
+pub fn config(spec: &api::ConfigSpec) -> FileSpec {
     FileSpec {
         annotations: annotations(&spec.name, &spec.labels),
         templating: spec.templating.as_ref().map(driver),
@@ -69,7 +69,7 @@ pub(crate) fn config(spec: &api::ConfigSpec) -> FileSpec {
 ///
 /// # Errors
 /// What the engine says about a word that it does not know.
-pub(crate) fn service(spec: &api::ServiceSpec) -> Result<ServiceCreate, String> {
+pub fn service(spec: &api::ServiceSpec) -> Result<ServiceCreate, String> {
     let networks = spec.task_template.networks.iter().map(|attachment| NetworkReference {
         network: attachment.target.clone(),
         aliases: attachment.aliases.clone(),
@@ -92,7 +92,7 @@ pub(crate) fn service(spec: &api::ServiceSpec) -> Result<ServiceCreate, String> 
 
 /// Takes away what was added to the image when an existing service was created: its digest and its platforms. Both follow
 /// from the registry of the simulation. A digest that the user has chosen stays.
-pub(crate) fn unpin(create: &mut ServiceCreate) {
+pub fn unpin(create: &mut ServiceCreate) {
     let is_chosen =
         create.spec.annotations.labels.get(STACK_IMAGE_LABEL).is_some_and(|image| image.contains('@'));
     let task = Arc::make_mut(&mut create.spec.task);
@@ -112,7 +112,7 @@ pub(crate) fn unpin(create: &mut ServiceCreate) {
 ///
 /// # Errors
 /// As for [`service`].
-pub(crate) fn task(spec: &api::TaskSpec) -> Result<TaskSpec, String> {
+pub fn task(spec: &api::TaskSpec) -> Result<TaskSpec, String> {
     Ok(TaskSpec {
         container: container(&spec.container_spec)?,
         resources: Some(resources(&spec.resources)),

@@ -1,11 +1,21 @@
-//! Splits a command line into words, with the quoting rules of a shell.
+//! Shell quoting: splits a command line into words, and quotes a word for one.
 //!
 //! There is no shell: variables, pipes and further commands are rejected, so that a pasted line is never misread.
-use super::CommandError;
-use crate::error::CommandProblem;
+use crate::error::{CommandError, CommandProblem};
+
+/// Quotes a word for a POSIX shell and for the command lines of scenarios. A word without special characters stays as it
+/// is.
+#[must_use]
+pub fn quote(word: &str) -> String {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_./:=,@+".contains(c);
+    match !word.is_empty() && word.chars().all(is_plain) {
+        true => word.to_owned(),
+        false => format!("'{}'", word.replace('\'', r"'\''")),
+    }
+}
 
 /// The words of a line.
-pub(super) fn split(line: &str) -> Result<Vec<String>, CommandError> {
+pub(crate) fn split(line: &str) -> Result<Vec<String>, CommandError> {
     let mut words = Vec::new();
     let mut word: Option<String> = None;
     let mut rest = line.chars();
@@ -31,7 +41,7 @@ pub(super) fn split(line: &str) -> Result<Vec<String>, CommandError> {
 }
 
 /// Takes variables such as `TAG=1.5` from the beginning of a line, and `docker` behind them.
-pub(super) fn without_variables(mut words: Vec<String>) -> (Vec<(String, String)>, Vec<String>) {
+pub(crate) fn without_variables(mut words: Vec<String>) -> (Vec<(String, String)>, Vec<String>) {
     let variable = |word: &String| {
         let (name, value) = word.split_once('=')?;
         let is_name = name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
@@ -47,7 +57,7 @@ pub(super) fn without_variables(mut words: Vec<String>) -> (Vec<(String, String)
 }
 
 /// The error for a line without a command.
-pub(super) fn empty() -> CommandError {
+pub(crate) fn empty() -> CommandError {
     error(CommandProblem::Empty, "write a command, such as `service ls`")
 }
 
@@ -156,8 +166,8 @@ mod tests {
 
     proptest! {
         #[test]
-        fn quoted_words_come_back(words in proptest::collection::vec("[a-z$# ;|\"\\\\]{0,8}", 1..5)) {
-            let line = words.iter().map(|word| format!("'{word}'")).collect::<Vec<_>>().join(" ");
+        fn quoted_words_come_back(words in proptest::collection::vec("[a-z$# ;|'\n\"\\\\]{0,8}|.{0,4}", 1..5)) {
+            let line = words.iter().map(|word| quote(word)).collect::<Vec<_>>().join(" ");
             prop_assert_eq!(split(&line).expect("quoted"), words);
         }
 

@@ -24,50 +24,47 @@ mod swarm;
 mod unsupported;
 mod update;
 mod values;
-mod words;
 
 use std::cell::RefCell;
 
 use clap::{ArgAction, Command, FromArgMatches, Subcommand};
 use sim_core::model::{ContainerAction, DockerCommand, FileKind, HostId};
 
-pub(crate) use self::pasted::PastedText;
+pub use self::node::nth_node;
+pub use self::pasted::{PastedCommand, PastedText};
 pub use self::stack::stack_deploy;
-pub(crate) use self::surroundings::{STANDARD_INPUT, Surroundings};
-pub(crate) use self::swarm::typed_key;
-use crate::error::CommandProblem;
-
-/// An error in a command line.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct CommandError {
-    pub(crate) problem: CommandProblem,
-    /// The wrong part of the line; empty for the whole line.
-    pub(crate) part: String,
-    pub(crate) help: String,
-}
+use self::surroundings::STANDARD_INPUT;
+pub use self::surroundings::Surroundings;
+pub use self::swarm::typed_key;
+use crate::error::{CommandError, CommandProblem};
+use crate::shell;
 
 /// Finds a host by name or address.
-pub(crate) type FindHost<'a> = &'a dyn Fn(&str) -> Option<HostId>;
+pub type FindHost<'a> = &'a dyn Fn(&str) -> Option<HostId>;
 
 /// The error for a text without commands.
-pub(crate) fn no_command() -> CommandError {
-    words::empty()
+#[must_use]
+pub fn no_command() -> CommandError {
+    shell::empty()
 }
 
-/// Finds what only a shell understands. This comes before parameters are filled in: a dollar sign behind a pipe does
-/// not begin one.
-pub(crate) fn check_shell(line: &str) -> Result<(), CommandError> {
-    match words::split(line) {
+/// Checks a line for shell syntax. Call it before parameters are substituted: a dollar sign after a pipe does not begin
+/// one.
+///
+/// # Errors
+/// If the line has a pipe, a redirection, a command substitution or a second command.
+pub fn check_shell(line: &str) -> Result<(), CommandError> {
+    match shell::split(line) {
         Err(error) if matches!(error.problem, CommandProblem::Shell(_)) => Err(error),
         _ => Ok(()),
     }
 }
 
-/// The command of a line, if the simulator supports it.
-pub(crate) fn parse_simulated(
-    line: &str,
-    surroundings: &Surroundings<'_>,
-) -> Result<DockerCommand, CommandError> {
+/// Parses the words after `docker`, or an [`api`](crate::api) request whose body is the input.
+///
+/// # Errors
+/// If docker rejects the line, or the simulator does not support it.
+pub fn parse_simulated(line: &str, surroundings: &Surroundings<'_>) -> Result<DockerCommand, CommandError> {
     if let Some(request) = line.strip_prefix("api ") {
         let body = surroundings.read(STANDARD_INPUT)?;
         let command = crate::api::command(request, &String::from_utf8_lossy(&body));
@@ -77,7 +74,7 @@ pub(crate) fn parse_simulated(
     match unsupported::by_the_core(&command) {
         None => Ok(command),
         Some(help) => {
-            let words = words::split(line)?;
+            let words = shell::split(line)?;
             let name =
                 words.iter().take_while(|word| !word.starts_with('-')).take(2).cloned().collect::<Vec<_>>();
             let (problem, help) = (CommandProblem::UnsupportedCommand(name.join(" ")), help.to_owned());
@@ -87,8 +84,9 @@ pub(crate) fn parse_simulated(
 }
 
 /// What docker itself ignores in a line that parses, as notes for the story.
-pub(crate) fn ignored_flags(line: &str) -> Vec<String> {
-    let words = words::split(line).unwrap_or_default();
+#[must_use]
+pub fn ignored_flags(line: &str) -> Vec<String> {
+    let words = shell::split(line).unwrap_or_default();
     let [first, second, flags @ ..] = &words[..] else { return Vec::new() };
     let has = |flag: &str| {
         flags
@@ -111,7 +109,7 @@ pub(crate) fn ignored_flags(line: &str) -> Vec<String> {
 
 /// The command of a line: the words after `docker`.
 fn parse(line: &str, surroundings: &Surroundings<'_>) -> Result<DockerCommand, CommandError> {
-    let (variables, words) = words::without_variables(words::split(line)?);
+    let (variables, words) = shell::without_variables(shell::split(line)?);
     let client = surroundings.client_with(variables);
     let surroundings = &surroundings.with_client(&client);
     if let Some(error) = pasted::of_a_shell(&words) {
@@ -238,28 +236,6 @@ fn as_docker_parses(command: Command) -> Command {
         }
     });
     command.mut_subcommands(as_docker_parses)
-}
-
-impl CommandError {
-    /// An invalid value of a flag.
-    fn value(flag: &str, value: &str, reason: &str) -> Self {
-        let (flag, value, reason) = (flag.to_owned(), value.to_owned(), reason.to_owned());
-        let part = value.clone();
-        CommandError { problem: CommandProblem::BadValue { flag, value, reason }, part, help: String::new() }
-    }
-
-    /// An invalid combination of words.
-    fn usage(message: &str) -> Self {
-        CommandError {
-            problem: CommandProblem::Usage(message.to_owned()),
-            part: String::new(),
-            help: String::new(),
-        }
-    }
-
-    fn with_help(self, help: &str) -> Self {
-        CommandError { help: help.to_owned(), ..self }
-    }
 }
 
 #[cfg(test)]

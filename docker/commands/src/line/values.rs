@@ -281,7 +281,7 @@ pub(super) fn shell_words(text: &str) -> Result<Vec<String>, Refused> {
     if text.trim().is_empty() {
         return Ok(Vec::new());
     }
-    super::words::split(text).map_err(|error| Refused(error.problem.to_string()))
+    crate::shell::split(text).map_err(|error| Refused(error.problem.to_string()))
 }
 
 /// The address of a name server.

@@ -1,25 +1,34 @@
-//! What a docker client finds around it: hosts, files, variables, and what the user types.
+//! The environment of a docker client: hosts, files, environment variables and standard input.
 use std::cell::Cell;
 
 use stacks::Client;
 
 use super::{CommandError, FindHost};
 
-/// The name of the standard input as a file.
-pub(crate) const STANDARD_INPUT: &str = "-";
+/// The file name that stands for standard input.
+pub(super) const STANDARD_INPUT: &str = "-";
 
-/// What a docker client finds around it.
-pub(crate) struct Surroundings<'a> {
-    pub(crate) find_host: FindHost<'a>,
-    /// Its files and variables.
-    pub(crate) client: &'a Client<'a>,
-    /// What the user types or another program writes.
-    pub(crate) input: Option<&'a str>,
-    /// True once a command has read the input.
-    pub(crate) input_is_read: &'a Cell<bool>,
+/// The environment in which a command line is parsed.
+pub struct Surroundings<'a> {
+    pub(super) find_host: FindHost<'a>,
+    pub(super) client: &'a Client<'a>,
+    input: Option<&'a str>,
+    input_is_read: &'a Cell<bool>,
 }
 
 impl<'a> Surroundings<'a> {
+    /// `client` provides files and environment variables, and `input` is standard input. `input_is_read` is set when a
+    /// command reads it.
+    #[must_use]
+    pub fn new(
+        find_host: FindHost<'a>,
+        client: &'a Client<'a>,
+        input: Option<&'a str>,
+        input_is_read: &'a Cell<bool>,
+    ) -> Self {
+        Surroundings { find_host, client, input, input_is_read }
+    }
+
     /// The client with further variables.
     pub(super) fn client_with(&self, variables: Vec<(String, String)>) -> Client<'a> {
         let mut client = self.client.clone();

@@ -13,26 +13,30 @@ const SINGLE_QUOTES: [char; 3] = ['‘', '’', '‚'];
 
 /// The commands in a text.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) struct PastedText {
-    pub(crate) commands: Vec<PastedCommand>,
+#[non_exhaustive]
+pub struct PastedText {
+    /// In the order of the text.
+    pub commands: Vec<PastedCommand>,
     /// Says what was read differently from how it is written.
-    pub(crate) remarks: Vec<String>,
+    pub remarks: Vec<String>,
 }
 
 /// One command.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) struct PastedCommand {
+#[non_exhaustive]
+pub struct PastedCommand {
     /// The words after `docker`.
-    pub(crate) line: String,
+    pub line: String,
     /// The line on which it begins, counted from 0 without blank lines at the beginning of the text.
-    pub(crate) row: usize,
+    pub row: usize,
     /// True if a prompt stood in front of it.
     has_prompt: bool,
 }
 
 impl PastedText {
     /// Reads a text. In a block, every line is a command of its own, as in a shell; any other text is one command.
-    pub(crate) fn read(text: &str, is_block: bool) -> Self {
+    #[must_use]
+    pub fn read(text: &str, is_block: bool) -> Self {
         let mut reading = Reading {
             text: text.trim_start_matches('\n').chars().collect(),
             next: 0,
@@ -49,7 +53,8 @@ impl PastedText {
     }
 
     /// The hint for a wrong line that looks like the output of a command.
-    pub(crate) fn hint_at_output(&self, command: &PastedCommand) -> Option<&'static str> {
+    #[must_use]
+    pub fn hint_at_output(&self, command: &PastedCommand) -> Option<&'static str> {
         let has_prompts = self.commands.iter().any(|command| command.has_prompt);
         (has_prompts && !command.has_prompt)
             .then_some("if docker printed this line, leave it out: only commands belong here")

@@ -14,8 +14,9 @@ pub fn help<'a>(wrong: &str, known: impl IntoIterator<Item = &'a str>, what: &st
     }
 }
 
-/// The known name that is only a typing error away.
-pub(crate) fn closest<'a>(wrong: &str, known: &[&'a str]) -> Option<&'a str> {
+/// The known name with the smallest edit distance, if that is small enough for a typo.
+#[must_use]
+pub fn closest<'a>(wrong: &str, known: &[&'a str]) -> Option<&'a str> {
     let wrong = wrong.to_lowercase();
     let tolerated = (wrong.chars().count() / 3).max(1);
     let candidates = known.iter().map(|name| (distance(&wrong, &name.to_lowercase(), tolerated), *name));
@@ -39,28 +40,15 @@ fn listed(names: &[&str]) -> String {
     text
 }
 
-/// The number of insertions, deletions, replacements and swaps of neighbours between two texts. Any number above
-/// `limit` can be returned if their lengths differ by more.
-fn distance(one: &str, other: &str, limit: usize) -> usize {
+/// The edit distance, in which a transposition counts as one edit. Texts that are long, or whose lengths differ by more
+/// than `limit`, are not compared: the result is then above `limit`.
+fn distance(left: &str, right: &str, limit: usize) -> usize {
     const LENGTH_MAX: usize = 64;
-    let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
-    if one.len().abs_diff(other.len()) > limit || one.len().max(other.len()) > LENGTH_MAX {
+    let (left_length, right_length) = (left.chars().count(), right.chars().count());
+    if left_length.abs_diff(right_length) > limit || left_length.max(right_length) > LENGTH_MAX {
         return limit + 1;
     }
-    let mut before: Vec<usize> = Vec::new();
-    let mut above: Vec<usize> = (0..=other.len()).collect();
-    for (i, a) in one.iter().enumerate() {
-        let mut row = vec![i + 1];
-        for (j, b) in other.iter().enumerate() {
-            let mut cost = (above[j] + usize::from(a != b)).min(above[j + 1] + 1).min(row[j] + 1);
-            if i > 0 && j > 0 && *a == other[j - 1] && one[i - 1] == *b {
-                cost = cost.min(before[j - 1] + 1);
-            }
-            row.push(cost);
-        }
-        before = std::mem::replace(&mut above, row);
-    }
-    above[other.len()]
+    strsim::osa_distance(left, right)
 }
 
 #[cfg(test)]

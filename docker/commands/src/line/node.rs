@@ -92,5 +92,13 @@ fn own_or_named(text: String) -> NodeReference {
 }
 
 fn named(text: String) -> NodeReference {
-    crate::expect::nth_node(&text).unwrap_or(NodeReference::Name(text))
+    nth_node(&text).unwrap_or(NodeReference::Name(text))
+}
+
+/// The node that `w1#2` refers to: the second node object of host `w1`. None for any other text.
+#[must_use]
+pub fn nth_node(text: &str) -> Option<NodeReference> {
+    let (hostname, number) = text.rsplit_once('#')?;
+    let number = number.parse().ok().filter(|number| *number > 0)?;
+    Some(NodeReference::Nth { hostname: hostname.to_owned(), number })
 }

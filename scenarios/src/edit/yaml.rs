@@ -1,12 +1,20 @@
-//! Writes values as YAML that people like to read: short ones on one line, long ones as blocks.
+//! Writes values as the YAML of scenario files: short ones in flow style, long ones in block style.
 use serde_json::Value;
 
 /// The widest line.
 const WIDTH: usize = 110;
 
-/// A value behind a key or a dash. `indent` is the number of spaces before the lines that follow, `used` the width of
+/// A top-level key with its value. A map or list that is not empty starts on the next line. Ends with a line break.
+#[must_use]
+pub fn entry(key: &str, value: &Value) -> String {
+    let mut text = format!("{}:", scalar(key));
+    write(value, 2, WIDTH, &mut text);
+    text
+}
+
+/// A value after a key or a dash. `indent` is the number of spaces before the lines that follow, `used` the width of
 /// what is already on the first line. Ends with a line break.
-pub(super) fn write(value: &Value, indent: usize, used: usize, text: &mut String) {
+fn write(value: &Value, indent: usize, used: usize, text: &mut String) {
     let inline = inline(value);
     let is_scalar = !matches!(value, Value::Object(_) | Value::Array(_));
     if is_scalar || used + 1 + inline.chars().count() <= WIDTH || is_empty(value) {
@@ -47,9 +55,9 @@ fn write_item(item: &Value, indent: usize, text: &mut String) {
         return write(item, indent, indent, text);
     }
     let margin = " ".repeat(indent);
-    for (place, (name, value)) in fields.iter().enumerate() {
+    for (index, (name, value)) in fields.iter().enumerate() {
         let name = scalar(name);
-        let before = if place == 0 { " " } else { &margin };
+        let before = if index == 0 { " " } else { &margin };
         text.push_str(&format!("{before}{name}:"));
         write(value, indent + 2, indent + name.chars().count() + 1, text);
     }
@@ -73,8 +81,9 @@ fn write_words(items: &[Value], margin: &str, text: &mut String) {
     text.push_str(&format!("\n{}]\n", &margin[2.min(margin.len())..]));
 }
 
-/// A value on one line.
-pub(crate) fn inline(value: &Value) -> String {
+/// A value in flow style, on one line.
+#[must_use]
+pub fn inline(value: &Value) -> String {
     match value {
         Value::Object(fields) if fields.is_empty() => "{}".to_owned(),
         Value::Object(fields) => {
@@ -91,9 +100,10 @@ fn is_empty(value: &Value) -> bool {
     value.as_object().is_some_and(serde_json::Map::is_empty) || value.as_array().is_some_and(Vec::is_empty)
 }
 
-/// A text, in quotes if it could be read as something else. Dollar signs are doubled, because a single one begins a
+/// A string, quoted if it could be read as something else. Dollar signs are doubled, because a single one begins a
 /// parameter.
-fn scalar(text: &str) -> String {
+#[must_use]
+pub fn scalar(text: &str) -> String {
     let is_plain =
         |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '/' | '-' | '+' | '=' | ':');
     let begins = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '/');

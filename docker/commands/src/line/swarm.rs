@@ -163,7 +163,8 @@ impl SwarmFlags {
 }
 
 /// What the user types at the prompt of `swarm unlock`. Keys have names, because their text depends on the seed.
-pub(crate) fn typed_key(text: &str) -> UnlockKey {
+#[must_use]
+pub fn typed_key(text: &str) -> UnlockKey {
     match text {
         "unlock-key" => UnlockKey::Current,
         "old-unlock-key" => UnlockKey::Previous,

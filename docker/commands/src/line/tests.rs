@@ -1,4 +1,4 @@
-//! Command lines and their results. `testdata/docker/*.txt` has blocks with a line, `----` and the result.
+//! Command lines and their results. `testdata/*.txt` has blocks with a line, `----` and the result.
 use expect_test::expect_file;
 use proptest::prelude::*;
 use sim_core::model::command::{ClientWait, ServiceCommand, ServiceCreate};
@@ -18,12 +18,7 @@ fn find_host(text: &str) -> Option<HostId> {
 /// Parses a line for a client that has these hosts, but no files.
 fn with<T>(parse: impl FnOnce(&Surroundings<'_>) -> T) -> T {
     let (client, input_is_read) = (stacks::Client::without_files(), std::cell::Cell::new(false));
-    parse(&Surroundings {
-        find_host: &find_host,
-        client: &client,
-        input: Some("typed"),
-        input_is_read: &input_is_read,
-    })
+    parse(&Surroundings::new(&find_host, &client, Some("typed"), &input_is_read))
 }
 
 fn created(line: &str) -> Box<ServiceCreate> {
@@ -98,19 +93,19 @@ fn render(input: &str) -> String {
 
 #[test]
 fn commands_of_services_are_read_as_docker_reads_them() {
-    let file = expect_file!["../../testdata/docker/service.txt"];
+    let file = expect_file!["../../testdata/service.txt"];
     file.assert_eq(&render(&file.data()));
 }
 
 #[test]
 fn commands_of_nodes_networks_and_swarms_are_read_as_docker_reads_them() {
-    let file = expect_file!["../../testdata/docker/cluster.txt"];
+    let file = expect_file!["../../testdata/cluster.txt"];
     file.assert_eq(&render(&file.data()));
 }
 
 #[test]
 fn lines_that_docker_or_the_simulator_refuses_say_why() {
-    let file = expect_file!["../../testdata/docker/refused.txt"];
+    let file = expect_file!["../../testdata/refused.txt"];
     file.assert_eq(&render(&file.data()));
 }
 
@@ -138,7 +133,7 @@ fn every_flag_of_every_command_can_be_reached() {
 
 #[test]
 fn every_flag_has_an_effect_or_is_refused_by_name() {
-    let file = include_str!("../../testdata/docker/flags.txt");
+    let file = include_str!("../../testdata/flags.txt");
     let read = |line: &str| with(|client| parse_simulated(line, client));
     let (mut around, mut wrong) = (("", ""), Vec::new());
     for line in file.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {

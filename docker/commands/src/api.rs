@@ -1,12 +1,12 @@
 //! Changes as clients of the Engine API send them: JSON that becomes a command of the simulated client.
+pub mod convert;
+
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 use sim_core::client::with_digest;
 use sim_core::model::command::{FileCommand, NetworkCommand, ServiceCommand, ServiceCreate};
 use sim_core::model::{DockerCommand, FileKind, GenericResource};
 use stacks::api;
-
-use crate::engine_api;
 
 /// Images that can have been pushed under one tag in a run.
 const PUSHES_MAX: u32 = 100;
@@ -74,7 +74,7 @@ fn create_network(body: &str) -> Result<DockerCommand, String> {
     if spec.driver.is_empty() {
         spec.driver = "overlay".to_owned();
     }
-    let mut network = engine_api::network(&spec)?;
+    let mut network = convert::network(&spec)?;
     // Stack files have no words for these.
     network.ingress = value["Ingress"] == true;
     for (place, subnet) in network.subnets.iter_mut().enumerate() {
@@ -92,18 +92,18 @@ fn create_network(body: &str) -> Result<DockerCommand, String> {
 /// As for [`create_service`].
 fn create_file(kind: FileKind, body: &str) -> Result<DockerCommand, String> {
     let spec = match kind {
-        FileKind::Secret => engine_api::secret(&read(body)?),
-        FileKind::Config => engine_api::config(&read(body)?),
+        FileKind::Secret => convert::secret(&read(body)?),
+        FileKind::Config => convert::config(&read(body)?),
     };
     Ok(DockerCommand::File(FileCommand::Create(Box::new(spec))))
 }
 
 fn service(body: &str) -> Result<ServiceCreate, String> {
     let value = object(body)?;
-    let mut create = engine_api::service(&typed(value.clone())?)?;
+    let mut create = convert::service(&typed(value.clone())?)?;
     let given = create.spec.task.container.image.clone();
     let platforms = create.spec.task.placement.clone().unwrap_or_default().platforms;
-    engine_api::unpin(&mut create);
+    convert::unpin(&mut create);
     let task = std::sync::Arc::make_mut(&mut create.spec.task);
     if let Some(placement) = task.placement.as_mut().filter(|_| !given.contains('@')) {
         placement.platforms = platforms;

@@ -5,7 +5,7 @@ use stacks::{Client, Stack, StackError, StackFile};
 
 use super::listing::{ListFlags, TaskFlags};
 use super::{CommandError, STANDARD_INPUT, Surroundings, format};
-use crate::engine_api;
+use crate::api::convert;
 use crate::error::CommandProblem;
 
 /// What the client prints unless the user says whether it is to wait.
@@ -130,9 +130,7 @@ fn read<'a>(
     Ok((names.iter().map(file).collect::<Result<_, CommandError>>()?, client))
 }
 
-/// What `docker stack deploy` does with these files, without further options. [`Cluster::run_command`] runs it.
-///
-/// [`Cluster::run_command`]: crate::Cluster::run_command
+/// What `docker stack deploy` does with these files, without further options. `Cluster::run_command` runs it.
 ///
 /// # Errors
 /// If the client or the engine refuses the stack.
@@ -147,19 +145,19 @@ pub fn stack_deploy(
     let read = Stack::read(files, client)?;
     let objects = read.objects(stack, client)?;
     let service = |spec| {
-        let create = engine_api::service(spec);
+        let create = convert::service(spec);
         create.map_err(|error| StackError::plain(format!("failed to create service {}: {error}", spec.name)))
     };
     let network = |spec| {
-        let create = engine_api::network(spec);
+        let create = convert::network(spec);
         create.map_err(|error| StackError::plain(format!("failed to create network {}: {error}", spec.name)))
     };
-    let secrets = objects.secrets.iter().map(engine_api::secret);
+    let secrets = objects.secrets.iter().map(convert::secret);
     Ok(StackDeploy {
         stack: stack.to_owned(),
         networks: objects.networks.iter().map(network).collect::<Result<_, _>>()?,
         external_networks: objects.external_networks,
-        files: secrets.chain(objects.configs.iter().map(engine_api::config)).collect(),
+        files: secrets.chain(objects.configs.iter().map(convert::config)).collect(),
         services: objects.services.iter().map(service).collect::<Result<_, _>>()?,
         prune: false,
         resolve_image: ResolveImage::default(),

@@ -1,0 +1,100 @@
+//! Errors in command lines: what is wrong, in which part of the line, and how to fix it.
+use std::fmt;
+
+/// An error in a command line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CommandError {
+    /// What is wrong.
+    pub problem: CommandProblem,
+    /// The wrong part of the line; empty for the whole line.
+    pub part: String,
+    /// How to fix it; empty if the problem says enough.
+    pub help: String,
+}
+
+/// A problem in a docker command line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CommandProblem {
+    /// It is empty.
+    Empty,
+    /// A quote is not closed.
+    UnclosedQuote,
+    /// It uses shell syntax.
+    Shell(char),
+    /// Docker has no such command.
+    UnknownCommand(String),
+    /// Docker has the command, the simulator does not.
+    UnsupportedCommand(String),
+    /// The command has no such flag.
+    UnknownFlag(String),
+    /// Docker has the flag, the simulator does not.
+    UnsupportedFlag(String),
+    /// An invalid value of a flag or argument.
+    BadValue {
+        /// The flag or argument.
+        flag: String,
+        /// The value.
+        value: String,
+        /// Why it is invalid.
+        reason: String,
+    },
+    /// The command line is incomplete or contradictory.
+    Usage(String),
+    /// The client refuses a stack file: where, and in its own words.
+    StackFile(String),
+}
+
+impl CommandError {
+    /// An invalid value of a flag.
+    pub(crate) fn value(flag: &str, value: &str, reason: &str) -> Self {
+        let (flag, value, reason) = (flag.to_owned(), value.to_owned(), reason.to_owned());
+        let part = value.clone();
+        CommandError { problem: CommandProblem::BadValue { flag, value, reason }, part, help: String::new() }
+    }
+
+    /// An invalid combination of words.
+    pub(crate) fn usage(message: &str) -> Self {
+        CommandError {
+            problem: CommandProblem::Usage(message.to_owned()),
+            part: String::new(),
+            help: String::new(),
+        }
+    }
+
+    pub(crate) fn with_help(self, help: &str) -> Self {
+        CommandError { help: help.to_owned(), ..self }
+    }
+}
+
+impl fmt::Display for CommandError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.problem.fmt(f)
+    }
+}
+
+impl std::error::Error for CommandError {}
+
+impl fmt::Display for CommandProblem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            CommandProblem::Empty => write!(f, "the command line is empty"),
+            CommandProblem::UnclosedQuote => write!(f, "the command line has an unclosed quote"),
+            CommandProblem::Shell('`') => write!(f, "shell syntax (a backquote) is not supported"),
+            CommandProblem::Shell(sign) => {
+                write!(f, "shell syntax (`{sign}`) is not supported")
+            }
+            CommandProblem::UnknownCommand(command) => write!(f, "docker has no command `{command}`"),
+            CommandProblem::UnsupportedCommand(command) => write!(f, "`docker {command}` is not supported"),
+            CommandProblem::UnknownFlag(flag) => write!(f, "unknown flag `{flag}`"),
+            CommandProblem::UnsupportedFlag(flag) => write!(f, "the flag `{flag}` is not supported"),
+            CommandProblem::BadValue { flag, value, .. } if value.is_empty() => {
+                write!(f, "{flag} needs a value")
+            }
+            CommandProblem::BadValue { flag, value, reason } => {
+                write!(f, "invalid value `{value}` for {flag}: {reason}")
+            }
+            CommandProblem::Usage(message) | CommandProblem::StackFile(message) => write!(f, "{message}"),
+        }
+    }
+}
