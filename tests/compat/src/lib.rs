@@ -1,0 +1,28 @@
+//! Uses every public item of the releases. Nothing here runs: that it compiles is the test.
+#![allow(deprecated, dead_code, unused, clippy::all, clippy::wildcard_enum_match_arm)]
+
+/// Requires that a type implements some traits.
+macro_rules! implements {
+    ($type:ty: $($bounds:tt)*) => {
+        const _: () = {
+            fn require<T: $($bounds)*>() {}
+            fn f() {
+                require::<$type>();
+            }
+        };
+    };
+}
+
+#[rustfmt::skip]
+mod fb6fe456 {
+    mod benches;
+    mod conformance;
+    mod daemon;
+    mod plans;
+    mod reports;
+    mod scenarios;
+    mod sim_core;
+    mod stacks;
+    mod sweeps;
+    mod viewer;
+}
