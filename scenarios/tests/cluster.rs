@@ -1,4 +1,5 @@
 //! Whole clusters as transcripts: docker commands, faults and time, and what one sees then. All invariants are checked.
+mod details;
 mod elections;
 mod handle;
 mod heartbeats;

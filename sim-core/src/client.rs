@@ -8,6 +8,7 @@ mod command;
 mod container;
 mod container_options;
 mod engine;
+mod error;
 mod file;
 mod format;
 mod info;
@@ -22,6 +23,7 @@ mod plan;
 mod service;
 mod service_json;
 mod service_pretty;
+mod summaries;
 mod swarm;
 mod table;
 mod task;
@@ -30,15 +32,18 @@ mod words;
 
 pub use format::format_fields;
 pub use plan::is_simulated;
+pub use summaries::{NetworkSummary, TaskContainer, has_terminal};
 pub use words::{human_duration, pretty, with_digest};
 
 pub(crate) use api::ApiView;
 pub(crate) use calendar::date_of_certificate;
-pub(crate) use command::{ClientError, CommandRun};
+pub(crate) use command::CommandRun;
 pub(crate) use container::container_id;
 pub(crate) use engine::MANAGERS_LIMIT;
+pub(crate) use error::{ClientError, EngineError};
 pub(crate) use logs::ContainerLog;
 pub(crate) use network::network_table;
+pub(crate) use network_json::{find_local_network, local_networks};
 pub(crate) use node::{node_pretty, node_table};
 pub(crate) use plan::{Ask, ManagerState, OwnHost};
 pub(crate) use service::service_table;
@@ -64,7 +69,7 @@ fn short(id: &str) -> &str {
     &id[..id.len().min(SHORT_ID)]
 }
 
-/// An id of 64 hexadecimal digits, as engines give them to what is not an object of the swarm.
+/// An id of 64 hexadecimal digits, as engines generate for containers and local networks.
 fn hex_id(seed: u64, kind: &str, of: &[u64]) -> String {
     let part = |number: u64| {
         let mut digest = Digest::new();

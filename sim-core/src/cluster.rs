@@ -8,6 +8,7 @@ mod at_start;
 mod clients;
 mod digest;
 mod engine_api;
+mod engine_view;
 mod engines;
 mod gossip;
 mod heartbeats;
@@ -22,6 +23,7 @@ mod traffic;
 mod view;
 
 pub use engine_api::{EngineQuery, EngineRefusal};
+pub use engine_view::{EngineView, Membership};
 pub use view::{NamedAddress, RaftMember, View};
 
 use std::collections::VecDeque;
@@ -35,6 +37,7 @@ use self::quiet::Quiet;
 use crate::kernel::queue::TimerId;
 use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use crate::manager::Manager;
+use crate::model::details::DetailsByCommand;
 use crate::model::setup::Setup;
 use crate::model::{CommandId, DockerCommand, FactId, Fault, Heading, HostId, NodeId, RecordChange};
 use crate::net::Net;
@@ -80,6 +83,8 @@ pub(crate) struct SimulatedCluster {
     pub(crate) awaited: SortedSet<(SimTime, u32)>,
     /// The commands that were added during the run.
     added_commands: SortedMap<CommandId, Arc<DockerCommand>>,
+    /// The results of finished commands as values. Nothing in the cluster depends on them.
+    pub(crate) command_details: DetailsByCommand,
     /// The time from which other entries may be added.
     pub(crate) open_from: SimTime,
     quiet: Quiet,

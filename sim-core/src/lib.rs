@@ -36,7 +36,8 @@ mod text_test;
 pub mod traffic;
 mod worker;
 
-pub use cluster::{EngineQuery, EngineRefusal, NamedAddress, RaftMember, View};
+pub use client::{NetworkSummary, TaskContainer};
+pub use cluster::{EngineQuery, EngineRefusal, EngineView, Membership, NamedAddress, RaftMember, View};
 pub use manager::orchestrator::restart::{RestartRefusal, StartWaits};
 pub use manager::orchestrator::update::{SlotWaits, UpdatePhase, UpdateWaits};
 pub use record::{Keep, Recorder, Recording};

@@ -6,6 +6,7 @@
 pub mod cluster;
 pub mod command;
 pub mod constraint;
+pub mod details;
 pub mod endpoint;
 pub mod explanation;
 pub mod fact;
@@ -26,6 +27,7 @@ pub mod spec;
 pub mod task;
 pub mod template;
 pub mod token;
+pub mod version;
 
 pub use crate::compat::model::*;
 pub use cluster::{Cluster, ClusterSpec, HEARTBEAT_EPSILON, RaftConfig, TokenGenerations};

@@ -9,7 +9,8 @@ pub use specs::{Existence, SpecHistory};
 use crate::cluster::View;
 use crate::kernel::{BitSet, SimTime};
 use crate::metrics::{Measurement, Metrics, ObjectIndex, Origins, Totals};
-use crate::model::{BackendEvent, Fact, FactId, FactRecord};
+use crate::model::details::CommandDetails;
+use crate::model::{BackendEvent, CommandId, Fact, FactId, FactRecord};
 use crate::progress::{Clients, ServiceProgress};
 use crate::run::{Observer, Simulation};
 use crate::traffic::Tally;
@@ -158,7 +159,8 @@ impl Recorder {
         let seed = view.seed();
         let progress = self.clients.map(|clients| clients.finish(ended, seed)).unwrap_or_default();
         let measurements = self.metrics.read(ended, gained);
-        let (objects, origins) = self.metrics.into_parts();
+        let (mut objects, origins) = self.metrics.into_parts();
+        objects.command_details = view.all_command_details().clone();
         Recording {
             facts: self.facts,
             specs: self.specs,
@@ -177,6 +179,12 @@ impl Recording {
     #[must_use]
     pub fn fact(&self, id: FactId) -> Option<&FactRecord> {
         Some(&self.facts[self.place(id)?])
+    }
+
+    /// The errors, changes and log lines of a command. Empty if it has not been answered.
+    #[must_use]
+    pub fn command_details(&self, command: CommandId) -> &CommandDetails {
+        self.census.command_details.get(command)
     }
 
     /// The index of a fact among those that were kept.

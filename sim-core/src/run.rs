@@ -1,7 +1,7 @@
 //! The main loop, which connects the event queue, the cluster and the observers.
 use std::sync::Arc;
 
-use crate::cluster::{EngineQuery, EngineRefusal, SimulatedCluster, View};
+use crate::cluster::{EngineQuery, EngineRefusal, EngineView, SimulatedCluster, View};
 use crate::inject;
 use crate::invariants::Checks;
 pub use crate::invariants::Violation;
@@ -119,7 +119,15 @@ impl Simulation {
         query: &EngineQuery,
         later: SimDuration,
     ) -> Result<String, EngineRefusal> {
-        self.cluster.engine_answer(host, query, later, &self.effects)
+        self.engine(host)?.answer(query, later)
+    }
+
+    /// What the engine of a host knows now, as values.
+    ///
+    /// # Errors
+    /// Status 503 if the engine is down or does not respond.
+    pub fn engine(&self, host: HostId) -> Result<EngineView<'_>, EngineRefusal> {
+        EngineView::new(&self.cluster, host, &self.effects)
     }
 
     /// Hash over all facts so far.

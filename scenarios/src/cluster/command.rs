@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use sim_core::View;
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::details::CommandDetails;
 use sim_core::model::setup::{ClientCommand, Stimulus};
 use sim_core::model::{CommandId, DockerCommand, Fact, FactRecord, HostId};
 use sim_core::record::Recorder;
@@ -13,8 +14,8 @@ use stacks::Client;
 use super::{Cluster, Watcher, secs};
 use crate::docker::{self, CommandError, PastedText, Surroundings};
 
-/// How long a client waits for its engine. A real one would wait for ever.
-const PATIENCE: SimDuration = secs(120);
+/// How long a client waits for its engine. A real one has no timeout.
+const ANSWER_TIMEOUT: SimDuration = secs(120);
 
 /// What a docker command printed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -41,7 +42,7 @@ pub enum CommandFailure {
     },
     /// Docker answered with an error.
     Failed(CommandOutput),
-    /// The engine did not answer within two minutes. The client goes on waiting.
+    /// The engine did not answer within two minutes. The client keeps waiting.
     NoAnswer,
 }
 
@@ -94,7 +95,7 @@ impl Cluster {
         self.docker_commands(None, text, None)
     }
 
-    /// The same with something to read, for commands such as `docker stack deploy -c - shop`.
+    /// The same with standard input, for commands such as `docker stack deploy -c - shop`.
     ///
     /// # Errors
     /// As for [`Cluster::docker`].
@@ -136,7 +137,7 @@ impl Cluster {
         Ok(printed)
     }
 
-    /// The command of a line, with what it reads. Nothing happens yet. It can also be a request as other clients send it:
+    /// Parses a command line and its standard input, without running it. It can also be a request of the Engine API:
     /// `api service create web`, with the JSON as input.
     ///
     /// # Errors
@@ -191,6 +192,20 @@ impl Cluster {
         })
     }
 
+    /// The errors, changes and log lines of a command as values. Empty until it has been answered.
+    #[must_use]
+    pub fn command_details(&self, command: CommandId) -> &CommandDetails {
+        self.simulation.view().command_details(command)
+    }
+
+    /// The details of the command that was given last, for example with [`Cluster::docker`]. After
+    /// [`CommandFailure::Failed`], they have at least one error. A line that does not parse is not a command.
+    #[must_use]
+    pub fn last_command_details(&self) -> &CommandDetails {
+        // Before the first command, there are no details under any id.
+        self.command_details(CommandId(self.commands.saturating_sub(1)))
+    }
+
     /// Runs a typed command. `line` is what reports show as its text.
     ///
     /// # Errors
@@ -207,7 +222,7 @@ impl Cluster {
         let mut awaited = Awaited { command: id, output: None };
         let stimulus = Stimulus::Commands { host, commands: vec![client] };
         self.watched(&mut awaited, |simulation, observer| simulation.stimulate(stimulus, observer));
-        let end = self.now() + PATIENCE;
+        let end = self.now() + ANSWER_TIMEOUT;
         while awaited.output.is_none() && self.now() < end {
             self.watched(&mut awaited, |simulation, observer| simulation.next_instant(end, observer));
         }

@@ -1,22 +1,22 @@
 //! Objects as the Engine API returns them, for clients that read them themselves.
 use std::sync::Arc;
 
-use super::DisplayContext;
-use super::container::{container_id, status};
+use super::container::container_id;
 use super::file::file_json;
 use super::info::{SwarmInfo, cluster_json, info_json};
 use super::json::{Json, Object};
 use super::natural::natural_order;
-use super::network::{GATEWAY_NETWORK, LOCAL_NETWORKS};
-use super::network_json::{attachment_json, local_network_json, network_json};
+use super::network_json::{attachment_json, local_network_json, local_networks, network_json};
 use super::node_json::node_json;
 use super::service_json::{labels_json, meta, port_json, service_json_with, task_json};
-use super::words::{pinned_image, with_digest};
+use super::words::with_digest;
+use super::{DisplayContext, TaskContainer};
 use crate::kernel::SimDuration;
 use crate::model::network::NetworkAttachment;
-use crate::model::{Cluster, NodeId, NodeRole, Platform, Task};
+use crate::model::{Cluster, File, Network, NodeId, NodeRole, Platform, PortConfig, Task};
 use crate::protocol::{
-    ApiResponse, ContainerListing, ContainerState, EngineInfo, EngineNetworks, NodeListing, ServiceListing,
+    ApiResponse, ContainerListing, ContainerState, EngineInfo, EngineNetworks, NodeListing, ServiceDetails,
+    ServiceListing,
 };
 use crate::store::Store;
 
@@ -55,83 +55,63 @@ impl ApiView {
         self.text(info.set("OperatingSystem", "swarm-sim").set("KernelVersion", "simulated").into())
     }
 
-    /// The containers of an engine, the newest first.
+    /// The containers of an engine: all, or those that run.
     pub(crate) fn containers(self, containers: &[ContainerListing], all: bool) -> String {
-        let is_shown = |one: &&ContainerListing| all || one.state == ContainerState::Running;
-        let mut shown: Vec<&ContainerListing> = containers.iter().filter(is_shown).collect();
-        shown.sort_by_key(|one| std::cmp::Reverse((one.times.created_at, one.task.id)));
-        self.text(shown.into_iter().map(|one| self.container(one)).collect())
+        let shown = containers.iter().filter(|listed| all || listed.state == ContainerState::Running);
+        self.text(shown.map(|listed| self.container(listed)).collect())
     }
 
     fn container(self, listed: &ContainerListing) -> Object {
-        let (task, seed) = (&listed.task, self.view.seed);
-        let text = |text: &str| Json::from(text);
-        let service = task.service.map_or(String::new(), |service| service.text(seed));
-        let name = listed.name.rsplit_once('.').map_or(&*listed.name, |(name, _)| name);
-        let labels = [
-            ("com.docker.swarm.node.id", task.node.map_or(String::new(), |node| node.text(seed))),
-            ("com.docker.swarm.service.id", service),
-            ("com.docker.swarm.service.name", task.service_annotations.name.clone()),
-            ("com.docker.swarm.task", String::new()),
-            ("com.docker.swarm.task.id", task.id.text(seed)),
-            ("com.docker.swarm.task.name", format!("{name}.{}", task.id.text(seed))),
-        ];
-        let mut all = task.spec.container.labels.clone();
-        all.extend(labels.map(|(name, value)| (name.to_owned(), value)));
-        let port = |port: &crate::model::PortConfig| {
+        let container = TaskContainer::of(listed, self.view);
+        let port = |port: &PortConfig| {
             Object::new()
                 .set("IP", "0.0.0.0")
                 .set("PrivatePort", u64::from(port.target_port))
                 .set("PublicPort", u64::from(port.published_port))
                 .set("Type", port.protocol.name())
         };
-        let created = listed.times.created_at + self.later;
-        let seconds = 1_767_225_600 + created.as_nanos() / 1_000_000_000;
-        let command: Vec<&str> =
-            task.spec.container.command.iter().chain(&task.spec.container.args).map(String::as_str).collect();
+        let created = container.created_at + self.later;
         Object::new()
-            .set("Id", container_id(task.id, seed))
-            .set("Names", [text(&format!("/{}", listed.name))].into_iter().collect::<Json>())
-            .set("Image", pinned_image(&task.spec.container))
+            .set("Id", container.id)
+            .set("Names", [format!("/{}", container.name)].into_iter().collect::<Json>())
+            .set("Image", container.image)
             .set("ImageID", "")
-            .set("Command", command.join(" "))
-            .set("Created", seconds)
-            .set("Ports", listed.ports.iter().map(port).collect::<Json>())
-            .set("Labels", labels_json(&all))
+            .set("Command", container.command.join(" "))
+            .set("Created", 1_767_225_600 + created.as_nanos() / 1_000_000_000)
+            .set("Ports", container.ports.iter().map(port).collect::<Json>())
+            .set("Labels", labels_json(&container.labels))
             .set("State", listed.state.name())
-            .set("Status", status(listed, self.view.now))
+            .set("Status", container.status)
             .set("HostConfig", Object::new().set("NetworkMode", "default"))
             .set("NetworkSettings", Object::new().set("Networks", Object::map()))
             .set("Mounts", Json::List(Vec::new()))
     }
 
-    /// The networks of the swarm, and those that the engine has for itself.
-    pub(crate) fn networks(self, response: ApiResponse, with_local: bool) -> String {
-        let ApiResponse::Networks(networks) = response else { unreachable!("networks were asked for") };
+    /// Networks of the swarm, and optionally the engine's predefined networks, sorted by name.
+    pub(crate) fn networks(self, networks: &[Arc<Network>], with_local: bool) -> String {
         let engine = EngineNetworks::default();
-        let names = LOCAL_NETWORKS.iter().map(|(name, _)| *name);
-        let present = names.filter(|name| with_local && (self.own.is_some() || *name != GATEWAY_NETWORK));
-        let local = present.filter_map(|name| {
-            Some((name.to_owned(), local_network_json(name, self.own, &engine, self.view)?))
+        let local = local_networks(self.own, self.view.seed).into_iter().filter(|_| with_local);
+        let local = local.filter_map(|network| {
+            let json = local_network_json(&network.summary.name, self.own, &engine, self.view)?;
+            Some((network.summary.name, json))
         });
-        let of_swarm = networks.iter().filter(|network| !network.is_predefined());
-        let of_swarm =
-            of_swarm.map(|network| (network.name().to_owned(), network_json(network, &engine, self.view)));
+        let of_swarm = networks
+            .iter()
+            .map(|network| (network.name().to_owned(), network_json(network, &engine, self.view)));
         let mut all: Vec<(String, Json)> = of_swarm.chain(local).collect();
-        all.sort_by(|one, other| natural_order(&one.0, &other.0));
+        all.sort_by(|(left, _), (right, _)| natural_order(left, right));
         self.text(all.into_iter().map(|(_, json)| json).collect())
     }
 
-    /// A network that the engine has for itself.
+    /// A predefined network of the engine.
     pub(crate) fn local_network(self, reference: &str, engine: &EngineNetworks) -> Option<String> {
         let json = local_network_json(reference, self.own, engine, self.view)?;
         Some(self.text(json))
     }
 
     /// A network of the swarm, with what is attached to it on the engine.
-    pub(crate) fn swarm_network(self, response: ApiResponse, engine: &EngineNetworks) -> String {
-        let ApiResponse::NetworkDetails(networks) = response else { unreachable!("a network was asked for") };
-        self.text(first(networks, |network: &_| network_json(network, engine, self.view)))
+    pub(crate) fn swarm_network(self, network: &Network, engine: &EngineNetworks) -> String {
+        self.text(network_json(network, engine, self.view))
     }
 
     /// What a registry says about an image.
@@ -142,8 +122,9 @@ impl ApiView {
             .set("mediaType", "application/vnd.oci.image.index.v1+json")
             .set("digest", digest)
             .set("size", 1_000u64);
-        let platform =
-            |one: &Platform| Object::new().set("architecture", &one.architecture).set("os", &one.os);
+        let platform = |platform: &Platform| {
+            Object::new().set("architecture", &platform.architecture).set("os", &platform.os)
+        };
         let platforms: Json = platforms.iter().map(platform).collect();
         self.text(Object::new().set("Descriptor", descriptor).set("Platforms", platforms).into())
     }
@@ -161,39 +142,43 @@ impl ApiView {
         self.text(json.into())
     }
 
-    /// The answer to any other request: a list for a listing, an object for one thing.
-    pub(crate) fn response(self, response: ApiResponse) -> String {
-        let view = self.view;
-        let json = match response {
-            ApiResponse::Nodes(nodes) => nodes.iter().map(|node| node_json(node, view)).collect(),
-            ApiResponse::Tasks(listing) => listing.tasks.iter().map(|task| self.task(task)).collect(),
-            ApiResponse::Files(files) => files.iter().map(|file| file_json(file, view)).collect(),
-            ApiResponse::NodeDetails(nodes) => first(nodes, |node: &NodeListing| node_json(node, view)),
-            ApiResponse::ServiceDetails(services) => first(services, |details: &_| {
-                let details: &crate::protocol::ServiceDetails = details;
-                service_json_with(&details.service, &details.networks, self.defaults, view).into()
-            }),
-            ApiResponse::FileDetails(files) => first(files, |file: &_| file_json(file, view)),
-            ApiResponse::Done
-            | ApiResponse::ServiceCreated(_)
-            | ApiResponse::RoleUnchanged(_)
-            | ApiResponse::NetworkCreated(_)
-            | ApiResponse::FileCreated(_)
-            | ApiResponse::Networks(_)
-            | ApiResponse::NetworkDetails(_)
-            | ApiResponse::Services(_)
-            | ApiResponse::Swarm(_) => unreachable!("nothing else is asked for"),
-        };
-        self.text(json)
+    pub(crate) fn nodes(self, response: ApiResponse) -> String {
+        let ApiResponse::Nodes(nodes) = response else { unreachable!("nodes were asked for") };
+        self.text(nodes.iter().map(|node| node_json(node, self.view)).collect())
+    }
+
+    pub(crate) fn node(self, node: &NodeListing) -> String {
+        self.text(node_json(node, self.view))
+    }
+
+    pub(crate) fn files(self, response: ApiResponse) -> String {
+        let ApiResponse::Files(files) = response else { unreachable!("files were asked for") };
+        self.text(files.iter().map(|file| file_json(file, self.view)).collect())
+    }
+
+    pub(crate) fn file(self, file: &File) -> String {
+        self.text(file_json(file, self.view))
+    }
+
+    pub(crate) fn tasks(self, tasks: &[Arc<Task>]) -> String {
+        self.text(tasks.iter().map(|task| self.task_object(task)).collect())
+    }
+
+    pub(crate) fn task(self, task: &Task) -> String {
+        self.text(self.task_object(task).into())
+    }
+
+    pub(crate) fn service(self, details: &ServiceDetails) -> String {
+        self.text(service_json_with(&details.service, &details.networks, self.defaults, self.view).into())
     }
 
     /// A list of services. The store knows the networks of their addresses.
     pub(crate) fn services(self, response: ApiResponse, store: &Store) -> String {
         let ApiResponse::Services(services) = response else { unreachable!("services were asked for") };
-        self.text(services.iter().map(|one| self.service(one, store)).collect())
+        self.text(services.iter().map(|listing| self.listed_service(listing, store)).collect())
     }
 
-    fn service(self, listing: &ServiceListing, store: &Store) -> Object {
+    fn listed_service(self, listing: &ServiceListing, store: &Store) -> Object {
         let addresses = listing.service.endpoint.iter().flat_map(|endpoint| &endpoint.virtual_ips);
         let network = |id| Some((id, Arc::clone(store.network(id)?)));
         let networks = addresses.filter_map(|address| network(address.network)).collect();
@@ -205,7 +190,7 @@ impl ApiView {
         service.set_some("ServiceStatus", self.status.then_some(counts))
     }
 
-    fn task(self, task: &Task) -> Object {
+    fn task_object(self, task: &Task) -> Object {
         let seed = self.view.seed;
         let container = task.status.exit_code.map(u64::try_from).map_or(0, |code| code.unwrap_or(1));
         let is_created = task.status.state >= crate::model::TaskState::Starting;
@@ -222,7 +207,8 @@ impl ApiView {
             )
             .set("PortStatus", Object::new().set_unless_empty("Ports", ports));
         let attachment = |attachment: &NetworkAttachment| {
-            let addresses = attachment.addresses.iter().map(|one| attachment.network.with_prefix(*one));
+            let addresses =
+                attachment.addresses.iter().map(|address| attachment.network.with_prefix(*address));
             Object::new()
                 .set("Network", attachment_json(&attachment.network, self.view))
                 .set("Addresses", addresses.collect::<Json>())
@@ -240,12 +226,7 @@ impl ApiView {
     }
 }
 
-/// The only object that was asked for. Errors were handled before.
-fn first<T, E>(details: Vec<Result<T, E>>, json: impl Fn(&T) -> Json) -> Json {
-    details.into_iter().flatten().next().map_or(Json::Null, |one| json(&one))
-}
-
-/// The same with all times later.
+/// Shifts all times in a value.
 fn later(json: Json, by: SimDuration) -> Json {
     match json {
         Json::Time(time) => Json::Time(time + by),

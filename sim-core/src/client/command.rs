@@ -1,4 +1,5 @@
 //! A docker command in progress. It makes its requests one after the other and collects its output.
+mod changes;
 mod containers;
 mod print;
 mod stack;
@@ -10,18 +11,17 @@ use std::sync::Arc;
 
 pub(super) use self::stack::COLUMNS as STACK_COLUMNS;
 use self::stack::StackRun;
-use super::DisplayContext;
-use super::engine;
 use super::info::{SwarmInfo, engine_info, info_json};
 use super::logs::ServiceLog;
 use super::plan::{Ask, ManagerState, OwnHost, asks};
+use super::{ClientError, DisplayContext, EngineError, engine};
 use crate::kernel::{SimTime, StateDigest};
 use crate::model::NodeId;
 use crate::model::command::{ContainerCommand, DockerCommand, NetworkCommand, SwarmChange, SwarmCommand};
+use crate::model::details::{CommandDetails, DockerError, ErrorKind, LogRecord, ObjectChange};
 use crate::model::image::ImageReference;
 use crate::protocol::{
-    ApiError, ApiRead, ApiRequest, ApiResponse, ApiWrite, CallError, EngineInfo, EngineNetworks,
-    EngineResponse,
+    ApiError, ApiRead, ApiRequest, ApiResponse, ApiWrite, EngineInfo, EngineNetworks, EngineResponse,
 };
 
 /// The warning before the ingress network is removed, with the prompt and the user's answer.
@@ -63,20 +63,11 @@ pub(crate) struct CommandRun {
     stdout: String,
     /// Lines for standard error that are no errors.
     remarks: String,
-    errors: Vec<String>,
-}
-
-/// Why a request failed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum ClientError {
-    /// A manager rejected the request.
-    Refused(ApiError),
-    /// The engine reported an error of its own, with this message.
-    Engine(String),
-    /// The engine gave up waiting for the answer.
-    TimedOut,
-    /// No engine is running on the client's host.
-    NoEngine,
+    errors: Vec<DockerError>,
+    #[digest(skip = "the answers determine it, and nothing depends on it")]
+    changes: Vec<ObjectChange>,
+    #[digest(skip = "`stdout` has the same as text")]
+    logs: Vec<LogRecord>,
 }
 
 /// The result of a finished command.
@@ -88,6 +79,8 @@ pub(crate) struct Output {
     pub stdout: String,
     /// Standard error.
     pub stderr: String,
+    /// The same as values.
+    pub details: CommandDetails,
 }
 
 impl CommandRun {
@@ -123,6 +116,8 @@ impl CommandRun {
             service_log: ServiceLog::default(),
             stdout: String::new(),
             errors: Vec::new(),
+            changes: Vec::new(),
+            logs: Vec::new(),
             remarks: String::new(),
         }
     }
@@ -140,7 +135,7 @@ impl CommandRun {
         matches!(self.asked, Some(Ask::Registry(_)))
     }
 
-    /// Goes on after the question for the registry, whatever its answer.
+    /// Continues after the registry lookup, whatever its result.
     pub(crate) fn registry_answered(&mut self) {
         self.asked = None;
     }
@@ -172,8 +167,10 @@ impl CommandRun {
             return match answer {
                 Ok(_) => self.initialized(node),
                 Err(error) => {
-                    let text = format!("error updating cluster settings: {}", error.engine_text(self.seed));
-                    self.errors.push(ClientError::Engine(text).message(self.seed));
+                    let DockerError { kind, api_message, .. } = error.details(self.seed);
+                    let error =
+                        EngineError::new(kind, api_message).with_context("error updating cluster settings");
+                    self.errors.push(error.details());
                 }
             };
         }
@@ -185,10 +182,13 @@ impl CommandRun {
         }
         let view = DisplayContext { seed: self.seed, now };
         match answer {
-            Ok(response) => self.print(&request, response, view),
+            Ok(response) => {
+                self.changes.extend(changes::completed(&request, &response, self.seed));
+                self.print(&request, response, view);
+            }
             Err(error) if self.is_ignored(&error) => {}
             Err(error) if matches!(*self.command, DockerCommand::Stack(_)) => {
-                self.stack_refused(&request, &error.message(self.seed));
+                self.stack_refused(self.refusal(&request, &error));
             }
             // `info` prints the error of a failed request as part of its output. All its requests share one timeout
             // of 20 s.
@@ -197,19 +197,19 @@ impl CommandRun {
                     self.waiting.clear();
                 }
                 if error != ClientError::NoEngine {
-                    let text = error.engine_text(self.seed);
+                    let text = error.details(self.seed).api_message;
                     self.info.as_mut().expect("`info` is present").1.error = Some(text);
                 }
             }
             Err(error) => {
-                let text = error.message(self.seed);
+                let error = self.refusal(&request, &error);
                 // Only `service scale` prefixes its errors with the service.
                 if let ApiRequest::Write(ApiWrite::ScaleService { service, .. }) = &request {
-                    self.errors.push(format!("{service}: {text}"));
+                    self.errors.push(error.with_context(service));
                 } else if self.asks_for_unlock_key() && self.waiting.is_empty() {
-                    self.errors.push(format!("could not fetch unlock key: {text}"));
+                    self.errors.push(error.with_context("could not fetch unlock key"));
                 } else {
-                    self.errors.push(text);
+                    self.errors.push(error);
                 }
                 // The roles of several nodes are changed in one operation, which ends at the first error. After a
                 // failed rotation, no token is shown.
@@ -223,6 +223,16 @@ impl CommandRun {
                 }
             }
         }
+    }
+
+    /// The error of a request, with the write that it was for.
+    fn refusal(&self, request: &ApiRequest, error: &ClientError) -> DockerError {
+        DockerError { attempt: changes::requested(request, self.seed), ..error.details(self.seed) }
+    }
+
+    /// Adds an error that the client detects itself.
+    fn fail(&mut self, kind: ErrorKind, message: impl Into<String>) {
+        self.errors.push(DockerError::of_client(kind, message));
     }
 
     /// Handles the look-up before a network is created or removed. Removing the ingress network requires a
@@ -299,7 +309,7 @@ impl CommandRun {
                 if let DockerCommand::Network(_) = *self.command {
                     self.waiting.clear();
                 }
-                self.errors.push(error.message(self.seed));
+                self.errors.push(error.details(self.seed));
             }
         }
     }
@@ -318,8 +328,9 @@ impl CommandRun {
             Ok(_) | Err(_) => Vec::new(),
         };
         let serves = self.manager == Some(ManagerState::Serving);
-        let error = ClientError::Engine(engine::leave_warning(serves, self.own_node, &nodes));
-        self.errors.push(error.message(self.seed));
+        let error =
+            EngineError::new(ErrorKind::Unavailable, engine::leave_warning(serves, self.own_node, &nodes));
+        self.errors.push(error.details());
     }
 
     /// The result of the command at its end.
@@ -335,18 +346,19 @@ impl CommandRun {
                 self.stdout.push_str(&section);
             }
         }
+        let mut stderr: String = self.errors.iter().map(|error| format!("{}\n", error.printed)).collect();
         if let DockerCommand::Network(NetworkCommand::Remove { .. }) = *self.command
             && !self.errors.is_empty()
         {
-            self.errors.push("exit status 1".to_owned());
+            stderr.push_str("exit status 1\n");
         }
-        let stderr: String = self.errors.iter().map(|error| format!("{error}\n")).collect();
         if let Some(image) = self.unknown_image.filter(|_| self.errors.is_empty()) {
             let tagged = ImageReference::parse(&image).map(|reference| reference.tagged().to_string());
             warnings = image_warning(&tagged.unwrap_or(image));
         }
         let stderr = stderr + &self.remarks + &warnings;
-        Output { exit: u8::from(!self.errors.is_empty()), stdout: self.stdout, stderr }
+        let details = CommandDetails { errors: self.errors, changes: self.changes, logs: self.logs };
+        Output { exit: u8::from(!details.errors.is_empty()), stdout: self.stdout, stderr, details }
     }
 }
 
@@ -360,30 +372,4 @@ fn image_warning(image: &str) -> String {
     format!(
         "image {image} could not be accessed on a registry to record\nits digest. Each node will access {image} independently,\npossibly leading to different nodes running different\nversions of the image.\n\n"
     )
-}
-
-impl ClientError {
-    /// The error message as the engine receives it.
-    fn engine_text(&self, seed: u64) -> String {
-        match self {
-            ClientError::Refused(error) => error.rpc_text(seed),
-            ClientError::Engine(text) => text.clone(),
-            ClientError::TimedOut => CallError::TimedOut.to_string(),
-            ClientError::NoEngine => self.message(seed),
-        }
-    }
-
-    /// The error message as docker prints it. Ids depend on the seed of the run.
-    #[must_use]
-    pub(crate) fn message(&self, seed: u64) -> String {
-        match self {
-            ClientError::Refused(error) => error.message(seed),
-            ClientError::Engine(text) => format!("Error response from daemon: {text}"),
-            ClientError::TimedOut => format!("Error response from daemon: {}", self.engine_text(seed)),
-            ClientError::NoEngine => {
-                "Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?"
-                    .to_owned()
-            }
-        }
-    }
 }

@@ -6,6 +6,7 @@ use super::json::{Json, Object};
 use super::node_json::authority_json;
 use super::service_json::meta;
 use super::words::{bytes_size, human_duration};
+use crate::model::version::ENGINE_VERSION;
 use crate::model::{Cluster, EngineDescription, NodeDescription};
 use crate::protocol::{EngineInfo, LocalState};
 
@@ -23,14 +24,6 @@ const TWO_MANAGERS: &str =
          no fault tolerance, and poses a high risk to lose control over the cluster.
          Refer to https://docs.docker.com/engine/swarm/admin_guide/ to configure the
          Swarm for fault-tolerance.
-";
-
-/// The lines about the client.
-const CLIENT: &str = "Client:
- Version:    29.7.2
- Context:    default
- Debug Mode: false
-
 ";
 
 /// The fields of `docker info` that do not depend on what is missing here.
@@ -162,7 +155,9 @@ pub(super) fn cluster_json(cluster: &Cluster, seed: u64) -> Object {
 /// The text for standard output, and the warnings for standard error.
 pub(super) fn engine_info(engine: &EngineInfo, swarm: &SwarmInfo, seed: u64) -> (String, String) {
     let (section, warnings) = swarm_section(engine, swarm, seed);
-    (format!("{CLIENT}{}{section}{}", before_swarm(engine), after_swarm(engine)), warnings)
+    let client =
+        format!("Client:\n Version:    {ENGINE_VERSION}\n Context:    default\n Debug Mode: false\n\n");
+    (format!("{client}{}{section}{}", before_swarm(engine), after_swarm(engine)), warnings)
 }
 
 /// The lines of the engine before the swarm section.

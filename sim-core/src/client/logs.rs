@@ -7,6 +7,7 @@ use super::calendar::log_timestamp;
 use super::{DisplayContext, short};
 use crate::kernel::SimTime;
 use crate::model::command::{LogOptions, LogPrefix};
+use crate::model::details::{LogRecord, LogStream};
 use crate::model::setup::ImageLogs;
 use crate::model::{NodeId, NodeState, Task};
 use crate::protocol::{ContainerTimes, NodeListing, TaskListing};
@@ -36,10 +37,12 @@ pub(super) struct ServiceLog {
 pub(super) struct LogText {
     pub(super) lines: String,
     pub(super) remarks: String,
+    /// The lines as values.
+    pub(super) records: Vec<LogRecord>,
 }
 
 impl ServiceLog {
-    /// Remembers which nodes are not there, and returns the tasks whose logs can be read: those of a slot together, the
+    /// Remembers which nodes are unavailable, and returns the tasks whose logs can be read: those of a slot together, the
     /// newest first.
     pub(super) fn readable(&mut self, nodes: &[NodeListing]) -> Vec<Arc<Task>> {
         let gone = nodes.iter().filter(|listed| listed.node.status.state != NodeState::Ready);
@@ -69,7 +72,7 @@ impl ServiceLog {
         })
     }
 
-    /// What stands in front of each line of a task.
+    /// The prefix of each line of a task.
     pub(super) fn prefix(&self, task: &Task, prefix: LogPrefix, view: DisplayContext) -> String {
         if prefix.raw {
             return String::new();
@@ -119,6 +122,14 @@ pub(super) fn log_text(
                 if options.timestamps { format!("{} ", log_timestamp(at)) } else { String::new() };
             let details = if options.details { " " } else { "" };
             let _ = writeln!(text.lines, "{timestamp}{prefix}{details}{line}");
+            text.records.push(LogRecord {
+                time: at,
+                task: log.task.id,
+                service: log.task.service,
+                node: log.task.node,
+                stream: LogStream::Stdout,
+                text: line.to_owned(),
+            });
         }
     }
     unknown.sort_unstable();

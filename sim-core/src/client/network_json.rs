@@ -6,7 +6,7 @@ use super::container::container_id;
 use super::json::{Json, Object};
 use super::network::{GATEWAY_NETWORK, LOCAL_NETWORKS, local_network_id};
 use super::service_json::{labels_json, meta};
-use super::{DisplayContext, SHORT_ID, hex_id};
+use super::{DisplayContext, NetworkSummary, SHORT_ID, hex_id};
 use crate::kernel::SimTime;
 use crate::model::{AllocatedSubnet, HostId, Labels, Network, NetworkSpec, NodeId, Subnet};
 use crate::protocol::{ContainerListing, ContainerState, EngineNetworks, JoinedNetwork};
@@ -156,26 +156,54 @@ pub(super) fn network_json(network: &Network, engine: &EngineNetworks, view: Dis
         .into()
 }
 
-/// A network that the engine has for itself, by its name, its id or the beginning of its id.
+/// A predefined network of an engine.
+pub(crate) struct LocalNetwork {
+    pub(crate) summary: NetworkSummary,
+    driver: &'static str,
+    options: &'static [(&'static str, &'static str)],
+}
+
+/// The predefined networks of an engine. `own` is its node, if it is in a swarm.
+pub(crate) fn local_networks(own: Option<NodeId>, seed: u64) -> Vec<LocalNetwork> {
+    let present = LOCAL_NETWORKS.into_iter().filter(|(name, _)| own.is_some() || *name != GATEWAY_NETWORK);
+    let network = |(name, driver): (&str, &'static str)| {
+        let (subnet, options): (Option<Subnet>, &'static [(&str, &str)]) = match name {
+            "bridge" => (Some(BRIDGE_SUBNET), &BRIDGE_OPTIONS),
+            GATEWAY_NETWORK => (Some(GATEWAY_SUBNET), &GATEWAY_OPTIONS),
+            _ => (None, &[]),
+        };
+        let summary = NetworkSummary {
+            id: local_network_id(name, own, seed),
+            name: name.to_owned(),
+            subnets: subnet.into_iter().map(|subnet| (subnet, nth(subnet, 1))).collect(),
+            ..NetworkSummary::default()
+        };
+        LocalNetwork { summary, driver, options }
+    };
+    present.map(network).collect()
+}
+
+/// A predefined network by its name, its id, or a unique prefix of its id.
+pub(crate) fn find_local_network(reference: &str, own: Option<NodeId>, seed: u64) -> Option<LocalNetwork> {
+    let mut networks = local_networks(own, seed);
+    if networks.iter().any(|network| network.summary.name == reference) {
+        networks.retain(|network| network.summary.name == reference);
+    } else {
+        networks.retain(|network| !reference.is_empty() && network.summary.id.starts_with(reference));
+    }
+    networks.pop().filter(|_| networks.is_empty())
+}
+
+/// A predefined network as the engine's API returns it. See [`find_local_network`] for the reference.
 pub(super) fn local_network_json(
     reference: &str,
     own: Option<NodeId>,
     engine: &EngineNetworks,
     view: DisplayContext,
 ) -> Option<Json> {
-    let present = LOCAL_NETWORKS.iter().filter(|(name, _)| own.is_some() || *name != GATEWAY_NETWORK);
-    let with_ids = present.map(|(name, driver)| (*name, *driver, local_network_id(name, own, view.seed)));
-    let known: Vec<_> = with_ids.collect();
-    let named = known.iter().find(|(name, _, _)| *name == reference);
-    let (name, driver, id) = named.or_else(|| {
-        let mut begins = known.iter().filter(|(_, _, id)| !reference.is_empty() && id.starts_with(reference));
-        begins.next().filter(|_| begins.next().is_none())
-    })?;
-    let (subnet, options): (Option<Subnet>, &[(&str, &str)]) = match *name {
-        "bridge" => (Some(BRIDGE_SUBNET), &BRIDGE_OPTIONS),
-        GATEWAY_NETWORK => (Some(GATEWAY_SUBNET), &GATEWAY_OPTIONS),
-        _ => (None, &[]),
-    };
+    let LocalNetwork { summary, driver, options } = find_local_network(reference, own, view.seed)?;
+    let (name, id) = (summary.name.as_str(), &summary.id);
+    let subnet = summary.subnets.first().map(|(subnet, _)| *subnet);
     let options: Labels =
         options.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
     let config =
@@ -185,12 +213,12 @@ pub(super) fn local_network_json(
     // The first and the last address are reserved, and the gateway has the second one.
     let in_use = subnet.map(|subnet| (subnet, attached.len() as u64 + 3));
     let network = Object::new()
-        .set("Name", *name)
+        .set("Name", name)
         .set("Id", id)
         .alias("ID", id)
         .set("Created", SimTime::ZERO)
         .set("Scope", "local")
-        .set("Driver", *driver)
+        .set("Driver", driver)
         .set("EnableIPv4", true)
         .set("EnableIPv6", false)
         .set("IPAM", Object::new().set("Driver", "default").set("Options", Json::Null).set("Config", config))
@@ -211,7 +239,7 @@ fn subnet_json(subnet: Subnet, gateway: Ipv4Addr) -> Object {
     Object::new().set("Subnet", subnet.to_string()).set("Gateway", gateway.to_string())
 }
 
-/// The address at this place in a subnet, counted from 0.
+/// The address at this index in a subnet, counted from 0.
 fn nth(subnet: Subnet, place: u32) -> Ipv4Addr {
     Ipv4Addr::from_bits(subnet.address.to_bits() + place)
 }

@@ -63,6 +63,7 @@ impl SimulatedCluster {
             record_changes: Vec::new(),
             awaited: SortedSet::new(),
             added_commands: SortedMap::new(),
+            command_details: Default::default(),
             open_from: SimTime::ZERO,
             quiet: super::quiet::Quiet::default(),
             skipped_events: 0,

@@ -61,6 +61,9 @@ impl SimulatedCluster {
             for (call, request) in asked {
                 host.node.requested(call, request, effects);
             }
+            for (command, details) in host.clients.take_finished() {
+                self.command_details.insert(command, details);
+            }
             self.follow_manager(id);
             self.deliver_answers(id, effects);
         });

@@ -28,6 +28,7 @@ impl StateDigest for SimulatedCluster {
             second_awaited,
             awaited: _,
             added_commands: _,
+            command_details: _,
             open_from: _,
             // These only tell how far ahead the cluster may look.
             quiet: _,

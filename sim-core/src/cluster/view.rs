@@ -12,6 +12,7 @@ use crate::manager::Manager;
 use crate::manager::loops::LeaderLoops;
 use crate::manager::orchestrator::restart::{RestartRefusal, StartWaits};
 use crate::manager::orchestrator::update::UpdateWaits;
+use crate::model::details::{CommandDetails, DetailsByCommand};
 use crate::model::setup::Setup;
 use crate::model::{
     CommandId, DockerCommand, Explanation, HostId, NodeId, ServiceId, ServiceMode, Task, TaskId, TaskState,
@@ -43,6 +44,16 @@ impl<'a> View<'a> {
     /// A command that was added during the run.
     pub(crate) fn command(&self, id: CommandId) -> Option<&'a Arc<DockerCommand>> {
         self.cluster.added_commands.get(&id)
+    }
+
+    /// The errors, changes and log lines of a command. Empty until it has been answered.
+    #[must_use]
+    pub fn command_details(&self, command: CommandId) -> &'a CommandDetails {
+        self.cluster.command_details.get(command)
+    }
+
+    pub(crate) fn all_command_details(&self) -> &'a DetailsByCommand {
+        &self.cluster.command_details
     }
 
     /// The seed of the run, which determines the texts of ids.

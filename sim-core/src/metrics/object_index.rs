@@ -11,6 +11,7 @@ mod entries;
 pub use self::entries::{NodeEntry, ServiceEntry, TaskCounts, TaskEntry};
 use super::names::Names;
 use crate::kernel::SortedSet;
+use crate::model::details::DetailsByCommand;
 use crate::model::setup::Setup;
 use crate::model::{
     ContainerEvent, Fact, FactRecord, HostId, IdMap, NetworkId, NodeId, ServiceId, ServiceMode, Subject,
@@ -37,6 +38,8 @@ pub struct ObjectIndex {
     touched: SortedSet<ServiceId>,
     /// Nodes whose state or counts changed at this instant.
     touched_nodes: SortedSet<NodeId>,
+    /// The details of commands. They are filled in when the recording ends.
+    pub(crate) command_details: DetailsByCommand,
 }
 
 impl ObjectIndex {
@@ -55,6 +58,7 @@ impl ObjectIndex {
             ready: 0,
             touched: SortedSet::new(),
             touched_nodes: SortedSet::new(),
+            command_details: DetailsByCommand::default(),
         }
     }
 

@@ -9,6 +9,7 @@ use super::{Engine, EngineAnswer, EngineState, own_networks};
 use crate::client::{Ask, ClientError, CommandRun};
 use crate::kernel::queue::TimerId;
 use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest};
+use crate::model::details::CommandDetails;
 use crate::model::setup::{ClientCommand, Settings};
 use crate::model::{CommandId, Fact, FactId};
 use crate::protocol::{
@@ -40,6 +41,9 @@ pub(crate) struct DockerClients {
     held: Vec<(Client, Ask)>,
     #[digest(items = waiting.iter().map(|(call, waiting)| (call.hashed(), &waiting.client)))]
     waiting: SortedMap<CallId, Waiting>,
+    /// The details of finished commands that the cluster has not collected yet.
+    #[digest(skip = "empty between events")]
+    finished: Vec<(CommandId, CommandDetails)>,
 }
 
 /// A client with the remaining commands of its shell.
@@ -82,6 +86,7 @@ impl DockerClients {
             next: SortedMap::new(),
             asked: Vec::new(),
             held: Vec::new(),
+            finished: Vec::new(),
         }
     }
 
@@ -117,7 +122,7 @@ impl DockerClients {
 
     /// Ends a call that has reached the engine's timeout.
     fn hang_up(&mut self, call: CallId, engine_state: &EngineState, effects: &mut Effects) {
-        let asks_registry = self.waiting.get(&call).is_some_and(|one| one.client.run.asks_registry());
+        let asks_registry = self.waiting.get(&call).is_some_and(|waiting| waiting.client.run.asks_registry());
         if let Some(Waiting { client, .. }) = self.waiting.get_mut(&call).filter(|_| !asks_registry) {
             client.blame = effects.outages.of_manager(effects.host(), effects.host(), effects.now());
         }
@@ -171,6 +176,7 @@ impl DockerClients {
             stderr: output.stderr.into(),
             took: effects.now().since(client.started),
         });
+        self.finished.push((client.command.id, output.details));
         if let Some(next) = client.then.front() {
             effects.set_timer(Timer::Client(ClientTimer::Next(next.id)), effects.now() + self.pause);
             self.next.insert(next.id, client.then);
@@ -267,6 +273,11 @@ impl DockerClients {
         std::mem::take(&mut self.asked)
     }
 
+    /// Takes the details of the commands that have finished since the last call.
+    pub(crate) fn take_finished(&mut self) -> Vec<(CommandId, CommandDetails)> {
+        std::mem::take(&mut self.finished)
+    }
+
     /// Handles an answer of the engine itself.
     pub(crate) fn engine_answered(
         &mut self,
@@ -304,7 +315,7 @@ impl DockerClients {
         let Some(Waiting { mut client, timeout }) = self.waiting.remove(&call) else { return };
         let Some(timeout) = timeout else {
             // Requests to the engine itself only end this way if it dies.
-            let error = ClientError::Engine(CallError::Reset.to_string());
+            let error = ClientError::Engine((&CallError::Reset).into());
             client.run.engine_answered(Err(error), effects.now());
             return self.proceed(client, engine_state, effects);
         };
@@ -317,7 +328,7 @@ impl DockerClients {
             Ok(Response::Api(result)) => result.map_err(ClientError::Refused),
             Ok(response) => unreachable!("{call:?} is a call to the control API, not for {response:?}"),
             Err(CallError::TimedOut) => Err(ClientError::TimedOut),
-            Err(error) => Err(ClientError::Engine(error.to_string())),
+            Err(error) => Err(ClientError::Engine((&error).into())),
         };
         // If no leader answers a request about networks, the engine answers from its own knowledge.
         let is_unanswered = matches!(result, Err(ClientError::Engine(_) | ClientError::TimedOut));

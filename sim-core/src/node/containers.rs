@@ -1,8 +1,9 @@
 //! What docker clients do to single containers of a host: `docker kill`, `stop`, `restart` and `rm`.
 use super::SwarmNode;
 use super::requests::EngineAnswer;
-use crate::client::{ClientError, container_id};
+use crate::client::{ClientError, EngineError, container_id};
 use crate::kernel::StateDigest;
+use crate::model::details::ErrorKind;
 use crate::model::{ContainerAction, TaskId};
 use crate::protocol::{CallId, ContainerListing, ContainerState, Effects, EngineResponse, find_container};
 
@@ -25,11 +26,11 @@ impl SwarmNode {
     }
 
     /// The container with this name, and its id.
-    fn container(&self, name: &str, effects: &Effects) -> Result<(ContainerListing, String), String> {
+    fn container(&self, name: &str, effects: &Effects) -> Result<(ContainerListing, String), EngineError> {
         let (seed, containers) = (self.life.seed, self.containers(effects));
         let id = |container: &ContainerListing| container_id(container.task.id, seed);
         let found = find_container(&containers, name, id).cloned();
-        let found = found.ok_or_else(|| format!("No such container: {name}"))?;
+        let found = found.ok_or_else(|| EngineError::no_such_container(name))?;
         let id = id(&found);
         Ok((found, id))
     }
@@ -39,10 +40,10 @@ impl SwarmNode {
         let found = self.container(name, effects).and_then(|(container, id)| match container.state {
             ContainerState::Running => Ok(container.task.id),
             ContainerState::Created | ContainerState::Exited(_) => {
-                Err(format!("container {id} is not running"))
+                Err(EngineError::new(ErrorKind::Conflict, format!("container {id} is not running")))
             }
         });
-        found.map_err(|error| ClientError::Engine(format!("cannot kill container: {name}: {error}")))
+        found.map_err(|error| error.with_context(format!("cannot kill container: {name}")).into())
     }
 
     /// Kills the process of a container.
@@ -93,9 +94,12 @@ impl SwarmNode {
     ) -> EngineAnswer {
         let (container, _) = self.container(name, effects).map_err(ClientError::Engine)?;
         if container.state == ContainerState::Running && !force {
-            return Err(ClientError::Engine(format!(
-                "cannot remove container \"{name}\": container is running: stop the container before removing or force remove"
-            )));
+            return Err(ClientError::engine(
+                ErrorKind::Conflict,
+                format!(
+                    "cannot remove container \"{name}\": container is running: stop the container before removing or force remove"
+                ),
+            ));
         }
         let agent = self.agent.as_mut().expect("an engine with containers has an agent");
         agent.remove_container(container.task.id, effects);

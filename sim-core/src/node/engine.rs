@@ -2,6 +2,7 @@
 use super::requests::NO_MANAGER;
 use super::{LOCKED, SwarmNode};
 use crate::client::ClientError;
+use crate::model::details::ErrorKind;
 use crate::protocol::LocalState;
 
 /// The error of an engine outside a swarm (spec control-plane 8.6), and of a worker that is asked to create an
@@ -34,10 +35,10 @@ impl Engine {
         match self {
             Engine::Manager => None,
             Engine::Down => Some(ClientError::NoEngine),
-            Engine::NoSwarm => Some(ClientError::Engine(NO_SWARM.to_owned())),
-            Engine::Locked => Some(ClientError::Engine(LOCKED.to_owned())),
-            Engine::Worker => Some(ClientError::Engine(NO_MANAGER.to_owned())),
-            Engine::StartingManager => Some(ClientError::Engine(STARTING.to_owned())),
+            Engine::NoSwarm => Some(ClientError::engine(ErrorKind::Unavailable, NO_SWARM)),
+            Engine::Locked => Some(ClientError::engine(ErrorKind::Unavailable, LOCKED)),
+            Engine::Worker => Some(ClientError::engine(ErrorKind::Unavailable, NO_MANAGER)),
+            Engine::StartingManager => Some(ClientError::engine(ErrorKind::Unavailable, STARTING)),
         }
     }
 }

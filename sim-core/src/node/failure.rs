@@ -1,7 +1,9 @@
 //! What happens when a node fails to join, or when its components fail (spec control-plane 8.3, 8.9).
 use super::{Activity, Components, Life, Phase, SwarmNode};
+use crate::client::EngineError;
 use crate::kernel::SimDuration;
 use crate::model::Fact;
+use crate::model::details::ErrorKind;
 use crate::protocol::{Effects, NodeTimer, Timer};
 
 /// Delay before the failed components of a node restart. It doubles with each failure (spec control-plane 1.3).
@@ -14,16 +16,20 @@ impl SwarmNode {
     /// that was given for joining, and the engine reports the error until then.
     pub(super) fn fail(&mut self, error: &str, effects: &mut Effects) {
         if self.life.phase.join().is_some() {
-            return self.fail_join(error, effects);
+            return self.fail_join(EngineError::new(ErrorKind::Other, error), effects);
         }
         effects.fact(Fact::NodeFailed { host: self.life.host, error: error.into() });
         self.life.serve_clients(effects);
         if let Activity::Init { client } = self.life.activity {
             self.life.activity = Activity::Idle;
-            self.life.clients.refuse(client, error);
+            self.life.clients.refuse(client, ErrorKind::Other, error);
         } else if let Activity::Unlock { client } = self.life.activity {
             self.life.activity = Activity::Idle;
-            self.life.clients.refuse(client, format!("swarm component could not be started: {error}"));
+            self.life.clients.refuse(
+                client,
+                ErrorKind::Other,
+                format!("swarm component could not be started: {error}"),
+            );
         }
         self.end_failed_components(effects);
         self.life.note_failure(error, effects);
@@ -35,12 +41,13 @@ impl SwarmNode {
     /// Handles a failed join. A waiting client receives the error, and the attempt leaves nothing behind. Without a
     /// client, the engine keeps the error, and the certificate if there is one, with which its next process
     /// continues.
-    pub(super) fn fail_join(&mut self, error: &str, effects: &mut Effects) {
+    pub(super) fn fail_join(&mut self, error: EngineError, effects: &mut Effects) {
         if let Activity::Join { client, limit } = self.life.activity {
             effects.cancel_timer(limit);
             self.clear_swarm_state(effects);
-            return self.life.clients.refuse(client, error);
+            return self.life.clients.answer(client, Err(error.into()));
         }
+        let error = error.message.as_str();
         if self.identity().is_some() {
             self.end_failed_components(effects);
             self.life.note_failure(error, effects);

@@ -4,6 +4,7 @@ use super::{Activity, Identity, LOCKED, Purpose, SwarmNode};
 use crate::kernel::SimDuration;
 use crate::manager::Manager;
 use crate::manager::bootstrap::Bootstrap;
+use crate::model::details::ErrorKind;
 use crate::model::{Availability, NodeRole};
 use crate::protocol::{CallId, Effects, EngineResponse, Member, NetworkOrder, Validity};
 use crate::worker::Agent;
@@ -16,7 +17,7 @@ impl SwarmNode {
     pub(super) fn init(&mut self, client: CallId, availability: Availability, effects: &mut Effects) {
         if let Some(error) = self.life.addresses.cannot_listen.take() {
             self.forget_node(effects);
-            return self.life.clients.refuse(client, error);
+            return self.life.clients.refuse(client, ErrorKind::Other, error);
         }
         let (node, cluster) = (effects.ids.objects.mint_node(), effects.ids.mint_cluster());
         let (raft_id, log_id) = (effects.ids.mint_raft_id(), effects.ids.mint_log_id());
@@ -46,12 +47,12 @@ impl SwarmNode {
         effects: &mut Effects,
     ) {
         if self.life.live_restores() {
-            self.life.clients.refuse(client, LIVE_RESTORE);
+            self.life.clients.refuse(client, ErrorKind::Other, LIVE_RESTORE);
         } else if self.identity().is_none() {
             self.life.phase.give_up_join(effects);
             self.init(client, availability, effects);
         } else if self.manager.is_none() {
-            self.life.clients.refuse(client, NO_MANAGER);
+            self.life.clients.refuse(client, ErrorKind::Unavailable, NO_MANAGER);
         } else {
             self.stop_components(Purpose::ForceNewCluster(client), effects);
         }
@@ -64,12 +65,12 @@ impl SwarmNode {
         effects.order(NetworkOrder::LeaveSwarm);
         self.life.phase.give_up_join(effects);
         if self.lacks_key() {
-            self.life.clients.refuse(client, LOCKED);
+            self.life.clients.refuse(client, ErrorKind::Unavailable, LOCKED);
             return self.fail(LOCKED, effects);
         }
         let identity = self.identity().expect("a manager has a node");
         let Some(mut disk) = self.manager_disk.take() else {
-            self.life.clients.refuse(client, NO_MANAGER);
+            self.life.clients.refuse(client, ErrorKind::Unavailable, NO_MANAGER);
             return self.start_components(effects);
         };
         let log_id = effects.ids.mint_log_id();

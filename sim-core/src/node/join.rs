@@ -10,9 +10,11 @@
 use super::call::OpenCall;
 use super::certificate::Backoff;
 use super::{Activity, Components, Identity, Life, Phase, SwarmNode};
+use crate::client::EngineError;
 use crate::kernel::queue::TimerId;
 use crate::kernel::{SimDuration, StateDigest};
 use crate::model::command::RemoteAddress;
+use crate::model::details::{ErrorKind, ErrorReason};
 use crate::model::token::{digest_of_swarm, digest_of_token, hexadecimal, is_well_formed};
 use crate::model::{Availability, ClusterId, HostId, NodeId, NodeRole};
 use crate::protocol::{
@@ -60,7 +62,7 @@ pub(super) enum Step {
     /// Asks for the root certificate. The call is missing if the given address belongs to no host.
     Root(Option<OpenCall>),
     /// The next attempt, or the end, after a failure with this error.
-    Pause(Attempt, String),
+    Pause(Attempt, EngineError),
     /// The answer to its request for a certificate.
     Issue(OpenCall),
     /// The certificate of this node.
@@ -143,7 +145,7 @@ impl Phase {
 impl SwarmNode {
     pub(super) fn begin_join(&mut self, client: CallId, join: Join, effects: &mut Effects) {
         if !is_well_formed(&join.token) {
-            return self.life.clients.refuse(client, "invalid join token");
+            return self.life.clients.refuse(client, ErrorKind::Invalid, "invalid join token");
         }
         let limit = effects.set_timer(Timer::Node(NodeTimer::JoinTimeout), effects.now() + CLIENT_TIMEOUT);
         self.life.activity = Activity::Join { client, limit };
@@ -177,7 +179,7 @@ impl SwarmNode {
             &Step::Pause(Attempt::Status(node), _) => self.ask_for_status(node, effects),
             Step::Pause(_, error) if join.failures >= ATTEMPTS => {
                 let error = error.clone();
-                self.fail_join(&error, effects);
+                self.fail_join(error, effects);
             }
             Step::Pause(Attempt::Root, _) => self.ask_for_root(effects),
             Step::Pause(Attempt::Issue, _) => self.ask_for_certificate_to_join(effects),
@@ -188,7 +190,7 @@ impl SwarmNode {
     /// Handles a failed connection to the manager.
     fn connection_failed(&mut self, error: &CallError, effects: &mut Effects) {
         let Phase::Joining { join: Join { remote, port, .. }, .. } = &self.life.phase else { return };
-        let error = match (error, remote) {
+        let message = match (error, remote) {
             (CallError::Refused, Some(remote)) => format!(
                 "rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial tcp {}:{port}: connect: connection refused\"",
                 self.life.address_of(*remote, effects)
@@ -196,10 +198,10 @@ impl SwarmNode {
             (CallError::TimedOut, _) => format!("{error} while waiting for connections to become ready"),
             (CallError::Refused | CallError::Reset | CallError::Status(_), _) => error.to_string(),
         };
-        self.attempt_failed(Attempt::Root, error, effects);
+        self.attempt_failed(Attempt::Root, EngineError::new(error.status().code.kind(), message), effects);
     }
 
-    fn attempt_failed(&mut self, attempt: Attempt, error: String, effects: &mut Effects) {
+    fn attempt_failed(&mut self, attempt: Attempt, error: EngineError, effects: &mut Effects) {
         let Life { phase: Phase::Joining { join, step }, certificate, .. } = &mut *self.life else { return };
         join.failures += 1;
         let pause = match attempt {
@@ -223,12 +225,14 @@ impl SwarmNode {
                 join.failures = 0;
                 self.ask_for_status(node, effects);
             }
-            (Step::Issue(_), Err(error)) => self.attempt_failed(Attempt::Issue, error.to_string(), effects),
+            (Step::Issue(_), Err(error)) => {
+                self.attempt_failed(Attempt::Issue, EngineError::from(&error), effects)
+            }
             (&Step::Status(_, node), Ok(Response::Certificate { role, validity })) => {
                 self.admitted(node, role, validity, effects);
             }
             (&Step::Status(_, node), Err(error)) => {
-                self.attempt_failed(Attempt::Status(node), error.to_string(), effects);
+                self.attempt_failed(Attempt::Status(node), EngineError::from(&error), effects);
             }
             (step, answer) => unreachable!("unexpected {answer:?} in {step:?}"),
         }
@@ -240,7 +244,7 @@ impl SwarmNode {
         let expected = (!join.token.is_empty()).then(|| digest_of_token(&join.token));
         if let Some(expected) = expected.filter(|digest| *digest != digest_of_swarm(swarm, *seed)) {
             let error = format!("remote CA does not match fingerprint. Expected: {}", hexadecimal(expected));
-            return self.attempt_failed(Attempt::Root, error, effects);
+            return self.attempt_failed(Attempt::Root, EngineError::new(ErrorKind::Other, error), effects);
         }
         (join.failures, join.swarm) = (0, swarm);
         self.ask_for_certificate_to_join(effects);
@@ -304,7 +308,9 @@ impl SwarmNode {
     pub(super) fn join_takes_long(&mut self) {
         if let Activity::Join { client, .. } = self.life.activity {
             self.life.activity = Activity::Idle;
-            self.life.clients.refuse(client, TIMED_OUT);
+            let error =
+                EngineError::new(ErrorKind::TimedOut, TIMED_OUT).with_reason(ErrorReason::JoinTimeout);
+            self.life.clients.answer(client, Err(error.into()));
         }
     }
 }

@@ -3,6 +3,7 @@
 //! manager last ran.
 use super::{Activity, Components, Life, SwarmNode};
 use crate::model::Cluster;
+use crate::model::details::ErrorKind;
 use crate::model::token::is_unlock_key;
 use crate::protocol::{CallId, Effects};
 
@@ -33,12 +34,12 @@ impl SwarmNode {
 
     /// Starts the node with the key that a user has typed. The client waits until the node is ready.
     pub(super) fn unlock(&mut self, client: CallId, key: String, effects: &mut Effects) {
-        let error = if !self.life.is_locked() {
-            "swarm is not locked"
+        let (kind, message) = if !self.life.is_locked() {
+            (ErrorKind::Conflict, "swarm is not locked")
         } else if !is_unlock_key(&key) {
-            "invalid key string"
+            (ErrorKind::Invalid, "invalid key string")
         } else if self.life.disk_key().as_ref() != Some(&key) {
-            "swarm could not be unlocked: invalid key provided"
+            (ErrorKind::Invalid, "swarm could not be unlocked: invalid key provided")
         } else {
             self.life.typed_key = Some(key);
             self.life.activity = Activity::Unlock { client };
@@ -48,6 +49,6 @@ impl SwarmNode {
             }
             return self.start_components(effects);
         };
-        self.life.clients.refuse(client, error);
+        self.life.clients.refuse(client, kind, message);
     }
 }

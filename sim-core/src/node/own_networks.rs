@@ -7,6 +7,7 @@ use super::{Engine, EngineState, NO_SWARM};
 use crate::client::ClientError;
 use crate::manager::api::{find_network_among, select_networks};
 use crate::manager::bootstrap::PREDEFINED_NETWORKS;
+use crate::model::details::ErrorKind;
 use crate::protocol::{ApiRead, ApiRequest, ApiResponse, ApiWrite};
 
 /// The networks that every engine creates for itself.
@@ -18,7 +19,10 @@ pub(super) fn refusal(request: &ApiRequest, engine: Engine) -> Option<ClientErro
     match request {
         _ if engine == Engine::Down => None,
         ApiRequest::Write(ApiWrite::RemoveNetwork { network }) if is_own(network) => {
-            Some(ClientError::Engine(format!("{network} is a pre-defined network and cannot be removed")))
+            Some(ClientError::engine(
+                ErrorKind::Forbidden,
+                format!("{network} is a pre-defined network and cannot be removed"),
+            ))
         }
         // The swarm has its own objects for the first two, and a manager finds those first.
         ApiRequest::Write(ApiWrite::CreateNetwork(spec))
@@ -26,14 +30,17 @@ pub(super) fn refusal(request: &ApiRequest, engine: Engine) -> Option<ClientErro
                 && (engine != Engine::Manager || !PREDEFINED_NETWORKS.contains(&&*spec.annotations.name)) =>
         {
             let name = &spec.annotations.name;
-            Some(ClientError::Engine(format!("operation is not permitted on predefined {name} network ")))
+            Some(ClientError::engine(
+                ErrorKind::Forbidden,
+                format!("operation is not permitted on predefined {name} network "),
+            ))
         }
         ApiRequest::Write(ApiWrite::CreateNetwork(spec)) => {
             let written = spec.subnets.iter().map(|request| request.subnet);
             let mut meant = written.map(|subnet| (subnet, subnet.aligned()));
             let (written, meant) = meant.find(|(written, meant)| written != meant)?;
             let text = format!("invalid network config:\ninvalid subnet {written}: it should be {meant}");
-            Some(ClientError::Engine(text))
+            Some(ClientError::engine(ErrorKind::Invalid, text))
         }
         ApiRequest::Read(_) | ApiRequest::Write(_) => None,
     }
@@ -62,7 +69,7 @@ pub(crate) fn answer(
             known(network).err().map(|unknown| Err(ClientError::Refused(unknown)))
         }
         ApiRequest::Write(ApiWrite::CreateNetwork(_)) if engine_state.engine == Engine::Worker => {
-            Some(Err(ClientError::Engine(NO_SWARM.to_owned())))
+            Some(Err(ClientError::engine(ErrorKind::Unavailable, NO_SWARM)))
         }
         ApiRequest::Read(_) | ApiRequest::Write(_) => None,
     }

@@ -9,6 +9,7 @@ use super::join::Join;
 use super::lock::LEAVES_LOCKED;
 use crate::client::ClientError;
 use crate::model::FactId;
+use crate::model::details::ErrorKind;
 use crate::protocol::{
     CallId, Effects, EngineNetworks, EngineRequest, EngineResponse, HostRequest, LocalState, SwarmRequest,
 };
@@ -37,8 +38,8 @@ impl WaitingClients {
         self.answers.push((call, answer));
     }
 
-    pub(super) fn refuse(&mut self, call: CallId, text: impl Into<String>) {
-        self.answer(call, Err(ClientError::Engine(text.into())));
+    pub(super) fn refuse(&mut self, call: CallId, kind: ErrorKind, message: impl Into<String>) {
+        self.answer(call, Err(ClientError::engine(kind, message)));
     }
 
     /// True if a client waits for a container or for the delivery of its answer.
@@ -111,10 +112,10 @@ impl SwarmNode {
     fn begin_request(&mut self, call: CallId, request: SwarmRequest, effects: &mut Effects) {
         match request {
             SwarmRequest::LeaveSwarm { .. } if self.local_state() == LocalState::Inactive => {
-                self.life.clients.refuse(call, NOT_IN_A_SWARM);
+                self.life.clients.refuse(call, ErrorKind::Unavailable, NOT_IN_A_SWARM);
             }
             SwarmRequest::LeaveSwarm { force: false } if self.life.is_locked() => {
-                self.life.clients.refuse(call, LEAVES_LOCKED);
+                self.life.clients.refuse(call, ErrorKind::Unavailable, LEAVES_LOCKED);
             }
             SwarmRequest::LeaveSwarm { .. } => self.leave(call, effects),
             SwarmRequest::Unlock(key) => self.unlock(call, key, effects),
@@ -129,13 +130,15 @@ impl SwarmNode {
             SwarmRequest::InitSwarm { .. } | SwarmRequest::JoinSwarm { .. }
                 if self.local_state() != LocalState::Inactive =>
             {
-                self.life.clients.refuse(call, IN_A_SWARM);
+                self.life.clients.refuse(call, ErrorKind::Unavailable, IN_A_SWARM);
             }
             SwarmRequest::InitSwarm { .. } | SwarmRequest::JoinSwarm { .. } if self.life.live_restores() => {
-                self.life.clients.refuse(call, LIVE_RESTORE);
+                self.life.clients.refuse(call, ErrorKind::Other, LIVE_RESTORE);
             }
             SwarmRequest::InitSwarm { availability, addresses } => match self.life.address_doubt(effects) {
-                Some(doubt) if addresses.advertise.is_none() => self.life.clients.refuse(call, doubt),
+                Some(doubt) if addresses.advertise.is_none() => {
+                    self.life.clients.refuse(call, ErrorKind::Invalid, doubt)
+                }
                 _ => {
                     self.use_addresses(&addresses, Origin::Founder, effects);
                     self.init(call, availability, effects);

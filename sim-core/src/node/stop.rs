@@ -14,6 +14,7 @@ use crate::client::MANAGERS_LIMIT;
 use crate::kernel::SimDuration;
 use crate::manager::ManagerDisk;
 use crate::model::ManagerEvent;
+use crate::model::details::ErrorKind;
 use crate::protocol::{ApiRead, CallId, CallResult, Effects, NetworkOrder, NodeTimer, Request, Timer};
 use crate::worker::Agent;
 
@@ -154,7 +155,7 @@ impl SwarmNode {
         match purpose {
             Purpose::Leave(client) | Purpose::ForceNewCluster(client) => {
                 self.end_components(effects);
-                self.life.clients.refuse(client, OVERDUE);
+                self.life.clients.refuse(client, ErrorKind::TimedOut, OVERDUE);
             }
             Purpose::EndEngine(end) => self.end_node(end, effects),
         }

@@ -8,6 +8,7 @@ use super::standing::TaskTable;
 use crate::client::ClientError;
 use crate::cluster::LeaderAnswer;
 use crate::kernel::{SimDuration, SimTime};
+use crate::model::details::ErrorKind;
 use crate::model::spec::DEFAULT_MONITOR;
 use crate::model::{Fact, Service, ServiceId, Subject, UpdateState};
 use crate::store::Store;
@@ -197,7 +198,7 @@ impl Wait {
     fn look(&mut self, now: SimTime, seed: u64) -> Option<ProgressEnd> {
         let Some(service) = self.service.clone() else {
             let text = format!("service {} not found", self.awaited.name);
-            return Some(ProgressEnd::Failed(ClientError::Engine(text).message(seed)));
+            return Some(ProgressEnd::Failed(ClientError::engine(ErrorKind::NotFound, text).message(seed)));
         };
         if let Some(monitor) = service.spec.update.and_then(|update| update.monitor) {
             self.monitor = monitor;

@@ -14,12 +14,13 @@ mod request;
 mod response;
 mod spec_error;
 
+pub use crate::model::details::ObjectKind;
 pub(crate) use container::{ContainerHealth, ContainerListing, ContainerState, find_container};
 pub(crate) use engine::{
     EngineInfo, EngineRequest, EngineResponse, HostRequest, LocalState, NodeAddresses, SwarmRequest,
 };
 pub(crate) use engine_network::{EngineNetworks, JoinedNetwork};
-pub use error::{ApiError, ObjectKind};
+pub use error::ApiError;
 pub use file_error::FileError;
 pub use members::{ManagerStatus, MemberList};
 pub use network_error::NetworkError;

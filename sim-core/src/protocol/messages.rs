@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use super::{ApiError, ApiResponse, Effects, Member, Request, Validity};
 use crate::kernel::{SimTime, StateDigest};
+use crate::model::details::ErrorKind;
 use crate::model::{
     ClusterId, FactId, FileId, Heading, HostId, Node, NodeId, NodeRole, Task, TaskId, TaskStatus,
 };
@@ -270,6 +271,7 @@ pub(crate) enum StatusCode {
     Unimplemented,
     Internal,
     Unavailable,
+    DeadlineExceeded,
 }
 
 impl StatusCode {
@@ -288,6 +290,25 @@ impl StatusCode {
             StatusCode::Unimplemented => "Unimplemented",
             StatusCode::Internal => "Internal",
             StatusCode::Unavailable => "Unavailable",
+            StatusCode::DeadlineExceeded => "DeadlineExceeded",
+        }
+    }
+
+    /// The class of error that an engine makes of it.
+    pub(crate) fn kind(self) -> ErrorKind {
+        match self {
+            StatusCode::InvalidArgument | StatusCode::FailedPrecondition => ErrorKind::Invalid,
+            StatusCode::NotFound => ErrorKind::NotFound,
+            StatusCode::AlreadyExists => ErrorKind::Conflict,
+            StatusCode::PermissionDenied => ErrorKind::Forbidden,
+            StatusCode::Unimplemented => ErrorKind::Unimplemented,
+            StatusCode::Unavailable => ErrorKind::Unavailable,
+            StatusCode::DeadlineExceeded => ErrorKind::TimedOut,
+            StatusCode::Canceled
+            | StatusCode::Unknown
+            | StatusCode::ResourceExhausted
+            | StatusCode::Aborted
+            | StatusCode::Internal => ErrorKind::Other,
         }
     }
 }
@@ -304,15 +325,23 @@ impl fmt::Display for Status {
     }
 }
 
+impl CallError {
+    /// The gRPC status that the caller gets.
+    pub(crate) fn status(&self) -> Status {
+        match self {
+            CallError::Refused => Status::new(
+                StatusCode::Unavailable,
+                "connection error: desc = \"transport: Error while dialing: connect: connection refused\"",
+            ),
+            CallError::Reset => Status::new(StatusCode::Unavailable, "error reading from server: EOF"),
+            CallError::TimedOut => Status::new(StatusCode::DeadlineExceeded, "context deadline exceeded"),
+            CallError::Status(status) => status.clone(),
+        }
+    }
+}
+
 impl fmt::Display for CallError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            CallError::Refused => f.write_str(
-                "rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: connect: connection refused\"",
-            ),
-            CallError::Reset => f.write_str("rpc error: code = Unavailable desc = error reading from server: EOF"),
-            CallError::TimedOut => f.write_str("rpc error: code = DeadlineExceeded desc = context deadline exceeded"),
-            CallError::Status(status) => status.fmt(f),
-        }
+        self.status().fmt(f)
     }
 }

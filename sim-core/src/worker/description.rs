@@ -1,9 +1,8 @@
 //! The node description that an agent sends to its manager.
 use crate::model::setup::HostSetup;
+use crate::model::version::ENGINE_VERSION;
 use crate::model::{EngineDescription, NodeDescription};
 
-/// The version that every engine reports.
-const ENGINE_VERSION: &str = "29.7.2";
 /// The log, network and volume drivers that every engine reports.
 const ENGINE_PLUGINS: [(&str, &str); 16] = [
     ("Log", "awslogs"),

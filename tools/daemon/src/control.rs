@@ -6,7 +6,8 @@ use sim_core::model::HostId;
 
 use crate::session::{Session, SessionError};
 
-const HELP: &str = "\
+/// The commands of [`Session::control`], one per line, for help texts.
+pub const CONTROL_HELP: &str = "\
 run SPAN          lets time pass, such as `run 1h`
 pause             stops time; `speed N` lets it run N times as fast
 crash HOST...     the hosts lose power; `restart HOST...` switches them on
@@ -68,8 +69,8 @@ impl Session {
                 let hosts: Vec<&str> = self.hosts().map(|(_, name)| name).collect();
                 Ok(format!("{}{}\n", self.time(), hosts.join(" ")))
             }
-            ("help", _) => Ok(format!("{HELP}\n")),
-            _ => Err(SessionError(format!("`{line}` is not understood. What there is:\n{HELP}"))),
+            ("help", _) => Ok(format!("{CONTROL_HELP}\n")),
+            _ => Err(SessionError(format!("`{line}` is not understood. What there is:\n{CONTROL_HELP}"))),
         }
     }
 

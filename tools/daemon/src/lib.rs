@@ -21,6 +21,7 @@ mod swarm;
 #[cfg(test)]
 mod tests;
 
+pub use control::CONTROL_HELP;
 pub use events::Events;
 pub use http::{Request, Response};
 pub use logs::Logs;

@@ -1,12 +1,13 @@
 //! Commands about containers: `docker ps`, and the output of programs.
 use std::sync::Arc;
 
-use super::{ClientError, CommandRun};
+use super::CommandRun;
 use crate::client::container::{Selection, container_id, container_table};
 use crate::client::logs::{ContainerLog, log_text};
-use crate::client::{Ask, DisplayContext, container_options};
+use crate::client::{Ask, DisplayContext, EngineError, has_terminal};
 use crate::kernel::SimTime;
 use crate::model::command::{ContainerCommand, DockerCommand, Listing, ServiceCommand};
+use crate::model::details::{DockerError, ErrorKind, ObjectKind};
 use crate::model::{ServiceMode, Task};
 use crate::protocol::{ApiError, ApiResponse, ContainerListing, find_container};
 
@@ -26,10 +27,7 @@ impl CommandRun {
             let id = |container: &ContainerListing| container_id(container.task.id, view.seed);
             match find_container(containers, container, id) {
                 Some(found) => self.waiting.push_back(Ask::Logs(vec![Arc::clone(&found.task)])),
-                None => {
-                    let error = ClientError::Engine(format!("No such container: {container}"));
-                    self.errors.push(error.message(view.seed));
-                }
+                None => self.errors.push(EngineError::no_such_container(container).details()),
             }
         } else {
             unreachable!("{command:?} does not need containers")
@@ -73,13 +71,19 @@ impl CommandRun {
                 let replicas =
                     if let ServiceMode::Replicated { replicas } = spec.mode { replicas } else { 1 };
                 self.service_log.digits = replicas.to_string().len();
-                let has_terminal = container_options::is_on(&spec.task.container, "tty");
-                (has_terminal && !prefix.raw).then(|| "tty service logs only supported with --raw".to_owned())
+                let has_terminal = has_terminal(&spec.task.container);
+                (has_terminal && !prefix.raw).then(|| {
+                    DockerError::of_client(ErrorKind::Invalid, "tty service logs only supported with --raw")
+                })
             }
             Some(Err(ApiError::NoSuch { .. } | ApiError::NoSuchService { .. })) | None => {
-                Some(format!("no such task or service: {service}"))
+                Some(DockerError::missing(
+                    ObjectKind::Service,
+                    service,
+                    format!("no such task or service: {service}"),
+                ))
             }
-            Some(Err(error)) => Some(error.message(view.seed)),
+            Some(Err(error)) => Some(error.details(view.seed)),
         };
         if let Some(error) = error {
             self.errors.push(error);
@@ -100,13 +104,15 @@ impl CommandRun {
         } else if let DockerCommand::Service(ServiceCommand::Logs { options, prefix, .. }) = &*command {
             let of_task = |task: &Task| self.service_log.prefix(task, *prefix, view);
             let text = log_text(&logs, options, of_task, now);
-            self.errors.extend(self.service_log.failure(view));
+            let failure = self.service_log.failure(view);
+            self.errors.extend(failure.map(|message| DockerError::of_client(ErrorKind::Other, message)));
             text
         } else {
             unreachable!("{command:?} prints no logs")
         };
         self.stdout.push_str(&text.lines);
         self.remarks.push_str(&text.remarks);
+        self.logs = text.records;
     }
 
     pub(super) fn prints_service_logs(&self) -> bool {

@@ -3,6 +3,7 @@ use std::fmt::Write;
 use std::sync::Arc;
 
 use super::CommandRun;
+use super::changes::node_text;
 use super::unlock::how_to_unlock;
 use crate::client::file::{file_json, file_pretty, file_table};
 use crate::client::format::filled;
@@ -20,7 +21,8 @@ use crate::model::command::{
     DockerCommand, FileCommand, InspectFormat, Listing, NetworkCommand, NodeCommand, ServiceCommand,
     SwarmCommand, Template,
 };
-use crate::protocol::{ApiError, ApiRequest, ApiResponse, ApiWrite, NodeQuery, TaskListing};
+use crate::model::details::ErrorKind;
+use crate::protocol::{ApiError, ApiRequest, ApiResponse, ApiWrite, TaskListing};
 
 impl CommandRun {
     /// Prints the version of the client, and of its engine if that has answered.
@@ -40,7 +42,7 @@ impl CommandRun {
             Ok(text) => {
                 let _ = writeln!(self.stdout, "{text}");
             }
-            Err(error) => self.errors.push(format!("template parsing error: {error}")),
+            Err(error) => self.fail(ErrorKind::Invalid, format!("template parsing error: {error}")),
         }
     }
 
@@ -48,7 +50,7 @@ impl CommandRun {
     pub(super) fn print_list(&mut self, list: Result<String, String>) {
         match list {
             Ok(text) => self.stdout.push_str(&text),
-            Err(error) => self.errors.push(format!("template parsing error: {error}")),
+            Err(error) => self.fail(ErrorKind::Invalid, format!("template parsing error: {error}")),
         }
     }
 
@@ -170,7 +172,7 @@ impl CommandRun {
         if has_table {
             self.print_list(task_table(tasks, listing, view));
         }
-        self.errors.extend(tasks.errors.iter().map(|error| error.message(view.seed)));
+        self.errors.extend(tasks.errors.iter().map(|error| error.details(view.seed)));
     }
 
     /// Prints objects as readable text, or only the first error. Other formats are those of [`Self::print_json`].
@@ -186,7 +188,7 @@ impl CommandRun {
         }
         match details.into_iter().collect::<Result<Vec<T>, ApiError>>() {
             Ok(details) => self.stdout.extend(details.iter().map(pretty)),
-            Err(error) => self.errors.push(error.message(self.seed)),
+            Err(error) => self.errors.push(error.details(self.seed)),
         }
     }
 
@@ -201,7 +203,7 @@ impl CommandRun {
         for details in details {
             match details {
                 Ok(details) => found.push(json(&details)),
-                Err(error) => self.errors.push(error.message(self.seed)),
+                Err(error) => self.errors.push(error.details(self.seed)),
             }
         }
         match format {
@@ -251,13 +253,5 @@ fn done(request: &ApiWrite, seed: u64) -> String {
         }
         ApiWrite::ReplaceService { create, .. } => format!("{}\n", create.spec.annotations.name),
         ApiWrite::UpdateFile(_) => unreachable!("only `docker stack deploy` sends {request:?}"),
-    }
-}
-
-/// The node as the user specified it.
-fn node_text(node: &NodeQuery, seed: u64) -> String {
-    match node {
-        NodeQuery::Id(node) => node.text(seed),
-        NodeQuery::Text(text) => text.clone(),
     }
 }

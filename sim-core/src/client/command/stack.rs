@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::sync::Arc;
 
-use super::{CommandRun, image_warning};
+use super::{CommandRun, changes, image_warning};
 use crate::client::natural::natural_order;
 use crate::client::plan::{Ask, OwnHost};
 use crate::client::table::TextTable;
@@ -13,8 +13,9 @@ use crate::model::command::{
     DockerCommand, Listing, ResolveImage, STACK_IMAGE_LABEL, STACK_LABEL, ServiceCreate, StackCommand,
     StackDeploy,
 };
+use crate::model::details::{Action, DockerError, ErrorKind, ObjectChange, ObjectKind};
 use crate::model::{Annotations, File, FileKind, FileSpec, Network};
-use crate::protocol::{ApiRead, ApiRequest, ApiResponse, ApiWrite, Filters, HostRequest, ServiceListing};
+use crate::protocol::{ApiRead, ApiResponse, ApiWrite, Filters, HostRequest, ServiceListing};
 
 /// The columns of `docker stack ls`.
 pub(in crate::client) const COLUMNS: [(&str, &str); 2] = [("Name", "NAME"), ("Services", "SERVICES")];
@@ -22,7 +23,7 @@ pub(in crate::client) const COLUMNS: [(&str, &str); 2] = [("Name", "NAME"), ("Se
 /// What the client prints on a host that is not a manager.
 const NOT_A_MANAGER: &str = "this node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\" to connect this node to swarm and try again";
 
-/// How far a command of `docker stack` is, and what it has learned.
+/// The progress of a `docker stack` command, and the objects that it has listed.
 #[derive(Clone, Debug, Default, StateDigest)]
 #[digest(debug)]
 pub(super) struct StackRun {
@@ -128,7 +129,8 @@ impl CommandRun {
             }
             2 if deploy.prune => vec![list_services()],
             3 if deploy.prune => {
-                let is_kept = |name: &str| deploy.services.iter().any(|it| it.spec.annotations.name == name);
+                let is_kept =
+                    |name: &str| deploy.services.iter().any(|create| create.spec.annotations.name == name);
                 let names = run.services.iter().map(|listed| listed.service.name().to_owned());
                 let mut names: Vec<String> = names.filter(|name| !is_kept(name)).collect();
                 names.sort();
@@ -141,7 +143,7 @@ impl CommandRun {
                     let error = format!(
                         "network {missing:?} is declared as external, but could not be found. You need to create a swarm-scoped network before the stack is deployed"
                     );
-                    self.errors.push(error);
+                    self.errors.push(DockerError::missing(ObjectKind::Network, missing, error));
                     return Some(Vec::new());
                 }
                 let own = |network: &&Arc<Network>| {
@@ -190,7 +192,10 @@ impl CommandRun {
             let stack = &stacks[step / 3 - 1];
             let failures = std::mem::take(&mut run.failures);
             if !failures.is_empty() {
-                self.errors.push(format!("{failures}failed to remove some resources from stack: {stack}"));
+                self.fail(
+                    ErrorKind::Other,
+                    format!("{failures}failed to remove some resources from stack: {stack}"),
+                );
             }
             return Some(Vec::new());
         }
@@ -212,7 +217,7 @@ impl CommandRun {
         if services.len() + files.len() + networks.len() == 0 {
             let _ = writeln!(self.remarks, "Nothing found in stack: {stack}");
         }
-        let mut names: Vec<String> = services.iter().map(|it| it.service.name().to_owned()).collect();
+        let mut names: Vec<String> = services.iter().map(|listed| listed.service.name().to_owned()).collect();
         names.sort();
         let services = names.into_iter().map(|service| ApiWrite::RemoveService { service });
         let file =
@@ -222,25 +227,27 @@ impl CommandRun {
         Some(services.chain(files.iter().map(file)).chain(networks).map(Ask::from).collect())
     }
 
-    /// Goes on with a deployment only if the node is a manager.
+    /// Continues a deployment only if the node is a manager.
     pub(super) fn check_manager(&mut self, is_manager: bool) {
         if !is_manager {
-            self.errors.push(NOT_A_MANAGER.to_owned());
+            self.fail(ErrorKind::Unavailable, NOT_A_MANAGER);
         }
     }
 
     /// What the client prints before it sends a request.
     pub(super) fn announce(&mut self, ask: &Ask) {
-        let (Some(run), Ask::Swarm(ApiRequest::Write(request), _)) = (&self.stack, ask) else { return };
-        let StackWrite { verb, kind, name } = StackWrite::of(request);
-        let line = match verb {
-            Verb::Create => format!("Creating {kind} {name}"),
-            Verb::Update if matches!(request, ApiWrite::UpdateFile(_)) => return,
-            Verb::Update => {
-                let id = run.service(name).map(|listed| listed.service.id.text(self.seed));
+        let (Some(run), Ask::Swarm(request, _)) = (&self.stack, ask) else { return };
+        let Some(ObjectChange { action, kind, name, .. }) = changes::requested(request, self.seed) else {
+            return;
+        };
+        let line = match action {
+            Action::Create => format!("Creating {kind} {name}"),
+            Action::Update if matches!(kind, ObjectKind::File(_)) => return,
+            Action::Update => {
+                let id = run.service(&name).map(|listed| listed.service.id.text(self.seed));
                 format!("Updating {kind} {name} (id: {})", id.unwrap_or_default())
             }
-            Verb::Remove => format!("Removing {kind} {name}"),
+            Action::Remove => format!("Removing {kind} {name}"),
         };
         let _ = writeln!(self.stdout, "{line}");
     }
@@ -265,7 +272,7 @@ impl CommandRun {
                 self.print_list(service_table(&services, listing, view));
             }
             (StackCommand::Tasks { stack, .. }, ApiResponse::Tasks(tasks)) if tasks.tasks.is_empty() => {
-                self.errors.push(format!("nothing found in stack: {stack}"));
+                self.fail(ErrorKind::NotFound, format!("nothing found in stack: {stack}"));
             }
             (StackCommand::Tasks { listing, .. }, ApiResponse::Tasks(tasks)) => {
                 self.print_list(task_table(&tasks, listing, view));
@@ -294,60 +301,16 @@ impl CommandRun {
     }
 
     /// A deployment ends at its first error. What cannot be removed does not keep the rest from being removed.
-    pub(super) fn stack_refused(&mut self, request: &ApiRequest, text: &str) {
-        let ApiRequest::Write(request) = request else { return self.errors.push(text.to_owned()) };
-        let StackWrite { verb, kind, name } = StackWrite::of(request);
-        match verb {
-            Verb::Create => return self.errors.push(format!("failed to create {kind} {name}: {text}")),
-            Verb::Update => return self.errors.push(format!("failed to update {kind} {name}: {text}")),
-            Verb::Remove => {}
+    pub(super) fn stack_refused(&mut self, error: DockerError) {
+        let Some(attempt) = error.attempt.clone() else { return self.errors.push(error) };
+        if attempt.action != Action::Remove {
+            return self.errors.push(error.with_context(format!("failed to {attempt}")));
         }
-        let failure = format!("Failed to remove {kind} {name}: {text}\n");
+        let failure = format!("Failed to {attempt}: {}\n", error.printed);
         match (&*self.command, &mut self.stack) {
             (DockerCommand::Stack(StackCommand::Remove { .. }), Some(run)) => run.failures.push_str(&failure),
             _ => self.remarks.push_str(&failure),
         }
-    }
-}
-
-/// What a request of `docker stack` does, and to what.
-struct StackWrite<'a> {
-    verb: Verb,
-    kind: &'static str,
-    name: &'a str,
-}
-
-#[derive(Clone, Copy)]
-enum Verb {
-    Create,
-    Update,
-    Remove,
-}
-
-impl<'a> StackWrite<'a> {
-    fn of(request: &'a ApiWrite) -> Self {
-        let (verb, kind, name) = match request {
-            ApiWrite::CreateNetwork(spec) => (Verb::Create, "network", &spec.annotations.name),
-            ApiWrite::CreateFile(spec) => (Verb::Create, spec.kind.name(), &spec.annotations.name),
-            ApiWrite::UpdateFile(spec) => (Verb::Update, spec.kind.name(), &spec.annotations.name),
-            ApiWrite::CreateService(create) => (Verb::Create, "service", &create.spec.annotations.name),
-            ApiWrite::ReplaceService { create, .. } => {
-                (Verb::Update, "service", &create.spec.annotations.name)
-            }
-            ApiWrite::RemoveService { service } => (Verb::Remove, "service", service),
-            ApiWrite::RemoveFile { kind, file } => (Verb::Remove, kind.name(), file),
-            ApiWrite::RemoveNetwork { network } => (Verb::Remove, "network", network),
-            ApiWrite::UpdateService { .. }
-            | ApiWrite::ScaleService { .. }
-            | ApiWrite::RollbackService { .. }
-            | ApiWrite::UpdateNode { .. }
-            | ApiWrite::SetNodeRole { .. }
-            | ApiWrite::RemoveNode { .. }
-            | ApiWrite::UpdateSwarm(_)
-            | ApiWrite::RotateJoinToken(_)
-            | ApiWrite::RotateUnlockKey => unreachable!("`docker stack` does not ask for {request:?}"),
-        };
-        StackWrite { verb, kind, name }
     }
 }
 
@@ -390,7 +353,7 @@ fn requests_for(
 }
 
 /// The error of the client about the first secret or config that a service refers to and that does not exist.
-fn missing_file(deploy: &StackDeploy, files: &[Arc<File>]) -> Option<String> {
+fn missing_file(deploy: &StackDeploy, files: &[Arc<File>]) -> Option<DockerError> {
     for create in &deploy.services {
         for kind in FileKind::ALL {
             let exists = |name: &str| {
@@ -401,7 +364,8 @@ fn missing_file(deploy: &StackDeploy, files: &[Arc<File>]) -> Option<String> {
             if let Some(missing) = references.iter().find(|reference| !exists(&reference.name)) {
                 let name = &create.spec.annotations.name;
                 let service = name.strip_prefix(&format!("{}_", deploy.stack)).unwrap_or(name);
-                return Some(format!("service {service}: {} not found: {}", kind.name(), missing.name));
+                let message = format!("service {service}: {} not found: {}", kind.name(), missing.name);
+                return Some(DockerError::missing(ObjectKind::File(kind), &missing.name, message));
             }
         }
     }

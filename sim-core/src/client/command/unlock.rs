@@ -6,6 +6,7 @@ use super::CommandRun;
 use crate::client::DisplayContext;
 use crate::model::Cluster;
 use crate::model::command::{DockerCommand, SwarmChange, SwarmCommand};
+use crate::model::details::ErrorKind;
 use crate::protocol::LocalState;
 
 /// What the client prints when a manager is locked. The key itself is not shown while it is typed.
@@ -33,7 +34,7 @@ impl CommandRun {
                     true => "no unlock key is set",
                     false => "cannot rotate because autolock is not turned on",
                 };
-                self.errors.push(error.to_owned());
+                self.fail(ErrorKind::Invalid, error);
                 self.waiting.clear();
             }
             (DockerCommand::Swarm(SwarmCommand::UnlockKey { quiet: true, .. }), Some(key)) if is_last => {
@@ -52,9 +53,11 @@ impl CommandRun {
     pub(super) fn unlock_if_locked(&mut self, state: LocalState) {
         match state {
             LocalState::Locked => return self.stdout.push_str(PROMPT),
-            LocalState::Inactive => self.errors.push("Error: This node is not part of a swarm".to_owned()),
+            LocalState::Inactive => {
+                self.fail(ErrorKind::Unavailable, "Error: This node is not part of a swarm")
+            }
             LocalState::Pending | LocalState::Active | LocalState::Error => {
-                self.errors.push("Error: swarm is not locked".to_owned());
+                self.fail(ErrorKind::Conflict, "Error: swarm is not locked");
             }
         }
         self.waiting.clear();

@@ -8,6 +8,8 @@ use crate::client::command::Output;
 use crate::client::{Ask, ClientError, CommandRun, ManagerState, OwnHost};
 use crate::kernel::{SimDuration, SimTime};
 use crate::manager::loops::{LeaderLoops, LoopSettings};
+use crate::model::details::ErrorKind;
+use crate::model::version::ENGINE_VERSION;
 use crate::model::*;
 use crate::protocol::{
     ApiRequest, CallId, Component, Effects, EngineNetworks, EngineRequest, EngineResponse, HostRequest,
@@ -98,7 +100,7 @@ impl ClientWorld {
                 self.client.engine = match command.words.first() {
                     None => None,
                     Some(words) if words == "off" => Some(ClientError::NoEngine),
-                    Some(words) => Some(ClientError::Engine(words.clone())),
+                    Some(words) => Some(ClientError::engine(ErrorKind::Other, words)),
                 }
             }
             "task" => self.create_task(command),
@@ -137,7 +139,7 @@ impl ClientWorld {
             };
             run.answered(answer, self.effects.now());
         }
-        let Output { exit, stdout, stderr } = run.output();
+        let Output { exit, stdout, stderr, .. } = run.output();
         let mut text = String::new();
         for line in stdout.lines() {
             let _ = writeln!(text, "{}", if line.is_empty() { "~" } else { line });
@@ -218,7 +220,7 @@ impl ClientWorld {
         spec.annotations.labels = change.labels.add;
         let plugins = [("Volume", "local"), ("Network", "bridge"), ("Network", "overlay")];
         let engine = EngineDescription {
-            version: "29.7.2".to_owned(),
+            version: ENGINE_VERSION.to_owned(),
             labels: Labels::new(),
             plugins: plugins.map(|(kind, name)| (kind.to_owned(), name.to_owned())).into(),
         };

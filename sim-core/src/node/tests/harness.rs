@@ -151,7 +151,7 @@ impl NodeHarness {
         for (_, answer) in self.node.take_answers() {
             match answer {
                 Ok(response) => self.say(&format!("client: {response:?}")),
-                Err(ClientError::Engine(error)) => self.say(&format!("client: Error: {error}")),
+                Err(ClientError::Engine(error)) => self.say(&format!("client: Error: {}", error.message)),
                 Err(error) => panic!("{error:?} is unexpected"),
             }
         }

@@ -1,10 +1,9 @@
 //! The errors of requests, and where they arise. Ids become text only when an error is printed.
-use std::fmt;
-
 use super::{FileError, NetworkError, SpecError};
 use crate::model::command::ChangeError;
 use crate::model::constraint::ConstraintError;
-use crate::model::{FileKind, NodeId, ServiceId};
+use crate::model::details::{DockerError, ErrorKind, ErrorReason, ObjectKind};
+use crate::model::{NodeId, ServiceId};
 use crate::protocol::StatusCode;
 use crate::store::StoreError;
 
@@ -118,19 +117,6 @@ pub enum ApiError {
     },
 }
 
-/// Kind of an object, as error texts name it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ObjectKind {
-    /// A service.
-    Service,
-    /// A node.
-    Node,
-    /// A network.
-    Network,
-    /// A secret or config.
-    File(FileKind),
-}
-
 /// Where an error arises. Errors of the leader arrive over gRPC, with a code; those of the engine do not, and the
 /// client detects some errors itself.
 enum ErrorOrigin {
@@ -161,6 +147,44 @@ impl ApiError {
         match self.origin() {
             ErrorOrigin::Leader(code) => format!("rpc error: code = {} desc = {text}", code.name()),
             ErrorOrigin::Engine | ErrorOrigin::Client => text,
+        }
+    }
+
+    /// The error as a value.
+    pub(crate) fn details(&self, seed: u64) -> DockerError {
+        DockerError {
+            kind: self.kind(),
+            reason: self.reason(),
+            attempt: None,
+            description: self.text(seed),
+            api_message: self.rpc_text(seed),
+            printed: self.message(seed),
+        }
+    }
+
+    pub(crate) fn kind(&self) -> ErrorKind {
+        match (self.origin(), self) {
+            (ErrorOrigin::Leader(code), _) => code.kind(),
+            (
+                _,
+                ApiError::NoSuch { .. }
+                | ApiError::NoSuchService { .. }
+                | ApiError::File(FileError::Unknown(..)),
+            ) => ErrorKind::NotFound,
+            (_, ApiError::Network(NetworkError::Exists(_))) => ErrorKind::Conflict,
+            (ErrorOrigin::Engine | ErrorOrigin::Client, _) => ErrorKind::Invalid,
+        }
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "most errors have only a kind")]
+    fn reason(&self) -> Option<ErrorReason> {
+        let missing = |kind, name: &String| Some(ErrorReason::Missing { kind, name: name.clone() });
+        match self {
+            ApiError::NoSuch { kind, reference } => missing(*kind, reference),
+            ApiError::NoSuchService { reference } => missing(ObjectKind::Service, reference),
+            ApiError::File(FileError::Unknown(kind, name)) => missing(ObjectKind::File(*kind), name),
+            ApiError::Constraint(error) => Some(ErrorReason::Constraint(error.clone())),
+            _ => None,
         }
     }
 
@@ -253,17 +277,6 @@ impl ApiError {
                 format!("multiple services found with provided prefix: {prefix}")
             }
         }
-    }
-}
-
-impl fmt::Display for ObjectKind {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            ObjectKind::Service => "service",
-            ObjectKind::Node => "node",
-            ObjectKind::Network => "network",
-            ObjectKind::File(kind) => kind.name(),
-        })
     }
 }
 
