@@ -85,6 +85,19 @@ fn a_client_creates_a_service_that_survives_a_crash() {
 }
 
 #[test]
+fn a_served_scenario_reads_its_stack_files() {
+    let files = folder("serve-stack-files");
+    std::fs::write(files.join("shop.yml"), "services: { web: { image: nginx } }")
+        .expect("the folder is there");
+    let text = "name: shop\ncluster: { managers: 1 }\ntimeline: [ { at: 0s, docker: stack deploy -c shop.yml shop } ]";
+    let scenario = files.join("scenario.yaml");
+    std::fs::write(&scenario, text).expect("the folder is there");
+    let served = Served::with("serve-stack", &["--speed", "0", scenario.to_str().expect("the path is text")]);
+    assert_eq!(served.ctl("run 10s").code, 0);
+    assert_eq!(served.ask("GET /services/shop_web", "").0, 200);
+}
+
+#[test]
 fn a_library_for_docker_drives_the_cluster() {
     let served = Served::with("serve-library", &["--speed", "100"]);
     let socket = served.docker_host.strip_prefix("unix://").expect("a socket").to_owned();
@@ -192,7 +205,7 @@ fn it_can_be_stopped_while_time_passes() {
 fn what_cannot_be_done_is_said() {
     let served = Served::new("serve-wrong");
     for (words, problem) in
-        [("dance", "is not understood"), ("crash worker-99", "worker-99"), ("run soon", "is not a time")]
+        [("dance", "Unknown command"), ("crash worker-99", "worker-99"), ("run soon", "is not a time")]
     {
         let ran = served.ctl(words);
         assert_eq!(ran.code, 2, "{words}");

@@ -22,6 +22,16 @@ objects! {
     }
 }
 
+objects! {
+    /// The fields that the specs of all objects have.
+    struct Annotations {
+        /// The name.
+        "Name" name: String,
+        /// The labels.
+        "Labels" labels: Pairs,
+    }
+}
+
 /// The version of an object.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Version {

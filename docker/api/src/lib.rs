@@ -9,7 +9,9 @@
 mod objects;
 
 mod common;
+mod container;
 mod container_spec;
+mod membership;
 mod network;
 mod node;
 mod read;
@@ -19,7 +21,9 @@ mod swarm;
 mod task;
 
 pub use common::*;
+pub use container::*;
 pub use container_spec::*;
+pub use membership::*;
 pub use network::*;
 pub use node::*;
 pub use read::{FromJson, ReadError, Scalars, from_str, from_value, from_value_with};

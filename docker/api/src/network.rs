@@ -42,6 +42,12 @@ objects! {
         "Name" name: String,
         /// Its driver; empty for `overlay`.
         "Driver" driver: String,
+        /// `swarm` or `local`; empty for the scope of its driver.
+        "Scope" scope: String,
+        /// False if it has no IPv4 addresses.
+        "EnableIPv4" enable_ipv4: Option<bool>,
+        /// True if it has IPv6 addresses.
+        "EnableIPv6" enable_ipv6: bool,
         /// Options of the driver.
         "Options" options: Pairs,
         /// Its labels.
@@ -70,5 +76,9 @@ objects! {
         "Subnet" subnet: String,
         /// The address of the gateway; empty for the first one.
         "Gateway" gateway: String,
+        /// The part of the subnet from which containers get addresses; empty for all of it.
+        "IPRange" ip_range: String,
+        /// Reserved addresses, by name.
+        "AuxiliaryAddresses" auxiliary_addresses: Pairs,
     }
 }

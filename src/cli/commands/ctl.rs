@@ -1,4 +1,4 @@
-//! `swarm-sim ctl`: what no real cluster can do, for one that is served.
+//! `swarm-sim ctl`: controls the time and the faults of a served cluster.
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::Path;
@@ -27,7 +27,7 @@ pub(crate) fn run(arguments: &ControlArguments) -> Result<ExitStatus, CliError> 
     Ok(ExitStatus::Passed)
 }
 
-/// Sends a line to the cluster of `DOCKER_HOST`, and returns what it says.
+/// Sends a line to the cluster of `DOCKER_HOST`, and returns its output.
 fn ask(line: &str) -> Result<String, CliError> {
     let address = std::env::var("DOCKER_HOST").unwrap_or_default();
     let failure = |error: std::io::Error| {

@@ -5,6 +5,7 @@
 mod clock;
 mod connections;
 mod listen;
+pub(super) mod origin;
 mod routes;
 mod streams;
 pub(super) mod tls;
@@ -21,7 +22,7 @@ use crate::failure::CliError;
 use crate::source::ScenarioSource;
 use crate::{ExitStatus, output};
 
-/// The beginning of 2026, from which virtual time counts, in seconds since 1970.
+/// The beginning of 2026, from which virtual time counts, as a Unix time.
 const YEAR_2026: u64 = 1_767_225_600;
 
 /// The cluster and its clock.
@@ -39,7 +40,7 @@ impl Served {
         guard
     }
 
-    /// Asks the session something while other connections go on. `None` if that fails.
+    /// Uses the session on a blocking thread, so that other connections are served meanwhile. `None` after a panic.
     async fn ask<T: Send + 'static>(
         self: &Arc<Self>,
         question: impl FnOnce(&mut Session) -> T + Send + 'static,
@@ -48,14 +49,14 @@ impl Served {
         tokio::task::spawn_blocking(move || question(&mut served.now().0)).await.ok()
     }
 
-    /// Does what `ctl` asks for. Only the clock knows `pause` and `speed`.
+    /// Runs a `ctl` command. `pause` and `speed` concern only the clock.
     fn control(&self, line: &str) -> Result<String, String> {
         let mut guard = self.now();
         let (session, clock) = &mut *guard;
         let answer = match line.split_whitespace().collect::<Vec<_>>()[..] {
             ["pause"] => {
                 clock.set_speed(0.0);
-                Ok("time stands still; `speed 1` lets it go on\n".to_owned())
+                Ok("time stands still; `speed 1` resumes it\n".to_owned())
             }
             ["speed", factor] => match factor.parse::<f64>() {
                 Ok(factor) if (0.0..=1e6).contains(&factor) => {
@@ -73,18 +74,19 @@ impl Served {
 
 pub(crate) fn run(arguments: &ServeArguments) -> Result<ExitStatus, CliError> {
     let ServeArguments { file, managers, workers, speed, .. } = arguments;
-    let (text, label) = match file {
+    let session = match file {
         Some(file) => {
             let source = ScenarioSource::find(file)?;
-            (source.text().map_err(|errors| CliError::Scenarios(vec![errors]))?, source.label)
+            source
+                .text()
+                .and_then(|text| Session::with_files(&text, &source.label, real_time(), &source.client()))
         }
         None => {
-            let cluster = format!("cluster: {{ managers: {managers}, workers: {workers} }}");
-            (format!("name: session\n{cluster}\n"), "session.yaml".to_owned())
+            let text = format!("name: session\ncluster: {{ managers: {managers}, workers: {workers} }}\n");
+            Session::new(&text, "session.yaml", real_time())
         }
     };
-    let session =
-        Session::new(&text, &label, real_time()).map_err(|errors| CliError::Scenarios(vec![errors]))?;
+    let session = session.map_err(|errors| CliError::Scenarios(vec![errors]))?;
     let clock = Clock::new(session.cluster().now(), *speed);
     let served = Arc::new(Served { session: Mutex::new((session, clock)) });
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();

@@ -1,32 +1,38 @@
-//! Virtual time as clients read it: it counts from the beginning of 2026, and is then moved to the present.
+//! Converts between virtual time, which starts at the beginning of 2026, and the real time that clients see.
 use std::time::{Duration, UNIX_EPOCH};
 
-use scenarios::cluster::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime};
 
-use crate::session::Session;
-
-/// The beginning of 2026 in seconds since 1970.
+/// The beginning of 2026 as a Unix time, in seconds.
 pub(crate) const START: u64 = 1_767_225_600;
 const SECOND: u64 = 1_000_000_000;
 
-impl Session {
-    /// A virtual time in nanoseconds since 1970.
-    pub(crate) fn nanoseconds(&self, time: SimTime) -> u64 {
-        START * SECOND + (time + self.epoch()).as_nanos()
+/// The current virtual time, and its offset from real time.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Clock {
+    pub(crate) now: SimTime,
+    /// The real time at virtual time zero, since the beginning of 2026.
+    pub(crate) epoch: SimDuration,
+}
+
+impl Clock {
+    pub(crate) fn unix_nanos(self, time: SimTime) -> u64 {
+        START * SECOND + (time + self.epoch).as_nanos()
     }
 
-    /// A virtual time as text.
-    pub(crate) fn real_time(&self, time: SimTime) -> String {
-        let time = UNIX_EPOCH + Duration::from_nanos(self.nanoseconds(time));
-        humantime::format_rfc3339_nanos(time).to_string()
+    pub(crate) fn unix_seconds(self, time: SimTime) -> u64 {
+        self.unix_nanos(time) / SECOND
     }
 
-    /// The virtual time of a parameter, which clients write as seconds since 1970: `1767225600.25`.
-    pub(crate) fn virtual_time(&self, text: &str) -> Option<SimTime> {
+    pub(crate) fn rfc3339(self, time: SimTime) -> String {
+        humantime::format_rfc3339_nanos(UNIX_EPOCH + Duration::from_nanos(self.unix_nanos(time))).to_string()
+    }
+
+    /// Parses a Unix time such as `1767225600.25` into virtual time. Times before the run become zero.
+    pub(crate) fn parse(self, text: &str) -> Option<SimTime> {
         let (seconds, fraction) = text.split_once('.').unwrap_or((text, ""));
         let fraction = format!("{fraction:0<9}").get(..9)?.parse::<u64>().ok()?;
-        let time = seconds.parse::<u64>().ok()?.saturating_mul(SECOND).saturating_add(fraction);
-        let since_start = time.saturating_sub(START * SECOND).saturating_sub(self.epoch().as_nanos());
-        Some(SimTime::ZERO + SimDuration::from_nanos(since_start))
+        let nanos = seconds.parse::<u64>().ok()?.saturating_mul(SECOND).saturating_add(fraction);
+        Some(SimTime::from_nanos(nanos.saturating_sub(START * SECOND).saturating_sub(self.epoch.as_nanos())))
     }
 }

@@ -1,41 +1,76 @@
-//! Filters of lists.
+//! The parameter `filters` of list requests.
 use serde_json::Value;
+use sim_core::model::Labels;
 
 use crate::http::{Request, Response};
 
-/// True if an object matches one value of each filter, and all labels.
-pub(crate) fn matches(filters: &[(String, String)], matches_one: impl Fn(&str, &str) -> bool) -> bool {
-    filters.iter().all(|(filter, value)| {
-        let mut values = filters.iter().filter(|(other, _)| other == filter);
-        if filter == "label" {
-            matches_one(filter, value)
-        } else {
-            values.any(|(_, value)| matches_one(filter, value))
-        }
-    })
-}
+/// Pairs of a filter's name and one of its values.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Filters(pub(crate) Vec<(String, String)>);
 
-/// True if there is a label as a filter describes it: `NAME` or `NAME=VALUE`.
-pub(crate) fn has_label(labels: &Value, wanted: &str) -> bool {
-    let (name, value) = wanted.split_once('=').map_or((wanted, None), |(name, value)| (name, Some(value)));
-    labels.get(name).is_some_and(|label| value.is_none_or(|value| label == value))
-}
-
-/// The filters of a request that removes what nothing uses. Only labels are simulated there.
-pub(crate) fn of_prune(request: &Request) -> Result<Vec<(String, String)>, Response> {
-    let filters = request.filters()?;
-    match filters.iter().find(|(filter, _)| filter != "label") {
-        Some((filter, _)) => {
-            Err(Response::error(501, &format!("the filter {filter:?} is not simulated here")))
+impl Filters {
+    /// Reads either form that clients send: `{"name": ["web"]}` or `{"name": {"web": true}}`.
+    pub(crate) fn of(request: &Request) -> Result<Self, Response> {
+        let Some(text) = request.parameter("filters") else { return Ok(Filters::default()) };
+        let invalid = || Response::error(400, "invalid filter");
+        let Ok(Value::Object(names)) = serde_json::from_str(text) else { return Err(invalid()) };
+        let mut filters = Vec::new();
+        for (name, values) in names {
+            let values: Vec<String> = match values {
+                Value::Array(list) => list.iter().filter_map(Value::as_str).map(str::to_owned).collect(),
+                Value::Object(set) => {
+                    set.into_iter().filter(|(_, is_set)| *is_set != false).map(|(value, _)| value).collect()
+                }
+                Value::String(value) => vec![value],
+                Value::Null | Value::Bool(_) | Value::Number(_) => return Err(invalid()),
+            };
+            filters.extend(values.into_iter().map(|value| (name.clone(), value)));
         }
-        None => Ok(filters),
+        Ok(Filters(filters))
+    }
+
+    /// Reads the filters of a request that supports only these.
+    pub(crate) fn among(request: &Request, known: &[&str]) -> Result<Self, Response> {
+        let filters = Filters::of(request)?;
+        match filters.0.iter().find(|(name, _)| !known.contains(&name.as_str())) {
+            Some((name, _)) => Err(Response::error(400, &format!("invalid filter '{name}'"))),
+            None => Ok(filters),
+        }
+    }
+
+    /// Reads the filters of a prune request, of which only `label` is simulated.
+    pub(crate) fn of_prune(request: &Request) -> Result<Self, Response> {
+        let filters = Filters::of(request)?;
+        match filters.0.iter().find(|(name, _)| name != "label") {
+            Some((name, _)) => {
+                Err(Response::error(501, &format!("the filter {name:?} is not simulated here")))
+            }
+            None => Ok(filters),
+        }
+    }
+
+    pub(crate) fn contains(&self, name: &str) -> bool {
+        self.0.iter().any(|(known, _)| known == name)
+    }
+
+    /// True if an object matches every label, and at least one value of each other filter.
+    pub(crate) fn accept(&self, matches: impl Fn(&str, &str) -> bool) -> bool {
+        self.0.iter().all(|(name, value)| match name.as_str() {
+            "label" => matches(name, value),
+            _ => self.0.iter().any(|(other, value)| other == name && matches(name, value)),
+        })
     }
 }
 
-/// Refuses filters that are not among the known ones.
-pub(crate) fn check(filters: &[(String, String)], known: &[&str]) -> Result<(), Response> {
-    match filters.iter().find(|(filter, _)| !known.contains(&&**filter)) {
-        Some((filter, _)) => Err(Response::error(400, &format!("invalid filter '{filter}'"))),
-        None => Ok(()),
+/// Evaluates a label filter: `NAME` or `NAME=VALUE`.
+pub(crate) fn has_label(labels: &Labels, filter: &str) -> bool {
+    match filter.split_once('=') {
+        Some((name, value)) => labels.get(name).is_some_and(|label| label == value),
+        None => labels.contains_key(filter),
     }
+}
+
+/// Parses the value of a boolean filter.
+pub(crate) fn is_true(value: &str) -> bool {
+    matches!(value, "true" | "1")
 }

@@ -1,16 +1,21 @@
-//! Requests and responses of HTTP, as far as the API needs them.
+//! HTTP requests and responses, as far as the API needs them.
 use std::sync::Arc;
 
+use docker_api::{FromJson, Scalars};
+use percent_encoding::percent_decode_str;
 use serde_json::{Value, json};
+use sim_core::EngineRefusal;
+use sim_core::model::details::DockerError;
+use sim_core::model::version::API_VERSION;
 
 /// A request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Request {
     /// `GET`, `POST` and the like.
     pub method: String,
-    /// The path without its version, with percent signs resolved: `/services/web`.
+    /// The percent-decoded path without the API version: `/services/web`.
     pub path: String,
-    /// The parameters behind the question mark.
+    /// The query parameters.
     pub query: Vec<(String, String)>,
     /// The body.
     pub body: String,
@@ -23,103 +28,110 @@ pub struct Response {
     pub status: u16,
     /// The body; empty for none.
     pub body: Arc<[u8]>,
-    /// What kind of body it is, as `Content-Type` says it.
+    /// The `Content-Type` of the body.
     pub kind: &'static str,
-    /// True if clients read it line by line, and expect it in chunks.
+    /// True if clients expect chunked transfer encoding.
     pub in_chunks: bool,
 }
 
 const TEXT: &str = "text/plain; charset=utf-8";
 
-/// The oldest and newest versions of the API.
-const VERSIONS: [(u32, u32); 2] = [(1, 24), (1, 55)];
+/// The oldest API version that is served. Some dashboards still ask for it, so it is older than the default of the
+/// simulated release, as with `DOCKER_MIN_API_VERSION=1.24`.
+pub(crate) const OLDEST_SERVED_API_VERSION: &str = "1.24";
 
 impl Request {
-    /// Reads the target of a request, such as `/v1.50/services?filters=...`.
+    /// Parses the target of a request, such as `/v1.50/services?filters=...`.
     ///
     /// # Errors
-    /// The response to a version that the engine does not have.
+    /// The response to an unsupported API version.
     pub fn new(method: &str, target: &str, body: String) -> Result<Self, Response> {
         let (path, query) = target.split_once('?').unwrap_or((target, ""));
-        let mut path = decoded(path, false);
+        let mut path = percent_decode_str(path).decode_utf8_lossy().into_owned();
         if let Some((version, rest)) = path.strip_prefix("/v").and_then(|path| path.split_once('/'))
-            && let Some(asked) = number(version)
+            && parse_version(version).is_some()
         {
-            let [oldest, newest] = VERSIONS;
-            let text = |(major, minor): (u32, u32)| format!("{major}.{minor}");
-            if asked > newest {
-                let newest = text(newest);
-                let problem =
-                    format!("client version {version} is too new. Maximum supported API version is {newest}");
-                return Err(Response::error(400, &problem));
-            }
-            if asked < oldest {
-                let oldest = text(oldest);
-                let problem = format!(
-                    "client version {version} is too old. Minimum supported API version is {oldest}, please upgrade your client to a newer version"
-                );
-                return Err(Response::error(400, &problem));
-            }
+            check_version(version)?;
             path = format!("/{rest}");
         }
         let pair = |pair: &str| {
             let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
-            (decoded(name, true), decoded(value, true))
+            (decode_form(name), decode_form(value))
         };
         let query = query.split('&').filter(|pair| !pair.is_empty()).map(pair).collect();
         Ok(Request { method: method.to_owned(), path, query, body })
     }
 
-    /// The parts of the path.
-    pub(crate) fn parts(&self) -> Vec<&str> {
+    pub(crate) fn segments(&self) -> Vec<&str> {
         self.path.trim_matches('/').split('/').collect()
     }
 
-    /// A parameter.
+    /// A query parameter, unless it is absent or empty.
     pub(crate) fn parameter(&self, name: &str) -> Option<&str> {
-        self.query.iter().find(|(known, _)| known.eq_ignore_ascii_case(name)).map(|(_, value)| value.as_str())
+        let (_, value) = self.query.iter().find(|(known, _)| known.eq_ignore_ascii_case(name))?;
+        Some(value.as_str()).filter(|value| !value.is_empty())
     }
 
-    /// True for everything that an engine does not take for a no.
+    /// Parses a boolean parameter as Docker does.
     pub(crate) fn is_set(&self, name: &str) -> bool {
-        let value = self.parameter(name).unwrap_or("").to_lowercase();
-        !["", "0", "no", "false", "none"].contains(&value.as_str())
+        let is_false = |value: &str| ["0", "no", "false", "none"].contains(&value.to_lowercase().as_str());
+        self.parameter(name).is_some_and(|value| !is_false(value))
     }
 
-    /// The filters: `{"name": ["web"]}`, or `{"name": {"web": true}}`.
-    pub(crate) fn filters(&self) -> Result<Vec<(String, String)>, Response> {
-        let text = self.parameter("filters").unwrap_or("");
-        if text.is_empty() {
-            return Ok(Vec::new());
+    /// Parses the body. An empty one has the default values.
+    pub(crate) fn json<T: FromJson + Default>(&self) -> Result<T, Response> {
+        self.json_over(T::default())
+    }
+
+    /// Parses the body. Fields that it does not have keep their values from `base`.
+    pub(crate) fn json_over<T: FromJson>(&self, mut base: T) -> Result<T, Response> {
+        if self.body.trim().is_empty() {
+            return Ok(base);
         }
-        let invalid = || Response::error(400, "invalid filter");
-        let Ok(Value::Object(keys)) = serde_json::from_str(text) else { return Err(invalid()) };
-        let mut filters = Vec::new();
-        for (key, values) in keys {
-            let values: Vec<String> = match values {
-                Value::Array(list) => list.iter().filter_map(Value::as_str).map(str::to_owned).collect(),
-                Value::Object(set) => set
-                    .into_iter()
-                    .filter(|(_, is_set)| is_set != &json!(false))
-                    .map(|(name, _)| name)
-                    .collect(),
-                Value::String(text) => vec![text],
-                Value::Null | Value::Bool(_) | Value::Number(_) => return Err(invalid()),
-            };
-            filters.extend(values.into_iter().map(|value| (key.clone(), value)));
+        let invalid = |error| Response::error(400, &format!("invalid JSON: {error}"));
+        let body: Value = docker_api::from_str(&self.body).map_err(invalid)?;
+        if !body.is_null() {
+            base.read(&body, Scalars::Typed).map_err(invalid)?;
         }
-        Ok(filters)
+        Ok(base)
     }
 }
 
-/// What kind of body the output of containers is: as it is, or in frames.
-pub(crate) fn kind_of_output(is_raw: bool) -> &'static str {
-    if is_raw { "application/vnd.docker.raw-stream" } else { "application/vnd.docker.multiplexed-stream" }
+fn check_version(version: &str) -> Result<(), Response> {
+    let problem = if parse_version(version) > parse_version(API_VERSION) {
+        format!("too new. Maximum supported API version is {API_VERSION}")
+    } else if parse_version(version) < parse_version(OLDEST_SERVED_API_VERSION) {
+        format!(
+            "too old. Minimum supported API version is {OLDEST_SERVED_API_VERSION}, please upgrade your client to a newer version"
+        )
+    } else {
+        return Ok(());
+    };
+    Err(Response::error(400, &format!("client version {version} is {problem}")))
 }
 
-/// Output as a terminal writes it, or in a frame: the stream, three zeros, the length, and the output itself. Nothing for
-/// no output.
-pub(crate) fn written(output: &[u8], has_terminal: bool) -> Vec<u8> {
+fn parse_version(version: &str) -> Option<(u32, u32)> {
+    let (major, minor) = version.split_once('.')?;
+    Some((major.parse().ok()?, minor.parse().ok()?))
+}
+
+/// Decodes a name or value of a query, in which `+` is a space.
+fn decode_form(text: &str) -> String {
+    percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned()
+}
+
+/// The `Content-Type` of a container's output.
+pub(crate) fn stream_type(has_terminal: bool) -> &'static str {
+    if has_terminal {
+        "application/vnd.docker.raw-stream"
+    } else {
+        "application/vnd.docker.multiplexed-stream"
+    }
+}
+
+/// Encodes standard output: raw with CRLF for a terminal, otherwise as one frame of Docker's multiplexed stream.
+pub(crate) fn encode_output(output: &[u8], has_terminal: bool) -> Vec<u8> {
+    const STDOUT_HEADER: [u8; 4] = [1, 0, 0, 0];
     if output.is_empty() {
         return Vec::new();
     }
@@ -128,34 +140,31 @@ pub(crate) fn written(output: &[u8], has_terminal: bool) -> Vec<u8> {
         return lines.join(&b"\r\n"[..]);
     }
     let length = u32::try_from(output.len()).unwrap_or(u32::MAX);
-    [&[1, 0, 0, 0], &length.to_be_bytes()[..], output].concat()
+    [&STDOUT_HEADER[..], &length.to_be_bytes()[..], output].concat()
 }
 
-fn number(version: &str) -> Option<(u32, u32)> {
-    let (major, minor) = version.split_once('.')?;
-    Some((major.parse().ok()?, minor.parse().ok()?))
-}
-
-/// A text without its percent signs.
-fn decoded(text: &str, is_query: bool) -> String {
-    let (bytes, mut result, mut place) = (text.as_bytes(), Vec::new(), 0);
-    while place < bytes.len() {
-        let hex = text.get(place + 1..place + 3).and_then(|digits| u8::from_str_radix(digits, 16).ok());
-        match (bytes[place], hex) {
-            (b'%', Some(byte)) => {
-                result.push(byte);
-                place += 2;
-            }
-            (b'+', _) if is_query => result.push(b' '),
-            (byte, _) => result.push(byte),
-        }
-        place += 1;
+/// Applies a JSON merge patch (RFC 7386): objects are merged, `null` removes a field, and other values replace.
+pub(crate) fn merge_patch(target: &mut Value, patch: Value) {
+    let Value::Object(patch) = patch else { return *target = patch };
+    if !target.is_object() {
+        *target = json!({});
     }
-    String::from_utf8_lossy(&result).into_owned()
+    let Value::Object(fields) = target else { return };
+    for (name, value) in patch {
+        if value.is_null() {
+            fields.shift_remove(&name);
+        } else {
+            merge_patch(fields.entry(name).or_insert(Value::Null), value);
+        }
+    }
 }
 
 impl Response {
-    pub(crate) fn json(status: u16, body: impl Into<String>) -> Self {
+    pub(crate) fn json(status: u16, body: &Value) -> Self {
+        Response::json_text(status, body.to_string())
+    }
+
+    pub(crate) fn json_text(status: u16, body: impl Into<String>) -> Self {
         Response { status, body: body.into().into_bytes().into(), kind: "application/json", in_chunks: false }
     }
 
@@ -167,14 +176,18 @@ impl Response {
         Response { status, body: Arc::default(), kind: TEXT, in_chunks: false }
     }
 
-    /// What a command has printed.
-    pub(crate) fn output(output: &[u8], has_terminal: bool) -> Self {
-        Response::stream(written(output, has_terminal), has_terminal)
+    pub(crate) fn no_such_route() -> Self {
+        Response::error(404, "page not found")
     }
 
-    /// The output of containers: as it is, or in frames.
-    pub(crate) fn stream(body: Vec<u8>, is_raw: bool) -> Self {
-        Response { status: 200, body: body.into(), kind: kind_of_output(is_raw), in_chunks: false }
+    /// The output of a command in a container.
+    pub(crate) fn output(output: &[u8], has_terminal: bool) -> Self {
+        Response::stream(encode_output(output, has_terminal), has_terminal)
+    }
+
+    /// Output that [`encode_output`] has encoded.
+    pub(crate) fn stream(body: Vec<u8>, has_terminal: bool) -> Self {
+        Response { status: 200, body: body.into(), kind: stream_type(has_terminal), in_chunks: false }
     }
 
     /// The body as text.
@@ -186,7 +199,19 @@ impl Response {
     /// An error as the engine writes it.
     #[must_use]
     pub fn error(status: u16, message: &str) -> Self {
-        Response::json(status, json!({ "message": message }).to_string())
+        Response::json(status, &json!({ "message": message }))
+    }
+}
+
+impl From<EngineRefusal> for Response {
+    fn from(refusal: EngineRefusal) -> Self {
+        Response::error(refusal.status, &refusal.message)
+    }
+}
+
+impl From<&DockerError> for Response {
+    fn from(error: &DockerError) -> Self {
+        Response::error(error.kind.http_status(), &error.api_message)
     }
 }
 
@@ -195,14 +220,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_target_is_taken_apart() {
+    fn a_target_is_decoded() {
         let target =
             "/v1.50/services/my%20web?status=true&filters=%7B%22name%22%3A%7B%22a%22%3Atrue%7D%7D&x=a+b";
         let request = Request::new("GET", target, String::new()).expect("the version is known");
         assert_eq!(request.path, "/services/my web");
         assert!(request.is_set("status") && !request.is_set("force"));
         assert_eq!(request.parameter("x"), Some("a b"));
-        assert_eq!(request.filters(), Ok(vec![("name".to_owned(), "a".to_owned())]));
+        assert_eq!(request.parameter("filters"), Some(r#"{"name":{"a":true}}"#));
     }
 
     #[test]

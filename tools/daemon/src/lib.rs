@@ -1,28 +1,32 @@
 //! The Docker Engine API of a simulated cluster, without sockets: a request in, a response out.
 //!
-//! Reads are answered from the state of the cluster and leave no trace. Changes become commands of the simulated client, so
-//! that they are part of the run: it can be told, explained, and saved as a scenario that repeats it.
-mod changes;
+//! Reads are answered from the state of the cluster and leave no trace. Writes become commands of the simulated client, so
+//! they are part of the run: it can be explained, and saved as a scenario that repeats it.
+//!
+//! A module uses only those to its left, which a test checks:
+//!
+//! ```text
+//! {clock, http} > {container, filters} > {session, stubs} > {routes, control} > server
+//! ```
+//!
+//! - `session` has the cluster and the commands so far, and can go back in time.
+//! - `stubs` has what clients expect of an engine but the simulation does not know: standalone containers, local networks,
+//!   images and a toy shell. Time and faults do not affect it.
+//! - `routes` answers requests from both, and `control` runs the commands of `swarm-sim ctl`.
 mod clock;
-mod containers;
+mod container;
 mod control;
-mod events;
-mod exec;
 mod filters;
 mod http;
-mod images;
-mod logs;
-mod networks;
-mod own_containers;
-mod places;
-mod reads;
+mod routes;
+mod server;
 mod session;
-mod swarm;
+mod stubs;
 #[cfg(test)]
 mod tests;
 
 pub use control::CONTROL_HELP;
-pub use events::Events;
 pub use http::{Request, Response};
-pub use logs::Logs;
-pub use session::{Pending, Reply, Session, SessionError};
+pub use routes::{Events, Logs, Pending, Reply};
+pub use server::Session;
+pub use session::SessionError;

@@ -1,5 +1,7 @@
 //! Sessions as clients have them, and what they leave behind.
 mod containers;
+mod history;
+mod layers;
 
 use scenarios::cluster::{SimDuration, SimTime};
 use scenarios::runner::{NoRunObserver, RunOptions, run};
@@ -114,6 +116,14 @@ fn errors_have_the_status_by_which_clients_know_them() {
         ("DELETE", "/services/nope", &Value::Null, 404, "not found"),
         ("POST", "/services/create", &web, 409, "already exists"),
         ("POST", "/services/web/update?version=1", &web, 500, "update out of sequence"),
+        // The status does not depend on words in the name.
+        ("DELETE", "/services/ambiguous", &Value::Null, 404, "service ambiguous not found"),
+        ("DELETE", "/services/code%20=%20AlreadyExists%20x", &Value::Null, 404, "not found"),
+        ("DELETE", "/networks/bridge", &Value::Null, 403, "cannot be removed\""),
+        ("POST", "/containers/nope/kill", &Value::Null, 404, "No such container"),
+        ("GET", "/services/nope/logs?stdout=1", &Value::Null, 404, "service nope not found"),
+        ("POST", "/swarm/init", &Value::Null, 503, "already part of a swarm"),
+        ("POST", "/nodes/worker-1/update", &json!({ "Labels": [] }), 400, "Labels: expected an object"),
         ("DELETE", "/nodes/worker-1", &Value::Null, 400, "is not down"),
     ];
     for (method, target, body, status, message) in cases {
@@ -194,7 +204,8 @@ fn a_swarm_gets_the_settings_of_its_spec() {
     let key = get(&mut session, "/swarm/unlockkey")["UnlockKey"].clone();
     assert!(key.as_str().is_some_and(|key| key.starts_with("SWMKEY-1-")), "{key}");
     let target = format!("/swarm/update?version={}&rotateManagerUnlockKey=true", swarm["Version"]["Index"]);
-    assert_eq!(ask(&mut session, "POST", &target, &swarm["Spec"]).status, 200);
+    // A spec that does not mention autolock leaves it on.
+    assert_eq!(ask(&mut session, "POST", &target, &json!({})).status, 200);
     session.advance_to(SimTime::from_secs(6));
     assert_ne!(get(&mut session, "/swarm/unlockkey")["UnlockKey"], key);
 }
@@ -262,6 +273,46 @@ fn a_task_reads_its_secret() {
     let exec: Value = serde_json::from_slice(&exec.body).expect("it has an id");
     let target = format!("/exec/{}/start", exec["Id"].as_str().expect("ids are text"));
     assert_eq!(ask(&mut session, "POST", &target, &Value::Null).text_of_body(), "s3cret");
+}
+
+#[test]
+fn an_update_of_a_secret_or_config_succeeds_only_if_nothing_is_left_undone() {
+    let mut session = session();
+    for kind in ["secrets", "configs"] {
+        let spec = json!({ "Name": "key", "Data": "eA==", "Labels": { "a": "1" } });
+        assert_eq!(ask(&mut session, "POST", &format!("/{kind}/key/update?version=1"), &spec).status, 404);
+        assert_eq!(ask(&mut session, "POST", &format!("/{kind}/create"), &spec).status, 201);
+        let version = get(&mut session, &format!("/{kind}/key"))["Version"]["Index"].clone();
+        for (body, status) in [
+            (spec, 200),
+            (json!({ "Name": "key", "Labels": { "a": "1" } }), 200),
+            (json!({ "Name": "key", "Data": "eQ==", "Labels": { "a": "1" } }), 400),
+            (json!({ "Name": "key", "Labels": { "a": "2" } }), 501),
+        ] {
+            let response = ask(&mut session, "POST", &format!("/{kind}/key/update?version={version}"), &body);
+            assert_eq!(response.status, status, "{kind} {body}");
+        }
+    }
+}
+
+#[test]
+fn log_lines_name_their_task_on_request() {
+    let text = format!("{CLUSTER}images: {{ app: {{ logs: [ 'a | b' ] }} }}\n");
+    let mut session = Session::new(&text, "session.yaml", SimDuration::ZERO).expect("the scenario is valid");
+    ask(&mut session, "POST", "/services/create", &web("app:1", 2));
+    session.advance_to(SimTime::from_secs(5));
+    let task = get(&mut session, "/tasks")[0]["ID"].as_str().expect("ids are text").to_owned();
+    let mut read = |path: &str| {
+        ask(&mut session, "GET", &format!("{path}/logs?stdout=1&details=1"), &Value::Null)
+            .text_of_body()
+            .into_owned()
+    };
+    assert_eq!(read("/services/web").matches(" a | b\n").count(), 2);
+    let of_task = read(&format!("/tasks/{task}"));
+    assert!(
+        of_task.ends_with(&format!("task.id={task} a | b\n")) && of_task.matches("a | b").count() == 1,
+        "{of_task}"
+    );
 }
 
 fn request(target: &str) -> Request {

@@ -1,4 +1,4 @@
-//! How virtual time follows the clock on the wall.
+//! How virtual time follows wall-clock time.
 use std::time::Instant;
 
 use sim_core::kernel::{SimDuration, SimTime};
@@ -29,7 +29,7 @@ impl Clock {
         *self = Clock::new(self.now(), speed);
     }
 
-    /// Goes on from another time.
+    /// Continues from another virtual time.
     pub(super) fn set(&mut self, at: SimTime) {
         *self = Clock::new(at, self.speed);
     }

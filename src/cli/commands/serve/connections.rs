@@ -1,4 +1,4 @@
-//! Connections to an address: not too many, and none that only waits.
+//! Accepts connections, with a limit on their number and a timeout for idle ones.
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -15,41 +15,41 @@ use tokio_rustls::TlsAcceptor;
 /// How many connections there can be at once.
 pub(super) const CONNECTIONS_MAX: usize = 1_000;
 /// How long a client may take to send a request, and to begin the next one.
-pub(super) const PATIENCE: Duration = Duration::from_secs(60);
-/// How long a client that is refused may go on sending.
-const FAREWELL: Duration = Duration::from_secs(1);
+pub(super) const READ_TIMEOUT: Duration = Duration::from_secs(60);
+/// How long the input of a rejected client is drained before its connection is closed.
+const LINGER_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Answers the connections of an address.
 pub(super) async fn serve(
     mut listener: impl Listener,
     router: Router,
-    places: Arc<Semaphore>,
+    permits: Arc<Semaphore>,
     tls: Option<TlsAcceptor>,
 ) {
     loop {
         let (connection, _) = listener.accept().await;
-        let Ok(place) = Arc::clone(&places).try_acquire_owned() else {
-            tokio::spawn(timeout(PATIENCE, refuse(connection)));
+        let Ok(permit) = Arc::clone(&permits).try_acquire_owned() else {
+            tokio::spawn(timeout(READ_TIMEOUT, refuse(connection)));
             continue;
         };
         let (router, tls) = (router.clone(), tls.clone());
         tokio::spawn(async move {
             match tls {
                 None => answer(connection, router).await,
-                Some(tls) => match timeout(PATIENCE, tls.accept(connection).into_fallible()).await {
+                Some(tls) => match timeout(READ_TIMEOUT, tls.accept(connection).into_fallible()).await {
                     Ok(Ok(connection)) => answer(connection, router).await,
                     Ok(Err((_, connection))) => hang_up(connection).await,
                     Err(_) => {}
                 },
             }
-            drop(place);
+            drop(permit);
         });
     }
 }
 
 async fn answer(connection: impl AsyncRead + AsyncWrite + Unpin + Send + 'static, router: Router) {
     let mut http = http1::Builder::new();
-    http.timer(TokioTimer::new()).header_read_timeout(PATIENCE);
+    http.timer(TokioTimer::new()).header_read_timeout(READ_TIMEOUT);
     let connection = http.serve_connection(TokioIo::new(connection), TowerToHyperService::new(router));
     // Errors only concern the client.
     let _ = connection.with_upgrades().await;
@@ -66,5 +66,5 @@ async fn refuse(mut connection: impl AsyncRead + AsyncWrite + Unpin) {
 /// Closes a connection once the client has read why: what it still sends would otherwise reset the connection.
 async fn hang_up(mut connection: impl AsyncRead + AsyncWrite + Unpin) {
     let _ = connection.shutdown().await;
-    let _ = timeout(FAREWELL, tokio::io::copy(&mut connection, &mut tokio::io::sink())).await;
+    let _ = timeout(LINGER_TIMEOUT, tokio::io::copy(&mut connection, &mut tokio::io::sink())).await;
 }

@@ -8,7 +8,8 @@ use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
 
 use super::connections::{CONNECTIONS_MAX, serve};
-use super::routes::{Reach, router};
+use super::origin::Reach;
+use super::routes::router;
 use super::{Served, tls};
 use crate::arguments::ServeArguments;
 use crate::failure::CliError;
@@ -44,9 +45,9 @@ pub(super) async fn until_interrupted(
             "Everyone who can reach {wanted} can do anything to this cluster; --tlsverify only lets in clients with a certificate."
         ));
     }
-    let places = Arc::new(Semaphore::new(CONNECTIONS_MAX));
-    tokio::spawn(serve(listener, router(served, first, reach), Arc::clone(&places), tls));
-    let folder = sockets(served, &hosts, arguments, &places)?;
+    let permits = Arc::new(Semaphore::new(CONNECTIONS_MAX));
+    tokio::spawn(serve(listener, router(served, first, reach), Arc::clone(&permits), tls));
+    let folder = sockets(served, &hosts, arguments, &permits)?;
     let docker_host = match &folder {
         Some(folder) => format!("unix://{}", folder.path.join(format!("{}.sock", hosts[0].1)).display()),
         None => format!("tcp://{page}"),
@@ -96,7 +97,7 @@ fn sockets(
     served: &Arc<Served>,
     hosts: &[(HostId, String)],
     arguments: &ServeArguments,
-    places: &Arc<Semaphore>,
+    permits: &Arc<Semaphore>,
 ) -> Result<Option<Folder>, CliError> {
     use std::fs::{self, DirBuilder, Permissions};
     use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
@@ -119,7 +120,7 @@ fn sockets(
         let socket = folder.path.join(format!("{name}.sock"));
         let listener = tokio::net::UnixListener::bind(&socket).map_err(failure(&socket))?;
         fs::set_permissions(&socket, Permissions::from_mode(0o600)).map_err(failure(&socket))?;
-        tokio::spawn(serve(listener, router(served, *id, Reach::User), Arc::clone(places), None));
+        tokio::spawn(serve(listener, router(served, *id, Reach::User), Arc::clone(permits), None));
     }
     Ok(Some(folder))
 }
@@ -129,7 +130,7 @@ fn sockets(
     _served: &Arc<Served>,
     _hosts: &[(HostId, String)],
     _arguments: &ServeArguments,
-    _places: &Arc<Semaphore>,
+    _permits: &Arc<Semaphore>,
 ) -> Result<Option<Folder>, CliError> {
     Ok(None)
 }

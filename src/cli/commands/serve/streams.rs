@@ -1,4 +1,4 @@
-//! Answers that go on: events, logs, and connections that clients take over.
+//! Streaming responses: events, logs, and hijacked connections.
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,48 +15,48 @@ use tokio::io::{AsyncWriteExt, copy, sink};
 use tokio::time::{sleep, timeout};
 
 use super::Served;
-use super::connections::PATIENCE;
+use super::connections::READ_TIMEOUT;
 
-/// How often a stream looks for something new.
-const LOOK_EVERY: Duration = Duration::from_millis(100);
-/// Clients read the head of an answer before they take the connection over.
-const HEAD_FIRST: Duration = Duration::from_millis(50);
+/// How often a stream polls the session.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+/// Clients must read the headers before the output arrives on the hijacked connection.
+const UPGRADE_DELAY: Duration = Duration::from_millis(50);
 
 /// Events as they happen, one JSON object per line.
 pub(super) fn events(served: Arc<Served>, events: Events) -> Response {
-    let look = |session: &Session, events: &mut Events| session.more_events(events).map(String::into_bytes);
-    followed("application/json", served, events, look)
+    let poll = |session: &Session, events: &mut Events| session.more_events(events).map(String::into_bytes);
+    polling("application/json", served, events, poll)
 }
 
 /// The output of containers as it comes.
 pub(super) fn logs(served: Arc<Served>, logs: Logs) -> Response {
-    followed(logs.kind(), served, logs, |session, logs| session.more_logs(logs))
+    polling(logs.kind(), served, logs, |session, logs| session.more_logs(logs))
 }
 
 /// The exit code of a container, once it has ended.
 pub(super) fn exit(served: Arc<Served>, host: HostId, pending: Pending) -> Response {
-    let look = |session: &Session, waiting: &mut Option<(HostId, Pending)>| {
+    let poll = |session: &Session, waiting: &mut Option<(HostId, Pending)>| {
         let (host, pending) = waiting.as_ref()?;
         let Some(response) = session.finished(*host, pending) else { return Some(Vec::new()) };
         *waiting = None;
         Some(response.body.to_vec())
     };
-    followed("application/json", served, Some((host, pending)), look)
+    polling("application/json", served, Some((host, pending)), poll)
 }
 
-/// Sends what is new whenever there is something. `look` returns `None` at the end.
-fn followed<S: Send + 'static>(
+/// Streams what `poll` returns. `None` ends the stream.
+fn polling<S: Send + 'static>(
     kind: &'static str,
     served: Arc<Served>,
     state: S,
-    look: fn(&Session, &mut S) -> Option<Vec<u8>>,
+    poll: fn(&Session, &mut S) -> Option<Vec<u8>>,
 ) -> Response {
     let next = move |(served, mut state): (Arc<Served>, S)| async move {
         loop {
             let new;
             (new, state) = served
                 .ask(move |session| {
-                    let new = look(session, &mut state);
+                    let new = poll(session, &mut state);
                     (new, state)
                 })
                 .await?;
@@ -64,14 +64,14 @@ fn followed<S: Send + 'static>(
             if !new.is_empty() {
                 return Some((Ok::<_, Infallible>(new), (served, state)));
             }
-            sleep(LOOK_EVERY).await;
+            sleep(POLL_INTERVAL).await;
         }
     };
-    streamed(kind, Body::from_stream(stream::unfold((served, state), next)))
+    streaming_response(kind, Body::from_stream(stream::unfold((served, state), next)))
 }
 
-/// The same answer every second.
-pub(super) fn repeated(served: Arc<Served>, host: HostId, request: Request) -> Response {
+/// Repeats a request every second, as for `docker stats`.
+pub(super) fn repeat(served: Arc<Served>, host: HostId, request: Request) -> Response {
     let next = move |(served, request, is_first): (Arc<Served>, Request, bool)| async move {
         if !is_first {
             sleep(Duration::from_secs(1)).await;
@@ -81,30 +81,30 @@ pub(super) fn repeated(served: Arc<Served>, host: HostId, request: Request) -> R
         let Some(Reply::Repeated(response)) = reply else { return None };
         Some((Ok::<_, Infallible>(response.text_of_body().into_owned() + "\n"), (served, request, false)))
     };
-    streamed("application/json", Body::from_stream(stream::unfold((served, request, true), next)))
+    streaming_response("application/json", Body::from_stream(stream::unfold((served, request, true), next)))
 }
 
-/// A body in chunks, although all of it is there.
-pub(super) fn once(body: Bytes) -> Body {
+/// A complete body with chunked transfer encoding.
+pub(super) fn chunked(body: Bytes) -> Body {
     Body::from_stream(stream::iter([Ok::<_, Infallible>(body)]))
 }
 
-fn streamed(kind: &'static str, body: Body) -> Response {
+fn streaming_response(kind: &'static str, body: Body) -> Response {
     ([(header::CONTENT_TYPE, kind)], body).into_response()
 }
 
 /// Lets the client take over the connection, sends it the output of a command, and closes it.
-pub(super) fn upgraded(response: daemon::Response, upgrade: OnUpgrade) -> Response {
+pub(super) fn hijack(response: daemon::Response, upgrade: OnUpgrade) -> Response {
     let kind = response.kind;
     tokio::spawn(async move {
         if let Ok(connection) = upgrade.await {
             let mut connection = TokioIo::new(connection);
-            sleep(HEAD_FIRST).await;
+            sleep(UPGRADE_DELAY).await;
             // Errors only concern the client.
             let _ = connection.write_all(&response.body).await;
             let _ = connection.shutdown().await;
             // A connection that closes before all input is read loses its output.
-            let _ = timeout(PATIENCE, copy(&mut connection, &mut sink())).await;
+            let _ = timeout(READ_TIMEOUT, copy(&mut connection, &mut sink())).await;
         }
     });
     let headers = [(header::CONNECTION, "Upgrade"), (header::UPGRADE, "tcp"), (header::CONTENT_TYPE, kind)];

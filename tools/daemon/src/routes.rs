@@ -1,0 +1,206 @@
+//! The routes of the Engine API: one table for reads, one for writes.
+mod cache;
+mod containers;
+mod engine;
+mod events;
+mod logs;
+mod networks;
+mod objects;
+mod pending;
+mod swarm;
+
+use serde_json::json;
+use sim_core::EngineQuery;
+use sim_core::model::{FileKind, HostId};
+
+pub(crate) use self::cache::ReadCache;
+use self::engine::Engine;
+pub use self::events::Events;
+pub use self::logs::Logs;
+pub use self::pending::Pending;
+use crate::filters::Filters;
+use crate::http::{Request, Response};
+use crate::session::SessionState;
+use crate::stubs::{Stubs, fixed, images};
+
+type State = SessionState<Stubs>;
+
+/// The result of a request.
+pub enum Reply {
+    /// The response.
+    Done(Response),
+    /// The engine is working on it. [`Session::finished`](crate::Session::finished) has the response later.
+    Pending(Pending),
+    /// A stream of events, which [`Session::more_events`](crate::Session::more_events) continues.
+    Events(Events),
+    /// A stream of logs, which [`Session::more_logs`](crate::Session::more_logs) continues.
+    Logs(Box<Logs>),
+    /// The current item of a stream that repeats the request every second.
+    Repeated(Response),
+}
+
+/// Answers a request to the engine of a host.
+pub(crate) fn answer(state: &mut State, cache: &mut ReadCache, host: HostId, request: &Request) -> Reply {
+    let path = request.segments();
+    let reply = if matches!(request.method.as_str(), "GET" | "HEAD") {
+        match fixed::read(&path) {
+            Some(response) => Ok(Reply::Done(response)),
+            None => read(state, cache, host, request, &path),
+        }
+    } else {
+        let reply = write(state, host, request, &path);
+        state.checkpoint();
+        reply
+    };
+    reply.unwrap_or_else(Reply::Done)
+}
+
+fn read(
+    state: &State,
+    cache: &mut ReadCache,
+    host: HostId,
+    request: &Request,
+    path: &[&str],
+) -> Result<Reply, Response> {
+    if path == ["events"] {
+        return Events::open(state, host, request).map(Reply::Events);
+    }
+    let engine = Engine::of(state, host)?;
+    let response = match *path {
+        [kind @ ("services" | "tasks" | "containers"), name, "logs"] => {
+            return logs::open(engine, kind, name, request);
+        }
+        ["containers", name, "stats"] => return containers::stats(engine, name, request),
+        ["containers", "json"] => containers::list(engine, request)?,
+        ["containers", name, "json"] => containers::inspect(engine, name)?,
+        ["containers", name, "top"] => fixed::top(&engine.container(name)?),
+        ["exec", id, "json"] => engine.stubs.execs.get(id)?.inspect(),
+        ["images", "json"] => {
+            Response::json(200, &engine.images().list(&Filters::among(request, &images::FILTERS)?))
+        }
+        ["images", ref name @ .., "json"] => engine.images().inspect(&name.join("/"))?,
+        ["networks"] => networks::list(engine, request)?,
+        ["networks", name] => networks::inspect(engine, name, request)?,
+        ["swarm"] => swarm::inspect(engine)?,
+        ["swarm", "unlockkey"] => swarm::unlock_key(engine)?,
+        ["system", "df"] => disk_usage(engine),
+        // These responses do not contain the current time.
+        ["nodes" | "services" | "tasks", ..] => cache.answer(engine, query(request, path)?)?,
+        _ => engine.answer(&query(request, path)?)?,
+    };
+    Ok(Reply::Done(response))
+}
+
+/// The reads that the simulated engine answers without any stub.
+fn query(request: &Request, path: &[&str]) -> Result<EngineQuery, Response> {
+    let filters = || Filters::of(request).map(|filters| filters.0);
+    Ok(match *path {
+        ["info"] => EngineQuery::Info,
+        ["distribution", ref image @ .., "json"] => EngineQuery::Distribution(image.join("/")),
+        ["nodes"] => EngineQuery::Nodes(filters()?),
+        ["nodes", node] => EngineQuery::Node(node.to_owned()),
+        ["services"] => EngineQuery::Services { filters: filters()?, status: request.is_set("status") },
+        ["services", service] => {
+            EngineQuery::Service { service: service.to_owned(), defaults: request.is_set("insertDefaults") }
+        }
+        ["tasks"] => EngineQuery::Tasks(filters()?),
+        ["tasks", task] => EngineQuery::Task(task.to_owned()),
+        [kind @ ("secrets" | "configs")] => EngineQuery::Files(file_kind(kind), filters()?),
+        [kind @ ("secrets" | "configs"), file] => EngineQuery::File(file_kind(kind), file.to_owned()),
+        _ => return Err(Response::no_such_route()),
+    })
+}
+
+fn write(state: &mut State, host: HostId, request: &Request, path: &[&str]) -> Result<Reply, Response> {
+    // Stubs also fail while the engine is down. Commands wait or fail as the simulated client does.
+    if let ["containers" | "exec" | "images" | "networks", ..] = path {
+        Engine::of(state, host)?;
+    }
+    let call = Call { state, host, request };
+    match (request.method.as_str(), path) {
+        ("POST", ["services", "create"]) => objects::create(call, "service", "ID"),
+        ("POST", ["services", service, "update"]) => objects::update_service(call, service),
+        ("DELETE", ["services", service]) => objects::remove(call, "service rm", service, 200),
+        ("POST", [kind @ ("secrets" | "configs"), "create"]) => {
+            objects::create(call, file_kind(kind).name(), "ID")
+        }
+        ("POST", [kind @ ("secrets" | "configs"), file, "update"]) => {
+            objects::update_file(&call, file_kind(kind), file)
+        }
+        ("DELETE", ["secrets", secret]) => objects::remove(call, "secret rm", secret, 204),
+        ("DELETE", ["configs", config]) => objects::remove(call, "config rm", config, 204),
+        ("POST", ["nodes", node, "update"]) => objects::update_node(call, node),
+        ("DELETE", ["nodes", node]) => objects::remove(call, &with_force("node rm", request), node, 200),
+        ("POST", ["swarm", "init"]) => swarm::init(call),
+        ("POST", ["swarm", "join"]) => swarm::join(call),
+        ("POST", ["swarm", "leave"]) => swarm::leave(call),
+        ("POST", ["swarm", "unlock"]) => swarm::unlock(call),
+        ("POST", ["swarm", "update"]) => swarm::update(call),
+        ("POST", ["networks", "create"]) => networks::create(call),
+        ("POST", ["networks", "prune"]) => networks::prune(call),
+        ("POST", ["networks", network, "connect"]) => networks::connect(call, network),
+        ("POST", ["networks", network, "disconnect"]) => networks::disconnect(call, network),
+        ("DELETE", ["networks", network]) => networks::remove(call, network),
+        ("POST", ["containers", "create"]) => containers::create(call),
+        ("POST", ["containers", "prune"]) => containers::prune(call),
+        ("POST", ["containers", container, action]) => containers::act(call, container, action),
+        ("DELETE", ["containers", container]) => containers::remove(call, container),
+        ("POST", ["exec", id, "start"]) => containers::start_exec(call, id),
+        ("POST", ["images", "create"]) => pull_image(call),
+        ("DELETE", ["images", name @ ..]) => remove_image(call, &name.join("/")),
+        ("POST", _) => fixed::post(path).map(Reply::Done).ok_or_else(Response::no_such_route),
+        _ => Err(Response::no_such_route()),
+    }
+}
+
+/// A write request to the engine of a host.
+struct Call<'a> {
+    state: &'a mut State,
+    host: HostId,
+    request: &'a Request,
+}
+
+impl Call<'_> {
+    fn engine(&self) -> Result<Engine<'_>, Response> {
+        Engine::of(self.state, self.host)
+    }
+
+    fn stubs(&mut self) -> &mut Stubs {
+        self.state.extra_mut()
+    }
+
+    /// Refuses an update that is not based on the current version of its object.
+    fn check_version(&self, current: u64) -> Result<(), Response> {
+        match self.request.parameter("version").and_then(|version| version.parse().ok()) == Some(current) {
+            true => Ok(()),
+            false => Err(Response::error(500, "rpc error: code = Unknown desc = update out of sequence")),
+        }
+    }
+}
+
+fn pull_image(call: Call<'_>) -> Result<Reply, Response> {
+    let image = images::requested_pull(call.request, &call.engine()?.view.setup().images)?;
+    Ok(Reply::Done(call.state.extra_mut().images.pull(call.host, image)))
+}
+
+fn remove_image(call: Call<'_>, reference: &str) -> Result<Reply, Response> {
+    let (containers, force) = (call.engine()?.containers(), call.request.is_set("force"));
+    call.state.extra_mut().images.remove(call.host, reference, force, &containers).map(Reply::Done)
+}
+
+fn disk_usage(engine: Engine<'_>) -> Response {
+    let usage = json!({
+        "LayersSize": 0, "Images": engine.images().list(&Filters::default()),
+        "Containers": containers::summaries(&engine.containers(), engine.clock), "Volumes": [], "BuildCache": [],
+    });
+    Response::json(200, &usage)
+}
+
+/// A command with `--force` if the request has that parameter.
+fn with_force(command: &str, request: &Request) -> String {
+    if request.is_set("force") { format!("{command} --force") } else { command.to_owned() }
+}
+
+fn file_kind(segment: &str) -> FileKind {
+    if segment == "secrets" { FileKind::Secret } else { FileKind::Config }
+}

@@ -1,0 +1,100 @@
+//! The running engine of a host as clients see it: the simulated one together with the stubs.
+use scenarios::Cluster;
+use serde_json::Value;
+use sim_core::model::HostId;
+use sim_core::{EngineQuery, EngineView, NetworkSummary, View};
+
+use super::State;
+use crate::clock::Clock;
+use crate::container::Container;
+use crate::http::Response;
+use crate::stubs::Stubs;
+use crate::stubs::images::HostImages;
+use crate::stubs::shell::{Output, Shell};
+
+#[derive(Clone, Copy)]
+pub(super) struct Engine<'a> {
+    pub(super) host: HostId,
+    pub(super) cluster: &'a Cluster,
+    pub(super) view: View<'a>,
+    pub(super) simulated: EngineView<'a>,
+    pub(super) stubs: &'a Stubs,
+    pub(super) clock: Clock,
+}
+
+impl<'a> Engine<'a> {
+    /// Fails with status 503 while the engine is down.
+    pub(super) fn of(state: &'a State, host: HostId) -> Result<Self, Response> {
+        let cluster = state.cluster();
+        let (view, simulated) = (cluster.simulation().view(), cluster.simulation().engine(host)?);
+        Ok(Engine { host, cluster, view, simulated, stubs: state.extra(), clock: state.clock() })
+    }
+
+    /// The response of the simulated engine.
+    pub(super) fn answer(self, query: &EngineQuery) -> Result<Response, Response> {
+        Ok(Response::json_text(
+            200,
+            self.cluster.simulation().engine_answer(self.host, query, self.clock.epoch)?,
+        ))
+    }
+
+    /// The same as a document to which stubs add their part. Values are never read from it: `simulated` has them.
+    pub(super) fn document(self, query: &EngineQuery) -> Result<Value, Response> {
+        Ok(serde_json::from_slice(&self.answer(query)?.body).expect("the engine answers with JSON"))
+    }
+
+    /// All containers, the newest first.
+    pub(super) fn containers(self) -> Vec<Container> {
+        let of_tasks = self.simulated.containers().into_iter();
+        let of_tasks = of_tasks.map(|container| Container::of_task(container, self.host, self.view));
+        let mut containers: Vec<Container> = self
+            .stubs
+            .containers
+            .on(self.host)
+            .map(|standalone| standalone.snapshot(self.clock.now))
+            .collect();
+        containers.reverse();
+        containers.extend(of_tasks);
+        containers.sort_by_key(|container| std::cmp::Reverse(container.created_at));
+        containers
+    }
+
+    /// A container by its name, its id, or a prefix of its id. For a task, `web.1` is enough.
+    pub(super) fn container(self, reference: &str) -> Result<Container, Response> {
+        if let Some(standalone) = self.standalone(reference) {
+            return Ok(standalone);
+        }
+        Ok(Container::of_task(
+            self.simulated.container(reference.trim_start_matches('/'))?,
+            self.host,
+            self.view,
+        ))
+    }
+
+    pub(super) fn standalone(self, reference: &str) -> Option<Container> {
+        self.stubs.containers.find(self.host, reference).map(|standalone| standalone.snapshot(self.clock.now))
+    }
+
+    /// A network by its name, its id, or a prefix of its id.
+    pub(super) fn network(self, reference: &str) -> Result<NetworkSummary, Response> {
+        let local = &self.stubs.networks;
+        if let Some(network) = local.find(self.host, reference) {
+            return Ok(network.summary.clone());
+        }
+        self.simulated.network(reference).or_else(|refusal| {
+            local
+                .find_by_prefix(self.host, reference)
+                .map(|network| network.summary.clone())
+                .ok_or(refusal.into())
+        })
+    }
+
+    pub(super) fn images(self) -> HostImages {
+        self.stubs.images.on(self.host, &self.containers())
+    }
+
+    /// Runs a command in a container. `None` for a program that is not simulated.
+    pub(super) fn run(self, container: &Container, command: &[String]) -> Option<Output> {
+        Shell { container, host: self.host, view: self.view, standalone: &self.stubs.containers }.run(command)
+    }
+}

@@ -1,0 +1,198 @@
+//! The logs of services, tasks and containers, which clients can follow.
+use scenarios::cluster::{CommandFailure, SimTime};
+use sim_core::client::has_terminal;
+use sim_core::model::command::{ContainerCommand, LogMoment, LogOptions, LogPrefix, ServiceCommand};
+use sim_core::model::details::{LogRecord, LogStream};
+use sim_core::model::{DockerCommand, HostId, TaskId};
+
+use super::{Engine, Reply, State};
+use crate::http::{Request, Response, encode_output, stream_type};
+
+/// Logs that a client follows.
+#[derive(Clone, Debug)]
+pub struct Logs {
+    host: HostId,
+    source: Source,
+    format: Format,
+    /// The lines up to this time have been read.
+    read_until: SimTime,
+    /// The client wants no later lines.
+    until: Option<SimTime>,
+    /// The lines that existed when the request arrived, until they are sent.
+    backlog: Vec<u8>,
+    polled_at: Option<SimTime>,
+}
+
+#[derive(Clone, Debug)]
+enum Source {
+    /// The container with this id.
+    Container(String),
+    /// The service with this id: all its tasks, or one.
+    Service(String, Option<TaskId>),
+}
+
+/// Which streams a client wants, and how.
+#[derive(Clone, Copy, Debug)]
+struct Format {
+    stdout: bool,
+    timestamps: bool,
+    /// True if each line names its node, service and task.
+    details: bool,
+    has_terminal: bool,
+}
+
+/// Answers `GET /KIND/REFERENCE/logs`.
+pub(super) fn open(
+    engine: Engine<'_>,
+    kind: &str,
+    reference: &str,
+    request: &Request,
+) -> Result<Reply, Response> {
+    if let Some(standalone) =
+        engine.stubs.containers.find(engine.host, reference).filter(|_| kind == "containers")
+    {
+        return Ok(Reply::Done(standalone.logs()));
+    }
+    if !request.is_set("stdout") && !request.is_set("stderr") {
+        return Err(Response::error(400, "Bad parameters: you must choose at least one stream"));
+    }
+    let (source, has_terminal) = Source::find(engine, kind, reference)?;
+    let format = Format {
+        stdout: request.is_set("stdout"),
+        timestamps: request.is_set("timestamps"),
+        details: request.is_set("details") && matches!(source, Source::Service(..)),
+        has_terminal,
+    };
+    let time = |name| engine.clock.parse(request.parameter(name).filter(|time| *time != "0")?);
+    let (since, until) = (time("since").unwrap_or_default(), time("until"));
+    let tail = request.parameter("tail").and_then(|tail| tail.parse().ok());
+    let records = source.read(engine, since, until, tail)?;
+    let backlog = format.encode(&records, engine);
+    if !request.is_set("follow") {
+        return Ok(Reply::Done(Response::stream(backlog, has_terminal)));
+    }
+    let read_until = latest(&records, engine.clock.now);
+    Ok(Reply::Logs(Box::new(Logs {
+        host: engine.host,
+        source,
+        format,
+        read_until,
+        until,
+        backlog,
+        polled_at: None,
+    })))
+}
+
+impl Logs {
+    /// The `Content-Type` of the response.
+    #[must_use]
+    pub fn kind(&self) -> &'static str {
+        stream_type(self.format.has_terminal)
+    }
+
+    pub(crate) fn poll(&mut self, state: &State) -> Option<Vec<u8>> {
+        let now = state.cluster().now();
+        if !self.backlog.is_empty() || self.polled_at == Some(now) {
+            return Some(std::mem::take(&mut self.backlog));
+        }
+        // The session may have gone back in time.
+        if self.polled_at.replace(now).is_some_and(|before| before > now) {
+            self.read_until = now;
+        }
+        let engine = Engine::of(state, self.host).ok()?;
+        let mut records = self.source.read(engine, self.read_until, self.until, None).ok()?;
+        records.retain(|record| record.time > self.read_until);
+        self.read_until = latest(&records, self.read_until.max(now));
+        let has_stopped = match &self.source {
+            Source::Container(id) => engine.container(id).is_ok_and(|container| !container.is_running()),
+            Source::Service(..) => false,
+        };
+        let has_ended = has_stopped || self.until.is_some_and(|until| until < now);
+        (!has_ended || !records.is_empty()).then(|| self.format.encode(&records, engine))
+    }
+}
+
+impl Source {
+    /// The source that a request names, and whether it has a terminal.
+    fn find(engine: Engine<'_>, kind: &str, reference: &str) -> Result<(Self, bool), Response> {
+        let seed = engine.view.seed();
+        Ok(match kind {
+            "services" => {
+                let service = engine.simulated.service(reference)?;
+                (Source::Service(service.id.text(seed), None), has_terminal(&service.spec.task.container))
+            }
+            "tasks" => {
+                let task = engine.simulated.task(reference)?;
+                let orphaned = || Response::error(404, &format!("task {reference} has no service"));
+                let service = task.service.ok_or_else(orphaned)?;
+                (Source::Service(service.text(seed), Some(task.id)), has_terminal(&task.spec.container))
+            }
+            _ => {
+                let container = engine.container(reference)?;
+                (Source::Container(container.id), container.has_terminal)
+            }
+        })
+    }
+
+    /// The lines from `since` to `until`, and of those the last `tail` of each container.
+    fn read(
+        &self,
+        engine: Engine<'_>,
+        since: SimTime,
+        until: Option<SimTime>,
+        tail: Option<usize>,
+    ) -> Result<Vec<LogRecord>, Response> {
+        let (since, until) = (Some(LogMoment::At(since)), until.map(LogMoment::At));
+        let options = LogOptions { since, until, tail, ..LogOptions::default() };
+        let command = match self.clone() {
+            Source::Container(container) => {
+                DockerCommand::Container(ContainerCommand::Logs { container, options })
+            }
+            Source::Service(service, _) => {
+                let prefix = LogPrefix { raw: true, ..LogPrefix::default() };
+                DockerCommand::Service(ServiceCommand::Logs { service, options, prefix })
+            }
+        };
+        // The command runs on a fork, so that reading leaves no trace.
+        let mut cluster = engine.cluster.fork();
+        if cluster.run_command(Some(engine.host), "logs", command) == Err(CommandFailure::NoAnswer) {
+            return Err(Response::error(500, "context deadline exceeded"));
+        }
+        let details = cluster.last_command_details();
+        if let Some(error) = details.errors.first() {
+            return Err(error.into());
+        }
+        let is_wanted =
+            |record: &&LogRecord| !matches!(self, Source::Service(_, Some(task)) if *task != record.task);
+        Ok(details.logs.iter().filter(is_wanted).cloned().collect())
+    }
+}
+
+impl Format {
+    fn encode(self, records: &[LogRecord], engine: Engine<'_>) -> Vec<u8> {
+        let seed = engine.view.seed();
+        let line = |record: &LogRecord| {
+            let mut line = String::new();
+            if self.timestamps {
+                line += &format!("{} ", engine.clock.rfc3339(record.time));
+            }
+            if let (true, Some(node), Some(service)) = (self.details, record.node, record.service) {
+                let (node, service, task) = (node.text(seed), service.text(seed), record.task.text(seed));
+                line += &format!(
+                    "com.docker.swarm.node.id={node},com.docker.swarm.service.id={service},com.docker.swarm.task.id={task} "
+                );
+            }
+            encode_output(format!("{line}{}\n", record.text).as_bytes(), self.has_terminal)
+        };
+        records
+            .iter()
+            .filter(|record| self.stdout && record.stream == LogStream::Stdout)
+            .flat_map(line)
+            .collect()
+    }
+}
+
+/// The time of the latest line, but at least `floor`. The fork that has read them is slightly ahead of the session.
+fn latest(records: &[LogRecord], floor: SimTime) -> SimTime {
+    records.iter().map(|record| record.time).fold(floor, SimTime::max)
+}

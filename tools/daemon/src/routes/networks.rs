@@ -1,0 +1,105 @@
+//! Networks: those of the swarm are simulated, local ones are stubs.
+use docker_api::{NetworkConnectRequest, NetworkSpec};
+use docker_commands::shell::quote;
+use serde_json::{Value, json};
+use sim_core::EngineQuery;
+
+use super::pending::{Success, pruned};
+use super::{Call, Engine, Reply, objects};
+use crate::filters::Filters;
+use crate::http::{Request, Response, merge_patch};
+
+pub(super) fn list(engine: Engine<'_>, request: &Request) -> Result<Response, Response> {
+    let filters = Filters::of(request)?;
+    let mut networks = engine.document(&EngineQuery::Networks(filters.0.clone()))?;
+    if let Value::Array(networks) = &mut networks {
+        networks.extend(
+            engine.stubs.networks.matching(engine.host, &filters).map(|local| local.json(engine.clock)),
+        );
+    }
+    Ok(Response::json(200, &networks))
+}
+
+pub(super) fn inspect(engine: Engine<'_>, reference: &str, request: &Request) -> Result<Response, Response> {
+    let network = engine.network(reference)?;
+    let scope = if network.is_swarm { "swarm" } else { "local" };
+    if request.parameter("scope").is_some_and(|wanted| wanted != scope) {
+        return Err(Response::error(404, &format!("network {reference} not found")));
+    }
+    let mut document = match engine.stubs.networks.find(engine.host, &network.id) {
+        Some(local) => local.json(engine.clock),
+        None => engine.document(&EngineQuery::Network(network.id.clone()))?,
+    };
+    let standalone = engine.stubs.containers.attached_json(engine.host, &network.id);
+    if !standalone.is_empty() {
+        merge_patch(&mut document, json!({ "Containers": standalone }));
+    }
+    Ok(Response::json(200, &document))
+}
+
+pub(super) fn create(call: Call<'_>) -> Result<Reply, Response> {
+    let spec: NetworkSpec = call.request.json()?;
+    if spec.driver == "overlay" || spec.scope == "swarm" {
+        return objects::create(call, "network", "Id");
+    }
+    let (known, now) = (call.engine()?.simulated.networks(&[])?, call.state.cluster().now());
+    call.state.extra_mut().networks.create(call.host, spec, &known, now).map(Reply::Done)
+}
+
+pub(super) fn remove(mut call: Call<'_>, reference: &str) -> Result<Reply, Response> {
+    // The command reports a network that the engine does not know.
+    if let Ok(network) = call.engine()?.network(reference) {
+        call.state.extra().containers.check_unused(call.host, &network)?;
+        if call.stubs().networks.remove(&network.id) {
+            return Ok(Reply::Done(Response::empty(204)));
+        }
+    }
+    objects::remove(call, "network rm", reference, 204)
+}
+
+/// Removes the networks that nothing uses. Like a real engine, it tries to remove all networks of the swarm.
+pub(super) fn prune(mut call: Call<'_>) -> Result<Reply, Response> {
+    let filters = Filters::of_prune(call.request)?;
+    let engine = call.engine()?;
+    let local = engine.stubs.networks.matching(engine.host, &filters).map(|local| local.summary.clone());
+    let of_swarm = engine.simulated.networks(&filters.0)?.into_iter();
+    let mut unused: Vec<_> =
+        of_swarm.filter(|network| network.is_swarm && !network.ingress).chain(local).collect();
+    unused.retain(|network| engine.stubs.containers.check_unused(engine.host, network).is_ok());
+    let (mut removed, mut arguments) = (Vec::new(), String::new());
+    for network in unused {
+        if call.stubs().networks.remove(&network.id) {
+            removed.push(network.name);
+        } else {
+            arguments += &format!(" {}", quote(&network.name));
+        }
+    }
+    if arguments.is_empty() {
+        return Ok(Reply::Done(pruned(removed)));
+    }
+    call.send(&format!("network rm{arguments}"), None, Success::Pruned(removed))
+}
+
+pub(super) fn connect(mut call: Call<'_>, reference: &str) -> Result<Reply, Response> {
+    let request: NetworkConnectRequest = call.request.json()?;
+    let engine = call.engine()?;
+    let (id, network) = (standalone_id(engine, &request.container)?, engine.network(reference)?);
+    let endpoint = engine.stubs.containers.allocate(engine.host, &id, &network, request.endpoint_config)?;
+    Ok(Reply::Done(call.stubs().containers.get_mut(&id).connect(endpoint)))
+}
+
+pub(super) fn disconnect(mut call: Call<'_>, reference: &str) -> Result<Reply, Response> {
+    let request: NetworkConnectRequest = call.request.json()?;
+    let engine = call.engine()?;
+    let (id, network) = (standalone_id(engine, &request.container)?, engine.network(reference)?);
+    Ok(Reply::Done(call.stubs().containers.get_mut(&id).disconnect(&network)))
+}
+
+/// The id of a container whose networks can change.
+fn standalone_id(engine: Engine<'_>, reference: &str) -> Result<String, Response> {
+    let container = engine.container(reference)?;
+    match container.task {
+        None => Ok(container.id),
+        Some(_) => Err(Response::error(501, "containers of tasks stay on the networks of their service")),
+    }
+}

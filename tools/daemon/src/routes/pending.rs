@@ -1,0 +1,109 @@
+//! Sends the command that a write request stands for, and turns its result into the response.
+use scenarios::cluster::SimDuration;
+use serde_json::json;
+use sim_core::model::HostId;
+use sim_core::model::details::CommandDetails;
+
+use super::{Call, Engine, Reply, State};
+use crate::http::Response;
+use crate::session::{SentCommand, SessionError};
+
+/// An answer that comes within this virtual time is given at once. Clients then see a cluster that is a little ahead.
+const AT_ONCE: SimDuration = SimDuration::from_millis(250);
+
+/// A request whose response is not ready yet.
+#[derive(Clone, Debug)]
+pub struct Pending(Awaited);
+
+#[derive(Clone, Debug)]
+enum Awaited {
+    Answer(SentCommand, Success),
+    /// The exit of the standalone container with this id.
+    Exit(String),
+}
+
+/// The response to a command that succeeds.
+#[derive(Clone, Debug)]
+pub(super) enum Success {
+    /// 201, with the id of the new object under this key.
+    Created(&'static str),
+    /// This status without a body.
+    Empty(u16),
+    /// 200 without warnings.
+    Updated,
+    /// 200 with the id of the engine's node.
+    NodeId,
+    /// 200 with the names of removed networks: these local ones, and those that the command has removed.
+    Pruned(Vec<String>),
+}
+
+impl Call<'_> {
+    /// Sends a command line with its standard input.
+    pub(super) fn send(
+        &mut self,
+        line: &str,
+        input: Option<&str>,
+        success: Success,
+    ) -> Result<Reply, Response> {
+        let command = self.state.send(self.host, line, input, AT_ONCE);
+        let command = command.map_err(|SessionError(problem)| Response::error(400, &problem))?;
+        let pending = Pending(Awaited::Answer(command, success));
+        Ok(pending.result(self.state, self.host)?.map_or(Reply::Pending(pending), Reply::Done))
+    }
+}
+
+impl Pending {
+    pub(super) fn exit(container_id: String) -> Self {
+        Pending(Awaited::Exit(container_id))
+    }
+
+    pub(crate) fn poll(&self, state: &State, host: HostId) -> Option<Response> {
+        self.result(state, host).unwrap_or_else(Some)
+    }
+
+    fn result(&self, state: &State, host: HostId) -> Result<Option<Response>, Response> {
+        match &self.0 {
+            Awaited::Exit(container) => Ok(state.extra().containers.exit_code(container).map(exit_status)),
+            Awaited::Answer(command, success) => {
+                let output =
+                    state.output(command).map_err(|SessionError(problem)| Response::error(500, &problem))?;
+                output
+                    .map(|_| success.response(state.cluster().command_details(command.id), state, host))
+                    .transpose()
+            }
+        }
+    }
+}
+
+impl Success {
+    fn response(&self, details: &CommandDetails, state: &State, host: HostId) -> Result<Response, Response> {
+        Ok(match (self, details.errors.first()) {
+            // Networks in use stay, and the request succeeds.
+            (Success::Pruned(local), _) => pruned(
+                local.iter().chain(details.changes.iter().map(|change| &change.name)).cloned().collect(),
+            ),
+            (_, Some(error)) => return Err(error.into()),
+            (Success::Created(key), None) => {
+                let id = details.changes.iter().find_map(|change| change.id.as_ref());
+                Response::json(201, &json!({ *key: id, "Warnings": null }))
+            }
+            (Success::Empty(status), None) => Response::empty(*status),
+            (Success::Updated, None) => Response::json(200, &json!({ "Warnings": null })),
+            (Success::NodeId, None) => {
+                let engine = Engine::of(state, host)?;
+                let node = engine.simulated.membership().node;
+                Response::json(200, &json!(node.map(|node| node.text(engine.view.seed()))))
+            }
+        })
+    }
+}
+
+/// The response to `docker wait`.
+pub(super) fn exit_status(code: i32) -> Response {
+    Response::json(200, &json!({ "StatusCode": code }))
+}
+
+/// The response to `docker network prune`.
+pub(super) fn pruned(networks: Vec<String>) -> Response {
+    Response::json(200, &json!({ "NetworksDeleted": Some(networks).filter(|names| !names.is_empty()) }))
+}

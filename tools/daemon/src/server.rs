@@ -1,0 +1,118 @@
+//! The public face of the crate, which passes calls on to `routes`, `control` and `session`.
+use scenarios::ScenarioErrors;
+use scenarios::cluster::{Cluster, SimDuration, SimTime};
+use sim_core::model::HostId;
+use stacks::Client;
+
+use crate::control;
+use crate::http::{Request, Response};
+use crate::routes::{self, Events, Logs, Pending, ReadCache, Reply};
+use crate::session::{SessionError, SessionState};
+use crate::stubs::Stubs;
+
+/// A cluster that clients talk to.
+pub struct Session {
+    state: SessionState<Stubs>,
+    cache: ReadCache,
+}
+
+impl Session {
+    /// Starts the cluster of a scenario. Its timeline lies ahead, and its expectations are not checked. `label` names the
+    /// scenario in errors, and `epoch` is the current real time, since the beginning of 2026.
+    ///
+    /// # Errors
+    /// If the text is not a scenario.
+    pub fn new(text: &str, label: &str, epoch: SimDuration) -> Result<Self, ScenarioErrors> {
+        Session::with_files(text, label, epoch, &Client::without_files())
+    }
+
+    /// The same for a scenario whose timeline refers to files, such as stack files. `client` is used only here: requests
+    /// never read files.
+    ///
+    /// # Errors
+    /// If the text is not a scenario.
+    pub fn with_files(
+        text: &str,
+        label: &str,
+        epoch: SimDuration,
+        client: &Client<'_>,
+    ) -> Result<Self, ScenarioErrors> {
+        Ok(Session { state: SessionState::new(text, label, epoch, client)?, cache: ReadCache::default() })
+    }
+
+    /// The cluster.
+    #[must_use]
+    pub fn cluster(&self) -> &Cluster {
+        self.state.cluster()
+    }
+
+    /// Sets the current real time, since the beginning of 2026. Clients compare times with their own clock.
+    pub fn set_real_time(&mut self, now: SimDuration) {
+        self.state.set_real_time(now);
+    }
+
+    /// The names of all hosts, managers first.
+    pub fn hosts(&self) -> impl Iterator<Item = (HostId, &str)> {
+        self.cluster().objects().names().hosts()
+    }
+
+    /// The header `Swarm` of a host's response to a ping, such as `active/manager` or `inactive`.
+    #[must_use]
+    pub fn swarm_state(&self, host: HostId) -> String {
+        let Ok(engine) = self.cluster().simulation().engine(host) else { return "inactive".to_owned() };
+        let membership = engine.membership();
+        membership.role.map_or(membership.state.to_owned(), |role| format!("{}/{role}", membership.state))
+    }
+
+    /// Runs the cluster up to a time, unless it has passed.
+    pub fn advance_to(&mut self, time: SimTime) {
+        self.state.advance_to(time);
+    }
+
+    /// Answers a request to the engine of a host.
+    pub fn answer(&mut self, host: HostId, request: &Request) -> Reply {
+        routes::answer(&mut self.state, &mut self.cache, host, request)
+    }
+
+    /// The response to a pending request, if it is ready.
+    #[must_use]
+    pub fn finished(&self, host: HostId, pending: &Pending) -> Option<Response> {
+        pending.poll(&self.state, host)
+    }
+
+    /// The events since the last call, one JSON object per line. `None` at the end of the stream.
+    #[must_use]
+    pub fn more_events(&self, events: &mut Events) -> Option<String> {
+        events.poll(&self.state)
+    }
+
+    /// The log lines since the last call. `None` at the end of the stream.
+    #[must_use]
+    pub fn more_logs(&self, logs: &mut Logs) -> Option<Vec<u8>> {
+        logs.poll(&self.state)
+    }
+
+    /// Runs a `ctl` command and returns its output. [`CONTROL_HELP`](crate::CONTROL_HELP) lists the commands; `pause` and
+    /// `speed` are left to the caller, who owns the clock.
+    ///
+    /// # Errors
+    /// If the command is unknown or fails.
+    pub fn control(&mut self, line: &str) -> Result<String, SessionError> {
+        control::run(&mut self.state, line)
+    }
+
+    /// The run so far as JSON for the page.
+    #[must_use]
+    pub fn page(&self) -> String {
+        self.state.page()
+    }
+
+    /// The text of a scenario that repeats the session so far. It ends now, or at the end of the original scenario if that
+    /// still has entries or expectations to come.
+    ///
+    /// # Errors
+    /// Never: the text has been parsed before.
+    pub fn scenario(&self) -> Result<String, ScenarioErrors> {
+        self.state.scenario()
+    }
+}

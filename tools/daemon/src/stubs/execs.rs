@@ -1,0 +1,80 @@
+//! The exec instances of `docker exec`.
+use docker_api::ExecCreateRequest;
+use serde_json::json;
+
+use super::hex_id;
+use super::shell::{Output, PROGRAMS};
+use crate::container::Container;
+use crate::http::Response;
+
+/// A shell's exit code for an unknown program.
+const NOT_FOUND: i32 = 127;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Execs(Vec<Exec>);
+
+#[derive(Clone, Debug)]
+pub(crate) struct Exec {
+    id: String,
+    pub(crate) container_id: String,
+    pub(crate) command: Vec<String>,
+    has_terminal: bool,
+    exit_code: Option<i32>,
+}
+
+impl Execs {
+    pub(crate) fn create(&mut self, container: &Container, request: ExecCreateRequest) -> Response {
+        if !container.is_running() {
+            return Response::error(409, &format!("container {} is not running", container.id));
+        }
+        let id = hex_id(&format!("exec:{}", self.0.len()));
+        let response = Response::json(201, &json!({ "Id": id }));
+        let container_id = container.id.clone();
+        self.0.push(Exec {
+            id,
+            container_id,
+            command: request.cmd.0,
+            has_terminal: request.tty,
+            exit_code: None,
+        });
+        response
+    }
+
+    pub(crate) fn get(&self, id: &str) -> Result<&Exec, Response> {
+        Ok(&self.0[self.index(id)?])
+    }
+
+    /// Records the result of the command, which is `None` for an unknown program, and responds with its output.
+    pub(crate) fn finish(&mut self, id: &str, output: Option<Output>) -> Result<Response, Response> {
+        let index = self.index(id)?;
+        let exec = &mut self.0[index];
+        let output = output.unwrap_or_else(|| {
+            let program = exec.command.first().map_or("", String::as_str);
+            Output::new(
+                format!("{program:?} does not run in simulated containers. They know {PROGRAMS}\n"),
+                NOT_FOUND,
+            )
+        });
+        exec.exit_code = Some(output.exit_code);
+        Ok(Response::output(&output.bytes, exec.has_terminal))
+    }
+
+    fn index(&self, id: &str) -> Result<usize, Response> {
+        let index = self.0.iter().position(|exec| exec.id == id);
+        index.ok_or_else(|| Response::error(404, &format!("No such exec instance: {id}")))
+    }
+}
+
+impl Exec {
+    pub(crate) fn inspect(&self) -> Response {
+        let process = json!({
+            "entrypoint": self.command.first(), "arguments": self.command.get(1..), "tty": self.has_terminal,
+            "privileged": false,
+        });
+        let details = json!({
+            "ID": self.id, "ContainerID": self.container_id, "Running": false, "ExitCode": self.exit_code, "Pid": 0,
+            "ProcessConfig": process, "OpenStdin": false, "OpenStdout": true, "OpenStderr": true, "CanRemove": false,
+        });
+        Response::json(200, &details)
+    }
+}
