@@ -1,13 +1,13 @@
 //! `swarm-sim open`: serves the page from this machine and runs what is changed there.
 //!
-//! The address belongs to the page alone: requests that name another host, or come from another site, are refused, so that
-//! no web page can use it. It only runs scenarios; their commands see the files beside the scenario, as `run` does.
+//! Cross-origin requests and DNS rebinding are rejected, so that no other web page can use the address. It only runs
+//! scenarios; their commands see the files beside the scenario, as `run` does.
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
 use axum::Router;
 use axum::extract::{DefaultBodyLimit, Request, State};
-use axum::http::{HeaderMap, StatusCode, header};
+use axum::http::{StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
@@ -23,7 +23,7 @@ use crate::{ExitStatus, output};
 
 /// What the page shows if no file is given.
 const FIRST: &str = "worker-failure";
-/// The page needs nothing but itself and the address that it comes from.
+/// The Content Security Policy: the page loads nothing, and connects only to its own origin.
 const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:; \
                       connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
@@ -31,8 +31,6 @@ const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline'; style-src 
 struct Served {
     page: String,
     source: ScenarioSource,
-    /// The names under which the page may be asked for.
-    hosts: [String; 2],
 }
 
 pub(crate) fn run(arguments: &OpenArguments) -> Result<ExitStatus, CliError> {
@@ -63,8 +61,7 @@ pub(crate) fn run(arguments: &OpenArguments) -> Result<ExitStatus, CliError> {
             // Without a browser, the address above is enough.
             let _ = open::that_detached(&address);
         }
-        let hosts = [format!("127.0.0.1:{port}"), format!("localhost:{port}")];
-        let served = Arc::new(Served { page, source, hosts });
+        let served = Arc::new(Served { page, source });
         axum::serve(listener, router(served)).await.map_err(network)
     })?;
     Ok(ExitStatus::Passed)
@@ -90,11 +87,11 @@ fn router(served: Arc<Served>) -> Router {
         .route("/ask", post(ask))
         // Texts are escaped in JSON.
         .layer(DefaultBodyLimit::max(2 * BYTES_MAX))
-        .layer(middleware::from_fn_with_state(Arc::clone(&served), only_the_page))
+        .layer(middleware::from_fn(check_origin))
         .with_state(served)
 }
 
-/// Answers a question of the page. The simulation has a thread of its own.
+/// Answers a request of the page. The simulation has a thread of its own.
 async fn ask(State(served): State<Arc<Served>>, question: String) -> Response {
     let run = move || {
         let answer = || answer(&question, &served.source.client());
@@ -110,45 +107,11 @@ async fn ask(State(served): State<Arc<Served>>, question: String) -> Response {
 }
 
 /// Refuses requests that do not come from the page.
-async fn only_the_page(State(served): State<Arc<Served>>, request: Request, next: Next) -> Response {
-    if is_from_page(request.headers(), &served.hosts) {
+async fn check_origin(request: Request, next: Next) -> Response {
+    use super::serve::origin::{Reach, refusal};
+
+    if refusal(request.headers(), Reach::Machine).is_none() {
         return next.run(request).await;
     }
     (StatusCode::FORBIDDEN, "this address answers only the page of swarm-sim\n").into_response()
-}
-
-fn is_from_page(headers: &HeaderMap, hosts: &[String]) -> bool {
-    let value = |name| headers.get(name).map(|value| value.to_str().unwrap_or_default());
-    let is_own = |host: &str| hosts.iter().any(|own| own == host);
-    value(header::HOST).is_some_and(is_own)
-        && value(header::ORIGIN).is_none_or(|origin| origin.strip_prefix("http://").is_some_and(is_own))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn other_sites_are_refused() {
-        let hosts = ["127.0.0.1:7000".to_owned(), "localhost:7000".to_owned()];
-        let accepts = |host: &str, origin: Option<&str>| {
-            let mut headers = HeaderMap::new();
-            headers.insert(header::HOST, host.parse().expect("a header"));
-            if let Some(origin) = origin {
-                headers.insert(header::ORIGIN, origin.parse().expect("a header"));
-            }
-            is_from_page(&headers, &hosts)
-        };
-        assert!(accepts("127.0.0.1:7000", None));
-        assert!(accepts("localhost:7000", Some("http://localhost:7000")));
-        for (host, origin) in [
-            ("example.com:7000", None),
-            ("127.0.0.1:7000", Some("http://example.com")),
-            ("127.0.0.1:7000", Some("null")),
-            ("127.0.0.1:7000", Some("http://127.0.0.1:8000")),
-        ] {
-            assert!(!accepts(host, origin), "{host} {origin:?}");
-        }
-        assert!(!is_from_page(&HeaderMap::new(), &hosts));
-    }
 }
