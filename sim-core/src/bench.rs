@@ -16,6 +16,7 @@ use crate::manager::loops::LeaderLoops;
 use crate::manager::orchestrator::update::UpdateWaits;
 use crate::manager::scheduler::Scheduler;
 use crate::model::{ExplainRequest, Explanation, FactId, ServiceId, TaskId};
+use crate::policy::{PolicyExplanation, SharedPolicy};
 use crate::protocol::{Effects, Event, LogId, Timer};
 
 pub use self::waiting::WaitingScheduler;
@@ -101,6 +102,15 @@ impl Bench {
         }
     }
 
+    /// Lets the scheduler use a placement policy instead of the strategy of the settings.
+    ///
+    /// # Panics
+    /// If the loops are running.
+    pub fn set_policy(&mut self, policy: impl Into<SharedPolicy>) {
+        assert!(!self.started, "set the policy before the loops start");
+        self.effects.policy = Some(policy.into());
+    }
+
     /// The committed state.
     #[must_use]
     pub fn store(&self) -> &Store {
@@ -123,17 +133,29 @@ impl Bench {
         self.effects.explanations.request(request);
     }
 
-    /// All explanations so far.
+    /// All explanations so far, unless a placement policy decides.
     #[must_use]
     pub fn explanations(&self) -> &[Explanation] {
         self.effects.explanations.given()
     }
 
+    /// All explanations so far, if a placement policy decides.
+    #[must_use]
+    pub fn policy_explanations(&self) -> &[PolicyExplanation] {
+        self.effects.explanations.given_of_policy()
+    }
+
     /// Where the scheduler would place a task now if no other task were waiting. None without a scheduler or
-    /// such a task.
+    /// such a task, or if a placement policy decides.
     #[must_use]
     pub fn explain_now(&self, task: TaskId) -> Option<Explanation> {
         self.scheduler()?.explain_now(self.store.task(task)?, self.now(), &self.store)
+    }
+
+    /// The same if a placement policy decides; None without one.
+    #[must_use]
+    pub fn explain_policy_now(&self, task: TaskId) -> Option<PolicyExplanation> {
+        self.scheduler()?.explain_policy_now(self.store.task(task)?, self.now(), &self.store)
     }
 
     /// Number of transactions committed so far.

@@ -23,6 +23,7 @@ pub mod metrics;
 pub mod model;
 mod net;
 mod node;
+pub mod policy;
 #[doc(hidden)]
 pub mod progress;
 mod protocol;

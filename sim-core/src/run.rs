@@ -1,4 +1,6 @@
 //! The main loop, which connects the event queue, the cluster and the observers.
+mod stepping;
+
 use std::sync::Arc;
 
 use crate::cluster::{EngineQuery, EngineRefusal, EngineView, SimulatedCluster, View};
@@ -8,6 +10,7 @@ pub use crate::invariants::Violation;
 use crate::kernel::{Digest, SimDuration, SimTime, StateDigest};
 use crate::model::setup::{Setup, Stimulus, TimelineEntry, Traffic};
 use crate::model::{ExplainRequest, Explanation, FactRecord, HostId, TrafficId};
+use crate::policy::{PolicyExplanation, SharedPolicy};
 use crate::protocol::{Effects, Event};
 
 /// Observes a run between events. A run has the same hash with and without observers.
@@ -45,7 +48,14 @@ impl Simulation {
     /// The cluster at time zero, with the timeline of the set-up in the queue.
     #[must_use]
     pub fn new(setup: Arc<Setup>, seed: u64) -> Self {
+        Self::with_policy(setup, seed, None)
+    }
+
+    /// The same with a placement policy, which the scheduler of every leader uses instead of the set-up's strategy.
+    #[must_use]
+    pub fn with_policy(setup: Arc<Setup>, seed: u64, policy: Option<SharedPolicy>) -> Self {
         let mut effects = Effects::new();
+        effects.policy = policy;
         let mut cluster = SimulatedCluster::new(Arc::clone(&setup), seed, &mut effects);
         for (place, entry) in setup.timeline.iter().enumerate() {
             let place = u32::try_from(place).expect("a timeline has fewer than four billion entries");
@@ -84,10 +94,21 @@ impl Simulation {
         self.effects.explanations.request(request);
     }
 
-    /// All explanations so far.
+    /// Explains all decisions of the scheduler from now on, which takes memory for each pair of task and node.
+    pub fn explain_all(&mut self) {
+        self.effects.explanations.request_all();
+    }
+
+    /// All explanations so far, unless a placement policy decides.
     #[must_use]
     pub fn explanations(&self) -> &[Explanation] {
         self.effects.explanations.given()
+    }
+
+    /// All explanations so far, if a placement policy decides.
+    #[must_use]
+    pub fn policy_explanations(&self) -> &[PolicyExplanation] {
+        self.effects.explanations.given_of_policy()
     }
 
     /// The current virtual time.
@@ -190,8 +211,7 @@ impl Simulation {
     /// Handles the next instant at which anything happens, and moves the clock just behind it. If nothing happens before
     /// `end`, the clock moves there.
     pub fn next_instant(&mut self, end: SimTime, observer: &mut impl Observer) {
-        let next = self.effects.queue.peek_time().unwrap_or(end).max(self.now());
-        let after = (next + SimDuration::from_nanos(1)).min(end);
+        let after = self.after_next_instant(end);
         self.run_before(after, observer);
     }
 
@@ -212,7 +232,7 @@ impl Simulation {
         true
     }
 
-    /// Lets something come from outside now. Returns its place in the timeline.
+    /// Applies a stimulus now. Returns its index in the timeline.
     pub fn stimulate(&mut self, stimulus: Stimulus, observer: &mut impl Observer) -> usize {
         let place = self.cluster.add_entry(TimelineEntry { at: self.now(), stimulus }) as usize;
         self.events += 1;
@@ -222,10 +242,10 @@ impl Simulation {
         place
     }
 
-    /// Lets something come from outside later. Returns its place in the timeline.
+    /// Schedules a stimulus. Returns its index in the timeline.
     ///
     /// # Panics
-    /// If the time is over.
+    /// If its time is in the past.
     pub fn schedule(&mut self, entry: TimelineEntry) -> usize {
         let at = entry.at;
         let place = self.cluster.add_entry(entry);

@@ -9,6 +9,7 @@ const LAYERS: &[&[&str]] = &[
     &["kernel"],
     &["model"],
     &["store", "raft", "gossip"],
+    &["policy"],
     &["protocol"],
     &["net"],
     &["manager", "worker", "mesh", "client"],

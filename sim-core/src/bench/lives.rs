@@ -35,6 +35,7 @@ use crate::kernel::SimDuration;
 use crate::model::{
     Availability, Service, ServiceId, ServiceMode, Slot, Task, TaskState, UpdateOrder, UpdateState,
 };
+use crate::policy::SharedPolicy;
 
 /// Interval at which the task reaper runs (spec orchestration 13.2).
 pub const REAPER_INTERVAL: SimDuration = SimDuration::from_millis(250);
@@ -174,7 +175,21 @@ fn needs_update(life: &Life<'_>, service: &Service, task: &Task) -> bool {
 /// # Errors
 /// The first service that does not.
 pub fn services_recover(plan: &LifePlan) -> Result<(), TestCaseError> {
-    let mut life = Life::new(plan);
+    recovers(Life::new(plan))
+}
+
+/// The same with a placement policy, which fails this check if it leaves a task without a node in a healthy cluster.
+///
+/// # Errors
+/// The first service that does not recover.
+pub fn services_recover_with_policy(
+    plan: &LifePlan,
+    policy: impl Into<SharedPolicy>,
+) -> Result<(), TestCaseError> {
+    recovers(Life::with_policy(plan, policy))
+}
+
+fn recovers(mut life: Life<'_>) -> Result<(), TestCaseError> {
     life.play(|_| Ok(()))?;
     scale_to_given_up_slots(&mut life);
     life.heal();

@@ -13,24 +13,25 @@
 //! - [`agrees_with_reference`]: every write matches that of a slow scheduler that is written rule by rule. It
 //!   breaks ties with the same random numbers, so that only ties can differ between seeds.
 //! - [`does_not_depend_on_the_seed`]: without random ties, the seed changes nothing.
+//!
+//! These functions judge SwarmKit's scheduler. [`SchedulerUnderTest`] has the same checks for a placement policy.
 mod holdings;
 mod player;
 mod reference;
 mod scene;
 mod spread;
-
-use std::collections::BTreeMap;
+mod under_test;
 
 use proptest::prelude::*;
 
 pub use self::holdings::{host_ports_are_unique, limits_of_replicas_are_kept, nothing_is_spent_twice};
-use self::player::{Player, play};
+use self::player::play;
 pub use self::scene::{
     Scene, SceneEvent, SceneNode, SceneService, events, nodes, roomy_scenes, scenes, scenes_from_nothing,
     services,
 };
+pub use self::under_test::SchedulerUnderTest;
 use super::{LoopSettings, Store};
-use crate::model::{NodeId, TaskId};
 
 /// Plays a scene, and checks the store at the start and after each event, once the scheduler has nothing left to do.
 ///
@@ -39,18 +40,9 @@ use crate::model::{NodeId, TaskId};
 pub fn always(
     scene: &Scene,
     settings: &LoopSettings,
-    mut check: impl FnMut(&Store) -> Result<(), TestCaseError>,
+    check: impl FnMut(&Store) -> Result<(), TestCaseError>,
 ) -> Result<(), TestCaseError> {
-    let mut player = Player::new(scene, settings);
-    player.run_until_idle();
-    check(player.store())?;
-    for event in &scene.events {
-        if player.happens(*event).is_some() {
-            player.run_until_idle();
-            check(player.store())?;
-        }
-    }
-    Ok(())
+    SchedulerUnderTest::swarmkit().settings(settings).always(scene, check)
 }
 
 /// Checks that no task is placed on a node that fails a filter at that moment.
@@ -58,17 +50,7 @@ pub fn always(
 /// # Errors
 /// The first such placement.
 pub fn is_sound(scene: &Scene, settings: &LoopSettings) -> Result<(), TestCaseError> {
-    play(scene, settings, |reference, _, passes| {
-        for write in passes.iter().flatten() {
-            let task = reference.task(write.task).clone();
-            if let Ok(node) = write.result {
-                let failed = reference.fails(node, task.service);
-                prop_assert_eq!(failed, None, "{:?} goes to {:?}, which fails a filter", task, node);
-            }
-            reference.apply(write);
-        }
-        Ok(())
-    })
+    SchedulerUnderTest::swarmkit().settings(settings).is_sound(scene)
 }
 
 /// Checks that a task keeps its node.
@@ -76,15 +58,7 @@ pub fn is_sound(scene: &Scene, settings: &LoopSettings) -> Result<(), TestCaseEr
 /// # Errors
 /// The first task that moves.
 pub fn never_moves_a_task(scene: &Scene, settings: &LoopSettings) -> Result<(), TestCaseError> {
-    let mut places: BTreeMap<TaskId, NodeId> = BTreeMap::new();
-    always(scene, settings, |store| {
-        for task in store.tasks() {
-            let first = places.get(&task.id).copied();
-            prop_assert!(first.is_none() || task.node == first, "{:?} moved from {:?}", task, first);
-            places.extend(task.node.map(|node| (task.id, node)));
-        }
-        Ok(())
-    })
+    SchedulerUnderTest::swarmkit().settings(settings).never_moves_a_task(scene)
 }
 
 /// Checks that tasks are spread as evenly as the rules guarantee. Scenes for which they guarantee nothing
@@ -93,19 +67,7 @@ pub fn never_moves_a_task(scene: &Scene, settings: &LoopSettings) -> Result<(), 
 /// # Errors
 /// The first service whose tasks are not.
 pub fn spreads_evenly(scene: &Scene, settings: &LoopSettings) -> Result<(), TestCaseError> {
-    play(scene, settings, |reference, _, passes| {
-        for writes in passes {
-            // Tasks that were created with a node come first, and the scheduler does not choose their node.
-            let (brought, chosen): (Vec<_>, Vec<_>) =
-                writes.iter().partition(|write| reference.task(write.task).preassigned);
-            brought.into_iter().for_each(|write| reference.apply(write));
-            let before = reference.clone();
-            chosen.into_iter().for_each(|write| reference.apply(write));
-            (0..before.services.len())
-                .try_for_each(|service| spread::is_bounded(&before, reference, service))?;
-        }
-        Ok(())
-    })
+    SchedulerUnderTest::swarmkit().settings(settings).spreads_evenly(scene)
 }
 
 /// Checks that the scheduler makes the same writes as the reference, in the same order.
@@ -113,7 +75,7 @@ pub fn spreads_evenly(scene: &Scene, settings: &LoopSettings) -> Result<(), Test
 /// # Errors
 /// The first difference.
 pub fn agrees_with_reference(scene: &Scene, settings: &LoopSettings) -> Result<(), TestCaseError> {
-    play(scene, settings, |reference, asks_for_tick, passes| {
+    play(scene, &SchedulerUnderTest::swarmkit().settings(settings), |reference, asks_for_tick, passes| {
         let mut expected = Vec::new();
         let mut tick_required = asks_for_tick;
         // Every commit leads to another pass. A refusal that is written also requests another tick.

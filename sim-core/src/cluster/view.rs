@@ -18,6 +18,7 @@ use crate::model::{
     CommandId, DockerCommand, Explanation, HostId, NodeId, ServiceId, ServiceMode, Task, TaskId, TaskState,
     TrafficId, TransportProtocol,
 };
+use crate::policy::PolicyExplanation;
 use crate::protocol::LogId;
 use crate::store::Store;
 use crate::traffic::Tally;
@@ -161,11 +162,18 @@ impl<'a> View<'a> {
     }
 
     /// Where the leader's scheduler would place this task now if no other task were waiting. `None` if there is no
-    /// leader, or if the task or its service no longer exists.
+    /// leader, if the task or its service no longer exists, or if a placement policy decides.
     #[must_use]
     pub fn explain_now(&self, task: TaskId, now: SimTime) -> Option<Explanation> {
         let manager = self.cluster.hosts.get(self.leader()?)?.node.manager.as_ref()?;
         manager.scheduler()?.explain_now(manager.store().task(task)?, now, manager.store())
+    }
+
+    /// The same for a cluster with a placement policy; `None` without one.
+    #[must_use]
+    pub fn explain_policy_now(&self, task: TaskId, now: SimTime) -> Option<PolicyExplanation> {
+        let manager = self.cluster.hosts.get(self.leader()?)?.node.manager.as_ref()?;
+        manager.scheduler()?.explain_policy_now(manager.store().task(task)?, now, manager.store())
     }
 
     /// True if the leader's scheduler no longer considers a waiting task. That happens if it found no node while the

@@ -15,6 +15,7 @@ mod needs;
 mod node_info;
 mod node_set;
 mod pipeline;
+mod policy;
 mod queue;
 mod rank;
 mod rank_index;
@@ -37,6 +38,7 @@ use super::tie_breaker::TieBreaker;
 use crate::kernel::{SimTime, SortedSet, StateDigest, Stream};
 use crate::model::setup::PlacementStrategy;
 use crate::model::{Explanations, FactId, IdMap, Node, Task, TaskId, TaskState};
+use crate::policy::SharedPolicy;
 use crate::protocol::LoopTimer;
 use crate::store::{Delta, ObjectChange, Store, StoreError, Transaction};
 
@@ -48,6 +50,9 @@ pub(crate) struct Scheduler {
     seed: u64,
     #[digest(skip = "constant during a run")]
     strategy: PlacementStrategy,
+    /// If set, it decides instead of the strategy.
+    #[digest(skip = "constant during a run")]
+    policy: Option<SharedPolicy>,
     tie_break: TieBreaker,
     /// The random stream of [`PlacementStrategy::ClassicRandom`].
     rng: Stream,
@@ -80,6 +85,7 @@ impl Scheduler {
         Scheduler {
             seed,
             strategy,
+            policy: None,
             tie_break,
             rng,
             all_tasks: IdMap::new(),
@@ -119,6 +125,7 @@ impl Scheduler {
     fn scratch_copy(&self) -> Self {
         let mut copy = Scheduler::new(self.seed, self.strategy, self.tie_break.clone(), self.rng.clone());
         copy.nodes = self.nodes.clone();
+        copy.policy.clone_from(&self.policy);
         copy
     }
 
@@ -139,6 +146,10 @@ impl Scheduler {
                 }
             }
             (None, None) => unreachable!("a change has an object"),
+        }
+        // A policy can depend on any task, for example with an affinity rule.
+        if self.policy.is_some() && !self.unassigned.is_empty() {
+            self.request_tick(cause);
         }
     }
 
@@ -251,7 +262,8 @@ impl Scheduler {
             return self.tick_if_required(context);
         }
         let (cause, now) = (context.cause(), context.now());
-        let decisions = self.process_preassigned(cause, now, &mut context.effects.explanations);
+        let decisions =
+            self.process_preassigned(cause, now, context.store, &mut context.effects.explanations);
         self.write_decisions(Purpose::Preassigned, decisions, context);
     }
 
@@ -308,6 +320,7 @@ impl Scheduler {
 
 impl ControlLoop for Scheduler {
     fn start(&mut self, context: &mut Context<'_>) {
+        self.policy.clone_from(&context.effects.policy);
         self.learn(context.store, context.now(), context.cause());
         self.schedule(context);
     }

@@ -1,6 +1,10 @@
 //! Explains why the scheduler chose a node for a task. This is output for users, not part of any state.
+mod policy;
+mod rank;
 mod text;
 
+pub use self::policy::{NodeVerdict, PolicyExplanation, PolicyOutcome};
+pub use self::rank::{Rank, RankKey};
 use super::{NodeId, Slot, Task, TaskId};
 pub use crate::compat::explanation::*;
 use crate::kernel::SimTime;
@@ -18,7 +22,10 @@ pub struct ExplainRequest {
 #[derive(Clone, Debug, Default)]
 pub struct Explanations {
     requests: Vec<ExplainRequest>,
+    /// True if all decisions are requested.
+    wants_all: bool,
     given: Vec<Explanation>,
+    given_of_policy: Vec<PolicyExplanation>,
 }
 
 /// One decision about one task.
@@ -127,20 +134,35 @@ impl Explanations {
         &self.given
     }
 
+    /// The same for decisions with a placement policy.
+    pub(crate) fn given_of_policy(&self) -> &[PolicyExplanation] {
+        &self.given_of_policy
+    }
+
+    /// Requests explanations of all further decisions.
+    pub(crate) fn request_all(&mut self) {
+        self.wants_all = true;
+    }
+
     /// True if no explanations are requested.
     pub(crate) fn is_unwanted(&self) -> bool {
-        self.requests.is_empty()
+        self.requests.is_empty() && !self.wants_all
     }
 
     pub(crate) fn is_wanted(&self, task: &Task) -> bool {
         let service = &task.service_annotations.name;
-        self.requests
-            .iter()
-            .any(|request| request.service == *service && request.slot.is_none_or(|slot| slot == task.slot))
+        let names_task = |request: &ExplainRequest| {
+            request.service == *service && request.slot.is_none_or(|slot| slot == task.slot)
+        };
+        self.wants_all || self.requests.iter().any(names_task)
     }
 
     pub(crate) fn give(&mut self, explanation: Explanation) {
         self.given.push(explanation);
+    }
+
+    pub(crate) fn give_of_policy(&mut self, explanation: PolicyExplanation) {
+        self.given_of_policy.push(explanation);
     }
 }
 

@@ -11,6 +11,7 @@ use crate::kernel::trace::LogPlace;
 use crate::kernel::{SimTime, SortedMap};
 use crate::model::setup::Registries;
 use crate::model::{Explanations, Fact, FactId, HostId, PortConfig, TaskId, TaskState, TaskStatus};
+use crate::policy::SharedPolicy;
 use crate::store::ChangeSet;
 
 /// All that a component can do to the world outside it: record facts, set timers and send messages. Facts and timers
@@ -35,6 +36,8 @@ pub(crate) struct Effects {
     pub(crate) registries: Arc<Registries>,
     /// Explanations of decisions, as far as they were requested. Nothing in the cluster depends on them.
     pub(crate) explanations: Explanations,
+    /// The placement policy that each scheduler takes when it starts.
+    pub(crate) policy: Option<SharedPolicy>,
     outbox: Vec<(HostId, HostId, FactId, RpcMessage)>,
     orders: Vec<(HostId, FactId, NetworkOrder)>,
     /// The ports of the latest endpoint.
@@ -60,6 +63,7 @@ impl Effects {
             addresses: AddressBook::default(),
             registries: Arc::default(),
             explanations: Explanations::default(),
+            policy: None,
             outbox: Vec::new(),
             orders: Vec::new(),
             ports: Arc::from([]),

@@ -17,6 +17,7 @@ use crate::model::{
     NodeRole, NodeState, NodeStatus, Resources, Service, ServiceId, ServiceMode, ServiceSpec, Slot, Task,
     TaskId, TaskState, UpdateState,
 };
+use crate::policy::SharedPolicy;
 
 /// Time for which a life continues after its last event.
 pub const AFTERLIFE: SimDuration = SimDuration::from_secs(120);
@@ -46,7 +47,18 @@ impl<'a> Life<'a> {
     /// A new life: services and nodes exist, and the loops are running.
     #[must_use]
     pub fn new(plan: &'a LifePlan) -> Self {
-        let bench = Bench::new(&CONTROL_LOOPS, &LoopSettings::default());
+        Self::on(plan, Bench::new(&CONTROL_LOOPS, &LoopSettings::default()))
+    }
+
+    /// The same with a placement policy.
+    #[must_use]
+    pub fn with_policy(plan: &'a LifePlan, policy: impl Into<SharedPolicy>) -> Self {
+        let mut bench = Bench::new(&CONTROL_LOOPS, &LoopSettings::default());
+        bench.set_policy(policy);
+        Self::on(plan, bench)
+    }
+
+    fn on(plan: &'a LifePlan, bench: Bench) -> Self {
         let mut life = Life {
             plan,
             bench,

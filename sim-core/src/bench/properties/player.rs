@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use proptest::test_runner::TestCaseError;
 
+use super::SchedulerUnderTest;
 use super::reference::{Reference, ReferenceTask, Write};
 use super::scene::{Scene, SceneEvent, state};
-use crate::bench::{Bench, ChangeSet, LoopKind, LoopSettings, ObjectChange, World};
+use crate::bench::{Bench, ChangeSet, LoopKind, ObjectChange, World};
 use crate::kernel::{SimDuration, SimTime};
 use crate::model::{Node, NodeId, ServiceId, Task, TaskId, TaskState};
 use crate::store::{Store, StoreError, Transaction};
@@ -15,10 +16,10 @@ use crate::store::{Store, StoreError, Transaction};
 /// event requests a tick, and the writes of each pass.
 pub(super) fn play(
     scene: &Scene,
-    settings: &LoopSettings,
+    scheduler: &SchedulerUnderTest,
     mut check: impl FnMut(&mut Reference, bool, &[Vec<Write>]) -> Result<(), TestCaseError>,
 ) -> Result<(), TestCaseError> {
-    let mut player = Player::new(scene, settings);
+    let mut player = Player::new(scene, scheduler);
     let passes = player.run_until_idle();
     check(&mut player.reference, true, &passes)?;
     for event in &scene.events {
@@ -73,16 +74,20 @@ impl World for Notes {
 }
 
 impl Player {
-    pub(super) fn new(scene: &Scene, settings: &LoopSettings) -> Self {
+    pub(super) fn new(scene: &Scene, scheduler: &SchedulerUnderTest) -> Self {
         let reference = Reference {
             nodes: BTreeMap::new(),
             services: scene.services.clone(),
             tasks: Vec::new(),
             failures: Vec::new(),
-            ties: settings.tie_breaker("scheduler"),
+            ties: scheduler.settings.tie_breaker("scheduler"),
             now: SimTime::ZERO,
         };
-        let mut player = Player { bench: Bench::new(&[LoopKind::Scheduler], settings), reference, slots: 0 };
+        let mut bench = Bench::new(&[LoopKind::Scheduler], &scheduler.settings);
+        if let Some(policy) = &scheduler.policy {
+            bench.set_policy(policy.clone());
+        }
+        let mut player = Player { bench, reference, slots: 0 };
         player.write(|transaction, reference, slots| {
             for node in &scene.nodes {
                 let id = transaction.mint_node();

@@ -109,7 +109,7 @@ fn what_is_given_away_twice_is_found() {
 #[test]
 fn an_uneven_spread_is_found() {
     let reference = |service, residents: &[usize]| {
-        Player::new(&placed_by_hand(service, residents), &LoopSettings::default()).reference
+        player::Player::new(&placed_by_hand(service, residents), &SchedulerUnderTest::swarmkit()).reference
     };
     let is_bounded = |service, residents: &[usize]| {
         spread::is_bounded(&reference(service, &[]), &reference(service, residents), 0).is_ok()

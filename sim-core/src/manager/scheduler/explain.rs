@@ -2,6 +2,7 @@
 
 use super::Scheduler;
 use super::failures::VersionedService;
+use super::node_info::NodeInfo;
 use super::node_set::NodeSet;
 use super::pipeline::Pipeline;
 use super::rank::{Candidate, Rank};
@@ -9,9 +10,10 @@ use super::tick::is_outdated;
 use super::tree::Level;
 use crate::kernel::{SimTime, SortedMap};
 use crate::model::explanation::{
-    ExplainRequest, Explanation, Explanations, FilterVerdict, NodeExplanation, PlacementOutcome, WonBy,
+    ExplainRequest, Explanation, Explanations, FilterVerdict, NodeExplanation, PlacementOutcome,
+    PolicyExplanation, WonBy,
 };
-use crate::model::{FactId, NodeId, Task, TaskState};
+use crate::model::{FactId, Node, NodeId, ServiceId, Task, TaskState};
 use crate::store::Store;
 
 /// The data behind a decision.
@@ -38,19 +40,12 @@ impl DecisionContext<'_> {
     }
 
     fn table(&self, task: &Task, levels: &[Level]) -> Vec<NodeExplanation> {
-        let mut tasks_of_branch: SortedMap<Vec<&str>, u64> = SortedMap::new();
-        for info in self.nodes.iter() {
-            let path = path(info.node(), levels);
-            for depth in 1..=levels.len() {
-                let tasks = tasks_of_branch.entry(path[..depth].to_vec()).or_default();
-                *tasks += u64::from(info.active_tasks_of(task.service));
-            }
-        }
+        let tasks_of_branch = tasks_by_branch(self.nodes.iter(), task.service, levels);
         let rows = self.nodes.iter().map(|info| {
             let path = path(info.node(), levels);
             let rank = Rank::of(info, VersionedService::of(task), self.now);
-            let branch =
-                (0..levels.len()).map(|level| (path[level].to_owned(), tasks_of_branch[&path[..=level]]));
+            let branch = (0..levels.len())
+                .map(|level| (path[level].to_owned(), u64::from(tasks_of_branch[&path[..=level]])));
             let verdicts = self.pipeline.filters().map(|filter| FilterVerdict {
                 passes: filter.fits(self.pipeline.needs(), info),
                 detail: filter.detail(self.pipeline.needs(), info),
@@ -107,7 +102,24 @@ fn compare(winner: Rank, other: Rank, node: NodeId) -> WonBy {
     }
 }
 
-fn path<'a>(node: &'a crate::model::Node, levels: &[Level]) -> Vec<&'a str> {
+/// The active tasks of a service in each branch of the placement preferences, by the path of the branch.
+pub(super) fn tasks_by_branch<'a>(
+    nodes: impl Iterator<Item = &'a NodeInfo>,
+    service: Option<ServiceId>,
+    levels: &[Level],
+) -> SortedMap<Vec<&'a str>, u32> {
+    let mut tasks: SortedMap<Vec<&str>, u32> = SortedMap::new();
+    for info in nodes {
+        let path = path(info.node(), levels);
+        for depth in 1..=levels.len() {
+            *tasks.entry(path[..depth].to_vec()).or_default() += info.active_tasks_of(service);
+        }
+    }
+    tasks
+}
+
+/// The node's branch at each level.
+pub(super) fn path<'a>(node: &'a Node, levels: &[Level]) -> Vec<&'a str> {
     levels.iter().map(|level| level.branch_of(node)).collect()
 }
 
@@ -122,24 +134,46 @@ impl Scheduler {
     }
 
     /// Explains where a task would go now if it were the only one waiting: on any node, or on the one with
-    /// which it was created. None if its service was deleted.
+    /// which it was created. None if its service was deleted, or if a placement policy decides.
     pub(crate) fn explain_now(&self, task: &Task, now: SimTime, store: &Store) -> Option<Explanation> {
-        let mut copy = self.scratch_copy();
-        let mut task = task.clone();
-        if let Some(node) = task.node.and_then(|node| copy.nodes.get_mut(node)) {
-            let known = self.all_tasks.get(task.id);
-            node.remove_task(known.map_or(&task, |known| known));
+        if self.policy.is_some() {
+            return None;
         }
+        let (mut copy, task) = self.before_placing(task);
         let mut explanations = Explanations::default();
         let service = task.service_annotations.name.clone();
         explanations.request(ExplainRequest { service, slot: Some(task.slot) });
         if self.preassigned.contains(&task.id) {
             copy.check_preassigned(&task.into(), now, &mut explanations);
         } else {
-            task.node = None;
             copy.unassigned.put(task.into(), None);
             copy.tick(FactId::START, now, store, &mut explanations);
         }
         explanations.given().first().cloned()
+    }
+
+    /// The same if a placement policy decides.
+    pub(crate) fn explain_policy_now(
+        &self,
+        task: &Task,
+        now: SimTime,
+        store: &Store,
+    ) -> Option<PolicyExplanation> {
+        let (mut copy, task) = self.before_placing(task);
+        copy.ask_policy(&task, now, store)
+    }
+
+    /// A scratch copy of the scheduler, and the task, as if the task had not been placed yet.
+    fn before_placing(&self, task: &Task) -> (Scheduler, Task) {
+        let mut copy = self.scratch_copy();
+        let mut task = task.clone();
+        if let Some(node) = task.node.and_then(|node| copy.nodes.get_mut(node)) {
+            let known = self.all_tasks.get(task.id);
+            node.remove_task(known.map_or(&task, |known| known));
+        }
+        if !self.preassigned.contains(&task.id) {
+            task.node = None;
+        }
+        (copy, task)
     }
 }

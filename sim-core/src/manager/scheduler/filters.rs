@@ -10,6 +10,7 @@ mod volumes;
 
 use super::needs::Needs;
 use super::node_info::NodeInfo;
+use crate::policy::BuiltinFilter;
 
 /// All filters in order. A node is counted for the first one that rejects it.
 pub(super) const FILTERS: &[&dyn Filter] = &[
@@ -41,7 +42,17 @@ pub(super) trait Filter: Sync {
     fn detail(&self, needs: &Needs<'_>, node: &NodeInfo) -> String;
 }
 
+/// A filter that a placement policy can replace.
+pub(super) fn builtin(filter: BuiltinFilter) -> &'static dyn Filter {
+    match filter {
+        BuiltinFilter::Resources => &resources::ResourceFilter,
+        BuiltinFilter::Constraints => &constraints::ConstraintFilter,
+        BuiltinFilter::HostPorts => &host_ports::HostPortFilter,
+        BuiltinFilter::MaxReplicas => &max_replicas::MaxReplicasFilter,
+    }
+}
+
 /// `1 node` or `3 nodes`.
-fn count_of(nodes: u32) -> String {
+pub(super) fn count_of(nodes: u32) -> String {
     if nodes == 1 { "1 node".to_owned() } else { format!("{nodes} nodes") }
 }

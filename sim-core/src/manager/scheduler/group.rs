@@ -22,7 +22,7 @@ use crate::model::setup::PlacementStrategy;
 use crate::model::{Explanations, FactId, NodeId, Task};
 
 /// The status message of a task that was assigned to a node here (spec scheduler 8.6).
-const ASSIGNED_MESSAGE: &str = "scheduler assigned task to node";
+pub(super) const ASSIGNED_MESSAGE: &str = "scheduler assigned task to node";
 
 /// The index is used for groups with at most one task per this many nodes.
 const FEW_OF: usize = 8;

@@ -1,9 +1,10 @@
 //! Applies the filters to nodes and counts the rejections per filter (spec scheduler 7, 11).
 use std::cmp::Reverse;
 
-use super::filters::{FILTERS, Filter};
+use super::filters::{FILTERS, Filter, builtin};
 use super::needs::Needs;
 use super::node_info::NodeInfo;
+use crate::policy::BuiltinFilter;
 
 /// The filters that apply to a task, with their counters.
 #[derive(Debug)]
@@ -25,6 +26,14 @@ impl<'a> Pipeline<'a> {
         let applying = FILTERS.iter().enumerate().filter(|(_, filter)| filter.applies(&needs));
         let enabled = applying.map(|(filter, _)| Counter { filter, failures: 0 }).collect();
         Pipeline { needs, enabled }
+    }
+
+    /// Switches off the filters that a placement policy replaces.
+    pub(super) fn without(mut self, replaced: &[BuiltinFilter]) -> Self {
+        for filter in replaced {
+            self.enabled.retain(|counter| FILTERS[counter.filter].name() != builtin(*filter).name());
+        }
+        self
     }
 
     pub(super) fn needs(&self) -> &Needs<'a> {
@@ -49,6 +58,11 @@ impl<'a> Pipeline<'a> {
     /// Like [`Pipeline::process`], but without counting.
     pub(super) fn accepts(&self, node: &NodeInfo) -> bool {
         self.enabled.iter().all(|counter| FILTERS[counter.filter].fits(&self.needs, node))
+    }
+
+    /// The first filter that rejects the node.
+    pub(super) fn rejection(&self, node: &NodeInfo) -> Option<&'static dyn Filter> {
+        self.filters().find(|filter| !filter.fits(&self.needs, node))
     }
 
     /// The rejections per filter, with the most frequent first and ties in the order of the filters. Empty if

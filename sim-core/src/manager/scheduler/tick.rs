@@ -20,7 +20,7 @@ use crate::model::{Explanations, FactId, Service, Task, TaskState};
 use crate::store::Store;
 
 /// The status message of a task that may run on the node with which it was created (spec scheduler 10).
-const CONFIRMED_MESSAGE: &str = "scheduler confirmed task can run on preassigned node";
+pub(super) const CONFIRMED_MESSAGE: &str = "scheduler confirmed task can run on preassigned node";
 /// The error of a task that found no node (spec scheduler 11).
 const NO_SUITABLE_NODE: &str = "no suitable node";
 
@@ -58,6 +58,14 @@ impl Scheduler {
         decisions: &mut Vec<Decision>,
     ) {
         self.tie_break.order(&mut tasks);
+        if self.policy.is_some() {
+            for Queued { task, cause: queued_by } in tasks {
+                if let Some(new) = self.place_by_policy(&task, now, store, explanations) {
+                    decisions.push(Decision { old: task, new, cause: queued_by.unwrap_or(cause) });
+                }
+            }
+            return;
+        }
         let representative = Arc::clone(&tasks[0].task);
         let mut group = Group {
             nodes: &mut self.nodes,
@@ -78,11 +86,7 @@ impl Scheduler {
             PlacementStrategy::ClassicBinpack => classic::place_by_weight(&mut group, Ranking::Binpack),
             PlacementStrategy::ClassicRandom => classic::place_randomly(&mut group, &mut self.rng),
         }
-        let explanation = group.pipeline.explain();
-        let message = match explanation.as_str() {
-            "" => NO_SUITABLE_NODE.to_owned(),
-            _ => format!("{NO_SUITABLE_NODE} ({explanation})"),
-        };
+        let message = no_suitable_node_error(&group.pipeline.explain());
         group.explain_refusals(&message);
         for left in group.waiting {
             if let Some(new) = self.no_suitable_node(&left.task, &message, now, store) {
@@ -94,7 +98,7 @@ impl Scheduler {
 
     /// The new version of a task for which no node was found. None if its service was deleted; then the task
     /// is dropped.
-    fn no_suitable_node(
+    pub(super) fn no_suitable_node(
         &mut self,
         task: &Arc<Task>,
         message: &str,
@@ -126,6 +130,7 @@ impl Scheduler {
         &mut self,
         cause: FactId,
         now: SimTime,
+        store: &Store,
         explanations: &mut Explanations,
     ) -> Vec<Decision> {
         let mut waiting: Vec<Queued> = self.pending_preassigned.iter().cloned().collect();
@@ -133,7 +138,11 @@ impl Scheduler {
         self.pending_preassigned.forget_causes();
         let mut decisions = Vec::with_capacity(waiting.len());
         for Queued { task, cause: brought } in waiting {
-            if let Some(new) = self.check_preassigned(&task, now, explanations) {
+            let new = match self.policy {
+                None => self.check_preassigned(&task, now, explanations),
+                Some(_) => self.place_by_policy(&task, now, store, explanations),
+            };
+            if let Some(new) = new {
                 self.all_tasks.insert(new.id, Arc::clone(&new));
                 decisions.push(Decision { old: task, new, cause: brought.unwrap_or(cause) });
             }
@@ -168,6 +177,14 @@ impl Scheduler {
         let mut new = Arc::new(assigned(task, id, CONFIRMED_MESSAGE, now));
         self.nodes.get_mut(id)?.add_task(&mut new);
         Some(new)
+    }
+}
+
+/// The error of a task that found no node, given the rejections.
+pub(super) fn no_suitable_node_error(rejections: &str) -> String {
+    match rejections {
+        "" => NO_SUITABLE_NODE.to_owned(),
+        _ => format!("{NO_SUITABLE_NODE} ({rejections})"),
     }
 }
 
