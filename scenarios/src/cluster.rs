@@ -7,10 +7,15 @@
 //! - [`Cluster::send`] sends requests: `swarm.send(Requests::to("web").port(8080).every(millis(10)))`.
 //! - [`Cluster::nodes`], [`Cluster::tasks`] and [`Cluster::backends`] show the cluster at one moment, and
 //!   [`Cluster::facts_since`] what has happened.
-//! - [`ClusterBuilder::checked`] checks the simulator along the way.
+//! - [`Cluster::add_invariant`] checks your own claim after every event, and [`ClusterBuilder::checked`] the built-in
+//!   invariants of Raft and Swarm.
+//! - [`ClusterBuilder::policy`] places tasks by your own rules, and [`Harness`] runs scenario files with them.
 mod builder;
 mod command;
 mod fault;
+mod harness;
+mod invariant;
+mod query;
 mod requests;
 mod service;
 mod status;
@@ -18,23 +23,25 @@ mod status;
 use std::fmt;
 use std::sync::Arc;
 
-use reports::{Run, ScenarioInfo, Text, why};
 use sim_core::metrics::{Measurement, ObjectIndex};
 use sim_core::model::setup::{Setup, Stimulus, TimelineEntry, Traffic};
 use sim_core::model::{FactRecord, HostId, TrafficId};
 use sim_core::record::{Keep, Recorder, Recording};
 use sim_core::traffic::Tally;
-use sim_core::{Observer, Simulation, View};
+use sim_core::{Observer, Simulation, Store, View};
 
 pub use sim_core::kernel::{SimDuration, SimTime};
 pub use sim_core::model::{Availability, Fact, NodeRole, NodeState, TaskState};
 
 pub use self::builder::{ClusterBuilder, Machine};
 pub use self::command::{CommandFailure, CommandOutput};
+pub use self::harness::{Harness, RunFailure};
+pub use self::invariant::InvariantFailure;
+use self::invariant::Invariants;
+pub use self::query::QueryError;
 pub use self::requests::Requests;
 pub use self::service::Service;
 pub use self::status::{NodeStatus, ServiceStatus, TaskStatus};
-use crate::suggest;
 
 /// A span of whole seconds.
 #[must_use]
@@ -55,11 +62,12 @@ pub struct Cluster {
     recorder: Arc<Recorder>,
     /// The number of commands so far.
     commands: u32,
-    /// True if a broken invariant panics.
+    /// True if a violation of a built-in invariant panics.
     is_checked: bool,
+    invariants: Invariants,
 }
 
-/// A cluster at one moment, from which any number of clusters can go on.
+/// A cluster at one moment, from which any number of clusters can be forked.
 #[derive(Clone)]
 pub struct Snapshot(Cluster);
 
@@ -80,7 +88,7 @@ impl fmt::Display for NotReached {
 
 impl std::error::Error for NotReached {}
 
-/// Looks at a run together with the cluster's own recorder.
+/// Observes a run together with the cluster's own recorder.
 pub(crate) trait Watcher {
     /// A fact was recorded.
     fn fact(&mut self, record: &FactRecord, recorder: &Recorder);
@@ -89,7 +97,7 @@ pub(crate) trait Watcher {
     fn instant_over(&mut self, time: SimTime, client_ended: bool, recorder: &Recorder, view: View<'_>);
 }
 
-/// Sees nothing.
+/// Ignores everything.
 pub(crate) struct NoWatcher;
 
 impl Watcher for NoWatcher {
@@ -127,14 +135,18 @@ impl Cluster {
     /// The cluster of a set-up, with its whole timeline still to come.
     #[must_use]
     pub fn new(setup: Arc<Setup>, seed: u64, keep: Keep) -> Self {
-        let commands = setup.timeline.iter().map(|entry| match &entry.stimulus {
+        Cluster::around(Simulation::new(setup, seed), keep)
+    }
+
+    /// Wraps a simulation that has not started.
+    fn around(simulation: Simulation, keep: Keep) -> Self {
+        let commands = simulation.view().setup().timeline.iter().map(|entry| match &entry.stimulus {
             Stimulus::Commands { commands, .. } => commands.len(),
             Stimulus::Fault(_) | Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => 0,
         });
         let commands = u32::try_from(commands.sum::<usize>()).expect("fewer than four billion commands");
-        let simulation = Simulation::new(setup, seed);
         let recorder = Arc::new(Recorder::new(&simulation, keep));
-        Cluster { simulation, recorder, commands, is_checked: false }
+        Cluster { simulation, recorder, commands, is_checked: false, invariants: Invariants::default() }
     }
 
     /// Saves memory in large clusters with published services: see [`Recorder::omit_learned_backends`].
@@ -150,8 +162,7 @@ impl Cluster {
 
     /// Lets time pass.
     pub fn run_for(&mut self, span: SimDuration) {
-        let end = self.now() + span;
-        self.watched(&mut NoWatcher, |simulation, observer| simulation.run_before(end, observer));
+        self.run_up_to(self.now() + span, &mut NoWatcher);
     }
 
     /// Lets time pass until a condition holds. It is checked now, whenever something has happened, and at the end.
@@ -164,13 +175,13 @@ impl Cluster {
         mut holds: impl FnMut(&Cluster) -> bool,
         limit: SimDuration,
     ) -> Result<SimDuration, NotReached> {
-        let (begun, end) = (self.now(), self.now() + limit);
+        let (start, end) = (self.now(), self.now() + limit);
         let mut facts = None;
         loop {
             let count = Some(self.simulation.fact_count());
             let is_over = self.now() >= end;
             if (facts != count || is_over) && holds(self) {
-                return Ok(self.now().since(begun));
+                return Ok(self.now().since(start));
             }
             if is_over {
                 return Err(NotReached { limit, now: self.now() });
@@ -183,7 +194,7 @@ impl Cluster {
     /// Lets time pass until the end of the next instant at which anything happens, at most until `end`. This also counts
     /// heartbeats and other events that leave no trace.
     pub fn next_instant(&mut self, end: SimTime) {
-        self.watched(&mut NoWatcher, |simulation, observer| simulation.next_instant(end, observer));
+        self.run_next_instant(end, &mut NoWatcher);
     }
 
     /// A cluster that continues exactly like this one.
@@ -192,7 +203,7 @@ impl Cluster {
         self.clone()
     }
 
-    /// The cluster as it is now, to go on from more than once.
+    /// The cluster as it is now, to be forked later.
     #[must_use]
     pub fn snapshot(&self) -> Snapshot {
         Snapshot(self.clone())
@@ -215,32 +226,10 @@ impl Cluster {
         all.find(|(id, _)| *id == traffic).expect("the source belongs to this cluster").1
     }
 
-    /// Explains the state of a task (`web.5`), service, node, host or traffic source, as `swarm-sim why` does. For an
-    /// unknown name, the text says so.
+    /// The store of the managers, with all nodes, services and tasks; none if no manager runs. See [`View::store`].
     #[must_use]
-    pub fn why(&self, name: &str) -> Text {
-        let recording = self.recording();
-        let scenario = ScenarioInfo { seed: self.simulation.view().seed(), ..ScenarioInfo::default() };
-        let run = Run {
-            scenario: &scenario,
-            recording: &recording,
-            view: self.simulation.view(),
-            trace_hash: self.simulation.trace_hash(),
-            state_hashes: &[],
-            expectations: &[],
-            violations: self.simulation.violations(),
-            placement: None,
-            raft: None,
-        };
-        match why(&run, name) {
-            Ok(answer) => answer.text(),
-            Err(unknown) => {
-                let mut text = Text::new();
-                let known = unknown.known.iter().map(String::as_str);
-                text.plain(format!("{unknown}: {}", suggest::help(&unknown.name, known, "known subjects")));
-                text
-            }
-        }
+    pub fn store(&self) -> Option<&Store> {
+        self.simulation.view().store()
     }
 
     /// All facts so far, in order. Empty if the cluster keeps none.
@@ -280,20 +269,16 @@ impl Cluster {
         &self.simulation
     }
 
-    /// The host of this name.
+    /// The host of this name. Panics if there is none.
     fn host(&self, name: &str) -> HostId {
-        let setup = self.simulation.view().setup();
-        setup.host(name).unwrap_or_else(|| {
-            let known = setup.hosts.values().map(|host| host.name.as_str());
-            panic!("unknown host `{name}`: {}", suggest::help(name, known, "hosts"))
-        })
+        self.find_host(name).unwrap_or_else(|error| panic!("{error}"))
     }
 
     fn stimulate(&mut self, stimulus: Stimulus) -> usize {
         self.watched(&mut NoWatcher, |simulation, observer| simulation.stimulate(stimulus, observer))
     }
 
-    /// Lets something come from outside, now or later. Returns its place in the timeline.
+    /// Schedules a stimulus, or applies it now. Returns its index in the timeline.
     fn schedule(&mut self, after: SimDuration, stimulus: Stimulus) -> usize {
         if after.is_zero() {
             return self.stimulate(stimulus);
@@ -302,16 +287,35 @@ impl Cluster {
         self.simulation.schedule(TimelineEntry { at, stimulus })
     }
 
-    /// Acts on the simulation while the recorder and a watcher follow.
+    /// Handles the next instant at which anything happens, at most until `end`.
+    fn run_next_instant(&mut self, end: SimTime, watcher: &mut dyn Watcher) {
+        let after = self.simulation.after_next_instant(end);
+        self.run_up_to(after, watcher);
+    }
+
+    /// If there are invariants to check after each event, handles events one by one until `step` returns false.
+    fn single_step(
+        &mut self,
+        watcher: &mut dyn Watcher,
+        step: impl Fn(&mut Simulation, &mut Watched<'_>) -> bool,
+    ) {
+        while !self.invariants.list.is_empty() && self.watched(watcher, &step) {}
+    }
+
+    /// Acts on the simulation while the recorder and a watcher observe it, and then checks the invariants.
     fn watched<T>(
         &mut self,
         watcher: &mut dyn Watcher,
         act: impl FnOnce(&mut Simulation, &mut Watched<'_>) -> T,
     ) -> T {
         let recorder = Arc::make_mut(&mut self.recorder);
+        let facts_before = recorder.facts().len();
         let outcome = act(&mut self.simulation, &mut Watched { recorder, watcher });
         if let Some(broken) = self.simulation.violations().first().filter(|_| self.is_checked) {
             panic!("{broken}");
+        }
+        if !self.invariants.list.is_empty() {
+            self.check_invariants(facts_before);
         }
         outcome
     }
@@ -323,17 +327,19 @@ impl Cluster {
         (&mut self.simulation, Arc::make_mut(&mut self.recorder))
     }
 
-    /// Handles all events up to and including `pause`. Nothing comes from outside before `end`.
+    /// Handles all events up to and including `pause`. No stimulus may be added before `end`.
     pub(crate) fn run_towards(&mut self, end: SimTime, pause: SimTime, watcher: &mut dyn Watcher) {
+        self.single_step(watcher, |simulation, observer| simulation.step_towards(end, pause, observer));
         self.watched(watcher, |simulation, observer| simulation.run_towards(end, pause, observer));
     }
 
     /// Handles all events before `end`.
     pub(crate) fn run_up_to(&mut self, end: SimTime, watcher: &mut dyn Watcher) {
+        self.single_step(watcher, |simulation, observer| simulation.step_before(end, observer));
         self.watched(watcher, |simulation, observer| simulation.run_before(end, observer));
     }
 
-    /// Lets something come from outside now.
+    /// Applies a stimulus now.
     pub(crate) fn enter(&mut self, stimulus: Stimulus, watcher: &mut dyn Watcher) {
         self.watched(watcher, |simulation, observer| simulation.stimulate(stimulus, observer));
     }

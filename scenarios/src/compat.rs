@@ -1,9 +1,10 @@
 //! Names of earlier versions, kept at their old paths so that existing programs still compile.
 //!
 //! Each module here has the old names of the module with the same name, which re-exports them.
+use reports::Text;
 use sim_core::model::ExplainRequest;
 
-use crate::{NoSuchTask, Scenario};
+use crate::{Cluster, NoSuchTask, Scenario};
 
 /// Of the crate itself.
 pub mod root {
@@ -48,5 +49,18 @@ impl Scenario {
     #[deprecated(note = "renamed to explain_request")]
     pub fn explain_wish(&self, task: &str) -> Result<ExplainRequest, NoSuchTask> {
         self.explain_request(task)
+    }
+}
+
+impl Cluster {
+    /// Like [`Cluster::try_why`], but the error for an unknown name is returned as if it were the answer.
+    #[deprecated(note = "use try_why, for which an unknown name is an error")]
+    #[must_use]
+    pub fn why(&self, name: &str) -> Text {
+        self.try_why(name).unwrap_or_else(|error| {
+            let mut text = Text::new();
+            text.plain(error);
+            text
+        })
     }
 }

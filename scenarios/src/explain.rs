@@ -1,6 +1,6 @@
 //! Finds the task that `--explain` refers to.
 //!
-//! Before a run, only the services that the timeline creates or deploys are known, and the largest number of their replicas.
+//! Before a run, only the services that exist from the start or that the timeline creates are known, and the largest number of their replicas.
 use sim_core::model::command::{DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand};
 use sim_core::model::setup::Stimulus;
 use sim_core::model::{ExplainRequest, ServiceMode, Slot};
@@ -66,16 +66,16 @@ impl Scenario {
         // A command can also name the service by its id.
         let may_be = |name: &String| name == service || !services.contains(&name.as_str());
         let mut most = 0;
+        for create in self.creations().filter(|create| create.spec.annotations.name == service) {
+            most = most.max(match create.spec.mode {
+                ServiceMode::Replicated { replicas } => replicas,
+                ServiceMode::Global => 0,
+                ServiceMode::ReplicatedJob { .. } | ServiceMode::GlobalJob => return None,
+            });
+        }
         for entry in &self.setup.timeline {
             let Stimulus::Commands { commands, .. } = &entry.stimulus else { continue };
             for command in commands {
-                for create in created(&command.command).filter(|it| it.spec.annotations.name == service) {
-                    most = most.max(match create.spec.mode {
-                        ServiceMode::Replicated { replicas } => replicas,
-                        ServiceMode::Global => 0,
-                        ServiceMode::ReplicatedJob { .. } | ServiceMode::GlobalJob => return None,
-                    });
-                }
                 let DockerCommand::Service(command) = &*command.command else { continue };
                 if let ServiceCommand::Scale { replicas, .. } = command {
                     let own = replicas.iter().filter(|(name, _)| may_be(name));
@@ -94,25 +94,33 @@ impl Scenario {
         Some(most)
     }
 
-    /// The unique names of all services that the timeline creates.
+    /// The unique names of all services of the scenario.
     fn created_services(&self) -> Vec<&str> {
         let mut names = Vec::new();
-        for entry in &self.setup.timeline {
-            let Stimulus::Commands { commands, .. } = &entry.stimulus else { continue };
-            for create in commands.iter().flat_map(|command| created(&command.command)) {
-                let name = create.spec.annotations.name.as_str();
-                if !names.contains(&name) {
-                    names.push(name);
-                }
+        for name in self.creations().map(|create| create.spec.annotations.name.as_str()) {
+            if !names.contains(&name) {
+                names.push(name);
             }
         }
         names
+    }
+
+    /// The services that exist from the start, also as they were before their last update, and those that the timeline
+    /// creates.
+    fn creations(&self) -> impl Iterator<Item = &ServiceCreate> {
+        let existing = self.setup.initial.existing.services.iter();
+        let existing = existing.flat_map(|service| std::iter::once(&service.create).chain(&service.previous));
+        let commands = self.setup.timeline.iter().flat_map(|entry| match &entry.stimulus {
+            Stimulus::Commands { commands, .. } => &commands[..],
+            Stimulus::Fault(_) | Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => &[],
+        });
+        existing.chain(commands.flat_map(|command| created(&command.command)))
     }
 }
 
 /// The services that a command creates, unless they exist.
 fn created(command: &DockerCommand) -> impl Iterator<Item = &ServiceCreate> {
-    let one = if let DockerCommand::Service(ServiceCommand::Create(create)) = command {
+    let single = if let DockerCommand::Service(ServiceCommand::Create(create)) = command {
         Some(&**create)
     } else {
         None
@@ -122,5 +130,5 @@ fn created(command: &DockerCommand) -> impl Iterator<Item = &ServiceCreate> {
     } else {
         None
     };
-    one.into_iter().chain(stack.into_iter().flatten())
+    single.into_iter().chain(stack.into_iter().flatten())
 }

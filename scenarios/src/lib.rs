@@ -9,7 +9,7 @@
 //! swarm.run_for(secs(30));
 //! swarm.crash("worker-2");
 //! swarm.run_until(|swarm| swarm.service("web").running() == 6, secs(60))?;
-//! assert!(swarm.why("web.5").to_string().contains("worker-2"));
+//! assert!(swarm.try_why("web.5")?.to_string().contains("worker-2"));
 //! # Ok(())
 //! # }
 //! ```
@@ -21,8 +21,9 @@
 //! | search for runs that break an invariant | [`storm`] |
 //!
 //! A file is read in two steps. `file` mirrors the text, and `resolve` turns it into a [`Scenario`] with ids, integer
-//! times and resolved names. Errors are reported as [`ScenarioError`]s with the place, the problem and a hint. Nothing here
-//! accesses files.
+//! times and resolved names. Errors are reported as [`ScenarioError`]s with the place, the problem and a hint. Files are
+//! only read for `docker stack deploy` and the like: by [`Cluster::docker`] from the working directory, and by
+//! [`Scenario::parse_beside`] through its client.
 
 #[doc(hidden)]
 pub mod advice;

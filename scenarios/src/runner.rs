@@ -97,6 +97,17 @@ pub fn run_for_story(scenario: &Scenario, options: RunOptions, observer: &mut dy
     run.finish()
 }
 
+/// Runs a scenario on its cluster, which has not started, and returns the result of each expectation.
+pub(crate) fn run_on(cluster: &mut Cluster, scenario: &Scenario) -> Vec<Judgement> {
+    let mut progress = Progress::on(cluster.clone(), scenario, RunOptions::default());
+    while let Some(stop) = progress.stops.pop_first() {
+        progress.stop(stop, &mut NoRunObserver);
+    }
+    *cluster = progress.cluster;
+    let (simulation, recorder) = cluster.parts_mut();
+    progress.judge.finish(scenario, recorder, simulation.view())
+}
+
 /// A run in progress, executed in slices.
 pub(crate) struct ScenarioRun<'a> {
     progress: Progress<'a>,
@@ -160,7 +171,10 @@ struct Progress<'a> {
 
 impl<'a> Progress<'a> {
     fn new(scenario: &'a Scenario, setup: Arc<Setup>, seed: u64, options: RunOptions) -> Self {
-        let mut cluster = Cluster::new(setup, seed, options.keep);
+        Progress::on(Cluster::new(setup, seed, options.keep), scenario, options)
+    }
+
+    fn on(mut cluster: Cluster, scenario: &'a Scenario, options: RunOptions) -> Self {
         let (simulation, recorder) = cluster.parts_mut();
         if options.check {
             simulation.check_invariants();

@@ -3,8 +3,8 @@
 //! A storm is a generated scenario file: a seed determines its cluster, commands and faults. During the faults, all
 //! invariants are checked after every event. Then everything is repaired, and after a fixed time the cluster must be
 //! healthy again: one leader, every node that kept its disk is Ready, every service runs as desired, and commands work.
-//! A storm that fails is reduced to the few steps that make it fail. Its result is a normal scenario file, which the
-//! caller writes.
+//! A storm that fails is shrunk by delta debugging to the few steps that make it fail. Its result is a
+//! normal scenario file, which the caller writes.
 mod excuse;
 mod fault_generator;
 mod minimise;
@@ -220,14 +220,14 @@ impl Finding {
     /// True if the other is the same problem, possibly at another time or with other numbers.
     fn is_like(&self, other: &Finding) -> bool {
         match (self, other) {
-            (Finding::Violation { invariant: one, .. }, Finding::Violation { invariant: other, .. }) => {
-                one == other
+            (Finding::Violation { invariant: own, .. }, Finding::Violation { invariant: other, .. }) => {
+                own == other
             }
-            (Finding::Assertion { text: one, .. }, Finding::Assertion { text: other, .. }) => {
-                without_numbers(one).eq(without_numbers(other))
+            (Finding::Assertion { text: own, .. }, Finding::Assertion { text: other, .. }) => {
+                without_numbers(own).eq(without_numbers(other))
             }
-            (Finding::Expectation { expected: one, .. }, Finding::Expectation { expected: other, .. }) => {
-                one == other
+            (Finding::Expectation { expected: own, .. }, Finding::Expectation { expected: other, .. }) => {
+                own == other
             }
             _ => false,
         }

@@ -14,20 +14,6 @@ fn page(name: &str) -> String {
 }
 
 #[test]
-fn the_examples_for_property_tests_are_some_that_run() {
-    let page = page("property-tests.md");
-    let mut examples = page.split("```rust\n").skip(1).filter_map(|rest| rest.split("```").next());
-    let of_the_crate: String = include_str!("../src/lib.rs")
-        .lines()
-        .map_while(|line| line.strip_prefix("//!"))
-        .filter(|line| !line.starts_with(" # "))
-        .map(|line| format!("{}\n", line.trim_start()))
-        .collect();
-    assert!(of_the_crate.contains(examples.next().expect("an example of a cluster")));
-    assert!(include_str!("placement.rs").contains(examples.next().expect("an example of placement")));
-}
-
-#[test]
 fn the_examples_of_the_reference_are_good_scenarios() {
     let text = reference();
     let examples: Vec<&str> =

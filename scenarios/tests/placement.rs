@@ -1,5 +1,4 @@
-//! Property tests of placement, written as a user of the crates would: `docs/property-tests.md` explains them and shows
-//! the first one.
+//! Property tests of placement, written as a user of the crates would.
 use proptest::prelude::*;
 use scenarios::runner::{NoRunObserver, RunOptions, run};
 use scenarios::{Scenario, ScenarioOptions};

@@ -1,13 +1,14 @@
 //! Describes a cluster before it starts.
+use std::fmt;
 use std::net::Ipv4Addr;
-use std::sync::Arc;
 
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::{HostSetup, ImageProfile, ImageSetup, Settings, Setup, Start, SwarmPart};
 use sim_core::model::{HostId, IdMap, ObjectId, ZoneId};
+use sim_core::policy::SharedPolicy;
 use sim_core::record::Keep;
 
-use super::Cluster;
+use super::{Cluster, Harness};
 
 /// The zone of machines that name none.
 const ZONE: &str = "default";
@@ -19,8 +20,8 @@ pub struct ClusterBuilder {
     managers: Vec<Machine>,
     workers: Vec<Machine>,
     setup: Setup,
-    forgets: bool,
-    is_checked: bool,
+    drops_facts: bool,
+    harness: Harness,
 }
 
 /// A machine. Its defaults are those of scenario files.
@@ -28,7 +29,7 @@ pub struct ClusterBuilder {
 pub struct Machine {
     zone: String,
     host: HostSetup,
-    is_alone: bool,
+    is_outside_swarm: bool,
 }
 
 impl Machine {
@@ -36,7 +37,7 @@ impl Machine {
     #[must_use]
     pub fn new(name: &str) -> Self {
         let host = HostSetup::new(name, ZoneId::from_index(0), Ipv4Addr::UNSPECIFIED);
-        Machine { zone: ZONE.to_owned(), host, is_alone: false }
+        Machine { zone: ZONE.to_owned(), host, is_outside_swarm: false }
     }
 
     /// Puts it into a zone.
@@ -56,7 +57,7 @@ impl Machine {
     /// Leaves its engine outside the swarm, for `docker swarm join`.
     #[must_use]
     pub fn without_swarm(mut self) -> Self {
-        self.is_alone = true;
+        self.is_outside_swarm = true;
         self
     }
 
@@ -73,7 +74,8 @@ impl ClusterBuilder {
     #[must_use]
     pub fn managers(mut self, count: u32) -> Self {
         let first = self.managers.len() + 1;
-        self.managers.extend((first..).take(count as usize).map(|n| Machine::new(&format!("manager-{n}"))));
+        self.managers
+            .extend((first..).take(count as usize).map(|number| Machine::new(&format!("manager-{number}"))));
         self
     }
 
@@ -81,7 +83,8 @@ impl ClusterBuilder {
     #[must_use]
     pub fn workers(mut self, count: u32) -> Self {
         let first = self.workers.len() + 1;
-        self.workers.extend((first..).take(count as usize).map(|n| Machine::new(&format!("worker-{n}"))));
+        self.workers
+            .extend((first..).take(count as usize).map(|number| Machine::new(&format!("worker-{number}"))));
         self
     }
 
@@ -128,19 +131,39 @@ impl ClusterBuilder {
         self
     }
 
-    /// Keeps no facts, which saves memory in large clusters. [`Cluster::why`] then has no reasons to give.
+    /// Keeps no facts, which saves memory in large clusters. [`Cluster::try_why`] then has no reasons to give.
     #[must_use]
     pub fn without_facts(mut self) -> Self {
-        self.forgets = true;
+        self.drops_facts = true;
         self
     }
 
-    /// Checks along the way whether the simulator keeps the promises of Raft and Swarm, which takes time. If it does not,
-    /// the cluster panics and says which one.
+    /// Checks the built-in invariants of Raft and Swarm after every event, which takes time. A violation panics.
     #[must_use]
-    pub fn checked(mut self) -> Self {
-        self.is_checked = true;
-        self
+    pub fn checked(self) -> Self {
+        ClusterBuilder { harness: self.harness.checked(), ..self }
+    }
+
+    /// Adds your own invariant: see [`Cluster::add_invariant`].
+    #[must_use]
+    pub fn invariant<E: fmt::Display>(
+        self,
+        name: &str,
+        check: impl FnMut(&Cluster) -> Result<(), E> + Clone + Send + Sync + 'static,
+    ) -> Self {
+        ClusterBuilder { harness: self.harness.invariant(name, check), ..self }
+    }
+
+    /// Places tasks with your own policy: see [`Harness::policy`].
+    #[must_use]
+    pub fn policy(self, policy: impl Into<SharedPolicy>) -> Self {
+        ClusterBuilder { harness: self.harness.policy(policy), ..self }
+    }
+
+    /// Records the scheduler's decisions for [`Cluster::explain`], which takes memory for each pair of task and node.
+    #[must_use]
+    pub fn explained(self) -> Self {
+        ClusterBuilder { harness: self.harness.explained(), ..self }
     }
 
     /// Starts the cluster. Unless [`ClusterBuilder::without_swarm`] was called, its swarm has run for a while.
@@ -149,7 +172,7 @@ impl ClusterBuilder {
     /// If two machines have the same name.
     #[must_use]
     pub fn start(self) -> Cluster {
-        let ClusterBuilder { seed, mut managers, workers, mut setup, forgets, is_checked } = self;
+        let ClusterBuilder { seed, mut managers, workers, mut setup, drops_facts, harness } = self;
         if managers.is_empty() {
             managers.push(Machine::new("manager-1"));
         }
@@ -158,9 +181,9 @@ impl ClusterBuilder {
         setup.hosts = IdMap::new();
         let mut address = u32::from(Ipv4Addr::new(172, 31, 0, 1));
         for (index, (machine, part)) in managers.chain(workers).enumerate() {
-            let Machine { zone, mut host, is_alone } = machine;
+            let Machine { zone, mut host, is_outside_swarm } = machine;
             assert!(setup.host(&host.name).is_none(), "there are two machines named `{}`", host.name);
-            host.part = if is_alone { SwarmPart::None } else { part };
+            host.part = if is_outside_swarm { SwarmPart::None } else { part };
             host.zone = setup.zone(&zone).unwrap_or_else(|| {
                 let id = ZoneId::from_index(setup.zones.len());
                 setup.zones.insert(id, zone);
@@ -173,14 +196,7 @@ impl ClusterBuilder {
             setup.hosts.insert(HostId::from_index(index), host);
         }
         setup.until = SimTime::FAR_FUTURE;
-        let keep = if forgets { Keep::Nothing } else { Keep::Facts };
-        let mut cluster = Cluster::new(Arc::new(setup), seed, keep);
-        let simulation = cluster.parts_mut().0;
-        simulation.expect_traffic();
-        if is_checked {
-            simulation.check_invariants();
-        }
-        cluster.is_checked = is_checked;
-        cluster
+        let keep = if drops_facts { Keep::Nothing } else { Keep::Facts };
+        harness.start_setup(setup, seed, keep)
     }
 }

@@ -224,7 +224,7 @@ impl Cluster {
         self.watched(&mut awaited, |simulation, observer| simulation.stimulate(stimulus, observer));
         let end = self.now() + ANSWER_TIMEOUT;
         while awaited.output.is_none() && self.now() < end {
-            self.watched(&mut awaited, |simulation, observer| simulation.next_instant(end, observer));
+            self.run_next_instant(end, &mut awaited);
         }
         match awaited.output {
             None => Err(CommandFailure::NoAnswer),

@@ -16,13 +16,13 @@ impl Cluster {
         self.inject(Fault::Crash { hosts });
     }
 
-    /// The engine of the host is shut down in an orderly way.
+    /// The engine of the host shuts down gracefully.
     pub fn stop(&mut self, host: &str) {
         let hosts = vec![self.host(host)];
         self.inject(Fault::Stop { hosts });
     }
 
-    /// The engine process of the host dies. The next one ends its containers.
+    /// The engine process of the host dies. The next one stops its containers.
     pub fn kill(&mut self, host: &str) {
         let hosts = vec![self.host(host)];
         self.inject(Fault::Kill { hosts, containers_survive: false });
@@ -34,19 +34,19 @@ impl Cluster {
         self.inject(Fault::Restart { hosts });
     }
 
-    /// The host stands still until [`Cluster::thaw`].
+    /// The host is paused until [`Cluster::thaw`].
     pub fn freeze(&mut self, host: &str) {
         let hosts = vec![self.host(host)];
         self.inject(Fault::Freeze { hosts });
     }
 
-    /// A frozen host goes on.
+    /// A frozen host resumes.
     pub fn thaw(&mut self, host: &str) {
         let hosts = vec![self.host(host)];
         self.inject(Fault::Thaw { hosts });
     }
 
-    /// No messages pass between two hosts until [`Cluster::heal`].
+    /// Partitions two hosts: no messages pass between them until [`Cluster::heal`].
     pub fn cut(&mut self, one: &str, other: &str) {
         let (from, to) = (Place::Host(self.host(one)), Place::Host(self.host(other)));
         self.inject(Fault::Cut { from, to, one_way: false });
@@ -58,7 +58,8 @@ impl Cluster {
         self.inject(Fault::Heal { from, to, one_way: false });
     }
 
-    /// The process of a task's container gets SIGKILL: `web.2`.
+    /// The process of a task's container gets SIGKILL: `web.2`. An unknown name has no effect, and is an error with
+    /// [`Cluster::try_kill_task`].
     pub fn kill_task(&mut self, task: &str) {
         self.inject(Fault::KillTask { task: task.to_owned() });
     }

@@ -26,7 +26,7 @@ pub struct TaskStatus {
     pub state: TaskState,
     /// The state that the managers want.
     pub desired: TaskState,
-    /// Why it ended or waits; empty if there is nothing to say.
+    /// Its error message, which says why it ended or waits; may be empty.
     pub error: String,
 }
 
@@ -85,7 +85,8 @@ impl ServiceStatus {
 }
 
 impl Cluster {
-    /// The state of a service.
+    /// The state of a service that may not exist: see [`ServiceStatus::exists`]. With [`Cluster::try_service`], an unknown
+    /// name is an error.
     #[must_use]
     pub fn service(&self, name: &str) -> ServiceStatus {
         let (objects, view) = (self.objects(), self.simulation().view());
@@ -117,7 +118,8 @@ impl Cluster {
         services.map(|(_, service)| service.name.as_str())
     }
 
-    /// The tasks of a service in the store of the managers, old ones included.
+    /// The tasks of a service in the store of the managers, old ones included. Empty if there is no such service or no
+    /// manager runs, which are errors with [`Cluster::try_tasks`].
     #[must_use]
     pub fn tasks(&self, service: &str) -> Vec<TaskStatus> {
         let view = self.simulation().view();
@@ -163,10 +165,10 @@ impl Cluster {
         view.raft_members().iter().map(|member| view.host_name(member.host)).collect()
     }
 
-    /// The tasks to which a host passes on requests for a published TCP port, as far as it knows them.
+    /// The backends of a published TCP port in a host's load balancer, by task name.
     ///
     /// # Panics
-    /// If the cluster has no such host.
+    /// If the cluster has no such host: see [`Cluster::try_backends`].
     #[must_use]
     pub fn backends(&self, host: &str, port: u16) -> Vec<String> {
         let tasks = self.simulation().view().backends_of_port(self.host(host), port);
@@ -176,7 +178,7 @@ impl Cluster {
     /// The state of a host's node; none if the host is not in the swarm or no manager runs.
     ///
     /// # Panics
-    /// If the cluster has no such host.
+    /// If the cluster has no such host: see [`Cluster::try_node`].
     #[must_use]
     pub fn node(&self, host: &str) -> Option<NodeState> {
         let view = self.simulation().view();

@@ -1,4 +1,4 @@
-//! Reduces a failing storm to the steps that make it fail.
+//! Delta debugging: shrinks a failing storm to the steps that make it fail.
 use sim_core::kernel::SimDuration;
 use sim_core::model::Sabotage;
 

@@ -46,7 +46,10 @@ pub(crate) fn run(state: &mut State, text: &str) -> Result<String, SessionError>
         }
         ("fault", [_, ..]) => state.fault(&arguments.join(" "))?,
         ("back", [target]) => back(state, target)?,
-        ("why", [name]) => return Ok(state.cluster().why(name).to_string()),
+        ("why", [name]) => {
+            let answer = state.cluster().try_why(name).map_err(|error| SessionError(error.to_string()))?;
+            return Ok(answer.to_string());
+        }
         ("save", []) => return state.scenario().map_err(|errors| SessionError(errors.to_string())),
         ("fork", [name]) => {
             state.fork(name);
