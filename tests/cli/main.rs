@@ -3,6 +3,7 @@ mod common;
 mod explain;
 mod exports;
 mod help;
+mod library;
 mod losses;
 mod open;
 mod plan;

@@ -1,0 +1,169 @@
+//! Shrinks a failing case greedily, until no single simplification makes it fail.
+//!
+//! proptest's own combinators shrink each field once, in order, and cannot remove a host together with its steps.
+use proptest::strategy::ValueTree;
+
+use super::case::{Action, ClusterCase, Host, Step};
+use super::{ClusterCases, FaultKind};
+
+/// The shrinking state of a [`ClusterCase`].
+#[derive(Clone, Debug)]
+pub struct ClusterCaseTree {
+    limits: ClusterCases,
+    /// The simplest case that is known to fail.
+    failing: ClusterCase,
+    /// The simplification that is being tried.
+    trial: Option<ClusterCase>,
+    /// The other simplifications of `failing`, with the next one last.
+    untried: Vec<ClusterCase>,
+}
+
+impl ClusterCaseTree {
+    pub(super) fn new(case: ClusterCase, limits: ClusterCases) -> Self {
+        ClusterCaseTree { limits, failing: case, trial: None, untried: Vec::new() }
+    }
+}
+
+impl ValueTree for ClusterCaseTree {
+    type Value = ClusterCase;
+
+    fn current(&self) -> ClusterCase {
+        self.trial.as_ref().unwrap_or(&self.failing).clone()
+    }
+
+    /// The current case has failed.
+    fn simplify(&mut self) -> bool {
+        if let Some(trial) = self.trial.take() {
+            self.failing = trial;
+        }
+        self.untried = simplifications(&self.failing, &self.limits);
+        self.untried.reverse();
+        self.complicate()
+    }
+
+    /// The current case has passed.
+    fn complicate(&mut self) -> bool {
+        self.trial = self.untried.pop();
+        self.trial.is_some()
+    }
+}
+
+/// All cases that are simpler by one change and within the limits, the biggest changes first.
+fn simplifications(case: &ClusterCase, limits: &ClusterCases) -> Vec<ClusterCase> {
+    let mut found = Vec::new();
+    let mut add = |change: &dyn Fn(&mut ClusterCase)| {
+        let mut simpler = case.clone();
+        change(&mut simpler);
+        if simpler != *case && is_allowed(&simpler, case, limits) && !found.contains(&simpler) {
+            found.push(simpler);
+        }
+    };
+    add(&|case| case.steps.clear());
+    add(&|case| case.steps.truncate(case.steps.len() / 2));
+    for index in (0..case.steps.len()).rev() {
+        add(&|case| _ = case.steps.remove(index));
+        add(&|case| remove_step_keeping_times(case, index));
+    }
+    for index in (0..case.services.len()).rev() {
+        add(&|case| remove_service(case, index));
+    }
+    for index in (0..case.hosts.len()).rev() {
+        add(&|case| remove_host(case, index));
+    }
+    add(&|case| case.has_seeded_ties = false);
+    add(&|case| case.seed = 0);
+    let fewest_replicas = *limits.replicas.start();
+    for (index, service) in case.services.iter().enumerate() {
+        for option in 0..service.options.len() {
+            add(&|case| _ = case.services[index].options.remove(option));
+            add(&|case| case.services[index].options[option].1 = 1);
+        }
+        for replicas in lower(service.replicas, fewest_replicas) {
+            add(&|case| case.services[index].replicas = replicas);
+        }
+    }
+    for (index, host) in case.hosts.iter().enumerate() {
+        add(&|case| case.hosts[index].memory_gib = Host::MEMORY_GIB);
+        for zone in 1..host.zone {
+            add(&|case| case.hosts[index].zone = zone);
+        }
+    }
+    for (index, step) in case.steps.iter().enumerate() {
+        for pause_secs in lower(step.pause_secs, 0) {
+            add(&|case| case.steps[index].pause_secs = pause_secs);
+        }
+        for action in simpler_actions(step.action, fewest_replicas) {
+            add(&|case| case.steps[index].action = action);
+        }
+    }
+    found
+}
+
+fn is_allowed(simpler: &ClusterCase, case: &ClusterCase, limits: &ClusterCases) -> bool {
+    let at_least = |count: usize, least: &u32| count >= *least as usize;
+    let managers = simpler.manager_count();
+    let is_partition =
+        |step: &Step| matches!(step.action, Action::HostFault { kind: FaultKind::Partition, .. });
+    at_least(managers, limits.managers.start())
+        && at_least(simpler.hosts.len() - managers, limits.workers.start())
+        && at_least(simpler.services.len(), limits.services.start())
+        && (at_least(simpler.steps.len(), limits.steps.start()) || simpler.steps.len() == case.steps.len())
+        && (simpler.hosts.len() > 1 || !simpler.steps.iter().any(is_partition))
+}
+
+/// The lowest value, the one halfway there, and the next lower one.
+fn lower(value: u32, lowest: u32) -> impl Iterator<Item = u32> {
+    [lowest, lowest.midpoint(value), value.saturating_sub(1)]
+        .into_iter()
+        .filter(move |lower| (lowest..value).contains(lower))
+}
+
+fn simpler_actions(action: Action, fewest_replicas: u32) -> Vec<Action> {
+    match action {
+        Action::HostFault { kind, host, lasts_secs } => {
+            lower(lasts_secs, 1).map(|lasts_secs| Action::HostFault { kind, host, lasts_secs }).collect()
+        }
+        Action::Drain { host, lasts_secs } => {
+            lower(lasts_secs, 1).map(|lasts_secs| Action::Drain { host, lasts_secs }).collect()
+        }
+        Action::KillTask { service, slot } => {
+            lower(slot, 1).map(|slot| Action::KillTask { service, slot }).collect()
+        }
+        Action::Scale { service, replicas } => {
+            lower(replicas, fewest_replicas).map(|replicas| Action::Scale { service, replicas }).collect()
+        }
+        Action::Update { .. } => Vec::new(),
+    }
+}
+
+fn remove_step_keeping_times(case: &mut ClusterCase, index: usize) {
+    let removed = case.steps.remove(index);
+    if let Some(next) = case.steps.get_mut(index) {
+        next.pause_secs += removed.pause_secs;
+    }
+}
+
+fn remove_host(case: &mut ClusterCase, index: usize) {
+    case.hosts.remove(index);
+    case.steps.retain_mut(|step| match &mut step.action {
+        Action::HostFault { host, .. } | Action::Drain { host, .. } => renumber(host, index),
+        Action::KillTask { .. } | Action::Scale { .. } | Action::Update { .. } => true,
+    });
+}
+
+fn remove_service(case: &mut ClusterCase, index: usize) {
+    case.services.remove(index);
+    case.steps.retain_mut(|step| match &mut step.action {
+        Action::KillTask { service, .. } | Action::Scale { service, .. } | Action::Update { service } => {
+            renumber(service, index)
+        }
+        Action::HostFault { .. } | Action::Drain { .. } => true,
+    });
+}
+
+/// Adjusts an index after a removal. False if it referred to the removed element.
+fn renumber(index: &mut usize, removed: usize) -> bool {
+    let survives = *index != removed;
+    *index -= usize::from(*index > removed);
+    survives
+}

@@ -1,0 +1,20 @@
+//! The library as its users see it: the guide to property tests, and generated cases beside the program.
+#![cfg(feature = "proptest")]
+mod cases;
+mod guide;
+
+/// A text without indentation and empty lines.
+fn unindented(text: &str) -> String {
+    text.lines().map(str::trim).filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn every_example_of_the_guide_is_a_test() {
+    let (page, tests) = (include_str!("../../docs/property-tests.md"), include_str!("library/guide.rs"));
+    let examples: Vec<&str> =
+        page.split("```rust\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
+    assert!(examples.len() >= 5);
+    for example in examples {
+        assert!(unindented(tests).contains(&unindented(example)), "not in guide.rs:\n{example}");
+    }
+}

@@ -1,0 +1,81 @@
+//! The examples of `docs/property-tests.md`.
+use std::error::Error;
+
+use proptest::prelude::*;
+use swarm_sim::bench::placement::{SchedulerUnderTest, nothing_is_spent_twice, scenes_from_nothing};
+use swarm_sim::cases::{ClusterCases, FaultKind};
+use swarm_sim::policy::{NodeView, PlacementPolicy, Rank, TaskView};
+use swarm_sim::{Cluster, Harness, secs};
+
+#[test]
+fn a_cluster_as_a_value() -> Result<(), Box<dyn Error>> {
+    let mut swarm = Cluster::builder().managers(3).workers(3).seed(7).start();
+    swarm.docker("service create --name web --replicas 6 --publish 8080:80 nginx")?;
+    swarm.run_for(secs(30));
+    swarm.crash("worker-2");
+    swarm.run_until(|swarm| swarm.service("web").running() == 6, secs(60))?;
+    assert!(swarm.try_why("web.5")?.to_string().contains("worker-2"));
+
+    swarm.add_invariant("five replicas run", |swarm| match swarm.service("web").running() {
+        5.. => Ok(()),
+        running => Err(format!("only {running} do")),
+    });
+    let outcome = swarm.try_run(|swarm| {
+        swarm.docker("service update --force --update-parallelism 2 web").expect("a valid command");
+        swarm.run_for(secs(60));
+    });
+    let failure = outcome.expect_err("two replicas stop at once");
+
+    assert!(include_str!("../../../docs/property-tests.md").contains(&failure.to_string()), "{failure}");
+    Ok(())
+}
+
+/// Prefers the node with the most free memory, and avoids nodes on which the service keeps failing.
+struct MostFreeMemory;
+
+impl PlacementPolicy for MostFreeMemory {
+    fn filter(&self, _task: &TaskView<'_>, node: &NodeView<'_>) -> Result<(), String> {
+        if node.recent_failures() < 3 { Ok(()) } else { Err("the service keeps failing there".to_owned()) }
+    }
+
+    fn rank(&self, _task: &TaskView<'_>, node: &NodeView<'_>) -> Rank {
+        Rank::new().highest("free MiB", node.free().memory_bytes >> 20).then(node.swarmkit_rank())
+    }
+}
+
+#[test]
+fn a_policy_explains_itself() -> Result<(), Box<dyn Error>> {
+    let mut swarm = Cluster::builder().workers(1).policy(MostFreeMemory).explained().start();
+    swarm.docker("service create --name web --replicas 2 --reserve-memory 1g nginx")?;
+    swarm.run_for(secs(5));
+    let explanation = swarm.explain("web.2")?;
+
+    assert!(include_str!("../../../docs/property-tests.md").contains(&explanation), "{explanation}");
+    Ok(())
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 32, max_shrink_iters: 2_000, ..ProptestConfig::default() })]
+
+    #[test]
+    fn no_node_is_overcommitted(case in ClusterCases::new().faults(&[FaultKind::Crash, FaultKind::Partition])) {
+        let harness = Harness::new()
+            .policy(MostFreeMemory)
+            .invariant("reservations fit", |swarm| swarm.store().map_or(Ok(()), nothing_is_spent_twice));
+        harness.run(&case.scenario())?;
+    }
+}
+
+proptest! {
+    #[test]
+    fn the_policy_keeps_the_rules(scene in scenes_from_nothing()) {
+        let scheduler = SchedulerUnderTest::with_policy(MostFreeMemory);
+        scheduler.is_sound(&scene)?;
+        scheduler.always(&scene, |store| {
+            for task in store.tasks().filter(|task| task.node.is_none()) {
+                prop_assert!(!task.status.err.is_empty(), "{:?} waits without a reason", task.id);
+            }
+            Ok(())
+        })?;
+    }
+}
