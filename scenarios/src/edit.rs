@@ -19,16 +19,16 @@ pub fn with_entry(text: &str, file_name: &str, entry: &Value) -> Result<String, 
     let entries = top_level(text, file_name)?;
     let at = entry["at"].as_str().and_then(|at| units::duration(at).ok());
     let entry = yaml::inline(entry);
-    let Some((place, timeline)) = find(&entries, "timeline") else {
+    let Some((index, timeline)) = find(&entries, "timeline") else {
         return Ok(with_new_key(text, "timeline", &format!("[ {entry} ]"), &format!("\n  - {entry}")));
     };
     let items = if let YamlValue::List(items) = &timeline.value { &items[..] } else { &[] };
     let is_later = |item: &&YamlNode| time_of(item).zip(at).is_some_and(|(time, at)| time > at);
     let next = items.iter().find(is_later).map(|next| next.at.bytes.0);
-    let (start, end) = (timeline.at.bytes.0, end_of_value(text, &entries, place));
+    let (start, end) = (timeline.at.bytes.0, end_of_value(text, &entries, index));
     let first = items.first().map_or("", |first| line_of(text, first.at.bytes.0));
     if let Some(width) = first.find('-').filter(|width| first[..*width].trim().is_empty()) {
-        let key = entries[place].0.at.bytes.0;
+        let key = entries[index].0.at.bytes.0;
         let end = next.map_or(end, |next| end_of_content(text, key, text.len() - line_of(text, next).len()));
         return Ok(format!("{}\n{}- {entry}{}", &text[..end], &first[..width], &text[end..]));
     }
@@ -80,17 +80,19 @@ fn with_scalar(text: &str, file_name: &str, key: &str, value: &str) -> Result<St
 /// A YAML text as a value, with all scalars as texts. None if it is not YAML.
 #[must_use]
 pub fn value(text: &str) -> Option<Value> {
-    fn of(node: YamlNode) -> Value {
-        match node.value {
-            YamlValue::Empty => Value::Null,
-            YamlValue::Text(text) => text.into(),
-            YamlValue::List(items) => items.into_iter().map(of).collect(),
-            YamlValue::Table(entries) => {
-                Value::Object(entries.into_iter().map(|(key, value)| (key.value, of(value))).collect())
-            }
+    parse::tree(text, &SourceText::new("", text)).ok().map(to_json)
+}
+
+/// A YAML value as JSON, with all scalars as strings.
+pub(crate) fn to_json(node: YamlNode) -> Value {
+    match node.value {
+        YamlValue::Empty => Value::Null,
+        YamlValue::Text(text) => text.into(),
+        YamlValue::List(items) => items.into_iter().map(to_json).collect(),
+        YamlValue::Table(entries) => {
+            Value::Object(entries.into_iter().map(|(key, value)| (key.value, to_json(value))).collect())
         }
     }
-    parse::tree(text, &SourceText::new("", text)).ok().map(of)
 }
 
 /// The keys of the whole file with their values.
@@ -110,12 +112,12 @@ fn find<'a>(entries: &'a YamlEntries, name: &str) -> Option<(usize, &'a YamlNode
         .iter()
         .enumerate()
         .find(|(_, (key, _))| key.value == name)
-        .map(|(place, (_, value))| (place, value))
+        .map(|(index, (_, value))| (index, value))
 }
 
 /// The end of a value at the top level, without the comments before the next key.
-fn end_of_value(text: &str, entries: &YamlEntries, place: usize) -> usize {
-    let own = entries[place].0.at.bytes.0;
+fn end_of_value(text: &str, entries: &YamlEntries, index: usize) -> usize {
+    let own = entries[index].0.at.bytes.0;
     let next = entries.iter().map(|(key, _)| key.at.bytes.0).filter(|start| *start > own).min();
     end_of_content(
         text,

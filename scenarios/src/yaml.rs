@@ -3,7 +3,6 @@
 //! The events of the parser are read once and without types; `file` interprets the tree. Numbers, booleans and dates
 //! remain text, so `1.10`, `007` and `off` keep their meaning.
 pub(crate) mod hints;
-pub(crate) mod typed;
 
 use std::collections::BTreeMap;
 

@@ -21,7 +21,7 @@ const ABOUT_THE_COMMAND: [&str; 5] =
 const IGNORED: [&str; 4] = ["log-opt", "max-concurrent", "health-start-interval", "isolation"];
 
 /// The flags of a command with their values, from the list that also the parser is checked with.
-fn flags(command: &str) -> Vec<&'static str> {
+pub(crate) fn flags(command: &str) -> Vec<&'static str> {
     let all = include_str!("../../docker/commands/testdata/flags.txt");
     let begins = |line: &&str| !line.starts_with(command);
     all.lines().skip_while(begins).skip(1).map_while(|line| line.strip_prefix("  ")).collect()

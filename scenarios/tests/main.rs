@@ -1,4 +1,5 @@
 //! All tests of this crate, as one test program, which builds faster than many.
+mod api_round_trip;
 mod cluster;
 mod control_plane;
 mod docs;
@@ -6,6 +7,7 @@ mod errors;
 mod event_order;
 mod flag_effects;
 mod good;
+mod option_values;
 mod placement;
 mod placement_flags;
 mod robustness;

@@ -6,7 +6,6 @@ mod api;
 mod calendar;
 mod command;
 mod container;
-mod container_options;
 mod engine;
 mod error;
 mod file;
@@ -50,7 +49,8 @@ pub(crate) use service::service_table;
 pub(crate) use service_pretty::service_pretty;
 pub(crate) use task::{first_tasks, task_table};
 
-use crate::kernel::{Digest, SimTime};
+use crate::kernel::SimTime;
+use crate::model::spec::hex_id;
 
 /// What the output depends on besides the answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,19 +67,6 @@ const SHORT_ID: usize = 12;
 /// Truncates an id.
 fn short(id: &str) -> &str {
     &id[..id.len().min(SHORT_ID)]
-}
-
-/// An id of 64 hexadecimal digits, as engines generate for containers and local networks.
-fn hex_id(seed: u64, kind: &str, of: &[u64]) -> String {
-    let part = |number: u64| {
-        let mut digest = Digest::new();
-        digest.u64(seed);
-        digest.text(kind);
-        of.iter().for_each(|part| digest.u64(*part));
-        digest.u64(number);
-        format!("{:016x}", digest.finish())
-    };
-    (0..4).map(part).collect()
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! Parses numbers with units: Go durations (`1m30s`), docker sizes (`512m`), decimal CPUs, percentages and rates.
+//! The strict quantities of scenario files: Go durations (`1m30s`), docker sizes (`512m`), decimal CPUs, percentages and
+//! rates. Docker's own flags and stack files accept more, and are parsed by [`stacks::units`].
 //!
 //! All arithmetic is exact, on integers. A missing unit, a negative number and an overflow are separate errors, because
 //! each needs a different hint.

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 pub(crate) use kinds::{Bytes, Environment, Extensions, External, Keyed, Pairs, Ulimit};
 pub(crate) use part::{Part, Reader};
 
-use crate::units::Nanoseconds;
+use crate::Nanoseconds;
 use crate::value::{Key, Node, Path, Value};
 
 /// Defines groups of keys. `join` names a function for groups that merge in their own way.

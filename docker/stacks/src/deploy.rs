@@ -1,6 +1,7 @@
 //! The requests of `docker stack deploy` and `docker stack rm`, in the order of the client and with its messages.
 use std::collections::{BTreeMap, BTreeSet};
 
+use docker_api::Version;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -49,14 +50,6 @@ pub struct ExistingObject<T: Default> {
     pub version: Version,
     /// What was asked for.
     pub spec: T,
-}
-
-/// The version of an object.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "PascalCase", default)]
-pub struct Version {
-    /// A number that each change raises.
-    pub index: u64,
 }
 
 /// Options of `docker stack deploy`.

@@ -3,7 +3,6 @@
 //! The truth is the docker client 28.2.2: the same files give the same networks, secrets, configs and services, or the same
 //! error. A [`Client`] provides the files and the environment.
 pub mod api;
-mod base64;
 mod client;
 mod compose;
 pub mod conform;
@@ -21,16 +20,16 @@ mod schema;
 mod source;
 mod stack;
 mod timestamp;
-mod units;
+pub mod units;
 mod value;
 mod yaml;
 
 pub use client::{Client, FileError};
 pub use convert::{IMAGE_LABEL, STACK_LABEL};
 pub use deploy::{
-    DeployOptions, Deployment, Existing, ExistingNetwork, ExistingObject, Request, ResolveImage, Step,
-    Version, remove,
+    DeployOptions, Deployment, Existing, ExistingNetwork, ExistingObject, Request, ResolveImage, Step, remove,
 };
+pub use docker_api::{Nanoseconds, Version};
 pub use error::{ErrorKind, Location, StackError};
 pub use stack::{Objects, Stack, StackFile};
-pub use units::Nanoseconds;
+pub use timestamp::Timestamp;

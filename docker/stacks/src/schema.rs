@@ -8,7 +8,7 @@ mod help;
 use crate::error::ErrorKind;
 use crate::ports;
 use crate::source::{Fault, Position};
-use crate::units::Nanoseconds;
+use crate::units;
 use crate::value::{Entries, Node, Path, Value};
 
 /// The newest version of the format is 3.13.
@@ -339,7 +339,7 @@ impl Format {
     fn fits(self, value: &Value) -> bool {
         match self {
             Format::Ports => ports::parse(&value.to_string()).is_some(),
-            Format::Duration => matches!(value, Value::Text(text) if Nanoseconds::parse(text).is_ok()),
+            Format::Duration => matches!(value, Value::Text(text) if units::duration(text).is_ok()),
         }
     }
 }

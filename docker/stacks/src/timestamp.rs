@@ -1,18 +1,47 @@
-//! Dates without quotes, such as `2024-01-31`, which YAML reads as points in time.
+//! Calendar dates with a time and a UTC offset, as YAML and docker's time flags write them.
 use std::fmt;
 
-/// A point in time.
+/// The largest UTC offset that Go accepts.
+const OFFSET_MINUTES_MAX: i32 = 25 * 60;
+
+/// A valid date and time of the Gregorian calendar, with its UTC offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Timestamp {
+pub struct Timestamp {
     date: [u32; 3],
     time: [u32; 3],
     nanoseconds: u32,
-    /// Minutes before UTC.
+    /// Minutes east of UTC.
     offset: i32,
 }
 
 impl Timestamp {
-    /// Reads `2024-1-31`, `2024-1-31 12:00:00.5` and `2024-1-31T12:00:00+02:00`.
+    /// Parses the dates of docker's `--since` and `--until`: RFC 3339, in which the seconds, the minutes, the whole time
+    /// and the offset may be left out. Without an offset, the time is UTC. None for an impossible date.
+    #[must_use]
+    pub fn parse_flag(text: &str) -> Option<Self> {
+        // The first two hyphens belong to the date.
+        let day = text.match_indices('-').nth(1)?.0 + 1;
+        let zone = text[day..].find(['Z', '+', '-']).map_or(text.len(), |at| day + at);
+        let (local, zone) = text.split_at(zone);
+        let (date, time) = local.split_once('T').unwrap_or((local, "0"));
+        let omitted = ":0".repeat(2_usize.saturating_sub(time.matches(':').count()));
+        let zone = if zone.is_empty() { "Z" } else { zone };
+        let timestamp = Self::parse(&format!("{date}T{time}{omitted}{zone}"))?;
+        let (_, fraction) = time.split_once('.').unwrap_or(("", "0"));
+        let is_fraction = !fraction.is_empty() && fraction.bytes().all(|byte| byte.is_ascii_digit());
+        (is_fraction && timestamp.offset.abs() <= OFFSET_MINUTES_MAX).then_some(timestamp)
+    }
+
+    /// Nanoseconds since the Unix epoch; negative before 1970.
+    #[must_use]
+    pub fn unix_nanos(self) -> i128 {
+        let [hour, minute, second] = self.time.map(i128::from);
+        let hours = (day_number(self.date) - day_number([1970, 1, 1])) * 24 + hour;
+        let minutes = hours * 60 + minute - i128::from(self.offset);
+        (minutes * 60 + second) * 1_000_000_000 + i128::from(self.nanoseconds)
+    }
+
+    /// Parses the timestamps of YAML: `2024-1-31`, `2024-1-31 12:00:00.5` and `2024-1-31T12:00:00+02:00`.
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let (date, time) = match text.find([' ', 'T', 't']) {
             Some(at) => (&text[..at], Some((&text[at..=at], &text[at + 1..]))),
@@ -90,6 +119,12 @@ fn numbers(text: &str, separator: char, digits: usize) -> Option<[u32; 3]> {
 fn number(text: &str, digits: std::ops::RangeInclusive<usize>) -> Option<u32> {
     let is_number = digits.contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
     is_number.then(|| text.parse().ok()).flatten()
+}
+
+/// Counts the days from the beginning of the year 0.
+fn day_number([year, month, day]: [u32; 3]) -> i128 {
+    let before = |year: u32, month: u32| (1..month).map(|month| days(year, month)).sum::<u32>();
+    i128::from((0..year).map(|year| before(year, 13)).sum::<u32>() + before(year, month) + day)
 }
 
 fn days(year: u32, month: u32) -> u32 {

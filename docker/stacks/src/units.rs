@@ -1,14 +1,50 @@
-//! Durations, sizes and numbers of CPUs, read and printed as the docker client does.
+//! Durations, sizes and numbers of CPUs, parsed as the docker client does in stack files and in flags.
 use std::fmt;
 
-use serde::{Deserialize, Serialize};
+use docker_api::Nanoseconds;
 
 use crate::go;
 
-/// A duration in nanoseconds. The client accepts negative ones.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(transparent)]
-pub struct Nanoseconds(pub i64);
+/// Why docker rejects a quantity. It prints as docker's message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ParseError {
+    /// What is wrong.
+    pub kind: ParseErrorKind,
+    message: String,
+}
+
+/// What is wrong with a quantity.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ParseErrorKind {
+    /// It is not a number.
+    Syntax,
+    /// A duration has no unit.
+    MissingUnit,
+    /// There is no such unit.
+    UnknownUnit(String),
+    /// A size is negative.
+    Negative,
+    /// It does not fit into 64 bits.
+    Overflow,
+    /// A number of CPUs has more than nine decimal places.
+    TooPrecise,
+}
+
+impl ParseErrorKind {
+    fn saying(self, message: String) -> ParseError {
+        ParseError { kind: self, message }
+    }
+}
+
+impl fmt::Display for ParseError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.message)
+    }
+}
+
+impl std::error::Error for ParseError {}
 
 const UNITS: [(&str, u64); 8] = [
     ("ns", 1),
@@ -21,50 +57,52 @@ const UNITS: [(&str, u64); 8] = [
     ("h", 3_600_000_000_000),
 ];
 
-impl Nanoseconds {
-    /// Reads a Go duration such as `1m30s`. The error is that of Go.
-    pub(crate) fn parse(text: &str) -> Result<Self, String> {
-        let invalid = || format!("time: invalid duration {}", go::quoted(text));
-        let (is_negative, mut rest) = match text.strip_prefix(['-', '+']) {
-            Some(rest) => (text.starts_with('-'), rest),
-            None => (false, text),
-        };
-        if rest == "0" {
-            return Ok(Nanoseconds(0));
-        }
-        if rest.is_empty() {
+/// Parses a Go duration such as `1m30s`, which may be negative.
+///
+/// # Errors
+/// Where Go's `time.ParseDuration` fails.
+pub fn duration(text: &str) -> Result<Nanoseconds, ParseError> {
+    let error = |kind: ParseErrorKind| kind.saying(format!("time: invalid duration {}", go::quoted(text)));
+    let (invalid, overflow) = (|| error(ParseErrorKind::Syntax), || error(ParseErrorKind::Overflow));
+    let (is_negative, mut rest) = match text.strip_prefix(['-', '+']) {
+        Some(rest) => (text.starts_with('-'), rest),
+        None => (false, text),
+    };
+    if rest == "0" {
+        return Ok(Nanoseconds(0));
+    }
+    if rest.is_empty() {
+        return Err(invalid());
+    }
+    let mut total: u64 = 0;
+    while !rest.is_empty() {
+        let (whole, behind) = split_digits(rest);
+        let (fraction, behind) = behind.strip_prefix('.').map_or(("", behind), split_digits);
+        if whole.is_empty() && fraction.is_empty() {
             return Err(invalid());
         }
-        let mut total: u64 = 0;
-        while !rest.is_empty() {
-            let (whole, behind) = split_digits(rest);
-            let (fraction, behind) = behind.strip_prefix('.').map_or(("", behind), split_digits);
-            if whole.is_empty() && fraction.is_empty() {
-                return Err(invalid());
-            }
-            let end = behind.find(|c: char| c == '.' || c.is_ascii_digit()).unwrap_or(behind.len());
-            let (unit, behind) = behind.split_at(end);
-            if unit.is_empty() {
-                return Err(format!("time: missing unit in duration {}", go::quoted(text)));
-            }
-            let Some((_, factor)) = UNITS.iter().find(|(name, _)| *name == unit) else {
-                let (unit, text) = (go::quoted(unit), go::quoted(text));
-                return Err(format!("time: unknown unit {unit} in duration {text}"));
-            };
-            let whole: u64 = if whole.is_empty() { 0 } else { whole.parse().map_err(|_| invalid())? };
-            let part =
-                whole.checked_mul(*factor).and_then(|whole| whole.checked_add(part_of(fraction, *factor)));
-            total = part
-                .and_then(|part| total.checked_add(part))
-                .filter(|total| *total <= 1 << 63)
-                .ok_or_else(invalid)?;
-            rest = behind;
+        let end = behind.find(|c: char| c == '.' || c.is_ascii_digit()).unwrap_or(behind.len());
+        let (unit, behind) = behind.split_at(end);
+        if unit.is_empty() {
+            let message = format!("time: missing unit in duration {}", go::quoted(text));
+            return Err(ParseErrorKind::MissingUnit.saying(message));
         }
-        match i64::try_from(total) {
-            Ok(total) => Ok(Nanoseconds(if is_negative { -total } else { total })),
-            Err(_) if is_negative => Ok(Nanoseconds(i64::MIN)),
-            Err(_) => Err(invalid()),
-        }
+        let Some((_, factor)) = UNITS.iter().find(|(name, _)| *name == unit) else {
+            let message = format!("time: unknown unit {} in duration {}", go::quoted(unit), go::quoted(text));
+            return Err(ParseErrorKind::UnknownUnit(unit.to_owned()).saying(message));
+        };
+        let whole: u64 = if whole.is_empty() { 0 } else { whole.parse().map_err(|_| overflow())? };
+        let part = whole.checked_mul(*factor).and_then(|whole| whole.checked_add(part_of(fraction, *factor)));
+        total = part
+            .and_then(|part| total.checked_add(part))
+            .filter(|total| *total <= 1 << 63)
+            .ok_or_else(overflow)?;
+        rest = behind;
+    }
+    match i64::try_from(total) {
+        Ok(total) => Ok(Nanoseconds(if is_negative { -total } else { total })),
+        Err(_) if is_negative => Ok(Nanoseconds(i64::MIN)),
+        Err(_) => Err(overflow()),
     }
 }
 
@@ -80,44 +118,20 @@ fn part_of(fraction: &str, unit: u64) -> u64 {
     (number as f64 * (unit as f64 / 10_f64.powi(digits.len() as i32))) as u64
 }
 
-/// As Go prints it: `1m30s`, `1h0m0s`, `1.5ms`.
-impl fmt::Display for Nanoseconds {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let nanos = self.0.unsigned_abs();
-        let decimal = |number: u64, unit: u64| {
-            let fraction = format!("{:0width$}", number % unit, width = unit.ilog10() as usize);
-            let text = format!("{}.{fraction}", number / unit);
-            text.trim_end_matches('0').trim_end_matches('.').to_owned()
-        };
-        write!(f, "{}", if self.0 < 0 { "-" } else { "" })?;
-        match nanos {
-            0 => write!(f, "0s"),
-            1..1_000 => write!(f, "{nanos}ns"),
-            1_000..1_000_000 => write!(f, "{}µs", decimal(nanos, 1_000)),
-            1_000_000..1_000_000_000 => write!(f, "{}ms", decimal(nanos, 1_000_000)),
-            _ => {
-                let minutes = nanos / 60_000_000_000;
-                if minutes >= 60 {
-                    write!(f, "{}h", minutes / 60)?;
-                }
-                if minutes > 0 {
-                    write!(f, "{}m", minutes % 60)?;
-                }
-                write!(f, "{}s", decimal(nanos % 60_000_000_000, 1_000_000_000))
-            }
-        }
-    }
-}
-
-/// Reads an amount of memory such as `512m`, in bytes. Units are powers of 1024.
-pub(crate) fn size(text: &str) -> Result<i64, String> {
+/// Parses an amount of memory such as `512m`, in bytes. Units are powers of 1024, and a bare number is bytes. What does
+/// not fit is `i64::MAX`.
+///
+/// # Errors
+/// Where docker's `RAMInBytes` fails.
+pub fn size(text: &str) -> Result<i64, ParseError> {
+    let error = |kind: ParseErrorKind| kind.saying(format!("invalid size: '{text}'"));
     let Some(end) = text.rfind(|c: char| matches!(c, '0'..='9' | '.' | ' ')) else {
-        return Err(format!("invalid size: '{text}'"));
+        return Err(error(ParseErrorKind::Syntax));
     };
     let (number, unit) = (text[..=end].strip_suffix(' ').unwrap_or(&text[..=end]), &text[end + 1..]);
-    let number = float(number)?;
+    let number = float(number).map_err(|message| ParseErrorKind::Syntax.saying(message))?;
     if number < 0.0 {
-        return Err(format!("invalid size: '{text}'"));
+        return Err(error(ParseErrorKind::Negative));
     }
     let lower = unit.to_lowercase();
     let factor: u64 = match lower.as_str() {
@@ -127,12 +141,15 @@ pub(crate) fn size(text: &str) -> Result<i64, String> {
         "g" | "gb" | "gib" => 1 << 30,
         "t" | "tb" | "tib" => 1 << 40,
         "p" | "pb" | "pib" => 1 << 50,
-        _ => return Err(format!("invalid suffix: '{}'", if unit.len() > 3 { unit } else { &lower })),
+        _ => {
+            let message = format!("invalid suffix: '{}'", if unit.len() > 3 { unit } else { &lower });
+            return Err(ParseErrorKind::UnknownUnit(unit.to_owned()).saying(message));
+        }
     };
     Ok((number * factor as f64) as i64)
 }
 
-/// Reads a decimal number. The error is that of Go.
+/// Parses a decimal number. The error is that of Go.
 pub(crate) fn float(text: &str) -> Result<f64, String> {
     let error = |problem: &str| Err(format!("strconv.ParseFloat: parsing {}: {problem}", go::quoted(text)));
     match text.parse::<f64>() {
@@ -144,7 +161,7 @@ pub(crate) fn float(text: &str) -> Result<f64, String> {
     }
 }
 
-/// Reads a whole number. The error is that of Go.
+/// Parses a whole number. The error is that of Go.
 pub(crate) fn integer(text: &str) -> Result<i64, String> {
     let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
     let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
@@ -152,9 +169,12 @@ pub(crate) fn integer(text: &str) -> Result<i64, String> {
     text.parse().map_err(|_| format!("strconv.Atoi: parsing {}: {problem}", go::quoted(text)))
 }
 
-/// Reads a number of CPUs such as `0.5` or `1/2`, in billionths of a CPU.
-pub(crate) fn cpus(text: &str) -> Result<i64, String> {
-    let invalid = || format!("failed to parse {text} as a rational number");
+/// Parses a number of CPUs such as `0.5` or `1/2`, in billionths of a CPU. It may be negative.
+///
+/// # Errors
+/// Where docker's `ParseCPUs` fails or overflows.
+pub fn cpus(text: &str) -> Result<i64, ParseError> {
+    let invalid = || ParseErrorKind::Syntax.saying(format!("failed to parse {text} as a rational number"));
     let (numerator, denominator) = match text.split_once('/') {
         Some((numerator, denominator)) => {
             let denominator: i128 = denominator.parse().map_err(|_| invalid())?;
@@ -165,9 +185,10 @@ pub(crate) fn cpus(text: &str) -> Result<i64, String> {
     let billionths =
         1_000_000_000_i128.checked_mul(numerator).filter(|_| denominator > 0).ok_or_else(invalid)?;
     if billionths % denominator != 0 {
-        return Err("value is too precise".to_owned());
+        return Err(ParseErrorKind::TooPrecise.saying("value is too precise".to_owned()));
     }
-    Ok((billionths / denominator) as i64)
+    let overflow = |_| ParseErrorKind::Overflow.saying("value is out of range".to_owned());
+    i64::try_from(billionths / denominator).map_err(overflow)
 }
 
 /// A decimal number as a fraction.
@@ -176,7 +197,7 @@ fn decimal(text: &str) -> Option<(i128, i128)> {
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
     let is_number = fraction.bytes().all(|byte| byte.is_ascii_digit());
     let digits: i128 = format!("{whole}{fraction}").parse().ok().filter(|_| is_number)?;
-    let exponent = exponent.parse::<i32>().ok()? - i32::try_from(fraction.len()).ok()?;
+    let exponent = exponent.parse::<i32>().ok()?.checked_sub(i32::try_from(fraction.len()).ok()?)?;
     let factor = 10_i128.checked_pow(exponent.unsigned_abs())?;
     if exponent < 0 { Some((digits, factor)) } else { Some((digits.checked_mul(factor)?, 1)) }
 }
@@ -197,11 +218,10 @@ mod tests {
             ("0", 0, "0s"),
             ("1s1ns", 1_000_000_001, "1.000000001s"),
         ] {
-            let duration = Nanoseconds::parse(text);
-            assert_eq!(duration, Ok(Nanoseconds(nanos)));
+            assert_eq!(duration(text), Ok(Nanoseconds(nanos)));
             assert_eq!(Nanoseconds(nanos).to_string(), printed);
         }
-        let error = |text| Nanoseconds::parse(text).expect_err("it is invalid");
+        let error = |text| duration(text).expect_err("it is invalid").to_string();
         assert_eq!(error("10"), "time: missing unit in duration \"10\"");
         assert_eq!(error("1 day"), "time: unknown unit \" day\" in duration \"1 day\"");
         assert_eq!(error(""), "time: invalid duration \"\"");
@@ -210,6 +230,9 @@ mod tests {
 
     #[test]
     fn sizes_and_cpus_are_those_of_docker() {
+        let size = |text| size(text).map_err(|error| error.to_string());
+        let cpus = |text| cpus(text).map_err(|error| error.to_string());
+        assert_eq!(cpus("1e10"), Err("value is out of range".to_owned()));
         assert_eq!(size("1.5G"), Ok(3 << 29));
         assert_eq!(size("50 MB"), Ok(50 << 20));
         assert_eq!(size("100"), Ok(100));
@@ -227,13 +250,13 @@ mod tests {
         fn a_printed_duration_is_read_back(nanos: i64) {
             let printed = Nanoseconds(nanos).to_string();
             // Go's fractions are floating point numbers, so the last digit of a long one can differ.
-            let read = Nanoseconds::parse(&printed).expect("it is printed as Go does").0;
+            let read = duration(&printed).expect("it is printed as Go does").0;
             prop_assert!(read.abs_diff(nanos) <= 1, "{} {}", printed, read);
         }
 
         #[test]
         fn no_text_makes_a_unit_panic(text in "[-+0-9.eE/ hmskgpiB\u{e9}]{0,20}|.{0,20}") {
-            let _ = (Nanoseconds::parse(&text), size(&text), cpus(&text), integer(&text), float(&text));
+            let _ = (duration(&text), size(&text), cpus(&text), integer(&text), float(&text));
         }
     }
 }

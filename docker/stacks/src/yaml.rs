@@ -21,6 +21,16 @@ pub(crate) use self::scalar::is_text;
 /// The deepest nesting, with aliases expanded.
 const DEPTH_MAX: usize = 255;
 
+/// The limits of go-yaml against alias bombs ("billion laughs"). They apply above both of these counts.
+const ALIASED_VALUES_UNCHECKED: usize = 100;
+const VALUES_UNCHECKED: usize = 1000;
+/// The fraction of values that may come from aliases falls linearly from the first ratio in a small document to the
+/// second in a large one.
+const ALIAS_RATIO_SMALL: f64 = 0.99;
+const ALIAS_RATIO_LARGE: f64 = 0.10;
+const SMALL_DOCUMENT_VALUES: f64 = 400_000.0;
+const LARGE_DOCUMENT_VALUES: f64 = 4_000_000.0;
+
 /// Reads the first document of a text. An empty text is null.
 pub(crate) fn parse(text: &str) -> Result<Node, Fault> {
     let written = parser::parse(text)?;
@@ -98,13 +108,15 @@ impl<'a> Resolver<'a> {
         Err(fault(self.written[alias].at, &message, "remove the alias"))
     }
 
-    /// Counts a value. Few values may not become very many through aliases.
+    /// Counts a value, and rejects excessive alias expansion.
     fn count(&mut self, at: Position) -> Result<(), Fault> {
         self.values += 1;
         self.aliased += usize::from(!self.aliases.is_empty());
-        let excess = (self.values as f64 - 400_000.0) / 3_600_000.0;
-        let allowed = self.values as f64 * (0.99 - 0.89 * excess.clamp(0.0, 1.0));
-        if self.aliased > 100 && self.values > 1000 && self.aliased as f64 > allowed {
+        let values = self.values as f64;
+        let size = (values - SMALL_DOCUMENT_VALUES) / (LARGE_DOCUMENT_VALUES - SMALL_DOCUMENT_VALUES);
+        let ratio = ALIAS_RATIO_SMALL - (ALIAS_RATIO_SMALL - ALIAS_RATIO_LARGE) * size.clamp(0.0, 1.0);
+        let is_checked = self.aliased > ALIASED_VALUES_UNCHECKED && self.values > VALUES_UNCHECKED;
+        if is_checked && self.aliased as f64 > values * ratio {
             return Err(fault(at, "document contains excessive aliasing", "use fewer aliases"));
         }
         Ok(())

@@ -2,22 +2,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::SystemTime;
 
-use serde::de::DeserializeOwned;
+use docker_api::{FromJson, Network, Node, Service, SwarmInfo, Task};
 use serde_json::{Map, Value};
 use stacks::api;
 
-use super::objects::SwarmInfo;
-use super::{Dump, DumpError, DumpFile, DumpedService, DumpedTask};
+use super::{Dump, DumpError, DumpFile, DumpedService};
 use crate::parse;
 
 /// How a dump is made.
 const HOW_TO: &str = "a dump is the output of `docker node inspect`, `docker service inspect` and the like";
 
-/// Something that was read, and the text from which it was.
+/// The state of reading the files of a dump.
 struct Reading<'a> {
     dump: Dump,
-    /// The places of objects in their lists, by ID.
-    places: BTreeMap<String, usize>,
+    /// The indices of objects in their lists, by ID.
+    indices: BTreeMap<String, usize>,
     file: &'a str,
     unknown: BTreeSet<String>,
 }
@@ -29,7 +28,7 @@ impl Dump {
     /// If a file is not JSON, or has nothing to do with a swarm.
     pub fn read(files: &[DumpFile]) -> Result<Self, DumpError> {
         let mut reading =
-            Reading { dump: Dump::default(), places: BTreeMap::new(), file: "", unknown: BTreeSet::new() };
+            Reading { dump: Dump::default(), indices: BTreeMap::new(), file: "", unknown: BTreeSet::new() };
         for file in files {
             reading.file = &file.name;
             let text = text_of(file)?;
@@ -83,7 +82,7 @@ fn broken(file: &str, text: &str, error: &serde_json::Error) -> DumpError {
     DumpError { at: format!("{file}:{}", error.line()), problem: problem.to_owned(), help: help.to_owned() }
 }
 
-/// Takes away what stands for an absent value, so that all engines look alike.
+/// Removes nulls, which some engines write for absent fields.
 fn without_nulls(value: Value) -> Value {
     match value {
         Value::Object(fields) => {
@@ -116,14 +115,14 @@ impl Reading<'_> {
             return self.service(fields);
         }
         if has("DesiredState") {
-            let task: DumpedTask = self.typed(Value::Object(fields))?;
-            self.dump.tasks.push(task);
+            let task: Task = self.typed(Value::Object(fields))?;
+            self.dump.tasks.push(task.into());
         } else if has("Description") && spec_has("Role") {
-            let node = self.typed(Value::Object(fields))?;
-            put(&mut self.dump.nodes, &mut self.places, node, |node| &node.id);
+            let node: Node = self.typed(Value::Object(fields))?;
+            put(&mut self.dump.nodes, &mut self.indices, node.into(), |node| &node.id);
         } else if has("Scope") && has("Driver") {
-            let network = self.typed(Value::Object(fields))?;
-            put(&mut self.dump.networks, &mut self.places, network, |network| &network.id);
+            let network: Network = self.typed(Value::Object(fields))?;
+            put(&mut self.dump.networks, &mut self.indices, network.into(), |network| &network.id);
         } else if has("Swarm") && has("ServerVersion") {
             self.info(fields.remove("Swarm").unwrap_or_default())?;
         } else if let Some(Value::String(name)) = fields.get("Secret") {
@@ -159,7 +158,7 @@ impl Reading<'_> {
             }
         }
         let original = fields.get("Spec").cloned().unwrap_or_default();
-        let service: DumpedService = self.typed(Value::Object(fields))?;
+        let service = DumpedService::from(self.typed::<Service>(Value::Object(fields))?);
         let name = &service.spec.name;
         if original["TaskTemplate"].get("ContainerSpec").is_none() {
             let remark = format!("the service {name} was left out: it runs a plugin, not containers");
@@ -172,12 +171,12 @@ impl Reading<'_> {
         for field in missing {
             self.unknown.insert(format!("{name}: `{field}` is not simulated and was left out"));
         }
-        put(&mut self.dump.services, &mut self.places, service, |service| &service.id);
+        put(&mut self.dump.services, &mut self.indices, service, |service| &service.id);
         Ok(())
     }
 
     fn info(&mut self, swarm: Value) -> Result<(), DumpError> {
-        let SwarmInfo { cluster } = self.typed(swarm)?;
+        let SwarmInfo { cluster, .. } = self.typed(swarm)?;
         let settings = &mut self.dump.settings;
         if let Some(limit) = cluster.spec.orchestration.task_history_retention_limit {
             settings.insert("history".to_owned(), limit);
@@ -188,10 +187,10 @@ impl Reading<'_> {
         Ok(())
     }
 
-    fn typed<T: DeserializeOwned>(&self, value: Value) -> Result<T, DumpError> {
+    fn typed<T: FromJson + Default>(&self, value: Value) -> Result<T, DumpError> {
         let name =
             value["Spec"]["Name"].as_str().or(value["Name"].as_str()).unwrap_or("an object").to_owned();
-        serde_json::from_value(value).map_err(|error| DumpError {
+        docker_api::from_value(&value).map_err(|error| DumpError {
             at: self.file.to_owned(),
             problem: format!("{name}: {error}"),
             help: "leave the output of docker as it is".to_owned(),
@@ -212,15 +211,15 @@ pub(super) fn time(text: &str) -> Option<SystemTime> {
 }
 
 /// Adds an object, in place of an earlier description of it.
-fn put<T>(list: &mut Vec<T>, places: &mut BTreeMap<String, usize>, object: T, id: impl Fn(&T) -> &String) {
-    let place = places.entry(id(&object).clone()).or_insert(list.len());
-    match list.get_mut(*place) {
+fn put<T>(list: &mut Vec<T>, indices: &mut BTreeMap<String, usize>, object: T, id: impl Fn(&T) -> &String) {
+    let index = indices.entry(id(&object).clone()).or_insert(list.len());
+    match list.get_mut(*index) {
         Some(known) => *known = object,
         None => list.push(object),
     }
 }
 
-/// Fields that say nothing, because they repeat what is known.
+/// Fields that engines always fill in, which are not worth a remark.
 const NOISE: [&str; 3] = ["Runtime", "SELinuxContext", "Isolation"];
 
 /// Lists the fields that have a value and were not understood.

@@ -1,9 +1,9 @@
-//! Leaves out what may be secret: values of variables, and whatever looks like credentials.
+//! Redacts what may be secret: values of environment variables, and whatever looks like credentials.
 use std::collections::BTreeMap;
 
 use stacks::api;
 
-/// What stands in place of a value that was left out.
+/// The placeholder for a redacted value.
 pub(super) const REMOVED: &str = "(removed)";
 
 /// If values that may be secret are copied from a dump.
@@ -31,16 +31,16 @@ const SECRET_WORDS: [&str; 12] = [
     "private",
     "cert",
 ];
-/// How hashes of passwords begin.
+/// Prefixes of password hashes.
 const HASHES: [&str; 6] = ["$apr1$", "$2a$", "$2b$", "$2y$", "$5$", "$6$"];
 
-/// Takes the secrets out of a service.
+/// Redacts a service spec.
 pub(super) fn service(spec: &mut api::ServiceSpec) {
     pairs(&mut spec.labels);
     task(&mut spec.task_template);
 }
 
-/// Takes the secrets out of what a task runs.
+/// Redacts a task spec.
 pub(super) fn task(spec: &mut api::TaskSpec) {
     let container = &mut spec.container_spec;
     pairs(&mut container.labels);
@@ -89,7 +89,7 @@ fn is_secret_name(name: &str) -> bool {
     SECRET_WORDS.iter().any(|word| name.contains(word))
 }
 
-/// True for hashes of passwords, keys, and addresses with a password.
+/// True for password hashes, PEM blocks, and URLs with a password.
 fn is_secret_value(value: &str) -> bool {
     let has_password = value.split("://").skip(1).any(|address| {
         let end = address.find('/').unwrap_or(address.len());

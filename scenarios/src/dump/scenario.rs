@@ -36,7 +36,11 @@ impl Dump {
         let mut remarks = self.remarks.clone();
         let names = Names {
             nodes: node_names(&self.nodes),
-            networks: self.networks.iter().map(|it| (it.id.as_str(), it.name.as_str())).collect(),
+            networks: self
+                .networks
+                .iter()
+                .map(|network| (network.id.as_str(), network.name.as_str()))
+                .collect(),
         };
         let mut cluster = Map::new();
         let of_role = |is_manager: bool| -> Vec<Value> {
@@ -109,7 +113,7 @@ impl Dump {
     }
 
     fn network_tables(&self) -> Vec<Value> {
-        let own = self.networks.iter().filter(|it| it.scope == "swarm" && !it.ingress);
+        let own = self.networks.iter().filter(|network| network.scope == "swarm" && !network.ingress);
         let own = own.map(|network| {
             let mut options = network.options.clone();
             options.remove("com.docker.network.driver.overlay.vxlanid_list");
@@ -131,9 +135,10 @@ impl Dump {
 
     /// The secrets of the dump, and those that services refer to.
     fn known_secrets(&self) -> Vec<Value> {
-        let references = self.services.iter().flat_map(|it| &it.spec.task_template.container_spec.secrets);
+        let references =
+            self.services.iter().flat_map(|service| &service.spec.task_template.container_spec.secrets);
         let mut known: BTreeMap<&str, Value> =
-            references.map(|it| (it.secret_name.as_str(), json!(it.secret_name))).collect();
+            references.map(|secret| (secret.secret_name.as_str(), json!(secret.secret_name))).collect();
         for secret in &self.secrets {
             let value = if secret.labels.is_empty() { json!(secret.name) } else { json!(secret) };
             known.insert(&secret.name, value);
@@ -143,19 +148,17 @@ impl Dump {
 
     /// The same for configs. Their content is only kept if that was asked for.
     fn known_configs(&self, values: Values) -> Vec<Value> {
-        let references = self.services.iter().flat_map(|it| &it.spec.task_template.container_spec.configs);
+        let references =
+            self.services.iter().flat_map(|service| &service.spec.task_template.container_spec.configs);
         let mut known: BTreeMap<&str, Value> =
-            references.map(|it| (it.config_name.as_str(), json!(it.config_name))).collect();
-        for config in &self.configs {
-            let mut config = config.clone();
+            references.map(|config| (config.config_name.as_str(), json!(config.config_name))).collect();
+        for dumped in &self.configs {
+            let mut config = dumped.clone();
             if values == Values::Remove {
                 config.data.clear();
             }
             let is_bare = config.labels.is_empty() && config.data.is_empty();
-            let value = if is_bare { json!(config.name) } else { json!(config) };
-            let name =
-                &self.configs.iter().find(|it| it.name == config.name).expect("it is one of them").name;
-            known.insert(name, value);
+            known.insert(&dumped.name, if is_bare { json!(config.name) } else { json!(config) });
         }
         known.into_values().collect()
     }
@@ -291,12 +294,15 @@ fn service_table(
     let mut spec = service.spec.clone();
     without_defaults(&mut spec);
     // Tasks have exactly what the manager has: it decides if a deployment replaces them.
-    let exact = tasks.iter().map(|task| &task.spec).find(|it| plain(it) == plain(&spec.task_template));
+    let exact = tasks
+        .iter()
+        .map(|task| &task.spec)
+        .find(|task| task_without_defaults(task) == task_without_defaults(&spec.task_template));
     if let Some(exact) = exact {
         spec.task_template = exact.clone();
     }
-    let present = plain(&spec.task_template);
-    let written = |spec: &api::ServiceSpec| {
+    let present = task_without_defaults(&spec.task_template);
+    let spec_table = |spec: &api::ServiceSpec| {
         let mut spec = spec.clone();
         for network in &mut spec.task_template.networks {
             if let Some(name) = names.networks.get(network.target.as_str()) {
@@ -310,9 +316,9 @@ fn service_table(
         json!(spec)
     };
     let mut table = Map::new();
-    table.insert("spec".to_owned(), written(&spec));
+    table.insert("spec".to_owned(), spec_table(&spec));
     if let Some(previous) = &service.previous_spec {
-        table.insert("previous".to_owned(), written(previous));
+        table.insert("previous".to_owned(), spec_table(previous));
     }
     if let Some(update) = &service.update_status
         && !update.state.is_empty()
@@ -331,7 +337,7 @@ fn service_table(
             continue;
         };
         let next = if is_numbered { written_tasks.len() as u32 + 1 } else { 0 };
-        let is_older = task.is_running() && plain(&task.spec) != present;
+        let is_older = task.is_running() && task_without_defaults(&task.spec) != present;
         if task.is_running() && task.slot == next && !is_older {
             written_tasks.push(Value::from(node.clone()));
             continue;
@@ -346,7 +352,7 @@ fn service_table(
         }
         if is_older {
             let older = api::ServiceSpec { task_template: task.spec.clone(), ..spec.clone() };
-            entry.insert("older".to_owned(), written(&older));
+            entry.insert("older".to_owned(), spec_table(&older));
         }
         written_tasks.push(Value::Object(entry));
     }
@@ -361,7 +367,7 @@ fn service_table(
     Value::Object(table)
 }
 
-/// Takes away what only the real cluster can use: IDs, and the platforms that its registry has given for images.
+/// Removes what only the real cluster can use: IDs, and the platforms that its registry has given for images.
 fn without_ids(spec: &mut api::ServiceSpec) {
     let task = &mut spec.task_template;
     task.placement.platforms.clear();
@@ -373,13 +379,13 @@ fn without_ids(spec: &mut api::ServiceSpec) {
 }
 
 /// What a task runs, without what a manager fills in when it shows a service.
-fn plain(task: &api::TaskSpec) -> api::TaskSpec {
+fn task_without_defaults(task: &api::TaskSpec) -> api::TaskSpec {
     let mut spec = api::ServiceSpec { task_template: task.clone(), ..api::ServiceSpec::default() };
     without_defaults(&mut spec);
     spec.task_template
 }
 
-/// Takes away values that are the defaults of the manager.
+/// Removes values that are the defaults of the manager.
 fn without_defaults(spec: &mut api::ServiceSpec) {
     const SECOND: i64 = 1_000_000_000;
     let task = &mut spec.task_template;
@@ -398,7 +404,8 @@ fn without_defaults(spec: &mut api::ServiceSpec) {
     task.restart_policy = task.restart_policy.take().filter(|policy| !is_default(policy));
     let resources = &mut task.resources;
     resources.limits = resources.limits.take().filter(|limits| *limits != api::Resources::default());
-    resources.reservations = resources.reservations.take().filter(|it| *it != api::Resources::default());
+    resources.reservations =
+        resources.reservations.take().filter(|reserved| *reserved != api::Resources::default());
     for config in [&mut spec.update_config, &mut spec.rollback_config] {
         let usual = |config: &api::UpdateConfig| {
             config.parallelism == 1

@@ -1,16 +1,15 @@
 //! `cluster`: the networks, secrets, configs and services that a swarm has from the start.
-use serde::de::DeserializeOwned;
+use docker_api::{FromJson, ReadError, Scalars};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ExistingObjects, ExistingService, ExistingTask};
 use sim_core::model::{FileKind, FileSpec, ServiceMode, Slot, TaskState, UpdateState};
-use stacks::api;
 
 use super::names::PlaceNames;
 use super::reader::{Pointer, Reader};
 use crate::api::convert;
 use crate::error::Problem;
 use crate::file::{ClusterFile, ServiceFile, TaskFile, TextOrTable, YamlText};
-use crate::yaml::{YamlNode, YamlValue, typed};
+use crate::yaml::{YamlNode, YamlValue};
 
 /// The hint for a spec that cannot be read.
 const AS_INSPECTED: &str = "write it as `docker inspect` shows it, with the same names";
@@ -20,8 +19,10 @@ pub(super) fn resolve(reader: &mut Reader<'_>, file: &ClusterFile, names: &Place
     let mut existing = ExistingObjects::default();
     for (index, node) in file.networks.iter().enumerate() {
         let pointer = pointer.key("networks").index(index);
-        let network: Option<api::NetworkSpec> = read(reader, node, &pointer);
-        if let Some(network) = network {
+        if let Some(mut network) = read::<docker_api::NetworkSpec>(reader, node, &pointer) {
+            // The swarm starts with its own ingress network, and allocates gateways itself.
+            network.ingress = false;
+            network.ipam.iter_mut().flat_map(|ipam| &mut ipam.config).for_each(|pool| pool.gateway.clear());
             existing.networks.extend(converted(reader, node, &pointer, convert::network(&network)));
         }
     }
@@ -40,15 +41,30 @@ pub(super) fn resolve(reader: &mut Reader<'_>, file: &ClusterFile, names: &Place
 }
 
 /// Reads a value of the Docker Engine API.
-fn read<T: DeserializeOwned>(reader: &mut Reader<'_>, node: &YamlNode, pointer: &Pointer) -> Option<T> {
-    let node = filled(reader, node, pointer)?;
-    match typed::read(&node) {
-        Ok(value) => Some(value),
-        Err(error) => {
-            let at = reader.place(error.at.unwrap_or(node.at), pointer);
-            reader.fail(at, Problem::WrongShape { expected: error.reason }, AS_INSPECTED);
-            None
+fn read<T: FromJson + Default>(reader: &mut Reader<'_>, node: &YamlNode, pointer: &Pointer) -> Option<T> {
+    let json = crate::edit::to_json(filled(reader, node, pointer)?);
+    let error = match docker_api::from_value_with(&json, Scalars::Strings) {
+        Ok(value) => return Some(value),
+        Err(error) => error,
+    };
+    let (wrong, expected) = if let ReadError::WrongType { path, expected } = &error {
+        (path.iter().try_fold(node, |node, key| child(node, key)), (*expected).to_owned())
+    } else {
+        (None, error.to_string())
+    };
+    let at = reader.place(wrong.unwrap_or(node).at, pointer);
+    reader.fail(at, Problem::WrongShape { expected }, AS_INSPECTED);
+    None
+}
+
+/// The value of a key in a table, or the item at an index of a list.
+fn child<'a>(node: &'a YamlNode, key: &str) -> Option<&'a YamlNode> {
+    match &node.value {
+        YamlValue::Table(entries) => {
+            entries.iter().find(|(name, _)| name.value == key).map(|(_, value)| value)
         }
+        YamlValue::List(items) => items.get(key.parse::<usize>().ok()?),
+        YamlValue::Empty | YamlValue::Text(_) => None,
     }
 }
 
@@ -107,7 +123,7 @@ fn read_file(
 }
 
 fn read_spec(reader: &mut Reader<'_>, node: &YamlNode, pointer: &Pointer) -> Option<ServiceCreate> {
-    let spec: api::ServiceSpec = read(reader, node, pointer)?;
+    let spec: docker_api::ServiceSpec = read(reader, node, pointer)?;
     let mut create = converted(reader, node, pointer, convert::service(&spec))?;
     convert::unpin(&mut create);
     Some(create)

@@ -17,7 +17,9 @@ use super::plan::{Ask, ManagerState, OwnHost, asks};
 use super::{ClientError, DisplayContext, EngineError, engine};
 use crate::kernel::{SimTime, StateDigest};
 use crate::model::NodeId;
-use crate::model::command::{ContainerCommand, DockerCommand, NetworkCommand, SwarmChange, SwarmCommand};
+use crate::model::command::{
+    ContainerCommand, DockerCommand, NetworkCommand, ServiceCommand, SwarmChange, SwarmCommand,
+};
 use crate::model::details::{CommandDetails, DockerError, ErrorKind, LogRecord, ObjectChange};
 use crate::model::image::ImageReference;
 use crate::protocol::{
@@ -92,6 +94,7 @@ impl CommandRun {
     pub(crate) fn new(mut command: Arc<DockerCommand>, seed: u64, host: &dyn OwnHost) -> Self {
         let mut unknown_image = None;
         let mut first = None;
+        recognize_digest(&mut command, host);
         if let Some(image) = asked_image(&command).map(str::to_owned)
             && let DockerCommand::Service(command) = Arc::make_mut(&mut command)
         {
@@ -359,6 +362,18 @@ impl CommandRun {
         let stderr = stderr + &self.remarks + &warnings;
         let details = CommandDetails { errors: self.errors, changes: self.changes, logs: self.logs };
         Output { exit: u8::from(!details.errors.is_empty()), stdout: self.stdout, stderr, details }
+    }
+}
+
+/// Clients of the API ask the registry themselves, and send the image with its digest.
+fn recognize_digest(command: &mut Arc<DockerCommand>, host: &dyn OwnHost) {
+    if matches!(**command, DockerCommand::Service(ServiceCommand::Create(_) | ServiceCommand::Replace(_)))
+        && let DockerCommand::Service(ServiceCommand::Create(create) | ServiceCommand::Replace(create)) =
+            Arc::make_mut(command)
+        && !create.resolve_image
+    {
+        let pushes = |image: &str| host.ask_registry(image, true).0.unwrap_or(0);
+        Arc::make_mut(&mut create.spec.task).container.recognize_digest(&pushes);
     }
 }
 

@@ -3,14 +3,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::DisplayContext;
-use super::container_options::{self, Ulimit};
 use super::json::{Json, Object};
 use super::words::pinned_image;
 use crate::kernel::SimDuration;
-use crate::model::command::STACK_LABEL;
 use crate::model::network::VirtualIp;
 use crate::model::spec::{
-    DEFAULT_MONITOR, DEFAULT_RESTART_DELAY, DnsConfig, HealthConfig, Limits, Mount, MountOptions,
+    ContainerOptions, DEFAULT_MONITOR, DEFAULT_RESTART_DELAY, DnsConfig, HealthConfig, Limits, Mount,
+    MountOptions, Ulimit,
 };
 use crate::model::{
     ContainerSpec, Endpoint, EndpointSpec, FileKind, FileReference, FileTarget, GenericResource, JobStatus,
@@ -78,6 +77,7 @@ fn spec_json(spec: &ServiceSpec, defaults: bool, view: DisplayContext) -> Object
 
 pub(super) fn task_json(task: &TaskSpec, defaults: bool, view: DisplayContext) -> Object {
     let filled = |present: bool| present || defaults;
+    let options = ContainerOptions::of(&task.container);
     let resources = task.resources.clone().unwrap_or_default();
     let restart = task
         .restart
@@ -99,8 +99,8 @@ pub(super) fn task_json(task: &TaskSpec, defaults: bool, view: DisplayContext) -
         Object::new().set_unless_empty("Name", &driver.name).set_unless_empty("Options", options)
     });
     Object::new()
-        .set("ContainerSpec", container_json(&task.container, defaults, view))
-        .set_some("Resources", filled(task.resources.is_some()).then(|| resources_json(&resources)))
+        .set("ContainerSpec", container_json(&task.container, &options, defaults, view))
+        .set_some("Resources", filled(task.resources.is_some()).then(|| resources_json(&resources, &options)))
         .set_some("RestartPolicy", filled(task.restart.is_some()).then(|| restart_json(restart, defaults)))
         .set_some("Placement", filled(task.placement.is_some()).then(|| placement_json(&placement)))
         .set_unless_empty("Networks", networks)
@@ -109,26 +109,21 @@ pub(super) fn task_json(task: &TaskSpec, defaults: bool, view: DisplayContext) -
         .set("Runtime", "container")
 }
 
-fn container_json(container: &ContainerSpec, defaults: bool, view: DisplayContext) -> Object {
+fn container_json(
+    container: &ContainerSpec,
+    options: &ContainerOptions,
+    defaults: bool,
+    view: DisplayContext,
+) -> Object {
     let list = |items: &[String]| items.iter().collect::<Json>();
     let grace = container.stop_grace_period.or(defaults.then_some(DEFAULT_STOP_GRACE_PERIOD));
     let files = |kind, name: &str| -> Json {
         container.files(kind).iter().map(|file| reference_json(file, name, view)).collect()
     };
     let (secrets, configs) = (files(FileKind::Secret, "Secret"), files(FileKind::Config, "Config"));
-    let isolation = container_options::value(container, "isolation");
-    let on = |option| container_options::is_on(container, option);
-    let sysctls = container_options::sysctls(container).into_iter();
-    let sysctls = sysctls.fold(Object::map(), |object, (name, value)| object.set(name, value));
-    let capabilities = |option| container_options::capabilities(container, option).iter().collect::<Json>();
-    let ulimit =
-        |limit: Ulimit| Object::new().set("Name", limit.name).set("Hard", limit.hard).set("Soft", limit.soft);
-    let ulimits: Json = container_options::ulimits(container).into_iter().map(ulimit).collect();
-    let groups: Json = container_options::list(container, "group").collect();
-    // `docker service create` always sends this option, `docker stack deploy` only if the file has it.
-    let is_sent = container.other.contains_key("init") || !container.labels.contains_key(STACK_LABEL);
-    let init = is_sent.then(|| on("init"));
-    let oom_score = container_options::value(container, "oom-score-adj").parse::<i64>().unwrap_or(0);
+    let ulimit = |Ulimit { name, soft, hard }: &Ulimit| {
+        Object::new().set("Name", name).set("Hard", *hard).set("Soft", *soft)
+    };
     Object::new()
         .set_unless_empty("Image", pinned_image(container))
         .set_unless_empty("Labels", labels_json(&container.labels))
@@ -138,12 +133,13 @@ fn container_json(container: &ContainerSpec, defaults: bool, view: DisplayContex
         .set_unless_empty("Env", list(&container.env))
         .set_unless_empty("Dir", &container.directory)
         .set_unless_empty("User", &container.user)
-        .set_unless_empty("Groups", groups)
-        .set_unless_empty("Privileges", container_options::privileges(container))
-        .set_some("Init", init)
+        .set_unless_empty("Groups", list(&options.groups))
+        .set_unless_empty("Privileges", privileges_json(options))
+        .set_some("Init", options.init)
         .set_unless_empty("StopSignal", &container.stop_signal)
-        .set_unless_empty("TTY", on("tty"))
-        .set_unless_empty("ReadOnly", on("read-only"))
+        .set_unless_empty("TTY", options.tty)
+        .set_unless_empty("OpenStdin", options.open_stdin)
+        .set_unless_empty("ReadOnly", options.read_only)
         .set_unless_empty("Mounts", container.mounts.iter().map(mount_json).collect::<Json>())
         .set_some("StopGracePeriod", grace)
         .set_some("Healthcheck", container.health.as_ref().map(health_json))
@@ -151,12 +147,37 @@ fn container_json(container: &ContainerSpec, defaults: bool, view: DisplayContex
         .set("DNSConfig", dns_json(&container.dns))
         .set_unless_empty("Secrets", secrets)
         .set_unless_empty("Configs", configs)
-        .set("Isolation", if isolation.is_empty() { "default" } else { isolation })
-        .set_unless_empty("Sysctls", sysctls)
-        .set_unless_empty("CapabilityAdd", capabilities("cap-add"))
-        .set_unless_empty("CapabilityDrop", capabilities("cap-drop"))
-        .set_unless_empty("Ulimits", ulimits)
-        .set_unless_empty("OomScoreAdj", oom_score)
+        .set("Isolation", if options.isolation.is_empty() { "default" } else { options.isolation.as_str() })
+        .set_unless_empty("Sysctls", labels_json(&options.sysctls))
+        .set_unless_empty("CapabilityAdd", list(&options.capabilities_added))
+        .set_unless_empty("CapabilityDrop", list(&options.capabilities_dropped))
+        .set_unless_empty("Ulimits", options.ulimits.iter().map(ulimit).collect::<Json>())
+        .set_unless_empty("OomScoreAdj", options.oom_score_adj)
+}
+
+/// An empty object if the container has the default privileges.
+fn privileges_json(options: &ContainerOptions) -> Object {
+    let has_context =
+        options.selinux_disabled || options.selinux_labels.iter().any(|label| !label.is_empty());
+    if !has_context && !options.no_new_privileges && options.credential_spec.is_none() {
+        return Object::new();
+    }
+    let credential_spec = options.credential_spec.as_ref().map_or(Json::Null, |(kind, name)| {
+        let source = |wanted: &str| if kind == wanted { name.as_str() } else { "" };
+        let sources = Object::new().set("Config", source("config")).set("File", source("file"));
+        sources.set("Registry", source("registry")).into()
+    });
+    let [user, role, kind, level] = &options.selinux_labels;
+    let context = Object::new()
+        .set("Disable", options.selinux_disabled)
+        .set("User", user)
+        .set("Role", role)
+        .set("Type", kind)
+        .set("Level", level);
+    Object::new()
+        .set("CredentialSpec", credential_spec)
+        .set("SELinuxContext", if has_context { context.into() } else { Json::Null })
+        .set("NoNewPrivileges", options.no_new_privileges)
 }
 
 /// A reference to a secret or config. `kind` begins the names of its fields.
@@ -225,7 +246,7 @@ fn health_json(health: &HealthConfig) -> Object {
         .set_unless_empty("Retries", u64::from(*retries))
 }
 
-fn resources_json(resources: &ResourceRequirements) -> Object {
+fn resources_json(resources: &ResourceRequirements, options: &ContainerOptions) -> Object {
     let limits = resources.limits.map(|Limits { nano_cpus, memory_bytes, pids }| {
         Object::new()
             .set_unless_empty("NanoCPUs", nano_cpus)
@@ -238,7 +259,11 @@ fn resources_json(resources: &ResourceRequirements) -> Object {
             .set_unless_empty("MemoryBytes", reserved.memory_bytes)
             .set_unless_empty("GenericResources", reserved.generic.iter().map(generic_json).collect::<Json>())
     });
-    Object::new().set_some("Limits", limits).set_some("Reservations", reservations)
+    Object::new()
+        .set_some("Limits", limits)
+        .set_some("Reservations", reservations)
+        .set_some("SwapBytes", options.swap_bytes)
+        .set_some("MemorySwappiness", options.swappiness)
 }
 
 /// A generic resource of a service or a node.

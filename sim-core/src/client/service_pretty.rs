@@ -2,10 +2,9 @@
 use std::fmt::Write;
 
 use super::DisplayContext;
-use super::container_options::{self, Ulimit};
 use super::words::{bytes_size, exact_duration, human_duration, pinned_image};
 use crate::kernel::{SimDuration, SimTime};
-use crate::model::spec::{DEFAULT_MONITOR, Driver, HealthConfig, Limits, Mount};
+use crate::model::spec::{ContainerOptions, DEFAULT_MONITOR, Driver, HealthConfig, Limits, Mount, Ulimit};
 use crate::model::{
     ContainerSpec, FileReference, Labels, Placement, PortConfig, Reservations, ResourceRequirements, Service,
     ServiceMode, UpdateConfig, UpdateState, UpdateStatus,
@@ -113,28 +112,29 @@ fn write_container(text: &mut String, container: &ContainerSpec) {
     if !container.directory.is_empty() {
         let _ = write!(text, "\n Dir:\t\t{}", container.directory);
     }
-    let init = container.other.get("init").map_or("false", String::as_str);
+    let options = ContainerOptions::of(container);
+    let init = options.init.unwrap_or(false);
     let _ = write!(text, "\n Init:\t\t{init}");
     if !container.user.is_empty() {
         let _ = write!(text, "\n User: {}", container.user);
     }
-    write_options(text, container);
+    write_options(text, &options);
     write_mounts(text, &container.mounts);
     write_references(text, "Configs", &container.configs);
     write_references(text, "Secrets", &container.secrets);
 }
 
 /// Capabilities, kernel parameters and limits.
-fn write_options(text: &mut String, container: &ContainerSpec) {
-    let added = container_options::capabilities(container, "cap-add").join(", ");
-    let dropped = container_options::capabilities(container, "cap-drop").join(", ");
+fn write_options(text: &mut String, options: &ContainerOptions) {
+    let added = options.capabilities_added.join(", ");
+    let dropped = options.capabilities_dropped.join(", ");
     if !added.is_empty() || !dropped.is_empty() {
         text.push_str("\nCapabilities:");
     }
     for (title, names) in [("Add", added), ("Drop", dropped)].iter().filter(|(_, names)| !names.is_empty()) {
         let _ = write!(text, "\n {title}: {names}");
     }
-    let sysctls = container_options::sysctls(container);
+    let sysctls = &options.sysctls;
     if !sysctls.is_empty() {
         text.push_str("\nSysCtls:");
     }
@@ -142,7 +142,7 @@ fn write_options(text: &mut String, container: &ContainerSpec) {
         let colon = if value.is_empty() { "" } else { ": " };
         let _ = write!(text, "\n {name}{colon}{value}");
     }
-    let ulimits = container_options::ulimits(container);
+    let ulimits = &options.ulimits;
     if !ulimits.is_empty() {
         text.push_str("\nUlimits:");
     }

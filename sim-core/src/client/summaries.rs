@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use super::DisplayContext;
 use super::container::{container_id, status};
-use super::container_options::is_on;
 use super::words::pinned_image;
 use crate::kernel::SimTime;
+use crate::model::spec::ContainerOptions;
 use crate::model::{ContainerSpec, Labels, Network, PortConfig, Subnet, Task};
 use crate::protocol::{ContainerListing, ContainerState};
 
@@ -81,7 +81,7 @@ impl TaskContainer {
 /// True if containers of this spec have a terminal (`--tty`).
 #[must_use]
 pub fn has_terminal(spec: &ContainerSpec) -> bool {
-    is_on(spec, "tty")
+    ContainerOptions::of(spec).tty
 }
 
 /// A network of the swarm, or one of the predefined networks of an engine.

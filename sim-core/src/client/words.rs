@@ -1,8 +1,8 @@
 //! Docker's formats for ages, durations and sizes.
-use super::hex_id;
 use crate::kernel::SimDuration;
-use crate::model::ContainerSpec;
 use crate::model::image::ImageReference;
+pub(super) use crate::model::spec::pinned_image;
+pub use crate::model::spec::with_digest;
 
 const SECOND: u64 = 1_000_000_000;
 const MINUTE: u64 = 60 * SECOND;
@@ -105,25 +105,6 @@ pub(super) fn ellipsis(text: &str, most: usize) -> String {
 /// An image in docker's short form, without its digest if it also has a tag.
 pub(super) fn short_image(image: &str) -> String {
     ImageReference::parse(image).map_or(image.to_owned(), |reference| reference.without_digest().to_string())
-}
-
-/// The image of a container with the digest that the client or an engine has added to it. Contents are not simulated, so
-/// the digest follows from the reference and from the number of images that had the tag before.
-pub(super) fn pinned_image(container: &ContainerSpec) -> String {
-    container.digest.map_or(container.image.clone(), |pushes| with_digest(&container.image, pushes))
-}
-
-/// An image with its digest after so many pushes of another one. An image that has a digest keeps it.
-#[must_use]
-pub fn with_digest(image: &str, pushes: u32) -> String {
-    match ImageReference::parse(image).filter(|reference| !reference.has_digest()) {
-        Some(reference) => {
-            let tagged = reference.tagged();
-            let pushes = (pushes > 0).then_some(u64::from(pushes));
-            format!("{tagged}@sha256:{}", hex_id(0, &tagged.whole(), pushes.as_slice()))
-        }
-        None => image.to_owned(),
-    }
 }
 
 #[cfg(test)]

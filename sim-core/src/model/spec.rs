@@ -2,9 +2,17 @@
 //!
 //! An absent list, map or number is equivalent to an empty one or to zero, so these are plain fields. A block that is
 //! present but all zero differs from an absent one, so blocks are `Option`s (spec orchestration 5.2).
+mod digest;
+mod equivalence;
+mod options;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+pub use self::digest::with_digest;
+pub(crate) use self::digest::{hex_id, pinned_image};
+pub use self::options::{ContainerOptions, Ulimit};
+pub(crate) use self::options::{join_list, split_list};
 use super::constraint::{self, Constraint};
 use super::file::FileReference;
 pub use super::network::NetworkAttachmentConfig;
@@ -165,7 +173,8 @@ pub struct ContainerSpec {
     pub secrets: Vec<FileReference>,
     /// Configs given to the container.
     pub configs: Vec<FileReference>,
-    /// Options that do not affect the simulation (such as `sysctl` or `read-only`), by name.
+    /// Options that do not affect the simulation (such as `sysctl` or `read-only`), by name. [`ContainerOptions`] reads
+    /// and writes them.
     pub other: Labels,
 }
 

@@ -1,19 +1,21 @@
-//! Specs as clients send them to a docker engine, and what the engine passes on to the swarm.
+//! Converts specs of the Engine API into the simulator's model, as an engine converts them for SwarmKit.
 //!
-//! An engine checks a few words and fills in a few numbers; the rest is up to the manager.
+//! An engine checks a few enumerations and fills in a few defaults; the manager validates the rest.
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use docker_api::{self as api, Nanoseconds};
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{ClientWait, NetworkReference, STACK_IMAGE_LABEL, ServiceCreate};
-use sim_core::model::spec::{DnsConfig, Driver, HealthConfig, Limits, Mount, MountKind, MountOptions};
+use sim_core::model::spec::{
+    ContainerOptions, DnsConfig, Driver, HealthConfig, Limits, Mount, MountKind, MountOptions, Ulimit,
+};
 use sim_core::model::{
     Annotations, ContainerSpec, EndpointMode, EndpointSpec, FailureAction, FileKind, FileReference, FileSpec,
     FileTarget, GenericResource, NetworkSpec, Placement, Platform, PortConfig, PublishMode, Reservations,
     ResourceRequirements, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, Subnet, SubnetSpec,
     TaskSpec, TransportProtocol, UpdateConfig, UpdateOrder,
 };
-use stacks::{Nanoseconds, api};
 
 /// Billionths in a whole.
 const BILLION: f64 = 1e9;
@@ -21,7 +23,7 @@ const BILLION: f64 = 1e9;
 /// A network.
 ///
 /// # Errors
-/// If a subnet is not a range of IPv4 addresses.
+/// If a subnet or gateway is not IPv4.
 pub fn network(spec: &api::NetworkSpec) -> Result<NetworkSpec, String> {
     let (ipam_driver, pools) =
         spec.ipam.as_ref().map_or((String::new(), &[][..]), |ipam| (ipam.driver.clone(), &ipam.config[..]));
@@ -32,13 +34,17 @@ pub fn network(spec: &api::NetworkSpec) -> Result<NetworkSpec, String> {
         });
         let subnet = range
             .ok_or_else(|| format!("invalid subnet {}: expected a range of IPv4 addresses", pool.subnet))?;
-        Ok(SubnetSpec { subnet, gateway: None })
+        let gateway = match pool.gateway.as_str() {
+            "" => None,
+            text => Some(text.parse().map_err(|_| format!("invalid gateway {text}"))?),
+        };
+        Ok(SubnetSpec { subnet, gateway })
     };
     Ok(NetworkSpec {
         annotations: annotations(&spec.name, &spec.labels),
         driver: spec.driver.clone(),
         options: spec.options.clone(),
-        ingress: false,
+        ingress: spec.ingress,
         attachable: spec.attachable,
         internal: spec.internal,
         ipam_driver,
@@ -68,7 +74,7 @@ pub fn config(spec: &api::ConfigSpec) -> FileSpec {
 /// A service. Networks, secrets and configs are still names.
 ///
 /// # Errors
-/// What the engine says about a word that it does not know.
+/// The message with which an engine rejects an unknown mode, order, condition or mount type.
 pub fn service(spec: &api::ServiceSpec) -> Result<ServiceCreate, String> {
     let networks = spec.task_template.networks.iter().map(|attachment| NetworkReference {
         network: attachment.target.clone(),
@@ -90,8 +96,8 @@ pub fn service(spec: &api::ServiceSpec) -> Result<ServiceCreate, String> {
     })
 }
 
-/// Takes away what was added to the image when an existing service was created: its digest and its platforms. Both follow
-/// from the registry of the simulation. A digest that the user has chosen stays.
+/// Removes the digest and the platforms that a real registry gave to an existing service. The simulated registry provides
+/// both. A digest that the user has chosen stays.
 pub fn unpin(create: &mut ServiceCreate) {
     let is_chosen =
         create.spec.annotations.labels.get(STACK_IMAGE_LABEL).is_some_and(|image| image.contains('@'));
@@ -108,13 +114,10 @@ pub fn unpin(create: &mut ServiceCreate) {
     }
 }
 
-/// What a task runs, without its networks.
-///
-/// # Errors
-/// As for [`service`].
-pub fn task(spec: &api::TaskSpec) -> Result<TaskSpec, String> {
+/// The spec of a task, without its networks.
+fn task(spec: &api::TaskSpec) -> Result<TaskSpec, String> {
     Ok(TaskSpec {
-        container: container(&spec.container_spec)?,
+        container: container(&spec.container_spec, &spec.resources)?,
         resources: Some(resources(&spec.resources)),
         restart: spec.restart_policy.as_ref().map(restart).transpose()?,
         placement: Some(placement(&spec.placement)),
@@ -133,13 +136,13 @@ fn driver(driver: &api::Driver) -> Driver {
 }
 
 /// Negative durations become very long ones, which the manager refuses.
-fn span(time: Nanoseconds) -> SimDuration {
+fn duration(time: Nanoseconds) -> SimDuration {
     SimDuration::from_nanos(time.0.cast_unsigned())
 }
 
 /// Zero stands for the default.
-fn given(time: Nanoseconds) -> Option<SimDuration> {
-    (time.0 != 0).then(|| span(time))
+fn unless_zero(time: Nanoseconds) -> Option<SimDuration> {
+    (time.0 != 0).then(|| duration(time))
 }
 
 fn mode(mode: &api::ServiceMode) -> Result<ServiceMode, String> {
@@ -157,7 +160,7 @@ fn mode(mode: &api::ServiceMode) -> Result<ServiceMode, String> {
         let total_completions = job.total_completions.unwrap_or(max_concurrent);
         ServiceMode::ReplicatedJob { max_concurrent, total_completions }
     } else {
-        ServiceMode::Replicated { replicas: replicated.as_ref().and_then(|it| it.replicas).unwrap_or(1) }
+        ServiceMode::Replicated { replicas: replicated.as_ref().and_then(|mode| mode.replicas).unwrap_or(1) }
     })
 }
 
@@ -168,14 +171,14 @@ fn update(config: &api::UpdateConfig) -> Result<UpdateConfig, String> {
     let max_failure_ratio_ppb = (ratio * BILLION).round() as u32;
     Ok(UpdateConfig {
         parallelism: config.parallelism,
-        delay: span(config.delay),
+        delay: duration(config.delay),
         failure_action: match config.failure_action.as_str() {
             "" | "pause" => FailureAction::Pause,
             "continue" => FailureAction::Continue,
             "rollback" => FailureAction::Rollback,
             other => return Err(format!("unrecognized update failure action {other}")),
         },
-        monitor: given(config.monitor),
+        monitor: unless_zero(config.monitor),
         max_failure_ratio_ppb,
         order: match config.order.as_str() {
             "" | "stop-first" => UpdateOrder::StopFirst,
@@ -194,8 +197,8 @@ fn endpoint(spec: &api::EndpointSpec) -> Result<EndpointSpec, String> {
     let port = |port: &api::PortConfig| {
         let number = |number: u32| u16::try_from(number).map_err(|_| format!("invalid port {number}"));
         Ok(PortConfig {
-            name: String::new(),
-            // The engine takes unknown words for the first one.
+            name: port.name.clone(),
+            // Unknown protocols default to TCP.
             protocol: TransportProtocol::from_name(&port.protocol.to_lowercase()).unwrap_or_default(),
             target_port: number(port.target_port)?,
             published_port: number(port.published_port)?,
@@ -215,8 +218,12 @@ fn resources(requirements: &api::ResourceRequirements) -> ResourceRequirements {
         pids: limits.pids,
     });
     let generic = |resource: &api::GenericResource| {
-        let resource = resource.discrete_resource_spec.as_ref()?;
-        Some(GenericResource::Discrete { kind: resource.kind.clone(), value: resource.value })
+        if let Some(amount) = &resource.discrete_resource_spec {
+            return Some(GenericResource::Discrete { kind: amount.kind.clone(), value: amount.value });
+        }
+        // The engine accepts a named reservation, but no node ever satisfies it.
+        let named = resource.named_resource_spec.as_ref()?;
+        Some(GenericResource::Named { kind: named.kind.clone(), value: named.value.clone() })
     };
     let reservations = requirements.reservations.as_ref().map(|reservations| Reservations {
         nano_cpus: reservations.nano_cpus,
@@ -234,9 +241,9 @@ fn restart(policy: &api::RestartPolicy) -> Result<RestartPolicy, String> {
             "none" => RestartCondition::None,
             other => return Err(format!("invalid RestartCondition: {other:?}")),
         },
-        delay: policy.delay.map(span),
+        delay: policy.delay.map(duration),
         max_attempts: policy.max_attempts.unwrap_or(0),
-        window: policy.window.map(span),
+        window: policy.window.map(duration),
     })
 }
 
@@ -247,13 +254,20 @@ fn placement(placement: &api::Placement) -> Placement {
     };
     Placement {
         constraints: placement.constraints.clone(),
-        preferences: placement.preferences.iter().map(|it| it.spread.spread_descriptor.clone()).collect(),
+        preferences: placement
+            .preferences
+            .iter()
+            .map(|preference| preference.spread.spread_descriptor.clone())
+            .collect(),
         max_replicas: placement.max_replicas,
         platforms: placement.platforms.iter().map(platform).collect(),
     }
 }
 
-fn container(spec: &api::ContainerSpec) -> Result<ContainerSpec, String> {
+fn container(
+    spec: &api::ContainerSpec,
+    resources: &api::ResourceRequirements,
+) -> Result<ContainerSpec, String> {
     let target = |file: &api::FileTarget| FileTarget {
         name: file.name.clone(),
         uid: file.uid.clone(),
@@ -272,11 +286,11 @@ fn container(spec: &api::ContainerSpec) -> Result<ContainerSpec, String> {
     };
     let health = spec.healthcheck.as_ref().map(|check| HealthConfig {
         test: check.test.clone(),
-        interval: given(check.interval),
-        timeout: given(check.timeout),
+        interval: unless_zero(check.interval),
+        timeout: unless_zero(check.timeout),
         retries: u32::try_from(check.retries).unwrap_or(u32::MAX),
-        start_period: given(check.start_period),
-        start_interval: given(check.start_interval),
+        start_period: unless_zero(check.start_period),
+        start_interval: unless_zero(check.start_interval),
     });
     Ok(ContainerSpec {
         image: spec.image.clone(),
@@ -290,7 +304,7 @@ fn container(spec: &api::ContainerSpec) -> Result<ContainerSpec, String> {
         directory: spec.dir.clone(),
         mounts: spec.mounts.iter().map(mount).collect::<Result<_, String>>()?,
         stop_signal: spec.stop_signal.clone(),
-        stop_grace_period: spec.stop_grace_period.map(span),
+        stop_grace_period: spec.stop_grace_period.map(duration),
         pull_options: None,
         health,
         hosts: spec.hosts.clone(),
@@ -301,52 +315,44 @@ fn container(spec: &api::ContainerSpec) -> Result<ContainerSpec, String> {
         },
         secrets: spec.secrets.iter().map(secret).collect(),
         configs: spec.configs.iter().map(config).collect(),
-        other: other_options(spec),
+        other: options(spec, resources).to_text(),
     })
 }
 
-/// Options that have no effect in the simulation, as `docker service create` writes them.
-fn other_options(spec: &api::ContainerSpec) -> BTreeMap<String, String> {
-    let switch = |is_on: bool| if is_on { "true".to_owned() } else { String::new() };
-    let sysctls = spec.sysctls.iter().map(|(name, value)| format!("{name}={value}"));
-    let ulimits = spec.ulimits.iter().map(|limit| format!("{}={}:{}", limit.name, limit.soft, limit.hard));
-    let credentials = spec.privileges.credential_spec.as_ref().map(|credentials| {
-        let api::CredentialSpec { config, file, registry } = credentials;
-        let kinds = [("config", config), ("file", file), ("registry", registry)];
-        let given = kinds.into_iter().find(|(_, value)| !value.is_empty());
-        given.map_or(String::new(), |(kind, value)| format!("{kind}://{value}"))
-    });
-    let privileges = &spec.privileges;
-    let labels = privileges.selinux_context.iter().flat_map(|context| {
-        let api::SelinuxContext { disable, user, role, r#type, level } = context;
-        let parts = [("user", user), ("role", role), ("type", r#type), ("level", level)];
-        let parts = parts.into_iter().filter(|(_, value)| !value.is_empty());
-        let parts = parts.map(|(part, value)| format!("label={part}:{value}"));
-        disable.then(|| "label=disable".to_owned()).into_iter().chain(parts)
-    });
-    let no_new = privileges.no_new_privileges.then(|| "no-new-privileges".to_owned());
-    let security: Vec<String> = labels.chain(no_new).collect();
-    let options = [
-        ("init", spec.init.map_or(String::new(), |init| init.to_string())),
-        ("tty", switch(spec.tty)),
-        ("open-stdin", switch(spec.open_stdin)),
-        ("read-only", switch(spec.read_only)),
-        // Clients send back the default that the engine shows.
-        ("isolation", if spec.isolation == "default" { String::new() } else { spec.isolation.clone() }),
-        ("cap-add", spec.capability_add.join(",")),
-        ("cap-drop", spec.capability_drop.join(",")),
-        ("sysctl", sysctls.collect::<Vec<_>>().join(",")),
-        ("ulimit", ulimits.collect::<Vec<_>>().join(",")),
-        ("credential-spec", credentials.unwrap_or_default()),
-        ("security-opt", security.join(",")),
-    ];
-    let options = options.into_iter().filter(|(_, value)| !value.is_empty());
-    options.map(|(name, value)| (name.to_owned(), value)).collect()
+/// The options that have no effect in the simulation.
+fn options(spec: &api::ContainerSpec, resources: &api::ResourceRequirements) -> ContainerOptions {
+    let mut options = ContainerOptions::default();
+    options.init = spec.init;
+    options.tty = spec.tty;
+    options.open_stdin = spec.open_stdin;
+    options.read_only = spec.read_only;
+    options.isolation.clone_from(&spec.isolation);
+    options.oom_score_adj = spec.oom_score_adj;
+    options.swap_bytes = resources.swap_bytes;
+    options.swappiness = resources.memory_swappiness;
+    options.groups.clone_from(&spec.groups);
+    options.capabilities_added.clone_from(&spec.capability_add);
+    options.capabilities_dropped.clone_from(&spec.capability_drop);
+    options.sysctls.clone_from(&spec.sysctls);
+    options.ulimits =
+        spec.ulimits.iter().map(|limit| Ulimit::new(&limit.name, limit.soft, limit.hard)).collect();
+    if let Some(api::CredentialSpec { config, file, registry }) = &spec.privileges.credential_spec {
+        let sources = [("config", config), ("file", file), ("registry", registry)];
+        let source = sources.into_iter().find(|(_, name)| !name.is_empty());
+        options.credential_spec = source.map(|(kind, name)| (kind.to_owned(), name.clone()));
+    }
+    if let Some(api::SelinuxContext { disable, user, role, r#type, level }) = &spec.privileges.selinux_context
+    {
+        options.selinux_disabled = *disable;
+        options.selinux_labels = [user, role, r#type, level].map(String::clone);
+    }
+    options.no_new_privileges = spec.privileges.no_new_privileges;
+    options
 }
 
 fn mount(mount: &api::Mount) -> Result<Mount, String> {
     let kind = match mount.r#type.to_lowercase().as_str() {
-        // The engine takes an absent type for the first one.
+        // An absent type defaults to a bind mount.
         "" | "bind" => MountKind::Bind,
         "volume" => MountKind::Volume,
         "tmpfs" => MountKind::Tmpfs,
@@ -356,13 +362,22 @@ fn mount(mount: &api::Mount) -> Result<Mount, String> {
     };
     let volume = mount.volume_options.clone().unwrap_or_default();
     let volume_driver = volume.driver_config.unwrap_or_default();
-    let propagation = mount.bind_options.as_ref().map_or("", |options| &options.propagation);
-    let size = mount.tmpfs_options.as_ref().map_or(0, |options| options.size_bytes);
+    let bind = mount.bind_options.clone().unwrap_or_default();
+    let recursion = [
+        (bind.non_recursive, "disabled"),
+        (bind.read_only_non_recursive, "writable"),
+        (bind.read_only_force_recursive, "readonly"),
+    ];
+    let recursion = recursion.into_iter().find(|(is_set, _)| *is_set).map_or("", |(_, value)| value);
+    let tmpfs = mount.tmpfs_options.clone().unwrap_or_default();
+    let number = |number: i64| if number == 0 { String::new() } else { number.to_string() };
     let other = [
         ("volume-nocopy", if volume.no_copy { "true".to_owned() } else { String::new() }),
         ("volume-subpath", volume.subpath),
-        ("bind-propagation", propagation.to_owned()),
-        ("tmpfs-size", if size == 0 { String::new() } else { size.to_string() }),
+        ("bind-propagation", bind.propagation),
+        ("bind-recursive", recursion.to_owned()),
+        ("tmpfs-size", number(tmpfs.size_bytes)),
+        ("tmpfs-mode", number(tmpfs.mode.into())),
         ("consistency", mount.consistency.clone()),
     ];
     let other = other.into_iter().filter(|(_, value)| !value.is_empty());

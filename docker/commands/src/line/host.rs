@@ -1,10 +1,11 @@
 //! Commands for the containers of one host: `docker ps`, `logs`, `kill`, `stop`, `restart` and `rm`.
 use clap::{Args, Subcommand};
 use sim_core::kernel::SimDuration;
-use sim_core::model::command::{ContainerCommand, Listing, LogMoment, LogOptions};
+use sim_core::model::command::{ContainerCommand, Listing, LogOptions};
 use sim_core::model::{ContainerAction, DockerCommand, EndSignal};
 
 use super::listing::ContainerFlags;
+use super::log_time::LogTime;
 use super::values::{Refused, refused};
 use super::{CommandError, log_time};
 
@@ -42,8 +43,8 @@ pub(super) struct PsArgs {
 pub(super) struct LogsArgs {
     #[command(flatten)]
     flags: LogFlags,
-    #[arg(long, value_parser = log_time::moment)]
-    until: Option<LogMoment>,
+    #[arg(long, value_parser = log_time::parse)]
+    until: Option<LogTime>,
     container: String,
 }
 
@@ -83,8 +84,8 @@ pub(super) struct LogFlags {
     details: bool,
     #[arg(short = 'n', long, default_value = "all", value_parser = tail)]
     tail: Tail,
-    #[arg(long, value_parser = log_time::moment)]
-    since: Option<LogMoment>,
+    #[arg(long, value_parser = log_time::parse)]
+    since: Option<LogTime>,
 }
 
 /// The number of lines; none: all.
@@ -137,7 +138,12 @@ fn check_filters(listing: &Listing) -> Result<(), CommandError> {
 
 impl LogsArgs {
     pub(super) fn into_command(self) -> DockerCommand {
-        let options = LogOptions { until: self.until, ..self.flags.into_options() };
+        let mut options =
+            LogOptions { until: self.until.and_then(LogTime::moment), ..self.flags.into_options() };
+        // No time of the run is early enough to exclude its first instant.
+        if self.until == Some(LogTime::BeforeRun) {
+            options.since = Some(log_time::FUTURE);
+        }
         DockerCommand::Container(ContainerCommand::Logs { container: self.container, options })
     }
 }
@@ -145,7 +151,7 @@ impl LogsArgs {
 impl LogFlags {
     pub(super) fn into_options(self) -> LogOptions {
         let LogFlags { follow, timestamps, details, tail: Tail(tail), since } = self;
-        LogOptions { follow, timestamps, details, tail, since, until: None }
+        LogOptions { follow, timestamps, details, tail, since: since.and_then(LogTime::moment), until: None }
     }
 }
 
@@ -211,5 +217,11 @@ fn signal(text: &str) -> Result<KillSignal, Refused> {
 }
 
 fn seconds(text: &str) -> Result<i64, Refused> {
-    text.parse().or_else(|_| refused("expected a number of seconds, or -1 to wait without a limit"))
+    /// The longest Go duration.
+    const SECONDS_MAX: i64 = i64::MAX / 1_000_000_000;
+    match text.parse() {
+        Ok(seconds @ ..=SECONDS_MAX) => Ok(seconds),
+        Ok(_) => refused("the number is too large; -1 waits without a limit"),
+        Err(_) => refused("expected a number of seconds, or -1 to wait without a limit"),
+    }
 }

@@ -1,7 +1,7 @@
 //! `docker stack ...`: reads the stack files as the docker client does, and turns them into the objects to deploy.
 use clap::Subcommand;
 use sim_core::model::command::{ClientWait, Listing, ResolveImage, ServiceCreate, StackCommand, StackDeploy};
-use stacks::{Client, Stack, StackError, StackFile};
+use stacks::{Client, Stack, StackError, StackFile, api};
 
 use super::listing::{ListFlags, TaskFlags};
 use super::{CommandError, STANDARD_INPUT, Surroundings, format};
@@ -144,12 +144,12 @@ pub fn stack_deploy(
     }
     let read = Stack::read(files, client)?;
     let objects = read.objects(stack, client)?;
-    let service = |spec| {
-        let create = convert::service(spec);
+    let service = |spec: &api::ServiceSpec| {
+        let create = convert::service(&spec.clone().into());
         create.map_err(|error| StackError::plain(format!("failed to create service {}: {error}", spec.name)))
     };
-    let network = |spec| {
-        let create = convert::network(spec);
+    let network = |spec: &api::NetworkSpec| {
+        let create = convert::network(&spec.clone().into());
         create.map_err(|error| StackError::plain(format!("failed to create network {}: {error}", spec.name)))
     };
     let secrets = objects.secrets.iter().map(convert::secret);

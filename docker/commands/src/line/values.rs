@@ -5,6 +5,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::{
     Availability, EndpointMode, FailureAction, HEARTBEAT_EPSILON, NodeRole, RestartCondition, UpdateOrder,
 };
+use stacks::units::{ParseError, ParseErrorKind};
 
 use crate::units::{self, Quantity, UnitError, UnitFault};
 
@@ -47,44 +48,44 @@ pub(super) fn heartbeat(text: &str) -> Result<SimDuration, Refused> {
     Ok(period)
 }
 
-/// A Go duration; zero needs no unit there.
+/// A Go duration that is not negative.
 pub(super) fn duration(text: &str) -> Result<SimDuration, UnitError> {
-    if text == "0" { Ok(SimDuration::ZERO) } else { units::duration(text) }
+    let nanos = stacks::units::duration(text).map_err(|error| unit_error(Quantity::Duration, error))?.0;
+    let negative = |_| UnitError { quantity: Quantity::Duration, fault: UnitFault::Negative };
+    u64::try_from(nanos).map(SimDuration::from_nanos).map_err(negative)
 }
 
 /// A duration that the client does not check. Managers reject negative ones, which are in the upper half of the range.
 pub(super) fn signed_duration(text: &str) -> Result<SimDuration, UnitError> {
-    match text.strip_prefix('-').filter(|rest| rest.starts_with(|c: char| c.is_ascii_digit() || c == '.')) {
-        Some(rest) => duration(rest).map(|span| SimDuration::from_nanos(span.as_nanos().wrapping_neg())),
-        None => duration(text),
-    }
+    let nanos = stacks::units::duration(text).map_err(|error| unit_error(Quantity::Duration, error))?.0;
+    Ok(SimDuration::from_nanos(nanos.cast_unsigned()))
 }
 
 /// A size; a bare number is bytes.
 pub(super) fn size(text: &str) -> Result<i64, UnitError> {
-    let size = units::size(text);
-    match size {
-        Err(UnitError { fault: UnitFault::NoUnit, .. }) => units::size(&format!("{text}b")),
-        _ => size,
+    match stacks::units::size(text).map_err(|error| unit_error(Quantity::Size, error))? {
+        i64::MAX => Err(UnitError { quantity: Quantity::Size, fault: UnitFault::TooLarge }),
+        bytes => Ok(bytes),
     }
 }
 
 /// A number of CPUs. Docker's client accepts negative numbers, and managers reject them (spec scheduler 18).
 pub(super) fn cpus(text: &str) -> Result<i64, UnitError> {
-    match text.strip_prefix('-').filter(|rest| rest.starts_with(|c: char| c.is_ascii_digit() || c == '.')) {
-        Some(rest) => positive_cpus(rest).map(|billionths| -billionths),
-        None => positive_cpus(text),
-    }
+    stacks::units::cpus(text).map_err(|error| unit_error(Quantity::Cpus, error))
 }
 
-/// Docker also reads fractions such as `1/2`.
-fn positive_cpus(text: &str) -> Result<i64, UnitError> {
-    let Some((above, below)) = text.split_once('/') else { return units::cpus(&without_exponent(text)) };
-    let error = |fault| UnitError { quantity: Quantity::Cpus, fault };
-    let (above, below) = (above.parse::<u32>(), below.parse::<u32>());
-    let (Ok(above), Ok(below @ 1..)) = (above, below) else { return Err(error(UnitFault::NotANumber)) };
-    let (billionths, below) = (i64::from(above) * 1_000_000_000, i64::from(below));
-    if billionths % below == 0 { Ok(billionths / below) } else { Err(error(UnitFault::TooPrecise)) }
+/// An error of docker's parsers in the words of scenario errors, which have a hint.
+fn unit_error(quantity: Quantity, error: ParseError) -> UnitError {
+    let fault = match error.kind {
+        ParseErrorKind::MissingUnit => UnitFault::NoUnit,
+        ParseErrorKind::UnknownUnit(unit) => UnitFault::UnknownUnit(unit),
+        ParseErrorKind::Negative => UnitFault::Negative,
+        ParseErrorKind::Overflow => UnitFault::TooLarge,
+        ParseErrorKind::TooPrecise => UnitFault::TooPrecise,
+        ParseErrorKind::Syntax => UnitFault::NotANumber,
+        _ => UnitFault::NotANumber,
+    };
+    UnitError { quantity, fault }
 }
 
 /// The ratio of failures. The client accepts any number, and managers reject what is not between 0 and 1, with the same

@@ -13,8 +13,8 @@ pub(crate) struct Bytes(pub(crate) i64);
 
 impl Part for Bytes {
     fn read(node: &Node, path: &Path<'_>, reader: &mut Reader<'_>) -> Self {
-        units::size(&node.value.to_string()).map(Bytes).unwrap_or_else(|problem| {
-            reader.reject(node, path, &problem);
+        units::size(&node.value.to_string()).map(Bytes).unwrap_or_else(|error| {
+            reader.reject(node, path, &error.to_string());
             Bytes::default()
         })
     }

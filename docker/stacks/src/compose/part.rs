@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use crate::error::ErrorKind;
 use crate::printer;
 use crate::source::{Fault, Position};
-use crate::units::Nanoseconds;
 use crate::value::{Entries, Key, Node, Path, Value};
+use crate::{Nanoseconds, units};
 
 /// A part of a stack file.
 pub(crate) trait Part: Default {
@@ -196,8 +196,8 @@ numbers! {
 
 impl Part for Nanoseconds {
     fn read(node: &Node, path: &Path<'_>, reader: &mut Reader<'_>) -> Self {
-        Nanoseconds::parse(&node.value.to_string()).unwrap_or_else(|problem| {
-            reader.reject(node, path, &problem);
+        units::duration(&node.value.to_string()).unwrap_or_else(|error| {
+            reader.reject(node, path, &error.to_string());
             Nanoseconds::default()
         })
     }

@@ -250,8 +250,8 @@ fn mode(deploy: &Deploy) -> Result<ServiceMode, Problem> {
 fn resources(resources: &compose::Resources) -> Result<ResourceRequirements, Problem> {
     let cpus = |text: &str, kind| match text {
         "" => Ok(0),
-        _ => units::cpus(text).map_err(|message| {
-            Problem::new(ErrorKind::Decode, message, &["deploy", "resources", kind, "cpus"])
+        _ => units::cpus(text).map_err(|error| {
+            Problem::new(ErrorKind::Decode, error.to_string(), &["deploy", "resources", kind, "cpus"])
                 .with_help("write a number with at most nine decimal places, such as '0.5'")
         }),
     };

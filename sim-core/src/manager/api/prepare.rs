@@ -175,6 +175,10 @@ fn replaced_service(
         task.container.image.clone_from(&present.image);
         task.container.digest = present.digest;
     }
+    // Only `docker stack deploy` keeps the counter, so this is the body of an API request.
+    if !keeps_force {
+        spec.keep_unsent(&service.spec);
+    }
     with_spec(service, spec, store)
 }
 
@@ -203,7 +207,8 @@ fn scaled_service(service: &Service, count: u64, store: &Store) -> Result<Prepar
     with_spec(service, spec, store)
 }
 
-fn with_spec(service: &Service, spec: ServiceSpec, store: &Store) -> Result<PreparedWrite, ApiError> {
+fn with_spec(service: &Service, mut spec: ServiceSpec, store: &Store) -> Result<PreparedWrite, ApiError> {
+    spec.keep_equivalent(&service.spec);
     check_changed_service(store, service.id, &spec)?;
     Ok(PreparedWrite::UpdateService { service: service.id, version: service.meta.version, spec })
 }

@@ -1,8 +1,9 @@
-//! Lists of options that a container only keeps: capabilities, groups, kernel parameters and limits. Each is one text with
-//! commas, in a fixed order, so that the same values never replace a task.
+//! Changes the lists among the container options: capabilities, groups, kernel parameters and ulimits. Each is stored
+//! sorted, so that the same values never replace a task.
 use super::ListChange;
 use crate::kernel::SortedSet;
 use crate::model::Labels;
+use crate::model::spec::{join_list, split_list};
 
 /// Stands for all capabilities.
 const ALL: &str = "ALL";
@@ -56,15 +57,14 @@ pub(super) fn change_list(options: &mut Labels, option: &str, change: &ListChang
 }
 
 fn list(options: &Labels, option: &str) -> Vec<String> {
-    let text = options.get(option).map_or("", String::as_str);
-    text.split(',').filter(|entry| !entry.is_empty()).map(str::to_owned).collect()
+    split_list(options.get(option).map_or("", String::as_str))
 }
 
 fn set(options: &mut Labels, option: &str, entries: &[String]) {
     if entries.is_empty() {
         options.remove(option);
     } else {
-        options.insert(option.to_owned(), entries.join(","));
+        options.insert(option.to_owned(), join_list(entries));
     }
 }
 

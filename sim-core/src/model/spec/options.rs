@@ -1,0 +1,207 @@
+//! The container options that have no effect in the simulation, as typed values.
+//!
+//! [`ContainerSpec::other`] stores them as text, which is hashed. This module is the only one that knows that format, in
+//! both directions.
+use super::{ContainerSpec, Labels};
+use crate::model::command::STACK_LABEL;
+
+/// The options in [`ContainerSpec::other`]. Texts that mean the same, such as an absent `tty` and `false`, give equal
+/// values.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ContainerOptions {
+    /// `--init`; none for the default of the engine.
+    pub init: Option<bool>,
+    /// `--tty`.
+    pub tty: bool,
+    /// True if standard input stays open.
+    pub open_stdin: bool,
+    /// `--read-only`.
+    pub read_only: bool,
+    /// `--isolation`; empty for the default.
+    pub isolation: String,
+    /// `--oom-score-adj`.
+    pub oom_score_adj: i64,
+    /// `--memory-swap`, in bytes.
+    pub swap_bytes: Option<i64>,
+    /// `--memory-swappiness`.
+    pub swappiness: Option<i64>,
+    /// `--group`.
+    pub groups: Vec<String>,
+    /// `--cap-add`.
+    pub capabilities_added: Vec<String>,
+    /// `--cap-drop`.
+    pub capabilities_dropped: Vec<String>,
+    /// `--sysctl`.
+    pub sysctls: Labels,
+    /// `--ulimit`.
+    pub ulimits: Vec<Ulimit>,
+    /// `--credential-spec`: the kind of source (`config`, `file` or `registry`), and its name.
+    pub credential_spec: Option<(String, String)>,
+    /// True if SELinux labelling is off.
+    pub selinux_disabled: bool,
+    /// The SELinux user, role, type and level; empty for the default.
+    pub selinux_labels: [String; 4],
+    /// True if processes cannot gain privileges.
+    pub no_new_privileges: bool,
+    /// Options that a program has stored under other names.
+    unknown: Labels,
+}
+
+/// A limit of `--ulimit`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Ulimit {
+    /// The resource, such as `nofile`.
+    pub name: String,
+    /// The soft limit; -1 for none.
+    pub soft: i64,
+    /// The hard limit; -1 for none.
+    pub hard: i64,
+}
+
+const SELINUX_LABELS: [&str; 4] = ["label=user:", "label=role:", "label=type:", "label=level:"];
+const SELINUX_DISABLED: &str = "label=disable";
+const NO_NEW_PRIVILEGES: &str = "no-new-privileges";
+
+impl ContainerOptions {
+    /// The options of a container as `inspect` shows them: capabilities have their full names and are sorted, and so are
+    /// ulimits.
+    #[must_use]
+    pub fn of(container: &ContainerSpec) -> Self {
+        let mut rest = container.other.clone();
+        let mut take = |option: &str| rest.remove(option).unwrap_or_default();
+        let security = split_list(&take("security-opt"));
+        let label = |prefix: &str| security.iter().find_map(|option| option.strip_prefix(prefix));
+        let pair = |text: &str, separator: &str| {
+            let (name, value) = text.split_once(separator).unwrap_or((text, ""));
+            (name.to_owned(), value.to_owned())
+        };
+        let mut ulimits: Vec<Ulimit> =
+            split_list(&take("ulimit")).iter().filter_map(|text| Ulimit::parse(text)).collect();
+        ulimits.sort_by(|left, right| left.name.cmp(&right.name));
+        // `docker service create` always sends `Init`, `docker stack deploy` only if the file has it.
+        let absent_init = (!container.labels.contains_key(STACK_LABEL)).then_some(false);
+        let credential_spec = Some(take("credential-spec")).filter(|text| !text.is_empty());
+        ContainerOptions {
+            init: take("init").parse().ok().or(absent_init),
+            tty: take("tty") == "true",
+            open_stdin: take("open-stdin") == "true",
+            read_only: take("read-only") == "true",
+            isolation: Some(take("isolation")).filter(|name| name != "default").unwrap_or_default(),
+            oom_score_adj: take("oom-score-adj").parse().unwrap_or(0),
+            swap_bytes: take("memory-swap").parse().ok(),
+            swappiness: take("memory-swappiness").parse().ok(),
+            groups: split_list(&take("group")),
+            capabilities_added: capabilities(&take("cap-add")),
+            capabilities_dropped: capabilities(&take("cap-drop")),
+            sysctls: split_list(&take("sysctl")).iter().map(|text| pair(text, "=")).collect(),
+            ulimits,
+            credential_spec: credential_spec.map(|text| pair(&text, "://")),
+            selinux_disabled: security.iter().any(|option| option == SELINUX_DISABLED),
+            selinux_labels: SELINUX_LABELS.map(|prefix| label(prefix).unwrap_or_default().to_owned()),
+            no_new_privileges: security.iter().any(|option| option == NO_NEW_PRIVILEGES),
+            unknown: rest,
+        }
+    }
+
+    /// The options in the format of [`ContainerSpec::other`], without those that have their default.
+    #[must_use]
+    pub fn to_text(&self) -> Labels {
+        let switch = |is_on: bool| if is_on { "true".to_owned() } else { String::new() };
+        let number = |number: Option<i64>| number.map_or(String::new(), |number| number.to_string());
+        let sysctls: Vec<String> =
+            self.sysctls.iter().map(|(name, value)| format!("{name}={value}")).collect();
+        let ulimit = |Ulimit { name, soft, hard }: &Ulimit| format!("{name}={soft}:{hard}");
+        let ulimits: Vec<String> = self.ulimits.iter().map(ulimit).collect();
+        let credential_spec = self.credential_spec.as_ref().map(|(kind, name)| format!("{kind}://{name}"));
+        let options = [
+            ("init", self.init.map_or(String::new(), |init| init.to_string())),
+            ("tty", switch(self.tty)),
+            ("open-stdin", switch(self.open_stdin)),
+            ("read-only", switch(self.read_only)),
+            ("isolation", if self.isolation == "default" { String::new() } else { self.isolation.clone() }),
+            ("oom-score-adj", number(Some(self.oom_score_adj).filter(|score| *score != 0))),
+            ("memory-swap", number(self.swap_bytes)),
+            ("memory-swappiness", number(self.swappiness)),
+            ("group", join_list(&self.groups)),
+            ("cap-add", join_list(&self.capabilities_added)),
+            ("cap-drop", join_list(&self.capabilities_dropped)),
+            ("sysctl", join_list(&sysctls)),
+            ("ulimit", join_list(&ulimits)),
+            ("credential-spec", credential_spec.unwrap_or_default()),
+            ("security-opt", join_list(&self.security_options())),
+        ];
+        let mut text = self.unknown.clone();
+        for (name, value) in options.into_iter().filter(|(_, value)| !value.is_empty()) {
+            text.insert(name.to_owned(), value);
+        }
+        text
+    }
+
+    /// The privileges in the words of `docker run --security-opt`.
+    fn security_options(&self) -> Vec<String> {
+        let mut options = Vec::new();
+        options.extend(self.selinux_disabled.then(|| SELINUX_DISABLED.to_owned()));
+        for (prefix, label) in SELINUX_LABELS.iter().zip(&self.selinux_labels) {
+            options.extend((!label.is_empty()).then(|| format!("{prefix}{label}")));
+        }
+        options.extend(self.no_new_privileges.then(|| NO_NEW_PRIVILEGES.to_owned()));
+        options
+    }
+}
+
+impl Ulimit {
+    /// A limit for a resource, such as `nofile`.
+    #[must_use]
+    pub fn new(name: &str, soft: i64, hard: i64) -> Self {
+        Ulimit { name: name.to_owned(), soft, hard }
+    }
+
+    /// Parses `name=soft:hard`. A single number is both limits.
+    fn parse(text: &str) -> Option<Self> {
+        let (name, numbers) = text.rsplit_once('=')?;
+        let (soft, hard) = numbers.split_once(':').unwrap_or((numbers, numbers));
+        Some(Ulimit::new(name, soft.parse().ok()?, hard.parse().ok()?))
+    }
+}
+
+/// A list of capabilities, sorted and with their full names.
+fn capabilities(list: &str) -> Vec<String> {
+    let full = |name: &String| {
+        let name = name.to_uppercase();
+        if name == "ALL" || name.starts_with("CAP_") { name } else { format!("CAP_{name}") }
+    };
+    let mut names: Vec<String> = split_list(list).iter().map(full).collect();
+    names.sort();
+    names.dedup();
+    names
+}
+
+/// Writes a list as a CSV record. Only entries that would be misread are quoted.
+pub(crate) fn join_list(entries: &[String]) -> String {
+    let field = |entry: &String| match entry.contains(',') || entry.starts_with('"') {
+        true => format!("\"{}\"", entry.replace('"', "\"\"")),
+        false => entry.clone(),
+    };
+    entries.iter().map(field).collect::<Vec<_>>().join(",")
+}
+
+/// The inverse of [`join_list`]. Empty entries are dropped.
+pub(crate) fn split_list(record: &str) -> Vec<String> {
+    let mut entries = Vec::new();
+    let mut characters = record.chars().peekable();
+    while characters.peek().is_some() {
+        let mut is_quoted = characters.next_if_eq(&'"').is_some();
+        let mut entry = String::new();
+        while let Some(character) = characters.next() {
+            match character {
+                ',' if !is_quoted => break,
+                '"' if is_quoted && characters.next_if_eq(&'"').is_none() => is_quoted = false,
+                _ => entry.push(character),
+            }
+        }
+        entries.extend((!entry.is_empty()).then_some(entry));
+    }
+    entries
+}
