@@ -1,6 +1,6 @@
 //! Errors in scenario files: what is wrong, where, and how to fix it.
 //!
-//! Errors look like those of a compiler: place, problem, the line with a caret, help. They are plain text; the command
+//! Errors look like those of a compiler: location, problem, the line with a caret, help. They are plain text; the command
 //! line adds colour.
 pub(crate) mod width;
 
@@ -26,7 +26,7 @@ pub struct ScenarioError {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScenarioErrors(Vec<ScenarioError>);
 
-/// A place in a scenario file.
+/// A location in a scenario file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Location {
     /// Name of the file.
@@ -35,7 +35,7 @@ pub struct Location {
     pub line: usize,
     /// Column in characters, starting at 1.
     pub column: usize,
-    /// Path to the place through keys and indices, such as `/timeline/3/docker`; empty if unknown.
+    /// Its JSON pointer, such as `/timeline/3/docker`; empty if unknown.
     pub pointer: String,
     /// The line, or the part of a long line around the column.
     pub excerpt: String,
@@ -204,14 +204,14 @@ impl From<ScenarioError> for ScenarioErrors {
     }
 }
 
-/// The first character of a line that nobody can see, by name and number.
+/// The first invisible character of a line, with its name and code point.
 pub(crate) fn invisible_character(line: &str) -> Option<String> {
     let (c, name) = line.chars().find_map(|c| Some((c, width::invisible(c)?)))?;
     Some(format!("{name} (U+{:04X})", u32::from(c)))
 }
 
 impl ScenarioError {
-    /// Adds to the help what nobody can see in the marked line, or takes for something else.
+    /// Adds a hint about invisible characters and typographic quotes in the marked line.
     fn name_deceptive(&mut self) {
         if let Some(found) = invisible_character(&self.at.excerpt) {
             let separator = if self.help.is_empty() { "" } else { "; " };

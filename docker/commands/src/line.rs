@@ -217,7 +217,7 @@ fn with_parser<T>(act: impl FnOnce(&mut Command) -> T) -> T {
     PARSER.with_borrow_mut(act)
 }
 
-/// The conventions of docker's parser: there is no `help` command, the last of several equal flags wins, a switch can
+/// The conventions of docker's parser: there is no `help` command, the last of several equal flags wins, a boolean flag can
 /// have a value (`--detach=false`), and any other flag takes the next word, even if that starts with a hyphen.
 fn as_docker_parses(command: Command) -> Command {
     let command = command.disable_help_flag(true).disable_help_subcommand(true).args_override_self(true);

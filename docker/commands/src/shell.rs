@@ -40,7 +40,7 @@ pub(crate) fn split(line: &str) -> Result<Vec<String>, CommandError> {
     if words.is_empty() { Err(empty()) } else { Ok(words) }
 }
 
-/// Takes variables such as `TAG=1.5` from the beginning of a line, and `docker` behind them.
+/// Removes leading variable assignments such as `TAG=1.5`, and `docker` after them.
 pub(crate) fn without_variables(mut words: Vec<String>) -> (Vec<(String, String)>, Vec<String>) {
     let variable = |word: &String| {
         let (name, value) = word.split_once('=')?;
@@ -96,7 +96,7 @@ fn broken_line() -> CommandError {
     CommandError { part: "\\".to_owned(), ..error(problem, help) }
 }
 
-/// What only a shell understands, from its first sign on.
+/// The error for shell syntax, from its first metacharacter on.
 fn shell(sign: char, behind: &str) -> CommandError {
     let all = format!("{sign}{behind}");
     let first_line = all.lines().next().unwrap_or_default().trim_end();

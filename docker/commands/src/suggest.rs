@@ -23,7 +23,7 @@ pub fn closest<'a>(wrong: &str, known: &[&'a str]) -> Option<&'a str> {
     candidates.filter(|(distance, _)| *distance <= tolerated).min().map(|(_, name)| name)
 }
 
-/// The only known name that ends with a short one: services of a stack have its name in front.
+/// The only known name with this suffix: services of a stack have the stack's name as a prefix.
 fn with_prefix<'a>(short: &str, known: &[&'a str]) -> Option<&'a str> {
     let is_long = |name: &&&str| name.strip_suffix(short).is_some_and(|prefix| prefix.ends_with('_'));
     let mut long = known.iter().filter(is_long);

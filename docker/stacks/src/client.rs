@@ -1,11 +1,11 @@
-//! What a docker client finds on its machine.
+//! The files and environment variables of a docker client.
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
 use std::path::Path;
 
 use crate::go;
 
-/// What a docker client finds on its machine.
+/// The files and environment variables of a docker client.
 #[derive(Clone)]
 pub struct Client<'a> {
     /// The folder of the first file. Other paths are relative to it.
@@ -23,12 +23,12 @@ pub enum FileError {
     NotFound,
     /// It is a folder.
     IsFolder,
-    /// Anything else, in the words of the operating system, such as `permission denied`.
+    /// Anything else, with the message of the operating system, such as `permission denied`.
     Other(String),
 }
 
 impl Client<'static> {
-    /// A client without files and variables.
+    /// A client without files and environment variables.
     #[must_use]
     pub fn without_files() -> Self {
         Client { folder: "/".to_owned(), variables: BTreeMap::new(), files: &|_| Err(FileError::NotFound) }

@@ -1,4 +1,4 @@
-//! A stack file as the docker client understands it: short forms are written out, defaults are not filled in.
+//! A stack file as the docker client understands it: short syntax is expanded, defaults are not filled in.
 //!
 //! Each group of keys is a struct whose fields have the names of the keys. [`Part`] says how a field is read, what a later
 //! file does to it, and how `docker stack config` prints it.

@@ -34,7 +34,10 @@ pub struct Verdict {
 /// If a recording cannot be read.
 pub fn conform(path: &Path) -> io::Result<Vec<Verdict>> {
     let recordings = recording::read(path)?;
-    Ok(recordings.iter().map(|it| Verdict { name: it.name.clone(), differences: differences(it) }).collect())
+    Ok(recordings
+        .iter()
+        .map(|recording| Verdict { name: recording.name.clone(), differences: differences(recording) })
+        .collect())
 }
 
 /// `agrees`, or `differs` and how.
@@ -105,15 +108,16 @@ fn compare_errors(error: &StackError, kind: Option<&str>, messages: &[String]) -
     }
     // Warnings may come first.
     let is_found = |message: &String| message.trim_end().ends_with(error.message.trim_end());
-    // If several services have the same mistake, the client names any of them.
+    // If several services have the same error, the client names any of them.
     let about = |message: &str| message.split_once(": ").map(|(_, problem)| problem.trim_end().to_owned());
-    let is_common = |message: &String| about(message).is_some_and(|it| Some(it) == about(&error.message));
+    let is_common =
+        |message: &String| about(message).is_some_and(|subject| Some(subject) == about(&error.message));
     let agrees = messages.iter().any(is_found) || messages.len() > 1 && messages.iter().any(is_common);
     (!agrees).then(|| format!("error: expected {messages:?}, found {:?}", error.message))
 }
 
 fn compare(expected: &Objects, mut found: Objects) -> Vec<String> {
-    // The client sorts ports by their number outside, and leaves equal ones in any order.
+    // The client sorts ports by their published port, and leaves equal ones in any order.
     let mut expected = expected.clone();
     for service in expected.services.iter_mut().chain(&mut found.services) {
         let ports = &mut service.endpoint_spec.ports;

@@ -14,12 +14,12 @@ pub const STACK_LABEL: &str = "com.docker.stack.namespace";
 /// The label of a service with its image as the file names it.
 pub const IMAGE_LABEL: &str = "com.docker.stack.image";
 
-/// A mistake that only shows when the files are put together.
+/// An error that only shows after the files are merged.
 #[derive(Debug)]
 pub(crate) struct Problem {
     pub(crate) kind: ErrorKind,
     pub(crate) message: String,
-    /// The keys that lead to the mistake.
+    /// The key path of the error.
     pub(crate) keys: Vec<String>,
     pub(crate) help: String,
 }
@@ -34,7 +34,7 @@ impl Problem {
         Problem { help: help.into(), ..self }
     }
 
-    /// The mistake as part of something larger.
+    /// The error with its context as a prefix.
     fn within(self, keys: &[&str]) -> Self {
         let keys = keys.iter().map(|key| (*key).to_owned()).chain(self.keys).collect();
         Problem { keys, ..self }
@@ -97,8 +97,8 @@ impl Converter<'_> {
                 attachable: network.attachable,
             });
         }
-        networks.own.sort_by(|one, other| one.name.cmp(&other.name));
-        networks.own.dedup_by(|one, other| one.name == other.name);
+        networks.own.sort_by(|left, right| left.name.cmp(&right.name));
+        networks.own.dedup_by(|left, right| left.name == right.name);
         networks
     }
 
@@ -116,7 +116,7 @@ impl Converter<'_> {
             })
         };
         let mut secrets: Vec<SecretSpec> = own.map(convert).collect::<Result<_, _>>()?;
-        secrets.sort_by(|one, other| one.name.cmp(&other.name));
+        secrets.sort_by(|left, right| left.name.cmp(&right.name));
         Ok(secrets)
     }
 
@@ -131,7 +131,7 @@ impl Converter<'_> {
             })
         };
         let mut configs: Vec<ConfigSpec> = own.map(convert).collect::<Result<_, _>>()?;
-        configs.sort_by(|one, other| one.name.cmp(&other.name));
+        configs.sort_by(|left, right| left.name.cmp(&right.name));
         Ok(configs)
     }
 
@@ -160,7 +160,7 @@ impl Converter<'_> {
     }
 }
 
-/// True for networks that every engine has.
+/// True for predefined networks.
 fn is_built_in(network: &str) -> bool {
     matches!(network, "default" | "bridge" | "host" | "none") || network.starts_with("container:")
 }

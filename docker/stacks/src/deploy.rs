@@ -48,7 +48,7 @@ pub struct ExistingObject<T: Default> {
     pub id: String,
     /// Its version, which an update must name.
     pub version: Version,
-    /// What was asked for.
+    /// Its spec.
     pub spec: T,
 }
 
@@ -78,7 +78,7 @@ pub enum ResolveImage {
 pub struct Deployment {
     /// The changes that it asks for, in order.
     pub steps: Vec<Step>,
-    /// Why it gives up; what it did before remains.
+    /// Why it aborts; earlier steps are not undone.
     pub error: Option<StackError>,
 }
 
@@ -163,16 +163,21 @@ pub fn remove(stack: &str, existing: &Existing) -> Vec<Step> {
         request,
         resolves_image: false,
     };
-    let mut services: Vec<_> = existing.services.iter().filter(|it| is_own(&it.spec.labels)).collect();
-    services.sort_by(|one, other| one.spec.name.cmp(&other.spec.name));
-    let services =
-        services.iter().map(|it| step("service", &it.spec.name, Request::RemoveService(it.id.clone())));
-    let secrets = existing.secrets.iter().filter(|it| is_own(&it.spec.labels));
-    let secrets = secrets.map(|it| step("secret", &it.spec.name, Request::RemoveSecret(it.id.clone())));
-    let configs = existing.configs.iter().filter(|it| is_own(&it.spec.labels));
-    let configs = configs.map(|it| step("config", &it.spec.name, Request::RemoveConfig(it.id.clone())));
-    let networks = existing.networks.iter().filter(|it| is_own(&it.labels));
-    let networks = networks.map(|it| step("network", &it.name, Request::RemoveNetwork(it.id.clone())));
+    let mut services: Vec<_> =
+        existing.services.iter().filter(|service| is_own(&service.spec.labels)).collect();
+    services.sort_by(|left, right| left.spec.name.cmp(&right.spec.name));
+    let services = services
+        .iter()
+        .map(|service| step("service", &service.spec.name, Request::RemoveService(service.id.clone())));
+    let secrets = existing.secrets.iter().filter(|secret| is_own(&secret.spec.labels));
+    let secrets =
+        secrets.map(|secret| step("secret", &secret.spec.name, Request::RemoveSecret(secret.id.clone())));
+    let configs = existing.configs.iter().filter(|config| is_own(&config.spec.labels));
+    let configs =
+        configs.map(|config| step("config", &config.spec.name, Request::RemoveConfig(config.id.clone())));
+    let networks = existing.networks.iter().filter(|network| is_own(&network.labels));
+    let networks =
+        networks.map(|network| step("network", &network.name, Request::RemoveNetwork(network.id.clone())));
     services.chain(secrets).chain(configs).chain(networks).collect()
 }
 

@@ -1,9 +1,9 @@
-//! Files with variables, one `NAME=value` on each line. Quotes and `$` have no meaning in them.
+//! Env files, with one `NAME=value` on each line. Quotes and `$` have no meaning in them.
 use std::collections::BTreeMap;
 
 use crate::client::{Client, FileError};
 
-/// The longest line that the client reads.
+/// The maximum line length.
 const LINE_MAX: usize = 64 << 10;
 
 /// Reads the file at an absolute path. The error is that of the client.

@@ -4,7 +4,7 @@ use std::fmt;
 /// An error in a stack file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StackError {
-    /// The step at which the client gives up.
+    /// The step at which the client aborts.
     pub kind: ErrorKind,
     /// What the client prints.
     pub message: String,
@@ -14,7 +14,7 @@ pub struct StackError {
     pub help: String,
 }
 
-/// The step at which the client gives up.
+/// The step at which the client aborts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ErrorKind {
     /// The file is not valid YAML.
@@ -37,7 +37,7 @@ pub enum ErrorKind {
     File,
 }
 
-/// A place in a file.
+/// A location in a file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Location {
     /// The name of the file, as the user wrote it.
@@ -73,7 +73,7 @@ impl ErrorKind {
 }
 
 impl StackError {
-    /// An error that concerns no place in a file.
+    /// An error that concerns no location in a file.
     #[must_use]
     pub fn plain(message: String) -> Self {
         StackError { kind: ErrorKind::Decode, message, at: None, help: String::new() }
@@ -82,7 +82,7 @@ impl StackError {
 
 impl std::error::Error for StackError {}
 
-/// The message of the client, then the place with a caret, then the help. Ends with a line break.
+/// The message of the client, then the line with a caret, then the help. Ends with a line break.
 impl fmt::Display for StackError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{}", self.message)?;
@@ -100,7 +100,7 @@ impl fmt::Display for StackError {
     }
 }
 
-/// True for characters that take two columns on a terminal: the scripts of East Asia, and pictures.
+/// True for characters that take two columns on a terminal: East Asian scripts and emoji.
 fn is_wide(c: char) -> bool {
     matches!(c, '\u{1100}'..='\u{115f}' | '\u{2e80}'..='\u{a4cf}' | '\u{ac00}'..='\u{d7a3}' | '\u{f900}'..='\u{faff}'
         | '\u{ff00}'..='\u{ff60}' | '\u{1f300}'..='\u{1f9ff}' | '\u{20000}'..='\u{3fffd}')

@@ -1,6 +1,6 @@
-//! Texts and paths as Go writes them, because the docker client does.
+//! Strings and paths as Go formats them, because the docker client does.
 
-/// A text in double quotes, with escapes.
+/// Go's `%q`.
 pub(crate) fn quoted(text: &str) -> String {
     let mut quoted = String::from("\"");
     for c in text.chars() {

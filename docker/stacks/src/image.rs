@@ -1,4 +1,4 @@
-//! Names of images: `[REGISTRY/]PATH[:TAG][@DIGEST]`.
+//! Image references: `[REGISTRY/]PATH[:TAG][@DIGEST]`.
 
 const REGISTRY: &str = "docker.io";
 const PATH_MAX: usize = 255;
@@ -57,7 +57,7 @@ impl ImageName {
         Ok(ImageName { path: path.to_owned(), tag: owned(tag), digest: owned(digest), registry })
     }
 
-    /// Without the usual registry, and without `library`.
+    /// The familiar name: without `docker.io` and `library`.
     fn short(&self) -> String {
         let mut name = match self.registry.as_str() {
             REGISTRY => {
@@ -72,7 +72,7 @@ impl ImageName {
     }
 }
 
-/// The registry, and what follows it. The first part is a registry if it cannot be a folder.
+/// The registry, and what follows it. The first part is a registry if it cannot be a path component.
 fn split_registry(name: &str) -> (String, String) {
     let (registry, rest) = match name.split_once('/') {
         None => (REGISTRY, name),
@@ -109,13 +109,15 @@ fn is_registry(text: &str) -> bool {
     host.split('.').all(is_part) && port.is_none_or(is_port)
 }
 
-/// A part of a path: letters and digits with separators between them.
+/// A path component: letters and digits with separators between them.
 fn is_component(text: &str) -> bool {
     let is_letter = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit();
     let mut separators = text.split(is_letter).filter(|separator| !separator.is_empty());
     text.starts_with(is_letter)
         && text.ends_with(is_letter)
-        && separators.all(|it| matches!(it, "." | "_" | "__") || it.bytes().all(|byte| byte == b'-'))
+        && separators.all(|separator| {
+            matches!(separator, "." | "_" | "__") || separator.bytes().all(|byte| byte == b'-')
+        })
 }
 
 fn is_tag(text: &str) -> bool {

@@ -1,4 +1,4 @@
-//! Replaces `$NAME` and `${NAME}` in values, with the rules and the traps of the docker client.
+//! Interpolates `$NAME` and `${NAME}` in values, with the rules and the quirks of the docker client.
 use crate::error::ErrorKind;
 use crate::go;
 use crate::source::Fault;

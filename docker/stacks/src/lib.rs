@@ -1,7 +1,7 @@
-//! Reads stack files as the docker client does, and tells what `docker stack deploy` makes of them.
+//! Reads stack files as the docker client does, and converts them into the requests of `docker stack deploy`.
 //!
-//! The truth is the docker client 28.2.2: the same files give the same networks, secrets, configs and services, or the same
-//! error. A [`Client`] provides the files and the environment.
+//! The reference is the docker client 28.2.2: the same files give the same networks, secrets, configs and services, or
+//! the same error. A [`Client`] provides the files and the environment.
 pub mod api;
 mod client;
 mod compose;

@@ -11,7 +11,7 @@ use crate::source::{Fault, Source};
 use crate::value::{Node, Path};
 use crate::{StackFile, go, interpolate, schema, yaml};
 
-/// Files as they were read, for places in errors.
+/// Files as they were read, for locations in errors.
 pub(crate) type Sources = Vec<(Source, Node)>;
 
 /// Reads and merges the files. Warnings are added to those that the client prints.
@@ -131,7 +131,7 @@ impl Loader<'_> {
         Ok(service)
     }
 
-    /// The variables of a service: those of its files, then its own. The client fills in empty ones.
+    /// The environment of a service: that of its env files, then its own. The client fills in empty ones.
     fn environment(&self, node: &Node, service: &Service) -> Result<Environment, Fault> {
         let mut environment = BTreeMap::new();
         let mut add = |variables: BTreeMap<String, Option<String>>| {
@@ -240,7 +240,7 @@ impl Loader<'_> {
         Ok(objects)
     }
 
-    /// Moves the name of an external object to its new place, or takes the key as its name.
+    /// Moves the name of an external object from `external.name` to `name`, or takes the key as its name.
     fn move_name(
         &self,
         kind: &str,

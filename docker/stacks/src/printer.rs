@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use crate::value::{Entries, Node, Value};
 use crate::yaml::is_text;
 
-/// Longer keys are written with a question mark.
+/// Longer keys are written as explicit keys (`?`).
 const KEY_MAX: usize = 128;
 
 /// A map, with its entries on lines of their own.
@@ -17,13 +17,13 @@ pub(crate) fn print(map: &Value) -> String {
     text
 }
 
-/// A map whose keys the user has chosen. They are printed in order.
+/// A map with arbitrary keys. They are printed in order.
 pub(crate) fn map(entries: Entries) -> Value {
     Value::Map(ordered(entries))
 }
 
 fn ordered(mut entries: Entries) -> Entries {
-    entries.sort_by(|(one, _), (other, _)| natural_order(&one.text, &other.text));
+    entries.sort_by(|(left, _), (right, _)| natural_order(&left.text, &right.text));
     entries
 }
 
@@ -40,21 +40,21 @@ pub(crate) fn sorted(entries: Entries) -> Entries {
     ordered(entries.into_iter().map(|(key, node)| (key, sort(node))).collect())
 }
 
-/// Letters come after anything else, and numbers are compared by their value.
-fn natural_order(one: &str, other: &str) -> Ordering {
-    let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
-    let Some(at) = one.iter().zip(&other).position(|(a, b)| a != b) else {
-        return one.len().cmp(&other.len());
+/// Natural order: letters come after anything else, and numbers are compared by their value.
+fn natural_order(left: &str, right: &str) -> Ordering {
+    let (left, right): (Vec<char>, Vec<char>) = (left.chars().collect(), right.chars().collect());
+    let Some(at) = left.iter().zip(&right).position(|(a, b)| a != b) else {
+        return left.len().cmp(&right.len());
     };
-    let (a, b) = (one[at], other[at]);
-    let follows_digit = at > 0 && one[at - 1].is_numeric();
+    let (a, b) = (left[at], right[at]);
+    let follows_digit = at > 0 && left[at - 1].is_numeric();
     match (a.is_alphabetic(), b.is_alphabetic()) {
         (true, true) => return a.cmp(&b),
         (false, false) => {}
         (is_letter, _) => return if is_letter == follows_digit { Ordering::Less } else { Ordering::Greater },
     }
     // Zeros only count after other digits.
-    let mut before = one[..at].iter().rev().take_while(|c| c.is_numeric());
+    let mut before = left[..at].iter().rev().take_while(|c| c.is_numeric());
     let is_inside = (a == '0' || b == '0') && before.any(|c| *c != '0');
     let number = |text: &[char]| {
         let digits = text[at..].iter().map_while(|c| c.to_digit(10));
@@ -63,7 +63,7 @@ fn natural_order(one: &str, other: &str) -> Ordering {
             (value.wrapping_mul(10).wrapping_add(digit.into()), count + 1)
         })
     };
-    number(&one).cmp(&number(&other)).then(a.cmp(&b))
+    number(&left).cmp(&number(&right)).then(a.cmp(&b))
 }
 
 fn write_entries(entries: &Entries, indent: usize, text: &mut String) {

@@ -1,4 +1,4 @@
-//! Checks keys and types, and chooses the error that the docker client shows.
+//! Validates a file against the Compose schema, and chooses the error that the docker client shows.
 //!
 //! The client compares a file with a JSON schema and names the most specific of all errors. Where a value can have one
 //! of several forms, the score of each form decides whose errors count.
@@ -23,14 +23,14 @@ struct Schema {
     keys: &'static [Key],
     /// What other keys may hold.
     others: &'static [Others],
-    /// True if a map may have any other key.
+    /// `additionalProperties`.
     is_open: bool,
     required: &'static [&'static str],
     /// What the items of a list may be.
     items: Option<&'static Schema>,
-    /// True if the items of a list must differ.
+    /// `uniqueItems`.
     is_set: bool,
-    /// The forms of which exactly one must fit.
+    /// The alternatives of `oneOf`.
     forms: &'static [&'static Schema],
     format: Option<Format>,
     words: &'static [&'static str],
@@ -63,7 +63,7 @@ struct Key {
     until: u8,
 }
 
-/// Keys that a user may choose.
+/// Keys that match a pattern (`patternProperties`).
 #[derive(Debug)]
 struct Others {
     fits: fn(&str) -> bool,
@@ -71,7 +71,7 @@ struct Others {
     since: u8,
 }
 
-/// One difference between a file and the schema.
+/// One violation of the schema.
 #[derive(Debug)]
 struct Mismatch {
     field: String,
@@ -86,7 +86,7 @@ enum Problem {
         expected: &'static [Type],
         given: Type,
     },
-    /// Not exactly one of the forms fits.
+    /// `oneOf` is violated.
     Forms,
     UnknownKey(String),
     MissingKey(&'static str),
@@ -96,7 +96,7 @@ enum Problem {
     Minimum(i128),
 }
 
-/// The differences of a value, and how well it fits otherwise.
+/// The violations of a value, and its score.
 #[derive(Default)]
 struct Comparison {
     mismatches: Vec<Mismatch>,
@@ -245,7 +245,9 @@ impl Comparison {
         }
         for (key, node) in entries {
             let mut is_known = schema.keys.iter().any(|known| known.is(&key.text, minor));
-            for others in schema.others.iter().filter(|it| it.since <= minor && (it.fits)(&key.text)) {
+            for others in
+                schema.others.iter().filter(|pattern| pattern.since <= minor && (pattern.fits)(&key.text))
+            {
                 self.compare(others.schema, node, &path.key(&key.text), minor);
                 self.score += 1;
                 is_known = true;
@@ -272,22 +274,22 @@ impl Comparison {
 }
 
 /// True for values that are the same in JSON, wherever they stand.
-fn is_same(one: &Value, other: &Value) -> bool {
-    match (one, other) {
+fn is_same(left: &Value, right: &Value) -> bool {
+    match (left, right) {
         (Value::Int(int), Value::Float(float)) | (Value::Float(float), Value::Int(int)) => {
             *int as f64 == *float
         }
-        (Value::List(one), Value::List(other)) => {
-            one.len() == other.len()
-                && one.iter().zip(other).all(|(one, other)| is_same(&one.value, &other.value))
+        (Value::List(left), Value::List(right)) => {
+            left.len() == right.len()
+                && left.iter().zip(right).all(|(left, right)| is_same(&left.value, &right.value))
         }
-        (Value::Map(one), Value::Map(other)) => {
+        (Value::Map(left), Value::Map(right)) => {
             let has = |entries: &Entries, key: &str, node: &Node| {
-                entries.iter().any(|(other, value)| other.text == key && is_same(&value.value, &node.value))
+                entries.iter().any(|(right, value)| right.text == key && is_same(&value.value, &node.value))
             };
-            one.len() == other.len() && one.iter().all(|(key, node)| has(other, &key.text, node))
+            left.len() == right.len() && left.iter().all(|(key, node)| has(right, &key.text, node))
         }
-        _ => one == other,
+        _ => left == right,
     }
 }
 
@@ -321,7 +323,7 @@ impl Type {
 
 /// `string, number or null`
 fn readable(types: &[Type]) -> String {
-    let names: Vec<&str> = types.iter().map(|it| it.names().0).collect();
+    let names: Vec<&str> = types.iter().map(|kind| kind.names().0).collect();
     match names.split_last() {
         Some((last, before)) if !before.is_empty() => format!("{} or {last}", before.join(", ")),
         _ => names.concat(),
@@ -354,7 +356,7 @@ impl Problem {
     fn description(&self, field: &str) -> String {
         match self {
             Problem::Type { expected, given } => {
-                let names: Vec<&str> = expected.iter().map(|it| it.names().1).collect();
+                let names: Vec<&str> = expected.iter().map(|kind| kind.names().1).collect();
                 let expected =
                     if names.len() == 1 { names.concat() } else { format!("[{}]", names.join(",")) };
                 format!("Invalid type. Expected: {expected}, given: {}", given.names().1)

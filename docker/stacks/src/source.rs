@@ -1,12 +1,12 @@
-//! The text of a stack file, and the places that errors point at.
+//! The text of a stack file, and the positions that errors point at.
 use crate::error::{ErrorKind, Location, StackError};
 
-/// The most characters of a line that an error shows.
+/// The maximum number of characters of a line that an error shows.
 const EXCERPT_MAX: usize = 110;
 /// Characters shown before the marked part if a line is longer.
 const CONTEXT: usize = 40;
 
-/// The place of a value. Lines and columns start at 1, bytes at 0.
+/// The position of a value. Lines and columns start at 1, bytes at 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Position {
     pub(crate) line: usize,
@@ -15,7 +15,7 @@ pub(crate) struct Position {
     pub(crate) bytes: (usize, usize),
 }
 
-/// A mistake in a file whose name is added later.
+/// An error in a file whose name is added later.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Fault {
     pub(crate) kind: ErrorKind,
@@ -53,7 +53,7 @@ impl Source {
         })
     }
 
-    /// The error that a mistake in this file leads to.
+    /// The error with the name of this file and an excerpt.
     pub(crate) fn error(&self, fault: Fault) -> StackError {
         let Fault { kind, message, at, mut help } = fault;
         let at = (at.line > 0).then(|| Box::new(self.location(at)));
@@ -110,7 +110,7 @@ fn is_forbidden(c: char) -> bool {
     !is_allowed
 }
 
-/// The first character of a line that word processors and chats put in place of a plain one.
+/// The first typographic character of a line, such as a curly quote.
 fn suspicious(line: &str) -> Option<String> {
     let name = |c| match c {
         '\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}' => Some("a special space"),

@@ -142,7 +142,7 @@ impl Stack {
         StackError { kind, message, at: self.locate(&keys).map(Box::new), help }
     }
 
-    /// The place to which keys lead, or the nearest one that exists. Later files count more.
+    /// The location of a key path, or of its longest existing prefix. Later files take precedence.
     fn locate(&self, keys: &[String]) -> Option<Location> {
         let mut best: Option<(usize, Location)> = None;
         for (source, root) in self.sources.iter().rev() {

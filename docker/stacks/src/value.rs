@@ -1,11 +1,11 @@
-//! Values of a stack file, typed as the docker client types them, each with its place.
+//! Values of a stack file, typed as the docker client types them, each with its source position.
 use std::fmt;
 
 use crate::go;
 use crate::source::Position;
 use crate::timestamp::Timestamp;
 
-/// A value and its place.
+/// A value and its position.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Node {
     pub(crate) value: Value,
@@ -17,7 +17,7 @@ pub(crate) enum Value {
     #[default]
     Null,
     Bool(bool),
-    /// Anything from the smallest signed to the largest unsigned number of 64 bits.
+    /// Any `i64` or `u64`.
     Int(i128),
     Float(f64),
     Text(String),
@@ -37,7 +37,7 @@ pub(crate) struct Key {
     pub(crate) is_text: bool,
 }
 
-/// The way to a value, from the value up to the root.
+/// The path of a value, as a linked list up to the root.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Path<'a> {
     Root,
@@ -68,7 +68,7 @@ impl Node {
         if let Value::Text(text) = &self.value { Some(text) } else { None }
     }
 
-    /// The first key of a map that is not a text. The client cannot use such a map.
+    /// The first key of a map that is not a string. The client cannot use such a map.
     pub(crate) fn odd_key(&self) -> Option<&Key> {
         self.entries().iter().map(|(key, _)| key).find(|key| !key.is_text)
     }
@@ -141,7 +141,7 @@ impl Path<'_> {
         Path::Item(self, index)
     }
 
-    /// The steps from the root on, joined by dots, such as `services.web.ports.0`.
+    /// The path from the root, joined by dots, such as `services.web.ports.0`.
     pub(crate) fn joined(&self, item: fn(usize) -> String) -> String {
         let (parent, step) = match self {
             Path::Root => return String::new(),

@@ -1,6 +1,6 @@
 //! Reads YAML as the docker client does: the first document, with its aliases and merge keys resolved.
 //!
-//! The client accepts more than YAML 1.2 allows, such as quoted texts that go on at the margin, and refuses some of it.
+//! The client accepts more than YAML 1.2 allows, such as quoted scalars that continue in column 0, and refuses some of it.
 mod cursor;
 mod parser;
 mod scalar;
@@ -52,17 +52,17 @@ fn too_deep(at: Position) -> Fault {
     fault(at, &format!("exceeded max depth of {DEPTH_MAX}"), "use less nesting")
 }
 
-/// Turns what is written into values.
+/// Resolves the syntax tree into values.
 #[derive(Default)]
 struct Resolver<'a> {
     written: &'a [Written],
     depth: usize,
-    /// The aliases that are being replaced.
+    /// The aliases that are being expanded.
     aliases: BTreeSet<usize>,
     /// The number of values read so far, and how many of them come from aliases.
     values: usize,
     aliased: usize,
-    /// The places of keys that occur twice, and what the client says.
+    /// The positions of duplicate keys, and what the client says.
     duplicates: Vec<(Position, String)>,
 }
 
@@ -191,7 +191,7 @@ impl<'a> Resolver<'a> {
         }
     }
 
-    /// True if a key has a type of its own, which makes it something else than a text.
+    /// True if a key has a tag other than that of strings.
     fn has_tag(&self, key: usize) -> bool {
         match &self.written[key].content {
             Content::Scalar { tag, .. } => {
@@ -202,7 +202,7 @@ impl<'a> Resolver<'a> {
         }
     }
 
-    /// Notes keys that occur twice. The client does not look into such a map any further.
+    /// Records duplicate keys. The client does not look into such a map any further.
     fn has_duplicates(&mut self, entries: &[(usize, usize)]) -> bool {
         let before = self.duplicates.len();
         let name = |key: usize| match &self.written[key].content {

@@ -130,13 +130,14 @@ fn recorded_deployments_agree() {
         let found_kinds = kinds(deployment.steps.iter().map(|step| step.request.to_http().1).collect());
         assert_eq!(
             found_kinds,
-            kinds(recording.requests.iter().map(|it| it.path.clone()).collect()),
+            kinds(recording.requests.iter().map(|request| request.path.clone()).collect()),
             "{name}"
         );
 
         let resolved = deployment.steps.iter().filter(|step| step.resolves_image).count();
         assert_eq!(resolved, recording.resolved_images, "{name}");
-        let messages = deployment.steps.iter().map(|step| step.message.as_str()).filter(|it| !it.is_empty());
+        let messages =
+            deployment.steps.iter().map(|step| step.message.as_str()).filter(|message| !message.is_empty());
         assert_eq!(sorted(messages), sorted(recording.stdout.lines()), "{name}");
         let error = deployment.error.map(|error| error.message).unwrap_or_default();
         assert_eq!(error.trim(), recording.error.trim(), "{name}");

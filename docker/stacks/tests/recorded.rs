@@ -8,7 +8,7 @@ fn recorded_stacks_agree() {
     let verdicts = conform(&Path::new(env!("CARGO_MANIFEST_DIR")).join("data")).expect("they can be read");
     assert_eq!(verdicts.len(), 541, "all recordings are read");
     let differ: String =
-        verdicts.iter().filter(|it| !it.differences.is_empty()).map(Verdict::to_string).collect();
+        verdicts.iter().filter(|verdict| !verdict.differences.is_empty()).map(Verdict::to_string).collect();
     assert_eq!(differ, "");
 }
 

@@ -69,7 +69,7 @@ impl FileArgs {
     }
 }
 
-/// The content of a new secret or config, from a file or from what the user types.
+/// The content of a new secret or config, from a file or from standard input.
 fn content(
     kind: FileKind,
     has_driver: bool,

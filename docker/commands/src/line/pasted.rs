@@ -3,10 +3,10 @@
 use super::CommandError;
 use crate::error::CommandProblem;
 
-/// What stands for a hyphen on web pages and in office programs.
+/// Typographic dashes that replace hyphens on web pages and in word processors.
 const DASHES: [char; 7] =
     ['\u{2010}', '\u{2011}', '\u{2012}', '\u{2013}', '\u{2014}', '\u{2015}', '\u{2212}'];
-/// Characters without width, which come along when text is copied.
+/// Zero-width characters, which come along when text is copied.
 const INVISIBLE: [char; 4] = ['\u{ad}', '\u{200b}', '\u{2060}', '\u{feff}'];
 const DOUBLE_QUOTES: [char; 3] = ['“', '”', '„'];
 const SINGLE_QUOTES: [char; 3] = ['‘', '’', '‚'];
@@ -17,7 +17,7 @@ const SINGLE_QUOTES: [char; 3] = ['‘', '’', '‚'];
 pub struct PastedText {
     /// In the order of the text.
     pub commands: Vec<PastedCommand>,
-    /// Says what was read differently from how it is written.
+    /// Notes about characters and lines that were corrected or skipped.
     pub remarks: Vec<String>,
 }
 
@@ -61,7 +61,7 @@ impl PastedText {
     }
 }
 
-/// True if a number sign before `docker` is the prompt of root. It begins a comment if other commands do without it.
+/// True if a `#` before `docker` is the prompt of root. It begins a comment if other commands do without it.
 fn hash_is_prompt(text: &str) -> bool {
     let mut continues = false;
     text.lines().all(|line| {
@@ -159,8 +159,8 @@ impl Reading {
         }
     }
 
-    /// What follows a backslash. At the end of a line, it continues the command on the next line, even if blanks that
-    /// nobody sees stand behind it.
+    /// What follows a backslash. At the end of a line, it continues the command on the next line, even if invisible
+    /// white space follows it.
     fn escaped(&mut self) {
         let blank = self.text[self.next..].iter().take_while(|c| matches!(**c, ' ' | '\t')).count();
         if self.text.get(self.next + blank) == Some(&'\n') {
@@ -226,7 +226,7 @@ impl Reading {
         self.command.line.push_str(hyphens);
     }
 
-    /// True if a number sign begins a comment.
+    /// True if a `#` begins a comment.
     fn is_comment(&self) -> bool {
         let is_first = self.command.line.trim().is_empty();
         let rest: String = self.text[self.next..].iter().take(16).collect();
@@ -263,7 +263,7 @@ fn is_output(line: &str) -> bool {
     line.starts_with([' ', '\t']) || (after_docker(typed).is_none() && !super::is_command(first))
 }
 
-/// The rest of a line behind a prompt such as `$ `, `root@m1:~# ` or `PS C:\> `.
+/// The rest of a line after a prompt such as `$ `, `root@m1:~# ` or `PS C:\> `.
 fn after_prompt(line: &str) -> Option<&str> {
     if line == "$" {
         return Some("");
@@ -282,7 +282,7 @@ fn after_prompt(line: &str) -> Option<&str> {
     }
 }
 
-/// The rest of a line behind `docker` or `sudo docker`.
+/// The rest of a line after `docker` or `sudo docker`.
 fn after_docker(line: &str) -> Option<&str> {
     let word = |line: &str, word: &str| {
         let rest = line.strip_prefix(word)?;
@@ -293,7 +293,7 @@ fn after_docker(line: &str) -> Option<&str> {
     word(line, "docker").map(|end| &line[end..])
 }
 
-/// The error for a word such as `[IP address]`, in place of which a reader of instructions is to write a real one.
+/// The error for a word such as `[IP address]`, which is a placeholder in a tutorial.
 pub(super) fn placeholder(words: &[String]) -> Option<CommandError> {
     let begins =
         |word: &String| word.strip_prefix('[').is_some_and(|rest| rest.starts_with(char::is_alphabetic));

@@ -29,7 +29,7 @@ impl<'a> Surroundings<'a> {
         Surroundings { find_host, client, input, input_is_read }
     }
 
-    /// The client with further variables.
+    /// The client with additional environment variables.
     pub(super) fn client_with(&self, variables: Vec<(String, String)>) -> Client<'a> {
         let mut client = self.client.clone();
         client.variables.extend(variables);

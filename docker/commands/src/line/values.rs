@@ -29,7 +29,7 @@ pub(super) fn refused<T>(reason: impl Into<String>) -> Result<T, Refused> {
     Err(Refused(reason.into()))
 }
 
-/// The value of a switch, as Go parses booleans.
+/// The value of a boolean flag, as Go parses booleans.
 pub(super) fn boolean(text: &str) -> Result<bool, Refused> {
     match text {
         "1" | "t" | "T" | "true" | "TRUE" | "True" => Ok(true),
@@ -74,7 +74,7 @@ pub(super) fn cpus(text: &str) -> Result<i64, UnitError> {
     stacks::units::cpus(text).map_err(|error| unit_error(Quantity::Cpus, error))
 }
 
-/// An error of docker's parsers in the words of scenario errors, which have a hint.
+/// An error of docker's parsers as a scenario error, which has a hint.
 fn unit_error(quantity: Quantity, error: ParseError) -> UnitError {
     let fault = match error.kind {
         ParseErrorKind::MissingUnit => UnitFault::NoUnit,
@@ -170,7 +170,7 @@ pub(super) fn retries(text: &str) -> Result<u32, Refused> {
     number.map(i32::cast_unsigned).or_else(|_| refused("the number is too large"))
 }
 
-/// One of some words, each with its meaning.
+/// The value of an enumeration.
 fn one_of<T: Copy>(text: &str, words: &[(&str, T)]) -> Result<T, Refused> {
     if let Some((_, meaning)) = words.iter().find(|(word, _)| *word == text) {
         return Ok(*meaning);
@@ -220,7 +220,7 @@ pub(super) fn role_in_any_case(text: &str) -> Result<NodeRole, Refused> {
     role(&text.to_lowercase())
 }
 
-/// A label of a node. Docker checks the names of all others.
+/// A node label. Unlike other labels, its name may contain white space.
 pub(super) fn node_label(text: &str) -> Result<(String, String), Refused> {
     match text.split_once('=').unwrap_or((text, "")) {
         ("", _) => refused("the name is empty"),
@@ -250,7 +250,7 @@ pub(super) fn env(text: &str) -> Result<String, Refused> {
     }
 }
 
-/// A text that may contain templates, such as `{{.Task.Slot}}`.
+/// A string that may contain Go templates, such as `{{.Task.Slot}}`.
 pub(super) fn template(text: &str) -> Result<String, Refused> {
     match sim_core::model::template::check(text) {
         Ok(()) => Ok(text.to_owned()),
@@ -314,7 +314,7 @@ pub(super) fn sysctl(text: &str) -> Result<String, Refused> {
     }
 }
 
-/// A limit: `name=soft` or `name=soft:hard`.
+/// A ulimit: `name=soft` or `name=soft:hard`.
 pub(super) fn ulimit(text: &str) -> Result<String, Refused> {
     const NAMES: [&str; 15] = [
         "core",

@@ -79,7 +79,7 @@ impl Part for Pairs {
     }
 }
 
-/// Variables: a map, or a list of `NAME=value` and `NAME`.
+/// Environment variables: a map, or a list of `NAME=value` and `NAME`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Environment(pub(crate) BTreeMap<String, Option<String>>);
 
@@ -118,7 +118,7 @@ impl Part for Environment {
     }
 }
 
-/// Keys that begin with `x-`. The client carries them along.
+/// Extension keys (`x-`). The client passes them through.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Extensions(pub(crate) Entries);
 
@@ -164,11 +164,11 @@ fn merge_entries(own: &mut Entries, later: Entries) {
     }
 }
 
-/// If an object exists outside of the stack: true, false, or a map with its name.
+/// The key `external`: true, false, or a map with its name.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct External {
     pub(crate) is_external: bool,
-    /// The old place of the name.
+    /// The deprecated `external.name`.
     pub(crate) name: String,
 }
 
@@ -193,7 +193,7 @@ impl Part for External {
     }
 }
 
-/// How to build an image, or only the folder to build it from.
+/// The key `build`: its options, or only the build context.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct BuildOrContext(pub(crate) Build);
 
@@ -218,7 +218,7 @@ impl Part for BuildOrContext {
     }
 }
 
-/// Lists of texts with a short form of their own. `later` says if a later list is appended or replaces the first.
+/// Lists of strings with a short form of their own. `later` says if a later list is appended or replaces the first.
 macro_rules! text_lists {
     ($($(#[$doc:meta])* $name:ident: $read:ident, $merge:ident;)*) => {$(
         $(#[$doc])*
@@ -246,13 +246,13 @@ macro_rules! text_lists {
 }
 
 text_lists! {
-    /// A command line, in one text or in words.
+    /// A command line, in one string or in words.
     Command: read_command, replace;
-    /// The test of a healthcheck, in one text for a shell or in words.
+    /// The test of a healthcheck, in one string for a shell or in words.
     Test: read_test, append;
-    /// Ports as texts or numbers.
+    /// Ports as strings or numbers.
     Exposed: read_exposed, append;
-    /// Names of hosts with their addresses, as `NAME:ADDRESS`.
+    /// Extra hosts, as `NAME:ADDRESS`.
     Hosts: read_hosts, append;
 }
 
@@ -304,7 +304,7 @@ fn owned((one, other): (&str, &str)) -> (String, String) {
     (one.to_owned(), other.to_owned())
 }
 
-/// The limits of a resource of a process.
+/// A ulimit.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Ulimit {
     pub(crate) soft: i64,
@@ -345,7 +345,7 @@ impl Part for Ulimit {
     }
 }
 
-/// A number of resources of a kind that the user has defined.
+/// A discrete generic resource.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct DiscreteResource {
     pub(crate) kind: String,

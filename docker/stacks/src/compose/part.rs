@@ -36,7 +36,7 @@ pub(crate) trait Part: Default {
     }
 }
 
-/// Collects what goes wrong while a file is read.
+/// Collects errors and warnings while a file is decoded.
 pub(crate) struct Reader<'a> {
     /// What the client prints on its standard error.
     pub(crate) warnings: &'a mut Vec<String>,
@@ -57,12 +57,12 @@ impl<'a> Reader<'a> {
         Err(Fault { kind: ErrorKind::Decode, message, at: *at, help: String::new() })
     }
 
-    /// Notes a value that cannot be understood.
+    /// Records a value that cannot be parsed.
     pub(crate) fn reject(&mut self, node: &Node, path: &Path<'_>, problem: &str) {
         self.problems.push((node.at, format!("error decoding '{}': {problem}", name(path))));
     }
 
-    /// Notes a value of the wrong type.
+    /// Records a value of the wrong type.
     pub(crate) fn mismatch(&mut self, node: &Node, path: &Path<'_>, expected: &str) {
         let (name, value, found) = (name(path), &node.value, node.value.go_type());
         let is_number = matches!(value, Value::Int(_) | Value::Float(_));
@@ -238,7 +238,7 @@ impl<T: Part> Part for Option<T> {
     }
 }
 
-/// A list; a single text is a list of one. Later files append.
+/// A list; a single string is a list of one. Later files append.
 impl<T: Part> Part for Vec<T> {
     fn read(node: &Node, path: &Path<'_>, reader: &mut Reader<'_>) -> Self {
         let Value::List(items) = &node.value else { return vec![T::read(node, path, reader)] };
@@ -258,7 +258,7 @@ impl<T: Part> Part for Vec<T> {
     }
 }
 
-/// A map whose keys the user chooses; a list of texts is a map without values.
+/// A map with arbitrary keys; a list of strings is a map without values.
 impl<T: Part> Part for BTreeMap<String, T> {
     fn read(node: &Node, path: &Path<'_>, reader: &mut Reader<'_>) -> Self {
         if let Value::List(items) = &node.value {

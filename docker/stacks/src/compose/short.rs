@@ -1,4 +1,4 @@
-//! Short forms: command lines, mounts and ports in one text.
+//! The short syntax of command lines, mounts and ports.
 use std::net::IpAddr;
 
 use super::{Bind, Mount, Port, VolumeOptions};

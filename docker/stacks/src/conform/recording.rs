@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use crate::{Objects, StackFile};
 
-/// A stack, and what the client made of it.
+/// A stack, and the client's result.
 pub(super) struct Recording {
     pub(super) name: String,
     pub(super) files: Vec<StackFile>,
@@ -28,7 +28,7 @@ pub(super) enum Outcome {
         has_external_networks: bool,
         warnings: String,
     },
-    /// With several mistakes in a stack, the client names any of them.
+    /// With several errors in a stack, the client names any of them.
     Error { kind: Option<String>, messages: Vec<String> },
 }
 

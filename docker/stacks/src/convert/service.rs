@@ -104,7 +104,7 @@ impl Converter<'_> {
         };
         let mut attachments: Vec<NetworkAttachment> =
             networks.iter().map(attach).collect::<Result<_, _>>()?;
-        attachments.sort_by(|one, other| one.target.cmp(&other.target));
+        attachments.sort_by(|left, right| left.target.cmp(&right.target));
         Ok(attachments)
     }
 
@@ -116,7 +116,7 @@ impl Converter<'_> {
             check_target("secret", &secret_name, &file, &mut files)?;
             references.push(SecretReference { file, secret_id: String::new(), secret_name });
         }
-        references.sort_by(|one, other| one.secret_name.cmp(&other.secret_name));
+        references.sort_by(|left, right| left.secret_name.cmp(&right.secret_name));
         Ok(references)
     }
 
@@ -137,11 +137,11 @@ impl Converter<'_> {
                 ..ConfigReference::default()
             });
         }
-        references.sort_by(|one, other| one.config_name.cmp(&other.config_name));
+        references.sort_by(|left, right| left.config_name.cmp(&right.config_name));
         Ok(references)
     }
 
-    /// The name of a config or secret, and the file that shows it.
+    /// The name of a config or secret, and the file as which it is mounted.
     fn file_target(
         &self,
         kind: &str,
@@ -265,7 +265,7 @@ fn resources(resources: &compose::Resources) -> Result<ResourceRequirements, Pro
     };
     let generic = |resource: &compose::GenericResource| {
         let discrete = resource.discrete_resource_spec.clone();
-        let discrete = discrete.map(|it| DiscreteResource { kind: it.kind, value: it.value });
+        let discrete = discrete.map(|amount| DiscreteResource { kind: amount.kind, value: amount.value });
         GenericResource { discrete_resource_spec: discrete }
     };
     let reservations = |reservations: &compose::Reservations| -> Result<Resources, Problem> {

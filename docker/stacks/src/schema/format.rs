@@ -1,4 +1,4 @@
-//! The format of stack files: each key, what it may hold, and the version that brought it.
+//! The format of stack files: each key, what it may hold, and the version that introduced it.
 use super::{Format, Key, NEWEST, Others, Schema, Type};
 
 const ANY: Schema = Schema {
@@ -27,7 +27,7 @@ const fn list(items: &'static Schema) -> Schema {
     Schema { types: &[Type::List], items: Some(items), ..ANY }
 }
 
-/// A list of texts that must differ.
+/// A list of unique strings.
 const fn set(items: &'static Schema) -> Schema {
     Schema { is_set: true, ..list(items) }
 }
@@ -42,7 +42,7 @@ const fn open(keys: &'static [Key]) -> Schema {
     Schema { is_open: true, ..map(keys) }
 }
 
-/// A map whose keys the user chooses.
+/// A map with arbitrary keys.
 const fn named(others: &'static [Others]) -> Schema {
     Schema { others, ..map(&[]) }
 }
@@ -66,7 +66,7 @@ const fn others(fits: fn(&str) -> bool, schema: &'static Schema) -> Others {
     Others { fits, schema, since: 0 }
 }
 
-/// Keys that begin with `x-`, which the client ignores.
+/// Extension keys (`x-`), which the client ignores.
 const fn extensions(since: u8) -> Others {
     Others { fits: |key| key.starts_with("x-"), schema: &ANYTHING, since }
 }

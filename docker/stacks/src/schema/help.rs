@@ -59,7 +59,7 @@ pub(super) fn of_key(schema: &Schema, key: &str, minor: u8) -> String {
     }
 }
 
-/// Help for a text in the wrong notation.
+/// Help for a string in the wrong format.
 pub(super) fn of_format(format: Format) -> String {
     match format {
         Format::Ports => "write `PUBLISHED:TARGET`, such as `8080:80` or `53:53/udp`".to_owned(),

@@ -1,6 +1,6 @@
-//! A place in a text, and the characters that follow it.
+//! A cursor over a text, with lookahead.
 
-/// A place between two characters. All numbers start at 0.
+/// A position between two characters. All numbers start at 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Mark {
     pub(super) line: usize,
@@ -17,7 +17,7 @@ pub(super) struct Cursor<'a> {
     pub(super) mark: Mark,
 }
 
-/// What stands behind the end of a text. No text contains it.
+/// The sentinel for the end of the input. No text contains it.
 pub(super) const END: char = '\0';
 
 pub(super) fn is_blank(c: char) -> bool {
@@ -48,12 +48,12 @@ impl<'a> Cursor<'a> {
         self.ahead(0)
     }
 
-    /// The character after so many others.
+    /// The character at this lookahead.
     pub(super) fn ahead(&self, count: usize) -> char {
         self.text[self.mark.byte..].chars().nth(count).unwrap_or(END)
     }
 
-    /// Takes a character. Every line break counts as one, and most are the same one.
+    /// Consumes a character. Every line break counts as one, and most are the same one.
     pub(super) fn take(&mut self) -> char {
         let c = self.next();
         if c == END {
@@ -78,7 +78,7 @@ impl<'a> Cursor<'a> {
         taken
     }
 
-    /// Takes the rest of the line, without its end.
+    /// Consumes the rest of the line, without its end.
     pub(super) fn take_line(&mut self) -> String {
         self.take_while(|c| !is_break(c))
     }

@@ -7,7 +7,7 @@ use super::scanner::{Placed, Scanner, Token};
 use super::{DEPTH_MAX, wording};
 use crate::source::{Fault, Position};
 
-/// A value as it is written. Others refer to it by its index.
+/// A node of the syntax tree. Others refer to it by its index.
 pub(super) struct Written {
     pub(super) at: Position,
     pub(super) content: Content,
@@ -20,7 +20,7 @@ pub(super) enum Content {
     Map(Vec<(usize, usize)>),
 }
 
-/// Where a value stands.
+/// The context of a node.
 #[derive(Clone, Copy, PartialEq)]
 enum Place {
     Brackets,
@@ -43,7 +43,7 @@ struct Parser<'a> {
     scanner: Scanner<'a>,
     written: Vec<Written>,
     anchors: BTreeMap<String, usize>,
-    /// What the short forms of tags stand for.
+    /// The prefixes of tag handles.
     prefixes: BTreeMap<String, String>,
     depth: usize,
 }
@@ -53,7 +53,7 @@ impl Parser<'_> {
         Ok(&self.scanner.peek()?.token)
     }
 
-    /// The error that the next token is wrong, in something that began earlier.
+    /// The error that the next token is wrong, with the position at which its context began.
     fn unexpected<T>(&mut self, problem: &str, start: Mark) -> Result<T, Fault> {
         let at = self.scanner.peek()?.start;
         Err(wording::parser_fault(self.scanner.text(), problem, start, at))
@@ -90,7 +90,7 @@ impl Parser<'_> {
             Token::End => return Ok(()),
             _ => drop(self.value(Place::Item)?),
         }
-        // A mistake right behind the document is still found.
+        // An error right after the document is still found.
         self.peek().map(drop)
     }
 
@@ -167,7 +167,7 @@ impl Parser<'_> {
         Ok(index)
     }
 
-    /// A tag with its short form written out. None if that is unknown.
+    /// A tag with its handle expanded. None if that is unknown.
     fn full_tag(&self, tag: &str) -> Option<String> {
         if let Some(tag) = tag.strip_prefix("!<") {
             return Some(tag.trim_end_matches('>').to_owned());

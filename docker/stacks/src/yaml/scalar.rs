@@ -1,4 +1,4 @@
-//! The types of scalars. They are neither those of YAML 1.1 nor of 1.2: `yes` is a text, and `010` is 8.
+//! The types of scalars. They are neither those of YAML 1.1 nor of 1.2: `yes` is a string, and `010` is 8.
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 
@@ -42,7 +42,7 @@ pub(super) fn value(text: &str, is_plain: bool, tag: Option<&str>) -> Result<Val
     }
 }
 
-/// The value of a scalar without quotes and tag.
+/// The value of a plain scalar without a tag.
 pub(super) fn plain(text: &str) -> Value {
     match text {
         "" | "~" | "null" | "Null" | "NULL" => return Value::Null,
@@ -97,14 +97,14 @@ fn is_decimal(text: &str) -> bool {
         && is_number(exponent.strip_prefix(['-', '+']).unwrap_or(exponent))
 }
 
-/// True if a text can be written without quotes and still is a text, for old readers too.
+/// True if a text can be written without quotes and still is a string, also in YAML 1.1.
 pub(crate) fn is_text(text: &str) -> bool {
     let is_old_boolean = matches!(text.to_lowercase().as_str(), "y" | "yes" | "n" | "no" | "on" | "off")
         && (text.chars().skip(1).all(char::is_lowercase) || text.chars().all(char::is_uppercase));
     !is_old_boolean && !is_sexagesimal(text) && matches!(plain(text), Value::Text(_))
 }
 
-/// True for numbers such as `1:30`, which old readers take as 90.
+/// True for numbers such as `1:30`, which YAML 1.1 reads as the sexagesimal 90.
 fn is_sexagesimal(text: &str) -> bool {
     let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
     let (number, fraction) = digits.split_once('.').unwrap_or((digits, ""));

@@ -1,7 +1,7 @@
 //! Splits YAML into tokens.
 //!
-//! A key is only known as one when its colon follows. Until then the scanner remembers where it may have begun, and puts
-//! the tokens before it in later.
+//! A simple key is only recognized when its colon follows. Until then the scanner remembers where it may have begun,
+//! and puts the tokens before it in later.
 use std::collections::VecDeque;
 
 use super::cursor::{Cursor, END, Mark, is_break, is_gap, is_word};
@@ -10,7 +10,7 @@ use crate::source::Fault;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Token {
-    /// The words of a line that begins with `%`.
+    /// The words of a directive (`%`).
     Directive(Vec<String>),
     DocumentStart,
     DocumentEnd,
@@ -35,7 +35,7 @@ pub(super) enum Token {
     },
 }
 
-/// A token and its place.
+/// A token and its position.
 #[derive(Clone, Debug)]
 pub(super) struct Placed {
     pub(super) token: Token,
@@ -43,31 +43,31 @@ pub(super) struct Placed {
     pub(super) end: Mark,
 }
 
-/// A place where a key may have begun.
+/// A possible simple key.
 #[derive(Clone, Copy)]
 struct PossibleKey {
-    /// The number of the token there.
+    /// The index of its token.
     token: usize,
     mark: Mark,
-    /// True if nothing else can stand there.
+    /// True if a key is required there.
     is_required: bool,
     /// True if the token is held back until it is known to be a key or not.
     is_awaited: bool,
 }
 
-/// The tokens that are read before the first is given away. It decides which of several errors comes first.
+/// The lookahead in tokens. It decides which of several errors comes first.
 const LOOKAHEAD: usize = 3;
-/// The longest key.
+/// The maximum length of a simple key.
 const KEY_MAX: usize = 1024;
 
 pub(super) struct Scanner<'a> {
     cursor: Cursor<'a>,
     tokens: VecDeque<Placed>,
-    /// The number of tokens given away.
+    /// The number of tokens handed to the parser.
     given: usize,
-    /// The columns of the open blocks.
+    /// The indentation stack.
     blocks: Vec<usize>,
-    /// The possible key outside of all brackets, and that of each open bracket.
+    /// The possible simple key of each flow level.
     keys: Vec<Option<PossibleKey>>,
     allows_key: bool,
 }
@@ -127,7 +127,7 @@ impl<'a> Scanner<'a> {
         self.give_up_key(self.keys.len() - 1)
     }
 
-    /// Notes that a key may begin here.
+    /// Records that a key may begin here.
     fn note_key(&mut self) -> Result<(), Fault> {
         if self.allows_key {
             self.give_up_last_key()?;
@@ -144,7 +144,7 @@ impl<'a> Scanner<'a> {
         self.keys.len() > 1
     }
 
-    /// An error here, in something that began earlier.
+    /// An error here, with the position at which its context began.
     fn fault(&self, problem: &str, start: Mark) -> Fault {
         wording::scanner_fault(self.cursor.text, problem, start, self.cursor.mark)
     }
@@ -187,7 +187,7 @@ impl<'a> Scanner<'a> {
         }
     }
 
-    /// Skips white space and comments. Before a key, a tab is none.
+    /// Skips white space and comments. Before a key, a tab does not count as white space.
     fn skip_space(&mut self) {
         loop {
             if self.cursor.mark.column == 0 && self.cursor.next() == '\u{feff}' {
@@ -224,7 +224,7 @@ impl<'a> Scanner<'a> {
         self.tokens.push_back(Placed { token, start, end: self.cursor.mark });
     }
 
-    /// Takes a sign of so many characters.
+    /// Consumes an indicator of this length.
     fn push_sign(&mut self, token: Token, length: usize) -> Result<(), Fault> {
         let start = self.cursor.mark;
         for _ in 0..length {
@@ -234,7 +234,7 @@ impl<'a> Scanner<'a> {
         Ok(())
     }
 
-    /// Inserts a token before the one with this number, or adds it if that is given away.
+    /// Inserts a token before the one with this number, or adds it if that was already handed to the parser.
     fn insert(&mut self, token: Token, mark: Mark, before: usize) {
         let index = before.checked_sub(self.given).unwrap_or(self.tokens.len());
         self.tokens.insert(index, Placed { token, start: mark, end: mark });
@@ -310,14 +310,14 @@ impl<'a> Scanner<'a> {
         if let (Some(Token::FlowListStart | Token::FlowMapStart), Some(Some(key))) =
             (last, self.keys.last_mut())
         {
-            // A mistake of the client, which shows in what it says about `[]name: value`.
+            // A bug of the client, which shows in what it says about `[]name: value`.
             key.is_awaited = false;
         }
         self.allows_key = false;
         self.push_sign(token, 1)
     }
 
-    /// Begins something that only a new line, or another such sign before it, allows.
+    /// Begins something that only a new line, or another such indicator before it, allows.
     fn begin_entry(&mut self, block: Token, problem: &str) -> Result<(), Fault> {
         if !self.is_in_brackets() {
             let mark = self.cursor.mark;

@@ -1,7 +1,7 @@
-//! Texts in YAML: plain, quoted, and in blocks. Errors are those of the docker client.
+//! Plain, quoted and block scalars. Errors are those of the docker client.
 use super::cursor::{Cursor, END, Mark, is_blank, is_break, is_gap};
 
-/// A text without quotes.
+/// A plain scalar.
 pub(super) struct Plain {
     pub(super) text: String,
     pub(super) end: Mark,
@@ -17,7 +17,7 @@ struct Gap {
 }
 
 impl Cursor<'_> {
-    /// Takes white space. One line break becomes a space; of several, the first is dropped.
+    /// Consumes white space. One line break becomes a space; of several, the first is dropped.
     fn take_gap(&mut self, follows_escaped_break: bool, indent: usize) -> Result<Gap, &'static str> {
         let mut gap = Gap { text: String::new(), has_break: follows_escaped_break };
         let mut first = None;
@@ -45,7 +45,7 @@ impl Cursor<'_> {
         Ok(gap)
     }
 
-    /// Takes a text without quotes. In a block, it ends at a line that is not indented so far.
+    /// Consumes a plain scalar. In a block, it ends at a line that is not indented so far.
     pub(super) fn take_plain(&mut self, indent: usize, is_in_brackets: bool) -> Result<Plain, &'static str> {
         let (mut text, mut end, mut gap) = (String::new(), self.mark, Gap::default());
         while !self.is_at_marker() && self.next() != '#' {
@@ -69,7 +69,7 @@ impl Cursor<'_> {
         Ok(Plain { text, end, ends_line: gap.has_break })
     }
 
-    /// Takes a text in quotes.
+    /// Consumes a quoted scalar.
     pub(super) fn take_quoted(&mut self) -> Result<String, &'static str> {
         let quote = self.take();
         let mut text = String::new();
@@ -101,7 +101,7 @@ impl Cursor<'_> {
         }
     }
 
-    /// Takes what follows a backslash.
+    /// Consumes an escape sequence.
     fn take_escape(&mut self) -> Result<char, &'static str> {
         let digits = match self.take() {
             '0' => return Ok('\0'),
@@ -132,7 +132,7 @@ impl Cursor<'_> {
         char::from_u32(code).ok_or("found invalid Unicode character escape code")
     }
 
-    /// Takes a block after `|` or `>`. `outer` is the indentation of the list or map that contains it.
+    /// Consumes a block scalar after `|` or `>`. `outer` is the indentation of the list or map that contains it.
     pub(super) fn take_block(&mut self, outer: Option<usize>) -> Result<String, &'static str> {
         let is_folded = self.take() == '>';
         let (mut chomping, mut increment) = (None, None);
@@ -177,7 +177,7 @@ impl Cursor<'_> {
         Ok(text)
     }
 
-    /// Takes empty lines and the indentation of the next one. The first such line decides how far a block is indented.
+    /// Consumes empty lines and the indentation of the next one. The first such line decides how far a block is indented.
     fn take_indentation(
         &mut self,
         indent: &mut Option<usize>,

@@ -1,8 +1,8 @@
-//! Errors in YAML: the words of the docker client, the line that it names, and how to fix the usual mistakes.
+//! Errors in YAML: the messages of the docker client, the line that it names, and how to fix the usual mistakes.
 use super::cursor::Mark;
 use crate::source::{Fault, Position};
 
-/// An error at a character, in something that began earlier.
+/// An error at a character, with the position at which its context began.
 pub(super) fn scanner_fault(text: &str, problem: &str, start: Mark, at: Mark) -> Fault {
     fault(text, problem, named_line(start, at).map(|line| line + 1), start, at)
 }
