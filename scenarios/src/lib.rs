@@ -43,6 +43,7 @@ pub mod reporting;
 mod resolve;
 pub mod runner;
 mod scenario;
+mod schema;
 mod source;
 pub mod storm;
 mod yaml;
@@ -59,5 +60,6 @@ pub use expect::{
     NodeCondition, Replica, RequestCount, ServiceCondition, TaskCondition, TaskName, TrafficCondition, When,
 };
 pub use explain::NoSuchTask;
-pub use parse::{BYTES_MAX, keys, text_of};
+pub use parse::{BYTES_MAX, is_stack_file, keys, text_of};
 pub use scenario::{Scenario, ScenarioOptions};
+pub use schema::json_schema;

@@ -1,4 +1,7 @@
 //! The scenarios that come with the program.
+mod topics;
+
+pub use self::topics::{TOPICS, Topic};
 
 /// Name and text of every scenario of the library, in order of names.
 const LIBRARY: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
@@ -12,6 +15,12 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 #[must_use]
 pub fn text(name: &str) -> Option<&'static str> {
     LIBRARY.iter().find(|(known, _)| *known == name).map(|(_, text)| *text)
+}
+
+/// The sentence that describes a scenario: its key `about`.
+#[must_use]
+pub fn about(name: &str) -> Option<String> {
+    crate::edit::value(text(name)?)?["about"].as_str().map(str::to_owned)
 }
 
 /// A hint for an unknown scenario name.
@@ -34,6 +43,16 @@ mod tests {
             assert_eq!(scenario.name, name);
             assert!(scenario.is_unchanged, "{name}");
             assert!(!scenario.about.is_empty() && !scenario.expectations.is_empty(), "{name}");
+            assert_eq!(about(name), Some(scenario.about));
         }
+    }
+
+    #[test]
+    fn every_scenario_has_exactly_one_topic() {
+        let mut listed: Vec<&str> = TOPICS.iter().flat_map(|topic| topic.scenarios).copied().collect();
+        let mut all: Vec<&str> = names().collect();
+        listed.sort_unstable();
+        all.sort_unstable();
+        assert_eq!(listed, all, "add a new scenario to `TOPICS` in scenarios/src/library/topics.rs");
     }
 }

@@ -20,7 +20,7 @@ pub(crate) fn decoded<'a>(bytes: &'a [u8], file_name: &str) -> Result<Cow<'a, st
     any_size(bytes).ok_or_else(|| not_text(file_name))
 }
 
-/// The text of a file as it is read: without a byte order mark, and with the line breaks of today.
+/// The text of a file as it is read: without a byte order mark, and with line feeds instead of bare carriage returns.
 ///
 /// # Errors
 /// If the bytes are neither UTF-8 nor UTF-16 with a byte order mark, or more than [`BYTES_MAX`].
@@ -29,7 +29,7 @@ pub fn text_of(bytes: &[u8], file_name: &str) -> Result<String, ScenarioErrors> 
     Ok(with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(&text)).into_owned())
 }
 
-/// The same without a limit. None if it is not text.
+/// Decodes UTF-8 or UTF-16 without a size limit. None if it is neither.
 pub(crate) fn any_size(bytes: &[u8]) -> Option<Cow<'_, str>> {
     let unit: fn([u8; 2]) -> u16 = match bytes {
         [0xff, 0xfe, ..] => u16::from_le_bytes,
@@ -44,7 +44,7 @@ pub(crate) fn any_size(bytes: &[u8]) -> Option<Cow<'_, str>> {
     String::from_utf16(&units).map(Cow::Owned).ok()
 }
 
-/// The text with the line breaks of today. Old programs for the Mac end a line with a carriage return alone.
+/// The text with line feeds instead of bare carriage returns, the line endings of classic Mac OS.
 pub(crate) fn with_line_feeds(text: &str) -> Cow<'_, str> {
     match text.contains('\r') && !text.contains('\n') {
         true => Cow::Owned(text.replace('\r', "\n")),
@@ -92,7 +92,7 @@ pub(crate) fn parse(text: &str, source: &SourceText<'_>) -> Result<ScenarioFile,
     }
 }
 
-/// The values of a text, whatever they are.
+/// Parses any YAML document.
 pub(crate) fn tree(text: &str, source: &SourceText<'_>) -> Result<YamlNode, ScenarioErrors> {
     yaml::load(text).map_err(|error| described(error, source).into())
 }
@@ -117,28 +117,38 @@ pub(crate) fn settings(text: &str, source: &SourceText<'_>) -> Result<SettingsFi
     }
 }
 
-/// The keys at the top of a file, which tell what it is: a scenario has a `cluster`, a Compose file only `services`. None
-/// if it is not YAML.
+/// The top-level keys of a file. None if it is not YAML.
 #[must_use]
 pub fn keys(bytes: &[u8]) -> Option<Vec<String>> {
-    let root = yaml::load(&text_of(bytes, "").ok()?).ok()?;
-    let YamlValue::Table(entries) = root.value else { return Some(Vec::new()) };
+    let YamlValue::Table(entries) = root_of(bytes)?.value else { return Some(Vec::new()) };
     Some(entries.into_iter().map(|(key, _)| key.value).collect())
 }
 
-/// Recognizes a Compose file, which many people have and try.
-fn check_compose(root: &YamlNode, source: &SourceText<'_>) -> Result<(), ScenarioErrors> {
-    let YamlValue::Table(entries) = &root.value else { return Ok(()) };
+/// True for a stack file, also called a Compose file: it has `services` at its top level, and no `cluster`, `timeline`
+/// or `expect`. False if it is not YAML.
+#[must_use]
+pub fn is_stack_file(bytes: &[u8]) -> bool {
+    root_of(bytes).is_some_and(|root| services_of_stack(&root).is_some())
+}
+
+fn root_of(bytes: &[u8]) -> Option<YamlNode> {
+    yaml::load(&text_of(bytes, "").ok()?).ok()
+}
+
+/// The position of the key `services`, if the document is a stack file.
+fn services_of_stack(root: &YamlNode) -> Option<YamlPosition> {
+    let YamlValue::Table(entries) = &root.value else { return None };
     let key = |name: &str| entries.iter().map(|(key, _)| key).find(|key| key.value == name);
-    match (key("services"), key("cluster")) {
-        (Some(services), None) => {
-            let problem = Problem::Contradiction("this is a Compose file, not a scenario");
-            let help = "`run`, `sweep`, `survive`, `compare` and `play` take it with `--stack`; `swarm-sim new --stack FILE` writes a scenario for it";
-            let at = source.location(services.at, "");
-            Err(ScenarioError { at, problem, help: help.to_owned() }.into())
-        }
-        _ => Ok(()),
-    }
+    let is_scenario = ["cluster", "timeline", "expect"].into_iter().any(|name| key(name).is_some());
+    key("services").filter(|_| !is_scenario).map(|services| services.at)
+}
+
+/// Rejects a stack file, which many people have and try.
+fn check_compose(root: &YamlNode, source: &SourceText<'_>) -> Result<(), ScenarioErrors> {
+    let Some(services) = services_of_stack(root) else { return Ok(()) };
+    let problem = Problem::Contradiction("this is a Compose file, not a scenario");
+    let help = "`swarm-sim run FILE` simulates its first deployment, and `swarm-sim new FILE` prints that as a scenario";
+    Err(ScenarioError { at: source.location(services, ""), problem, help: help.to_owned() }.into())
 }
 
 /// The tab that indents the line below: the parser reports the end of the line above.

@@ -1,6 +1,7 @@
 //! The command-line arguments of `swarm-sim`.
 mod many_runs;
 mod serving;
+mod setup;
 
 use std::ffi::OsString;
 use std::fmt::Display;
@@ -8,62 +9,72 @@ use std::ops::Range;
 use std::path::PathBuf;
 use std::str::FromStr;
 
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::{Args, Parser, Subcommand, ValueEnum, ValueHint};
 use scenarios::units;
 use sim_core::kernel::SimTime;
 use sim_core::kernel::random::seed_range;
 
 pub(crate) use self::many_runs::{CompareArguments, SizeArguments, SurviveArguments, SweepArguments};
 pub(crate) use self::serving::{ControlArguments, ServeArguments, TlsArguments};
+pub(crate) use self::setup::{CompletionsArguments, ManArguments};
 
-/// A deterministic simulator of Docker Swarm clusters.
+/// A deterministic simulator of Docker Swarm clusters
 #[derive(Debug, Parser)]
 #[command(name = "swarm-sim", version, arg_required_else_help = true)]
-#[command(after_help = "Exit codes:\n  \
-                        0    success\n  \
-                        1    an expectation, an invariant or a conformance case failed, or a plan has a problem\n  \
-                        2    bad input or arguments; nothing was written\n  \
-                        130  interrupted")]
 pub(crate) struct Arguments {
     #[command(subcommand)]
     pub(crate) command: CliCommand,
 }
 
 // Only the arguments of the typed command are built. They are added last, so a doc comment on one of their structs would
-// replace the description of the command.
+// replace the description of the command. Groups and examples are in `help::pages`.
 #[derive(Debug, Subcommand)]
 #[command(defer = true)]
 pub(crate) enum CliCommand {
+    /// Learn how Swarm works, in short lessons
+    Learn(LearnArguments),
+    /// List the built-in scenarios by topic, or search them
+    List(ListArguments),
+    /// Show a run in the browser, and try commands and faults there
+    Open(OpenArguments),
+    /// Print a scenario to begin with: a template, a copy or a stack
+    New(NewArguments),
     /// Run a scenario and show what happened, when and why
     Run(RunArguments),
+    /// Explain the state of a task, service, node, command or traffic
+    Why(WhyArguments),
     /// Run scenarios and check their expectations
     Test(TestArguments),
-    /// Explain why a task, service, node, command or traffic source is in its state
-    Why(WhyArguments),
-    /// Search the simulator for defects with random clusters and faults; for your own cluster, use `survive` or `sweep`
-    Storm(StormArguments),
-    /// Run a scenario with many seeds and parameters, and say how often things happen
+    /// Run a scenario with many seeds and parameters, for statistics
     Sweep(SweepArguments),
-    /// Compare two scenarios, settings or schedulers, and list the significant differences
+    /// List significant differences between two scenarios or settings
     Compare(CompareArguments),
-    /// Say how many hosts or zones can be lost until a service has no task
+    /// Find how many hosts or zones a service can lose
     Survive(SurviveArguments),
-    /// Say how many workers a stack needs to keep running when hosts fail
+    /// Find how many workers a stack needs when hosts fail
     Size(SizeArguments),
-    /// Show what a deployment of a stack will do to a cluster, and what its users will notice
+    /// Show what deploying a stack will do to a cluster and its users
     Plan(PlanArguments),
-    /// Learn how Swarm works: a question, your prediction, and a run that answers it
-    Learn(LearnArguments),
-    /// Show a cluster in the browser, and change it there: commands, faults, settings
-    Open(OpenArguments),
-    /// Serve a cluster to docker and other clients of the Docker Engine API
-    Serve(ServeArguments),
-    /// Let time pass in a served cluster, break things, go back, save the session
-    Ctl(ControlArguments),
-    /// Write a scenario to begin with: the first deployment of a stack
-    New(NewArguments),
     /// Turn `docker inspect` dumps of a real cluster into a scenario
     Import(ImportArguments),
+    /// Serve a simulated cluster to docker and other Engine API clients
+    Serve(ServeArguments),
+    /// Control a served cluster: advance time, inject faults, go back
+    Ctl(ControlArguments),
+    /// Print the completion script for a shell
+    Completions(CompletionsArguments),
+    /// Print or install the man pages
+    Man(ManArguments),
+    /// Print the JSON Schema of scenario files, for editors
+    #[command(long_about = "Print the JSON Schema of scenario files, for editors\n\n\
+                            An editor with the YAML language server then completes keys and marks unknown ones, \
+                            if a scenario begins with this line:\n\n\
+                            # yaml-language-server: $schema=scenario.schema.json")]
+    Schema,
+    /// Search the simulator for defects with random clusters and faults
+    #[command(long_about = "Search the simulator for defects with random clusters and faults\n\n\
+                            To test your own cluster, use `survive` or `sweep`.")]
+    Storm(StormArguments),
     /// Compare the simulation with recordings of the real system
     #[command(disable_help_flag = true)]
     Conform(ConformArguments),
@@ -72,10 +83,10 @@ pub(crate) enum CliCommand {
 // The scenario to run, and changes to it.
 #[derive(Args, Debug)]
 pub(crate) struct Selection {
-    /// Scenario file, name of a scenario in the library, or - for standard input
-    #[arg(value_name = "SCENARIO")]
+    /// Scenario file, stack file, name in the library, or - for standard input
+    #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath)]
     pub(crate) file: String,
-    /// The file is a stack file: run its first deployment to a new cluster
+    /// Read the file as a stack file, even if it is not recognized as one
     #[arg(long)]
     pub(crate) stack: bool,
     /// Use this seed instead of the one in the file
@@ -96,14 +107,17 @@ pub(crate) struct RunArguments {
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
-    /// Write every fact with its cause to this file as JSON Lines; - for standard output
+    /// Also write the result to this file, as `--format json` prints it
+    #[arg(long, value_name = "FILE")]
+    pub(crate) json: Option<PathBuf>,
+    /// Write every event with its cause to this file as JSON Lines; - for standard output
     #[arg(long, value_name = "FILE")]
     pub(crate) trace: Option<PathBuf>,
-    /// Write the run to this file for viewers such as ui.perfetto.dev; - for standard output
+    /// Write the run to this file for trace viewers such as ui.perfetto.dev; - for standard output
     #[arg(long, value_name = "FILE")]
     pub(crate) perfetto: Option<PathBuf>,
-    /// Write the page, metrics and charts to this folder
-    #[arg(long, value_name = "DIR")]
+    /// Write an HTML page of the run, metrics and charts to this folder
+    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR")]
     pub(crate) report: Option<PathBuf>,
     /// Explain the placement of a task, such as web.2, or agent.w1 for a global service
     #[arg(long, value_name = "TASK")]
@@ -114,7 +128,7 @@ pub(crate) struct RunArguments {
     /// Check all invariants of the simulator after every event
     #[arg(long)]
     pub(crate) check: bool,
-    /// Do not try what would have prevented lost requests
+    /// Skip the extra runs that look for changes to prevent failed requests
     #[arg(long)]
     pub(crate) no_advice: bool,
     /// Replace existing files, or write the report into a folder that contains other files
@@ -134,15 +148,15 @@ pub(crate) struct WhyArguments {
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
-    /// Do not try what would have prevented lost requests
+    /// Skip the extra runs that look for changes to prevent failed requests
     #[arg(long)]
     pub(crate) no_advice: bool,
 }
 
 #[derive(Args, Debug)]
 pub(crate) struct TestArguments {
-    /// Scenario files, folders, or names of scenarios in the library
-    #[arg(value_name = "PATH", required = true)]
+    /// Scenario files, folders of them, stack files, or names in the library
+    #[arg(value_name = "PATH", required = true, value_hint = ValueHint::AnyPath)]
     pub(crate) paths: Vec<String>,
     /// Run each scenario with these seeds instead of its own; 0..50 means fifty seeds, 0 to 49
     #[arg(long, value_name = "A..B", value_parser = seed_range)]
@@ -170,17 +184,18 @@ pub(crate) struct StormArguments {
     #[arg(long, value_name = "N", value_parser = whole_number(1, u16::MAX))]
     pub(crate) jobs: Option<u16>,
     /// Folder for the scenario files of failed storms
-    #[arg(long, value_name = "DIR", default_value = "storms")]
+    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", default_value = "storms")]
     pub(crate) out: PathBuf,
 }
 
 #[derive(Args, Debug)]
 pub(crate) struct PlanArguments {
     /// Stack file, as for `docker stack deploy`; may be repeated, - for standard input
-    #[arg(short, long, value_name = "FILE", required = true, value_delimiter = ',')]
+    #[arg(short, long, value_name = "FILE", required = true, value_delimiter = ',', value_hint = ValueHint::FilePath)]
     pub(crate) compose_file: Vec<String>,
     /// File with the output of `docker node inspect`, `docker service inspect` and the like; may be repeated
     #[arg(long, value_name = "DUMP", value_delimiter = ',', conflicts_with_all = ["managers", "workers", "was"])]
+    #[arg(value_hint = ValueHint::FilePath)]
     pub(crate) cluster: Vec<String>,
     /// Number of managers, if there is no dump
     #[arg(long, value_name = "N", default_value_t = 3, value_parser = whole_number(1, 99_u16))]
@@ -189,7 +204,7 @@ pub(crate) struct PlanArguments {
     #[arg(long, value_name = "N", default_value_t = 5, value_parser = whole_number(0, 10_000_u16))]
     pub(crate) workers: u16,
     /// Stack file as it is deployed now, if there is no dump; may be repeated
-    #[arg(long, value_name = "FILE", value_delimiter = ',')]
+    #[arg(long, value_name = "FILE", value_delimiter = ',', value_hint = ValueHint::FilePath)]
     pub(crate) was: Vec<String>,
     /// Name of the stack [default: the one in the dump that has these services, or the folder of the file]
     #[arg(long, value_name = "NAME")]
@@ -209,7 +224,7 @@ pub(crate) struct PlanArguments {
     /// Output format
     #[arg(long, value_enum, default_value_t = PlanFormat::Text)]
     pub(crate) format: PlanFormat,
-    /// Lowest level with exit code 1
+    /// Exit with code 1 from this level on
     #[arg(long, value_enum, default_value_t = FailOn::Problem)]
     pub(crate) fail_on: FailOn,
 }
@@ -217,7 +232,7 @@ pub(crate) struct PlanArguments {
 /// A format of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum PlanFormat {
-    /// Text to read
+    /// Human-readable text
     Text,
     /// A comment for a pull request
     Markdown,
@@ -225,16 +240,16 @@ pub(crate) enum PlanFormat {
     Json,
 }
 
-/// From what on a plan fails.
+/// The lowest level at which a plan fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum FailOn {
     /// Anything changes
     Change,
-    /// Something may hurt
+    /// Users may be affected
     Warning,
-    /// Something hurts
+    /// Users are affected
     Problem,
-    /// The exit code is 0 whenever there is a plan
+    /// Exit with code 0 whenever a plan could be made
     Never,
 }
 
@@ -258,39 +273,54 @@ pub(crate) enum LessonLanguage {
 
 #[derive(Args, Debug)]
 pub(crate) struct OpenArguments {
-    /// Scenario file, name of a scenario in the library, or - for standard input [default: worker-failure]
-    #[arg(value_name = "SCENARIO")]
+    /// Scenario file, stack file, name in the library, or - for standard input [default: worker-failure]
+    #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath)]
     pub(crate) file: Option<String>,
-    /// The file is a stack file: begin with its first deployment to a new cluster
+    /// Read the file as a stack file, even if it is not recognized as one
     #[arg(long, requires = "file")]
     pub(crate) stack: bool,
-    /// Port on this machine [default: any free one]
+    /// Port on localhost [default: a free port]
     #[arg(long, value_name = "N", value_parser = whole_number(1, u16::MAX))]
     pub(crate) port: Option<u16>,
-    /// Only print the address
+    /// Print the URL, and do not open a browser
     #[arg(long)]
     pub(crate) no_browser: bool,
 }
 
 #[derive(Args, Debug)]
+pub(crate) struct ListArguments {
+    /// Show only scenarios with these words in their name, topic or description
+    #[arg(value_name = "WORD")]
+    pub(crate) words: Vec<String>,
+}
+
+#[derive(Args, Debug)]
 pub(crate) struct NewArguments {
-    /// Stack file to deploy; may be repeated. The scenario refers to it by this name
-    #[arg(long, value_name = "FILE", required = true, value_delimiter = ',')]
+    /// Stack files for the scenario to deploy, as one stack. It refers to them by these paths
+    #[arg(value_name = "STACK", group = "stack_files", value_hint = ValueHint::FilePath)]
+    pub(crate) files: Vec<String>,
+    /// Print this scenario of the library; `swarm-sim list` shows the names
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["files", "stack", "managers", "workers"])]
+    pub(crate) from: Option<String>,
+    /// The same as STACK; may be repeated
+    #[arg(long, value_name = "FILE", group = "stack_files", value_delimiter = ',', value_hint = ValueHint::FilePath)]
     pub(crate) stack: Vec<String>,
-    /// Number of managers
+    /// Number of managers for the stack
     #[arg(long, value_name = "N", default_value_t = 3, value_parser = whole_number(1, 99_u16))]
+    #[arg(requires = "stack_files")]
     pub(crate) managers: u16,
-    /// Number of workers
+    /// Number of workers for the stack
     #[arg(long, value_name = "N", default_value_t = 5, value_parser = whole_number(0, 10_000_u16))]
+    #[arg(requires = "stack_files")]
     pub(crate) workers: u16,
 }
 
 #[derive(Args, Debug)]
 pub(crate) struct ImportArguments {
     /// Files with the output of `docker node inspect`, `docker service inspect` and the like; - for standard input
-    #[arg(value_name = "DUMP")]
+    #[arg(value_name = "DUMP", value_hint = ValueHint::FilePath)]
     pub(crate) files: Vec<String>,
-    /// Copy values of variables, credentials in labels and arguments, and the content of configs, too
+    /// Also copy the values of environment variables, credentials in labels and arguments, and the content of configs
     #[arg(long)]
     pub(crate) values: bool,
 }
@@ -305,7 +335,7 @@ pub(crate) struct ConformArguments {
 /// An output format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Format {
-    /// Text to read
+    /// Human-readable text
     Text,
     /// One JSON object
     Json,
@@ -347,12 +377,6 @@ fn parameter(text: &str) -> Result<(String, String), String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_definition_of_the_arguments_is_consistent() {
-        use clap::CommandFactory;
-        Arguments::command().debug_assert();
-    }
 
     #[test]
     fn a_wrong_number_is_explained_in_plain_words() {

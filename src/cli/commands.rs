@@ -1,13 +1,17 @@
 //! The commands.
 pub(crate) mod compare;
+pub(crate) mod completions;
 pub(crate) mod conform;
 pub(crate) mod ctl;
 pub(crate) mod import;
 pub(crate) mod learn;
+pub(crate) mod list;
+pub(crate) mod man;
 pub(crate) mod new;
 pub(crate) mod open;
 pub(crate) mod plan;
 pub(crate) mod run;
+pub(crate) mod schema;
 pub(crate) mod serve;
 pub(crate) mod size;
 pub(crate) mod storm;
@@ -24,7 +28,7 @@ use scenarios::{Scenario, ScenarioOptions};
 
 use crate::arguments::Selection;
 use crate::failure::CliError;
-use crate::source::ScenarioSource;
+use crate::source::{ScenarioSource, StackOptions};
 
 /// Runs a scenario. A failed assertion in the simulator becomes an error instead of a panic.
 fn simulate(
@@ -41,7 +45,7 @@ fn simulate(
 /// Reads and resolves a scenario.
 fn load(selection: &Selection) -> Result<(ScenarioSource, Scenario), CliError> {
     let Selection { file, stack, seed, until, sets } = selection;
-    let source = if *stack { new::from_stack(file)? } else { ScenarioSource::find(file)? };
+    let source = ScenarioSource::find_with(file, &StackOptions::from_flag(*stack))?;
     let options = ScenarioOptions { seed: *seed, sets: sets.clone(), until: *until };
     let scenario = source.parse(&options).map_err(|errors| CliError::Scenarios(vec![errors]))?;
     Ok((source, scenario))

@@ -1,4 +1,4 @@
-//! Writes files completely or not at all, and never overwrites files of others.
+//! Writes files atomically, and never overwrites files that the program did not write.
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
 use std::path::{Path, PathBuf};
@@ -51,9 +51,9 @@ impl NewFile {
     pub(crate) fn finish(mut self) -> Result<(), CliError> {
         let written = self.error.take().map_or(Ok(()), Err).and_then(|()| self.writer.flush());
         let Some(partial) = self.partial else {
-            // The reader of a pipe can stop before its end.
-            let is_enough = |error: &io::Error| error.kind() == io::ErrorKind::BrokenPipe;
-            return written.map_err(|error| match is_enough(&error) {
+            // The reader of a pipe can close it early.
+            let is_closed = |error: &io::Error| error.kind() == io::ErrorKind::BrokenPipe;
+            return written.map_err(|error| match is_closed(&error) {
                 true => CliError::BrokenPipe,
                 false => CliError::file(&self.path, "write", error),
             });
@@ -76,11 +76,11 @@ fn is_special(path: &Path) -> bool {
     fs::metadata(path).is_ok_and(|data| !data.is_file() && !data.is_dir())
 }
 
-/// The file that a link leads to, so that the link itself is never replaced.
+/// The file that a symbolic link leads to, so that the link itself is never replaced.
 fn target(path: &Path) -> PathBuf {
     const LINKS_MAX: usize = 40;
     let mut path = path.to_owned();
-    // For an open pipe, a link of the system does not contain a path.
+    // For an open pipe, the link in /proc does not contain a path.
     for _ in 0..LINKS_MAX {
         match fs::read_link(&path) {
             Ok(next) if !is_special(&path) => path = path.parent().unwrap_or(Path::new("")).join(next),
@@ -104,6 +104,12 @@ fn is_same_file(one: &Path, other: &Path) -> bool {
     }
 }
 
+/// True if two files are named in the same folder.
+pub(crate) fn is_in_same_folder(first: &Path, second: &Path) -> bool {
+    let folder = |path: &Path| std::path::absolute(path).ok()?.parent().map(Path::to_owned);
+    folder(first) == folder(second)
+}
+
 /// Writes a whole file.
 pub(crate) fn write(path: &Path, text: &str) -> Result<(), CliError> {
     let mut file = NewFile::create(path)?;
@@ -119,21 +125,18 @@ pub(crate) fn remove(path: &Path) -> Result<(), CliError> {
     }
 }
 
-/// Rejects a trace file that exists, unless `force` is set, a folder that does not exist, and the scenario itself.
+/// Rejects an output file that exists, unless `force` is set, a folder that does not exist, and the scenario itself.
 pub(crate) fn check_trace(path: &Path, scenario: &str, force: bool) -> Result<(), CliError> {
     if is_standard_output(path) || is_special(path) {
         return Ok(());
     }
     if path.is_dir() {
-        return Err(CliError::refused(
-            format!("{} is a folder", path.display()),
-            "choose a file for the trace",
-        ));
+        return Err(CliError::refused(format!("{} is a folder", path.display()), "give the name of a file"));
     }
     let scenario = if scenario == STANDARD { "/dev/stdin" } else { scenario };
     if is_same_file(path, Path::new(scenario)) {
         let problem = format!("{} is the scenario itself", path.display());
-        return Err(CliError::refused(problem, "choose another file for the trace"));
+        return Err(CliError::refused(problem, "choose another file"));
     }
     // A link may lead to an empty file that was made for the trace.
     let is_free = path.is_symlink() && fs::metadata(path).is_ok_and(|data| data.len() == 0);

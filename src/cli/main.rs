@@ -7,6 +7,7 @@ mod arguments;
 mod commands;
 mod failure;
 mod files;
+mod help;
 mod output;
 mod parallel;
 mod progress;
@@ -14,8 +15,8 @@ mod source;
 
 use std::process::ExitCode;
 
-use clap::Parser;
-use clap::error::{ContextKind, ErrorKind};
+use clap::FromArgMatches;
+use clap::error::{ContextKind, ContextValue, ErrorKind};
 use mimalloc::MiMalloc;
 
 use crate::arguments::{Arguments, CliCommand};
@@ -35,9 +36,10 @@ enum ExitStatus {
 }
 
 fn main() -> ExitCode {
-    let arguments = match Arguments::try_parse() {
+    let matches = help::command().try_get_matches();
+    let arguments = match matches.and_then(|mut matches| Arguments::from_arg_matches_mut(&mut matches)) {
         Ok(arguments) => arguments,
-        Err(error) => match explained(&error) {
+        Err(error) => match better_error(&error) {
             Some(failure) => {
                 output::print_failure(&failure);
                 return ExitCode::from(failure.exit_code());
@@ -56,11 +58,15 @@ fn main() -> ExitCode {
         CliCommand::Size(arguments) => commands::size::run(&arguments),
         CliCommand::Plan(arguments) => commands::plan::run(&arguments),
         CliCommand::Learn(arguments) => commands::learn::run(&arguments),
+        CliCommand::List(arguments) => commands::list::run(&arguments),
         CliCommand::Open(arguments) => commands::open::run(&arguments),
         CliCommand::Serve(arguments) => commands::serve::run(&arguments),
         CliCommand::Ctl(arguments) => commands::ctl::run(&arguments),
         CliCommand::New(arguments) => commands::new::run(&arguments),
         CliCommand::Import(arguments) => commands::import::run(&arguments),
+        CliCommand::Completions(arguments) => commands::completions::run(&arguments),
+        CliCommand::Man(arguments) => commands::man::run(&arguments),
+        CliCommand::Schema => commands::schema::run(),
         CliCommand::Conform(arguments) => match commands::conform::run(&arguments) {
             Ok(code) => return ExitCode::from(code),
             Err(failure) => Err(failure),
@@ -77,18 +83,20 @@ fn main() -> ExitCode {
     }
 }
 
-/// A better error for arguments without the command `run`, or without a scenario to run.
-fn explained(error: &clap::Error) -> Option<CliError> {
-    let command = std::env::args().nth(1)?;
+/// A better error than clap's for a scenario without a command, and for a command without its scenario.
+fn better_error(error: &clap::Error) -> Option<CliError> {
+    let command = std::env::args_os().nth(1)?.into_string().ok()?;
     if error.kind() == ErrorKind::InvalidSubcommand {
-        let is_file = std::path::Path::new(&command).is_file() || command.ends_with(".yaml");
+        let is_file = std::path::Path::new(&command).is_file()
+            || command.ends_with(".yaml")
+            || command.ends_with(".yml");
         let is_scenario = is_file || scenarios::library::text(&command).is_some();
         let problem = format!("unknown command `{command}`");
         let help = format!("to run this scenario, write `swarm-sim run {command}`");
         return is_scenario.then(|| CliError::refused(problem, help));
     }
-    let is_missing = error.kind() == ErrorKind::MissingRequiredArgument && command == "run";
-    let missing = error.get(ContextKind::InvalidArg).filter(|_| is_missing)?.to_string();
-    let problem = "`swarm-sim run` needs a scenario";
-    missing.contains("SCENARIO").then(|| CliError::refused(problem, source::library_list()))
+    let Some(ContextValue::Strings(arguments)) = error.get(ContextKind::InvalidArg) else { return None };
+    let lacks_scenario = error.kind() == ErrorKind::MissingRequiredArgument
+        && arguments.iter().any(|name| name == "<SCENARIO>");
+    lacks_scenario.then(|| source::missing_scenario(&command))
 }

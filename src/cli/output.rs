@@ -15,19 +15,30 @@ const ERROR: Style = AnsiColor::Red.on_default().bold();
 const HELP: Style = AnsiColor::Cyan.on_default();
 const STRONG: Style = Style::new().bold();
 
+/// The width of output that does not go to a terminal. Clap uses the same for its help.
+const WIDTH_DEFAULT: usize = 100;
+
+/// The columns that standard output has: `COLUMNS` if that is set, otherwise the width of the terminal.
+pub(crate) fn width() -> usize {
+    let variable = std::env::var("COLUMNS").ok().and_then(|columns| columns.parse().ok());
+    let terminal =
+        || terminal_size::terminal_size_of(std::io::stdout()).map(|(width, _)| usize::from(width.0));
+    variable.filter(|columns| *columns > 0).or_else(terminal).unwrap_or(WIDTH_DEFAULT)
+}
+
 /// Prints a text with a colour for each tone.
 pub(crate) fn print(text: &Text) -> Result<(), CliError> {
     write_text(anstream::stdout().lock(), text).map_err(CliError::stdout)
 }
 
-/// Prints a text to standard error, because standard output has another use. It does not matter if that is closed.
+/// Prints a text to standard error, because standard output has another use. Write errors are ignored.
 pub(crate) fn print_aside(text: &Text) {
     let _ = write_text(anstream::stderr().lock(), text);
 }
 
 fn write_text(out: AutoStream<impl RawStream + AsLockedWrite>, text: &Text) -> std::io::Result<()> {
     if out.current_choice() == ColorChoice::Never {
-        // In one piece, because what removes the colours would write each part separately.
+        // Buffered, because the stream that strips colours writes each part separately.
         let mut plain = AutoStream::never(Vec::new());
         write_spans(&mut plain, text)?;
         let mut out = out.into_inner();
@@ -57,12 +68,12 @@ pub(crate) fn print_plain(text: &str) -> Result<(), CliError> {
     stdout.write_all(text.as_bytes()).and_then(|()| stdout.flush()).map_err(CliError::stdout)
 }
 
-/// Prints a remark to standard error. It does not matter if that is closed.
+/// Prints a remark to standard error. Write errors are ignored.
 pub(crate) fn print_remark(remark: &str) {
     let _ = writeln!(anstream::stderr().lock(), "{remark}");
 }
 
-/// Prints an error to standard error. It does not matter if that is closed.
+/// Prints an error to standard error. Write errors are ignored.
 pub(crate) fn print_failure(failure: &CliError) {
     let mut stderr = anstream::stderr().lock();
     let (problem, help) = match failure {

@@ -16,7 +16,7 @@ pub(crate) fn bar(length: u64, template: &str) -> ProgressBar {
     bar
 }
 
-/// A sign of life for work whose length is not known.
+/// A spinner for work of unknown length.
 pub(crate) fn spinner(what: &str) -> ProgressBar {
     let spinner = bar(0, "{spinner} {msg} {elapsed}").with_message(what.to_owned());
     spinner.enable_steady_tick(Duration::from_millis(100));
@@ -30,7 +30,7 @@ pub(crate) struct RunBar {
 }
 
 /// Shorter runs have no bar.
-const PATIENCE: Duration = Duration::from_millis(300);
+const BAR_DELAY: Duration = Duration::from_millis(300);
 
 impl RunBar {
     pub(crate) fn new(until: SimTime) -> Self {
@@ -39,7 +39,7 @@ impl RunBar {
     }
 
     pub(crate) fn reached(&self, time: SimTime) {
-        if self.started.elapsed() > PATIENCE {
+        if self.started.elapsed() > BAR_DELAY {
             self.bar.set_position(time.as_nanos() / 1_000_000_000);
         }
     }

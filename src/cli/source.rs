@@ -1,12 +1,19 @@
-//! Finds scenarios: in files, on standard input, and in the library of the program.
+//! Finds scenarios: in files, on standard input, and in the built-in library.
+//!
+//! Every command reads its scenario with [`Input::read`], which also recognizes stack files; most of them through
+//! [`ScenarioSource::find_with`].
+mod folder;
+mod input;
+mod stack;
+
 use std::collections::BTreeMap;
-use std::fs::File;
-use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use scenarios::{BYTES_MAX, Scenario, ScenarioOptions, keys, library};
+use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, library, suggest};
 use stacks::Client;
 
+pub(crate) use self::input::Input;
+pub(crate) use self::stack::{Nodes, StackOptions, deployment_of_files};
 use crate::failure::CliError;
 
 /// The name of standard input as a scenario, and of standard output as a file.
@@ -21,90 +28,30 @@ pub(crate) struct ScenarioSource {
     pub(crate) label: String,
     /// The file; none for standard input and scenarios of the library.
     pub(crate) file: Option<PathBuf>,
+    /// True if the scenario was generated from a stack file. Only then does its docker client see the environment
+    /// variables of this process: scenario files set their own.
+    pub(crate) is_stack: bool,
     bytes: Vec<u8>,
-    /// True if its docker client has the variables of this process. Those of scenario files write them down.
-    has_variables: bool,
-}
-
-/// The scenarios of a folder.
-#[derive(Debug, Default)]
-pub(crate) struct Found {
-    pub(crate) sources: Vec<ScenarioSource>,
-    /// Files that are not scenarios.
-    pub(crate) skipped: Vec<PathBuf>,
 }
 
 impl ScenarioSource {
-    /// The scenario in a file or, if there is no such file, in the library.
+    /// [`find_with`](Self::find_with) the default options.
     pub(crate) fn find(name: &str) -> Result<Self, CliError> {
-        let path = Path::new(name);
-        if name == STANDARD {
-            let label = STANDARD_LABEL;
-            let bytes = read(std::io::stdin().lock());
-            let bytes = bytes.map_err(|error| CliError::file(Path::new(label), "read", error))?;
-            return Ok(ScenarioSource { label: label.to_owned(), file: None, bytes, has_variables: false });
-        }
-        if let (false, Some(text)) = (path.exists(), library::text(name)) {
-            let (label, bytes) = (format!("{name}.yaml"), text.into());
-            return Ok(ScenarioSource { label, file: None, bytes, has_variables: false });
-        }
-        if !path.exists() {
-            let stem = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
-            if library::text(stem).is_some() {
-                let help = format!("the library has a scenario of this name: write `{stem}`");
-                return Err(CliError::refused(format!("no such file: {name}"), help));
-            }
-            if !name.contains(['/', '.']) {
-                return Err(CliError::refused(format!("unknown scenario `{name}`"), library_help(name)));
-            }
-        }
-        let failure = |error| CliError::file(path, "read", error);
-        let bytes = File::open(path).and_then(read).map_err(failure)?;
-        Ok(ScenarioSource {
-            label: name.to_owned(),
-            file: Some(path.to_owned()),
-            bytes,
-            has_variables: false,
-        })
+        Self::find_with(name, &StackOptions::default())
     }
 
-    /// A scenario that was made from a stack file, and lies beside it.
-    pub(crate) fn made_from(file: &str, text: String) -> Self {
-        let bytes = text.into_bytes();
-        ScenarioSource { label: file.to_owned(), file: Some(file.into()), bytes, has_variables: true }
+    /// The scenario in a file, on standard input or, if there is no such file, in the library. For a stack file, it is
+    /// the first deployment of the stack to a new cluster.
+    pub(crate) fn find_with(name: &str, options: &StackOptions<'_>) -> Result<Self, CliError> {
+        Input::read(name, options.is_stack)?.to_scenario(options)
     }
 
-    /// All scenarios of a folder and its subfolders, or a single one.
-    pub(crate) fn find_all(name: &str) -> Result<Found, CliError> {
-        let folder = Path::new(name);
-        if !folder.is_dir() {
-            return Ok(Found { sources: vec![Self::find(name)?], skipped: Vec::new() });
-        }
-        let mut files = Vec::new();
-        collect_files(folder, &mut files)?;
-        let mut found = Found::default();
-        for path in files {
-            let source =
-                may_be_scenario(&path).then(|| Self::find(&path.display().to_string())).transpose()?;
-            let is_deeper = path.parent() != Some(folder);
-            match source.filter(|source| is_scenario(&source.bytes, is_deeper)) {
-                Some(source) => found.sources.push(source),
-                None => found.skipped.push(path),
-            }
-        }
-        if found.sources.is_empty() {
-            let problem = format!("there are no scenarios in {name}");
-            return Err(CliError::refused(problem, "scenario files end in .yaml, .yml or .json"));
-        }
-        Ok(found)
-    }
-
-    pub(crate) fn parse(&self, options: &ScenarioOptions) -> Result<Scenario, scenarios::ScenarioErrors> {
+    pub(crate) fn parse(&self, options: &ScenarioOptions) -> Result<Scenario, ScenarioErrors> {
         Scenario::parse_bytes_beside(&self.bytes, &self.label, options, &self.client())
     }
 
-    /// The text of the file.
-    pub(crate) fn text(&self) -> Result<String, scenarios::ScenarioErrors> {
+    /// The text of the scenario.
+    pub(crate) fn text(&self) -> Result<String, ScenarioErrors> {
         scenarios::text_of(&self.bytes, &self.label)
     }
 
@@ -114,7 +61,7 @@ impl ScenarioSource {
         match std::path::absolute(folder.join(".")) {
             Ok(folder) if self.file.is_some() || self.label == STANDARD_LABEL => {
                 let mut client = Client::on_disk(&folder.to_string_lossy());
-                if self.has_variables {
+                if self.is_stack {
                     client.variables = variables();
                 }
                 client
@@ -124,78 +71,29 @@ impl ScenarioSource {
     }
 }
 
-/// The variables of this process that are text.
+/// The environment variables of this process, except those that are not valid Unicode.
 pub(crate) fn variables() -> BTreeMap<String, String> {
     let text = |text: std::ffi::OsString| text.into_string().ok();
     std::env::vars_os().filter_map(|(name, value)| Some((text(name)?, text(value)?))).collect()
 }
 
-/// All files of a folder, in order. Hidden ones, pinned hashes and links to folders are left out.
-fn collect_files(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), CliError> {
-    let failure = |error| CliError::file(folder, "read", error);
-    let entries = std::fs::read_dir(folder).map_err(failure)?;
-    let mut paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>, _>>().map_err(failure)?;
-    paths.sort();
-    for path in paths {
-        let name = path.file_name().unwrap_or_default().to_string_lossy();
-        if name.starts_with('.') || name == "hashes.txt" {
-            continue;
-        }
-        if !path.is_dir() {
-            files.push(path);
-        } else if !path.is_symlink() {
-            collect_files(&path, files)?;
-        }
-    }
-    Ok(())
+/// A hint at the scenario of the library whose name is similar, if there is one.
+pub(crate) fn similar_scenario(name: &str) -> Option<String> {
+    let names: Vec<&str> = library::names().collect();
+    let similar = suggest::closest(name, &names)?;
+    Some(format!("did you mean `{similar}`? `swarm-sim list` shows the library"))
 }
 
-/// True if a file has services and no cluster. Pipes are not looked into, because they can be read only once.
-pub(crate) fn is_stack(file: &str) -> bool {
-    let bytes = Path::new(file).is_file().then(|| File::open(file).and_then(read).ok()).flatten();
-    bytes.is_some_and(|bytes| !is_scenario(&bytes, false))
+/// The error of a command that was called without its scenario.
+pub(crate) fn missing_scenario(command: &str) -> CliError {
+    CliError::refused(format!("`swarm-sim {command}` needs a scenario"), scenario_help())
 }
 
-/// False for a Compose file, and for anything without a cluster in a subfolder: reports and settings are often there.
-fn is_scenario(bytes: &[u8], is_deeper: bool) -> bool {
-    keys(bytes).is_none_or(|keys| {
-        let has = |name: &str| keys.iter().any(|key| key == name);
-        has("cluster") || !has("services") && !is_deeper
-    })
-}
-
-/// True for the endings of YAML and JSON, in any case of letters, unless the name is that of a Compose file.
-fn may_be_scenario(path: &Path) -> bool {
-    let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
-    let is_compose = name.starts_with("docker-compose") || name.starts_with("compose.");
-    !is_compose && [".yaml", ".yml", ".json"].iter().any(|ending| name.ends_with(ending))
-}
-
-/// The hint for an unknown name: a similar one, or the whole library.
-fn library_help(wrong: &str) -> String {
-    let help = library::help(wrong);
-    match help.split_once("? ").filter(|(similar, _)| similar.starts_with("did you mean")) {
-        Some((similar, _)) => format!("{similar}? `swarm-sim run` lists the library"),
-        None => library_list(),
-    }
-}
-
-/// All scenarios of the library with the sentence that describes them.
-pub(crate) fn library_list() -> String {
-    let width = library::names().map(str::len).max().unwrap_or_default();
-    let mut list = "give a file, `-` for standard input, or one of the library:".to_owned();
-    for name in library::names() {
-        let scenario = library::text(name)
-            .and_then(|text| Scenario::parse(text, name, &ScenarioOptions::default()).ok());
-        let about = scenario.map(|scenario| scenario.about).unwrap_or_default();
-        list.push_str(&format!("\n  {name:width$}  {about}"));
-    }
-    list
-}
-
-/// The bytes of a file. Of a file that is too large, only enough for the parser to notice.
-fn read(file: impl Read) -> std::io::Result<Vec<u8>> {
-    let mut bytes = Vec::new();
-    file.take(BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
-    Ok(bytes)
+fn scenario_help() -> String {
+    "give a scenario file, a stack file, `-` for standard input, or a name from the library, such as\n  \
+     worker-failure           a worker loses power\n  \
+     leader-failover          the managers elect a new leader\n  \
+     rolling-update-defaults  a service gets a new image\n\
+     `swarm-sim list` shows the whole library, and `swarm-sim new` prints a scenario to begin with"
+        .to_owned()
 }

@@ -30,6 +30,7 @@ pub fn command(folder: &Path, arguments: &[&str]) -> Command {
         .args(arguments)
         .current_dir(folder)
         .env_remove("NO_COLOR")
+        .env_remove("COLUMNS")
         .env_remove("CARGO")
         .env_remove("CLICOLOR_FORCE");
     command

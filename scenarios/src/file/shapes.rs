@@ -4,7 +4,7 @@ use crate::source::SourceText;
 use crate::suggest;
 use crate::yaml::{self, Spanned, YamlEntries, YamlNode, YamlPosition, YamlValue};
 
-/// A scalar as written, with its place.
+/// A scalar as written, with its position.
 pub(crate) type YamlText = Spanned<String>;
 
 /// A scalar, or a list of `T`.
@@ -80,24 +80,120 @@ impl<'a> Mistakes<'a> {
     }
 }
 
+/// Defines tables with fixed keys. A key has the name of its field, or the one after `as`. Errors show the example after
+/// `like`. Every field needs a doc comment, which becomes its description in the JSON Schema.
+macro_rules! tables {
+    ($($(#[doc = $about:literal])+ $(#[derive($derive:ident)])? struct $name:ident $(like $example:literal)? {
+        $($(#[doc = $doc:literal])+ $field:ident $(as $key:literal)?: $type:ty,)*
+    })*) => {$(
+        $(#[doc = $about])+
+        #[derive(Debug $(, $derive)?)]
+        pub(crate) struct $name {
+            $($(#[doc = $doc])+ pub(crate) $field: $type,)*
+        }
+
+        const _: () = {
+            use $crate::file::shapes::{Fields, FromNode, KeyShape, Mistakes, Shape, TableShape, key};
+
+            static TABLE: TableShape = TableShape {
+                name: stringify!($name),
+                description: concat!($($about),+),
+                keys: &[$(KeyShape {
+                    name: key!($field $($key)?),
+                    description: concat!($($doc),+),
+                    shape: <$type>::SHAPE,
+                    is_required: <$type>::MISSING.is_none(),
+                }),*],
+            };
+
+            impl FromNode for $name {
+                const SHAPE: Shape = Shape::Table(|| &TABLE);
+
+                fn read(node: $crate::yaml::YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self> {
+                    let mut fields =
+                        Fields::of(node, &[$(key!($field $($key)?)),*], concat!($($example)?), mistakes)?;
+                    $(let $field = fields.take(key!($field $($key)?), mistakes);)*
+                    Some($name { $($field: $field?,)* })
+                }
+            }
+        };
+    )*};
+}
+pub(super) use tables;
+
+/// The name of a key in the file.
+macro_rules! key {
+    ($field:ident) => {
+        stringify!($field)
+    };
+    ($field:ident $key:literal) => {
+        $key
+    };
+}
+pub(super) use key;
+
+/// The YAML values that a type accepts.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Shape {
+    /// Any value.
+    Any,
+    /// Nothing, `~` or `null`.
+    Empty,
+    /// A string, number or boolean. All of them are read as text.
+    Scalar,
+    /// A list of such values.
+    List(&'static Shape),
+    /// A table of such values, with any keys.
+    Map(&'static Shape),
+    /// A table with fixed keys. The function lets a table contain itself.
+    Table(fn() -> &'static TableShape),
+    /// One of two shapes, which accept different kinds of values.
+    Either(&'static Shape, &'static Shape),
+}
+
+/// A table with fixed keys.
+#[derive(Debug)]
+pub(crate) struct TableShape {
+    /// The name of its Rust type.
+    pub(crate) name: &'static str,
+    pub(crate) description: &'static str,
+    pub(crate) keys: &'static [KeyShape],
+}
+
+/// A key of such a table.
+#[derive(Debug)]
+pub(crate) struct KeyShape {
+    pub(crate) name: &'static str,
+    pub(crate) description: &'static str,
+    pub(crate) shape: Shape,
+    pub(crate) is_required: bool,
+}
+
+/// Keys with this prefix are free for the author, for example for anchors, as in Compose files.
+pub(crate) const EXTENSION_PREFIX: &str = "x-";
+
 /// A type of the scenario file.
 pub(crate) trait FromNode: Sized {
+    /// What [`read`](Self::read) accepts.
+    const SHAPE: Shape;
+    /// Makes the value of a missing key. `None` if the key is required.
+    const MISSING: Option<fn() -> Self> = None;
+
     /// Reads a value. `None` if it has the wrong type, which is recorded.
     fn read(node: YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self>;
-
-    /// The value of a missing key. `None` if the key is required.
-    fn missing() -> Option<Self> {
-        None
-    }
 }
 
 impl FromNode for YamlNode {
+    const SHAPE: Shape = Shape::Any;
+
     fn read(node: YamlNode, _mistakes: &mut Mistakes<'_>) -> Option<Self> {
         Some(node)
     }
 }
 
 impl FromNode for String {
+    const SHAPE: Shape = Shape::Scalar;
+
     fn read(node: YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self> {
         if let YamlValue::Text(text) = node.value {
             return Some(text);
@@ -108,6 +204,8 @@ impl FromNode for String {
 }
 
 impl<T: FromNode> FromNode for Spanned<T> {
+    const SHAPE: Shape = T::SHAPE;
+
     fn read(node: YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self> {
         let at = node.at;
         Some(Spanned { value: T::read(node, mistakes)?, at })
@@ -115,16 +213,18 @@ impl<T: FromNode> FromNode for Spanned<T> {
 }
 
 impl<T: FromNode> FromNode for Option<T> {
+    const SHAPE: Shape = Shape::Either(&T::SHAPE, &Shape::Empty);
+    const MISSING: Option<fn() -> Self> = Some(|| None);
+
     fn read(node: YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self> {
         if matches!(node.value, YamlValue::Empty) { Some(None) } else { T::read(node, mistakes).map(Some) }
-    }
-
-    fn missing() -> Option<Self> {
-        Some(None)
     }
 }
 
 impl<T: FromNode> FromNode for Vec<T> {
+    const SHAPE: Shape = Shape::Either(&Shape::List(&T::SHAPE), &Shape::Empty);
+    const MISSING: Option<fn() -> Self> = Some(Vec::new);
+
     fn read(node: YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self> {
         let list = match node.value {
             YamlValue::List(list) => list,
@@ -138,13 +238,12 @@ impl<T: FromNode> FromNode for Vec<T> {
         let items: Vec<Option<T>> = list.into_iter().map(|item| T::read(item, mistakes)).collect();
         items.into_iter().collect()
     }
-
-    fn missing() -> Option<Self> {
-        Some(Vec::new())
-    }
 }
 
 impl<V: FromNode> FromNode for NamedTable<V> {
+    const SHAPE: Shape = Shape::Either(&Shape::Map(&V::SHAPE), &Shape::Empty);
+    const MISSING: Option<fn() -> Self> = Some(|| NamedTable(Vec::new()));
+
     fn read(node: YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self> {
         let entries =
             if matches!(node.value, YamlValue::Empty) { Vec::new() } else { entries(node, mistakes)? };
@@ -152,13 +251,11 @@ impl<V: FromNode> FromNode for NamedTable<V> {
         let entries: Vec<Option<_>> = entries.into_iter().map(read).collect();
         entries.into_iter().collect::<Option<_>>().map(NamedTable)
     }
-
-    fn missing() -> Option<Self> {
-        Some(NamedTable(Vec::new()))
-    }
 }
 
 impl<T: FromNode> FromNode for TextOrList<T> {
+    const SHAPE: Shape = Shape::Either(&Shape::Scalar, &Shape::List(&T::SHAPE));
+
     fn read(node: YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self> {
         match node.value {
             YamlValue::Text(value) => Some(TextOrList::Text(Spanned { value, at: node.at })),
@@ -172,6 +269,8 @@ impl<T: FromNode> FromNode for TextOrList<T> {
 }
 
 impl<T: FromNode> FromNode for TextOrTable<T> {
+    const SHAPE: Shape = Shape::Either(&Shape::Scalar, &T::SHAPE);
+
     fn read(node: YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self> {
         match node.value {
             YamlValue::Text(value) => Some(TextOrTable::Text(Spanned { value, at: node.at })),
@@ -185,6 +284,8 @@ impl<T: FromNode> FromNode for TextOrTable<T> {
 }
 
 impl<L: FromNode, T: FromNode> FromNode for ListOrTable<L, T> {
+    const SHAPE: Shape = Shape::Either(&Shape::List(&L::SHAPE), &T::SHAPE);
+
     fn read(node: YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self> {
         match node.value {
             YamlValue::List(_) => Vec::read(node, mistakes).map(ListOrTable::List),
@@ -224,7 +325,7 @@ fn as_table(value: &YamlValue, known: &[&str], example: &str) -> String {
 #[derive(Debug)]
 pub(super) struct Fields {
     entries: YamlEntries,
-    /// The place at which a missing key is reported: the first key, or the table if it is empty. None if there is an
+    /// The position at which a missing key is reported: the first key, or the table if it is empty. None if there is an
     /// unknown key, because that can be a misspelling of the missing one.
     at: Option<YamlPosition>,
     /// An example of the whole table, until an error has shown it. Empty if there is none.
@@ -232,8 +333,7 @@ pub(super) struct Fields {
 }
 
 impl Fields {
-    /// Records all unknown keys. Keys that start with `x-` are free for the author, for example for anchors, as in
-    /// Compose files.
+    /// Records all unknown keys.
     pub(super) fn of(
         node: YamlNode,
         known: &[&'static str],
@@ -250,14 +350,14 @@ impl Fields {
         };
         let mistakes_before = mistakes.errors.len();
         for (key, _) in &entries {
-            if !known.contains(&key.value.as_str()) && !key.value.starts_with("x-") {
+            if !known.contains(&key.value.as_str()) && !key.value.starts_with(EXTENSION_PREFIX) {
                 let help = match key.value.contains([' ', '=', '/', '"']) {
                     true if key.value.starts_with("//") => "comments begin with `#`".to_owned(),
                     true => "if this belongs to the text before it, put that text in quotes".to_owned(),
                     false if known.contains(&"at") && key.value.starts_with(|c: char| c.is_ascii_digit()) => {
                         format!("a time needs its own key: `at: {}`", key.value)
                     }
-                    false => match other_word(&key.value, known) {
+                    false => match key_for_synonym(&key.value, known) {
                         Some(word) => format!("use `{word}`"),
                         None => suggest::help(&key.value, known.iter().copied(), "valid keys"),
                     },
@@ -286,7 +386,7 @@ impl Fields {
                 }
                 return value;
             }
-            None => T::missing(),
+            None => T::MISSING.map(|default| default()),
         };
         if let (None, Some(at)) = (&value, self.at) {
             let help = example(key, std::mem::take(&mut self.example));
@@ -296,8 +396,8 @@ impl Fields {
     }
 }
 
-/// The key for which people write this word.
-fn other_word(word: &str, known: &[&'static str]) -> Option<&'static str> {
+/// The key of which a word is a synonym.
+fn key_for_synonym(word: &str, known: &[&'static str]) -> Option<&'static str> {
     const WORDS: [(&str, &[&str]); 8] = [
         ("for", &["duration", "lasts", "length"]),
         ("at", &["time", "when", "after"]),

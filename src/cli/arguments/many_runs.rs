@@ -2,7 +2,7 @@
 use std::ops::Range;
 use std::path::PathBuf;
 
-use clap::Args;
+use clap::{Args, ValueHint};
 use scenarios::units;
 use sim_core::kernel::random::seed_range;
 use sweeps::Varied;
@@ -11,10 +11,10 @@ use super::whole_number;
 
 #[derive(Args, Debug)]
 pub(crate) struct SweepArguments {
-    /// Scenario or stack file, - for standard input, or a name in the library
-    #[arg(value_name = "SCENARIO", conflicts_with_all = ["shard", "merge"])]
+    /// Scenario file, stack file, name in the library, or - for standard input
+    #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath, conflicts_with_all = ["shard", "merge"])]
     pub(crate) file: Option<String>,
-    /// The file is a stack file: sweep its first deployment
+    /// Read the file as a stack file, even if it is not recognized as one
     #[arg(long)]
     pub(crate) stack: bool,
     /// Run the storm of each seed instead of a scenario, as `swarm-sim storm` does
@@ -30,20 +30,20 @@ pub(crate) struct SweepArguments {
     /// Values for a parameter or setting: NAME=1,2,4 or NAME=10s..60s/5s; may be repeated
     #[arg(long, alias = "set", value_name = "NAME=VALUES", value_parser = Varied::parse)]
     pub(crate) vary: Vec<Varied>,
-    /// Folder for the results, where a later call goes on [default: sweep-NAME]
-    #[arg(long, value_name = "DIR")]
+    /// Folder for the results; an interrupted sweep resumes there [default: sweep-NAME]
+    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR")]
     pub(crate) out: Option<PathBuf>,
-    /// Write parts for several machines to this folder, and run nothing
-    #[arg(long, value_name = "DIR", conflicts_with = "out")]
+    /// Split the sweep into shards for several machines, write them to this folder, and run nothing
+    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with = "out")]
     pub(crate) plan: Option<PathBuf>,
-    /// Number of parts
+    /// Number of shards
     #[arg(long, value_name = "N", default_value_t = 10, value_parser = whole_number(1, 9_999_u64), requires = "plan")]
     pub(crate) shards: u64,
-    /// Run one of these parts
+    /// Run one shard that --plan has written
     #[arg(long, value_name = "FILE")]
     pub(crate) shard: Option<PathBuf>,
-    /// Join the results of all parts in this folder
-    #[arg(long, value_name = "DIR", conflicts_with = "shard")]
+    /// Merge the results of all shards in this folder
+    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with = "shard")]
     pub(crate) merge: Option<PathBuf>,
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = whole_number(1, 999_u16))]
@@ -55,13 +55,13 @@ pub(crate) struct SweepArguments {
 
 #[derive(Args, Debug)]
 pub(crate) struct CompareArguments {
-    /// Scenario or stack file, or a name in the library
-    #[arg(value_name = "SCENARIO")]
+    /// Scenario file, stack file or name in the library
+    #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath)]
     pub(crate) file: String,
-    /// Another scenario, or other settings for this one: NAME=VALUE[,NAME=VALUE]; twice to compare these with each other
-    #[arg(value_name = "OTHER", required = true, num_args = 1..=2)]
+    /// Another scenario, or changes to this one: NAME=VALUE[,NAME=VALUE]; give two sets of changes to compare those
+    #[arg(value_name = "OTHER", required = true, num_args = 1..=2, value_hint = ValueHint::FilePath)]
     pub(crate) others: Vec<String>,
-    /// The files are stack files: compare their first deployments
+    /// Read the files as stack files, even if they are not recognized as such
     #[arg(long)]
     pub(crate) stack: bool,
     /// Run both with these seeds
@@ -74,10 +74,10 @@ pub(crate) struct CompareArguments {
 
 #[derive(Args, Debug)]
 pub(crate) struct SurviveArguments {
-    /// Scenario or stack file, or a name in the library; the losses begin at its end
-    #[arg(value_name = "SCENARIO")]
+    /// Scenario file, stack file or name in the library; hosts are lost after its end
+    #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath)]
     pub(crate) file: String,
-    /// The file is a stack file: lose hosts after its first deployment
+    /// Read the file as a stack file, even if it is not recognized as one
     #[arg(long)]
     pub(crate) stack: bool,
     /// Lose whole zones instead of hosts
@@ -86,10 +86,10 @@ pub(crate) struct SurviveArguments {
     /// Try the placements of these seeds
     #[arg(long, value_name = "A..B", value_parser = seed_range, default_value = "0..10")]
     pub(crate) seeds: Range<u64>,
-    /// Orders of losses to try with each seed, if there are too many for all
+    /// Number of failure orders to sample per seed, if there are too many to try all
     #[arg(long, value_name = "N", default_value_t = 100, value_parser = whole_number(1, 1_000_000_usize))]
     pub(crate) orders: usize,
-    /// Write a scenario that shows the most dangerous loss
+    /// Write the worst case to this file, as a scenario
     #[arg(long, value_name = "FILE")]
     pub(crate) out: Option<PathBuf>,
     /// Number of parallel runs [default: number of CPUs]
@@ -103,10 +103,10 @@ pub(crate) struct SurviveArguments {
 #[derive(Args, Debug)]
 pub(crate) struct SizeArguments {
     /// Stack file
-    #[arg(value_name = "STACK")]
+    #[arg(value_name = "STACK", value_hint = ValueHint::FilePath)]
     pub(crate) stack: String,
-    /// Share of the time that tasks must run, on average
-    #[arg(long, value_name = "PERCENT", default_value = "99.9%", value_parser = part)]
+    /// Target availability: the share of the time that tasks must run, on average
+    #[arg(long, value_name = "PERCENT", default_value = "99.9%", value_parser = percentage)]
     pub(crate) keep: f64,
     /// Number of managers
     #[arg(long, value_name = "N", default_value_t = 3, value_parser = whole_number(1, 99_u16))]
@@ -120,7 +120,7 @@ pub(crate) struct SizeArguments {
     /// Memory of each host, such as 8g [default: 8g]
     #[arg(long, value_name = "SIZE", value_parser = |text: &str| units::size(text).map_err(|error| error.to_string()))]
     pub(crate) memory: Option<i64>,
-    /// Each host fails once in so many days
+    /// Mean time between failures of a host, in days
     #[arg(long, value_name = "DAYS", default_value_t = 30.0, value_parser = days)]
     pub(crate) days: f64,
     /// Number of parallel runs [default: number of CPUs]
@@ -128,7 +128,8 @@ pub(crate) struct SizeArguments {
     pub(crate) jobs: Option<u16>,
 }
 
-fn part(text: &str) -> Result<f64, String> {
+/// Parses a percentage into a fraction.
+fn percentage(text: &str) -> Result<f64, String> {
     let number = text.trim().trim_end_matches('%');
     let percent = number.trim_end().replace(',', ".").parse().ok();
     let percent = percent.filter(|percent| (0.0..100.0).contains(percent));
@@ -142,5 +143,5 @@ fn part(text: &str) -> Result<f64, String> {
 
 fn days(text: &str) -> Result<f64, String> {
     let days = text.parse().ok().filter(|days| (1.0..=36_500.0).contains(days));
-    days.ok_or_else(|| "expected a number from 1, such as 30".to_owned())
+    days.ok_or_else(|| "expected a number from 1 to 36500, such as 30".to_owned())
 }

@@ -2,14 +2,14 @@
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
-use clap::Args;
+use clap::{Args, ValueHint};
 
 use super::whole_number;
 
 #[derive(Args, Debug)]
 pub(crate) struct ServeArguments {
-    /// Scenario to begin with: a file or a name in the library [default: a new cluster]
-    #[arg(value_name = "SCENARIO", conflicts_with_all = ["managers", "workers"])]
+    /// Scenario file, stack file or name in the library to begin with [default: a new cluster]
+    #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath, conflicts_with_all = ["managers", "workers"])]
     pub(crate) file: Option<String>,
     /// Number of managers
     #[arg(long, value_name = "N", default_value_t = 3, value_parser = whole_number(1, 99_u16))]
@@ -20,13 +20,13 @@ pub(crate) struct ServeArguments {
     /// Simulated seconds per real second; 0 stops time
     #[arg(long, value_name = "N", default_value_t = 1.0, value_parser = speed)]
     pub(crate) speed: f64,
-    /// Port on this machine for the first manager and the page [default: any free one]
+    /// Port on localhost for the first manager and the page [default: a free port]
     #[arg(long, value_name = "N", value_parser = whole_number(1, u16::MAX))]
     pub(crate) port: Option<u16>,
-    /// New folder for the sockets of all hosts [default: one for temporary files]
-    #[arg(long, value_name = "DIR")]
+    /// New folder for the Unix sockets of all hosts [default: a temporary folder]
+    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR")]
     pub(crate) sockets: Option<PathBuf>,
-    /// Address that other machines can reach, instead of a port on this one: 0.0.0.0:2376
+    /// Listen on this address instead of localhost, such as 0.0.0.0:2376
     #[arg(long, value_name = "ADDRESS:PORT", conflicts_with = "port")]
     pub(crate) address: Option<SocketAddr>,
     #[command(flatten)]
@@ -36,31 +36,31 @@ pub(crate) struct ServeArguments {
 // The flags that docker's own daemon has for TLS.
 #[derive(Args, Debug)]
 pub(crate) struct TlsArguments {
-    /// Encrypt connections to the port
+    /// Use TLS on the port
     #[arg(long)]
     pub(crate) tls: bool,
-    /// Encrypt connections, and only let in clients with a certificate
+    /// Use TLS, and require client certificates
     #[arg(long)]
     pub(crate) tlsverify: bool,
-    /// Certificates that sign those of clients [default: ~/.docker/ca.pem]
+    /// CA certificates for verifying clients [default: ~/.docker/ca.pem]
     #[arg(long, value_name = "FILE")]
     pub(crate) tlscacert: Option<PathBuf>,
     /// Certificate of the server [default: ~/.docker/cert.pem]
     #[arg(long, value_name = "FILE")]
     pub(crate) tlscert: Option<PathBuf>,
-    /// Key of the server [default: ~/.docker/key.pem]
+    /// Private key of the server [default: ~/.docker/key.pem]
     #[arg(long, value_name = "FILE")]
     pub(crate) tlskey: Option<PathBuf>,
 }
 
 #[derive(Args, Debug)]
 pub(crate) struct ControlArguments {
-    /// What to do, such as `run 1h` or `crash worker-2`; `help` lists it all
-    #[arg(value_name = "WORD", required = true, trailing_var_arg = true, allow_hyphen_values = true)]
+    /// A command with its arguments, for the cluster at DOCKER_HOST
+    #[arg(value_name = "COMMAND", required = true, trailing_var_arg = true, allow_hyphen_values = true)]
     pub(crate) words: Vec<String>,
 }
 
 fn speed(text: &str) -> Result<f64, String> {
     let speed = text.parse().ok().filter(|speed| (0.0..=1e6).contains(speed));
-    speed.ok_or_else(|| "expected a number from 0, such as 60".to_owned())
+    speed.ok_or_else(|| "expected a number from 0 to 1000000, such as 60".to_owned())
 }

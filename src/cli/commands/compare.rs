@@ -3,11 +3,10 @@ use std::path::Path;
 
 use sweeps::{FEWEST, Varied, compared};
 
-use super::new;
 use super::sweep::{new_sweep, rows};
 use crate::arguments::CompareArguments;
 use crate::failure::CliError;
-use crate::source::{ScenarioSource, is_stack};
+use crate::source::{Input, StackOptions};
 use crate::{ExitStatus, output};
 
 /// One of the two sides: a scenario, and what is changed in it.
@@ -22,16 +21,18 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
         let problem = "there are too few seeds to tell differences from chance";
         return Err(CliError::refused(problem, format!("use at least {FEWEST}, such as `--seeds 0..100`")));
     }
-    let stack = *stack || is_stack(file);
-    // Two stacks are compared service by service, so both get the same name.
-    let source =
-        |file: &str| if stack { new::from_stack_as(file, "stack") } else { ScenarioSource::find(file) };
     let sides = sides(file, &arguments.others)?;
-    let run = |side: &Side<'_>| {
+    let first = Input::read(file, *stack)?;
+    // A pipe can be read only once.
+    let second = if sides[1].file == file { first.clone() } else { Input::read(sides[1].file, *stack)? };
+    let stack = first.is_stack && second.is_stack;
+    // Two stacks are compared service by service, so both get the same name.
+    let options = StackOptions { name: stack.then_some("stack"), ..StackOptions::default() };
+    let run = |side: &Side<'_>, input: &Input| {
         let changes = side.changes.map_or(Ok(Vec::new()), changes)?;
-        rows(&new_sweep(&source(side.file)?, side.file, changes, seeds.clone())?, *jobs)
+        rows(&new_sweep(&input.to_scenario(&options)?, side.file, changes, seeds.clone())?, *jobs)
     };
-    let both = [run(&sides[0])?, run(&sides[1])?];
+    let both = [run(&sides[0], &first)?, run(&sides[1], &second)?];
     let names = sides.each_ref().map(|side| side.changes.unwrap_or(side.file));
     output::print_plain(&compared(names, [&both[0], &both[1]]))?;
     if stack {

@@ -30,8 +30,8 @@ struct Words {
 const ENGLISH: Words = Words {
     lesson: "Lesson",
     prediction: "What do you think?",
-    right: "Yes:",
-    wrong: "It is",
+    right: "Yes, answer",
+    wrong: "Answer",
     happens: "What happens",
     why: "Why",
     next: "Next:",
@@ -40,7 +40,7 @@ const ENGLISH: Words = Words {
 const KOREAN: Words = Words {
     lesson: "레슨",
     prediction: "어떻게 될까요?",
-    right: "맞습니다:",
+    right: "맞습니다. 정답은",
     wrong: "정답은",
     happens: "실제로 일어난 일",
     why: "이유",
@@ -74,11 +74,11 @@ pub(crate) fn run(arguments: &LearnArguments) -> Result<ExitStatus, CliError> {
         text.push_str(&paragraph(&format!("  {letter}  {answer}"), 5));
     }
     output::print_plain(&format!("{text}\n"))?;
-    let prediction = predicted(words)?;
+    let prediction = ask_prediction(words)?;
     let (right, letter) =
         lesson.answers.iter().zip('a'..).find(|((_, is_right), _)| *is_right).expect("one is right");
     let verdict = if prediction == Some(letter) { words.right } else { words.wrong };
-    let mut text = paragraph(&format!("{verdict} {letter}, {}", right.0), 0);
+    let mut text = paragraph(&format!("{verdict} {letter}: {}", right.0), 0);
     text.push_str(&format!("\n{}\n", words.happens));
     text.push_str(&story(lesson)?);
     text.push_str(&format!("\n{}\n", words.why));
@@ -92,7 +92,7 @@ pub(crate) fn run(arguments: &LearnArguments) -> Result<ExitStatus, CliError> {
 }
 
 /// Asks for a prediction on a terminal.
-fn predicted(words: &Words) -> Result<Option<char>, CliError> {
+fn ask_prediction(words: &Words) -> Result<Option<char>, CliError> {
     if !std::io::stdin().is_terminal() || !std::io::stdout().is_terminal() {
         return Ok(None);
     }

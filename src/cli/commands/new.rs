@@ -1,84 +1,36 @@
-//! `swarm-sim new`: writes a scenario to begin with.
-use std::collections::BTreeMap;
-use std::path::Path;
+//! `swarm-sim new`: prints a scenario to begin with.
+use scenarios::library;
 
-use plans::{Question, Target, first_scenario};
-
-use super::plan::{client, read_files, refusal};
 use crate::arguments::NewArguments;
 use crate::failure::CliError;
-use crate::source::ScenarioSource;
+use crate::source::{Nodes, deployment_of_files, similar_scenario};
 use crate::{ExitStatus, output};
 
-/// The managers and workers of a cluster for `run --stack`.
-const NODES: (u16, u16) = (3, 5);
+/// A short scenario with comments.
+const TEMPLATE: &str = include_str!("new/template.yaml");
 
 pub(crate) fn run(arguments: &NewArguments) -> Result<ExitStatus, CliError> {
-    let NewArguments { stack, managers, workers } = arguments;
-    output::print_plain(&scenario(stack, stack, None, (*managers, *workers))?)?;
+    let NewArguments { files, from, stack, managers, workers } = arguments;
+    let stack_files = if files.is_empty() { stack } else { files };
+    if let Some(name) = files.iter().find(|name| is_only_in_library(name)) {
+        let help = format!("to copy this scenario of the library, write `swarm-sim new --from {name}`");
+        return Err(CliError::refused(format!("no such file: {name}"), help));
+    }
+    let text = match from {
+        Some(name) => library::text(name).ok_or_else(|| not_in_library(name))?.to_owned(),
+        None if stack_files.is_empty() => TEMPLATE.to_owned(),
+        None => deployment_of_files(stack_files, Nodes { managers: *managers, workers: *workers })?,
+    };
+    output::print_plain(&text)?;
     Ok(ExitStatus::Passed)
 }
 
-/// The scenario of the first deployment of a stack file, for `run --stack`.
-pub(crate) fn from_stack(file: &str) -> Result<ScenarioSource, CliError> {
-    with_nodes(file, NODES)
+fn is_only_in_library(name: &str) -> bool {
+    library::text(name).is_some() && !std::path::Path::new(name).exists()
 }
 
-/// The same for a scenario that is written to another file, perhaps in another folder.
-pub(super) fn from_stack_for(file: &str, out: Option<&Path>) -> Result<ScenarioSource, CliError> {
-    let folder = |path: &Path| std::path::absolute(path).ok()?.parent().map(Path::to_owned);
-    match (out, std::path::absolute(file)) {
-        (Some(out), Ok(absolute)) if folder(out) != folder(Path::new(file)) => {
-            let name = absolute.to_string_lossy().into_owned();
-            Ok(ScenarioSource::made_from(file, scenario(&[file.to_owned()], &[name], None, NODES)?))
-        }
-        _ => from_stack(file),
-    }
-}
-
-/// The same, with a name for the stack instead of that of its folder.
-pub(super) fn from_stack_as(file: &str, name: &str) -> Result<ScenarioSource, CliError> {
-    made(file, Some(name), NODES)
-}
-
-/// The same on a cluster with so many managers and workers.
-pub(super) fn with_nodes(file: &str, nodes: (u16, u16)) -> Result<ScenarioSource, CliError> {
-    made(file, None, nodes)
-}
-
-fn made(file: &str, stack: Option<&str>, nodes: (u16, u16)) -> Result<ScenarioSource, CliError> {
-    let beside = Path::new(file).file_name().unwrap_or_default().to_string_lossy().into_owned();
-    Ok(ScenarioSource::made_from(file, scenario(&[file.to_owned()], &[beside], stack, nodes)?))
-}
-
-/// `names` are those of the files in the scenario.
-fn scenario(
-    files: &[String],
-    names: &[String],
-    stack: Option<&str>,
-    nodes: (u16, u16),
-) -> Result<String, CliError> {
-    let (managers, workers) = nodes;
-    let question = Question {
-        files: &read_files(files)?,
-        client: &client(&files[0]),
-        stack,
-        cluster: Target::Nodes { managers, workers },
-        was: &[],
-        images: None,
-        load: BTreeMap::new(),
-        prune: false,
-        now: None,
-    };
-    first_scenario(&question, names).map_err(|error| match files.iter().find(|file| is_scenario(file)) {
-        Some(file) => CliError::refused(
-            format!("{file} is a scenario, not a stack file"),
-            "give a stack file, as for `docker stack deploy`; `run`, `sweep` and `survive` take scenarios too",
-        ),
-        None => refusal(error),
-    })
-}
-
-fn is_scenario(file: &str) -> bool {
-    std::fs::read_to_string(file).is_ok_and(|text| text.lines().any(|line| line.starts_with("cluster:")))
+fn not_in_library(name: &str) -> CliError {
+    let similar = similar_scenario(name.strip_suffix(".yaml").unwrap_or(name));
+    let help = similar.unwrap_or_else(|| "`swarm-sim list` shows the library".to_owned());
+    CliError::refused(format!("the library has no scenario `{name}`"), help)
 }

@@ -15,10 +15,9 @@ use scenarios::BYTES_MAX;
 use tokio::net::TcpListener;
 use viewer::{RunSource, answer, first_run, live_page};
 
-use super::new;
 use crate::arguments::OpenArguments;
 use crate::failure::CliError;
-use crate::source::ScenarioSource;
+use crate::source::{ScenarioSource, StackOptions};
 use crate::{ExitStatus, output};
 
 /// What the page shows if no file is given.
@@ -35,10 +34,8 @@ struct Served {
 
 pub(crate) fn run(arguments: &OpenArguments) -> Result<ExitStatus, CliError> {
     let OpenArguments { file, stack, port, no_browser } = arguments;
-    let source = match file {
-        Some(file) if *stack => new::from_stack(file)?,
-        file => ScenarioSource::find(file.as_deref().unwrap_or(FIRST))?,
-    };
+    let source =
+        ScenarioSource::find_with(file.as_deref().unwrap_or(FIRST), &StackOptions::from_flag(*stack))?;
     let refused = |errors| CliError::Scenarios(vec![errors]);
     let text = source.text().map_err(refused)?;
     let first = RunSource { text: &text, label: &source.label, seed: None };

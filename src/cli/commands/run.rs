@@ -29,7 +29,7 @@ const PAGE: &str = "report.html";
 const COMMAND_ERRORS_MAX: usize = 5;
 
 pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
-    for path in arguments.trace.iter().chain(&arguments.perfetto) {
+    for path in arguments.trace.iter().chain(&arguments.perfetto).chain(&arguments.json) {
         check_trace(path, &arguments.selection.file, arguments.force)?;
     }
     if let Some(folder) = &arguments.report {
@@ -106,12 +106,15 @@ fn publish(
     if let Some(path) = &arguments.perfetto {
         write(path, &perfetto_json(run.recording))?;
     }
-    // Programs that read the trace from standard output expect nothing else there.
-    let outputs = [&arguments.trace, &arguments.perfetto];
-    let has_trace = outputs.into_iter().flatten().any(|path| is_standard_output(path));
+    if let Some(path) = &arguments.json {
+        write(path, &run_json_with(&run, remedies))?;
+    }
+    // Programs that read a file from standard output expect nothing else there.
+    let outputs = [&arguments.trace, &arguments.perfetto, &arguments.json];
+    let is_stdout_taken = outputs.into_iter().flatten().any(|path| is_standard_output(path));
     match arguments.format {
-        Format::Text if has_trace => output::print_aside(&report_with(&run, remedies)),
-        Format::Json if has_trace => output::print_remark(&run_json_with(&run, remedies)),
+        Format::Text if is_stdout_taken => output::print_aside(&report_with(&run, remedies)),
+        Format::Json if is_stdout_taken => output::print_remark(&run_json_with(&run, remedies)),
         Format::Text => return output::print(&report_with(&run, remedies)),
         Format::Json => return output::print_plain(&run_json_with(&run, remedies)),
     }

@@ -3,9 +3,9 @@ use reports::counted;
 use scenarios::ScenarioOptions;
 use sweeps::{Kept, kept};
 
-use super::new;
 use crate::arguments::SizeArguments;
 use crate::failure::CliError;
+use crate::source::{Input, Nodes, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
 /// After so many workers that do not help, no more are tried.
@@ -13,11 +13,12 @@ const FRUITLESS: usize = 6;
 
 pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
     let SizeArguments { keep, managers, most, days, jobs, .. } = arguments;
+    let stack = Input::read(&arguments.stack, true)?;
     let bar = progress::bar(u64::from(*most), "{pos} workers tried, {elapsed}");
     let tried = parallel::run(*jobs, &bar, || {
         let mut tried = Vec::new();
         for workers in 1..=*most {
-            tried.push((workers, with_workers(arguments, workers)?));
+            tried.push((workers, with_workers(&stack, arguments, workers)?));
             bar.inc(1);
             let best = |tried: &[(u16, Option<Kept>)]| {
                 tried.iter().filter_map(|(_, kept)| Some(kept.as_ref()?.part)).fold(0.0, f64::max)
@@ -68,9 +69,10 @@ pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
 }
 
 /// What the stack keeps on so many workers.
-fn with_workers(arguments: &SizeArguments, workers: u16) -> Result<Option<Kept>, CliError> {
-    let SizeArguments { stack, managers, cpus, memory, days, .. } = arguments;
-    let source = new::with_nodes(stack, (*managers, workers))?;
+fn with_workers(stack: &Input, arguments: &SizeArguments, workers: u16) -> Result<Option<Kept>, CliError> {
+    let SizeArguments { managers, cpus, memory, days, .. } = arguments;
+    let nodes = Nodes { managers: *managers, workers };
+    let source = stack.to_scenario(&StackOptions { nodes, ..StackOptions::default() })?;
     let scenario = source.parse(&ScenarioOptions::default());
     let mut scenario = scenario.map_err(|errors| CliError::Scenarios(vec![errors]))?;
     for host in scenario.setup.hosts.values_mut() {

@@ -2,11 +2,10 @@
 use scenarios::{ScenarioOptions, edit};
 use sweeps::{Survival, Unit};
 
-use super::new;
 use crate::arguments::SurviveArguments;
 use crate::failure::CliError;
-use crate::files::{check_trace, write};
-use crate::source::{ScenarioSource, is_stack};
+use crate::files::{check_trace, is_in_same_folder, write};
+use crate::source::{ScenarioSource, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> {
@@ -14,8 +13,11 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     if let Some(out) = out {
         check_trace(out, file, *force)?;
     }
-    let stack = *stack || is_stack(file);
-    let source = if stack { new::from_stack_for(file, out.as_deref())? } else { ScenarioSource::find(file)? };
+    let has_absolute_path = out.as_deref().is_some_and(|out| !is_in_same_folder(out, file.as_ref()));
+    let source = ScenarioSource::find_with(
+        file,
+        &StackOptions { has_absolute_path, ..StackOptions::from_flag(*stack) },
+    )?;
     let mistakes = |errors| CliError::Scenarios(vec![errors]);
     let text = source.text().map_err(mistakes)?;
     // Each seed has another placement, unless the scenario decides about ties.

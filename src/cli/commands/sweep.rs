@@ -6,11 +6,11 @@ use std::path::{Path, PathBuf};
 use reports::counted;
 use sweeps::{Row, Summary, Sweep, SweepError, arrow, csv, distribution, heat_map, parquet};
 
-use super::{new, storm};
+use super::storm;
 use crate::arguments::SweepArguments;
 use crate::failure::CliError;
 use crate::files::{remove, write};
-use crate::source::{ScenarioSource, is_stack};
+use crate::source::{ScenarioSource, StackOptions, missing_scenario};
 use crate::{ExitStatus, output, parallel, progress};
 
 const SWEEP: &str = "sweep.json";
@@ -42,14 +42,10 @@ fn asked_for(arguments: &SweepArguments) -> Result<Sweep, CliError> {
     if arguments.storms {
         return Sweep::of_storms(arguments.minutes, arguments.seeds.clone()).map_err(refused);
     }
-    let Some(file) = &arguments.file else {
-        let problem = "`swarm-sim sweep` needs a scenario";
-        return Err(CliError::refused(problem, crate::source::library_list()));
-    };
-    let stack = arguments.stack || is_stack(file);
-    let source = if stack { new::from_stack(file)? } else { ScenarioSource::find(file)? };
+    let file = arguments.file.as_ref().ok_or_else(|| missing_scenario("sweep"))?;
+    let source = ScenarioSource::find_with(file, &StackOptions::from_flag(arguments.stack))?;
     let mut sweep = new_sweep(&source, file, arguments.vary.clone(), arguments.seeds.clone())?;
-    sweep.is_stack = stack;
+    sweep.is_stack = source.is_stack;
     Ok(sweep)
 }
 

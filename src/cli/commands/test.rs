@@ -42,13 +42,13 @@ pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
         }
     }
     let finished = run_all(&jobs, arguments, &pins);
-    for one in &finished {
-        output::print(&one.text)?;
+    for run in &finished {
+        output::print(&run.text)?;
     }
     if arguments.update {
         update(&jobs, &finished, pins)?;
     }
-    let failed = finished.iter().filter(|one| !one.passed).count();
+    let failed = finished.iter().filter(|run| !run.passed).count();
     output::print(&summary(finished.len(), failed))?;
     Ok(if failed == 0 { ExitStatus::Passed } else { ExitStatus::Failed })
 }
@@ -73,7 +73,12 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
     };
     let (mut jobs, mut mistakes) = (Vec::new(), Vec::new());
     for source in &sources {
-        let file = source.file.as_deref();
+        if source.is_stack && arguments.update {
+            let problem = format!("{} is a stack file, which has no hash to pin", source.label);
+            return Err(CliError::refused(problem, "`swarm-sim new FILE` prints it as a scenario"));
+        }
+        // The run of a stack file depends on environment variables, and may share its name with a scenario.
+        let file = source.file.as_deref().filter(|_| !source.is_stack);
         let folder = file.map(|file| file.parent().unwrap_or(Path::new("")).to_owned());
         match source.parse(&ScenarioOptions::default()) {
             Err(errors) => mistakes.push(errors),
@@ -151,7 +156,7 @@ fn heading(job: &Job, passed: bool) -> Text {
 fn failures(outcome: &RunOutcome) -> Text {
     let failed: Vec<_> = expectations(outcome)
         .into_iter()
-        .filter(|one| one.verdict == reports::ExpectationStatus::Failed)
+        .filter(|expectation| expectation.verdict == reports::ExpectationStatus::Failed)
         .collect();
     let mut text = expectation_lines(&failed);
     for violation in outcome.simulation.violations() {
@@ -173,9 +178,9 @@ fn summary(runs: usize, failed: usize) -> Text {
 
 /// Pins the hashes of all runs that passed.
 fn update(jobs: &[Job], finished: &[Finished], mut pins: BTreeMap<PathBuf, Pins>) -> Result<(), CliError> {
-    for (job, one) in jobs.iter().zip(finished) {
+    for (job, run) in jobs.iter().zip(finished) {
         let pins = job.folder.as_ref().and_then(|folder| pins.get_mut(folder));
-        if let (Some(pins), Some(hash), true) = (pins, one.trace_hash, one.passed) {
+        if let (Some(pins), Some(hash), true) = (pins, run.trace_hash, run.passed) {
             pins.set(&job.scenario, hash);
         }
     }

@@ -1,0 +1,142 @@
+//! The key `timeline` of a scenario file: commands, faults and traffic.
+use super::shapes::tables;
+use super::{DurationOrSpread, NameList, TextOrList, YamlText};
+use crate::yaml::Spanned;
+
+tables! {
+    /// An entry of the timeline: exactly one of docker, fault, traffic and note.
+    struct EntryFile like "{ at: 10s, docker: \"service scale web=5\" }" {
+        /// The time since the start of the run, such as `30s`.
+        at: YamlText,
+        /// A name by which expectations and `swarm-sim why` refer to the command.
+        id: Option<YamlText>,
+        /// The host of the docker client. Default: the first manager with a running engine.
+        on: Option<YamlText>,
+        /// The standard input of the command.
+        input: Option<YamlText>,
+        /// A docker command, a list of them, or a `|` block with one on each line.
+        docker: Option<TextOrList<YamlText>>,
+        /// A fault or a repair.
+        fault: Option<Spanned<FaultFile>>,
+        /// Clients begin to send requests.
+        traffic: Option<Spanned<TrafficFile>>,
+        /// A remark for the story.
+        note: Option<YamlText>,
+    }
+
+    /// A fault: exactly one kind, and the keys that belong to it.
+    struct FaultFile like "{ crash: worker-1, for: 30s }" {
+        /// These hosts lose power.
+        crash: Option<NameList>,
+        /// These hosts lose power and the contents of their disks.
+        lose_disk: Option<NameList>,
+        /// The engines of these hosts are killed.
+        kill: Option<NameList>,
+        /// The engines of these hosts shut down gracefully.
+        stop: Option<NameList>,
+        /// These hosts, or their engines, start again.
+        restart: Option<NameList>,
+        /// Nothing runs on these hosts until they are thawed.
+        freeze: Option<NameList>,
+        /// These frozen hosts continue.
+        thaw: Option<NameList>,
+        /// A network partition between two sides, such as `[w1, all]`.
+        cut: Option<Spanned<Vec<NameList>>>,
+        /// Ends all faults of the links between two sides.
+        heal: Option<Spanned<Vec<NameList>>>,
+        /// Messages between two sides take longer; needs `by`.
+        slow: Option<Spanned<Vec<NameList>>>,
+        /// Packets between two sides are lost; needs `rate`.
+        loss: Option<Spanned<Vec<NameList>>>,
+        /// A firewall between two sides closes ports; needs `port`.
+        block: Option<Spanned<Vec<NameList>>>,
+        /// Gossip over UDP between two sides is lost; needs `rate`.
+        gossip_loss: Option<Spanned<Vec<NameList>>>,
+        /// Disk writes of these managers take longer; needs `by`.
+        slow_disk: Option<NameList>,
+        /// The container of this task, such as `web.2`, is killed.
+        kill_task: Option<YamlText>,
+        /// The container of this task is stopped, as by `docker stop`.
+        stop_task: Option<YamlText>,
+        /// The container of this task is restarted, as by `docker restart`.
+        restart_task: Option<YamlText>,
+        /// With `kill_task`: the signal, such as `TERM`. Default: `KILL`.
+        signal: Option<YamlText>,
+        /// This registry, such as `docker.io`, changes its state to `is`.
+        registry: Option<YamlText>,
+        /// Another image is pushed with this tag, such as `web:1.2`.
+        push: Option<YamlText>,
+        /// With `restart`: the new IP address of the host.
+        ip: Option<YamlText>,
+        /// With `registry`: `away` (the default), `closed`, `slow` or `well`.
+        is: Option<YamlText>,
+        /// The additional delay, such as `200ms`.
+        by: Option<YamlText>,
+        /// The share of packets that is lost, such as `10%`.
+        rate: Option<YamlText>,
+        /// With `block`: 2377, 7946 or 4789, or a list of them.
+        port: Option<NameList>,
+        /// `true`: only the direction from the first side to the second is affected.
+        one_way: Option<YamlText>,
+        /// With `kill`: `survive` keeps the containers running.
+        containers: Option<YamlText>,
+        /// Ends the fault after this time.
+        lasts as "for": Option<YamlText>,
+    }
+
+    /// Requests from outside, or from the tasks of a service.
+    struct TrafficFile like "{ name: users, to: \"web:8080\", through: all, rate: 10/s, for: 30s }" {
+        /// The name of the traffic source, unique in the scenario.
+        name: YamlText,
+        /// Service and port, such as `web:8080` or `dns:53/udp`.
+        to: YamlText,
+        /// `tcp` (the default) or `udp`.
+        protocol: Option<YamlText>,
+        /// From outside the swarm: the hosts to which clients send, in turn.
+        through: Option<NameList>,
+        /// From outside, over TCP: the health check of a load balancer in front of the hosts.
+        check: Option<Spanned<CheckFile>>,
+        /// From inside the swarm: the service whose tasks send, in turn.
+        from: Option<YamlText>,
+        /// Requests per time, such as `50/s`.
+        rate: Option<YamlText>,
+        /// With `rate`: `constant` (the default) or `poisson`.
+        arrivals: Option<YamlText>,
+        /// Instead of `rate`: the number of users, each of whom waits for an answer.
+        users: Option<YamlText>,
+        /// With `users`: the time between an answer and the next request.
+        think: Option<DurationOrSpread>,
+        /// From outside, with `rate`: the number of clients. Default: 1.
+        clients: Option<YamlText>,
+        /// `true`: each client keeps its connection for further requests.
+        keep_alive: Option<YamlText>,
+        /// From inside: `each` request looks the name up (the default), or addresses are `cached`.
+        dns: Option<YamlText>,
+        /// How long a client waits for an answer. Default: `10s`.
+        timeout: Option<YamlText>,
+        /// How long a client waits for a TCP connection. Default: `5s`.
+        connect_timeout: Option<YamlText>,
+        /// Further attempts after a failed one. Default: 0.
+        retries: Option<YamlText>,
+        /// How long the source sends.
+        lasts as "for": YamlText,
+    }
+
+    /// How an external load balancer checks the nodes.
+    struct CheckFile {
+        /// The interval of the checks. Default: `2s`.
+        every: Option<YamlText>,
+        /// Failed checks in a row until a host is left out. Default: 3.
+        falls: Option<YamlText>,
+        /// Passed checks in a row until it is used again. Default: 2.
+        rises: Option<YamlText>,
+    }
+
+    /// A distribution of durations: exactly one of the two.
+    struct SpreadFile {
+        /// A uniform distribution between two durations, such as `[10ms, 30ms]`.
+        uniform: Option<Spanned<Vec<YamlText>>>,
+        /// An exponential distribution with this mean.
+        exponential: Option<YamlText>,
+    }
+}

@@ -1,0 +1,128 @@
+//! The index of the library. The order is one for reading: the simplest scenario of a topic comes first.
+
+/// Scenarios of the library that are about the same part of Swarm.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Topic {
+    /// A heading, such as `Rolling updates and rollbacks`.
+    pub title: &'static str,
+    /// The names of its scenarios.
+    pub scenarios: &'static [&'static str],
+}
+
+/// All topics. Every scenario of the library is in exactly one.
+pub const TOPICS: &[Topic] = &[
+    Topic {
+        title: "First steps",
+        scenarios: &[
+            "hello-scale-remove",
+            "kill-a-container",
+            "worker-failure",
+            "one-node-swarm",
+            "three-node-lab",
+        ],
+    },
+    Topic {
+        title: "Scheduling and placement",
+        scenarios: &[
+            "spread-evenly",
+            "constraints-and-labels",
+            "why-pending",
+            "reservations-are-promises",
+            "max-replicas-per-node",
+            "zones-spread",
+            "gpu-jobs-wait",
+            "global-follows-nodes",
+            "who-dies-on-scale-down",
+            "scaling-forgets-waiting-tasks",
+            "bad-node-avoided",
+            "classic-spread",
+            "classic-strategies",
+            "classic-random",
+        ],
+    },
+    Topic {
+        title: "Failures of containers and images",
+        scenarios: &["crash-loop", "unhealthy-replaced", "image-cannot-be-pulled", "history-limit"],
+    },
+    Topic {
+        title: "Failures of hosts and zones",
+        scenarios: &[
+            "worker-crash",
+            "isolated-worker",
+            "healed-cut",
+            "all-on-the-manager",
+            "power-cut-cold-start",
+            "staggered-boot",
+            "zone-loss-headroom",
+            "zone-partition",
+        ],
+    },
+    Topic {
+        title: "Managers, Raft and quorum",
+        scenarios: &[
+            "leader-failover",
+            "leader-crash",
+            "how-many-managers",
+            "enough-managers",
+            "quorum-lost",
+            "force-new-cluster",
+            "promote-demote",
+            "manager-leaves-by-force",
+            "asymmetric-partition",
+            "healed-manager-disturbs",
+            "flapping-leader",
+            "slow-disk-leader",
+        ],
+    },
+    Topic {
+        title: "Rolling updates and rollbacks",
+        scenarios: &[
+            "rolling-update-defaults",
+            "delay-and-parallelism",
+            "rolling-update-under-load",
+            "single-replica-update",
+            "zero-downtime-recipe",
+            "slow-image-pull",
+            "bad-image-pauses",
+            "bad-image-rolls-back",
+            "rollback-is-not-history",
+            "start-first-continue-trap",
+            "update-on-top-of-update",
+            "update-stalls",
+        ],
+    },
+    Topic {
+        title: "Networking and the routing mesh",
+        scenarios: &[
+            "routing-mesh-any-node",
+            "published-port-conflicts",
+            "host-port-one-per-node",
+            "names-instead-of-addresses",
+            "vip-or-dnsrr",
+            "request-chain",
+            "keep-alive-clients",
+            "stale-backends",
+            "udp-sticks",
+            "gossip-and-vxlan-blocked",
+            "subnet-full",
+        ],
+    },
+    Topic {
+        title: "Node maintenance and membership",
+        scenarios: &[
+            "availability-tour",
+            "drain-for-maintenance",
+            "drained-node-still-answers",
+            "maintenance-round",
+            "no-rebalance-on-join",
+            "force-rebalance",
+            "leave-and-rejoin",
+            "join-tokens",
+            "join-blocked-2377",
+        ],
+    },
+    Topic { title: "Jobs", scenarios: &["replicated-job", "global-job", "run-once-tasks"] },
+    Topic { title: "Stacks and secrets", scenarios: &["stack-voting-app", "secret-rotation"] },
+    Topic { title: "Large clusters", scenarios: &["hundred-nodes", "hundred-nodes-mesh"] },
+];

@@ -1,0 +1,151 @@
+//! Completes clap's definition of the command line: commands in groups, examples and exit codes.
+//!
+//! `--help`, the man pages and the completion scripts are all made from [`command`].
+mod pages;
+
+use std::fmt::Write as _;
+
+use clap::builder::{StyledStr, Styles};
+use clap::{Command, CommandFactory};
+use scenarios::lessons::wrapped;
+
+pub(crate) use self::pages::{EXIT_CODES, Example, FIRST_EXAMPLES, GROUPS, Page};
+use crate::arguments::Arguments;
+use crate::output;
+
+/// The name of the program.
+pub(crate) const PROGRAM: &str = "swarm-sim";
+
+const STYLES: Styles = Styles::styled();
+
+/// The whole command line.
+pub(crate) fn command() -> Command {
+    let program = Arguments::command().mut_subcommands(|command| match page(command.get_name()) {
+        Some(page) => command.after_help(page_end(page)),
+        None => command,
+    });
+    // Clap cannot put commands under several headings, so they are part of the template.
+    let header = STYLES.get_header();
+    let template = format!(
+        "{{about}}\n\n{{usage-heading}} {{usage}}\n\n{}{header}Options:{header:#}\n{{options}}{{after-help}}",
+        grouped_commands(&program)
+    );
+    program.help_template(template).after_help(program_end())
+}
+
+/// What the help of a command has beyond its arguments.
+pub(crate) fn page(command: &str) -> Option<&'static Page> {
+    GROUPS.iter().flat_map(|group| group.commands).find(|page| page.command == command)
+}
+
+/// The line that describes a command.
+pub(crate) fn about(command: &Command) -> String {
+    command.get_about().map(StyledStr::to_string).unwrap_or_default()
+}
+
+fn grouped_commands(program: &Command) -> String {
+    let (header, literal) = (STYLES.get_header(), STYLES.get_literal());
+    let name_width =
+        program.get_subcommands().map(|command| command.get_name().len()).max().unwrap_or_default();
+    let indent = 2 + name_width + 2;
+    let about_width = output::width().saturating_sub(indent);
+    let mut text = String::new();
+    for group in GROUPS {
+        let _ = writeln!(text, "{header}{}:{header:#}", group.title);
+        for command in group.commands.iter().filter_map(|page| program.find_subcommand(page.command)) {
+            let name = command.get_name();
+            let about = wrapped(&about(command), about_width, 0).join(&format!("\n{}", " ".repeat(indent)));
+            let _ = writeln!(text, "  {literal}{name:name_width$}{literal:#}  {about}");
+        }
+        text.push('\n');
+    }
+    text
+}
+
+/// What follows the options of the program.
+fn program_end() -> String {
+    let header = STYLES.get_header();
+    let mut text = examples(FIRST_EXAMPLES);
+    let _ = writeln!(text, "\n{header}Exit codes:{header:#}");
+    for (code, meaning) in EXIT_CODES {
+        let _ = writeln!(text, "  {code:<3}  {meaning}");
+    }
+    text + "\n`swarm-sim help COMMAND` shows the options and examples of a command."
+}
+
+/// What follows the options of a command.
+fn page_end(page: &Page) -> String {
+    let header = STYLES.get_header();
+    let mut text = String::new();
+    if let Some(table) = page.commands {
+        let _ = writeln!(text, "{header}Commands:{header:#}");
+        text.extend(table.lines().map(|line| format!("  {line}\n")));
+        text.push('\n');
+    }
+    text + &examples(page.examples)
+}
+
+fn examples(examples: &[Example]) -> String {
+    let (header, literal) = (STYLES.get_header(), STYLES.get_literal());
+    let mut text = format!("{header}Examples:{header:#}\n");
+    for (purpose, line) in examples {
+        let _ = writeln!(text, "  # {purpose}\n  {literal}{line}{literal:#}");
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::FromArgMatches;
+
+    use super::*;
+
+    #[test]
+    fn the_definition_of_the_arguments_is_consistent() {
+        let mut program = command();
+        program.build();
+        program.debug_assert();
+    }
+
+    #[test]
+    fn every_command_is_in_exactly_one_group() {
+        let program = command();
+        let mut defined: Vec<&str> = program.get_subcommands().map(Command::get_name).collect();
+        let mut grouped: Vec<&str> =
+            GROUPS.iter().flat_map(|group| group.commands).map(|page| page.command).collect();
+        defined.sort_unstable();
+        grouped.sort_unstable();
+        assert_eq!(defined, grouped);
+    }
+
+    /// Parses the call of the program in a line for the shell, and returns its command.
+    fn parse(line: &str) -> String {
+        let call = &line[line.find(PROGRAM).expect("the example calls the program")..];
+        let call = call.split(['|', '>', ')']).next().expect("a split has a first part");
+        let matches = command().try_get_matches_from(call.split_whitespace());
+        let matches = matches.unwrap_or_else(|error| panic!("{line}\n{error}"));
+        Arguments::from_arg_matches(&matches).unwrap_or_else(|error| panic!("{line}\n{error}"));
+        matches.subcommand_name().expect("a command is required").to_owned()
+    }
+
+    #[test]
+    fn every_command_has_examples_that_the_parser_accepts() {
+        for page in GROUPS.iter().flat_map(|group| group.commands) {
+            assert!(!page.examples.is_empty(), "{} has no example", page.command);
+            for (_, line) in page.examples {
+                assert_eq!(parse(line), page.command, "{line}");
+            }
+        }
+        for (_, line) in FIRST_EXAMPLES {
+            parse(line);
+        }
+    }
+
+    #[test]
+    fn no_example_is_wrapped_in_a_terminal_of_80_columns() {
+        let pages = GROUPS.iter().flat_map(|group| group.commands);
+        for (purpose, line) in pages.flat_map(|page| page.examples).chain(FIRST_EXAMPLES) {
+            assert!(purpose.len() <= 76 && line.len() <= 78, "{purpose}\n{line}");
+        }
+    }
+}

@@ -1,0 +1,227 @@
+//! The groups of commands, and the examples of each command. A new command needs an entry here.
+
+/// What an example is for, and its line for the shell.
+pub(crate) type Example = (&'static str, &'static str);
+
+/// Commands under one heading.
+pub(crate) struct Group {
+    pub(crate) title: &'static str,
+    pub(crate) commands: &'static [Page],
+}
+
+/// What the help of a command has beyond its arguments.
+pub(crate) struct Page {
+    pub(crate) command: &'static str,
+    /// A table of its own commands, if it has any.
+    pub(crate) commands: Option<&'static str>,
+    pub(crate) examples: &'static [Example],
+}
+
+const fn page(command: &'static str, examples: &'static [Example]) -> Page {
+    Page { command, commands: None, examples }
+}
+
+/// The exit codes of the program.
+pub(crate) const EXIT_CODES: [(u8, &str); 4] = [
+    (0, "Success"),
+    (1, "An expectation or another check failed, or a plan has a problem"),
+    (2, "Bad input or arguments; nothing was written"),
+    (130, "Interrupted"),
+];
+
+/// The examples in the help of the program itself.
+pub(crate) const FIRST_EXAMPLES: &[Example] = &[
+    ("See what happens when a worker loses power", "swarm-sim run worker-failure"),
+    ("Begin a scenario of your own", "swarm-sim new > first.yaml"),
+    ("Simulate the deployment of your stack file", "swarm-sim run docker-stack.yml"),
+];
+
+/// All commands, in the order of the help.
+pub(crate) const GROUPS: &[Group] = &[
+    Group { title: "Learn", commands: &[LEARN, LIST, OPEN] },
+    Group { title: "Simulate", commands: &[NEW, RUN, WHY, TEST] },
+    Group { title: "Measure over many runs", commands: &[SWEEP, COMPARE, SURVIVE, SIZE] },
+    Group { title: "Use your stack, cluster and tools", commands: &[PLAN, IMPORT, SERVE, CTL] },
+    Group { title: "Set up your shell and editor", commands: &[COMPLETIONS, MAN, SCHEMA] },
+    Group { title: "Develop the simulator", commands: &[STORM, CONFORM] },
+];
+
+const LEARN: Page = page(
+    "learn",
+    &[
+        ("List the lessons", "swarm-sim learn"),
+        ("Take the first lesson, in Korean", "swarm-sim learn 1 --lang ko"),
+    ],
+);
+
+const LIST: Page = page(
+    "list",
+    &[
+        ("List the whole library", "swarm-sim list"),
+        ("Find scenarios about rollbacks", "swarm-sim list rollback"),
+        ("Find those that mention both words", "swarm-sim list leader disk"),
+    ],
+);
+
+const OPEN: Page = page(
+    "open",
+    &[
+        ("Watch the managers elect a new leader", "swarm-sim open leader-failover"),
+        ("Try faults on your own stack", "swarm-sim open docker-stack.yml"),
+    ],
+);
+
+const NEW: Page = page(
+    "new",
+    &[
+        ("Begin with a short, commented scenario", "swarm-sim new > first.yaml"),
+        ("Copy a scenario of the library", "swarm-sim new --from quorum-lost > mine.yaml"),
+        ("Deploy your stack to ten workers", "swarm-sim new docker-stack.yml --workers 10 > shop.yaml"),
+    ],
+);
+
+const RUN: Page = page(
+    "run",
+    &[
+        ("Run a scenario of the library", "swarm-sim run worker-failure"),
+        ("Change a setting for one run", "swarm-sim run worker-failure --set settings.heartbeat=4s"),
+        ("See why a task is placed on its node", "swarm-sim run worker-failure --explain web.5"),
+        ("Write a page, metrics and charts", "swarm-sim run first.yaml --report report"),
+        ("Simulate the first deployment of a stack file", "swarm-sim run docker-stack.yml"),
+    ],
+);
+
+const WHY: Page = page(
+    "why",
+    &[
+        ("Ask about a task at the end of the run", "swarm-sim why worker-failure web.5"),
+        ("Ask about a node at an earlier time", "swarm-sim why worker-failure worker-2 --at 43s"),
+    ],
+);
+
+const TEST: Page = page(
+    "test",
+    &[
+        ("Check all scenarios in a folder", "swarm-sim test scenarios/"),
+        ("Check one with fifty seeds", "swarm-sim test worker-failure --seeds 0..50"),
+    ],
+);
+
+const SWEEP: Page = page(
+    "sweep",
+    &[
+        ("Run a scenario with a hundred seeds", "swarm-sim sweep worker-failure"),
+        ("Try several values of a parameter", "swarm-sim sweep enough-managers --vary managers=2,3,5"),
+        (
+            "Split a sweep for four machines",
+            "swarm-sim sweep first.yaml --seeds 0..10000 --plan shards --shards 4",
+        ),
+    ],
+);
+
+const COMPARE: Page = page(
+    "compare",
+    &[
+        ("Measure the effect of a setting", "swarm-sim compare worker-failure settings.heartbeat=2s"),
+        ("Compare two scenarios, or two stack files", "swarm-sim compare old.yml new.yml"),
+    ],
+);
+
+const SURVIVE: Page = page(
+    "survive",
+    &[
+        ("Find how many hosts each service of a stack can lose", "swarm-sim survive docker-stack.yml"),
+        (
+            "Lose whole zones, and save the worst case",
+            "swarm-sim survive zones-spread --zones --out worst.yaml",
+        ),
+    ],
+);
+
+const SIZE: Page = page(
+    "size",
+    &[
+        ("Find the number of workers for 99.9% availability", "swarm-sim size docker-stack.yml"),
+        (
+            "Ask for more, on larger hosts",
+            "swarm-sim size docker-stack.yml --keep 99.99% --cpus 8 --memory 32g",
+        ),
+    ],
+);
+
+const PLAN: Page = page(
+    "plan",
+    &[
+        ("Try an update from the deployed file", "swarm-sim plan -c docker-stack.yml --was deployed.yml"),
+        (
+            "Use a dump of your cluster, and write a comment for a pull request",
+            "swarm-sim plan -c docker-stack.yml --cluster dump.json --format markdown",
+        ),
+    ],
+);
+
+const IMPORT: Page = page(
+    "import",
+    &[
+        ("Copy the nodes of a real cluster", "docker node inspect $(docker node ls -q) | swarm-sim import"),
+        ("Combine several dumps", "swarm-sim import nodes.json services.json tasks.json > cluster.yaml"),
+    ],
+);
+
+const SERVE: Page = page(
+    "serve",
+    &[
+        ("Serve a new cluster; paste the printed DOCKER_HOST into another terminal", "swarm-sim serve"),
+        ("Play a scenario, ten times as fast as real time", "swarm-sim serve worker-failure --speed 10"),
+    ],
+);
+
+const CTL: Page = Page {
+    command: "ctl",
+    commands: None,
+    examples: &[
+        ("Cut the power of a host", "swarm-sim ctl crash worker-2"),
+        ("Let a minute pass", "swarm-sim ctl run 1m"),
+        ("Save the session as a scenario", "swarm-sim ctl save session.yaml"),
+    ],
+};
+
+const COMPLETIONS: Page = page(
+    "completions",
+    &[
+        ("bash: add this to ~/.bashrc", "source <(swarm-sim completions bash)"),
+        ("zsh: add this to ~/.zshrc, after compinit", "source <(swarm-sim completions zsh)"),
+        ("fish: add this to ~/.config/fish/config.fish", "swarm-sim completions fish | source"),
+        (
+            "PowerShell: add this to $PROFILE",
+            "swarm-sim completions powershell | Out-String | Invoke-Expression",
+        ),
+    ],
+);
+
+const MAN: Page = page(
+    "man",
+    &[
+        ("Read the page of a command", "swarm-sim man run | man -l -"),
+        ("Install all pages", "swarm-sim man --out ~/.local/share/man/man1"),
+    ],
+);
+
+const SCHEMA: Page =
+    page("schema", &[("Save the schema beside your scenarios", "swarm-sim schema > scenario.schema.json")]);
+
+const STORM: Page = page(
+    "storm",
+    &[
+        ("Run fifty storms", "swarm-sim storm --seeds 0..50"),
+        ("Run one short storm", "swarm-sim storm --seeds 7..8 --minutes 5"),
+    ],
+);
+
+const CONFORM: Page = page(
+    "conform",
+    &[(
+        "Replay the recorded decisions of the scheduler",
+        "swarm-sim conform scheduler conformance/data/scheduler",
+    )],
+);

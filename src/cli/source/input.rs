@@ -1,0 +1,81 @@
+//! Reads what a command line names as its scenario, and tells stack files from scenario files.
+use std::fs::File;
+use std::io::Read;
+use std::path::{Path, PathBuf};
+
+use scenarios::{BYTES_MAX, is_stack_file, keys, library};
+
+use super::{STANDARD, STANDARD_LABEL, ScenarioSource, StackOptions, scenario_help, similar_scenario, stack};
+use crate::failure::CliError;
+
+/// A scenario file or a stack file, as it was read.
+#[derive(Clone, Debug)]
+pub(crate) struct Input {
+    /// Its name in the output.
+    pub(super) label: String,
+    /// The file; none for standard input and scenarios of the library.
+    pub(super) file: Option<PathBuf>,
+    pub(super) bytes: Vec<u8>,
+    pub(crate) is_stack: bool,
+}
+
+impl Input {
+    /// Reads a file, standard input or, if there is no such file, a scenario of the library. With `must_be_stack`,
+    /// a scenario is an error, and anything else counts as a stack file.
+    pub(crate) fn read(name: &str, must_be_stack: bool) -> Result<Self, CliError> {
+        let path = Path::new(name);
+        // One byte more than a scenario may have lets the parser notice a file that is too large.
+        let limit = if must_be_stack { u64::MAX } else { BYTES_MAX as u64 + 1 };
+        let (label, file, bytes) = match library::text(name) {
+            _ if name == STANDARD => {
+                (STANDARD_LABEL.to_owned(), None, read_up_to(std::io::stdin().lock(), limit))
+            }
+            Some(text) if !path.exists() => (format!("{name}.yaml"), None, Ok(text.into())),
+            _ => {
+                if !must_be_stack && !path.exists() {
+                    check_library_name(name)?;
+                }
+                (
+                    name.to_owned(),
+                    Some(path.to_owned()),
+                    File::open(path).and_then(|file| read_up_to(file, limit)),
+                )
+            }
+        };
+        let bytes = bytes.map_err(|error| CliError::file(Path::new(&label), "read", error))?;
+        if must_be_stack && keys(&bytes).is_some_and(|keys| keys.iter().any(|key| key == "cluster")) {
+            let help = "give a stack file, as for `docker stack deploy`; `run`, `sweep` and `survive` take scenarios too";
+            return Err(CliError::refused(format!("{label} is a scenario, not a stack file"), help));
+        }
+        Ok(Input { is_stack: must_be_stack || is_stack_file(&bytes), label, file, bytes })
+    }
+
+    /// The scenario itself or, for a stack file, the first deployment of the stack to a new cluster.
+    pub(crate) fn to_scenario(&self, options: &StackOptions<'_>) -> Result<ScenarioSource, CliError> {
+        if self.is_stack {
+            return stack::first_deployment(self, options);
+        }
+        let Input { label, file, bytes, is_stack } = self.clone();
+        Ok(ScenarioSource { label, file, is_stack, bytes })
+    }
+}
+
+fn read_up_to(file: impl Read, limit: u64) -> std::io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    file.take(limit).read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
+/// Rejects the name of a missing file if it looks as if a scenario of the library was meant.
+fn check_library_name(name: &str) -> Result<(), CliError> {
+    let stem = Path::new(name).file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
+    if library::text(stem).is_some() {
+        let help = format!("the library has a scenario of this name: write `{stem}`");
+        return Err(CliError::refused(format!("no such file: {name}"), help));
+    }
+    if name.contains(['/', '.']) {
+        return Ok(());
+    }
+    let help = similar_scenario(name).unwrap_or_else(scenario_help);
+    Err(CliError::refused(format!("unknown scenario `{name}`"), help))
+}

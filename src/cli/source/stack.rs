@@ -1,0 +1,104 @@
+//! Turns stack files into the scenario of their first deployment.
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use plans::{Question, Target, first_scenario};
+use stacks::StackFile;
+
+use super::{Input, STANDARD, ScenarioSource};
+use crate::commands::plan::{client, refusal};
+use crate::failure::CliError;
+
+/// How a stack file becomes a scenario.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct StackOptions<'a> {
+    /// The file must be a stack file, whatever it looks like: `--stack`.
+    pub(crate) is_stack: bool,
+    /// The name of the stack. By default it is named after the folder of its file.
+    pub(crate) name: Option<&'a str>,
+    /// The size of the cluster.
+    pub(crate) nodes: Nodes,
+    /// The scenario may be saved in another folder, so it refers to the stack file by its absolute path.
+    pub(crate) has_absolute_path: bool,
+}
+
+impl StackOptions<'_> {
+    /// The default options, for a command with the flag `--stack`.
+    pub(crate) fn from_flag(is_stack: bool) -> Self {
+        StackOptions { is_stack, ..StackOptions::default() }
+    }
+}
+
+/// The size of a new cluster.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Nodes {
+    pub(crate) managers: u16,
+    pub(crate) workers: u16,
+}
+
+impl Default for Nodes {
+    fn default() -> Self {
+        Nodes { managers: 3, workers: 5 }
+    }
+}
+
+/// The scenario that deploys a stack file to a new cluster.
+pub(super) fn first_deployment(
+    stack: &Input,
+    options: &StackOptions<'_>,
+) -> Result<ScenarioSource, CliError> {
+    let path = match stack.regular_file() {
+        None => STANDARD.into(),
+        Some(file) if options.has_absolute_path => {
+            std::path::absolute(file).map_err(|error| CliError::file(file, "read", error))?
+        }
+        Some(file) => file.file_name().unwrap_or_default().into(),
+    };
+    let text = deployment(std::slice::from_ref(stack), &[path.to_string_lossy().into_owned()], options)?;
+    // Paths in a stack file from a pipe are relative to the working directory.
+    let file = Some(stack.compose_file().into());
+    Ok(ScenarioSource { label: stack.label.clone(), file, is_stack: true, bytes: text.into_bytes() })
+}
+
+impl Input {
+    /// The file, unless it is a pipe. A pipe can be read only once, so the scenario has to contain its text.
+    fn regular_file(&self) -> Option<&Path> {
+        self.file.as_deref().filter(|file| file.is_file())
+    }
+
+    /// The argument of `docker stack deploy -c` for this file, in the working directory.
+    fn compose_file(&self) -> &str {
+        if self.regular_file().is_some() { &self.label } else { STANDARD }
+    }
+}
+
+/// The text of the scenario that deploys these files as one stack. It refers to them by the names given here.
+pub(crate) fn deployment_of_files(names: &[String], nodes: Nodes) -> Result<String, CliError> {
+    let files = names.iter().map(|name| Input::read(name, true)).collect::<Result<Vec<_>, _>>()?;
+    let paths: Vec<String> = files.iter().map(|file| file.compose_file().to_owned()).collect();
+    if paths.iter().filter(|path| *path == STANDARD).count() > 1 {
+        return Err(CliError::refused(
+            "only one stack file can come from a pipe",
+            "save the others as files",
+        ));
+    }
+    deployment(&files, &paths, &StackOptions { nodes, ..StackOptions::default() })
+}
+
+/// `paths` are the names of the files in the scenario.
+fn deployment(files: &[Input], paths: &[String], options: &StackOptions<'_>) -> Result<String, CliError> {
+    let stack_file = |file: &Input| StackFile { name: file.label.clone(), contents: file.bytes.clone() };
+    let Nodes { managers, workers } = options.nodes;
+    let question = Question {
+        files: &files.iter().map(stack_file).collect::<Vec<_>>(),
+        client: &client(files.first().map_or(STANDARD, Input::compose_file)),
+        stack: options.name,
+        cluster: Target::Nodes { managers, workers },
+        was: &[],
+        images: None,
+        load: BTreeMap::new(),
+        prune: false,
+        now: None,
+    };
+    first_scenario(&question, paths).map_err(refusal)
+}

@@ -1,0 +1,41 @@
+//! `swarm-sim new` without a stack file.
+use std::fs;
+
+use scenarios::library;
+
+use crate::common::{folder, run};
+
+#[test]
+fn the_template_is_short_and_passes_with_any_seed() {
+    let folder = folder("new-template");
+    let new = run(&folder, &["new"]);
+    assert_eq!((new.code, new.stderr.as_str()), (0, ""));
+    assert!(new.stdout.starts_with("# ") && new.stdout.lines().count() <= 25, "{}", new.stdout);
+    fs::write(folder.join("first.yaml"), new.stdout).expect("written");
+    let tested = run(&folder, &["test", "first.yaml", "--seeds", "0..20"]);
+    assert_eq!(tested.code, 0, "{}{}", tested.stdout, tested.stderr);
+}
+
+#[test]
+fn a_scenario_of_the_library_is_copied_as_it_is() {
+    let new = run(&folder("new-from"), &["new", "--from", "quorum-lost"]);
+    assert_eq!((new.code, Some(new.stdout.as_str())), (0, library::text("quorum-lost")));
+}
+
+#[test]
+fn mistakes_get_a_hint() {
+    let folder = folder("new-mistakes");
+    for (arguments, hint) in [
+        (&["new", "--from", "qourum-lost"][..], "did you mean `quorum-lost`?"),
+        (&["new", "--from", "quorum-lost.yaml"], "did you mean `quorum-lost`?"),
+        (&["new", "--from", "zzzz"], "`swarm-sim list`"),
+        (&["new", "quorum-lost"], "`swarm-sim new --from quorum-lost`"),
+        (&["new", "missing.yml"], "cannot read missing.yml"),
+        (&["new", "--workers", "9"], "STACK"),
+        (&["new", "--from", "quorum-lost", "--workers", "9"], "cannot be used with"),
+    ] {
+        let new = run(&folder, arguments);
+        assert_eq!((new.code, new.stdout.as_str()), (2, ""), "{arguments:?}");
+        assert!(new.stderr.contains(hint), "{arguments:?}: {}", new.stderr);
+    }
+}
