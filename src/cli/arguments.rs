@@ -225,7 +225,7 @@ pub(crate) struct PlanArguments {
     #[arg(long, value_enum, default_value_t = PlanFormat::Text)]
     pub(crate) format: PlanFormat,
     /// Exit with code 1 from this level on
-    #[arg(long, value_enum, default_value_t = FailOn::Problem)]
+    #[arg(long, value_name = "LEVEL", value_enum, default_value_t = FailOn::Problem)]
     pub(crate) fail_on: FailOn,
 }
 

@@ -47,3 +47,13 @@ fn lessons_fit_a_terminal() {
     assert_eq!(run(&folder, &["learn", "13"]).code, 2);
     assert!(run(&folder, &["learn", "--lang", "ko"]).stdout.contains("노드가 죽으면"));
 }
+
+#[test]
+fn one_run_gives_both_the_text_and_the_json() {
+    let folder = folder("json-file");
+    let both = run(&folder, &["run", "worker-failure", "--json", "run.json"]);
+    assert_eq!(both.stdout, run(&folder, &["run", "worker-failure"]).stdout, "{}", both.stderr);
+    let json = std::fs::read_to_string(folder.join("run.json")).expect("the file is written");
+    assert_eq!(json, run(&folder, &["run", "worker-failure", "--format", "json"]).stdout);
+    assert_eq!(run(&folder, &["run", "worker-failure", "--json", "run.json"]).code, 2, "the file exists");
+}

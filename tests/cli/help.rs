@@ -34,3 +34,12 @@ fn the_help_fits_the_terminal() {
         assert!(!help.contains('\u{1b}'), "colours in a pipe: {help}");
     }
 }
+
+#[test]
+fn the_help_of_ctl_lists_its_commands_without_a_server() {
+    let help = run(&folder("help-ctl"), &["ctl", "--help"]);
+    assert_eq!(help.code, 0, "{}", help.stderr);
+    for line in daemon::CONTROL_HELP.lines() {
+        assert!(help.stdout.contains(line), "{}", help.stdout);
+    }
+}

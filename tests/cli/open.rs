@@ -13,7 +13,11 @@ struct Served {
 
 impl Served {
     fn new() -> Self {
-        let mut command = command(&folder("open"), &["open", "--no-browser"]);
+        Served::with("open", &[])
+    }
+
+    fn with(name: &str, arguments: &[&str]) -> Self {
+        let mut command = command(&folder(name), &[&["open", "--no-browser"], arguments].concat());
         let mut program = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("it starts");
         let mut address = String::new();
         let output = program.stdout.take().expect("its output is piped");
@@ -71,4 +75,12 @@ fn a_wrong_file_is_explained_before_anything_is_served() {
     let ran = run(&folder, &["open", "wrong.yaml", "--no-browser"]);
     assert_eq!((ran.code, ran.stdout.as_str()), (2, ""));
     assert!(ran.stderr.contains("wrong.yaml:1"), "{}", ran.stderr);
+}
+
+#[test]
+fn a_stack_file_is_opened_without_a_flag() {
+    let served =
+        Served::with("open-stack", &[concat!(env!("CARGO_MANIFEST_DIR"), "/examples/web-stack.yml")]);
+    let (_, page) = served.ask("GET /", &format!("Host: {}\r\n", served.host), "");
+    assert!(page.contains("examples_web"));
 }

@@ -217,3 +217,16 @@ fn what_cannot_be_done_is_said() {
     assert_eq!(alone.code, 2);
     assert!(alone.stderr.contains("paste the line that `swarm-sim serve` has printed"), "{}", alone.stderr);
 }
+
+#[test]
+fn a_stack_file_is_served_and_its_session_can_be_saved_elsewhere() {
+    let served = Served::with(
+        "serve-stack",
+        &["--speed", "0", concat!(env!("CARGO_MANIFEST_DIR"), "/examples/web-stack.yml")],
+    );
+    assert_eq!(served.ctl("run 30s").code, 0);
+    assert_eq!(served.ask("GET /v1.50/services/examples_web", "").0, 200);
+    assert_eq!(served.ctl("save session.yaml").code, 0);
+    let again = finish(command(&served.folder, &["run", "session.yaml", "--no-advice"]));
+    assert!(again.code == 0 && again.stdout.contains("examples_web"), "{}", again.stderr);
+}

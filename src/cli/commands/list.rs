@@ -22,6 +22,8 @@ pub(crate) fn run(arguments: &ListArguments) -> Result<ExitStatus, CliError> {
     let words: Vec<String> = arguments.words.iter().map(|word| word.to_lowercase()).collect();
     let mut topics: Vec<_> = TOPICS.iter().map(|topic| (topic.title, matches(topic, &words))).collect();
     topics.retain(|(_, entries)| !entries.is_empty());
+    // A topic that has the words in its title comes first.
+    topics.sort_by_key(|(title, _)| !contains_all(title, &words));
     let Some((_, [first, ..])) = topics.first().map(|(title, entries)| (title, entries.as_slice())) else {
         let problem = format!("no scenario of the library mentions `{}`", arguments.words.join(" "));
         return Err(CliError::refused(problem, "try a shorter word, or `swarm-sim list` for all of them"));
@@ -45,11 +47,14 @@ pub(crate) fn run(arguments: &ListArguments) -> Result<ExitStatus, CliError> {
 /// The scenarios of a topic that have each of these lowercase words in their name, topic or description.
 fn matches(topic: &Topic, words: &[String]) -> Vec<Entry> {
     let entry = |name: &&'static str| Entry { name, about: library::about(name).unwrap_or_default() };
-    let has_all_words = |Entry { name, about }: &Entry| {
-        let searched = format!("{name} {} {about}", topic.title).to_lowercase();
-        words.iter().all(|word| searched.contains(word))
-    };
+    let has_all_words =
+        |Entry { name, about }: &Entry| contains_all(&format!("{name} {} {about}", topic.title), words);
     topic.scenarios.iter().map(entry).filter(has_all_words).collect()
+}
+
+fn contains_all(text: &str, lowercase_words: &[String]) -> bool {
+    let text = text.to_lowercase();
+    lowercase_words.iter().all(|word| text.contains(word))
 }
 
 /// Adds names and descriptions as two columns that fit into `width`.

@@ -82,8 +82,11 @@ fn push_examples(roff: &mut Roff, examples: &[Example]) {
 /// The sections that clap knows, followed by ours.
 fn page(command: &Command, name: &str, own_sections: &Roff) -> String {
     let source = format!("{PROGRAM} {}", env!("CARGO_PKG_VERSION"));
+    // The synopsis of clap_mangen would show options without their values.
+    let usage = command.clone().help_template("{usage}").render_help().to_string();
+    let command = command.clone().override_usage(usage);
     // The date is an empty argument, so that the same version always gives the same page.
-    let man = Man::new(command.clone()).title(name.to_uppercase()).date("\"\"").source(source);
+    let man = Man::new(command).title(name.to_uppercase()).date("\"\"").source(source);
     let mut page = Vec::new();
     let sections = [
         Man::render_title,

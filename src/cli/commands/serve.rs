@@ -19,7 +19,7 @@ use sim_core::kernel::SimDuration;
 use self::clock::Clock;
 use crate::arguments::ServeArguments;
 use crate::failure::CliError;
-use crate::source::ScenarioSource;
+use crate::source::{ScenarioSource, StackOptions};
 use crate::{ExitStatus, output};
 
 /// The beginning of 2026, from which virtual time counts, as a Unix time.
@@ -76,7 +76,9 @@ pub(crate) fn run(arguments: &ServeArguments) -> Result<ExitStatus, CliError> {
     let ServeArguments { file, managers, workers, speed, .. } = arguments;
     let session = match file {
         Some(file) => {
-            let source = ScenarioSource::find(file)?;
+            // `ctl save` can write the session to any folder.
+            let options = StackOptions { has_absolute_path: true, ..StackOptions::default() };
+            let source = ScenarioSource::find_with(file, &options)?;
             source
                 .text()
                 .and_then(|text| Session::with_files(&text, &source.label, real_time(), &source.client()))

@@ -178,7 +178,7 @@ const SERVE: Page = page(
 
 const CTL: Page = Page {
     command: "ctl",
-    commands: None,
+    commands: Some(daemon::CONTROL_HELP),
     examples: &[
         ("Cut the power of a host", "swarm-sim ctl crash worker-2"),
         ("Let a minute pass", "swarm-sim ctl run 1m"),

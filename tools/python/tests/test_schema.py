@@ -102,5 +102,7 @@ def test_the_schema_and_the_program_refuse_the_same_mistakes(schema: dict[str, A
 def test_the_schema_refuses_every_example_of_a_wrong_key_or_type(schema: dict[str, Any]) -> None:
     is_structural = re.compile(r"^\S+ (unknown key|missing key|expected a (string|list|table))", re.MULTILINE)
     files = [file for file in ERRORS.glob("*.yaml") if is_structural.search(file.with_suffix(".txt").read_text())]
+    # A comment in the style of C is a syntax error for other YAML parsers, and an unknown key for ours.
+    files = [file for file in files if "comments begin with" not in file.with_suffix(".txt").read_text()]
     assert len(files) > 10
     assert [file.name for file in files if not problems(schema, load(file.read_text(encoding="utf-8")))] == []
