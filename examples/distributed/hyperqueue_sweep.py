@@ -1,6 +1,6 @@
-"""Runs the parts of a sweep on the workers of HyperQueue: python hyperqueue_sweep.py FOLDER [WORKERS]
+"""Runs the shards of a sweep on the workers of HyperQueue: python hyperqueue_sweep.py FOLDER [WORKERS]
 
-`swarm-sim sweep SCENARIO --plan FOLDER` has written the parts. All workers need `swarm-sim`, and must see the folder.
+`swarm-sim sweep SCENARIO --plan FOLDER` has written the shards. All workers need `swarm-sim`, and must see the folder.
 With a number of workers, they are started on this machine; without, those of the running server do the work.
 """
 
@@ -16,25 +16,25 @@ ATTEMPTS = 5
 
 
 def missing(folder: Path) -> list[Path]:
-    """The parts without a result."""
-    return [part for part in sorted(folder.glob("shard-*.json")) if not part.with_suffix(".jsonl").exists()]
+    """The shards without a result."""
+    return [shard for shard in sorted(folder.glob("shard-*.json")) if not shard.with_suffix(".jsonl").exists()]
 
 
 def work(client: Client, folder: Path) -> None:
-    # A part is written at once or not at all, so that those of a lost worker are simply run again.
+    # A shard is written atomically, so that those of a lost worker are simply run again.
     for _ in range(ATTEMPTS):
         job = Job(max_fails=None)
-        for part in missing(folder):
+        for shard in missing(folder):
             job.program(
-                ["swarm-sim", "sweep", "--jobs", "1", "--shard", str(part)],
+                ["swarm-sim", "sweep", "--jobs", "1", "--shard", str(shard)],
                 stdout=None,
-                stderr=part.with_suffix(".err"),
+                stderr=shard.with_suffix(".err"),
             )
         if not job.tasks:
             return
         client.wait_for_jobs([client.submit(job)], raise_on_error=False)
-        print(f"{len(missing(folder))} parts are left", flush=True)
-    sys.exit("some parts fail again and again: their `.err` files say why")
+        print(f"{len(missing(folder))} shards are left", flush=True)
+    sys.exit("some shards fail again and again: their `.err` files say why")
 
 
 def main(folder: Path, workers: int | None) -> None:

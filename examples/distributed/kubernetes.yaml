@@ -1,5 +1,5 @@
-# Runs the parts of a sweep as an indexed job. `swarm-sim sweep SCENARIO --plan FOLDER` has written ten parts to the volume
-# `sweep`, and the image contains `swarm-sim`. Kubernetes starts the parts of a lost node again.
+# Runs the shards of a sweep as an indexed job. `swarm-sim sweep SCENARIO --plan FOLDER` has written ten shards to the volume
+# `sweep`, and the image contains `swarm-sim`. Kubernetes starts the shards of a lost node again.
 apiVersion: batch/v1
 kind: Job
 metadata: { name: sweep }

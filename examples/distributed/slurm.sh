@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs the parts of a sweep with Slurm: sbatch --array=0-9 slurm.sh FOLDER
-# `swarm-sim sweep SCENARIO --plan FOLDER` has written ten parts. All machines must see the folder.
+# Runs the shards of a sweep with Slurm: sbatch --array=0-9 slurm.sh FOLDER
+# `swarm-sim sweep SCENARIO --plan FOLDER` has written ten shards. All machines must see the folder.
 #SBATCH --job-name=sweep
 #SBATCH --cpus-per-task=1
 #SBATCH --requeue

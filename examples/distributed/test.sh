@@ -20,15 +20,15 @@ same() {
     for file in runs.jsonl runs.csv runs.parquet summary.csv; do cmp "$folder/here/$file" "$1/$file"; done
     echo "$2: the same results, in spite of the loss"
 }
-# Waits until the first part is done, so that the loss comes in the middle.
-begun() { until compgen -G "$1/shard-*.jsonl" >/dev/null; do sleep 0.1; done; }
+# Waits until the first shard is done, so that the loss comes in the middle.
+wait_for_first_shard() { until compgen -G "$1/shard-*.jsonl" >/dev/null; do sleep 0.1; done; }
 
 "${sweep[@]}" --plan "$folder/ray" --shards 20 >/dev/null
 ray start --head --num-cpus 1 --port 6399 --include-dashboard false --disable-usage-stats >/dev/null
 ray start --address 127.0.0.1:6399 --num-cpus 1 --disable-usage-stats >/dev/null
 second=$(pgrep -n -f 'raylet/raylet')
 RAY_ADDRESS=127.0.0.1:6399 python3 ray_sweep.py "$folder/ray" &
-begun "$folder/ray"
+wait_for_first_shard "$folder/ray"
 kill -9 "$second"
 wait $!
 same "$folder/ray" Ray
@@ -36,7 +36,7 @@ same "$folder/ray" Ray
 "${sweep[@]}" --plan "$folder/queue" --shards 20 >/dev/null
 python3 hyperqueue_sweep.py "$folder/queue" 2 &
 submitted=$!
-begun "$folder/queue"
+wait_for_first_shard "$folder/queue"
 pkill -9 -f "shard $folder/queue" || true
 wait "$submitted"
 same "$folder/queue" HyperQueue

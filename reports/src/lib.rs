@@ -39,7 +39,7 @@ pub use charts::{CHARTS, ChartKind, CostChart, CostCurve, CostPanel};
 pub use compat::*;
 pub use csv::{csv_cell, metrics_csv};
 pub use json::{metrics_json, run_json, run_json_with};
-pub use losses::{LossCounts, Remedy};
+pub use losses::{LossCounts, Remedy, WritableMount};
 pub use open_metrics::open_metrics;
 pub use page::{PageView, page_json};
 pub use perfetto::perfetto_json;

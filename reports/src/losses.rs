@@ -3,6 +3,7 @@
 //! Facts record failures second by second. Here, all requests of one source that failed in the same way for the same
 //! reason are one entry. The reason is an update of the target service, if the requests were sent during the update and
 //! it is to blame. Otherwise it is the command or fault at the start of their chain of causes.
+mod data;
 mod remedy;
 mod scene;
 
@@ -15,6 +16,7 @@ use sim_core::model::{
     Fact, FactId, FactRecord, Failure, HostId, ObjectId, RequestsFailed, ServiceId, TaskId, TrafficId,
 };
 
+pub use self::data::WritableMount;
 pub(crate) use self::remedy::remedies_json;
 pub use self::remedy::{LossCounts, Remedy};
 use self::scene::LossContext;
@@ -22,13 +24,11 @@ pub(crate) use self::scene::has_check;
 use crate::backends::{Known, StaleBackends, stale};
 use crate::changes::{changes_access_at, changes_ports_at};
 use crate::fault_groups::{FaultGroup, fault_groups};
+use crate::table::Table;
 use crate::text::{Text, Tone};
 use crate::updates::{ServiceUpdate, origin_of, updates};
 use crate::words::{Enumeration, enumerate, lost_requests, reason_of_command, reason_of_fault};
 use crate::{Run, time};
-
-/// The column heads of a table, except the last.
-const HEAD: [&str; 4] = ["source", "sent from", "lost", "cause"];
 
 /// The properties that lost requests of one entry share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -108,7 +108,7 @@ pub(crate) fn losses_text(run: &Run<'_>, of: Option<TrafficId>, remedies: &[Reme
         text.end_line();
         let lost: Vec<&(Key, LostRequests)> =
             losses.by_key.iter().filter(|(key, _)| key.reason == reason).collect();
-        losses.table(&lost, &mut text);
+        text.append(losses.table(&lost).to_text());
         losses.advice_lines(reason, of, remedies, &mut text);
     }
     (!losses.by_key.is_empty()).then_some(text)
@@ -120,7 +120,7 @@ pub(crate) fn losses_json(run: &Run<'_>, remedies: &[Remedy]) -> Vec<Value> {
     let objects = &run.recording.census;
     let object = |(key, loss): &(Key, LostRequests)| {
         let update = match key.reason {
-            Reason::Update(place) => Some(&losses.updates[place]),
+            Reason::Update(index) => Some(&losses.updates[index]),
             Reason::Origin(_) | Reason::Start => None,
         };
         json!({
@@ -149,7 +149,7 @@ pub(crate) fn losses_json(run: &Run<'_>, remedies: &[Remedy]) -> Vec<Value> {
 pub(crate) struct Incident {
     /// The last fact about these requests.
     pub(crate) last: FactId,
-    /// `105 requests from users, sent from 20.04 s to 25.96 s, are lost: black hole, web.2 could not be reached`
+    /// `105 requests from "users", sent from 20.04 s to 25.96 s, fail: black hole, web.2 could not be reached`
     pub(crate) sentence: String,
 }
 
@@ -159,8 +159,8 @@ pub(crate) fn incidents(run: &Run<'_>, of: TrafficId) -> Vec<Incident> {
     let source = run.recording.census.names().traffic(of);
     let incident = |(key, loss): &(Key, LostRequests)| {
         let cause = key.failure.cause().name().replace('_', " ");
-        let why = format!("{cause}, {}", losses.what(key, loss));
-        let sentence = lost_requests(loss.count, &format!("{source}, sent {},", loss.span()), &why);
+        let why = format!("{cause}, {}", losses.description(key, loss));
+        let sentence = lost_requests(loss.count, &format!("\"{source}\", sent {},", loss.span()), &why);
         Incident { last: loss.last, sentence }
     };
     losses.by_key.iter().filter(|(key, _)| key.traffic == of).map(incident).collect()
@@ -195,30 +195,22 @@ impl<'a> Losses<'a> {
         reasons
     }
 
-    /// A table with aligned columns.
-    fn table(&self, lost: &[&(Key, LostRequests)], text: &mut Text) {
+    fn table(&self, lost: &[&(Key, LostRequests)]) -> Table {
         let names = self.run.recording.census.names();
-        let cells = |(key, loss): &&(Key, LostRequests)| {
-            [
-                names.traffic(key.traffic).to_owned(),
-                format!("{} to {}", time::seconds(loss.first_sent), time::seconds(loss.last_sent)),
-                format!("{} of {}", loss.count, self.sent(key, loss)),
-                key.failure.cause().name().replace('_', " "),
-            ]
-        };
-        let rows: Vec<[String; 4]> = lost.iter().map(cells).collect();
-        let all = || std::iter::once(HEAD.map(str::to_owned)).chain(rows.iter().cloned());
-        let width = |column: usize| all().map(|row| row[column].chars().count()).max().unwrap_or(0);
-        let widths @ [first, second, third, fourth] = [0, 1, 2, 3].map(width);
-        let head = HEAD.iter().zip(widths).map(|(word, width)| format!("{word:<width$}")).collect::<Vec<_>>();
-        text.plain(format!("    {}  why", head.join("  ")));
-        text.end_line();
-        for ((key, loss), [source, span, count, cause]) in lost.iter().zip(&rows) {
-            text.plain(format!("    {source:<first$}  {span:<second$}  "));
-            text.push(Tone::Bad, format!("{count:<third$}"));
-            text.plain(format!("  {cause:<fourth$}  {}", self.what(key, loss)));
-            text.end_line();
+        let mut table = Table::with_header(["source", "sent from", "failed", "cause", "why"]).indent(4);
+        for (key, loss) in lost {
+            table.toned_row(vec![
+                (Tone::Plain, names.traffic(key.traffic).to_owned()),
+                (
+                    Tone::Plain,
+                    format!("{} to {}", time::seconds(loss.first_sent), time::seconds(loss.last_sent)),
+                ),
+                (Tone::Bad, format!("{} of {}", loss.count, self.sent(key, loss))),
+                (Tone::Plain, key.failure.cause().name().replace('_', " ")),
+                (Tone::Plain, self.description(key, loss)),
+            ]);
         }
+        table
     }
 
     /// The number of requests that the source sent in the affected seconds.
@@ -230,13 +222,13 @@ impl<'a> Losses<'a> {
     }
 
     /// The failure, and the call in which it happened, if any.
-    fn what(&self, key: &Key, loss: &LostRequests) -> String {
+    fn description(&self, key: &Key, loss: &LostRequests) -> String {
         let call = key.via.map(|via| self.run.recording.census.names().traffic(via));
-        let place = call.map_or_else(String::new, |call| format!("in the call {call}: "));
-        place + &self.fault(key, loss)
+        let prefix = call.map_or_else(String::new, |call| format!("in the call \"{call}\": "));
+        prefix + &self.failure_text(key, loss)
     }
 
-    fn fault(&self, key: &Key, loss: &LostRequests) -> String {
+    fn failure_text(&self, key: &Key, loss: &LostRequests) -> String {
         let objects = &self.run.recording.census;
         let Enumeration { text: tasks, distinct, .. } =
             enumerate(loss.tasks.iter().map(|task| objects.task_name(*task)));
@@ -256,7 +248,7 @@ impl<'a> Losses<'a> {
                 format!("nothing listens there: {} does not publish this port", self.service(key))
             }
             Failure::PortClosed => {
-                format!("{nodes} {have} no backends{}", self.awaited_health(key, loss))
+                format!("{nodes} {have} no backends{}", self.health_check_note(key, loss))
             }
             Failure::EntryStopped => format!("the {engine} of {nodes} {run}"),
             Failure::NoBackend if sends_datagrams(key.culprit(), self.run) => {
@@ -265,7 +257,7 @@ impl<'a> Losses<'a> {
             Failure::NoBackend => format!("{nodes} {have} no backend that accepts new connections"),
             Failure::NotListening => format!("{tasks} {are_not} listening yet"),
             Failure::WrongPort => format!("{tasks} {listen} on other ports"),
-            Failure::Gone if LossContext::new(key, loss, self.run).kept_the_address() => {
+            Failure::Gone if LossContext::new(key, loss, self.run).cached_the_address() => {
                 format!("{tasks} {were} gone, but the client had cached the address")
             }
             Failure::Gone => {
@@ -275,7 +267,7 @@ impl<'a> Losses<'a> {
             }
             Failure::NoAddress => {
                 let service = self.service(key);
-                format!("the virtual address of {service} does not exist on {nodes}")
+                format!("the virtual IP of {service} does not exist on {nodes}")
             }
             Failure::Unreachable => match self.known_until(loss) {
                 Some(until) => {
@@ -290,24 +282,24 @@ impl<'a> Losses<'a> {
             }
             Failure::Unanswered => format!("{tasks} ended during requests without closing the connections"),
             Failure::Ended => format!("{tasks} ended during requests"),
-            Failure::Expired => format!("the kept connection to {tasks} no longer existed"),
-            Failure::Idle => format!("the kept connection to {tasks} was idle for too long"),
+            Failure::Expired => format!("the keep-alive connection to {tasks} no longer existed"),
+            Failure::Idle => format!("the keep-alive connection to {tasks} was idle for too long"),
             Failure::ClientGone => format!("{tasks}, which had sent them, ended"),
             Failure::TooSlow => format!("{tasks} {were} too slow"),
             Failure::SlowWay => format!("packets between {nodes} and {tasks} were late or lost"),
             Failure::Hangs => format!("{tasks} {hang}"),
-            Failure::QueueFull => format!("the queue of {tasks} was full{}", self.narrowed(key)),
+            Failure::QueueFull => format!("the queue of {tasks} was full{}", self.port_change_note(key)),
             Failure::EntrySilent => format!("{nodes} {answer}"),
             Failure::NoEntry => "the load balancer considers no node healthy".to_owned(),
             Failure::NoName => match LossContext::new(key, loss, self.run).without_common_network() {
                 Some([client, service]) => format!("{client} and {service} share no network"),
-                None => format!("the name does not resolve{}", self.awaited_health(key, loss)),
+                None => format!("the name does not resolve{}", self.health_check_note(key, loss)),
             },
         }
     }
 
     /// Why a service with running containers has no backends, if health checks are the reason.
-    fn awaited_health(&self, key: &Key, loss: &LostRequests) -> String {
+    fn health_check_note(&self, key: &Key, loss: &LostRequests) -> String {
         match LossContext::new(key, loss, self.run).awaits_health() {
             true => format!(": no task of {} had passed its health check", self.service(key)),
             false => String::new(),
@@ -315,9 +307,9 @@ impl<'a> Losses<'a> {
     }
 
     /// Why few tasks got all requests, if the update changed the ports: the routing mesh then prefers the new tasks.
-    fn narrowed(&self, key: &Key) -> &'static str {
-        let Reason::Update(place) = key.reason else { return "" };
-        let ServiceUpdate { service, began, .. } = self.updates[place];
+    fn port_change_note(&self, key: &Key) -> &'static str {
+        let Reason::Update(index) = key.reason else { return "" };
+        let ServiceUpdate { service, began, .. } = self.updates[index];
         let origin = &self.run.view.setup().traffic[key.culprit().index()].origin;
         let is_outside = matches!(origin, Origin::Outside { .. });
         let changes_ports = is_outside && changes_ports_at(service, began, self.run.recording);
@@ -339,8 +331,8 @@ impl<'a> Losses<'a> {
         let recording = self.run.recording;
         match reason {
             Reason::Start => None,
-            Reason::Update(place) => {
-                let ServiceUpdate { service, began, ended, .. } = &self.updates[place];
+            Reason::Update(index) => {
+                let ServiceUpdate { service, began, ended, .. } = &self.updates[index];
                 let name = recording.census.service_name(*service);
                 let until =
                     ended.map_or_else(|| "on".to_owned(), |ended| format!("to {}", time::seconds(ended)));
@@ -397,20 +389,20 @@ impl LostRequests {
 fn reason(record: &FactRecord, failed: &RequestsFailed, updates: &[ServiceUpdate], run: &Run<'_>) -> Reason {
     let service = service_of(failed.via.unwrap_or(failed.traffic), run);
     let is_fault = |id| run.recording.fact(id).is_some_and(|cause| matches!(cause.fact, Fact::Fault { .. }));
-    let updates_other_things = |id| {
+    let leaves_access_alone = |id| {
         let mut own = updates.iter().filter(|update| update.is_of(id));
         own.any(|update| !changes_access_at(update.service, update.began, run.recording))
     };
-    let is_innocent = |id| is_fault(id) || updates_other_things(id);
+    let is_innocent = |id| is_fault(id) || leaves_access_alone(id);
     let origin =
         origin_of(run.recording, record.id).filter(|id| !(is_innocent(*id) && is_misconfigured(record, run)));
     // The remaining tasks have more to do during an update.
-    let is_for_lack = matches!(failed.failure, Failure::TooSlow | Failure::QueueFull);
+    let is_overload = matches!(failed.failure, Failure::TooSlow | Failure::QueueFull);
     let is_to_blame =
-        |update: &ServiceUpdate| is_for_lack || origin.is_some_and(|origin| update.is_of(origin));
+        |update: &ServiceUpdate| is_overload || origin.is_some_and(|origin| update.is_of(origin));
     let concerns = |update: &ServiceUpdate| update.concerns(service, failed) && is_to_blame(update);
     match updates.iter().position(concerns) {
-        Some(place) => Reason::Update(place),
+        Some(index) => Reason::Update(index),
         None => origin.map_or(Reason::Start, Reason::Origin),
     }
 }

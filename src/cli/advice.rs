@@ -1,4 +1,4 @@
-//! Tries what may prevent lost requests, each change in a run of its own.
+//! Tries the advice against failed requests, each change in a run of its own.
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
@@ -29,9 +29,10 @@ fn run_all(trials: &[Trial]) -> Vec<Option<Remedy>> {
     if trials.is_empty() {
         return Vec::new();
     }
-    let bar = progress::bar(trials.len() as u64, "{bar:40} {pos} of {len} changes tried against losses");
+    let bar =
+        progress::bar(trials.len() as u64, "{bar:40} {pos} of {len} changes tried against failed requests");
     let run = |trial: &Trial| {
-        // A change can lead to an assertion that fails. Then nothing is known about it.
+        // If a change trips an assertion of the simulator, it is not advised.
         let outcome = catch_unwind(AssertUnwindSafe(|| trial.run())).ok().flatten();
         bar.inc(1);
         Some(Remedy {
@@ -46,15 +47,5 @@ fn run_all(trials: &[Trial]) -> Vec<Option<Remedy>> {
 }
 
 fn losses(outcome: &RunOutcome) -> LossCounts {
-    LossCounts::of(&Run {
-        scenario: &ScenarioInfo::default(),
-        recording: &outcome.recording,
-        view: outcome.simulation.view(),
-        trace_hash: outcome.simulation.trace_hash(),
-        state_hashes: &outcome.state_hashes,
-        expectations: &[],
-        violations: &[],
-        placement: None,
-        raft: None,
-    })
+    LossCounts::of(&Run::new(&ScenarioInfo::default(), &outcome.recording, &outcome.simulation))
 }

@@ -27,9 +27,78 @@ fn failed_commands_and_requests_to_a_wrong_port_are_named_for_what_they_are() {
     expect_test::expect![[r#"
         Requests lost
           not caused by a command or a fault
-            source  sent from            lost        cause    why
+            source  sent from            failed      cause    why
             users   5.000 s to 24.900 s  200 of 200  refused  nothing listens there: web does not publish this port
-            avoidable with --publish 80:80 and --update-order start-first: 0 instead of 200 lost
-            avoidable with --publish 80:80 and --replicas 2: 0 instead of 200 lost"#]].assert_eq(losses.expect("there are losses"));
+            avoidable with --publish 80:80 and --update-order start-first: 0 instead of 200 failed
+            avoidable with --publish 80:80 and --replicas 2: 0 instead of 200 failed"#]].assert_eq(losses.expect("there are losses"));
     assert_eq!(run(&folder, &["run", "wrong.yaml", "--format", "json"]).stderr, "");
+}
+
+/// The section of a run of this scenario.
+fn losses(name: &str, scenario: &str) -> String {
+    let file = folder(&format!("losses-of-{name}")).join(format!("{name}.yaml"));
+    fs::write(&file, scenario).expect("the file can be written");
+    section("Requests lost", &file)
+}
+
+#[test]
+fn run_and_plan_agree_on_what_is_safe_for_the_same_files() {
+    for (name, mount, is_safe) in [
+        ("volume", "data:/data", false),
+        ("bind", "/srv/db:/data", false),
+        ("read-only", "data:/data:ro", true),
+    ] {
+        let folder = folder(&format!("run-and-plan-{name}"));
+        for (file, tag) in [("old.yml", 16), ("new.yml", 17)] {
+            let service = format!("{{image: 'postgres:{tag}', ports: ['5432:5432'], volumes: ['{mount}']}}");
+            let stack = format!("services: {{db: {service}}}\nvolumes: {{data: {{}}}}\nversion: '3.9'\n");
+            fs::write(folder.join(file), stack).expect("the file can be written");
+        }
+        let scenario = "name: update\ncluster: { managers: 1, workers: 2 }\nuntil: 45s\ntimeline:
+  - { at: 0s, docker: stack deploy -c old.yml shop }
+  - { at: 15s, traffic: { name: users, to: 'shop_db:5432', through: all, rate: 20/s, for: 25s } }
+  - { at: 20s, docker: stack deploy -c new.yml shop }\n";
+        fs::write(folder.join("update.yaml"), scenario).expect("the file can be written");
+        let story = run(&folder, &["run", "update.yaml"]).stdout;
+        let plan = run(&folder, &["plan", "-c", "new.yml", "--was", "old.yml", "--stack", "shop"]).stdout;
+        for output in [story, plan] {
+            let output = output.split_whitespace().collect::<Vec<_>>().join(" ");
+            assert_eq!(output.contains("order: start-first"), is_safe, "{name}: {output}");
+            assert_eq!(
+                output.contains("more of its tasks at once is not advised"),
+                !is_safe,
+                "{name}: {output}"
+            );
+            assert!(is_safe || !output.contains("replicas: 2"), "{name}: {output}");
+        }
+    }
+}
+
+#[test]
+fn data_is_protected_however_the_service_got_its_mount() {
+    let create = "service create --detach --name db --publish 5432:5432";
+    let update = "service update --detach --update-order stop-first --image db:2";
+    let mount = "type=volume,source=data,target=/data";
+    let imported = ", services: [ { tasks: [worker-1], spec: { Name: db, EndpointSpec: { Ports: [ { TargetPort: 5432, PublishedPort: 5432 } ] }, \
+        TaskTemplate: { ContainerSpec: { Image: 'db:1', Mounts: [ { Type: volume, Source: data, Target: /data } ] } } } } ]";
+    let with_mount = format!("{create} --mount {mount} db:1");
+    let nothing = || "service ls".to_owned();
+    let cases = [
+        ("created", "", [with_mount.clone(), nothing(), format!("{update} db")]),
+        ("added", "", [format!("{create} db:1"), nothing(), format!("{update} --mount-add {mount} db")]),
+        ("rolled-back", "", [with_mount, format!("{update} db"), "service rollback db".to_owned()]),
+        ("imported", imported, [nothing(), nothing(), format!("{update} db")]),
+    ];
+    for (name, cluster, [first, second, third]) in cases {
+        let scenario = format!(
+            "name: {name}\ncluster: {{ managers: 1, workers: 2{cluster} }}\nuntil: 60s\ntimeline:
+  - {{ at: 0s, docker: \"{first}\" }}
+  - {{ at: 10s, docker: \"{second}\" }}
+  - {{ at: 25s, traffic: {{ name: users, to: 'db:5432', through: all, rate: 20/s, for: 25s }} }}
+  - {{ at: 30s, docker: \"{third}\" }}\n"
+        );
+        let losses = losses(name, &scenario);
+        assert!(!losses.contains("start-first") && !losses.contains("--replicas"), "{name}: {losses}");
+        assert!(losses.contains("db can write to the volume data"), "{name}: {losses}");
+    }
 }

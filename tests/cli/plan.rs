@@ -49,6 +49,7 @@ fn a_file_of_images_has_their_key_and_no_calls() {
         assert!(ran.code == 2 && ran.stderr.contains(problem), "{}", ran.stderr);
     };
     refused("shop/web: { server: { listens_after: 2s } }", "does not have the key `images`");
+    refused("# These images are slow.\nshop/web: { pull: 20s }", "does not have the key `images`");
     refused("images: { shop/web: { server: { calls: ['api:80'] } } }", "does not follow the calls");
     refused("images: { shop/web: { servers: {} } }", "unknown key `servers`");
 }

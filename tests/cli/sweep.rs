@@ -113,10 +113,10 @@ fn a_folder_keeps_what_it_has() {
     fs::write(folder.join("parts/shard-0000.jsonl"), results).expect("the folder is there");
     let joined = run(&folder, &["sweep", "--merge", "parts"]);
     assert!(joined.stderr.contains("another version of this program"), "{}", joined.stderr);
-    refused(&["0..2", "--plan", "parts"], "parts has the parts of this sweep already");
+    refused(&["0..2", "--plan", "parts"], "parts has the shards of this sweep already");
     assert_eq!(sweep(&["2..4", "--plan", "parts", "--shards", "1", "--force"]).code, 0);
     let joined = run(&folder, &["sweep", "--merge", "parts"]);
-    assert!(joined.stderr.contains("1 part is not done"), "{}", joined.stderr);
+    assert!(joined.stderr.contains("1 shard is not done"), "{}", joined.stderr);
 }
 
 #[test]
@@ -371,7 +371,7 @@ fn two_managers_are_never_the_best() {
         wished.contains("Best:  managers=3: 100 %") && wished.contains("Worst: managers=2: 0 %"),
         "{wished}"
     );
-    assert!(wished.contains("They notice no lost node with managers=2.\n"), "{wished}");
+    assert!(wished.contains("With managers=2, the lost node goes unnoticed.\n"), "{wished}");
     // This one shows what goes wrong with two, and passes only then.
     let feared = answer("how-many-managers");
     assert!(feared.contains("expects something to go wrong") && !feared.contains("Best"), "{feared}");
@@ -399,5 +399,40 @@ until: 2m
     assert!(
         map.contains("requests failed (buyers) on average") && !map.lines().any(|line| line == "0"),
         "{map}"
+    );
+}
+
+#[test]
+fn the_weakest_service_is_the_one_with_the_lowest_availability() {
+    let folder = folder("size-weakest");
+    // Together, the tasks of web lose more seconds than the one of db.
+    let stack = "services:
+  web: { image: web, deploy: { replicas: 40 } }
+  db: { image: db, healthcheck: { test: pg_isready, interval: 300s } }\n";
+    fs::write(folder.join("stack.yaml"), stack).expect("the folder is there");
+    let answer = |target: &str, most: &str| {
+        let ran = run(&folder, &["size", "stack.yaml", "--keep", target, "--days", "1", "--most", most]);
+        ran.stdout.lines().next().map_or(ran.stderr.clone(), str::to_owned)
+    };
+    let enough = answer("99.9%", "3");
+    assert!(
+        enough.starts_with("1 worker is enough. But size-weakest_db has the lowest availability, only 99.5"),
+        "{enough}"
+    );
+    let too_few = answer("99.999%", "1");
+    assert!(too_few.starts_with("Not even 1 worker") && too_few.contains("db has the lowest"), "{too_few}");
+}
+
+#[test]
+fn traffic_that_only_one_side_has_is_named_in_quotes() {
+    let folder = folder("compare-names");
+    fs::write(folder.join("one.yaml"), UPDATE).expect("the folder is there");
+    fs::write(folder.join("other.yaml"), UPDATE.replace("users", "guests")).expect("the folder is there");
+    let ran = run(&folder, &["compare", "one.yaml", "other.yaml", "--seeds", "0..6"]);
+    assert!(
+        ran.stdout.contains("Only other.yaml has: traffic \"guests\".\n"),
+        "{}{}",
+        ran.stdout,
+        ran.stderr
     );
 }

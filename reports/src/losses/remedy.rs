@@ -1,12 +1,13 @@
 //! What would have prevented lost requests, measured in further runs of the scenario.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Load;
-use sim_core::model::{CommandId, Fact, ObjectId, TrafficId};
+use sim_core::model::{CommandId, Fact, FactRecord, FailureCause, Fault, ObjectId, TrafficId};
 
-use super::{Key, Losses, Reason, fault_group_of};
+use super::{Key, Losses, Reason, WritableMount, fault_group_of};
 use crate::Run;
 use crate::text::{Text, Tone};
 
@@ -22,7 +23,7 @@ pub struct Remedy {
     pub with_service: String,
     /// The service, or the one whose clients change.
     pub service: String,
-    /// The number of changes. Of two remedies that save the same, the one with fewer changes is shown.
+    /// The weight of the changes, usually their number. Of two remedies that save the same, the one with fewer changes is shown.
     pub changes: usize,
     /// What was lost with the changes.
     pub losses: LossCounts,
@@ -38,16 +39,23 @@ struct Advice<'r> {
 
 /// Numbers of lost requests by what led to them. They can be compared between runs of one scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LossCounts(BTreeMap<(Occasion, TrafficId), u64>);
+pub struct LossCounts(Vec<LossCount>);
 
-/// What led to losses, with names that are the same in each run of a scenario.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct LossCount {
+    occasion: Occasion,
+    traffic: TrafficId,
+    count: u64,
+}
+
+/// What led to losses, in terms that are the same in each run of a scenario.
+#[derive(Clone, Debug, PartialEq, Eq)]
 enum Occasion {
     /// An update of a service, and the command that started it.
     Update(String, Option<CommandId>),
     Command(CommandId),
-    /// Faults of one instant.
-    Fault(SimTime, String),
+    /// A group of faults: their time, and the first of them.
+    Fault(SimTime, Arc<Fault>),
     Start,
 }
 
@@ -83,11 +91,12 @@ impl LossCounts {
             let is_call = sources[key.traffic.index()].load == Load::OnDemand;
             !is_call
         });
-        let mut counts = BTreeMap::new();
-        for (key, loss) in from_users {
-            *counts.entry((losses.occasion(key.reason), key.traffic)).or_default() += loss.count;
-        }
-        LossCounts(counts)
+        let counts = from_users.map(|(key, loss)| LossCount {
+            occasion: losses.occasion(key.reason),
+            traffic: key.traffic,
+            count: loss.count,
+        });
+        LossCounts(counts.collect())
     }
 
     /// True if nothing was lost.
@@ -99,7 +108,7 @@ impl LossCounts {
     /// The number of all lost requests.
     #[must_use]
     pub fn total(&self) -> u64 {
-        self.0.values().sum()
+        self.0.iter().map(|entry| entry.count).sum()
     }
 
     /// What a change saves of the losses on one occasion, of all sources or one.
@@ -112,7 +121,7 @@ impl LossCounts {
     /// The losses on one occasion, and on all others.
     fn count(&self, wanted: &Occasion, of: Option<TrafficId>) -> (u64, u64) {
         let (mut here, mut elsewhere) = (0, 0);
-        for ((occasion, traffic), count) in &self.0 {
+        for LossCount { occasion, traffic, count } in &self.0 {
             if of.is_none_or(|of| of == *traffic) {
                 *if occasion == wanted { &mut here } else { &mut elsewhere } += count;
             }
@@ -124,21 +133,23 @@ impl LossCounts {
 impl Losses<'_> {
     fn occasion(&self, reason: Reason) -> Occasion {
         let recording = self.run.recording;
-        let command = |id| {
+        let command_of = |id| {
             let Fact::Command { command, .. } = recording.fact(id)?.fact else { return None };
             Some(command)
         };
         match reason {
             Reason::Start => Occasion::Start,
-            Reason::Update(place) => {
-                let update = &self.updates[place];
+            Reason::Update(index) => {
+                let update = &self.updates[index];
                 let name = recording.census.service_name(update.service);
-                Occasion::Update(name, update.first_command().and_then(command))
+                Occasion::Update(name, update.first_command().and_then(command_of))
             }
-            Reason::Origin(id) => match (command(id), fault_group_of(id, &self.fault_groups)) {
-                (Some(command), _) => Occasion::Command(command),
-                (None, Some(group)) => Occasion::Fault(group.time, group.words()),
-                (None, None) => Occasion::Start,
+            Reason::Origin(id) => match recording.fact(id) {
+                Some(FactRecord { fact: Fact::Command { command, .. }, .. }) => Occasion::Command(*command),
+                Some(FactRecord { fact: Fact::Fault { fault }, time, .. }) => {
+                    Occasion::Fault(*time, Arc::clone(fault))
+                }
+                Some(_) | None => Occasion::Start,
             },
         }
     }
@@ -152,7 +163,7 @@ impl Losses<'_> {
         let for_all = self.advice_for(reason, of, remedies, &counts);
         let lost = self.by_key.iter().filter(|(key, _)| key.reason == reason && key.via.is_none());
         let sources: BTreeSet<TrafficId> = lost.map(|(key, _)| key.traffic).collect();
-        if of.is_some() || sources.len() < 2 || for_all.first().is_some_and(|one| one.saving.with == 0) {
+        if of.is_some() || sources.len() < 2 || for_all.first().is_some_and(|best| best.saving.with == 0) {
             return for_all;
         }
         let for_each =
@@ -194,8 +205,8 @@ impl Losses<'_> {
         };
         let mut advice: Vec<Advice<'r>> = found.into_iter().map(advice).collect();
         // The same change to the nodes may have been tried for several services.
-        let mut told = BTreeSet::new();
-        advice.retain(|one| told.insert(one.with));
+        let mut listed = BTreeSet::new();
+        advice.retain(|advice| listed.insert(advice.with));
         advice
     }
 
@@ -208,27 +219,55 @@ impl Losses<'_> {
         text: &mut Text,
     ) {
         let advice = self.advice(reason, of, remedies);
-        for one_source in advice.chunk_by(|one, next| one.source == next.source) {
+        for one_source in advice.chunk_by(|left, right| left.source == right.source) {
             for Advice { source, with, saving: Saving { without, with: left } } in
                 one_source.iter().take(SHOWN_MAX)
             {
                 let name =
                     source.filter(|_| of.is_none()).map(|id| self.run.recording.census.names().traffic(id));
-                let name = name.map_or_else(String::new, |name| format!("{name}: "));
+                let name = name.map_or_else(String::new, |name| format!("\"{name}\": "));
                 let partly = if *left == 0 { "" } else { "partly " };
                 let line =
-                    format!("    {name}{partly}avoidable with {with}: {left} instead of {without} lost");
+                    format!("    {name}{partly}avoidable with {with}: {left} instead of {without} failed");
                 text.push(Tone::Good, line);
+                text.end_line();
+            }
+        }
+        if !remedies.is_empty() && advice.iter().all(|advice| advice.saving.with > 0) {
+            for note in self.withheld_advice(reason) {
+                text.push(Tone::Faint, format!("    {note}"));
                 text.end_line();
             }
         }
     }
 
+    /// A note for each service with data whose requests failed in an update or a fault, where another task might have
+    /// answered them.
+    fn withheld_advice(&self, reason: Reason) -> BTreeSet<String> {
+        let applies = match reason {
+            Reason::Update(_) => true,
+            Reason::Origin(id) => fault_group_of(id, &self.fault_groups).is_some(),
+            Reason::Start => false,
+        };
+        let mut notes = BTreeSet::new();
+        for (key, loss) in self.by_key.iter().filter(|(key, _)| applies && key.reason == reason) {
+            let service = self.service(key);
+            if key.failure.cause() != FailureCause::EntryDown
+                && let Some(mount) =
+                    self.run.recording.specs.until(service, loss.last_sent).find_map(WritableMount::of)
+            {
+                notes.insert(mount.why_advice_is_withheld(service));
+            }
+        }
+        notes
+    }
+
     /// The best remedy for the losses of one reason and source.
     pub(super) fn best_remedy(&self, key: &Key, remedies: &[Remedy]) -> Option<String> {
         let advice = self.advice(key.reason, None, remedies);
-        let mut fitting = advice.iter().filter(|one| one.source.is_none_or(|source| source == key.traffic));
-        fitting.next().map(|one| one.with.to_owned())
+        let mut fitting =
+            advice.iter().filter(|advice| advice.source.is_none_or(|source| source == key.traffic));
+        fitting.next().map(|advice| advice.with.to_owned())
     }
 }
 
@@ -236,18 +275,18 @@ impl Losses<'_> {
 pub(crate) fn remedies_json(run: &Run<'_>, remedies: &[Remedy]) -> Vec<Value> {
     let losses = Losses::collect(run);
     let names = run.recording.census.names();
-    let object = |reason: Reason, one: &Advice<'_>| {
+    let object = |reason: Reason, advice: &Advice<'_>| {
         json!({
             "because": losses.reason(reason),
-            "source": one.source.map(|source| names.traffic(source)),
-            "with": one.with,
-            "lost": one.saving.with,
-            "instead_of": one.saving.without,
+            "source": advice.source.map(|source| names.traffic(source)),
+            "with": advice.with,
+            "lost": advice.saving.with,
+            "instead_of": advice.saving.without,
         })
     };
     let mut found = Vec::new();
     for reason in losses.reasons() {
-        found.extend(losses.advice(reason, None, remedies).iter().map(|one| object(reason, one)));
+        found.extend(losses.advice(reason, None, remedies).iter().map(|advice| object(reason, advice)));
     }
     found
 }

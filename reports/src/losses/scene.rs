@@ -30,12 +30,12 @@ impl<'a> LossContext<'a> {
     }
 
     /// True if clients kept using a task address that they had resolved earlier.
-    pub(super) fn kept_the_address(&self) -> bool {
+    pub(super) fn cached_the_address(&self) -> bool {
         let leads_to_tasks = self.source.address.starts_with("tasks.") || self.was_round_robin();
         self.source.client.keeps_addresses && leads_to_tasks
     }
 
-    /// True if the service had no virtual address at some time.
+    /// True if the service had no virtual IP at some time.
     fn was_round_robin(&self) -> bool {
         let mut specs = self.run.recording.specs.until(&self.source.service, self.loss.first_sent);
         specs.any(|spec| mode(spec) == EndpointMode::DnsRoundRobin)

@@ -1,4 +1,4 @@
-//! Scenarios that only differ in when something happens, or in what happens late. Their common past is simulated once.
+//! Scenarios that only differ in when something happens, or in what happens late. Their common prefix is simulated once.
 use std::sync::Arc;
 
 use sim_core::kernel::SimTime;
@@ -8,32 +8,57 @@ use sim_core::model::setup::{Stimulus, TimelineEntry};
 use super::{Judged, NoRunObserver, Progress, RunOptions, RunOutcome};
 use crate::Scenario;
 
-/// A scenario with its place in the list.
-type Placed<'a> = (usize, &'a Scenario);
+/// A scenario with its index in the list.
+type Indexed<'a> = (usize, &'a Scenario);
 
 /// Scenarios with the same cluster, expectations and end.
 #[derive(Clone, Debug)]
 pub struct Alike<'a> {
-    scenarios: Vec<Placed<'a>>,
+    scenarios: Vec<Indexed<'a>>,
 }
 
-/// Groups scenarios that are alike. Each knows its place in the list.
+/// Groups scenarios that are alike. Each keeps its index in the list.
 #[must_use]
 pub fn families(scenarios: &[Scenario]) -> Vec<Alike<'_>> {
-    let mut families: Vec<(String, Alike<'_>)> = Vec::new();
-    for (place, scenario) in scenarios.iter().enumerate() {
-        let common = Setup { timeline: Vec::new(), ..scenario.setup.clone() };
-        let common = format!("{common:?} {:?} {}", scenario.expectations, scenario.is_cut_short);
-        match families.iter_mut().find(|(known, _)| *known == common) {
-            Some((_, family)) => family.scenarios.push((place, scenario)),
-            None => families.push((common, Alike { scenarios: vec![(place, scenario)] })),
+    let mut families: Vec<Alike<'_>> = Vec::new();
+    for (index, scenario) in scenarios.iter().enumerate() {
+        match families.iter_mut().find(|family| differ_only_in_timeline(family.scenarios[0].1, scenario)) {
+            Some(family) => family.scenarios.push((index, scenario)),
+            None => families.push(Alike { scenarios: vec![(index, scenario)] }),
         }
     }
-    families.into_iter().map(|(_, family)| family).collect()
+    families
+}
+
+fn differ_only_in_timeline(left: &Scenario, right: &Scenario) -> bool {
+    // Without `..`, so that the compiler asks about a new field.
+    let Setup {
+        start,
+        initial,
+        hosts,
+        zones,
+        links,
+        settings,
+        images,
+        traffic,
+        expects_traffic,
+        without_gossip,
+        timeline: _,
+        until,
+        sabotage,
+    } = &left.setup;
+    let other = &right.setup;
+    (*start, *until, *sabotage) == (other.start, other.until, other.sabotage)
+        && (*expects_traffic, *without_gossip) == (other.expects_traffic, other.without_gossip)
+        && (settings, images, traffic) == (&other.settings, &other.images, &other.traffic)
+        && (initial, links) == (&other.initial, &other.links)
+        && hosts.iter().eq(other.hosts.iter())
+        && zones.iter().eq(other.zones.iter())
+        && (&left.expectations, left.is_cut_short) == (&right.expectations, right.is_cut_short)
 }
 
 impl Alike<'_> {
-    /// Runs all of them with a seed. Each outcome is that of [`run`](super::run), and comes with the place of its scenario.
+    /// Runs all of them with a seed. Each outcome is that of [`run`](super::run), and comes with the index of its scenario.
     pub fn run(&self, seed: u64, finished: &mut dyn FnMut(usize, &RunOutcome)) {
         let Some((_, first)) = self.scenarios.first() else { return };
         let setup = match self.scenarios[..] {
@@ -42,16 +67,16 @@ impl Alike<'_> {
         };
         let past = Progress::new(first, Arc::new(setup), seed, RunOptions::default());
         match self.scenarios[..] {
-            [(place, _)] => end(past, &[place], finished),
-            _ => go_on(past, &self.scenarios, 0, finished),
+            [(index, _)] => end(past, &[index], finished),
+            _ => branch(past, &self.scenarios, 0, finished),
         }
     }
 }
 
-/// Goes on with scenarios that were the same up to an entry of their timelines.
-fn go_on(
+/// Continues scenarios that were the same up to an entry of their timelines, and forks the run where they differ.
+fn branch(
     mut past: Progress<'_>,
-    scenarios: &[Placed<'_>],
+    scenarios: &[Indexed<'_>],
     mut entry: usize,
     finished: &mut dyn FnMut(usize, &RunOutcome),
 ) {
@@ -59,17 +84,17 @@ fn go_on(
         let next = |scenario: &Scenario| scenario.setup.timeline.get(entry).cloned();
         let times = scenarios.iter().filter_map(|(_, scenario)| Some(next(scenario)?.at));
         let Some(time) = times.min() else {
-            let places: Vec<usize> = scenarios.iter().map(|(place, _)| *place).collect();
-            return end(past, &places, finished);
+            let indices: Vec<usize> = scenarios.iter().map(|(index, _)| *index).collect();
+            return end(past, &indices, finished);
         };
         reach(&mut past, time);
-        // Those for which something happens now, by what it is, and all others.
-        let mut groups: Vec<(Option<TimelineEntry>, Vec<Placed<'_>>)> = Vec::new();
-        for (place, scenario) in scenarios {
+        // The scenarios grouped by their entry at this time; None for those that have none.
+        let mut groups: Vec<(Option<TimelineEntry>, Vec<Indexed<'_>>)> = Vec::new();
+        for (index, scenario) in scenarios {
             let now = next(scenario).filter(|entry| entry.at == time);
             match groups.iter_mut().find(|(known, _)| *known == now) {
-                Some((_, group)) => group.push((*place, scenario)),
-                None => groups.push((now, vec![(*place, scenario)])),
+                Some((_, group)) => group.push((*index, scenario)),
+                None => groups.push((now, vec![(*index, scenario)])),
             }
         }
         if let [(Some(now), _)] = &groups[..] {
@@ -83,7 +108,7 @@ fn go_on(
             if let Some(now) = now {
                 enter(&mut past, now.stimulus);
             }
-            go_on(past, &group, entry + entered, finished);
+            branch(past, &group, entry + entered, finished);
         }
         return;
     }
@@ -104,12 +129,12 @@ fn reach(past: &mut Progress<'_>, time: SimTime) {
     cluster.run_up_to(time, &mut Judged { judge, observer: &mut NoRunObserver });
 }
 
-fn end(mut past: Progress<'_>, places: &[usize], finished: &mut dyn FnMut(usize, &RunOutcome)) {
+fn end(mut past: Progress<'_>, indices: &[usize], finished: &mut dyn FnMut(usize, &RunOutcome)) {
     while let Some(stop) = past.stops.pop_first() {
         past.stop(stop, &mut NoRunObserver);
     }
     let outcome = past.finish();
-    places.iter().for_each(|place| finished(*place, &outcome));
+    indices.iter().for_each(|index| finished(*index, &outcome));
 }
 
 #[cfg(test)]
@@ -117,6 +142,19 @@ mod tests {
     use super::*;
     use crate::runner::run;
     use crate::{ScenarioOptions, library};
+
+    #[test]
+    fn scenarios_with_other_settings_share_nothing() {
+        let parse = |heartbeat: &str| {
+            let sets = vec![("settings.heartbeat".to_owned(), heartbeat.to_owned())];
+            let text = library::text("worker-failure").expect("the library has it");
+            Scenario::parse(text, "varied", &ScenarioOptions { sets, ..ScenarioOptions::default() })
+                .unwrap_or_else(|errors| panic!("{errors}"))
+        };
+        let scenarios = ["2s", "3s", "2000ms"].map(parse);
+        let sizes: Vec<usize> = families(&scenarios).iter().map(|family| family.scenarios.len()).collect();
+        assert_eq!(sizes, [2, 1]);
+    }
 
     #[test]
     fn a_shared_past_changes_no_result() {
@@ -134,14 +172,14 @@ mod tests {
         assert_eq!(families.len(), 1);
         for seed in 0..3 {
             let mut hashes = vec![None; scenarios.len()];
-            let mut add = |place: usize, outcome: &RunOutcome| {
-                let alone = Scenario { seed, ..scenarios[place].clone() };
+            let mut add = |index: usize, outcome: &RunOutcome| {
+                let alone = Scenario { seed, ..scenarios[index].clone() };
                 let alone = run(&alone, RunOptions::default(), &mut NoRunObserver);
-                assert_eq!(outcome.simulation.trace_hash(), alone.simulation.trace_hash(), "{place}");
-                assert_eq!(outcome.state_hashes, alone.state_hashes, "{place}");
-                assert_eq!(outcome.judgements, alone.judgements, "{place}");
-                assert_eq!(outcome.recording.measurements, alone.recording.measurements, "{place}");
-                hashes[place] = Some(outcome.simulation.trace_hash());
+                assert_eq!(outcome.simulation.trace_hash(), alone.simulation.trace_hash(), "{index}");
+                assert_eq!(outcome.state_hashes, alone.state_hashes, "{index}");
+                assert_eq!(outcome.judgements, alone.judgements, "{index}");
+                assert_eq!(outcome.recording.measurements, alone.recording.measurements, "{index}");
+                hashes[index] = Some(outcome.simulation.trace_hash());
             };
             families[0].run(seed, &mut add);
             assert!(hashes.iter().all(Option::is_some) && hashes[0] == hashes[2] && hashes[0] != hashes[1]);

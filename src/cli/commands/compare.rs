@@ -1,7 +1,7 @@
 //! `swarm-sim compare`: what is different in another scenario, or with other settings.
 use std::path::Path;
 
-use sweeps::{FEWEST, Varied, compared};
+use sweeps::{MIN_SAMPLES, Varied, compare};
 
 use super::sweep::{new_sweep, rows};
 use crate::arguments::CompareArguments;
@@ -17,9 +17,12 @@ struct Side<'a> {
 
 pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> {
     let CompareArguments { file, stack, seeds, jobs, .. } = arguments;
-    if seeds.end - seeds.start < FEWEST as u64 {
-        let problem = "there are too few seeds to tell differences from chance";
-        return Err(CliError::refused(problem, format!("use at least {FEWEST}, such as `--seeds 0..100`")));
+    if seeds.end - seeds.start < MIN_SAMPLES as u64 {
+        let problem = "there are too few seeds for a significance test";
+        return Err(CliError::refused(
+            problem,
+            format!("use at least {MIN_SAMPLES}, such as `--seeds 0..100`"),
+        ));
     }
     let sides = sides(file, &arguments.others)?;
     let first = Input::read(file, *stack)?;
@@ -29,12 +32,12 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
     // Two stacks are compared service by service, so both get the same name.
     let options = StackOptions { name: stack.then_some("stack"), ..StackOptions::default() };
     let run = |side: &Side<'_>, input: &Input| {
-        let changes = side.changes.map_or(Ok(Vec::new()), changes)?;
+        let changes = side.changes.map_or(Ok(Vec::new()), parse_changes)?;
         rows(&new_sweep(&input.to_scenario(&options)?, side.file, changes, seeds.clone())?, *jobs)
     };
     let both = [run(&sides[0], &first)?, run(&sides[1], &second)?];
     let names = sides.each_ref().map(|side| side.changes.unwrap_or(side.file));
-    output::print_plain(&compared(names, [&both[0], &both[1]]))?;
+    output::print_plain(&compare(names, [&both[0], &both[1]]))?;
     if stack {
         output::print_remark(
             "Only first deployments were compared. `plan -c NEW --was OLD` runs the update from one to the other.",
@@ -48,11 +51,11 @@ fn sides<'a>(file: &'a str, others: &'a [String]) -> Result<[Side<'a>; 2], CliEr
         (other.contains('=') || other.starts_with("settings.")) && !Path::new(other).exists()
     };
     let changed = |changes| Side { file, changes: Some(changes) };
-    let as_it_is = |file| Side { file, changes: None };
+    let unchanged = |file| Side { file, changes: None };
     match others {
-        [other] if is_change(&other) => Ok([as_it_is(file), changed(other)]),
-        [other] => Ok([as_it_is(file), as_it_is(other)]),
-        [one, other] if is_change(&one) && is_change(&other) => Ok([changed(one), changed(other)]),
+        [other] if is_change(&other) => Ok([unchanged(file), changed(other)]),
+        [other] => Ok([unchanged(file), unchanged(other)]),
+        [first, second] if is_change(&first) && is_change(&second) => Ok([changed(first), changed(second)]),
         _ => {
             let wrong = others.iter().find(|other| !is_change(other)).map_or("", String::as_str);
             let problem = format!("`{wrong}` is not NAME=VALUE");
@@ -65,7 +68,7 @@ fn sides<'a>(file: &'a str, others: &'a [String]) -> Result<[Side<'a>; 2], CliEr
 }
 
 /// Reads `NAME=VALUE,NAME=VALUE`. Only a list in brackets may contain commas.
-fn changes(text: &str) -> Result<Vec<Varied>, CliError> {
+fn parse_changes(text: &str) -> Result<Vec<Varied>, CliError> {
     let mut changes: Vec<Varied> = Vec::new();
     for part in text.split(',') {
         let is_open =

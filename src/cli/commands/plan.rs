@@ -86,7 +86,7 @@ fn fails(plan: &Plan, fail_on: FailOn) -> bool {
     }
 }
 
-/// A docker client as it would be here: with the variables of this process, and in the folder of the first file.
+/// A docker client as it would be here: with the environment variables of this process, and in the folder of the first file.
 pub(crate) fn client(first: &str) -> Client<'static> {
     let here = std::env::current_dir().unwrap_or_default();
     let mut client = Client::on_disk(&here.to_string_lossy());
@@ -118,12 +118,17 @@ fn read_images(path: &Path) -> Result<Images, CliError> {
     let mut text = String::from_utf8(bytes).map_err(|_| {
         CliError::refused(format!("{name} is not text in UTF-8"), "write it as in scenario files")
     })?;
-    if !text.contains("images") {
+    // A file that is not YAML has no keys, and the parser explains its mistake.
+    let keys = scenarios::keys(text.as_bytes());
+    let lacks = |wanted: &str| keys.as_ref().is_some_and(|keys| keys.iter().all(|key| key != wanted));
+    if lacks("images") {
         let help = "write them below `images:`, as in scenario files";
         return Err(CliError::refused(format!("{name} does not have the key `images`"), help));
     }
-    if !text.lines().any(|line| line.starts_with("cluster:")) {
-        text.push_str("\nname: images\ncluster: {managers: 1}\n");
+    for (key, value) in [("name", "images"), ("cluster", "{managers: 1}")] {
+        if lacks(key) {
+            text += &format!("\n{key}: {value}\n");
+        }
     }
     let scenario = Scenario::parse(&text, &name, &ScenarioOptions::default());
     let is_call = |error: &ScenarioError| error.at.pointer.contains("/server/calls/");

@@ -1,75 +1,91 @@
 //! `swarm-sim size`: how many workers a stack needs.
-use reports::counted;
+use reports::{Table, counted, plural};
 use scenarios::ScenarioOptions;
-use sweeps::{Kept, kept};
+use sweeps::{Availability, availability};
 
 use crate::arguments::SizeArguments;
 use crate::failure::CliError;
 use crate::source::{Input, Nodes, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
-/// After so many workers that do not help, no more are tried.
-const FRUITLESS: usize = 6;
+/// The search stops when this many further workers have not raised the availability.
+const PLATEAU: usize = 6;
+
+/// The result for a number of workers.
+struct Attempt {
+    workers: u16,
+    /// None if not all tasks run.
+    availability: Option<Availability>,
+}
 
 pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
-    let SizeArguments { keep, managers, most, days, jobs, .. } = arguments;
+    let SizeArguments { keep: target, managers, most, days, jobs, .. } = arguments;
     let stack = Input::read(&arguments.stack, true)?;
     let bar = progress::bar(u64::from(*most), "{pos} workers tried, {elapsed}");
-    let tried = parallel::run(*jobs, &bar, || {
-        let mut tried = Vec::new();
+    let attempts = parallel::run(*jobs, &bar, || {
+        let mut attempts = Vec::new();
         for workers in 1..=*most {
-            tried.push((workers, with_workers(&stack, arguments, workers)?));
+            attempts.push(Attempt { workers, availability: with_workers(&stack, arguments, workers)? });
             bar.inc(1);
-            let best = |tried: &[(u16, Option<Kept>)]| {
-                tried.iter().filter_map(|(_, kept)| Some(kept.as_ref()?.part)).fold(0.0, f64::max)
-            };
-            let earlier = tried.len().saturating_sub(FRUITLESS);
-            let before = best(&tried[..earlier]);
-            let is_fruitless = before > 0.0 && best(&tried) <= before;
-            if best(&tried) >= *keep || is_fruitless {
+            let before = highest(&attempts[..attempts.len().saturating_sub(PLATEAU)]);
+            let is_on_plateau = before > 0.0 && highest(&attempts) <= before;
+            if highest(&attempts) >= *target || is_on_plateau {
                 break;
             }
         }
-        Ok::<_, CliError>(tried)
+        Ok::<_, CliError>(attempts)
     })?;
-    let percent = |part: f64| format!("{:.4} %", part * 100.0);
-    let Some((workers, kept)) = tried.last() else { return Ok(ExitStatus::Failed) };
-    let is_enough = kept.as_ref().is_some_and(|kept| kept.part >= *keep);
-    let hidden = kept.as_ref().filter(|kept| kept.weakest_part < *keep);
-    let hidden = hidden.map_or(String::new(), |kept| {
-        format!(" But {} alone only keeps {}.", kept.weakest, percent(kept.weakest_part))
-    });
-    let answer = match (workers, kept) {
-        (1, _) if is_enough => format!("1 worker is enough.{hidden}"),
-        (_, _) if is_enough => format!("{workers} workers are enough.{hidden}"),
-        (_, Some(kept)) if workers < most => {
-            format!("More workers do not help: {} loses the most, wherever it runs.", kept.weakest)
-        }
-        (_, Some(_)) => {
-            format!("Not even {} can keep {}.", counted(u64::from(*workers), "worker"), percent(*keep))
-        }
-        (_, None) => {
-            format!(
-                "Not even {} can run all tasks. Most often, the nodes lack memory, CPUs or a label that a task needs.",
-                counted(u64::from(*workers), "worker")
-            )
-        }
-    };
+    let Some(last) = attempts.last() else { return Ok(ExitStatus::Failed) };
+    let mut table = Table::with_header(["workers", "availability"]).gap(3).align_right(0..1);
+    for Attempt { workers, availability } in &attempts {
+        let availability = availability.as_ref().map(|availability| percent(availability.part));
+        table.row([workers.to_string(), availability.unwrap_or_else(|| "not all tasks run".to_owned())]);
+    }
     let often = if *days <= 1.0 { "once a day".to_owned() } else { format!("once in {days} days") };
-    let managers = counted(u64::from(*managers), "manager");
-    let line = |(workers, kept): &(u16, Option<Kept>)| {
-        let kept = kept.as_ref().map_or("not all tasks run".to_owned(), |kept| percent(kept.part));
-        format!("{workers:>7}   {kept}\n")
-    };
-    let table: String = tried.iter().map(line).collect();
     output::print_plain(&format!(
-        "{answer}\n\nworkers   tasks run on average\n{table}\nWith {managers}. Each host fails {often}, never two at once, and is back after an hour.\n"
+        "{}\n\n{table}\nAvailability is the share of the time for which tasks run, averaged over all tasks.\n\
+         With {}. Each host fails {often}, never two at once, and is back after an hour.\n",
+        answer(last, *target, *most),
+        counted(u64::from(*managers), "manager")
     ))?;
+    let is_enough = last.availability.as_ref().is_some_and(|availability| availability.part >= *target);
     Ok(if is_enough { ExitStatus::Passed } else { ExitStatus::Failed })
 }
 
-/// What the stack keeps on so many workers.
-fn with_workers(stack: &Input, arguments: &SizeArguments, workers: u16) -> Result<Option<Kept>, CliError> {
+fn highest(attempts: &[Attempt]) -> f64 {
+    attempts.iter().filter_map(|attempt| Some(attempt.availability.as_ref()?.part)).fold(0.0, f64::max)
+}
+
+/// The first line of the output. It names the weakest service whenever that misses the target.
+fn answer(last: &Attempt, target: f64, most: u16) -> String {
+    let count = u64::from(last.workers);
+    let workers = counted(count, "worker");
+    let Some(Availability { part, weakest, weakest_part }) = &last.availability else {
+        return format!(
+            "Not even {workers} can run all tasks. Most often, the nodes lack memory, CPUs or a label that a task needs."
+        );
+    };
+    let weakest = format!("{weakest} has the lowest availability, only {}", percent(*weakest_part));
+    if *part >= target {
+        let warning = if *weakest_part < target { format!(" But {weakest}.") } else { String::new() };
+        format!("{workers} {} enough.{warning}", plural(count, "is", "are"))
+    } else if last.workers < most {
+        format!("More workers do not help: {weakest}.")
+    } else {
+        format!("Not even {workers} can reach {}: {weakest}.", percent(target))
+    }
+}
+
+fn percent(proportion: f64) -> String {
+    format!("{:.4} %", proportion * 100.0)
+}
+
+/// The availability of the stack on so many workers. None if not all tasks run.
+fn with_workers(
+    stack: &Input,
+    arguments: &SizeArguments,
+    workers: u16,
+) -> Result<Option<Availability>, CliError> {
     let SizeArguments { managers, cpus, memory, days, .. } = arguments;
     let nodes = Nodes { managers: *managers, workers };
     let source = stack.to_scenario(&StackOptions { nodes, ..StackOptions::default() })?;
@@ -79,5 +95,5 @@ fn with_workers(stack: &Input, arguments: &SizeArguments, workers: u16) -> Resul
         host.resources.nano_cpus = cpus.unwrap_or(host.resources.nano_cpus);
         host.resources.memory_bytes = memory.unwrap_or(host.resources.memory_bytes);
     }
-    Ok(kept(&scenario, *days))
+    Ok(availability(&scenario, *days))
 }

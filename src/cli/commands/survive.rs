@@ -18,13 +18,13 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
         file,
         &StackOptions { has_absolute_path, ..StackOptions::from_flag(*stack) },
     )?;
-    let mistakes = |errors| CliError::Scenarios(vec![errors]);
-    let text = source.text().map_err(mistakes)?;
-    // Each seed has another placement, unless the scenario decides about ties.
-    let decides = edit::value(&text).is_some_and(|file| !file["cluster"]["settings"]["ties"].is_null());
-    let ties = (!decides).then(|| ("settings.ties".to_owned(), "seeded".to_owned()));
+    let invalid = |errors| CliError::Scenarios(vec![errors]);
+    let text = source.text().map_err(invalid)?;
+    // Each seed has another placement, unless the scenario says how ties are broken.
+    let sets_ties = edit::value(&text).is_some_and(|file| !file["cluster"]["settings"]["ties"].is_null());
+    let ties = (!sets_ties).then(|| ("settings.ties".to_owned(), "seeded".to_owned()));
     let options = ScenarioOptions { sets: ties.into_iter().collect(), ..ScenarioOptions::default() };
-    let scenario = source.parse(&options).map_err(mistakes)?;
+    let scenario = source.parse(&options).map_err(invalid)?;
     let mut used = scenario.setup.hosts.values().map(|host| host.zone);
     let first = used.next();
     if *zones && used.all(|zone| Some(zone) == first) {
@@ -35,10 +35,10 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     let work = || Survival::new(&scenario, unit, seeds.clone(), *orders);
     let survival = parallel::run(*jobs, &progress::spinner("losing hosts"), work);
     output::print_plain(&survival.text())?;
-    let fatal = survival.fatal_scenario(&text, &scenario).map_err(mistakes)?;
+    let fatal = survival.fatal_scenario(&text, &scenario).map_err(invalid)?;
     if let (Some(out), Some(fatal)) = (out, fatal) {
         write(out, &fatal)?;
-        let ties = if decides { "" } else { " --set settings.ties=seeded" };
+        let ties = if sets_ties { "" } else { " --set settings.ties=seeded" };
         output::print_remark(&format!(
             "`swarm-sim run {}{ties}` shows the most dangerous loss",
             out.display()

@@ -3,7 +3,8 @@ use std::fs::{self, OpenOptions};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use reports::counted;
+use reports::{counted, plural};
+use scenarios::shell::quote;
 use sweeps::{Row, Summary, Sweep, SweepError, arrow, csv, distribution, heat_map, parquet};
 
 use super::storm;
@@ -25,20 +26,20 @@ pub(crate) fn run(arguments: &SweepArguments) -> Result<ExitStatus, CliError> {
         return run_shard(shard, *jobs);
     }
     if let Some(folder) = merge {
-        return join(folder, *jobs);
+        return merge_shards(folder, *jobs);
     }
-    let sweep = asked_for(arguments)?;
+    let sweep = from_arguments(arguments)?;
     if let Some(folder) = plan {
         return split(&sweep, folder, arguments.shards, arguments.force);
     }
     let name = Path::new(&sweep.label).file_stem().unwrap_or_default().to_string_lossy().into_owned();
     let folder = arguments.out.clone().unwrap_or_else(|| format!("sweep-{name}").into());
-    let rows = run_here(&sweep, &folder, *jobs, arguments.force)?;
+    let rows = run_locally(&sweep, &folder, *jobs, arguments.force)?;
     publish(&sweep, &rows, &folder)
 }
 
 /// The sweep that the arguments describe.
-fn asked_for(arguments: &SweepArguments) -> Result<Sweep, CliError> {
+fn from_arguments(arguments: &SweepArguments) -> Result<Sweep, CliError> {
     if arguments.storms {
         return Sweep::of_storms(arguments.minutes, arguments.seeds.clone()).map_err(refused);
     }
@@ -70,7 +71,7 @@ pub(super) fn refused(error: SweepError) -> CliError {
 /// All rows of a sweep, without files.
 pub(super) fn rows(sweep: &Sweep, jobs: Option<u16>) -> Result<Vec<Row>, CliError> {
     let mut rows = Vec::new();
-    work(sweep, jobs, &mut |new| {
+    run_with_progress(sweep, jobs, &mut |new| {
         rows.extend(new);
         Ok(())
     })?;
@@ -78,7 +79,7 @@ pub(super) fn rows(sweep: &Sweep, jobs: Option<u16>) -> Result<Vec<Row>, CliErro
 }
 
 /// Runs a sweep with a progress bar.
-fn work(
+fn run_with_progress(
     sweep: &Sweep,
     jobs: Option<u16>,
     done: &mut (dyn FnMut(Vec<Row>) -> Result<(), CliError> + Send),
@@ -124,7 +125,7 @@ fn prepare(sweep: &Sweep, folder: &Path, force: bool) -> Result<bool, CliError> 
     Ok(false)
 }
 
-/// Adds the seeds behind those that a folder has, if nothing else is new. The parts for several machines stay as they are.
+/// Adds the seeds after those that a folder has, if nothing else is new. The shards for several machines stay as they are.
 fn add_seeds(sweep: &Sweep, folder: &Path) -> Result<(), CliError> {
     let planned = folder.join(SWEEP);
     let known = fs::read_to_string(&planned).ok().and_then(|known| Sweep::read(&known).ok());
@@ -137,7 +138,7 @@ fn add_seeds(sweep: &Sweep, folder: &Path) -> Result<(), CliError> {
 }
 
 /// False if another version of the program has written these rows: runs the first seed again, and compares.
-fn can_repeat(sweep: &Sweep, known: &[Row], jobs: Option<u16>) -> Result<bool, CliError> {
+fn is_reproducible(sweep: &Sweep, known: &[Row], jobs: Option<u16>) -> Result<bool, CliError> {
     if known.is_empty() {
         return Ok(true);
     }
@@ -148,14 +149,14 @@ fn can_repeat(sweep: &Sweep, known: &[Row], jobs: Option<u16>) -> Result<bool, C
 
 /// Runs what an earlier call has not done. Each seed is written as soon as it and all before it are done, so that Ctrl-C
 /// loses little.
-fn run_here(sweep: &Sweep, folder: &Path, jobs: Option<u16>, force: bool) -> Result<Vec<Row>, CliError> {
+fn run_locally(sweep: &Sweep, folder: &Path, jobs: Option<u16>, force: bool) -> Result<Vec<Row>, CliError> {
     add_seeds(sweep, folder)?;
     prepare(sweep, folder, force)?;
     let runs = folder.join(RUNS);
     let cells = sweep.cells().len();
-    let mut rows = read(&runs);
+    let mut rows = read_rows(&runs);
     rows.truncate(rows.len() / cells * cells);
-    if !can_repeat(sweep, &rows, jobs)? {
+    if !is_reproducible(sweep, &rows, jobs)? {
         if !force {
             let problem = format!("{} has runs of another version of this program", folder.display());
             return Err(CliError::refused(problem, "choose another folder, or add --force to run all again"));
@@ -167,23 +168,26 @@ fn run_here(sweep: &Sweep, folder: &Path, jobs: Option<u16>, force: bool) -> Res
     let done = seeds.start + (rows.len() / cells) as u64;
     if done < seeds.end {
         if done > seeds.start {
-            let done =
-                if rows.len() == 1 { "1 run is".to_owned() } else { format!("{} runs are", rows.len()) };
-            output::print_remark(&format!("{done} done already"));
+            let count = rows.len() as u64;
+            output::print_remark(&format!(
+                "{} {} done already",
+                counted(count, "run"),
+                plural(count, "is", "are")
+            ));
         }
         let failure = |error| CliError::file(&runs, "write", error);
         let mut file = OpenOptions::new().append(true).open(&runs).map_err(failure)?;
-        work(&sweep.with_seeds(done..seeds.end), jobs, &mut |new| {
+        run_with_progress(&sweep.with_seeds(done..seeds.end), jobs, &mut |new| {
             let lines: String = new.iter().map(Row::json).collect();
             file.write_all(lines.as_bytes()).map_err(failure)
         })?;
-        rows = read(&runs);
+        rows = read_rows(&runs);
     }
     Ok(rows)
 }
 
-/// The rows of a file, up to the first line that is not whole.
-fn read(path: &Path) -> Vec<Row> {
+/// The rows of a file, up to the first truncated line.
+fn read_rows(path: &Path) -> Vec<Row> {
     let text = fs::read_to_string(path).unwrap_or_default();
     text.split_inclusive('\n').map_while(|line| Row::read(line.strip_suffix('\n')?)).collect()
 }
@@ -218,10 +222,10 @@ fn publish(sweep: &Sweep, rows: &[Row], folder: &Path) -> Result<ExitStatus, Cli
     Ok(if has_passed { ExitStatus::Passed } else { ExitStatus::Failed })
 }
 
-/// Writes the parts of a sweep for several machines.
+/// Writes the shards of a sweep for several machines.
 fn split(sweep: &Sweep, folder: &Path, shards: u64, force: bool) -> Result<ExitStatus, CliError> {
     if prepare(sweep, folder, force)? && !force && !shards_in(folder, "json")?.is_empty() {
-        let problem = format!("{} has the parts of this sweep already", folder.display());
+        let problem = format!("{} has the shards of this sweep already", folder.display());
         return Err(CliError::refused(problem, "run and merge them, or add --force to write them again"));
     }
     for old in shards_in(folder, "json")?.iter().chain(&shards_in(folder, "jsonl")?) {
@@ -231,10 +235,10 @@ fn split(sweep: &Sweep, folder: &Path, shards: u64, force: bool) -> Result<ExitS
     for (number, shard) in shards.iter().enumerate() {
         write(&shard_file(folder, number), &shard.json())?;
     }
-    let all = folder.display();
+    let (first, folder) = (quote(&shard_file(folder, 0).to_string_lossy()), quote(&folder.to_string_lossy()));
     output::print_plain(&format!(
-        "{}. On any machine, in any order:\n  swarm-sim sweep --shard {all}/shard-0000.json\nThen here:\n  swarm-sim sweep --merge {all}\n",
-        counted(shards.len() as u64, "part")
+        "{}. On any machine, in any order:\n  swarm-sim sweep --shard {first}\nThen here:\n  swarm-sim sweep --merge {folder}\n",
+        counted(shards.len() as u64, "shard")
     ))?;
     Ok(ExitStatus::Passed)
 }
@@ -243,20 +247,20 @@ fn run_shard(path: &Path, jobs: Option<u16>) -> Result<ExitStatus, CliError> {
     let text = fs::read_to_string(path).map_err(|error| CliError::file(path, "read", error))?;
     let sweep = Sweep::read(&text).map_err(refused)?;
     let lines: String = rows(&sweep, jobs)?.iter().map(Row::json).collect();
-    // Written at once, so that a part is either done or not begun.
+    // Written atomically, so that a shard is either done or not started.
     write(&path.with_extension("jsonl"), &lines)?;
     Ok(ExitStatus::Passed)
 }
 
-/// Joins the results of all parts.
-fn join(folder: &Path, jobs: Option<u16>) -> Result<ExitStatus, CliError> {
+/// Merges the results of all shards.
+fn merge_shards(folder: &Path, jobs: Option<u16>) -> Result<ExitStatus, CliError> {
     let path = folder.join(SWEEP);
     let text = fs::read_to_string(&path).map_err(|error| CliError::file(&path, "read", error))?;
     let sweep = Sweep::read(&text).map_err(refused)?;
     let (mut rows, mut missing, mut next) = (Vec::new(), Vec::new(), sweep.seeds().start);
     let absent = |number| {
         let problem = format!("{} is missing", shard_file(folder, number).display());
-        CliError::refused(problem, "copy it here, or write all parts again with --plan")
+        CliError::refused(problem, "copy it here, or write all shards again with --plan")
     };
     let shards = shards_in(folder, "json")?;
     for (number, path) in shards.iter().enumerate() {
@@ -268,26 +272,26 @@ fn join(folder: &Path, jobs: Option<u16>) -> Result<ExitStatus, CliError> {
         let seeds = shard.seeds();
         if shard.with_seeds(sweep.seeds()) != sweep || seeds.start != next {
             let problem = format!("{} belongs to another sweep", path.display());
-            return Err(CliError::refused(problem, "write the parts again with --plan"));
+            return Err(CliError::refused(problem, "write the shards again with --plan"));
         }
         next = seeds.end;
-        let done = read(&path.with_extension("jsonl"));
+        let done = read_rows(&path.with_extension("jsonl"));
         if done.len() as u64 == (seeds.end - seeds.start) * sweep.cells().len() as u64 {
             rows.extend(done);
         } else {
-            missing.push(format!("swarm-sim sweep --shard {}", path.display()));
+            missing.push(format!("swarm-sim sweep --shard {}", quote(&path.to_string_lossy())));
         }
     }
     if next != sweep.seeds().end {
         return Err(absent(shards.len()));
     }
     if !missing.is_empty() {
-        let parts =
-            if missing.len() == 1 { "1 part is".to_owned() } else { format!("{} parts are", missing.len()) };
-        return Err(CliError::refused(format!("{parts} not done"), missing.join("\n")));
+        let count = missing.len() as u64;
+        let problem = format!("{} {} not done", counted(count, "shard"), plural(count, "is", "are"));
+        return Err(CliError::refused(problem, missing.join("\n")));
     }
-    if !can_repeat(&sweep, &rows, jobs)? {
-        let problem = format!("another version of this program ran the parts in {}", folder.display());
+    if !is_reproducible(&sweep, &rows, jobs)? {
+        let problem = format!("another version of this program ran the shards in {}", folder.display());
         return Err(CliError::refused(
             problem,
             "merge them with that version, or run them again with this one",
@@ -297,20 +301,20 @@ fn join(folder: &Path, jobs: Option<u16>) -> Result<ExitStatus, CliError> {
     publish(&sweep, &rows, folder)
 }
 
-/// The file of a part.
+/// The file of a shard.
 fn shard_file(folder: &Path, number: usize) -> PathBuf {
     folder.join(format!("shard-{number:04}.json"))
 }
 
-/// The parts in a folder, or their results, in order.
-fn shards_in(folder: &Path, ending: &str) -> Result<Vec<PathBuf>, CliError> {
+/// The shards in a folder, or their results, in order.
+fn shards_in(folder: &Path, extension: &str) -> Result<Vec<PathBuf>, CliError> {
     let failure = |error| CliError::file(folder, "read", error);
     let entries = fs::read_dir(folder).map_err(failure)?;
     let paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>, _>>().map_err(failure)?;
     let is_shard = |path: &PathBuf| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let number =
-            name.strip_prefix("shard-").and_then(|name| name.strip_suffix(ending)?.strip_suffix('.'));
+            name.strip_prefix("shard-").and_then(|name| name.strip_suffix(extension)?.strip_suffix('.'));
         number.is_some_and(|number| number.len() == 4 && number.bytes().all(|byte| byte.is_ascii_digit()))
     };
     let mut shards: Vec<PathBuf> = paths.into_iter().filter(is_shard).collect();

@@ -1,22 +1,22 @@
 //! What differs between two versions of a service, in the words of stack files.
 //!
-//! [`shown`] decides which values a plan may contain. All others can hold passwords: of them, only the name is told, and
+//! [`is_printable`] decides which values a plan may contain. All others can hold passwords: of them, only the name is printed, and
 //! that they were added, changed or removed.
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::kernel::SimDuration;
 use sim_core::model::spec::{DEFAULT_MONITOR, DEFAULT_RESTART_DELAY, HealthConfig, Labels, MountKind};
 use sim_core::model::{
-    GenericResource, NetworkId, Resources, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec,
-    TaskSpec, UpdateConfig,
+    GenericResource, NetworkId, PublishMode, Resources, RestartCondition, RestartPolicy, ServiceMode,
+    ServiceSpec, TaskSpec, TransportProtocol, UpdateConfig,
 };
 
-use crate::words::{cpus, memory, setting};
+use crate::words::{cpus, memory, stack_duration};
 
 /// A setting that differs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Field {
-    /// Its place in the stack file below the service: `deploy.replicas`.
+    /// Its path in the stack file below the service: `deploy.replicas`.
     pub path: String,
     /// Whether it was added, changed or removed.
     pub change: Change,
@@ -52,7 +52,7 @@ impl Change {
 /// What stands for a value that does not exist.
 const NONE: &str = "none";
 
-/// The settings of a service by their place in the stack file. Defaults are filled in, so that only real differences show.
+/// The settings of a service by their path in the stack file. Defaults are filled in, so that only real differences show.
 struct Settings(BTreeMap<String, String>);
 
 /// The settings that differ, in the order in which people look for them: the image first.
@@ -76,7 +76,7 @@ pub(crate) fn differences(
         Some(Field {
             path: crate::words::plain(path),
             change,
-            values: shown(path).then(|| (value(old), value(new))),
+            values: is_printable(path).then(|| (value(old), value(new))),
             replaces_tasks: !KEEPS_TASKS.iter().any(|start| path.starts_with(start)),
         })
     };
@@ -85,7 +85,7 @@ pub(crate) fn differences(
     fields
 }
 
-/// Changes of these leave tasks alone that fit.
+/// Changes of these do not replace tasks that still fit their nodes.
 const KEEPS_TASKS: [&str; 6] = [
     "deploy.replicas",
     "deploy.labels",
@@ -96,7 +96,7 @@ const KEEPS_TASKS: [&str; 6] = [
 ];
 
 /// True for settings whose values cannot be secret.
-fn shown(path: &str) -> bool {
+fn is_printable(path: &str) -> bool {
     const EXACT: [&str; 14] = [
         "image",
         "ports",
@@ -134,13 +134,13 @@ impl Settings {
         if let Some(endpoint) = &spec.endpoint {
             settings.set("deploy.endpoint_mode", endpoint.mode.name());
             let port = |port: &sim_core::model::PortConfig| {
-                let protocol = match port.protocol.name() {
-                    "tcp" => String::new(),
-                    other => format!("/{other}"),
+                let protocol = match port.protocol == TransportProtocol::Tcp {
+                    true => String::new(),
+                    false => format!("/{}", port.protocol.name()),
                 };
-                let mode = match port.publish_mode.name() {
-                    "ingress" => String::new(),
-                    other => format!(" ({other})"),
+                let mode = match port.publish_mode == PublishMode::Ingress {
+                    true => String::new(),
+                    false => format!(" ({})", port.publish_mode.name()),
                 };
                 match port.published_port {
                     0 => format!("{}{protocol}{mode}", port.target_port),
@@ -193,9 +193,9 @@ impl Settings {
         let UpdateConfig { parallelism, delay, failure_action, monitor, max_failure_ratio_ppb, order } =
             config;
         self.set(&format!("{path}.parallelism"), parallelism.to_string());
-        self.set(&format!("{path}.delay"), setting(delay));
+        self.set(&format!("{path}.delay"), stack_duration(delay));
         self.set(&format!("{path}.failure_action"), failure_action.name());
-        self.set(&format!("{path}.monitor"), setting(monitor.unwrap_or(DEFAULT_MONITOR)));
+        self.set(&format!("{path}.monitor"), stack_duration(monitor.unwrap_or(DEFAULT_MONITOR)));
         self.set(&format!("{path}.max_failure_ratio"), cpus(i64::from(max_failure_ratio_ppb)));
         self.set(&format!("{path}.order"), order.name());
     }
@@ -210,7 +210,7 @@ impl Settings {
         self.set_some("working_dir", container.directory.as_str());
         self.set_some("stop_signal", container.stop_signal.as_str());
         let grace = container.stop_grace_period.unwrap_or(SimDuration::from_secs(10));
-        self.set("stop_grace_period", setting(grace));
+        self.set("stop_grace_period", stack_duration(grace));
         for variable in &container.env {
             let (name, value) = variable.split_once('=').unwrap_or((variable, ""));
             self.set(&format!("environment.{name}"), value);
@@ -271,7 +271,7 @@ impl Settings {
             ("start_interval", check.start_interval),
         ];
         for (name, span) in spans {
-            self.set_some(&format!("healthcheck.{name}"), span.map(setting).unwrap_or_default());
+            self.set_some(&format!("healthcheck.{name}"), span.map(stack_duration).unwrap_or_default());
         }
         if check.retries > 0 {
             self.set("healthcheck.retries", check.retries.to_string());
@@ -313,9 +313,12 @@ impl Settings {
             RestartCondition::Any => "any",
         };
         self.set("deploy.restart_policy.condition", condition);
-        self.set("deploy.restart_policy.delay", setting(policy.delay.unwrap_or(DEFAULT_RESTART_DELAY)));
+        self.set(
+            "deploy.restart_policy.delay",
+            stack_duration(policy.delay.unwrap_or(DEFAULT_RESTART_DELAY)),
+        );
         self.set("deploy.restart_policy.max_attempts", policy.max_attempts.to_string());
-        self.set("deploy.restart_policy.window", setting(policy.window.unwrap_or(SimDuration::ZERO)));
+        self.set("deploy.restart_policy.window", stack_duration(policy.window.unwrap_or(SimDuration::ZERO)));
     }
 }
 
@@ -345,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn values_that_may_be_secret_are_never_told() {
+    fn values_that_may_be_secret_are_never_printed() {
         const SECRET: &str = "hunter2";
         let before = ServiceSpec::replicated("web", "web", 1);
         let mut after = before.clone();

@@ -10,7 +10,7 @@ use crate::trial::RequestLoss;
 use crate::what_if::WhatIf;
 
 impl Plan {
-    /// The plan as one JSON object. `docs/commands.md` lists its keys.
+    /// The plan as one JSON object. `docs/plans.md` lists its keys.
     #[must_use]
     pub fn to_json(&self) -> Value {
         let basis = &self.basis;

@@ -1,7 +1,7 @@
 //! What a deployment of a stack does to a cluster: found out by trying it on copies, before it is done.
 //!
-//! [`plan`] answers a [`Question`]. It compares what the cluster has before and after, counts what the users of the services
-//! lose, and looks for settings that prevent it. Each of these is tried before it is advised.
+//! [`plan`] answers a [`Question`]. It compares what the cluster has before and after, counts the requests that
+//! fail, and looks for settings that prevent that. Each of these is tried before it is advised.
 //!
 //! [`Plan::to_text`], [`Plan::to_markdown`] and [`Plan::to_json`] print the answer. None of them contains values that may be
 //! secret.

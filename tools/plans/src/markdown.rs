@@ -7,29 +7,30 @@ use crate::text::{FINDINGS_MAX, SERVICES_MAX, groups, yaml};
 
 /// GitHub refuses longer comments.
 const LENGTH_MAX: usize = 65_536;
-/// What the details may take of it.
+/// The maximum length of the details.
 const DETAILS_MAX: usize = 40_000;
 
 impl Plan {
-    /// The plan in Markdown: the answer first, the details folded. It begins with a comment by which a program finds and
-    /// replaces its last one.
+    /// The plan in Markdown: the answer first, the details folded. It begins with an HTML comment, by which a CI
+    /// job finds and replaces its previous one.
     #[must_use]
     pub fn to_markdown(&self) -> String {
         let mut text =
             format!("<!-- swarm-sim plan: {} -->\n### {}\n", self.stack.replace("--", "__"), self.title());
-        let listed: Vec<&ServicePlan> = self.services.iter().filter(|it| it.action != Action::None).collect();
+        let listed: Vec<&ServicePlan> =
+            self.services.iter().filter(|service| service.action != Action::None).collect();
         if !listed.is_empty() {
             text.push_str("| service | tasks | change |\n|---|---|---|\n");
             for service in listed.iter().take(SERVICES_MAX) {
                 let change = match service.action {
-                    Action::Create => escaped(&service.places().join("; ")),
+                    Action::Create => escape(&service.placement_lines().join("; ")),
                     Action::Remove => "removed".to_owned(),
                     Action::Update | Action::None | Action::Orphan => fields(service),
                 };
                 text.push_str(&format!(
                     "| {} | {} | {change} |\n",
-                    escaped(&service.name),
-                    escaped(&service.tasks())
+                    escape(&service.name),
+                    escape(&service.tasks())
                 ));
             }
             if listed.len() > SERVICES_MAX {
@@ -41,7 +42,7 @@ impl Plan {
             text.push_str(&paragraph(group));
         }
         if let Some(summary) = self.summary().filter(|_| self.verdict() != Verdict::Unchanged) {
-            text.push_str(&format!("{}\n\n", escaped(&summary)));
+            text.push_str(&format!("{}\n\n", escape(&summary)));
         }
         let mut details = Text::new();
         self.details(&mut details);
@@ -55,29 +56,21 @@ impl Plan {
                 shown.trim_end()
             ));
         }
-        text.push_str(&format!("<sub>{}</sub>\n", escaped(&self.basis.sentence())));
+        text.push_str(&format!("<sub>{}</sub>\n", escape(&self.basis.sentence())));
         text.chars().take(LENGTH_MAX / 2).collect()
     }
 
     /// The verdict.
     fn title(&self) -> String {
         let first = self.findings.iter().find(|finding| !finding.is_accepted && finding.level != Level::Note);
-        let stack = escaped(&self.stack);
+        let stack = escape(&self.stack);
         match (first, self.verdict()) {
             (Some(finding), _) if finding.level == Level::Problem => {
-                let text = finding.text.trim_end_matches('.');
-                let starts_with_name =
-                    finding.service.as_ref().is_some_and(|service| text.starts_with(service.as_str()));
-                let mut letters = text.chars();
-                let start = letters.next().map(|c| c.to_lowercase().to_string()).unwrap_or_default();
-                match starts_with_name {
-                    true => format!("{stack}: {}", escaped(text)),
-                    false => format!("{stack}: {start}{}", escaped(letters.as_str())),
-                }
+                format!("{stack}: {}", escape(finding.text.trim_end_matches('.')))
             }
             (_, Verdict::Unchanged) => format!("{stack}: nothing changes"),
             (_, Verdict::Fine) if !self.is_new => format!("{stack}: no problem found"),
-            _ => escaped(self.heading().trim_end_matches('.')),
+            _ => escape(self.heading().trim_end_matches('.')),
         }
     }
 }
@@ -98,26 +91,29 @@ fn paragraph(group: &[&Finding]) -> String {
         (_, Level::Warning) => "Warning",
         (_, Level::Note) => "Note",
     };
-    let sentences: Vec<String> = group.iter().map(|finding| escaped(&finding.text)).collect();
+    let sentences: Vec<String> = group.iter().map(|finding| escape(&finding.text)).collect();
     let mut text = format!("**{label}.** {}", sentences.join(" "));
     if first.is_accepted {
         return format!("{text}\n\n");
     }
     for reason in group.iter().flat_map(|finding| &finding.reasons) {
-        text.push_str(&format!(" {}", escaped(reason)));
+        text.push_str(&format!(" {}", escape(reason)));
     }
     text.push('\n');
     for reason in &first.nodes {
         let names = crate::words::list(&reason.names);
-        text.push_str(&format!("- {}: {}\n", escaped(&names), escaped(&crate::words::plain(&reason.detail))));
+        text.push_str(&format!("- {}: {}\n", escape(&names), escape(&crate::words::plain(&reason.detail))));
     }
-    let services: Vec<String> =
-        group.iter().filter_map(|it| it.service.as_ref()).map(|it| code(&format!("services.{it}"))).collect();
+    let services: Vec<String> = group
+        .iter()
+        .filter_map(|finding| finding.service.as_ref())
+        .map(|name| code(&format!("services.{name}")))
+        .collect();
     for advice in &first.advice {
         text.push_str(&format!(
             "\nAdd to {} (tried: {}):\n```yaml\n{}```\n",
             crate::words::list(&services),
-            advice.rest(),
+            advice.remaining_impact(),
             yaml(&advice.settings, 0)
         ));
     }
@@ -129,8 +125,8 @@ fn code(value: &str) -> String {
     format!("`{}`", value.replace('`', "'").replace('|', "\\|"))
 }
 
-/// Text without the meaning that its characters have in Markdown. Nobody is mentioned by an `@`.
-fn escaped(text: &str) -> String {
+/// Escapes Markdown and HTML, and `@` so that it mentions nobody.
+fn escape(text: &str) -> String {
     let mut escaped = String::new();
     for c in text.chars() {
         match c {
@@ -155,7 +151,7 @@ mod tests {
 
     #[test]
     fn what_users_write_stays_text() {
-        assert_eq!(escaped("<b>*a*</b> @all"), "&lt;b&gt;\\*a\\*&lt;/b&gt; &#64;all");
+        assert_eq!(escape("<b>*a*</b> @all"), "&lt;b&gt;\\*a\\*&lt;/b&gt; &#64;all");
         assert_eq!(code("a`b|c"), "`a'b\\|c`");
         assert_eq!(longest_run("a ``` b ` c", '`'), 3);
     }

@@ -1,4 +1,4 @@
-//! The answer: what changes, what hurts, and what to do about it.
+//! The answer: what changes, what causes harm, and what to do about it.
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -16,8 +16,8 @@ use crate::words::{key, plain};
 
 /// The largest number of runs.
 const RUNS_MAX: u64 = 20;
-/// Services that change, in all runs together: each takes time at every node.
-const MOVES_MAX: u64 = 80;
+/// The maximum of changed services times runs: each costs time at every node.
+const CHANGES_MAX: u64 = 80;
 /// Events and requests of all runs together: about half a second on an ordinary machine.
 const WORK_MAX: u64 = 250_000;
 
@@ -44,7 +44,7 @@ pub struct Plan {
     pub begins: SimTime,
     /// The memory of the nodes in this run.
     pub memory: Vec<NodeMemory>,
-    /// What the plan rests on.
+    /// Its inputs and assumptions.
     pub basis: Basis,
 }
 
@@ -59,7 +59,7 @@ pub struct ServicePlan {
     pub image: String,
     /// The settings that differ.
     pub fields: Vec<Field>,
-    /// Tasks that go on running.
+    /// Tasks that keep running.
     pub kept: u64,
     /// Tasks that are replaced.
     pub replaced: u64,
@@ -77,11 +77,11 @@ pub struct ServicePlan {
     pub ports: Vec<u16>,
     /// True if it got all its tasks in every run.
     pub converges: bool,
-    /// The shortest and the longest time until the last task was in place.
+    /// The shortest and the longest time until it converged.
     pub took: (SimDuration, SimDuration),
     /// The smallest number of tasks that ran at any time.
     pub fewest: u64,
-    /// The largest number of requests that a run lost.
+    /// The maximum number of failed requests in a run.
     pub lost: u64,
 }
 
@@ -105,11 +105,11 @@ pub enum Action {
 pub enum Verdict {
     /// Nothing changes.
     Unchanged,
-    /// Something changes, and nothing hurts.
+    /// Something changes, without harm.
     Fine,
-    /// Something may hurt.
+    /// Something may cause harm.
     Warning,
-    /// Something hurts.
+    /// Something causes harm.
     Problem,
 }
 
@@ -194,7 +194,7 @@ pub(crate) fn trial(prepared: &Prepared, seed: u64) -> Trial<'_> {
         load: &prepared.load,
         seed,
         crash: None,
-        tells: false,
+        keeps_story: false,
     }
 }
 
@@ -213,10 +213,10 @@ fn run_all(trials: Vec<Trial<'_>>, tick: &(dyn Fn() + Sync)) -> Vec<Outcome> {
 /// If docker refuses the files, or the cluster cannot be simulated.
 pub fn plan(question: &Question<'_>, tick: &(dyn Fn() + Sync)) -> Result<Plan, PlanError> {
     let mut prepared = question.prepare()?;
-    let first = Trial { tells: true, ..trial(&prepared, 1) }.run();
+    let first = Trial { keeps_story: true, ..trial(&prepared, 1) }.run();
     tick();
     if prepared.was.is_some() && first.services.is_empty() {
-        let error = first.refusal.map(|refusal| refusal.error).unwrap_or_default();
+        let error = first.refusal.map(|refusal| refusal.to_string()).unwrap_or_default();
         return Err(PlanError::Refused {
             problem: format!("docker refuses the stack as it was: {error}"),
             help: "give --was the files that are deployed now".to_owned(),
@@ -224,7 +224,7 @@ pub fn plan(question: &Question<'_>, tick: &(dyn Fn() + Sync)) -> Result<Plan, P
     }
     let moves = |service: &&ServiceOutcome| service.replaced + service.new + service.stopped > 0;
     let moving = first.services.values().filter(moves).count().max(1) as u64;
-    let count = (WORK_MAX / first.work.max(1)).min(MOVES_MAX / moving + 1).clamp(1, RUNS_MAX);
+    let count = (WORK_MAX / first.work.max(1)).min(CHANGES_MAX / moving + 1).clamp(1, RUNS_MAX);
     let story = first.story.clone();
     let mut outcomes = vec![first];
     outcomes.extend(run_all((2..=count).map(|seed| trial(&prepared, seed)).collect(), tick));
@@ -239,17 +239,21 @@ pub fn plan(question: &Question<'_>, tick: &(dyn Fn() + Sync)) -> Result<Plan, P
     let is_new = services.iter().all(|service| service.action == Action::Create);
     let findings = findings::all(&runs, &services, is_new);
     let mut basis = prepared.basis.clone();
-    basis.assumes_pull = services.iter().any(|service| pulls_unknown(&prepared, service));
+    basis.assumes_pull = services.iter().any(|service| has_unknown_pull_time(&prepared, service));
     let what_if = what_if::all(&runs, &services);
     Ok(Plan {
         stack: stack.clone(),
         is_new,
         new_networks: runs.outcomes[0].new_networks,
-        ignored_keys: prepared.ignored.clone(),
+        ignored_keys: prepared
+            .ignored
+            .iter()
+            .map(|(service, key)| format!("services.{service}.{key}"))
+            .collect(),
         findings,
         what_if,
         story,
-        begins: runs.outcomes[0].begun,
+        begins: runs.outcomes[0].start,
         services,
         memory: runs.outcomes[0].memory.clone(),
         basis,
@@ -257,7 +261,7 @@ pub fn plan(question: &Question<'_>, tick: &(dyn Fn() + Sync)) -> Result<Plan, P
 }
 
 /// True if new tasks of a service pull an image, and no file says how long that takes.
-fn pulls_unknown(prepared: &Prepared, service: &ServicePlan) -> bool {
+fn has_unknown_pull_time(prepared: &Prepared, service: &ServicePlan) -> bool {
     let listed = &prepared.setup.images.listed;
     let is_known = |image: &str| listed.contains_key(image) || listed.contains_key(image_name(image));
     service.new + service.replaced > 0 && !is_known(&service.image)
@@ -268,12 +272,12 @@ fn service(runs: &Runs<'_>, name: &str) -> ServicePlan {
     let seen: Vec<&ServiceOutcome> = runs.of(name).collect();
     let first = seen[0];
     let stack = &runs.prepared.deploy.stack;
-    let is_in_files = runs.prepared.deploy.services.iter().any(|it| it.spec.annotations.name == name);
+    let is_in_files = runs.prepared.deploy.services.iter().any(|create| create.spec.annotations.name == name);
     let fields = match (&first.before, &first.after) {
         (Some(before), Some(after)) => differences(before, after, &|id| network(runs, id)),
         _ => Vec::new(),
     };
-    let touched = seen.iter().any(|one| one.replaced + one.new + one.stopped > 0);
+    let touched = seen.iter().any(|run| run.replaced + run.new + run.stopped > 0);
     let action = match (&first.before, &first.after) {
         (_, None) => Action::Remove,
         (None, _) => Action::Create,
@@ -286,9 +290,9 @@ fn service(runs: &Runs<'_>, name: &str) -> ServicePlan {
     let ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
     let mut ports: Vec<u16> = ports.map(|port| port.published_port).filter(|port| *port > 0).collect();
     ports.sort_unstable();
-    let nodes: BTreeSet<&String> = seen.iter().flat_map(|one| &one.nodes).collect();
-    let took = || seen.iter().map(|one| one.took);
-    let is_in_place = |one: &&ServiceOutcome| one.end == End::Settled;
+    let nodes: BTreeSet<&String> = seen.iter().flat_map(|run| &run.nodes).collect();
+    let took = || seen.iter().map(|run| run.took);
+    let has_converged = |run: &&ServiceOutcome| run.end == End::Converged;
     ServicePlan {
         name: plain(key(stack, name)),
         action,
@@ -302,10 +306,10 @@ fn service(runs: &Runs<'_>, name: &str) -> ServicePlan {
         eligible: first.eligible,
         nodes: nodes.into_iter().map(|node| plain(node)).collect(),
         ports,
-        converges: seen.iter().all(is_in_place),
+        converges: seen.iter().all(has_converged),
         took: (took().min().unwrap_or_default(), took().max().unwrap_or_default()),
-        lost: seen.iter().filter_map(|one| Some(one.requests.as_ref()?.lost)).max().unwrap_or(0),
-        fewest: seen.iter().map(|one| one.fewest).min().unwrap_or(0),
+        lost: seen.iter().filter_map(|run| Some(run.requests.as_ref()?.lost)).max().unwrap_or(0),
+        fewest: seen.iter().map(|run| run.fewest).min().unwrap_or(0),
     }
 }
 

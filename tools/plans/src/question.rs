@@ -34,7 +34,7 @@ pub struct Question<'a> {
     pub load: BTreeMap<String, u64>,
     /// `--prune`: services that the files no longer have are removed.
     pub prune: bool,
-    /// The time of day, which tells the age of the dump.
+    /// The time of day, from which follows the age of the dump.
     pub now: Option<SystemTime>,
 }
 
@@ -91,10 +91,10 @@ impl From<StackError> for PlanError {
     }
 }
 
-/// What a plan rests on.
+/// The inputs and assumptions of a plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Basis {
-    /// The file with the dump. None if the cluster was made up.
+    /// The file with the dump. None if the cluster is synthetic.
     pub cluster: Option<String>,
     /// When the dump was made.
     pub taken_at: Option<SystemTime>,
@@ -126,8 +126,8 @@ pub(crate) struct Prepared {
     pub(crate) deploy: StackDeploy,
     /// Requests per second by full name.
     pub(crate) load: BTreeMap<String, u64>,
-    /// Keys of the files that docker ignores: `services.api.depends_on`.
-    pub(crate) ignored: Vec<String>,
+    /// Keys that docker ignores, each after its service: `api`, `depends_on`.
+    pub(crate) ignored: Vec<(String, String)>,
     /// The codes of findings that the files accept, by service.
     pub(crate) accepted: BTreeMap<String, Vec<String>>,
     /// Secrets and configs whose content the dump does not have.
@@ -142,7 +142,7 @@ impl Prepared {
     }
 }
 
-/// Keys of services that docker ignores without a word, or with one that is easily missed.
+/// Keys of services that docker ignores silently, or with a warning that is easily missed.
 const IGNORED: [&str; 7] =
     ["depends_on", "build", "container_name", "restart", "links", "devices", "privileged"];
 
@@ -168,7 +168,7 @@ impl Question<'_> {
         let publishes = |service: &str| {
             let name = format!("{name}_{service}");
             let spec =
-                deploy.services.iter().map(|create| &create.spec).find(|it| it.annotations.name == name);
+                deploy.services.iter().map(|create| &create.spec).find(|spec| spec.annotations.name == name);
             let endpoint = spec.and_then(|spec| spec.endpoint.as_ref());
             endpoint.is_some_and(|endpoint| !endpoint.ports.is_empty())
         };
@@ -181,7 +181,7 @@ impl Question<'_> {
         let mut basis = Basis { has_older_files: was.is_some(), ..Basis::default() };
         let mut setup = self.cluster(&mut basis, &[Some(&deploy), was.as_ref()])?;
         setup.until = SimTime::FAR_FUTURE;
-        leave_out_networks(&mut setup, &[Some(&deploy), was.as_ref()]);
+        detach_unused_networks(&mut setup, &[Some(&deploy), was.as_ref()]);
         setup.settings.ties = Ties::Seeded;
         let is_large = setup.hosts.iter().count() > NODES_WITH_REQUESTS;
         (setup.expects_traffic, setup.without_gossip) = (!is_large, is_large);
@@ -204,11 +204,7 @@ impl Question<'_> {
         Ok(Prepared {
             was,
             load: self.load.iter().map(|(service, rate)| (format!("{name}_{service}"), *rate)).collect(),
-            ignored: keys
-                .iter()
-                .filter(|(_, key)| IGNORED.contains(&key.as_str()))
-                .map(|(service, key)| format!("services.{service}.{key}"))
-                .collect(),
+            ignored: keys.iter().filter(|(_, key)| IGNORED.contains(&key.as_str())).cloned().collect(),
             accepted: services
                 .iter()
                 .map(|service| {
@@ -243,7 +239,7 @@ impl Question<'_> {
         let best: Vec<&str> =
             stacks.iter().filter(|(_, count)| Some(**count) == most).map(|(stack, _)| *stack).collect();
         match best.as_slice() {
-            [one] => Ok((*one).to_owned()),
+            [only] => Ok((*only).to_owned()),
             _ => {
                 let problem = match best.len() {
                     0 => format!("no stack in {name} has these services"),
@@ -278,7 +274,7 @@ impl Question<'_> {
                 let text = format!("name: cluster\ncluster:\n  managers: {managers}\n  workers: {workers}\n");
                 let mut setup = parse(&text, "the cluster")?.setup;
                 for deploy in deploys.iter().copied().flatten() {
-                    suit(&mut setup, deploy);
+                    provide_prerequisites(&mut setup, deploy);
                 }
                 setup
             }
@@ -299,8 +295,8 @@ fn resolve_images(service: &mut ExistingService) {
 }
 
 /// Detaches other services from networks that the stack does not use. They keep their nodes, resources and ports, which is
-/// all that the stack can feel. To follow their addresses would take most of the time.
-fn leave_out_networks(setup: &mut Setup, deploys: &[Option<&StackDeploy>]) {
+/// all that affects the stack. To simulate their addresses would take most of the time.
+fn detach_unused_networks(setup: &mut Setup, deploys: &[Option<&StackDeploy>]) {
     let deploys = || deploys.iter().copied().flatten();
     let own = deploys().flat_map(|deploy| &deploy.networks).map(|network| &network.annotations.name);
     let used: BTreeSet<&String> = own.chain(deploys().flat_map(|deploy| &deploy.external_networks)).collect();
@@ -314,26 +310,26 @@ fn leave_out_networks(setup: &mut Setup, deploys: &[Option<&StackDeploy>]) {
     }
 }
 
-fn is_same(one: &FileSpec, other: &FileSpec) -> bool {
-    one.kind == other.kind && one.annotations.name == other.annotations.name
+fn is_same(left: &FileSpec, right: &FileSpec) -> bool {
+    left.kind == right.kind && left.annotations.name == right.annotations.name
 }
 
-/// Gives a made-up cluster what a stack takes for granted: labels of nodes, and networks, secrets and configs from outside.
-fn suit(setup: &mut Setup, deploy: &StackDeploy) {
+/// Gives a synthetic cluster what a stack requires: node labels, and external networks, secrets and configs.
+fn provide_prerequisites(setup: &mut Setup, deploy: &StackDeploy) {
     for create in &deploy.services {
         let constraints = create.spec.task.constraints();
         let wanted = |name: &str| {
             constraints
                 .iter()
-                .find(|it| it.key() == name && it.operator() == Operator::Equal)
-                .map(|it| it.value())
+                .find(|constraint| constraint.key() == name && constraint.operator() == Operator::Equal)
+                .map(|constraint| constraint.value())
         };
         let labels: Vec<(String, String)> = constraints
             .iter()
-            .filter(|it| it.operator() == Operator::Equal)
-            .filter_map(|it| {
-                let name = constraint::label_name(it.key(), "node.labels.")?;
-                Some((name.to_owned(), it.value().to_owned()))
+            .filter(|constraint| constraint.operator() == Operator::Equal)
+            .filter_map(|constraint| {
+                let name = constraint::label_name(constraint.key(), "node.labels.")?;
+                Some((name.to_owned(), constraint.value().to_owned()))
             })
             .collect();
         let hostname = wanted("node.hostname").map(str::to_owned);

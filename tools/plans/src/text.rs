@@ -1,5 +1,5 @@
-//! A plan as text for a terminal: what changes, what hurts, what to write instead, and what the answer rests on.
-use reports::{Text, Tone};
+//! A plan as text for a terminal: what changes, what causes harm, what to write instead, and the assumptions.
+use reports::{Table, Text, Tone, counted, plural};
 
 use crate::advice::{Advice, Setting};
 use crate::fields::{Change, Field};
@@ -8,7 +8,7 @@ use crate::plan::{Action, Plan, ServicePlan, Verdict};
 use crate::question::Basis;
 use crate::trial::NodeMemory;
 use crate::what_if::WhatIf;
-use crate::words::{WIDTH, count, list, span, spans, wrap};
+use crate::words::{WIDTH, list, plain, span, spans, wrap};
 
 /// How many settings of a service are listed without details.
 const FIELDS_MAX: usize = 6;
@@ -25,7 +25,7 @@ impl Plan {
         let mut text = Text::new();
         text.push(Tone::Heading, self.heading());
         text.end_line();
-        self.table(with_details, &mut text);
+        self.services_table(with_details, &mut text);
         let (accepted, findings): (Vec<&Finding>, Vec<&Finding>) =
             self.findings.iter().partition(|finding| finding.is_accepted);
         let groups = groups(&findings);
@@ -61,92 +61,79 @@ impl Plan {
 
     /// `shop: 1 service changes, 2 stay as they are.`
     pub(crate) fn heading(&self) -> String {
-        let stack = crate::words::plain(&self.stack);
-        let number = |action| self.services.iter().filter(|it| it.action == action).count() as u64;
+        let stack = plain(&self.stack);
+        let number = |action| self.services.iter().filter(|service| service.action == action).count() as u64;
         if self.is_new {
             let tasks: u64 = self.services.iter().map(|service| service.new).sum();
-            let mut parts = vec![count(number(Action::Create), "service"), count(tasks, "task")];
+            let mut parts = vec![counted(number(Action::Create), "service"), counted(tasks, "task")];
             if self.new_networks > 0 {
-                parts.push(count(self.new_networks, "network"));
+                parts.push(counted(self.new_networks, "network"));
             }
             return format!("{stack} is new: {}.", parts.join(", "));
         }
         if !self.changes() {
             return format!("{stack}: nothing changes.");
         }
-        let verb = |number: u64, one: &str, more: &str| match number {
-            0 => None,
-            1 => Some(format!("1 {one}")),
-            _ => Some(format!("{number} {more}")),
-        };
-        let stays = number(Action::None) + number(Action::Orphan);
-        let parts = [
-            verb(number(Action::Update), "changes", "change"),
-            verb(number(Action::Create), "is new", "are new"),
-            verb(number(Action::Remove), "is removed", "are removed"),
-            verb(stays, "stays as it is", "stay as they are"),
+        let kinds = [
+            (number(Action::Update), "changes", "change"),
+            (number(Action::Create), "is new", "are new"),
+            (number(Action::Remove), "is removed", "are removed"),
+            (number(Action::None) + number(Action::Orphan), "stays as it is", "stay as they are"),
         ];
-        let mut parts: Vec<String> = parts.into_iter().flatten().collect();
-        // The first number says what is counted.
-        if let Some(first) = parts.first_mut() {
-            let (number, rest) = first.split_once(' ').expect("a number and a verb");
-            let things = if number == "1" { "service" } else { "services" };
-            *first = format!("{number} {things} {rest}");
+        let mut parts = Vec::new();
+        for (number, singular, several) in kinds.into_iter().filter(|(number, ..)| *number > 0) {
+            // The first number says what is counted.
+            let subject = if parts.is_empty() { counted(number, "service") } else { number.to_string() };
+            parts.push(format!("{subject} {}", plural(number, singular, several)));
         }
         match parts.is_empty() {
-            true => format!("{stack}: {}.", count(self.new_networks, "new network")),
+            true => format!("{stack}: {}.", counted(self.new_networks, "new network")),
             false => format!("{stack}: {}.", parts.join(", ")),
         }
     }
 
-    fn table(&self, with_details: bool, text: &mut Text) {
-        let listed = self.services.iter().filter(|service| service.action != Action::None);
-        let listed: Vec<&ServicePlan> = listed.collect();
-        if listed.is_empty() {
+    fn services_table(&self, with_details: bool, text: &mut Text) {
+        const GAP: usize = 3;
+        let changed: Vec<&ServicePlan> =
+            self.services.iter().filter(|service| service.action != Action::None).collect();
+        if changed.is_empty() {
             return;
         }
-        text.end_line();
-        let width = |cell: &dyn Fn(&ServicePlan) -> String| {
+        let listed = &changed[..if with_details { changed.len() } else { changed.len().min(SERVICES_MAX) }];
+        let widest = |cell: fn(&ServicePlan) -> String| {
             listed.iter().map(|service| cell(service).chars().count()).max().unwrap_or(0)
         };
-        let (names, tasks) = (width(&|service| service.name.clone()), width(&ServicePlan::tasks));
-        let most = if with_details { usize::MAX } else { SERVICES_MAX };
-        for service in listed.iter().take(most) {
+        // The indent and the sign take four characters.
+        let room = WIDTH.saturating_sub(
+            4 + widest(|service| service.name.clone()) + widest(ServicePlan::tasks) + 2 * GAP,
+        );
+        let mut table = Table::new().indent(2).gap(GAP);
+        for service in listed {
             let (sign, tone) = match service.action {
                 Action::Create => ("+", Tone::Good),
                 Action::Remove => ("-", Tone::Bad),
                 Action::Update | Action::None | Action::Orphan => ("~", Tone::Command),
             };
-            text.push(tone, format!("  {sign} {:<names$}", service.name));
-            let start = format!("   {:<tasks$}", service.tasks());
-            let most = if with_details { usize::MAX } else { FIELDS_MAX };
-            let mut rest: Vec<String> = service.fields.iter().take(most).map(Field::in_words).collect();
-            if service.fields.len() > most {
-                rest.push(format!("and {} more (--details)", service.fields.len() - most));
+            let mut row = vec![(tone, format!("{sign} {}", service.name)), (Tone::Plain, service.tasks())];
+            let lines = service.change_lines(with_details);
+            if lines.iter().all(|line| line.chars().count() <= room) {
+                let mut lines = lines.into_iter();
+                row.extend(lines.next().map(|line| (Tone::Plain, line)));
+                table.toned_row(row);
+                lines.for_each(|line| table.row([String::new(), String::new(), line]));
+            } else {
+                table.toned_row(row);
+                lines.iter().for_each(|line| table.line(format!("      {line}")));
             }
-            if service.action == Action::Create {
-                rest = service.places();
-            }
-            let left = names + tasks + 7;
-            let fits = rest.iter().all(|line| left + 3 + line.chars().count() <= WIDTH);
-            match (fits, rest.split_first()) {
-                (_, None) => text.plain(start.trim_end()),
-                (true, Some((first, others))) => {
-                    text.plain(format!("{start}   {first}").trim_end());
-                    for other in others {
-                        text.plain(format!("\n{}{other}", " ".repeat(left + 3)));
-                    }
-                }
-                (false, Some(_)) => {
-                    text.plain(start.trim_end());
-                    rest.iter().for_each(|line| text.plain(format!("\n        {line}")));
-                }
-            }
-            text.end_line();
         }
-        if listed.len() > most {
-            text.plain(format!("  and {} more services (--details)\n", listed.len() - most));
+        if changed.len() > listed.len() {
+            table.line(format!(
+                "and {} (--details)",
+                counted((changed.len() - listed.len()) as u64, "more service")
+            ));
         }
+        text.end_line();
+        text.append(table.to_text());
     }
 
     /// Findings with the same advice: each in a sentence, then what they share.
@@ -157,19 +144,19 @@ impl Plan {
                 Level::Warning => ("WARNING", Tone::Fault),
                 Level::Note => ("NOTE", Tone::Faint),
             };
-            let lines = wrap(&format!("{label}  {}", finding.text), WIDTH);
-            for (index, line) in lines.iter().enumerate() {
-                match (index, line.strip_prefix(label)) {
-                    (0, Some(rest)) => {
-                        text.push(tone, label);
-                        text.plain(format!(" {rest}"));
-                    }
-                    _ => text.plain(format!("  {line}")),
+            // The label is the first word, so that it counts towards the width.
+            for (index, line) in wrap(&format!("{label} {}", finding.text), WIDTH).iter().enumerate() {
+                if index == 0 {
+                    text.push(tone, label);
+                    text.plain(format!(" {}", &line[label.len()..]));
+                } else {
+                    text.plain(format!("  {line}"));
                 }
                 text.end_line();
             }
         }
-        let reasons: Vec<&str> = group.iter().flat_map(|it| &it.reasons).map(String::as_str).collect();
+        let reasons: Vec<&str> =
+            group.iter().flat_map(|finding| &finding.reasons).map(String::as_str).collect();
         if !reasons.is_empty() {
             paragraph(text, &reasons.join(" "), 2);
         }
@@ -182,20 +169,14 @@ impl Plan {
             return;
         }
         text.end_line();
-        let listed = &finding.nodes[..finding.nodes.len().min(NODES_MAX)];
-        let names = |names: &[String]| list(names);
-        let width = listed.iter().map(|reason| names(&reason.names).chars().count()).max().unwrap_or(0);
-        for reason in listed {
-            text.plain(format!(
-                "      {:<width$}   {}",
-                names(&reason.names),
-                crate::words::plain(&reason.detail)
-            ));
-            text.end_line();
+        let mut table = Table::new().indent(6).gap(3);
+        for reason in finding.nodes.iter().take(NODES_MAX) {
+            table.row([list(&reason.names), plain(&reason.detail)]);
         }
         if finding.nodes.len() > NODES_MAX {
-            text.plain(format!("      and {} more\n", finding.nodes.len() - NODES_MAX));
+            table.line(format!("and {} more", finding.nodes.len() - NODES_MAX));
         }
+        text.append(table.to_text());
     }
 
     fn advice(&self, group: &[&Finding], text: &mut Text) {
@@ -206,35 +187,37 @@ impl Plan {
             let this = if finding.advice.len() == 1 { "This" } else { "Either of these" };
             paragraph(text, &format!("{this} under services.{service} helps (tried):"), 2);
             let line = |advice: &Advice| {
-                let settings = advice.settings.iter().map(|it| format!("{}: {}", it.path, it.value));
+                let settings =
+                    advice.settings.iter().map(|setting| format!("{}: {}", setting.path, setting.value));
                 settings.collect::<Vec<_>>().join(", ")
             };
-            let width = finding.advice.iter().map(|advice| line(advice).len()).max().unwrap_or(0);
+            let mut table = Table::new().indent(6).gap(3);
             for advice in &finding.advice {
-                text.plain(format!(
-                    "      {:<width$}   done after {}, {}",
+                table.row([
                     line(advice),
-                    span(advice.took),
-                    advice.rest()
-                ));
-                text.end_line();
+                    format!("done after {}, {}", span(advice.took), advice.remaining_impact()),
+                ]);
             }
+            text.append(table.to_text());
             return;
         }
         for advice in &finding.advice {
             let intro = match group.len() {
                 1 => {
                     let before =
-                        self.services.iter().find(|it| it.name == *service).map(|it| span(it.took.1));
+                        self.services.iter().find(|plan| plan.name == *service).map(|plan| span(plan.took.1));
                     let took = span(advice.took);
                     let instead = before.filter(|before| *before != took);
                     let instead = instead.map(|before| format!(" instead of {before}")).unwrap_or_default();
-                    let rest = advice.rest();
+                    let rest = advice.remaining_impact();
                     format!("Add to services.{service} (tried: {rest}, the update takes {took}{instead}):")
                 }
                 _ => {
-                    let lost = group.iter().flat_map(|it| &it.advice).max_by_key(|it| (it.silence, it.lost));
-                    format!("Add to each of them (tried: {}):", lost.unwrap_or(advice).rest())
+                    let lost = group
+                        .iter()
+                        .flat_map(|finding| &finding.advice)
+                        .max_by_key(|advice| (advice.silence, advice.lost));
+                    format!("Add to each of them (tried: {}):", lost.unwrap_or(advice).remaining_impact())
                 }
             };
             paragraph(text, &intro, 2);
@@ -253,12 +236,13 @@ impl Plan {
         }
     }
 
-    /// What there is to say if nothing hurts.
+    /// The summary of a plan without problems.
     pub(crate) fn summary(&self) -> Option<String> {
         if self.findings.iter().any(|finding| finding.level == Level::Problem && !finding.is_accepted) {
             return None;
         }
-        let moving = self.services.iter().filter(|it| matches!(it.action, Action::Create | Action::Update));
+        let moving =
+            self.services.iter().filter(|service| matches!(service.action, Action::Create | Action::Update));
         let moving: Vec<&ServicePlan> = moving.collect();
         let least = moving.iter().map(|service| service.took.0).max().unwrap_or_default();
         let most = moving.iter().map(|service| service.took.1).max().unwrap_or_default();
@@ -277,21 +261,25 @@ impl Plan {
             return is_quiet.then(|| format!("{start}No task is replaced."));
         }
         let full = replaced.iter().all(|service| service.fewest >= service.before());
-        let loses = self.findings.iter().any(|it| matches!(it.code, "outage" | "requests-lost"));
+        let loses = self.findings.iter().any(Finding::is_about_requests);
         let tasks = match replaced.as_slice() {
-            [one] if !loses => {
-                format!(", and at least {} of {} run all the time", one.fewest, count(one.before(), "task"))
+            [only] if !loses => {
+                format!(
+                    ", and at least {} of {} run all the time",
+                    only.fewest,
+                    counted(only.before(), "task")
+                )
             }
             [_, ..] if full => ", and all tasks run all the time".to_owned(),
             _ => String::new(),
         };
         let lost = match self.services.iter().map(|service| service.lost).max().unwrap_or(0) {
             _ if loses || self.basis.load.is_empty() => String::new(),
-            0 => " No request is lost.".to_owned(),
+            0 => " No request fails.".to_owned(),
             lost => format!(
-                " At most {} of a service {} lost.",
-                count(lost, "request"),
-                if lost == 1 { "is" } else { "are" }
+                " At most {} to a service {}.",
+                counted(lost, "request"),
+                plural(lost, "fails", "fail")
             ),
         };
         Some(format!("{start}It takes {}{tasks}.{lost}", spans(least, most)))
@@ -300,18 +288,19 @@ impl Plan {
     /// What happens if something else goes wrong, and the story of a run.
     pub(crate) fn details(&self, text: &mut Text) {
         if !self.what_if.is_empty() {
-            text.plain(what_if_table(&self.what_if));
+            text.append(what_if_table(&self.what_if).to_text());
             text.end_line();
         }
         let reserved: Vec<&NodeMemory> =
             self.memory.iter().filter(|node| node.before + node.after > 0).collect();
         if !reserved.is_empty() {
-            let width = reserved.iter().map(|node| node.node.chars().count()).max().unwrap_or(0).max(4);
-            text.plain(format!("  {:<width$}   memory reserved   after the deployment\n", "node"));
+            let mut table =
+                Table::with_header(["node", "memory reserved", "after the deployment"]).indent(2).gap(3);
             for node in reserved.iter().take(SERVICES_MAX) {
                 let before = format!("{} of {}", gibibytes(node.before), gibibytes(node.total));
-                text.plain(format!("  {:<width$}   {before:<15}   {}\n", node.node, gibibytes(node.after)));
+                table.row([node.node.clone(), before, gibibytes(node.after)]);
             }
+            text.append(table.to_text());
             text.end_line();
         }
         if !self.story.trim().is_empty() {
@@ -321,7 +310,7 @@ impl Plan {
     }
 }
 
-/// Findings that the same settings help against are told together, and others alone.
+/// Groups findings that share a fix.
 pub(crate) fn groups<'a>(findings: &[&'a Finding]) -> Vec<Vec<&'a Finding>> {
     let mut groups: Vec<Vec<&Finding>> = Vec::new();
     let settings = |finding: &Finding| finding.advice.first().map(|advice| advice.settings.clone());
@@ -332,11 +321,7 @@ pub(crate) fn groups<'a>(findings: &[&'a Finding]) -> Vec<Vec<&'a Finding>> {
                 && finding.nodes.is_empty()
                 && (first.code, settings(first)) == (finding.code, settings(finding))
         };
-        match groups
-            .iter_mut()
-            .find(is_like)
-            .filter(|_| finding.code == "outage" || finding.code == "requests-lost")
-        {
+        match groups.iter_mut().find(is_like).filter(|_| finding.is_about_requests()) {
             Some(group) => group.push(finding),
             None => groups.push(vec![finding]),
         }
@@ -349,34 +334,47 @@ impl ServicePlan {
     pub(crate) fn tasks(&self) -> String {
         let all = self.before();
         match self.action {
-            Action::Create => return count(self.new, "task"),
-            Action::Remove => return format!("{} stopped", count(self.stopped, "task")),
-            Action::Orphan => return format!("{} kept", count(self.kept, "task")),
+            Action::Create => return counted(self.new, "task"),
+            Action::Remove => return format!("{} stopped", counted(self.stopped, "task")),
+            Action::Orphan => return format!("{} kept", counted(self.kept, "task")),
             Action::Update | Action::None => {}
         }
         let mut parts = Vec::new();
-        let is_meant = self.fields.iter().any(|field| field.replaces_tasks);
-        if self.replaced > 0 || is_meant {
+        let has_new_task_spec = self.fields.iter().any(|field| field.replaces_tasks);
+        if self.replaced > 0 || has_new_task_spec {
             let pace = match self.parallelism {
-                _ if all < 2 || !is_meant || self.replaced == 0 => String::new(),
+                _ if all < 2 || !has_new_task_spec || self.replaced == 0 => String::new(),
                 1 => ", one by one".to_owned(),
                 0 => ", all at once".to_owned(),
                 many if many >= all => ", all at once".to_owned(),
                 many => format!(", {many} at a time"),
             };
-            parts.push(format!("{} of {} replaced{pace}", self.replaced, count(all, "task")));
+            parts.push(format!("{} of {} replaced{pace}", self.replaced, counted(all, "task")));
         }
         if self.stopped > 0 {
-            parts.push(format!("{} of {} stopped", self.stopped, count(all, "task")));
+            parts.push(format!("{} of {} stopped", self.stopped, counted(all, "task")));
         }
         if self.new > 0 {
-            parts.push(format!("{} added", count(self.new, "task")));
+            parts.push(format!("{} added", counted(self.new, "task")));
         }
         if parts.is_empty() { "no task replaced".to_owned() } else { parts.join(", ") }
     }
 
+    /// The last column of its row: the settings that differ, or where a new service runs.
+    fn change_lines(&self, with_details: bool) -> Vec<String> {
+        if self.action == Action::Create {
+            return self.placement_lines();
+        }
+        let most = if with_details { usize::MAX } else { FIELDS_MAX };
+        let mut lines: Vec<String> = self.fields.iter().take(most).map(Field::description).collect();
+        if self.fields.len() > most {
+            lines.push(format!("and {} more (--details)", self.fields.len() - most));
+        }
+        lines
+    }
+
     /// Where its tasks run, and its ports: `on two of w1, w2, w3`, `port 80`.
-    pub(crate) fn places(&self) -> Vec<String> {
+    pub(crate) fn placement_lines(&self) -> Vec<String> {
         const NUMBERS: [&str; 6] = ["none", "one", "two", "three", "four", "five"];
         let tasks = usize::try_from(self.new).unwrap_or(usize::MAX);
         let place = match self.nodes.len() {
@@ -397,7 +395,7 @@ impl ServicePlan {
 
 impl Field {
     /// `image  web:1.4 -> web:1.5`, or `environment.TOKEN  changed`.
-    pub(crate) fn in_words(&self) -> String {
+    pub(crate) fn description(&self) -> String {
         match (&self.values, self.change) {
             (Some((_, new)), Change::Added) => format!("{}  added: {new}", self.path),
             (Some((old, _)), Change::Removed) => format!("{}  removed (was {old})", self.path),
@@ -408,32 +406,32 @@ impl Field {
 }
 
 impl Advice {
-    /// What is still lost with it.
-    pub(crate) fn rest(&self) -> String {
+    /// What still fails with it.
+    pub(crate) fn remaining_impact(&self) -> String {
         match (self.silence.is_zero(), self.lost) {
-            (true, 0) => "no request lost".to_owned(),
-            (true, lost) => format!("{} lost", count(lost, "request")),
+            (true, 0) => "no request fails".to_owned(),
+            (true, lost) => format!("{} {}", counted(lost, "request"), plural(lost, "fails", "fail")),
             (false, _) => format!("all requests still fail for {}", span(self.silence)),
         }
     }
 }
 
 impl Basis {
-    /// What the answer rests on.
+    /// The inputs and assumptions in one sentence.
     pub(crate) fn sentence(&self) -> String {
         let mut parts = Vec::new();
         let (managers, workers) = self.nodes;
         match &self.cluster {
             Some(name) => parts.push(match self.age_seconds {
-                Some(age) => format!("{} ({} old)", crate::words::plain(name), age_in_words(age)),
-                None => crate::words::plain(name),
+                Some(age) => format!("{} ({} old)", plain(name), format_age(age)),
+                None => plain(name),
             }),
             None => {
-                let nodes = [count(managers as u64, "manager"), count(workers as u64, "worker")];
+                let nodes = [counted(managers as u64, "manager"), counted(workers as u64, "worker")];
                 parts.push(nodes.join(" and "));
             }
         }
-        parts.push(count(self.runs as u64, "run"));
+        parts.push(counted(self.runs as u64, "run"));
         if !self.load.is_empty() {
             let rates: Vec<String> = self.load.iter().map(u64::to_string).collect();
             parts.push(format!("{} requests/s to each published port", list(&rates)));
@@ -462,7 +460,7 @@ fn gibibytes(bytes: i64) -> String {
     }
 }
 
-fn age_in_words(seconds: u64) -> String {
+fn format_age(seconds: u64) -> String {
     match seconds {
         0..120 => "less than 2 minutes".to_owned(),
         120..7_200 => format!("{} minutes", seconds / 60),
@@ -472,25 +470,21 @@ fn age_in_words(seconds: u64) -> String {
     }
 }
 
-fn what_if_table(cases: &[WhatIf]) -> String {
-    let head = ["what if", "tasks that run", "requests lost", "the update"].map(str::to_owned);
-    let row = |case: &WhatIf| {
-        let lost = case.requests.as_ref().map_or("not known".to_owned(), |requests| match requests.lost {
+fn what_if_table(cases: &[WhatIf]) -> Table {
+    let mut table =
+        Table::with_header(["what if", "running tasks", "failed requests", "the update"]).indent(2).gap(3);
+    for case in cases {
+        let failed = case.requests.as_ref().map_or("not known".to_owned(), |requests| match requests.lost {
             0 => "none".to_owned(),
             lost if requests.is_lasting => format!("{} %, without end", lost * 100 / requests.sent.max(1)),
             lost => {
-                let length = span(requests.length());
-                format!("{} % for {length}", (lost * 100).div_ceil(requests.sent.max(1)))
+                format!("{} % for {}", (lost * 100).div_ceil(requests.sent.max(1)), span(requests.length()))
             }
         });
         let tasks = format!("{}: {} of {}", case.service, case.fewest, case.before);
-        [case.text.clone(), tasks, lost, case.ending()]
-    };
-    let rows: Vec<[String; 4]> = std::iter::once(head).chain(cases.iter().map(row)).collect();
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
-    let [first, second, third] = [0, 1, 2].map(width);
-    let line = |[a, b, c, d]: &[String; 4]| format!("  {a:<first$}   {b:<second$}   {c:<third$}   {d}\n");
-    rows.iter().map(line).collect()
+        table.row([case.text.clone(), tasks, failed, case.ending()]);
+    }
+    table
 }
 
 /// Settings as YAML below a service, with common keys written once.
@@ -500,7 +494,7 @@ pub(crate) fn yaml(settings: &[Setting], indent: usize) -> String {
     for setting in settings {
         let keys: Vec<&str> = setting.path.split('.').collect();
         let (last, outer) = keys.split_last().expect("a path has a key");
-        let shared = open.iter().zip(outer).take_while(|(one, other)| one == other).count();
+        let shared = open.iter().zip(outer).take_while(|(left, right)| left == right).count();
         for (depth, key) in outer.iter().enumerate().skip(shared) {
             text.push_str(&format!("{}{key}:\n", " ".repeat(indent + 2 * depth)));
         }

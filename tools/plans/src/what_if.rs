@@ -28,7 +28,7 @@ pub struct WhatIf {
     pub fewest: u64,
     /// The number of tasks before.
     pub before: u64,
-    /// The requests that were lost.
+    /// The requests that failed.
     pub requests: Option<RequestLoss>,
 }
 
@@ -45,8 +45,8 @@ pub(crate) fn all(runs: &Runs<'_>, services: &[ServicePlan]) -> Vec<WhatIf> {
     if updated.is_empty() || is_refused {
         return Vec::new();
     }
-    let missing = broken(runs, &updated, |image| (image.missing, image.cached) = (true, false));
-    let failing = broken(runs, &updated, |image| {
+    let missing = with_broken_images(runs, &updated, |image| (image.missing, image.cached) = (true, false));
+    let failing = with_broken_images(runs, &updated, |image| {
         image.health.healthy_after = SimDuration::from_secs(1_000_000);
         if image.health.check.is_none() {
             image.exit = Some(Exit { code: 1, after: SimDuration::from_secs(1) });
@@ -60,11 +60,11 @@ pub(crate) fn all(runs: &Runs<'_>, services: &[ServicePlan]) -> Vec<WhatIf> {
     for service in updated {
         let image = &service.image;
         cases.extend(case("image-missing", format!("{image} cannot be pulled"), service, runs, &outcomes[0]));
-        let spec = runs.of(&full_name(runs, &service.name)).find_map(|one| one.after.as_ref());
+        let spec = runs.of(&full_name(runs, &service.name)).find_map(|run| run.after.as_ref());
         let has_check = spec.is_some_and(|spec| spec.task.container.health.is_some());
         let (kind, words) = match has_check {
             true => ("never-healthy", "never becomes healthy"),
-            false => ("ends-at-once", "ends with an error after 1 s"),
+            false => ("ends-at-once", "exits with an error after 1 s"),
         };
         cases.extend(case(kind, format!("{image} {words}"), service, runs, &outcomes[1]));
         if let (Some(node), Some(outcome)) = (&node, outcomes.get(2)) {
@@ -74,12 +74,12 @@ pub(crate) fn all(runs: &Runs<'_>, services: &[ServicePlan]) -> Vec<WhatIf> {
     cases
 }
 
-fn broken<'a>(runs: &Runs<'a>, updated: &[&ServicePlan], fault: Fault) -> Trial<'a> {
+fn with_broken_images<'a>(runs: &Runs<'a>, updated: &[&ServicePlan], fault: Fault) -> Trial<'a> {
     let mut trial = runs.trial(1);
     let setup = Arc::make_mut(&mut trial.setup);
     for service in updated {
-        let create =
-            trial.deploy.services.iter().find(|it| it.spec.annotations.name.ends_with(&service.name));
+        let name = full_name(runs, &service.name);
+        let create = trial.deploy.services.iter().find(|create| create.spec.annotations.name == name);
         let Some(image) = create.map(|create| &create.spec.task.container.image) else { continue };
         let mut profile = setup.images.profile(image, HostId(0)).clone();
         let has_check = create.is_some_and(|create| create.spec.task.container.health.is_some());
@@ -92,12 +92,12 @@ fn broken<'a>(runs: &Runs<'a>, updated: &[&ServicePlan], fault: Fault) -> Trial<
     trial
 }
 
-/// The node with the most tasks of these services that is not needed for a majority of managers.
+/// The node with the most tasks of these services that is not needed for the quorum.
 fn busiest_node(runs: &Runs<'_>, updated: &[&ServicePlan]) -> Option<String> {
     let setup = &runs.prepared.setup;
     let is_single_manager = |name: &str| {
         setup.managers().count() < 3
-            && setup.managers().any(|host| setup.hosts.get(host).is_some_and(|it| it.name == name))
+            && setup.managers().any(|host| setup.hosts.get(host).is_some_and(|host| host.name == name))
     };
     let mut tasks = BTreeMap::<&str, usize>::new();
     for service in updated {
@@ -121,10 +121,10 @@ fn case(
 ) -> Option<WhatIf> {
     let seen = outcome.services.get(&full_name(runs, &service.name))?;
     let end = match &seen.end {
-        End::Settled => "done",
+        End::Converged => "done",
         End::Paused => "paused",
         End::RolledBack => "rolled-back",
-        End::Stuck(_) | End::Failing(_) => "never-ends",
+        End::Stuck(_) | End::CrashLoop(_) => "never-ends",
     };
     let (took, fewest, requests) = (seen.took, seen.fewest, seen.requests.clone());
     let (service, before) = (service.name.clone(), service.before());

@@ -1,4 +1,4 @@
-//! Numbers, spans of time and lists in words.
+//! Formats durations, sizes and lists.
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::spec::Labels;
@@ -6,31 +6,34 @@ use sim_core::model::spec::Labels;
 /// The longest line of a plan.
 pub(crate) const WIDTH: usize = 100;
 
-/// `17 s`, `0.4 s`, `3 min`: rounded as people say it.
-pub(crate) fn span(span: SimDuration) -> String {
-    let millis = span.as_nanos().div_ceil(1_000_000);
-    match millis {
-        0 => "0 s".to_owned(),
-        1..1_000 => format!("0.{} s", millis.div_ceil(100).min(9)),
-        1_000..120_000 => format!("{} s", (millis + 500) / 1_000),
-        _ => format!("{} min", (millis + 30_000) / 60_000),
+/// A rounded duration: `17 s`, `0.4 s`, `3 min`.
+pub(crate) fn span(duration: SimDuration) -> String {
+    let (number, unit) = round(duration);
+    format!("{number} {unit}")
+}
+
+/// A range of rounded durations: `38 to 46 s`, or `38 s` if both ends round to that.
+pub(crate) fn spans(least: SimDuration, most: SimDuration) -> String {
+    match (round(least), round(most)) {
+        (low, high) if low == high => span(most),
+        ((low, unit), (_, other_unit)) if unit == other_unit => format!("{low} to {}", span(most)),
+        _ => format!("{} to {}", span(least), span(most)),
     }
 }
 
-/// `38 to 46 s`, or `38 s` if both round to that.
-pub(crate) fn spans(least: SimDuration, most: SimDuration) -> String {
-    let (low, high) = (span(least), span(most));
-    if low == high {
-        return high;
-    }
-    match (low.rsplit_once(' '), high.rsplit_once(' ')) {
-        (Some((number, unit)), Some((_, other))) if unit == other => format!("{number} to {high}"),
-        _ => format!("{low} to {high}"),
+/// The number and the unit of a rounded duration.
+fn round(duration: SimDuration) -> (String, &'static str) {
+    let millis = duration.as_nanos().div_ceil(1_000_000);
+    match millis {
+        0 => ("0".to_owned(), "s"),
+        1..1_000 => (format!("0.{}", millis.div_ceil(100).min(9)), "s"),
+        1_000..120_000 => (((millis + 500) / 1_000).to_string(), "s"),
+        _ => (((millis + 30_000) / 60_000).to_string(), "min"),
     }
 }
 
 /// A duration as stack files have it: `1m30s`.
-pub(crate) fn setting(span: SimDuration) -> String {
+pub(crate) fn stack_duration(span: SimDuration) -> String {
     let nanos = span.as_nanos();
     if nanos == 0 {
         return "0s".to_owned();
@@ -61,24 +64,19 @@ pub(crate) fn cpus(nano: i64) -> String {
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// `1 task`, `3 tasks`.
-pub(crate) fn count(number: u64, thing: &str) -> String {
-    if number == 1 { format!("1 {thing}") } else { format!("{number} {thing}s") }
-}
-
 /// `w1, w2 and w3`, with a number instead of names that would make it long.
 pub(crate) fn list<S: AsRef<str>>(names: &[S]) -> String {
     const NAMES_MAX: usize = 5;
     let texts: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
     match texts.as_slice() {
         [] => "nothing".to_owned(),
-        [one] => (*one).to_owned(),
+        [only] => (*only).to_owned(),
         [most @ .., last] if texts.len() <= NAMES_MAX => format!("{} and {last}", most.join(", ")),
         _ => format!("{} and {} more", texts[..NAMES_MAX - 1].join(", "), texts.len() - NAMES_MAX + 1),
     }
 }
 
-/// Breaks a text into lines of a width. A longer word has a line of its own, and a number keeps its unit.
+/// Wraps a text. A longer word has a line of its own, and a number keeps its unit.
 pub(crate) fn wrap(text: &str, width: usize) -> Vec<String> {
     const UNITS: [&str; 3] = ["s", "min", "%"];
     let mut words: Vec<String> = Vec::new();
@@ -105,7 +103,7 @@ pub(crate) fn wrap(text: &str, width: usize) -> Vec<String> {
     lines
 }
 
-/// A text on one line, without characters that would act on a terminal.
+/// Replaces control characters, so that a text stays on one line and has no escape sequences.
 pub(crate) fn plain(text: &str) -> String {
     text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
 }
@@ -137,7 +135,7 @@ mod tests {
 
     #[test]
     fn settings_are_written_as_in_stack_files() {
-        assert_eq!(setting(SimDuration::from_secs(90)), "1m30s");
+        assert_eq!(stack_duration(SimDuration::from_secs(90)), "1m30s");
         assert_eq!([memory(512 << 20), memory(2 << 30), memory(1_000)], ["512m", "2g", "1000b"]);
         assert_eq!([cpus(500_000_000), cpus(2_000_000_000)], ["0.5", "2"]);
     }

@@ -9,8 +9,8 @@
 """
 
 from swarm_sim._cluster import Cluster
-from swarm_sim._program import Problem
+from swarm_sim._program import Problem, SwarmSimError
 from swarm_sim._run import Run, run
 from swarm_sim._sweep import Sweep, sweep
 
-__all__ = ["Cluster", "Problem", "Run", "Sweep", "run", "sweep"]
+__all__ = ["Cluster", "Problem", "Run", "SwarmSimError", "Sweep", "run", "sweep"]

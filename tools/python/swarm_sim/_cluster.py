@@ -11,11 +11,11 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any, cast
 
-from swarm_sim._program import Problem, program
+from swarm_sim._program import SwarmSimError, find_program
 
 
-class _Connection(http.client.HTTPConnection):
-    """A connection to a socket of this machine."""
+class _UnixConnection(http.client.HTTPConnection):
+    """An HTTP connection over a Unix domain socket."""
 
     def __init__(self, path: str) -> None:
         super().__init__("localhost")
@@ -36,33 +36,35 @@ class Cluster:
         size = [str(scenario)] if scenario else ["--managers", str(managers), "--workers", str(workers)]
         self._folder = tempfile.TemporaryDirectory()
         sockets = str(Path(self._folder.name) / "s")
-        command = [program(), "serve", *size, "--speed", "0", "--sockets", sockets]
-        self._program = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, encoding="utf-8")
-        assert self._program.stdout and self._program.stderr
-        line = self._program.stdout.readline().strip()
+        command = [find_program(), "serve", *size, "--speed", "0", "--sockets", sockets]
+        self._process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, encoding="utf-8")
+        assert self._process.stdout
+        line = self._process.stdout.readline().strip()
         if not line:
-            raise Problem(self._program.stderr.read().strip())
+            _, error = self._process.communicate()
+            self._folder.cleanup()
+            raise SwarmSimError(error.strip())
         self.docker_host = line.removeprefix("export DOCKER_HOST=")
 
     def docker(self, command: str, *, on: str | None = None, input: str | None = None) -> str:
-        """Runs a docker command, on the first manager or on another host, and returns what it prints."""
-        place = f"on {on} " if on else ""
-        return self._control(f"{place}docker {command}", input)
+        """Runs a docker command, on the first manager or on another host, and returns its output."""
+        prefix = f"on {on} " if on else ""
+        return self._control(f"{prefix}docker {command}", input)
 
     def run(self, span: str) -> None:
-        """Lets time pass: `run("1m")`."""
+        """Advances virtual time: `run("1m")`."""
         self._control(f"run {span}")
 
     def crash(self, *hosts: str) -> None:
-        """Hosts lose power."""
+        """Cuts the power of hosts."""
         self._control(" ".join(["crash", *hosts]))
 
     def restart(self, *hosts: str) -> None:
-        """Hosts are switched on again."""
+        """Switches hosts on again."""
         self._control(" ".join(["restart", *hosts]))
 
     def fault(self, fault: str) -> None:
-        """Any fault of a scenario file: `fault("cut: [worker-1, all], for: 30s")`."""
+        """Injects any fault of a scenario file: `fault("cut: [worker-1, all], for: 30s")`."""
         self._control(f"fault {fault}")
 
     def why(self, name: str) -> str:
@@ -70,25 +72,25 @@ class Cluster:
         return self._control(f"why {name}")
 
     def fork(self, name: str) -> None:
-        """Keeps this moment under a name."""
+        """Saves a snapshot of the cluster under a name."""
         self._control(f"fork {name}")
 
     def back(self, moment: str) -> None:
-        """Returns to a kept moment, or by a time: `back("30s")`."""
+        """Restores a snapshot, or rewinds by a duration: `back("30s")`."""
         self._control(f"back {moment}")
 
     def save(self, file: str | Path) -> None:
-        """Writes all that has happened as a scenario, which repeats it."""
+        """Writes a scenario that replays the session."""
         Path(file).write_text(self._control("save"), encoding="utf-8")
 
     def get(self, path: str) -> Any:
         """Reads from the Docker Engine API: `get("/tasks")`."""
-        return json.loads(self._ask("GET", path))
+        return json.loads(self._request("GET", path))
 
     def close(self) -> None:
-        """Ends the cluster."""
-        self._program.terminate()
-        self._program.communicate()
+        """Stops the simulator."""
+        self._process.terminate()
+        self._process.communicate()
         self._folder.cleanup()
 
     def __enter__(self) -> Cluster:
@@ -98,16 +100,17 @@ class Cluster:
         self.close()
 
     def _control(self, line: str, input: str | None = None) -> str:
-        return self._ask("POST", "/simulator", line if input is None else f"{line}\n{input}")
+        return self._request("POST", "/simulator", line if input is None else f"{line}\n{input}")
 
-    def _ask(self, method: str, path: str, body: str | None = None) -> str:
-        connection = _Connection(self.docker_host.removeprefix("unix://"))
+    def _request(self, method: str, path: str, body: str | None = None) -> str:
+        connection = _UnixConnection(self.docker_host.removeprefix("unix://"))
         try:
             connection.request(method, path, body=None if body is None else body.encode())
-            answer = connection.getresponse()
-            text = answer.read().decode()
+            response = connection.getresponse()
+            text = response.read().decode()
         finally:
             connection.close()
-        if answer.status >= 400:
-            raise Problem(cast(str, json.loads(text)["message"]) if text.startswith("{") else text.strip())
+        if response.status >= 400:
+            is_json = response.headers.get_content_type() == "application/json"
+            raise SwarmSimError(cast(str, json.loads(text)["message"]) if is_json else text.strip())
         return text

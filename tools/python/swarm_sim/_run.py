@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from swarm_sim._program import call, settings
+from swarm_sim._program import call, set_flags
 
 
 @dataclass(frozen=True)
@@ -19,7 +19,7 @@ class Run:
     passed: bool
     """True if all expectations hold."""
     story: str
-    """What happened, when and why."""
+    """The report that `swarm-sim run` prints: what happened, when and why."""
     data: dict[str, Any] = field(repr=False)
     """Everything as `swarm-sim run --format json` prints it."""
     page: str = field(repr=False)
@@ -31,9 +31,10 @@ class Run:
 
 def run(scenario: str | Path, *, seed: int | None = None, **parameters: object) -> Run:
     """Runs a scenario: a file, or a name in the library. Other arguments set its parameters."""
-    options = [scenario, *settings(parameters), *([] if seed is None else ["--seed", str(seed)])]
+    options = [scenario, *set_flags(parameters), *([] if seed is None else ["--seed", str(seed)])]
     with tempfile.TemporaryDirectory() as folder:
-        data = json.loads(call(["run", *options, "--format", "json", "--report", folder]))
-        page = (Path(folder) / "report.html").read_text(encoding="utf-8")
-    story = call(["run", *options, "--no-advice"])
+        report, result = Path(folder) / "report", Path(folder) / "run.json"
+        story = call(["run", *options, "--report", report, "--json", result])
+        data = json.loads(result.read_text(encoding="utf-8"))
+        page = (report / "report.html").read_text(encoding="utf-8")
     return Run(passed=data["passed"], story=story, data=data, page=page)

@@ -22,9 +22,9 @@ class Sweep:
     """The results of many runs. In a notebook, they are a chart and a table."""
 
     summary: str
-    """What all runs say together."""
+    """The statistics that `swarm-sim sweep` prints."""
     table: pa.Table
-    """A row for each run: seed, parameters, expectations and figures."""
+    """A row for each run: seed, parameters, expectations and metrics."""
     charts: dict[str, str]
     """Charts as SVG, by name."""
 
@@ -49,7 +49,7 @@ def sweep(
     """Runs a scenario with all seeds. Other arguments are values for its parameters: `lost_at=["10s", "20s"]`."""
     seeds = range(seeds) if isinstance(seeds, int) else seeds
     if seeds.step != 1:
-        raise ValueError("seeds must follow each other")
+        raise ValueError("seeds must be consecutive")
     options = ["--seeds", f"{seeds.start}..{seeds.stop}", *([] if jobs is None else ["--jobs", str(jobs)])]
     for name, values in vary.items():
         several = isinstance(values, Iterable) and not isinstance(values, str)
@@ -60,7 +60,7 @@ def sweep(
         options += ["--vary", f"{name}={','.join(listed)}"]
     with tempfile.TemporaryDirectory() as folder:
         summary = call(["sweep", scenario, *options, "--out", folder])
-        # The table is the file itself, mapped into memory: nothing is copied, and it stays after the folder is gone.
+        # The table is memory-mapped: nothing is copied, and the mapping outlives the folder.
         table = pa.ipc.open_file(pa.memory_map(str(Path(folder) / "runs.arrow"))).read_all()
         charts = {file.stem: file.read_text(encoding="utf-8") for file in sorted(Path(folder).glob("*.svg"))}
     return Sweep(summary=summary, table=table, charts=charts)

@@ -1,31 +1,34 @@
 //! The answer of a sweep in a few sentences: whether all is well, and which combinations do best and worst.
 use std::cmp::Ordering;
 
-use crate::statistics::{FEWEST, Mean};
-use crate::summary::{Cell, Summary};
-use crate::table::{counted, figure, named, percent};
+use reports::counted;
 
-/// If combinations beat each other in a circle, the search for the best one ends after so many steps.
+use crate::format::percent;
+use crate::metrics::Metric;
+use crate::statistics::{MIN_SAMPLES, Mean};
+use crate::summary::{Cell, Summary};
+
+/// If combinations beat each other in a cycle, the search for the best one ends after so many steps.
 const STEPS_MAX: usize = 20;
 
-/// Combinations that pass less often by more than this are not as good, whatever else was measured.
-const PASSES_ALIKE: f64 = 0.05;
+/// Combinations whose pass rate is lower by more than this are not as good, whatever else was measured.
+const PASS_RATE_TOLERANCE: f64 = 0.05;
 
-/// Means that differ by more than this part of the larger one are not alike, even if chance may explain it.
-const MEANS_ALIKE: f64 = 0.2;
+/// Means that differ by more than this fraction of the larger one are not similar, even without significance.
+const MEAN_TOLERANCE: f64 = 0.2;
 
 /// What a sweep says in a few sentences.
 pub(crate) struct Answer {
     pub(crate) text: String,
-    /// True if it counts combinations that differ no more than by chance.
+    /// True if it counts combinations without a significant difference.
     pub(crate) counts_others: bool,
 }
 
-/// Compares combinations, by how often they pass and then by the harms that all their runs have. Harms count by their
+/// Compares combinations, by pass rate and then by the metrics of impact that all their runs have. These count by their
 /// mean: a median would hide an outage that hits less than half of the runs.
 struct Ranking<'a> {
     summary: &'a Summary,
-    harms: Vec<String>,
+    impacts: Vec<String>,
 }
 
 impl Summary {
@@ -40,54 +43,58 @@ impl Summary {
         if self.cells.len() == 1 {
             return plain(verdict);
         }
-        if self.expects_trouble && !pass_alike(best, worst) {
+        if self.expects_trouble && !has_similar_pass_rate(best, worst) {
             return plain(format!(
                 "{verdict}\nThe combinations cannot be ranked: the scenario expects something to go wrong, so those that pass may be the worse ones."
             ));
         }
         let is_tie = best.passed.part.total_cmp(&worst.passed.part).is_eq();
-        if is_tie && !self.unaware().is_empty() {
+        if is_tie && !self.undetected().is_empty() {
             return plain(format!(
                 "{verdict}\nThe combinations cannot be ranked: with some, the loss of a node is not noticed before the end."
             ));
         }
-        if ranking.clearly(best, worst).is_eq() {
-            return plain(match pass_alike(best, worst) && ranking.harm_alike(best, worst) {
-                true => format!("{verdict}\nThe combinations do about equally well."),
-                false => format!(
-                    "{verdict}\nThe combinations cannot be ranked: the runs are too few to tell their differences from chance."
-                ),
-            });
+        if ranking.by_significance(best, worst).is_eq() {
+            return plain(
+                match has_similar_pass_rate(best, worst) && ranking.has_similar_impact(best, worst) {
+                    true => format!("{verdict}\nThe combinations do about equally well."),
+                    false => format!(
+                        "{verdict}\nThe combinations cannot be ranked: the runs are too few for significant differences. Try more seeds."
+                    ),
+                },
+            );
         }
         let some_pass = self.cells.iter().any(|cell| !cell.expectations.is_empty() && cell.passed.part > 0.0);
-        let alike = [ranking.alike(best, Ordering::Less), ranking.alike(worst, Ordering::Greater)];
+        let ties = [ranking.count_ties(best, Ordering::Less), ranking.count_ties(worst, Ordering::Greater)];
         let best = ranking.first_of_equals(best, worst);
         let worst = ranking.first_of_equals(worst, best);
-        let harm = ranking.deciding_harm(best, worst);
-        let described = |cell: &Cell| {
+        let key = ranking.deciding_metric(best, worst);
+        let describe = |cell: &Cell| {
             let share = format!("{} of the runs meet them", percent(cell.passed.part));
-            let harm = harm.map(|name| {
-                format!("{} {} on average", named(name), figure(name, ranking.mean(cell, name).value))
+            let impact = key.map(|name| {
+                let metric = Metric::from_key(name);
+                format!("{} {} on average", metric.title(), metric.format(ranking.mean(cell, name).value))
             });
-            some_pass.then_some(share).into_iter().chain(harm).collect::<Vec<_>>().join(", ")
+            some_pass.then_some(share).into_iter().chain(impact).collect::<Vec<_>>().join(", ")
         };
         let mut text = format!(
             "{verdict}\nBest:  {}: {}\nWorst: {}: {}",
-            best.name_with(alike[0]),
-            described(best),
-            worst.name_with(alike[1]),
-            described(worst)
+            best.name_with(ties[0]),
+            describe(best),
+            worst.name_with(ties[1]),
+            describe(worst)
         );
-        if let Some((cell, harm)) = ranking.less_harmful(best) {
-            let [less, more] = [cell, best].map(|cell| figure(harm, ranking.mean(cell, harm).value));
+        if let Some((cell, key)) = ranking.least_harmful(best) {
+            let metric = Metric::from_key(key);
+            let [less, more] = [cell, best].map(|cell| metric.format(ranking.mean(cell, key).value));
             text += &format!(
                 "\nLeast harm: {}: {} {less} instead of {more} on average, but {} of the runs meet the expectations",
                 cell.name(),
-                named(harm),
+                metric.title(),
                 percent(cell.passed.part)
             );
         }
-        Answer { text, counts_others: alike != [0, 0] }
+        Answer { text, counts_others: ties != [0, 0] }
     }
 
     /// How many runs or combinations meet all expectations.
@@ -96,7 +103,7 @@ impl Summary {
         let expects = self.cells.iter().any(|cell| !cell.expectations.is_empty());
         let all = self.cells.len();
         match self.cells.iter().filter(|cell| cell.passed.part >= 1.0).count() {
-            _ if !expects => format!("{}.", counted(runs, "run")),
+            _ if !expects => format!("{}.", counted(runs as u64, "run")),
             1 if runs == 1 => "The run meets all expectations.".to_owned(),
             good if good == all => format!("All {runs} runs meet all expectations."),
             _ if runs == 1 => "The run does not meet all expectations.".to_owned(),
@@ -120,136 +127,139 @@ impl<'a> Ranking<'a> {
         let is_everywhere = |name: &String| {
             cells.iter().all(|cell| cell.figures.get(name).is_some_and(|spread| spread.count == cell.runs))
         };
-        Ranking { summary, harms: summary.shown().into_iter().filter(is_everywhere).collect() }
+        Ranking { summary, impacts: summary.impact_columns().into_iter().filter(is_everywhere).collect() }
     }
 
-    /// The first harm that the best combination clearly has less of than the worst, or the first one with a lower mean.
-    fn deciding_harm(&self, best: &Cell, worst: &Cell) -> Option<&String> {
-        let is_clear = |name: &&String| self.by_interval(name, best, worst).is_gt();
+    /// The first metric that is significantly lower in the best combination than in the worst, or else the first with a
+    /// lower mean.
+    fn deciding_metric(&self, best: &Cell, worst: &Cell) -> Option<&String> {
+        let is_significant = |name: &&String| self.by_interval(name, best, worst).is_gt();
         let is_lower = |name: &&String| self.by_mean(name, best, worst).is_gt();
-        self.harms.iter().find(is_clear).or_else(|| self.harms.iter().find(is_lower))
+        self.impacts.iter().find(is_significant).or_else(|| self.impacts.iter().find(is_lower))
     }
 
-    /// The best combination for `Greater`, the worst for `Less`; the first one of several. What is clear counts more than
-    /// small differences between how often they pass.
+    /// The best combination for `Greater`, the worst for `Less`; the first one of several. Significant differences count
+    /// more than small ones in the pass rate.
     fn first(&self, wins: Ordering) -> Option<&'a Cell> {
         let among = |cells: &mut dyn Iterator<Item = &'a Cell>| {
-            cells.reduce(|known, cell| if self.by_worth(cell, known) == wins { cell } else { known })
+            cells.reduce(|known, cell| if self.by_estimates(cell, known) == wins { cell } else { known })
         };
         let mut found = among(&mut self.summary.cells.iter())?;
         for _ in 0..STEPS_MAX {
-            let clearer =
-                among(&mut self.summary.cells.iter().filter(|cell| self.clearly(cell, found) == wins));
-            let Some(clearer) = clearer else { break };
-            found = clearer;
+            let better = among(
+                &mut self.summary.cells.iter().filter(|cell| self.by_significance(cell, found) == wins),
+            );
+            let Some(better) = better else { break };
+            found = better;
         }
         Some(found)
     }
 
-    /// The first combination of the sweep that only chance sets apart from the best or the worst one, so that the answer
-    /// does not change with the seeds. It passes as often, and differs as clearly from the opposite one.
+    /// The first combination of the sweep that does not differ significantly from the best or the worst one, so that the answer
+    /// does not change with the seeds. It has the same pass rate, and differs as significantly from the opposite one.
     fn first_of_equals(&self, cell: &'a Cell, opposite: &Cell) -> &'a Cell {
-        let wins = self.clearly(cell, opposite);
+        let wins = self.by_significance(cell, opposite);
         let cells = &self.summary.cells;
         let is_equal = |other: &&Cell| {
             other.passed == cell.passed
-                && self.harm_alike(other, cell)
-                && self.clearly(other, opposite) == wins
-                && cells.iter().all(|third| self.clearly(third, other) != wins)
+                && self.has_similar_impact(other, cell)
+                && self.by_significance(other, opposite) == wins
+                && cells.iter().all(|third| self.by_significance(third, other) != wins)
         };
         cells.iter().find(is_equal).unwrap_or(cell)
     }
 
-    /// The combination with the least of the first harm, if it passes less often than the best one but does clearly less
-    /// harm. Expectations may describe what happens with one setting, rather than what is wanted.
-    fn less_harmful(&self, best: &Cell) -> Option<(&'a Cell, &String)> {
-        let harm = self.harms.first().filter(|_| self.summary.unaware().is_empty())?;
+    /// The combination with the lowest first metric, if that is significantly lower than in the best one, which has the
+    /// higher pass rate. Expectations may describe what happens with one setting, rather than what is wanted.
+    fn least_harmful(&self, best: &Cell) -> Option<(&'a Cell, &String)> {
+        let key = self.impacts.first().filter(|_| self.summary.undetected().is_empty())?;
         let cells = self.summary.cells.iter().filter(|cell| cell.passed.part < best.passed.part);
-        let cells = cells.filter(|cell| self.by_interval(harm, cell, best).is_gt());
-        Some((cells.min_by(|one, other| self.by_mean(harm, other, one))?, harm))
+        let cells = cells.filter(|cell| self.by_interval(key, cell, best).is_gt());
+        Some((cells.min_by(|cell, other| self.by_mean(key, other, cell))?, key))
     }
 
-    /// How many others there are that a combination does not clearly beat, or lose to.
-    fn alike(&self, cell: &Cell, beaten: Ordering) -> usize {
+    /// How many others there are that a combination does not significantly beat, or lose to.
+    fn count_ties(&self, cell: &Cell, beaten: Ordering) -> usize {
         let others = self.summary.cells.iter().filter(|other| !std::ptr::eq(*other, cell));
-        others.filter(|other| self.clearly(other, cell) != beaten).count()
+        others.filter(|other| self.by_significance(other, cell) != beaten).count()
     }
 
-    /// Compares what was measured.
-    fn by_worth(&self, one: &Cell, other: &Cell) -> Ordering {
-        let by_harm = || self.harms.iter().map(|name| self.by_mean(name, one, other));
-        one.passed
+    /// Compares the point estimates.
+    fn by_estimates(&self, cell: &Cell, other: &Cell) -> Ordering {
+        let by_impact = || self.impacts.iter().map(|name| self.by_mean(name, cell, other));
+        cell.passed
             .part
             .total_cmp(&other.passed.part)
-            .then_with(|| by_harm().fold(Ordering::Equal, Ordering::then))
+            .then_with(|| by_impact().fold(Ordering::Equal, Ordering::then))
     }
 
-    /// Whether one is better or worse by more than chance explains: their intervals lie apart. With few runs, there is no
-    /// telling, and what was measured counts.
-    fn clearly(&self, one: &Cell, other: &Cell) -> Ordering {
-        if one.runs < FEWEST {
-            return self.by_worth(one, other);
+    /// Whether the first is significantly better or worse: their confidence intervals do not overlap. With too few runs
+    /// for intervals, the point estimates decide.
+    fn by_significance(&self, cell: &Cell, other: &Cell) -> Ordering {
+        if cell.runs < MIN_SAMPLES {
+            return self.by_estimates(cell, other);
         }
-        let [passed, others] = [one, other].map(|cell| (cell.passed.low, cell.passed.high));
-        let passes = apart(passed, others);
-        if !pass_alike(one, other) {
+        let [passed, others] = [cell, other].map(|cell| (cell.passed.low, cell.passed.high));
+        let passes = compare_intervals(passed, others);
+        if !has_similar_pass_rate(cell, other) {
             return passes;
         }
-        passes.then_with(|| self.by_clear_harm(one, other))
+        passes.then_with(|| self.by_significant_impact(cell, other))
     }
 
-    /// The first harm that clearly differs decides, unless a more important one points the other way.
-    fn by_clear_harm(&self, one: &Cell, other: &Cell) -> Ordering {
-        let mut orders = self.harms.iter().map(|name| self.by_interval(name, one, other)).enumerate();
-        let Some((place, order)) = orders.find(|(_, order)| order.is_ne()) else { return Ordering::Equal };
-        let objects = |name: &String| self.by_large_difference(name, one, other) == order.reverse();
-        if self.harms[..place].iter().any(objects) { Ordering::Equal } else { order }
+    /// The first metric that differs significantly decides, unless a more important one points the other way.
+    fn by_significant_impact(&self, cell: &Cell, other: &Cell) -> Ordering {
+        let mut orders = self.impacts.iter().map(|name| self.by_interval(name, cell, other)).enumerate();
+        let Some((index, order)) = orders.find(|(_, order)| order.is_ne()) else { return Ordering::Equal };
+        let objects = |name: &String| self.by_large_difference(name, cell, other) == order.reverse();
+        if self.impacts[..index].iter().any(objects) { Ordering::Equal } else { order }
     }
 
-    fn harm_alike(&self, one: &Cell, other: &Cell) -> bool {
-        self.harms.iter().all(|name| self.by_large_difference(name, one, other).is_eq())
+    fn has_similar_impact(&self, cell: &Cell, other: &Cell) -> bool {
+        self.impacts.iter().all(|name| self.by_large_difference(name, cell, other).is_eq())
     }
 
-    /// `Greater` if the first has much less of a harm on average, whether by chance or not.
-    fn by_large_difference(&self, harm: &str, one: &Cell, other: &Cell) -> Ordering {
-        let [mean, others] = [one, other].map(|cell| self.mean(cell, harm).value);
-        let is_large = (mean - others).abs() > MEANS_ALIKE * mean.max(others);
-        if is_large { self.by_mean(harm, one, other) } else { Ordering::Equal }
+    /// `Greater` if the first has a much lower mean, significantly or not.
+    fn by_large_difference(&self, key: &str, cell: &Cell, other: &Cell) -> Ordering {
+        let [mean, others] = [cell, other].map(|cell| self.mean(cell, key).value);
+        let is_large = (mean - others).abs() > MEAN_TOLERANCE * mean.max(others);
+        if is_large { self.by_mean(key, cell, other) } else { Ordering::Equal }
     }
 
-    /// `Greater` if the first has less of a harm on average. Figures that are written alike are equally good.
-    fn by_mean(&self, harm: &str, one: &Cell, other: &Cell) -> Ordering {
-        let [one, other] = [one, other].map(|cell| self.mean(cell, harm).value);
-        if figure(harm, one) == figure(harm, other) { Ordering::Equal } else { other.total_cmp(&one) }
+    /// `Greater` if the first has the lower mean. Differences that round to zero are ignored.
+    fn by_mean(&self, key: &str, cell: &Cell, other: &Cell) -> Ordering {
+        let [mean, others] = [cell, other].map(|cell| self.mean(cell, key).value);
+        let metric = Metric::from_key(key);
+        if metric.format(mean) == metric.format(others) { Ordering::Equal } else { others.total_cmp(&mean) }
     }
 
-    /// The same, if the difference is more than chance explains.
-    fn by_interval(&self, harm: &str, one: &Cell, other: &Cell) -> Ordering {
-        if self.by_mean(harm, one, other).is_eq() {
+    /// The same, if the difference is significant.
+    fn by_interval(&self, key: &str, cell: &Cell, other: &Cell) -> Ordering {
+        if self.by_mean(key, cell, other).is_eq() {
             return Ordering::Equal;
         }
-        let [one, other] = [one, other].map(|cell| self.mean(cell, harm).interval);
-        one.zip(other).map_or(Ordering::Equal, |(one, other)| apart(other, one))
+        let [interval, others] = [cell, other].map(|cell| self.mean(cell, key).interval);
+        interval.zip(others).map_or(Ordering::Equal, |(interval, others)| compare_intervals(others, interval))
     }
 
-    fn mean(&self, cell: &Cell, harm: &str) -> Mean {
-        self.summary.mean(cell, harm).expect("only harms that all runs have are ranked")
+    fn mean(&self, cell: &Cell, key: &str) -> Mean {
+        self.summary.mean(cell, key).expect("only metrics that all runs have are ranked")
     }
 }
 
 /// Compares intervals, which are equal if they overlap.
-fn apart(one: (f64, f64), other: (f64, f64)) -> Ordering {
-    if one.0 > other.1 {
+fn compare_intervals(left: (f64, f64), right: (f64, f64)) -> Ordering {
+    if left.0 > right.1 {
         Ordering::Greater
-    } else if one.1 < other.0 {
+    } else if left.1 < right.0 {
         Ordering::Less
     } else {
         Ordering::Equal
     }
 }
 
-fn pass_alike(one: &Cell, other: &Cell) -> bool {
-    (one.passed.part - other.passed.part).abs() <= PASSES_ALIKE
+fn has_similar_pass_rate(cell: &Cell, other: &Cell) -> bool {
+    (cell.passed.part - other.passed.part).abs() <= PASS_RATE_TOLERANCE
 }
 
 #[cfg(test)]

@@ -21,7 +21,7 @@ pub(crate) fn values(list: &str) -> Result<Vec<String>, String> {
     Ok(values)
 }
 
-/// Whole numbers or durations from one to another.
+/// An inclusive range of integers or durations.
 fn range(first: &str, rest: &str) -> Result<Vec<String>, String> {
     let (last, step) = rest.split_once('/').unwrap_or((rest, ""));
     let number = |text: &str| text.parse::<u64>().ok();
@@ -52,7 +52,7 @@ fn steps(first: u64, last: u64, step: u64) -> Result<impl Iterator<Item = u64>, 
     Ok((0..=(last - first) / step).map(move |number| first + number * step))
 }
 
-/// All combinations. The last parameter changes first.
+/// The Cartesian product. The last parameter varies fastest.
 pub(crate) fn combinations(vary: &[Varied]) -> Vec<Vec<(String, String)>> {
     let mut cells = vec![Vec::new()];
     for Varied { name, values } in vary {

@@ -1,13 +1,15 @@
 //! Runs a scenario many times, with other seeds and parameters, and says how often things happen.
 //!
-//! A [`Sweep`] contains everything that its runs depend on, so that any machine can do a part of them. Its rows are the same
+//! A [`Sweep`] contains everything that its runs depend on, so that any machine can run a shard of them. Its rows are the same
 //! on each, and in the same order: by seed, then by the values of the parameters.
 mod answer;
 mod arrow;
 mod cells;
 mod chart;
-mod compared;
-mod figures;
+mod comparison;
+mod compat;
+mod format;
+mod metrics;
 mod rows;
 mod size;
 mod statistics;
@@ -15,16 +17,16 @@ mod storms;
 mod summary;
 mod survive;
 mod sweep;
-mod table;
 mod trouble;
 
 pub use arrow::arrow;
 pub use chart::{distribution, heat_map};
-pub use compared::compared;
-pub use figures::Figures;
+pub use comparison::compare;
+pub use compat::*;
+pub use metrics::Metrics;
 pub use rows::{Row, csv, parquet};
-pub use size::{Kept, kept};
-pub use statistics::{FEWEST, Share, Spread, difference};
+pub use size::{Availability, availability};
+pub use statistics::{MIN_SAMPLES, Share, Spread, difference};
 pub use storms::storm_remarks;
 pub use summary::{Cell, Summary};
 pub use survive::{Survival, Unit};

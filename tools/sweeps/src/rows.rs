@@ -9,11 +9,11 @@ use parquet::errors::ParquetError;
 use parquet::file::properties::WriterProperties;
 use parquet::file::writer::SerializedFileWriter;
 use parquet::schema::types::Type;
+use reports::csv_cell;
 use scenarios::runner::{RunOutcome, Verdict};
 use serde::{Deserialize, Serialize};
 
-use crate::figures::{Figures, figures};
-use crate::summary::FAILED_COMMANDS;
+use crate::metrics::{Metrics, measure};
 
 /// The result of a run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -28,8 +28,8 @@ pub struct Row {
     pub passed: bool,
     /// Whether each expectation held; none if the run ended before.
     pub expectations: BTreeMap<String, Option<bool>>,
-    /// What was measured.
-    pub figures: Figures,
+    /// Its metrics.
+    pub figures: Metrics,
 }
 
 impl Row {
@@ -39,18 +39,15 @@ impl Row {
             Verdict::Failed => Some(false),
             Verdict::NotReached => None,
         };
-        let expectations = outcome.judgements.iter().map(|one| (one.expected.clone(), held(one.verdict)));
-        let mut figures = figures(outcome);
-        if !outcome.command_errors.is_empty() {
-            figures.insert(FAILED_COMMANDS.to_owned(), outcome.command_errors.len() as f64);
-        }
+        let expectations =
+            outcome.judgements.iter().map(|judgement| (judgement.expected.clone(), held(judgement.verdict)));
         Row {
             seed,
             parameters: cell.iter().cloned().collect(),
             hash: format!("{:016x}", outcome.simulation.trace_hash()),
             passed: outcome.passed(),
             expectations: expectations.collect(),
-            figures,
+            figures: measure(outcome),
         }
     }
 
@@ -60,7 +57,7 @@ impl Row {
         serde_json::to_string(self).expect("a row is data") + "\n"
     }
 
-    /// Reads a line of JSON. None if it is something else, such as the beginning of a row.
+    /// Reads a line of JSON. None if it is something else, such as a truncated row.
     #[must_use]
     pub fn read(line: &str) -> Option<Self> {
         serde_json::from_str(line).ok()
@@ -86,7 +83,7 @@ pub(crate) fn columns(rows: &[Row]) -> Vec<(String, Column)> {
     )];
     for name in names(rows.iter().map(|row| &row.parameters)) {
         let values = rows.iter().map(|row| row.parameters.get(name).cloned());
-        columns.push((name.clone(), parameter(values.collect())));
+        columns.push((name.clone(), parameter_column(values.collect())));
     }
     columns.push(("passed".to_owned(), Column::Flag(rows.iter().map(|row| Some(row.passed)).collect())));
     for name in names(rows.iter().map(|row| &row.expectations)) {
@@ -94,15 +91,15 @@ pub(crate) fn columns(rows: &[Row]) -> Vec<(String, Column)> {
         columns.push((format!("holds: {name}"), Column::Flag(held.collect())));
     }
     for name in names(rows.iter().map(|row| &row.figures)) {
-        let figures = rows.iter().map(|row| row.figures.get(name).copied());
-        columns.push((name.clone(), Column::Number(figures.collect())));
+        let values = rows.iter().map(|row| row.figures.get(name).copied());
+        columns.push((name.clone(), Column::Number(values.collect())));
     }
     columns.push(("hash".to_owned(), Column::Text(rows.iter().map(|row| Some(row.hash.clone())).collect())));
     columns
 }
 
 /// The values of a parameter: numbers if all are written like numbers.
-fn parameter(values: Vec<Option<String>>) -> Column {
+fn parameter_column(values: Vec<Option<String>>) -> Column {
     fn numbers<T: FromStr + ToString>(values: &[Option<String>]) -> Option<Vec<Option<T>>> {
         let number = |text: &String| text.parse().ok().filter(|number: &T| number.to_string() == *text);
         let values = values.iter().map(|value| match value {
@@ -122,10 +119,10 @@ fn parameter(values: Vec<Option<String>>) -> Column {
 pub fn csv(rows: &[Row]) -> String {
     let columns = columns(rows);
     let line = |cells: Vec<String>| cells.join(",") + "\n";
-    let header = line(columns.iter().map(|(name, _)| quoted(name)).collect());
+    let header = line(columns.iter().map(|(name, _)| csv_cell(name)).collect());
     let cell = |column: &Column, row: usize| match column {
         Column::Whole(values) => values[row].map_or(String::new(), |value| value.to_string()),
-        Column::Text(values) => values[row].as_deref().map_or(String::new(), quoted),
+        Column::Text(values) => values[row].as_deref().map_or(String::new(), csv_cell),
         Column::Flag(values) => values[row].map_or(String::new(), |value| value.to_string()),
         Column::Number(values) => values[row].map_or(String::new(), |value| value.to_string()),
     };
@@ -134,24 +131,16 @@ pub fn csv(rows: &[Row]) -> String {
     header + &lines.collect::<String>()
 }
 
-/// A text as a cell, which no spreadsheet takes for a formula.
-pub(crate) fn quoted(text: &str) -> String {
-    let is_formula =
-        text.starts_with(['=', '+', '@', '\t']) || (text.starts_with('-') && text.parse::<f64>().is_err());
-    let text = if is_formula { format!("'{text}") } else { text.to_owned() };
-    if text.contains([',', '"', '\n', '\r']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text }
-}
-
 /// The same table in the format of Apache Parquet.
 ///
 /// # Panics
 /// Never: everything is written to memory.
 #[must_use]
 pub fn parquet(rows: &[Row]) -> Vec<u8> {
-    written(&columns(rows)).expect("the columns fit their schema")
+    write_parquet(&columns(rows)).expect("the columns fit their schema")
 }
 
-fn written(columns: &[(String, Column)]) -> Result<Vec<u8>, ParquetError> {
+fn write_parquet(columns: &[(String, Column)]) -> Result<Vec<u8>, ParquetError> {
     let field = |(name, column): &(String, Column)| {
         let (kind, logical) = match column {
             Column::Whole(_) => (Kind::INT64, None),
@@ -171,20 +160,20 @@ fn written(columns: &[(String, Column)]) -> Result<Vec<u8>, ParquetError> {
         let mut out = group.next_column()?.ok_or(ParquetError::General("a column is missing".to_owned()))?;
         match column {
             Column::Whole(values) => {
-                let (present, levels) = present(values);
+                let (present, levels) = split_nulls(values);
                 out.typed::<Int64Type>().write_batch(&present, Some(&levels), None)?;
             }
             Column::Text(values) => {
-                let (present, levels) = present(values);
+                let (present, levels) = split_nulls(values);
                 let texts: Vec<ByteArray> = present.iter().map(|text| text.as_str().into()).collect();
                 out.typed::<ByteArrayType>().write_batch(&texts, Some(&levels), None)?;
             }
             Column::Flag(values) => {
-                let (present, levels) = present(values);
+                let (present, levels) = split_nulls(values);
                 out.typed::<BoolType>().write_batch(&present, Some(&levels), None)?;
             }
             Column::Number(values) => {
-                let (present, levels) = present(values);
+                let (present, levels) = split_nulls(values);
                 out.typed::<DoubleType>().write_batch(&present, Some(&levels), None)?;
             }
         }
@@ -194,8 +183,8 @@ fn written(columns: &[(String, Column)]) -> Result<Vec<u8>, ParquetError> {
     writer.into_inner()
 }
 
-/// The values that there are, and for each place whether there is one.
-fn present<T: Clone>(values: &[Option<T>]) -> (Vec<T>, Vec<i16>) {
+/// The non-null values, and Parquet's definition level of each row.
+fn split_nulls<T: Clone>(values: &[Option<T>]) -> (Vec<T>, Vec<i16>) {
     let levels = values.iter().map(|value| i16::from(value.is_some()));
     (values.iter().flatten().cloned().collect(), levels.collect())
 }
@@ -214,13 +203,13 @@ mod tests {
             hash: format!("{seed:016x}"),
             passed: lost == 0.0,
             expectations: BTreeMap::from([("at 1s, service web: running 1".to_owned(), None)]),
-            figures: Figures::from([("lost".to_owned(), lost)]),
+            figures: Metrics::from([("lost".to_owned(), lost)]),
         };
         vec![row(0, "=cmd()", 0.0), row(1, "a,b", 1.5)]
     }
 
     #[test]
-    fn a_spreadsheet_shows_what_was_written() {
+    fn a_spreadsheet_shows_what_was_write_parquet() {
         let expected = "seed,image,passed,\"holds: at 1s, service web: running 1\",lost,hash\n\
              0,'=cmd(),true,,0,0000000000000000\n\
              1,\"a,b\",false,,1.5,0000000000000001\n";
@@ -229,14 +218,14 @@ mod tests {
 
     #[test]
     fn parameters_that_are_numbers_become_numbers() {
-        let kind =
-            |values: &[&str]| match parameter(values.iter().map(|value| Some((*value).to_owned())).collect())
-            {
-                Column::Whole(_) => "whole",
-                Column::Number(_) => "number",
-                Column::Text(_) => "text",
-                Column::Flag(_) => "flag",
-            };
+        let kind = |values: &[&str]| match parameter_column(
+            values.iter().map(|value| Some((*value).to_owned())).collect(),
+        ) {
+            Column::Whole(_) => "whole",
+            Column::Number(_) => "number",
+            Column::Text(_) => "text",
+            Column::Flag(_) => "flag",
+        };
         assert_eq!(
             [kind(&["1", "-2"]), kind(&["0.5", "1"]), kind(&["1.10", "2"])],
             ["whole", "number", "text"]
@@ -248,7 +237,7 @@ mod tests {
         let file = SerializedFileReader::new(bytes::Bytes::from(parquet(&rows()))).expect("it is Parquet");
         let read = file.get_row_iter(None).expect("it has rows").map(|row| row.expect("rows are whole"));
         let read: Vec<(i64, f64)> = read
-            .map(|row| (row.get_long(0).expect("a seed"), row.get_double(4).expect("a figure")))
+            .map(|row| (row.get_long(0).expect("a seed"), row.get_double(4).expect("a metric")))
             .collect();
         assert_eq!(read, [(0, 0.0), (1, 1.5)]);
     }

@@ -1,76 +1,77 @@
-//! How sure a figure is after some runs. All intervals contain the true value in 19 of 20 cases.
+//! Summary statistics with 95 % confidence intervals.
 
-/// The normal distribution's two-sided 95 % point.
-const SURE: f64 = 1.959_964;
-/// Fewer values have no interval: all five of them lie on one side of the median in one of 16 cases.
-pub const FEWEST: usize = 6;
+/// The two-sided 95 % quantile of the standard normal distribution.
+const Z_95: f64 = 1.959_964;
+/// The smallest sample that gets a confidence interval. Five values lie on one side of the median with a probability
+/// of 1/16, which is above 5 %.
+pub const MIN_SAMPLES: usize = 6;
 
-/// How often something is so.
+/// A proportion and its Wilson interval.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Share {
-    /// The part of the runs, from 0 to 1.
+    /// The proportion of the runs, from 0 to 1.
     pub part: f64,
-    /// The interval of the true part (Wilson).
+    /// The lower bound of its 95 % confidence interval.
     pub low: f64,
-    /// Its upper end.
+    /// The upper bound.
     pub high: f64,
 }
 
 impl Share {
-    /// The share of `count` runs out of `all`.
+    /// The proportion of `count` runs out of `all`.
     #[must_use]
     pub fn new(count: usize, all: usize) -> Self {
         let (count, all) = (float(count), float(all).max(1.0));
-        let (part, square) = (count / all, SURE * SURE);
+        let (part, square) = (count / all, Z_95 * Z_95);
         let centre = part + square / (2.0 * all);
-        let half = SURE * (part * (1.0 - part) / all + square / (4.0 * all * all)).sqrt();
+        let half_width = Z_95 * (part * (1.0 - part) / all + square / (4.0 * all * all)).sqrt();
         let end = |value: f64| (value / (1.0 + square / all)).clamp(0.0, 1.0);
-        // Rounding must not take the last digit away from all and nothing.
-        let low = if part <= 0.0 { 0.0 } else { end(centre - half) };
-        let high = if part >= 1.0 { 1.0 } else { end(centre + half) };
+        // Exactly 0 and 1 at the ends, in spite of rounding errors.
+        let low = if part <= 0.0 { 0.0 } else { end(centre - half_width) };
+        let high = if part >= 1.0 { 1.0 } else { end(centre + half_width) };
         Share { part, low, high }
     }
 }
 
-/// How a figure is spread over the runs.
+/// The distribution of a metric over the runs.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spread {
-    /// The number of runs that have the figure.
+    /// The number of runs that have the metric.
     pub count: usize,
-    /// Half of the runs have less.
+    /// The median.
     pub median: f64,
-    /// The interval of the true median, from the order of the values. None if there are too few.
+    /// The 95 % confidence interval of the median, from order statistics. None below [`MIN_SAMPLES`] values.
     pub interval: Option<(f64, f64)>,
-    /// Five runs out of a hundred have less.
+    /// The 5th percentile.
     pub p5: f64,
-    /// Five runs out of a hundred have more.
+    /// The 95th percentile.
     pub p95: f64,
-    /// The smallest value.
+    /// The minimum.
     pub min: f64,
-    /// The largest value.
+    /// The maximum.
     pub max: f64,
 }
 
 impl Spread {
-    /// The spread of some values. None if there are none.
+    /// The distribution of some values. None if there are none.
     #[must_use]
     pub fn new(mut values: Vec<f64>) -> Option<Self> {
         values.sort_by(f64::total_cmp);
         let last = values.len().checked_sub(1)?;
         let count = float(values.len());
-        let half = SURE * count.sqrt() / 2.0;
-        let at = |place: f64| values[index(place, last)];
-        let interval = (at((count / 2.0 - half).floor()), at((count / 2.0 + half).ceil()));
-        // Between two values, if the part lies there.
-        let quantile = |part: f64| {
-            let place = part * float(last);
-            let (below, above) = (at(place.floor()), at(place.ceil()));
-            below + (above - below) * place.fract()
+        let half_width = Z_95 * count.sqrt() / 2.0;
+        let at = |rank: f64| values[index(rank, last)];
+        let interval = (at((count / 2.0 - half_width).floor()), at((count / 2.0 + half_width).ceil()));
+        // With linear interpolation.
+        let quantile = |probability: f64| {
+            let rank = probability * float(last);
+            let (below, above) = (at(rank.floor()), at(rank.ceil()));
+            below + (above - below) * rank.fract()
         };
         Some(Spread {
             count: values.len(),
             median: quantile(0.5),
-            interval: (values.len() >= FEWEST).then_some(interval),
+            interval: (values.len() >= MIN_SAMPLES).then_some(interval),
             p5: quantile(0.05),
             p95: quantile(0.95),
             min: values[0],
@@ -79,11 +80,11 @@ impl Spread {
     }
 }
 
-/// The mean of a figure over the runs that have it.
+/// The mean of a metric over the runs that have it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Mean {
     pub(crate) value: f64,
-    /// The interval of the true mean. None if there are too few runs.
+    /// Its confidence interval, from Student's t distribution. None below [`MIN_SAMPLES`] values.
     pub(crate) interval: Option<(f64, f64)>,
 }
 
@@ -93,47 +94,49 @@ impl Mean {
         Mean::among(values, 1)
     }
 
-    /// The same for one of several means, whose intervals contain all true values together in 19 of 20 cases.
+    /// The same for one of several means, with simultaneous confidence intervals (Bonferroni correction).
     fn among(values: &[f64], means: usize) -> Self {
         let count = float(values.len());
         let value = values.iter().sum::<f64>() / count;
-        let interval = (values.len() >= FEWEST).then(|| {
-            let squares = values.iter().map(|one| (one - value).powi(2)).sum::<f64>();
-            let half = student(sure_of_all(means), count - 1.0) * (squares / (count - 1.0) / count).sqrt();
-            (value - half, value + half)
+        let interval = (values.len() >= MIN_SAMPLES).then(|| {
+            let squares = values.iter().map(|sample| (sample - value).powi(2)).sum::<f64>();
+            let half_width =
+                student_t(bonferroni_z(means), count - 1.0) * (squares / (count - 1.0) / count).sqrt();
+            (value - half_width, value + half_width)
         });
         Mean { value, interval }
     }
 }
 
-/// The mean difference of pairs, and the ends of its interval. None if there are too few.
+/// The mean of the paired differences (second minus first), and the bounds of its 95 % confidence interval. None below
+/// [`MIN_SAMPLES`] pairs.
 #[must_use]
 pub fn difference(pairs: &[(f64, f64)]) -> Option<(f64, f64, f64)> {
     difference_among(pairs, 1)
 }
 
-/// The same for one of several differences, whose intervals contain all true values together in 19 of 20 cases.
+/// The same for one of several differences, with simultaneous confidence intervals (Bonferroni correction).
 pub(crate) fn difference_among(pairs: &[(f64, f64)], differences: usize) -> Option<(f64, f64, f64)> {
     let changes: Vec<f64> = pairs.iter().map(|(before, after)| after - before).collect();
     let Mean { value, interval } = Mean::among(&changes, differences);
     interval.map(|(low, high)| (value, low, high))
 }
 
-/// The same for pairs of shares, which are 0 or 1 in each run (Agresti and Min 2005).
+/// The same for paired proportions, which are 0 or 1 in each run (Agresti and Min 2005).
 pub(crate) fn share_difference_among(pairs: &[(f64, f64)], differences: usize) -> Option<(f64, f64, f64)> {
     let (mean, ..) = difference_among(pairs, differences)?;
     let changes = |by: f64| float(pairs.iter().filter(|(before, after)| after - before == by).count()) + 0.5;
     let (more, less, count) = (changes(1.0), changes(-1.0), float(pairs.len()) + 2.0);
     let centre = (more - less) / count;
-    let half = sure_of_all(differences) * (more + less - (more - less) * centre).sqrt() / count;
-    Some((mean, (centre - half).clamp(-1.0, mean), (centre + half).clamp(mean, 1.0)))
+    let half_width = bonferroni_z(differences) * (more + less - (more - less) * centre).sqrt() / count;
+    Some((mean, (centre - half_width).clamp(-1.0, mean), (centre + half_width).clamp(mean, 1.0)))
 }
 
-/// The normal distribution's two-sided point for one of several intervals that all hold in 95 % of the cases (Bonferroni;
+/// The normal quantile for one of several intervals with a simultaneous confidence of 95 % (Bonferroni correction;
 /// Abramowitz and Stegun 26.2.23, whose error is below 0.0005).
-fn sure_of_all(intervals: usize) -> f64 {
+fn bonferroni_z(intervals: usize) -> f64 {
     if intervals <= 1 {
-        return SURE;
+        return Z_95;
     }
     let tail = 0.025 / float(intervals);
     let t = (-2.0 * tail.ln()).sqrt();
@@ -141,9 +144,9 @@ fn sure_of_all(intervals: usize) -> f64 {
         / (((0.001_308 * t + 0.189_269) * t + 1.432_788) * t + 1.0)
 }
 
-/// The point of Student's t distribution for a point of the normal one (Abramowitz and Stegun 26.7.5). At 95 %, the error is
+/// The quantile of Student's t distribution for a quantile of the normal one (Abramowitz and Stegun 26.7.5). At 95 %, the error is
 /// below 0.2 % from five degrees of freedom on.
-fn student(normal: f64, freedom: f64) -> f64 {
+fn student_t(normal: f64, freedom: f64) -> f64 {
     let square = normal * normal;
     let first = normal * (square + 1.0) / 4.0;
     let second = normal * ((5.0 * square + 16.0) * square + 3.0) / 96.0;
@@ -152,13 +155,13 @@ fn student(normal: f64, freedom: f64) -> f64 {
 }
 
 #[expect(clippy::cast_precision_loss, reason = "there are far fewer than 2^53 runs")]
-fn float(count: usize) -> f64 {
+pub(crate) fn float(count: usize) -> f64 {
     count as f64
 }
 
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "places are clamped before")]
-fn index(place: f64, last: usize) -> usize {
-    (place.max(0.0) as usize).min(last)
+#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "ranks are clamped before")]
+fn index(rank: f64, last: usize) -> usize {
+    (rank.max(0.0) as usize).min(last)
 }
 
 #[cfg(test)]
@@ -202,7 +205,7 @@ mod tests {
             "{low} to {high}"
         );
         for (freedom, point) in [(5.0, 2.5706), (9.0, 2.2622), (99.0, 1.9842)] {
-            let found = student(SURE, freedom);
+            let found = student_t(Z_95, freedom);
             assert!((found / point - 1.0).abs() < 0.002, "{freedom}: {found}");
         }
     }
@@ -216,7 +219,7 @@ mod tests {
     #[test]
     fn intervals_that_must_all_hold_are_wider() {
         for (intervals, point) in [(1, 1.96), (5, 2.5758), (50, 3.2905)] {
-            assert!((sure_of_all(intervals) - point).abs() < 0.001, "{intervals}");
+            assert!((bonferroni_z(intervals) - point).abs() < 0.001, "{intervals}");
         }
     }
 

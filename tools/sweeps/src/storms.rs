@@ -2,22 +2,22 @@
 use std::collections::BTreeMap;
 use std::fmt::Display;
 
+use reports::counted;
 use scenarios::storm::{Excuse, StormReport, Waiver};
 
 use crate::rows::Row;
-use crate::table::counted;
 
 /// The number of seeds that are listed for one reason.
 const LISTED: usize = 10;
 
 impl Row {
-    /// The row of a storm. What made it fail is its only expectation. Its figures are `excused{reason=NAME}` and
+    /// The row of a storm. What made it fail is its only expectation. Its metrics are `excused{reason=NAME}` and
     /// `unchecked{reason=NAME}`, with the value 1, for the reasons that apply.
     #[must_use]
     pub fn of_storm(seed: u64, report: &StormReport) -> Self {
         let failure = report.outcome.failure.as_ref();
-        let excuses = report.outcome.excuses.iter().map(excused);
-        let reasons = excuses.chain(report.waivers.iter().map(unchecked));
+        let excuses = report.outcome.excuses.iter().map(excuse_key);
+        let reasons = excuses.chain(report.waivers.iter().map(waiver_key));
         Row {
             seed,
             parameters: BTreeMap::new(),
@@ -32,34 +32,35 @@ impl Row {
     }
 }
 
-fn excused(excuse: &Excuse) -> String {
+fn excuse_key(excuse: &Excuse) -> String {
     format!("excused{{reason={}}}", excuse.name())
 }
 
-fn unchecked(waiver: &Waiver) -> String {
+fn waiver_key(waiver: &Waiver) -> String {
     format!("unchecked{{reason={}}}", waiver.name())
 }
 
-/// What was the real system's own doing in the storms that passed: a line for each reason, with its first seeds. Empty if
+/// The tolerated behaviour of the real system in the storms that passed: a line for each reason, with its first seeds. Empty if
 /// there was nothing.
 #[must_use]
 pub fn storm_remarks(rows: &[Row]) -> String {
     let late = "Some that passed did not fully recover in time, but neither would the real system:";
     let spared = "Not checked where the real system gives no guarantee:";
-    section(late, Excuse::ALL, excused, rows) + &section(spared, Waiver::ALL, unchecked, rows)
+    section(late, Excuse::ALL, excuse_key, rows) + &section(spared, Waiver::ALL, waiver_key, rows)
 }
 
-fn section<R: Display>(heading: &str, reasons: &[R], figure: fn(&R) -> String, rows: &[Row]) -> String {
+fn section<R: Display>(heading: &str, reasons: &[R], key_of: fn(&R) -> String, rows: &[Row]) -> String {
     let line = |reason| {
-        let figure = figure(reason);
+        let key = key_of(reason);
         let storms: Vec<&Row> =
-            rows.iter().filter(|row| row.passed && row.figures.contains_key(&figure)).collect();
+            rows.iter().filter(|row| row.passed && row.figures.contains_key(&key)).collect();
         let mut seeds: Vec<String> = storms.iter().take(LISTED).map(|row| row.seed.to_string()).collect();
         if storms.len() > LISTED {
             seeds.push(format!("and {} more", storms.len() - LISTED));
         }
-        (!storms.is_empty())
-            .then(|| format!("  {reason} ({}: {})\n", counted(storms.len(), "storm"), seeds.join(", ")))
+        (!storms.is_empty()).then(|| {
+            format!("  {reason} ({}: {})\n", counted(storms.len() as u64, "storm"), seeds.join(", "))
+        })
     };
     let lines: String = reasons.iter().filter_map(line).collect();
     if lines.is_empty() { lines } else { format!("{heading}\n{lines}") }

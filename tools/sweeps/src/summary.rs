@@ -1,27 +1,22 @@
-//! What all runs say together, for each combination of values.
+//! The statistics of a sweep, for each combination of values.
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
+use reports::{Table, counted, csv_cell};
+use scenarios::shell::quote;
+
 use crate::answer::Answer;
-use crate::rows::{Row, quoted};
+use crate::format::{COLUMN_GAP, list, percent};
+use crate::metrics::{FAILED_COMMANDS, IMPACTS, Metric, REPLICA_TIME_LOST, TIME_TO_DETECT};
+use crate::rows::Row;
 use crate::statistics::{Mean, Share, Spread};
 use crate::sweep::Sweep;
-use crate::table::{Table, counted, figure, named, percent};
 use crate::trouble::expects_trouble;
 
-/// Figures that matter to the users of a cluster, the most important first. A table shows the first few that vary.
-pub(crate) const HARMS: [&str; 7] = [
-    "requests_failed_total",
-    "unhealed_total",
-    "time_to_heal_seconds",
-    "replica_time_lost_seconds",
-    "task_failures_total",
-    "time_to_lead_seconds",
-    "time_to_detect_seconds",
-];
-const SHOWN_MAX: usize = 3;
-/// The figure of docker commands that fail without being expected to. Runs without them have none.
-pub(crate) const FAILED_COMMANDS: &str = "commands_failed_total";
+/// The maximum number of metrics in the table.
+const COLUMNS_MAX: usize = 3;
+/// The maximum number of failed expectations, and of commands for the worst runs.
+const LINES_MAX: usize = 20;
 
 /// All runs with the same values of the parameters.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,30 +25,30 @@ pub struct Cell {
     pub values: Vec<(String, String)>,
     /// The number of runs.
     pub runs: usize,
-    /// How many meet all expectations.
+    /// The pass rate: the proportion that meets all expectations.
     pub passed: Share,
-    /// How often each expectation held, of the runs that reached it.
+    /// The pass rate of each expectation, among the runs that reached it.
     pub expectations: BTreeMap<String, Share>,
-    /// The spread of each figure.
+    /// The distribution of each metric, by key.
     pub figures: BTreeMap<String, Spread>,
-    /// The seed of the worst run: with the most failed expectations, then with the largest harm.
+    /// The seed of the worst run: with the most failed expectations, then with the largest impact.
     pub worst: u64,
-    /// The seed with the largest value of each figure.
+    /// The seed with the largest value of each metric.
     pub largest: BTreeMap<String, u64>,
 }
 
-/// What a sweep says.
+/// The statistics of a sweep.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Summary {
     label: String,
     is_stack: bool,
     /// True if tasks go to the same nodes with every seed.
-    places_alike: bool,
+    has_fixed_placement: bool,
     /// True if the scenario expects something to go wrong.
     pub(crate) expects_trouble: bool,
     /// The varied parameters whose values make no difference in any run.
     without_effect: Vec<String>,
-    /// The mean of each figure, by the values of a combination.
+    /// The mean of each metric, by the values of a combination.
     means: BTreeMap<Vec<(String, String)>, BTreeMap<String, Mean>>,
     /// One for each combination of values.
     pub cells: Vec<Cell>,
@@ -71,13 +66,14 @@ impl Summary {
         let cell = |values: Vec<(String, String)>| {
             let key: BTreeMap<String, String> = values.iter().cloned().collect();
             let rows = groups.get(&key)?;
-            let figures = by_figure(rows).into_iter().map(|(name, all)| (name.clone(), Mean::new(&all)));
-            means.insert(values.clone(), figures.collect());
+            let cell_means = by_metric(rows).into_iter().map(|(name, all)| (name.clone(), Mean::new(&all)));
+            means.insert(values.clone(), cell_means.collect());
             Some(Cell::new(values, rows))
         };
         let cells = sweep.cells().into_iter().filter_map(cell).collect();
         let scenario = sweep.first_scenario();
-        let places_alike = scenario.as_ref().is_some_and(|scenario| sweep.places_alike(scenario));
+        let has_fixed_placement =
+            scenario.as_ref().is_some_and(|scenario| sweep.has_fixed_placement(scenario));
         let expects_trouble =
             scenario.is_some_and(|scenario| scenario.expectations.iter().any(expects_trouble));
         let varied = sweep.vary.iter().filter(|varied| varied.values.len() > 1);
@@ -86,7 +82,7 @@ impl Summary {
         Summary {
             label: sweep.label.clone(),
             is_stack: sweep.is_stack,
-            places_alike,
+            has_fixed_placement,
             expects_trouble,
             without_effect,
             means,
@@ -94,9 +90,9 @@ impl Summary {
         }
     }
 
-    /// The mean of a figure in a combination. None if no run has the figure.
-    pub(crate) fn mean(&self, cell: &Cell, figure: &str) -> Option<Mean> {
-        self.means.get(&cell.values)?.get(figure).copied()
+    /// The mean of a metric in a combination. None if no run has the metric.
+    pub(crate) fn mean(&self, cell: &Cell, key: &str) -> Option<Mean> {
+        self.means.get(&cell.values)?.get(key).copied()
     }
 
     /// The answer in one sentence, a table of the cells, and how to repeat the worst runs.
@@ -104,48 +100,25 @@ impl Summary {
     pub fn text(&self) -> String {
         let Answer { text, counts_others } = self.answer();
         let mut text = text + "\n\n";
-        let shown = self.shown();
-        let varied = self.cells.first().map_or(Vec::new(), |cell| cell.values.clone());
-        let headings = varied.iter().map(|(name, _)| name.clone()).chain(["passed".to_owned()]);
-        let mut table = Table::new(headings.chain(shown.iter().map(|name| named(name))).collect());
-        for cell in &self.cells {
-            let values = cell.values.iter().map(|(_, value)| value.clone());
-            let passed = format!(
-                "{} ({} to {})",
-                percent(cell.passed.part),
-                percent(cell.passed.low),
-                percent(cell.passed.high)
-            );
-            let spread = |name: &String| {
-                cell.figures.get(name).map_or("-".to_owned(), |spread| {
-                    let [median, low, high] =
-                        [spread.median, spread.p5, spread.p95].map(|value| figure(name, value));
-                    let text = if low == high { median } else { format!("{median} ({low} to {high})") };
-                    let is_everywhere = spread.count == cell.runs;
-                    let runs = format!(" in {} of {} runs", spread.count, cell.runs);
-                    if is_everywhere { text } else { text + &runs }
-                })
-            };
-            table.add(values.chain([passed]).chain(shown.iter().map(spread)).collect());
-        }
-        text += &table.text();
-        text += "\n`passed` is shown with its 95 % interval";
-        if !shown.is_empty() {
-            text += ", the other columns with their median and the range of nine runs out of ten";
+        let columns = self.impact_columns();
+        text += &self.table(&columns).to_string();
+        text += "\n`passed` is shown with its 95 % confidence interval";
+        if !columns.is_empty() {
+            text += ", the other columns with their median and the middle 90 % of the runs";
         }
         text += ".\n";
         if counts_others {
-            text += "Combinations that differ no more than by chance are counted together.\n";
+            text += "Combinations that do not differ significantly are counted together.\n";
         }
-        if let [first, others @ ..] = &self.unaware()[..]
-            && shown.iter().any(|name| name.starts_with("replica_time_lost"))
+        let undetected = self.undetected();
+        if !undetected.is_empty() && columns.iter().any(|key| Metric::from_key(key).name == REPLICA_TIME_LOST)
         {
             text += &format!(
-                "Replica time lost counts what the managers know. They notice no lost node with {}.\n",
-                first.name_with(others.len())
+                "Replica time lost counts what the managers know. With {}, the lost node goes unnoticed.\n",
+                alternatives(&undetected)
             );
         }
-        if self.places_alike {
+        if self.has_fixed_placement {
             text += "All runs place tasks alike. Real swarms choose among equal nodes at random: add `--vary settings.ties=seeded`.\n";
         }
         for name in &self.without_effect {
@@ -157,11 +130,27 @@ impl Summary {
         text
     }
 
-    /// The combinations in which managers notice no loss of a node, although they do in others.
-    pub(crate) fn unaware(&self) -> Vec<&Cell> {
-        let notices = |cell: &&Cell| cell.figures.contains_key("time_to_detect_seconds");
-        let (aware, unaware): (Vec<_>, Vec<_>) = self.cells.iter().partition(notices);
-        if aware.is_empty() { Vec::new() } else { unaware }
+    /// A row for each cell, with its pass rate and the metrics of these keys.
+    fn table(&self, columns: &[String]) -> Table {
+        let parameters =
+            self.cells.iter().take(1).flat_map(|cell| &cell.values).map(|(name, _)| name.clone());
+        let titles = columns.iter().map(|key| Metric::from_key(key).title());
+        let mut table =
+            Table::with_header(parameters.chain(["passed".to_owned()]).chain(titles)).gap(COLUMN_GAP);
+        for cell in &self.cells {
+            let values = cell.values.iter().map(|(_, value)| value.clone());
+            let [rate, low, high] = [cell.passed.part, cell.passed.low, cell.passed.high].map(percent);
+            let distributions = columns.iter().map(|key| cell.distribution(key));
+            table.row(values.chain([format!("{rate} ({low} to {high})")]).chain(distributions));
+        }
+        table
+    }
+
+    /// The combinations in which managers detect no loss of a node, although they do in others.
+    pub(crate) fn undetected(&self) -> Vec<&Cell> {
+        let (detected, undetected): (Vec<_>, Vec<_>) =
+            self.cells.iter().partition(|cell| cell.figures.contains_key(TIME_TO_DETECT));
+        if detected.is_empty() { Vec::new() } else { undetected }
     }
 
     /// How many runs have docker commands that fail, which is easy to overlook.
@@ -176,49 +165,43 @@ impl Summary {
         }
     }
 
-    /// The harms that differ between runs or cells: those that differ between cells first, then the most important ones,
-    /// and among services the one that differs most.
-    pub(crate) fn shown(&self) -> Vec<String> {
-        let all = self.cells.iter().flat_map(|cell| &cell.figures);
+    /// The keys of the metrics of impact that vary. Those whose means differ between cells come first, then the most
+    /// important ones, and among services the one that differs most.
+    pub(crate) fn impact_columns(&self) -> Vec<String> {
         let mut ranges: BTreeMap<&String, (f64, f64)> = BTreeMap::new();
-        for (name, spread) in all {
-            let range = ranges.entry(name).or_insert((spread.min, spread.max));
-            *range = (range.0.min(spread.min), range.1.max(spread.max));
+        for (key, spread) in self.cells.iter().flat_map(|cell| &cell.figures) {
+            let (min, max) = ranges.entry(key).or_insert((spread.min, spread.max));
+            (*min, *max) = (min.min(spread.min), max.max(spread.max));
         }
-        let varies = |name: &&&String| ranges[**name].0 < ranges[**name].1;
-        let between = |name: &String| {
-            let means = self.cells.iter().filter_map(|cell| Some(self.mean(cell, name)?.value));
-            let (low, high) =
-                means.fold((f64::MAX, f64::MIN), |(low, high), one| (low.min(one), high.max(one)));
-            (high - low).max(0.0)
-        };
-        let of = |harm: &'static str| ranges.keys().filter(move |name| name.split('{').next() == Some(harm));
-        let mut names: Vec<(f64, &String)> = Vec::new();
-        for harm in HARMS {
-            let mut alike: Vec<_> = of(harm).filter(varies).map(|name| (between(name), *name)).collect();
-            alike.sort_by(|(one, _), (other, _)| other.total_cmp(one));
-            names.extend(alike);
+        let mut columns = Vec::new();
+        for (key, _) in ranges.into_iter().filter(|(_, (min, max))| min < max) {
+            let Some(rank) = Metric::from_key(key).impact_rank() else { continue };
+            let means = || self.cells.iter().filter_map(|cell| Some(self.mean(cell, key)?.value));
+            let difference = means().fold(f64::MIN, f64::max) - means().fold(f64::MAX, f64::min);
+            columns.push(((difference <= 0.0, rank), difference, key));
         }
-        names.sort_by_key(|(difference, _)| *difference <= 0.0);
-        names.into_iter().take(SHOWN_MAX).map(|(_, name)| name.clone()).collect()
+        columns.sort_by(|(order, difference, _), (other_order, other_difference, _)| {
+            order.cmp(other_order).then(other_difference.total_cmp(difference))
+        });
+        columns.into_iter().take(COLUMNS_MAX).map(|(.., key)| key.clone()).collect()
     }
 
-    /// The expectations that do not always hold, with the cells in which they do not. Those that hold least often come first.
+    /// The expectations that do not always hold, with the cells in which they do not, by ascending pass rate.
     fn failures(&self) -> String {
-        const SHOWN_MAX: usize = 20;
-        let expectations =
-            self.cells.iter().flat_map(|cell| cell.expectations.iter().map(move |it| (it, cell)));
-        let mut failures: Vec<_> = expectations.filter(|((_, share), _)| share.part < 1.0).collect();
-        failures.sort_by(|((_, one), _), ((_, other), _)| one.part.total_cmp(&other.part));
-        let mut table = Table::new(["holds in only", "with", "expectation"].map(str::to_owned).into());
-        for ((name, share), cell) in failures.iter().take(SHOWN_MAX) {
-            table.add(vec![percent(share.part), cell.name(), (*name).clone()]);
+        let mut failures = Vec::new();
+        for cell in &self.cells {
+            let failing = cell.expectations.iter().filter(|(_, share)| share.part < 1.0);
+            failures.extend(failing.map(|(expectation, share)| (share.part, cell, expectation)));
         }
-        let more = match failures.len().saturating_sub(SHOWN_MAX) {
-            0 => String::new(),
-            more => format!("and {more} more in summary.csv\n"),
-        };
-        if table.is_empty() { String::new() } else { format!("\n{}{more}", table.text()) }
+        failures.sort_by(|(rate, ..), (other_rate, ..)| rate.total_cmp(other_rate));
+        let mut table = Table::with_header(["pass rate", "settings", "expectation"]).gap(COLUMN_GAP);
+        for (rate, cell, expectation) in failures.iter().take(LINES_MAX) {
+            table.row([percent(*rate), cell.name(), (*expectation).clone()]);
+        }
+        if failures.len() > LINES_MAX {
+            table.line(format!("and {} more in summary.csv", failures.len() - LINES_MAX));
+        }
+        if table.is_empty() { String::new() } else { format!("\n{table}") }
     }
 
     fn worst_runs(&self) -> String {
@@ -226,41 +209,41 @@ impl Summary {
             let sets = cell
                 .values
                 .iter()
-                .map(|(name, value)| format!(" --set {}", shell(&format!("{name}={value}"))));
+                .map(|(name, value)| format!(" --set {}", quote(&format!("{name}={value}"))));
             format!(
                 "  swarm-sim run {}{} --seed {}{}\n",
                 if self.is_stack { "--stack " } else { "" },
-                shell(&self.label),
+                quote(&self.label),
                 cell.worst,
                 sets.collect::<String>()
             )
         };
-        let few = self.cells.iter().take(20).map(command).collect::<String>();
-        let more = if self.cells.len() > 20 { "  and so on: summary.csv has them all\n" } else { "" };
+        let few = self.cells.iter().take(LINES_MAX).map(command).collect::<String>();
+        let more = if self.cells.len() > LINES_MAX { "  and so on: summary.csv has them all\n" } else { "" };
         let expects = self.cells.iter().any(|cell| !cell.expectations.is_empty());
         let expects = expects.then(|| "failed expectations".to_owned());
         let order: Vec<String> =
-            expects.into_iter().chain(self.shown().first().map(|name| named(name))).collect();
+            expects.into_iter().chain(self.main_metric().map(|key| Metric::from_key(&key).title())).collect();
         let order =
             if order.is_empty() { String::new() } else { format!(", by {}", order.join(", then by ")) };
         format!("\nThe worst run of each{order}:\n{few}{more}")
     }
 
-    /// Every expectation and figure of every cell, with its spread and intervals.
+    /// Every expectation and metric of every cell, with its distribution and confidence intervals.
     #[must_use]
     pub fn csv(&self) -> String {
         let varied = self.cells.first().map_or(Vec::new(), |cell| cell.values.clone());
-        let names: String = varied.iter().map(|(name, _)| quoted(name) + ",").collect();
+        let names: String = varied.iter().map(|(name, _)| csv_cell(name) + ",").collect();
         let mut csv =
             format!("{names}measure,runs,median_or_share,low,high,p5,p95,min,max,worst_seed,largest_seed\n");
         for cell in &self.cells {
-            let values: String = cell.values.iter().map(|(_, value)| quoted(value) + ",").collect();
+            let values: String = cell.values.iter().map(|(_, value)| csv_cell(value) + ",").collect();
             let passed = ("passed".to_owned(), cell.passed);
             let holds = cell.expectations.iter().map(|(name, share)| (format!("holds: {name}"), *share));
             for (name, Share { part, low, high }) in std::iter::once(passed).chain(holds) {
                 csv += &format!(
                     "{values}{},{},{part},{low},{high},,,,,{},\n",
-                    quoted(&name),
+                    csv_cell(&name),
                     cell.runs,
                     cell.worst
                 );
@@ -269,7 +252,7 @@ impl Summary {
                 let interval = interval.map_or(",".to_owned(), |(low, high)| format!("{low},{high}"));
                 csv += &format!(
                     "{values}{},{count},{median},{interval},{p5},{p95},{min},{max},{},{}\n",
-                    quoted(name),
+                    csv_cell(name),
                     cell.worst,
                     cell.largest[name]
                 );
@@ -278,10 +261,10 @@ impl Summary {
         csv
     }
 
-    /// The figure that charts show: the first harm that varies, or the share of the runs that pass.
+    /// The key of the metric that charts show: the first column of the table. None if no metric of impact varies.
     #[must_use]
-    pub fn main_figure(&self) -> Option<String> {
-        self.shown().into_iter().next()
+    pub fn main_metric(&self) -> Option<String> {
+        self.impact_columns().into_iter().next()
     }
 }
 
@@ -303,14 +286,14 @@ impl Cell {
             }
         }
         let failed = |row: &Row| row.expectations.values().filter(|held| **held == Some(false)).count();
-        let harm = |row: &Row, harm: &str| {
-            let figures = row.figures.iter().filter(|(name, _)| name.split('{').next() == Some(harm));
-            figures.map(|(_, value)| value).sum::<f64>()
+        let total = |row: &Row, impact: &str| {
+            let values = row.figures.iter().filter(|(name, _)| Metric::from_key(name).name == impact);
+            values.map(|(_, value)| value).sum::<f64>()
         };
         // The first of equally bad runs.
-        let worse = |one: &&&Row, other: &&&Row| {
-            let harms = HARMS.iter().map(|name| harm(one, name).total_cmp(&harm(other, name)));
-            failed(one).cmp(&failed(other)).then_with(|| harms.fold(Ordering::Equal, Ordering::then))
+        let worse = |row: &&&Row, other: &&&Row| {
+            let impacts = IMPACTS.iter().map(|name| total(row, name).total_cmp(&total(other, name)));
+            failed(row).cmp(&failed(other)).then_with(|| impacts.fold(Ordering::Equal, Ordering::then))
         };
         let worst = rows.iter().rev().max_by(worse).map_or(0, |row| row.seed);
         let reached = expectations.into_iter().filter(|(_, (_, all))| *all > 0);
@@ -321,12 +304,25 @@ impl Cell {
             expectations: reached
                 .map(|(name, (count, all))| (name.clone(), Share::new(count, all)))
                 .collect(),
-            figures: by_figure(rows)
+            figures: by_metric(rows)
                 .into_iter()
                 .filter_map(|(name, all)| Some((name.clone(), Spread::new(all)?)))
                 .collect(),
             worst,
             largest: largest.into_iter().map(|(name, (_, seed))| (name.clone(), seed)).collect(),
+        }
+    }
+
+    /// The median of a metric and the middle 90 % of its values: `19.4 s (18.1 s to 21.0 s) in 44 of 100 runs`.
+    fn distribution(&self, key: &str) -> String {
+        let Some(spread) = self.figures.get(key) else { return "-".to_owned() };
+        let [median, low, high] =
+            [spread.median, spread.p5, spread.p95].map(|value| Metric::from_key(key).format(value));
+        let text = if low == high { median } else { format!("{median} ({low} to {high})") };
+        if spread.count == self.runs {
+            text
+        } else {
+            format!("{text} in {} of {} runs", spread.count, self.runs)
         }
     }
 
@@ -339,17 +335,21 @@ impl Cell {
 
     /// The same with a number of other combinations: `lost_at=10s, and 2 others`.
     pub(crate) fn name_with(&self, others: usize) -> String {
-        if others == 0 { self.name() } else { format!("{}, and {}", self.name(), counted(others, "other")) }
+        if others == 0 {
+            self.name()
+        } else {
+            format!("{}, and {}", self.name(), counted(others as u64, "other"))
+        }
     }
 }
 
-/// The values of each figure, in the order of the runs that have it.
-fn by_figure<'a>(rows: &[&'a Row]) -> BTreeMap<&'a String, Vec<f64>> {
-    let mut figures: BTreeMap<&String, Vec<f64>> = BTreeMap::new();
+/// The values of each metric, in the order of the runs that have it.
+fn by_metric<'a>(rows: &[&'a Row]) -> BTreeMap<&'a String, Vec<f64>> {
+    let mut values: BTreeMap<&String, Vec<f64>> = BTreeMap::new();
     for (name, value) in rows.iter().flat_map(|row| &row.figures) {
-        figures.entry(name).or_default().push(*value);
+        values.entry(name).or_default().push(*value);
     }
-    figures
+    values
 }
 
 /// True if runs that differ only in the value of a parameter are the same.
@@ -361,8 +361,16 @@ fn has_no_effect(name: &str, rows: &[Row]) -> bool {
     })
 }
 
-/// A word of a command line.
-fn shell(word: &str) -> String {
-    let is_plain = |c: char| c.is_alphanumeric() || "-_.:/=@+,%".contains(c);
-    if word.chars().all(is_plain) { word.to_owned() } else { format!("'{}'", word.replace('\'', "'\\''")) }
+/// Several combinations in a sentence: `managers=1 or 2`, or `a=1, b=2 and 3 other combinations`.
+fn alternatives(cells: &[&Cell]) -> String {
+    const LISTED_MAX: usize = 5;
+    let Some((first, others)) = cells.split_first() else { return String::new() };
+    match &first.values[..] {
+        [(name, _)] if cells.len() <= LISTED_MAX => {
+            let values: Vec<String> = cells.iter().map(|cell| cell.values[0].1.clone()).collect();
+            format!("{name}={}", list(&values, "or"))
+        }
+        _ if others.is_empty() => first.name(),
+        _ => format!("{} and {}", first.name(), counted(others.len() as u64, "other combination")),
+    }
 }

@@ -3,6 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
+use reports::{Table, counted, plural};
 use scenarios::cluster::{Cluster, SimDuration, TaskState};
 use scenarios::{Scenario, ScenarioErrors, edit};
 use serde_json::json;
@@ -11,238 +12,265 @@ use sim_core::model::Setup;
 use sim_core::model::setup::Stimulus;
 use sim_core::record::Keep;
 
-use crate::table::{Table, counted};
+use crate::format::{COLUMN_GAP, list};
 
 /// How long the cluster has to replace what was lost.
-const HEALS_IN: SimDuration = SimDuration::from_secs(120);
-/// All orders of so many hosts are tried; of more, only some.
-const ORDERS_ALL: usize = 5;
+const RECOVERY_TIME: SimDuration = SimDuration::from_secs(120);
+/// Up to this many failure domains, all permutations are tried. Above, they are sampled.
+const EXHAUSTIVE_MAX: usize = 5;
 
-/// What hosts have in common that are lost together.
+/// The failure domain: the hosts that are lost together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
-    /// Nothing: each is lost alone.
+    /// A single host.
     Host,
-    /// Their zone.
+    /// All hosts of a zone.
     Zone,
+}
+
+/// Failure domains whose loss leaves a service without a task.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct FatalLoss {
+    domains: Vec<String>,
+    /// The seed with which that happens.
+    seed: u64,
 }
 
 /// What a service survives.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Service {
     name: String,
-    /// The smallest set whose loss at once stops all its tasks, and the seed with which that happens.
-    at_once: (Vec<String>, u64),
-    /// The shortest order of losses, with time to recover between them, after which it has no task.
-    in_turn: Option<(Vec<String>, u64)>,
+    /// The smallest fatal set of simultaneous losses.
+    at_once: FatalLoss,
+    /// The shortest fatal sequence of losses, with time to recover between them.
+    in_turn: Option<FatalLoss>,
 }
 
 /// What the services of a scenario survive, from its end on.
 #[derive(Clone, Debug)]
 pub struct Survival {
     unit: Unit,
-    units: usize,
+    domains: usize,
     services: Vec<Service>,
     /// Services that have no running task to lose.
     idle: BTreeSet<String>,
     seeds: usize,
-    /// The number of tried orders, and whether these are all.
-    orders: (usize, bool),
+    orders: Orders,
 }
 
-/// What was lost when each service had no task any more, and the seed.
-type Fatal = BTreeMap<String, (Vec<String>, u64)>;
+/// The orders of losses that are tried with each seed.
+#[derive(Clone, Copy, Debug)]
+enum Orders {
+    /// All permutations.
+    Exhaustive,
+    /// So many random ones, and an adversarial one for each service.
+    Sampled(usize),
+}
 
-/// The losses that were found with a seed.
-struct Losses {
-    at_once: Fatal,
+/// Fatal losses by service.
+type FatalLosses = BTreeMap<String, FatalLoss>;
+
+/// What one seed has shown.
+struct SeedResult {
+    at_once: FatalLosses,
     /// One for each order.
-    in_turn: Vec<Fatal>,
-    /// The services that want tasks, but have none.
+    in_turn: Vec<FatalLosses>,
+    /// The services that should have tasks, but have none.
     idle: Vec<String>,
 }
 
-/// A cluster at the end of its scenario, and what can be lost in it.
-struct Settled {
+/// A cluster at the end of its scenario.
+struct Experiment {
     cluster: Cluster,
     seed: u64,
-    units: BTreeMap<String, Vec<String>>,
+    /// The hosts of each failure domain.
+    domains: BTreeMap<String, Vec<String>>,
 }
 
 impl Survival {
-    /// Looks for the smallest fatal losses with each of the seeds. `orders` is the number of orders that are tried with each if
-    /// there are too many for all.
+    /// Looks for the smallest fatal losses with each of the seeds. `orders` is the number of random orders per seed, if
+    /// there are more than five hosts or zones. Otherwise all orders are tried.
     #[must_use]
     pub fn new(scenario: &Scenario, unit: Unit, seeds: std::ops::Range<u64>, orders: usize) -> Self {
-        let units = units(scenario, unit).len();
-        let is_complete = units <= ORDERS_ALL;
-        let orders = if is_complete { (1..=units).product() } else { orders };
-        let count = seeds.clone().count();
-        let tried: Vec<Losses> = seeds
-            .into_par_iter()
-            .map(|seed| {
-                let settled = Settled::new(scenario, unit, seed);
-                let names: Vec<&String> = settled.units.keys().collect();
-                let order = |number| match is_complete {
-                    true => arranged(names.clone(), number),
-                    false => shuffled(names.clone(), mixed(seed, number)),
-                };
-                let random = (0..orders as u64).map(|number| {
-                    let mut order = order(number).into_iter();
-                    settled.lose_in_turn(|_, _| order.next())
-                });
-                let at_once = settled.places();
-                let dangerous = at_once.keys().filter(|_| !is_complete).map(|service| {
-                    settled.lose_in_turn(|cluster, lost| settled.most_dangerous(cluster, service, lost))
-                });
-                let in_turn = random.chain(dangerous).collect();
-                let has_none =
-                    |name: &&str| !at_once.contains_key(*name) && settled.cluster.service(name).wanted() > 0;
-                let idle = settled.cluster.services().filter(has_none).map(str::to_owned).collect();
-                Losses { at_once, in_turn, idle }
-            })
-            .collect();
-        let shortest = |losses: &mut dyn Iterator<Item = &(Vec<String>, u64)>| {
-            losses.min_by_key(|(lost, seed)| (lost.len(), *seed, lost.clone())).cloned()
-        };
-        let names: BTreeSet<&String> = tried.iter().flat_map(|tried| tried.at_once.keys()).collect();
-        let service = |name: &String| {
-            let mut at_once = tried.iter().filter_map(|tried| tried.at_once.get(name));
-            let mut in_turn = tried.iter().flat_map(|tried| &tried.in_turn).filter_map(|lost| lost.get(name));
-            let (at_once, in_turn) = (shortest(&mut at_once)?, shortest(&mut in_turn));
-            Some(Service { name: name.clone(), at_once, in_turn })
-        };
-        let idle = tried.iter().flat_map(|tried| &tried.idle).filter(|name| !names.contains(name));
-        Survival {
-            unit,
-            units,
-            idle: idle.cloned().collect(),
-            services: names.iter().filter_map(|name| service(name)).collect(),
-            seeds: count,
-            orders: (orders, is_complete),
-        }
+        let domains = failure_domains(scenario, unit).len();
+        let orders = if domains <= EXHAUSTIVE_MAX { Orders::Exhaustive } else { Orders::Sampled(orders) };
+        let results: Vec<SeedResult> =
+            seeds.into_par_iter().map(|seed| Experiment::new(scenario, unit, seed).run(orders)).collect();
+        let names: BTreeSet<&String> = results.iter().flat_map(|result| result.at_once.keys()).collect();
+        let services = names.iter().filter_map(|name| Service::worst_case(name, &results)).collect();
+        let idle = results.iter().flat_map(|result| &result.idle).filter(|name| !names.contains(name));
+        Survival { unit, domains, services, idle: idle.cloned().collect(), seeds: results.len(), orders }
     }
 
     /// The answer, and a table of all services.
     #[must_use]
     pub fn text(&self) -> String {
-        let word = |count: usize| match self.unit {
-            Unit::Host => counted(count, "host"),
-            Unit::Zone => counted(count, "zone"),
+        let domains = |count: usize| match self.unit {
+            Unit::Host => counted(count as u64, "host"),
+            Unit::Zone => counted(count as u64, "zone"),
         };
         let Some(weakest) = self.weakest() else {
             return "No service has a running task at the end of the scenario.\n".to_owned();
         };
-        let (fatal, seed) = &weakest.at_once;
+        let FatalLoss { domains: fatal, seed } = &weakest.at_once;
         let mut text = match &fatal[..] {
             [only] => format!("{} loses all its tasks if {only} is lost (seed {seed}).\n\n", weakest.name),
             _ => format!(
                 "{} survives the loss of any {} at once, but not that of {} (seed {seed}).\n\n",
                 weakest.name,
-                word(fatal.len() - 1),
-                listed(fatal)
+                domains(fatal.len() - 1),
+                list(fatal, "and")
             ),
         };
-        let headings = ["service", "survives at once", "one after the other", "fatal order"];
-        let mut table = Table::new(headings.map(str::to_owned).into());
+        let mut table =
+            Table::with_header(["service", "survives at once", "one after the other", "fatal order"])
+                .gap(COLUMN_GAP);
         for Service { name, at_once, in_turn } in &self.services {
             let (in_turn, order) = match in_turn {
-                Some((lost, seed)) => (word(lost.len() - 1), format!("{} (seed {seed})", lost.join(", "))),
-                None => (format!("all {}", word(self.units)), "-".to_owned()),
+                Some(FatalLoss { domains: lost, seed }) => {
+                    (domains(lost.len() - 1), format!("{} (seed {seed})", lost.join(", ")))
+                }
+                None => (format!("all {}", domains(self.domains)), "-".to_owned()),
             };
-            table.add(vec![name.clone(), word(at_once.0.len() - 1), in_turn, order]);
+            table.row([name.clone(), domains(at_once.domains.len() - 1), in_turn, order]);
         }
         for name in &self.idle {
-            table.add(vec![name.clone(), "no task runs".to_owned(), "-".to_owned(), "-".to_owned()]);
+            table.row([name.as_str(), "no task runs", "-", "-"]);
         }
-        text += &table.text();
-        let (orders, is_complete) = self.orders;
-        let tried = orders * self.seeds;
-        text += &match is_complete {
-            true => format!("\nAll orders were tried with {}.", counted(self.seeds, "seed")),
-            false => format!(
-                "\n{} tried, and for each service one that takes the managers first.\nWith 95 % certainty, at most {:.2} % \
-                 of all orders are worse.",
-                if tried == 1 {
-                    "1 random order was".to_owned()
-                } else {
-                    format!("{tried} random orders were")
-                },
-                worse_at_most(tried)
-            ),
+        text += &table.to_string();
+        text += &match self.orders {
+            Orders::Exhaustive => {
+                format!("\nAll orders were tried with {}.", counted(self.seeds as u64, "seed"))
+            }
+            Orders::Sampled(orders) => {
+                let samples = orders * self.seeds;
+                format!(
+                    "\n{} {} tried, and for each service one that takes the managers first.\nWith 95 % confidence, at most \
+                     {:.2} % of all orders are worse.",
+                    counted(samples as u64, "random order"),
+                    plural(samples as u64, "was", "were"),
+                    worse_at_most(samples)
+                )
+            }
         };
         text + "\nAt once: some task runs all the time. One after the other: the cluster has two minutes after each loss to \
-                replace the tasks,\nwhich takes a majority of the managers.\n"
+                replace the tasks,\nwhich takes a quorum of managers.\n"
     }
 
     /// The service that loses all its tasks first.
     fn weakest(&self) -> Option<&Service> {
-        let in_turn = |service: &Service| service.in_turn.as_ref().map_or(usize::MAX, |(lost, _)| lost.len());
-        self.services.iter().min_by_key(|service| (service.at_once.0.len(), in_turn(service)))
+        let in_turn =
+            |service: &Service| service.in_turn.as_ref().map_or(usize::MAX, |loss| loss.domains.len());
+        self.services.iter().min_by_key(|service| (service.at_once.domains.len(), in_turn(service)))
     }
 
-    /// The scenario that shows the most dangerous loss: its text goes on with the crash of these hosts.
+    /// The scenario that shows the most dangerous loss: its text continues with the crash of these hosts.
     ///
     /// # Errors
     /// Never: the text was read before.
     pub fn fatal_scenario(&self, text: &str, scenario: &Scenario) -> Result<Option<String>, ScenarioErrors> {
         let Some(weakest) = self.weakest() else { return Ok(None) };
-        let units = units(scenario, self.unit);
-        let hosts: Vec<&String> = weakest.at_once.0.iter().flat_map(|unit| &units[unit]).collect();
+        let domains = failure_domains(scenario, self.unit);
+        let hosts: Vec<&String> =
+            weakest.at_once.domains.iter().flat_map(|domain| &domains[domain]).collect();
         let until = scenario.setup.until;
-        let text = edit::with_end(text, "scenario", until + HEALS_IN)?;
+        let text = edit::with_end(text, "scenario", until + RECOVERY_TIME)?;
         let at = until.to_string().replace(' ', "");
         let text = edit::with_entry(&text, "scenario", &json!({ "at": at, "fault": { "crash": hosts } }))?;
-        edit::with_seed(&text, "scenario", weakest.at_once.1).map(Some)
+        edit::with_seed(&text, "scenario", weakest.at_once.seed).map(Some)
     }
 }
 
-impl Settled {
+impl Service {
+    /// The smallest fatal losses of a service with any seed. None if it never has a task.
+    fn worst_case(name: &str, results: &[SeedResult]) -> Option<Self> {
+        fn smallest<'a>(losses: impl Iterator<Item = &'a FatalLoss>) -> Option<FatalLoss> {
+            losses.min_by_key(|&loss| (loss.domains.len(), loss.seed, &loss.domains)).cloned()
+        }
+        let at_once = smallest(results.iter().filter_map(|result| result.at_once.get(name)))?;
+        let in_turn =
+            smallest(results.iter().flat_map(|result| &result.in_turn).filter_map(|losses| losses.get(name)));
+        Some(Service { name: name.to_owned(), at_once, in_turn })
+    }
+}
+
+impl Experiment {
     fn new(scenario: &Scenario, unit: Unit, seed: u64) -> Self {
-        Settled { cluster: settled(scenario, seed), seed, units: units(scenario, unit) }
+        Experiment { cluster: run_to_end(scenario, seed), seed, domains: failure_domains(scenario, unit) }
+    }
+
+    fn run(&self, orders: Orders) -> SeedResult {
+        let at_once = self.lose_at_once();
+        let names: Vec<&String> = self.domains.keys().collect();
+        let mut in_turn = Vec::new();
+        match orders {
+            Orders::Exhaustive => {
+                for number in 0..(1..=names.len() as u64).product() {
+                    in_turn.push(self.lose_in_order(nth_permutation(names.clone(), number)));
+                }
+            }
+            Orders::Sampled(count) => {
+                for number in 0..count as u64 {
+                    in_turn.push(self.lose_in_order(shuffle(names.clone(), splitmix64(self.seed, number))));
+                }
+                for service in at_once.keys() {
+                    in_turn
+                        .push(self.lose_in_turn(|cluster, lost| self.most_dangerous(cluster, service, lost)));
+                }
+            }
+        }
+        let is_idle = |name: &&str| !at_once.contains_key(*name) && self.cluster.service(name).wanted() > 0;
+        let idle = self.cluster.services().filter(is_idle).map(str::to_owned).collect();
+        SeedResult { at_once, in_turn, idle }
+    }
+
+    fn lose_in_order(&self, order: Vec<String>) -> FatalLosses {
+        let mut order = order.into_iter();
+        self.lose_in_turn(|_, _| order.next())
     }
 
     /// What must be lost at once to stop all tasks of each service that has some.
-    fn places(&self) -> Fatal {
-        let places = |service: &str| {
+    fn lose_at_once(&self) -> FatalLosses {
+        let fatal_loss = |service: &str| {
             let hosts = running_on(&self.cluster, service);
-            let units =
-                self.units.iter().filter(|(_, members)| members.iter().any(|host| hosts.contains(host)));
-            let units: Vec<String> = units.map(|(name, _)| name.clone()).collect();
-            (!units.is_empty()).then(|| (service.to_owned(), (units, self.seed)))
+            let domains =
+                self.domains.iter().filter(|(_, members)| members.iter().any(|host| hosts.contains(host)));
+            let domains: Vec<String> = domains.map(|(name, _)| name.clone()).collect();
+            (!domains.is_empty())
+                .then(|| (service.to_owned(), FatalLoss { domains: domains, seed: self.seed }))
         };
-        self.cluster.services().filter_map(places).collect()
+        self.cluster.services().filter_map(fatal_loss).collect()
     }
 
-    /// The loss that threatens a service the most: managers until they have no majority, so that nothing is replaced any
+    /// The loss that threatens a service the most: managers until the quorum is lost, so that nothing is replaced any
     /// more, and then the hosts with its tasks.
     fn most_dangerous(&self, cluster: &Cluster, service: &str, lost: &[String]) -> Option<String> {
         let (managers, running) = (cluster.managers(), running_on(cluster, service));
-        let is_led = cluster.leader().is_some();
+        let has_leader = cluster.leader().is_some();
         let danger = |members: &[String]| {
-            let manages = is_led && members.iter().any(|host| managers.contains(&host.as_str()));
+            let manages = has_leader && members.iter().any(|host| managers.contains(&host.as_str()));
             (manages, members.iter().any(|host| running.contains(host)))
         };
-        let left = self.units.iter().filter(|(name, _)| !lost.contains(name));
+        let left = self.domains.iter().filter(|(name, _)| !lost.contains(name));
         left.max_by_key(|(_, members)| danger(members)).map(|(name, _)| name.clone())
     }
 
     /// Loses one after the other. `next` chooses from the cluster and what is lost already. Returns what was lost when each
     /// service did not come back.
-    fn lose_in_turn(&self, mut next: impl FnMut(&Cluster, &[String]) -> Option<String>) -> Fatal {
+    fn lose_in_turn(&self, mut next: impl FnMut(&Cluster, &[String]) -> Option<String>) -> FatalLosses {
         let services: Vec<&str> = self
             .cluster
             .services()
             .filter(|service| !running_on(&self.cluster, service).is_empty())
             .collect();
         let (mut cluster, mut gone, mut lost) = (self.cluster.fork(), BTreeMap::new(), Vec::new());
-        while let Some(unit) = next(&cluster, &lost) {
-            self.units[&unit].iter().for_each(|host| cluster.crash(host));
-            lost.push(unit);
-            cluster.run_for(HEALS_IN);
+        while let Some(domain) = next(&cluster, &lost) {
+            self.domains[&domain].iter().for_each(|host| cluster.crash(host));
+            lost.push(domain);
+            cluster.run_for(RECOVERY_TIME);
             for service in &services {
                 if !gone.contains_key(*service) && cluster.service(service).running() == 0 {
-                    gone.insert((*service).to_owned(), (lost.clone(), self.seed));
+                    gone.insert((*service).to_owned(), FatalLoss { domains: lost.clone(), seed: self.seed });
                 }
             }
             if gone.len() == services.len() {
@@ -254,9 +282,9 @@ impl Settled {
 }
 
 /// The cluster at the end of its scenario. Nobody sends requests, which would take most of the time.
-pub(crate) fn settled(scenario: &Scenario, seed: u64) -> Cluster {
+pub(crate) fn run_to_end(scenario: &Scenario, seed: u64) -> Cluster {
     let mut setup = Setup { without_gossip: true, ..scenario.setup.clone() };
-    // Other entries refer to faults by their place, so that nothing may be removed.
+    // Other entries refer to faults by their index, so that nothing may be removed.
     for entry in &mut setup.timeline {
         if matches!(entry.stimulus, Stimulus::Traffic(_)) {
             entry.stimulus = Stimulus::Note("requests are left out".into());
@@ -267,23 +295,15 @@ pub(crate) fn settled(scenario: &Scenario, seed: u64) -> Cluster {
     cluster
 }
 
-/// Names as a sentence lists them.
-fn listed(names: &[String]) -> String {
-    match names {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        _ => names.concat(),
-    }
-}
-
 /// The hosts on which a service has running tasks, whether a manager knows it or not.
 pub(crate) fn running_on(cluster: &Cluster, service: &str) -> BTreeSet<String> {
     let (objects, view) = (cluster.objects(), cluster.simulation().view());
     let mut services = objects.services();
     let service = services.find(|(_, entry)| !entry.removed && entry.name == service).map(|(id, _)| id);
-    let is_meant = |task: &TaskEntry| {
+    let is_running = |task: &TaskEntry| {
         task.service == service && task.state == TaskState::Running && task.desired == TaskState::Running
     };
-    let tasks = objects.tasks().filter(|(_, task)| !task.removed && is_meant(task));
+    let tasks = objects.tasks().filter(|(_, task)| !task.removed && is_running(task));
     let hosts = tasks.filter_map(|(id, task)| Some((id, objects.node(task.node?)?.host)));
     hosts
         .filter(|(id, host)| view.runs_task(*host, *id))
@@ -291,50 +311,50 @@ pub(crate) fn running_on(cluster: &Cluster, service: &str) -> BTreeSet<String> {
         .collect()
 }
 
-/// The hosts of each unit, by its name.
-fn units(scenario: &Scenario, unit: Unit) -> BTreeMap<String, Vec<String>> {
-    let mut units: BTreeMap<String, Vec<String>> = BTreeMap::new();
+/// The hosts of each failure domain, by its name.
+fn failure_domains(scenario: &Scenario, unit: Unit) -> BTreeMap<String, Vec<String>> {
+    let mut domains: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for host in scenario.setup.hosts.values() {
         let name = match unit {
             Unit::Host => host.name.clone(),
             Unit::Zone => scenario.setup.zones.get(host.zone).cloned().unwrap_or_default(),
         };
-        units.entry(name).or_default().push(host.name.clone());
+        domains.entry(name).or_default().push(host.name.clone());
     }
-    units
+    domains
 }
 
-/// One of all orders, by its number.
-fn arranged(mut left: Vec<&String>, mut number: u64) -> Vec<String> {
+/// A permutation by its index, in the factorial number system.
+fn nth_permutation(mut left: Vec<&String>, mut number: u64) -> Vec<String> {
     let mut order = Vec::new();
     while !left.is_empty() {
         let count = left.len() as u64;
-        let place = usize::try_from(number % count).unwrap_or(0);
-        order.push(left.remove(place).clone());
+        let index = usize::try_from(number % count).unwrap_or(0);
+        order.push(left.remove(index).clone());
         number /= count;
     }
     order
 }
 
-/// A random order. Each place is drawn anew: one number is too small for the orders of more than 20 hosts.
-fn shuffled(mut left: Vec<&String>, mut number: u64) -> Vec<String> {
+/// A random permutation. Each position is drawn anew: 64 bits are too few for the permutations of more than 20 hosts.
+fn shuffle(mut left: Vec<&String>, mut number: u64) -> Vec<String> {
     let mut order = Vec::new();
     while !left.is_empty() {
         let count = left.len() as u64;
-        number = mixed(number, count);
+        number = splitmix64(number, count);
         order.push(left.remove(usize::try_from(number % count).unwrap_or(0)).clone());
     }
     order
 }
 
-/// How many percent of all orders can be worse than the worst of so many random ones, with 95 % certainty.
-fn worse_at_most(tried: usize) -> f64 {
-    let tried = f64::from(u32::try_from(tried.max(1)).unwrap_or(u32::MAX));
-    100.0 * (1.0 - 0.05_f64.powf(1.0 / tried))
+/// The percentage of all orders that can be worse than the worst of a random sample: an upper bound with 95 % confidence.
+fn worse_at_most(samples: usize) -> f64 {
+    let samples = f64::from(u32::try_from(samples.max(1)).unwrap_or(u32::MAX));
+    100.0 * (1.0 - 0.05_f64.powf(1.0 / samples))
 }
 
-/// Numbers without a pattern (splitmix64).
-fn mixed(seed: u64, number: u64) -> u64 {
+/// A pseudo-random number.
+fn splitmix64(seed: u64, number: u64) -> u64 {
     // Without the 1, zeros would give zero.
     let mut value = seed
         .wrapping_add(1)
@@ -353,11 +373,11 @@ mod tests {
     fn random_orders_are_random_to_the_end() {
         let hosts: Vec<String> = (10..60).map(|host| format!("host-{host}")).collect();
         let orders: Vec<Vec<String>> =
-            (0..200).map(|number| shuffled(hosts.iter().collect(), mixed(0, number))).collect();
-        for place in [0, 25, 48] {
-            let is_sorted = |order: &&Vec<String>| order[place] < order[place + 1];
+            (0..200).map(|number| shuffle(hosts.iter().collect(), splitmix64(0, number))).collect();
+        for index in [0, 25, 48] {
+            let is_sorted = |order: &&Vec<String>| order[index] < order[index + 1];
             let sorted = orders.iter().filter(is_sorted).count();
-            assert!((60..140).contains(&sorted), "{sorted} of 200 at {place}");
+            assert!((60..140).contains(&sorted), "{sorted} of 200 at {index}");
         }
         let different: BTreeSet<&Vec<String>> = orders.iter().collect();
         assert_eq!(different.len(), 200);
@@ -366,7 +386,7 @@ mod tests {
     #[test]
     fn one_order_says_little() {
         assert_eq!(
-            [1, 100, 1_000].map(|tried| format!("{:.2}", worse_at_most(tried))),
+            [1, 100, 1_000].map(|samples| format!("{:.2}", worse_at_most(samples))),
             ["95.00", "2.95", "0.30"]
         );
     }

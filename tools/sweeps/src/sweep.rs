@@ -58,11 +58,11 @@ pub struct Sweep {
     /// The folder of the scenario, and the files that it refers to, as Base64.
     folder: String,
     files: BTreeMap<String, String>,
-    /// The variables that the scenario or one of these files names, and HOME.
+    /// The environment variables that the scenario or one of these files names, and HOME.
     variables: BTreeMap<String, String>,
     /// What is varied.
     pub vary: Vec<Varied>,
-    /// The first seed, and the one behind the last.
+    /// The half-open range of seeds.
     seeds: (u64, u64),
     /// The minutes of faults, if each seed has its own storm instead of the scenario.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -103,12 +103,14 @@ impl Sweep {
     ) -> Result<Self, SweepError> {
         let refused = |problem: String, help: &str| Err(SweepError::Refused(problem, help.to_owned()));
         check_seeds(&seeds)?;
-        let count = vary.iter().try_fold(1_usize, |count, one| count.checked_mul(one.values.len()));
+        let count = vary.iter().try_fold(1_usize, |count, varied| count.checked_mul(varied.values.len()));
         if count.is_none_or(|count| count > CELLS_MAX) {
             return refused(format!("there are more than {CELLS_MAX} combinations"), "vary fewer values");
         }
-        if let Some(twice) =
-            vary.iter().enumerate().find(|(at, one)| vary[..*at].iter().any(|it| it.name == one.name))
+        if let Some(twice) = vary
+            .iter()
+            .enumerate()
+            .find(|(index, varied)| vary[..*index].iter().any(|earlier| earlier.name == varied.name))
         {
             return refused(format!("{} is varied twice", twice.1.name), "give all its values at once");
         }
@@ -118,7 +120,7 @@ impl Sweep {
             read.borrow_mut().insert(path.to_owned(), content.clone());
             Ok(content)
         };
-        let noting =
+        let recording_client =
             Client { folder: client.folder.clone(), variables: client.variables.clone(), files: &files };
         let sweep = Sweep {
             format: FORMAT,
@@ -132,10 +134,10 @@ impl Sweep {
             seeds: (seeds.start, seeds.end),
             storm_minutes: None,
         };
-        sweep.parse(&noting)?;
+        sweep.parse(&recording_client)?;
         let read = read.into_inner();
         let texts = read.values().map(Vec::as_slice).chain([text.as_bytes()]);
-        let variables = named(&client.variables, texts);
+        let variables = referenced_variables(&client.variables, texts);
         let files = read.iter().map(|(path, content)| (path.clone(), BASE64_STANDARD.encode(content)));
         Ok(Sweep { files: files.collect(), variables, ..sweep })
     }
@@ -206,17 +208,17 @@ impl Sweep {
         Sweep { seeds: (seeds.start, seeds.end), ..self.clone() }
     }
 
-    /// Parts with about equally many seeds, at most one for each seed.
+    /// Shards with about equally many seeds, at most one for each seed.
     #[must_use]
     pub fn shards(&self, count: u64) -> Vec<Sweep> {
         let (first, end) = self.seeds;
         let count = count.clamp(1, end - first);
-        let border = |shard: u64| {
+        let boundary = |shard: u64| {
             first
                 + u64::try_from(u128::from(end - first) * u128::from(shard) / u128::from(count))
                     .unwrap_or(end)
         };
-        (0..count).map(|shard| self.with_seeds(border(shard)..border(shard + 1))).collect()
+        (0..count).map(|shard| self.with_seeds(boundary(shard)..boundary(shard + 1))).collect()
     }
 
     /// The scenario of each cell.
@@ -234,14 +236,15 @@ impl Sweep {
 
     /// The scenario of the first cell.
     pub(crate) fn first_scenario(&self) -> Option<Scenario> {
-        let first = |one: &Varied| Varied { name: one.name.clone(), values: one.values[..1].to_vec() };
+        let first =
+            |varied: &Varied| Varied { name: varied.name.clone(), values: varied.values[..1].to_vec() };
         let one_cell = Sweep { vary: self.vary.iter().map(first).collect(), ..self.clone() };
         one_cell.scenarios().ok()?.pop()
     }
 
     /// True if the tasks of a scenario go to the same nodes with every seed, and there are several.
-    pub(crate) fn places_alike(&self, scenario: &Scenario) -> bool {
-        let is_varied = self.vary.iter().any(|one| one.name == "settings.ties");
+    pub(crate) fn has_fixed_placement(&self, scenario: &Scenario) -> bool {
+        let is_varied = self.vary.iter().any(|varied| varied.name == "settings.ties");
         let is_alike = scenario.setup.settings.ties == Ties::ById && !scenario.setup.timeline.is_empty();
         !is_varied && self.seeds().count() > 1 && is_alike
     }
@@ -279,8 +282,8 @@ impl Sweep {
         self.run_seeds(done, |seed| {
             let mut rows: Vec<Option<Row>> = cells.iter().map(|_| None).collect();
             for family in &families {
-                family.run(seed, &mut |place, outcome| {
-                    rows[place] = Some(Row::new(seed, &cells[place], outcome));
+                family.run(seed, &mut |index, outcome| {
+                    rows[index] = Some(Row::new(seed, &cells[index], outcome));
                 });
             }
             rows.into_iter().flatten().collect()
@@ -306,14 +309,14 @@ impl Sweep {
 
 fn check_seeds(seeds: &Range<u64>) -> Result<(), SweepError> {
     if seeds.is_empty() {
-        let help = "write the first one and the one behind the last: 0..100";
+        let help = "write a range that excludes its end: 0..100 is 0 to 99";
         return Err(SweepError::Refused("there are no seeds".to_owned(), help.to_owned()));
     }
     Ok(())
 }
 
-/// The variables that these texts name, and HOME, which paths may need. The others stay here: they may be secret.
-fn named<'a>(
+/// The environment variables that these texts name, and HOME, which paths may need. The others stay here: they may be secret.
+fn referenced_variables<'a>(
     variables: &BTreeMap<String, String>,
     texts: impl Iterator<Item = &'a [u8]>,
 ) -> BTreeMap<String, String> {
@@ -336,7 +339,7 @@ mod tests {
         let variables =
             ["HOME", "TAG", "TAG_OLD", "TOKEN", "my.name"].map(|name| (name.to_owned(), "x".to_owned()));
         let texts: [&[u8]; 2] = [b"image: app:${TAG:-1}", b"my.name"];
-        let kept = named(&variables.into(), texts.into_iter());
+        let kept = referenced_variables(&variables.into(), texts.into_iter());
         assert_eq!(kept.keys().collect::<Vec<_>>(), ["HOME", "TAG", "my.name"]);
     }
 }

@@ -1,4 +1,4 @@
-//! Why something hurts, in the words of the stack file.
+//! The causes of findings, in the terms of the stack file.
 use sim_core::model::{HostId, PublishMode, UpdateOrder};
 
 use crate::plan::{Runs, ServicePlan};
@@ -43,7 +43,7 @@ pub(super) fn of_outage(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOu
     reasons
 }
 
-/// Why some requests are lost.
+/// Why some requests fail.
 pub(super) fn of_loss(seen: &ServiceOutcome) -> Vec<String> {
     let ports = seen.after.iter().flat_map(|spec| &spec.endpoint).flat_map(|endpoint| &endpoint.ports);
     let has_host_port = ports.into_iter().any(|port| port.publish_mode == PublishMode::Host);
@@ -55,13 +55,22 @@ pub(super) fn of_loss(seen: &ServiceOutcome) -> Vec<String> {
 pub(super) fn of_obstacle(obstacle: &Obstacle, seen: &ServiceOutcome) -> String {
     let order = seen.after.as_ref().map(|spec| spec.update.unwrap_or_default().order);
     let starts_first = seen.before.is_some() && order == Some(UpdateOrder::StartFirst);
-    match (obstacle.waits_for_node, starts_first) {
-        (true, true) => {
+    let reason = match obstacle {
+        Obstacle::TaskError(error) => return docker_says(error),
+        Obstacle::Unschedulable(_) if starts_first => {
             "Each new task starts before an old one stops (start-first), and no node can take one more:"
-                .to_owned()
         }
-        (true, false) => "No node can take the next task:".to_owned(),
-        (false, _) if obstacle.error.is_empty() => "Its tasks do not become healthy.".to_owned(),
-        (false, _) => format!("Docker says: {}.", plain(obstacle.error.trim_end_matches('.'))),
-    }
+        Obstacle::Unschedulable(_) => "No node can take the next task:",
+        Obstacle::Unallocated => {
+            "The next task stays in the state New. Most likely, a network has no free address or a port is taken."
+        }
+        Obstacle::NodeDown => "It waits for a task on a node that is down.",
+        Obstacle::NotReady => "Its tasks do not become healthy.",
+    };
+    reason.to_owned()
+}
+
+/// Quotes the error of a task.
+pub(super) fn docker_says(error: &str) -> String {
+    format!("Docker says: {}.", plain(error.trim_end_matches('.')))
 }

@@ -1,43 +1,43 @@
 //! What follows from the files and the cluster by a rule, whatever the runs have shown.
-use sim_core::model::spec::MountKind;
-use sim_core::model::{ServiceSpec, UpdateOrder};
+use reports::{counted, plural};
+use sim_core::model::spec::{Mount, MountKind};
+use sim_core::model::{ObjectId, ServiceSpec, UpdateOrder};
 
-use super::{Finding, Level, full_name, how_often};
+use super::{Finding, full_name, how_often, kinds};
 use crate::fields::Change;
 use crate::plan::{Action, Runs, ServicePlan, replicas};
 use crate::trial::ServiceOutcome;
-use crate::words::{count, list, plain};
+use crate::words::{list, plain};
 
 pub(super) fn of_service(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Vec<Finding> {
     let Some(first) = seen.first() else { return Vec::new() };
     let mut findings = Vec::new();
     let name = &service.name;
-    let warning = |code, text: String| Finding::new(code, Level::Warning, Some(name), text);
     if service.action == Action::Orphan {
         let text = format!("{name} was removed from the files but is still running. `--prune` removes it.");
-        findings.push(warning("stays-behind", text));
+        findings.push(Finding::new(kinds::STAYS_BEHIND, Some(name), text));
         return findings;
     }
     let Some(after) = &first.after else { return findings };
-    findings.extend(stopped_at_once(service, first));
-    findings.extend(undone(service, first));
-    findings.extend(removed(service, first));
+    findings.extend(simultaneous_stop(service, first));
+    findings.extend(reverted_change(service, first));
+    findings.extend(removed_settings(service, first));
     let is_placed_anew = service.action == Action::Create
         || service.fields.iter().any(|field| field.path == "deploy.placement.constraints");
     if is_placed_anew && runs.prepared.basis.cluster.is_some() {
         findings.extend(single_node(service, first));
     }
-    let Some(volume) = own_volume(after) else { return findings };
+    let Some(volume) = local_volume(after) else { return findings };
     let order = after.update.unwrap_or_default().order;
     if first.replaced > 0 && order == UpdateOrder::StartFirst && replicas(after) == Some(1) {
         let text = format!("For a moment two tasks of {name} write to the volume {volume} (start-first).");
-        findings.push(warning("two-on-one-volume", text));
+        findings.push(Finding::new(kinds::TWO_ON_ONE_VOLUME, Some(name), text));
     }
     findings
 }
 
 /// Tasks that no longer fit their nodes stop together, whatever the file says about updates.
-fn stopped_at_once(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Finding> {
+fn simultaneous_stop(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Finding> {
     let is_placement = |path: &str| path.starts_with("deploy.placement");
     let moved = service.fields.iter().any(|field| is_placement(&field.path));
     let replaces = service.fields.iter().any(|field| field.replaces_tasks);
@@ -45,25 +45,25 @@ fn stopped_at_once(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Findi
     if !moved || replaces || gone < 2 {
         return None;
     }
-    let all = count(service.before(), "task");
+    let all = counted(service.before(), "task");
     let text =
         format!("{gone} of {all} of {} stop at once: update_config does not apply here.", service.name);
-    Some(Finding::new("stops-at-once", Level::Warning, Some(&service.name), text))
+    Some(Finding::new(kinds::STOPS_AT_ONCE, Some(&service.name), text))
 }
 
-/// The name of a volume of the node to which a service writes.
-fn own_volume(spec: &ServiceSpec) -> Option<String> {
-    let is_own = |mount: &&sim_core::model::spec::Mount| {
+/// The name of a local volume to which a service writes.
+fn local_volume(spec: &ServiceSpec) -> Option<String> {
+    let is_local_volume = |mount: &&Mount| {
         let is_local = matches!(mount.driver.as_str(), "" | "local") && mount.options.driver.is_empty();
         mount.kind == MountKind::Volume && !mount.source.is_empty() && !mount.read_only && is_local
     };
-    spec.task.container.mounts.iter().find(is_own).map(|mount| plain(&mount.source))
+    spec.task.container.mounts.iter().find(is_local_volume).map(|mount| plain(&mount.source))
 }
 
 /// The file has what the service had before its last change.
-fn undone(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Finding> {
+fn reverted_change(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Finding> {
     let (before, previous, after) = (seen.before.as_ref()?, seen.previous.as_ref()?, seen.after.as_ref()?);
-    let back = crate::fields::differences(previous, after, &|id| format!("{id:?}"));
+    let back = crate::fields::differences(previous, after, &|id| id.index().to_string());
     let back: Vec<&str> = back.iter().map(|field| field.path.as_str()).collect();
     // An image that the stack has deployed itself was not changed by hand.
     let deployed = before.annotations.labels.get(sim_core::model::command::STACK_IMAGE_LABEL);
@@ -77,8 +77,7 @@ fn undone(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Finding> {
         _ => format!("{} go back", list(&undone.iter().map(|field| field.path.clone()).collect::<Vec<_>>())),
     };
     let mut finding = Finding::new(
-        "undoes-manual-change",
-        Level::Warning,
+        kinds::UNDOES_MANUAL_CHANGE,
         Some(name),
         format!("This undoes the last change of {name}, which may have been made by hand: {what}."),
     );
@@ -88,12 +87,13 @@ fn undone(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Finding> {
     Some(finding)
 }
 
-/// Settings that protect a service are gone, or variables have become empty.
-fn removed(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Finding> {
+/// Settings that protect a service are gone, or environment variables have become empty.
+fn removed_settings(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Finding> {
     const PROTECTION: [&str; 3] = ["deploy.resources", "deploy.placement.constraints", "healthcheck.test"];
     let name = &service.name;
-    let is_lost = |path: &str| PROTECTION.iter().any(|start| path.starts_with(start));
-    let gone = service.fields.iter().filter(|it| it.change == Change::Removed && is_lost(&it.path));
+    let is_protection = |path: &str| PROTECTION.iter().any(|start| path.starts_with(start));
+    let gone =
+        service.fields.iter().filter(|field| field.change == Change::Removed && is_protection(&field.path));
     let gone: Vec<String> = gone.map(|field| field.path.clone()).collect();
     let variables = |spec: &ServiceSpec, is_empty: bool| -> Vec<String> {
         let all = spec.task.container.env.iter().filter_map(|variable| variable.split_once('='));
@@ -109,10 +109,14 @@ fn removed(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Finding> {
     }
     if !empty.is_empty() {
         let (is, it) = if empty.len() == 1 { ("is", "it") } else { ("are", "they") };
-        texts.push(format!("{} of {name} {is} empty now: {is} {it} set where docker runs?", list(&empty)));
+        let variable = plural(empty.len() as u64, "variable", "variables");
+        texts.push(format!(
+            "The environment {variable} {} of {name} {is} empty now: {is} {it} set where docker runs?",
+            list(&empty)
+        ));
     }
     let text = texts.join(" ");
-    (!text.is_empty()).then(|| Finding::new("setting-removed", Level::Warning, Some(name), text))
+    (!text.is_empty()).then(|| Finding::new(kinds::SETTING_REMOVED, Some(name), text))
 }
 
 /// Only one node can run a service.
@@ -121,36 +125,37 @@ fn single_node(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Finding> 
     if seen.eligible != 1 || service.nodes.len() != 1 {
         return None;
     }
-    let constraints = seen.after.iter().flat_map(|spec| &spec.task.placement).flat_map(|it| &it.constraints);
+    let constraints =
+        seen.after.iter().flat_map(|spec| &spec.task.placement).flat_map(|placement| &placement.constraints);
     let constraints: Vec<String> = constraints.map(|constraint| plain(constraint)).collect();
     let why = match constraints.is_empty() {
         true => String::new(),
         false => format!(": no other node has {}", list(&constraints)),
     };
     let text = format!("{name} can run on {node} only{why}. If {node} fails, {name} stays down.");
-    Some(Finding::new("one-node-only", Level::Warning, Some(name), text))
+    Some(Finding::new(kinds::ONE_NODE_ONLY, Some(name), text))
 }
 
 /// New services that may lose their data when a node fails.
-fn loose_volumes(runs: &Runs<'_>, services: &[ServicePlan]) -> Option<Finding> {
-    const CODE: &str = "volume-left-behind";
-    let is_loose = |service: &&ServicePlan| {
+fn unpinned_volumes(runs: &Runs<'_>, services: &[ServicePlan]) -> Option<Finding> {
+    let is_unpinned = |service: &&ServicePlan| {
         let seen = runs.of(&full_name(runs, &service.name)).next();
         let spec = seen.and_then(|seen| seen.after.as_ref());
         service.action == Action::Create
             && service.eligible > 1
-            && spec.is_some_and(|spec| replicas(spec) == Some(1) && own_volume(spec).is_some())
-            && !runs.prepared.accepts(&service.name, CODE)
+            && spec.is_some_and(|spec| replicas(spec) == Some(1) && local_volume(spec).is_some())
+            && !runs.prepared.accepts(&service.name, kinds::VOLUME_LEFT_BEHIND.code)
     };
-    let loose: Vec<&str> = services.iter().filter(is_loose).map(|service| service.name.as_str()).collect();
-    let text = match loose.as_slice() {
+    let unpinned: Vec<&str> =
+        services.iter().filter(is_unpinned).map(|service| service.name.as_str()).collect();
+    let text = match unpinned.as_slice() {
         [] => return None,
-        [one] => format!("{one} keeps its data in a volume of one node, but may run on several."),
-        _ => format!("{} keep their data in volumes of one node, but may run on several.", list(&loose)),
+        [only] => format!("{only} keeps its data in a volume of one node, but may run on several."),
+        _ => format!("{} keep their data in volumes of one node, but may run on several.", list(&unpinned)),
     };
-    let service = if let [one] = loose.as_slice() { Some(*one) } else { None };
-    let mut finding = Finding::new(CODE, Level::Warning, service, text);
-    let pronoun = if loose.len() == 1 { "it starts" } else { "they start" };
+    let service = if let [only] = unpinned.as_slice() { Some(*only) } else { None };
+    let mut finding = Finding::new(kinds::VOLUME_LEFT_BEHIND, service, text);
+    let pronoun = if unpinned.len() == 1 { "it starts" } else { "they start" };
     finding.reasons.push(format!(
         "After a failure {pronoun} elsewhere with an empty volume. A placement constraint prevents it."
     ));
@@ -158,15 +163,17 @@ fn loose_volumes(runs: &Runs<'_>, services: &[ServicePlan]) -> Option<Finding> {
 }
 
 /// Services whose new task goes to another node than their data.
-fn left_volumes(runs: &Runs<'_>, services: &[ServicePlan]) -> Option<Finding> {
-    const CODE: &str = "volume-left-behind";
+fn abandoned_volumes(runs: &Runs<'_>, services: &[ServicePlan]) -> Option<Finding> {
     let mut moving = Vec::new();
     let mut texts = Vec::new();
-    for service in services.iter().filter(|service| !runs.prepared.accepts(&service.name, CODE)) {
+    for service in services
+        .iter()
+        .filter(|service| !runs.prepared.accepts(&service.name, kinds::VOLUME_LEFT_BEHIND.code))
+    {
         let seen: Vec<&ServiceOutcome> = runs.of(&full_name(runs, &service.name)).collect();
-        let moved = seen.iter().filter(|one| one.has_moved).count();
-        let spec = seen.first().and_then(|one| one.after.as_ref());
-        if moved > 0 && spec.is_some_and(|spec| own_volume(spec).is_some()) {
+        let moved = seen.iter().filter(|run| run.has_moved).count();
+        let spec = seen.first().and_then(|run| run.after.as_ref());
+        if moved > 0 && spec.is_some_and(|spec| local_volume(spec).is_some()) {
             moving.push(service.name.as_str());
             texts.push(format!("{}{}", service.name, how_often(moved, seen.len())));
         }
@@ -177,22 +184,18 @@ fn left_volumes(runs: &Runs<'_>, services: &[ServicePlan]) -> Option<Finding> {
         _ => ("their", "volumes", "They start with empty ones."),
     };
     let text = format!("On another node than {their} {volume}: the new task of {}.", list(&texts));
-    let service = if let [one] = moving.as_slice() { Some(*one) } else { None };
-    let mut finding = Finding::new(CODE, Level::Warning, service, text);
+    let service = if let [only] = moving.as_slice() { Some(*only) } else { None };
+    let mut finding = Finding::new(kinds::VOLUME_LEFT_BEHIND, service, text);
     finding.reasons.push(format!("{start} A placement constraint prevents it."));
     Some(finding)
 }
 
 pub(super) fn of_stack(runs: &Runs<'_>, services: &[ServicePlan], is_new: bool) -> Vec<Finding> {
     let mut findings = Vec::new();
-    findings.extend(loose_volumes(runs, services));
-    findings.extend(left_volumes(runs, services));
-    let ignored = &runs.prepared.ignored;
-    let users = |key: &str| -> Vec<&str> {
-        let own = ignored.iter().filter_map(|path| path.strip_prefix("services.")?.strip_suffix(key));
-        own.filter_map(|path| path.strip_suffix('.')).collect()
-    };
-    let waiting = users("depends_on");
+    findings.extend(unpinned_volumes(runs, services));
+    findings.extend(abandoned_volumes(runs, services));
+    let waiting = runs.prepared.ignored.iter().filter(|(_, key)| key == "depends_on");
+    let waiting: Vec<&str> = waiting.map(|(service, _)| service.as_str()).collect();
     // For a stack that runs already, this is nothing new.
     if is_new && !waiting.is_empty() {
         let (does, it) = if waiting.len() == 1 { ("does", "its") } else { ("do", "their") };
@@ -200,15 +203,15 @@ pub(super) fn of_stack(runs: &Runs<'_>, services: &[ServicePlan], is_new: bool) 
             "{} {does} not wait for {it} dependencies: Swarm ignores depends_on and starts all services at once.",
             list(&waiting)
         );
-        findings.push(Finding::new("key-ignored", Level::Warning, None, text));
+        findings.push(Finding::new(kinds::KEY_IGNORED, None, text));
     }
-    for (network, options) in &runs.outcomes[0].fixed_networks {
+    for (network, options) in &runs.outcomes[0].ignored_network_options {
         let text = format!(
             "The network {} exists and keeps its {}: docker does not change networks.",
             plain(network),
             list(options)
         );
-        findings.push(Finding::new("key-ignored", Level::Warning, None, text));
+        findings.push(Finding::new(kinds::KEY_IGNORED, None, text));
     }
     let unknown = &runs.prepared.unknown_files;
     if !unknown.is_empty() {
@@ -216,16 +219,16 @@ pub(super) fn of_stack(runs: &Runs<'_>, services: &[ServicePlan], is_new: bool) 
             "The dump does not have the content of {}. If it has changed, docker refuses the deployment.",
             list(&unknown.iter().map(|name| plain(name)).collect::<Vec<_>>())
         );
-        findings.push(Finding::new("content-unknown", Level::Note, None, text));
+        findings.push(Finding::new(kinds::CONTENT_UNKNOWN, None, text));
     }
     if runs.prepared.basis.cluster.is_some() {
-        findings.extend(moved_tags(services));
+        findings.extend(floating_tags(services));
     }
     findings
 }
 
-/// Images whose tag may lead to another one by now. Docker asks the registry, a plan does not.
-fn moved_tags(services: &[ServicePlan]) -> Option<Finding> {
+/// Images whose tag may point to another digest by now. Docker asks the registry, a plan does not.
+fn floating_tags(services: &[ServicePlan]) -> Option<Finding> {
     let floats = |image: &str| {
         let name = image.rsplit('/').next().unwrap_or_default();
         !image.contains('@') && name.split_once(':').is_none_or(|(_, tag)| tag == "latest")
@@ -244,8 +247,8 @@ fn moved_tags(services: &[ServicePlan]) -> Option<Finding> {
     let text = format!(
         "{} of {} would be replaced, too, if {was} been pushed again since (no fixed tag). \
          `--resolve-image changed` prevents it.",
-        count(tasks, "task"),
+        counted(tasks, "task"),
         list(&names)
     );
-    Some(Finding::new("image-may-have-moved", Level::Note, None, text))
+    Some(Finding::new(kinds::IMAGE_MAY_HAVE_MOVED, None, text))
 }

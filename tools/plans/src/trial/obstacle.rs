@@ -6,14 +6,18 @@ use sim_core::Store;
 use sim_core::model::{NodeState, Service, Task, TaskState};
 
 /// What keeps a service from getting all its tasks.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Obstacle {
-    /// What docker says about the task that waits or fails.
-    pub(crate) error: String,
-    /// True if a task waits for a node.
-    pub(crate) waits_for_node: bool,
-    /// Why each node is excluded. Nodes with the same reason are together.
-    pub(crate) nodes: Vec<NodeReason>,
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Obstacle {
+    /// The next task stays in the state New: the allocator does not give it addresses or ports.
+    Unallocated,
+    /// The scheduler finds no node for the next task. Nodes with the same reason are grouped.
+    Unschedulable(Vec<NodeReason>),
+    /// An update waits for a task on a node that is down.
+    NodeDown,
+    /// Docker's error for the latest task that has one.
+    TaskError(String),
+    /// Tasks have a node and no error, but do not reach the state Running.
+    NotReady,
 }
 
 /// Nodes that cannot get a task.
@@ -34,46 +38,41 @@ impl Obstacle {
             task.desired_state <= TaskState::Complete && task.status.state <= TaskState::Pending
         };
         if let Some(task) = tasks().filter(waits).max_by_key(|task| task.id) {
-            if task.status.state == TaskState::New {
-                let error =
-                    "the next task stays New, because a network has no free address or a port is taken";
-                return Obstacle { error: error.to_owned(), ..Obstacle::default() };
-            }
-            return Self::without_node(task, cluster);
+            return match task.status.state == TaskState::New {
+                true => Obstacle::Unallocated,
+                false => Obstacle::Unschedulable(rejected_nodes(task, cluster)),
+            };
         }
         let on_lost_node = |task: &&Arc<Task>| {
             let node = task.node.and_then(|node| store.node(node));
             !task.status.state.is_terminal() && node.is_some_and(|node| node.status.state == NodeState::Down)
         };
         if tasks().any(|task| on_lost_node(&task)) {
-            let error = "it waits for a task on a node that is down".to_owned();
-            return Obstacle { error, ..Obstacle::default() };
+            return Obstacle::NodeDown;
         }
         let last = tasks().filter(|task| !task.status.err.is_empty()).max_by_key(|task| task.id);
-        Obstacle {
-            error: last.map(|task| task.status.err.to_string()).unwrap_or_default(),
-            ..Obstacle::default()
-        }
+        last.map_or(Obstacle::NotReady, |task| Obstacle::TaskError(task.status.err.to_string()))
     }
+}
 
-    fn without_node(task: &Task, cluster: &Cluster) -> Self {
-        let view = cluster.simulation().view();
-        let mut nodes: Vec<NodeReason> = Vec::new();
-        let explanation = view.explain_now(task.id, cluster.now());
-        for node in explanation.iter().flat_map(|explanation| &explanation.nodes) {
-            let filters = explanation.iter().flat_map(|explanation| &explanation.filters);
-            let failed = filters.zip(&node.verdicts).filter(|(_, verdict)| !verdict.passes);
-            // A node that the file excludes on purpose needs no other reason.
-            let first = failed.min_by_key(|(filter, _)| **filter != "constraints");
-            let Some((filter, verdict)) = first else { continue };
-            let name = cluster.objects().node_name(node.node);
-            let same = |known: &&mut NodeReason| known.filter == *filter && known.detail == verdict.detail;
-            match nodes.iter_mut().find(same) {
-                Some(known) => known.names.push(name),
-                None => nodes.push(NodeReason { names: vec![name], filter, detail: verdict.detail.clone() }),
-            }
+/// Why the scheduler rejects each node for a task. Lack of resources comes first, then the largest groups.
+fn rejected_nodes(task: &Task, cluster: &Cluster) -> Vec<NodeReason> {
+    let mut reasons: Vec<NodeReason> = Vec::new();
+    let Some(explanation) = cluster.simulation().view().explain_now(task.id, cluster.now()) else {
+        return reasons;
+    };
+    for node in &explanation.nodes {
+        let failed = explanation.filters.iter().zip(&node.verdicts).filter(|(_, verdict)| !verdict.passes);
+        // A node that the file excludes on purpose needs no other reason.
+        let Some((filter, verdict)) = failed.min_by_key(|(filter, _)| **filter != "constraints") else {
+            continue;
+        };
+        let name = cluster.objects().node_name(node.node);
+        match reasons.iter_mut().find(|known| known.filter == *filter && known.detail == verdict.detail) {
+            Some(known) => known.names.push(name),
+            None => reasons.push(NodeReason { names: vec![name], filter, detail: verdict.detail.clone() }),
         }
-        nodes.sort_by_key(|reason| (reason.filter != "resources", std::cmp::Reverse(reason.names.len())));
-        Obstacle { error: task.status.err.to_string(), waits_for_node: true, nodes }
     }
+    reasons.sort_by_key(|reason| (reason.filter != "resources", std::cmp::Reverse(reason.names.len())));
+    reasons
 }

@@ -15,12 +15,12 @@ use super::NodeMemory;
 
 /// How many of its tasks a service has.
 pub(super) struct Progress {
-    /// Running tasks, and those that have done their work.
-    good: u64,
-    /// Those of them that run what the service asks for now.
+    /// Running tasks, and completed ones.
+    ready: u64,
+    /// Those of them that have the current spec.
     pub(super) up_to_date: u64,
-    wanted: u64,
-    /// True if a task is starting or stopping, or an update goes on.
+    desired: u64,
+    /// True if a task is starting or stopping, or an update is in progress.
     is_busy: bool,
     /// True if an update waits for the user.
     is_paused: bool,
@@ -31,9 +31,9 @@ impl Progress {
         let is_job = service.spec.mode.is_job();
         let state = service.update_status.as_ref().map(|status| status.state);
         let mut progress = Progress {
-            good: 0,
+            ready: 0,
             up_to_date: 0,
-            wanted: 0,
+            desired: 0,
             is_busy: matches!(state, Some(UpdateState::Updating | UpdateState::RollbackStarted)),
             is_paused: matches!(state, Some(UpdateState::Paused | UpdateState::RollbackPaused)),
         };
@@ -51,25 +51,25 @@ impl Progress {
         }
         for task in slots.into_values() {
             let runs = task.status.state == TaskState::Running && task.desired_state <= TaskState::Complete;
-            // A task that has done its work is not replaced if its restart policy says so.
+            // A completed task is not replaced if its restart policy says so.
             if runs || task.status.state == TaskState::Complete {
-                progress.good += 1;
+                progress.ready += 1;
                 let is_same = Arc::ptr_eq(&task.spec, &service.spec.task) || task.spec == service.spec.task;
                 progress.up_to_date += u64::from(is_same);
             }
         }
         let entry = cluster.objects().service(service.id);
-        progress.wanted = if is_job { progress.good } else { entry.map_or(0, |entry| entry.desired()) };
+        progress.desired = if is_job { progress.ready } else { entry.map_or(0, |entry| entry.desired()) };
         progress
     }
 
-    pub(super) fn is_settled(&self) -> bool {
-        self.is_paused || !self.is_busy && self.good >= self.wanted
+    pub(super) fn has_converged(&self) -> bool {
+        self.is_paused || !self.is_busy && self.ready >= self.desired
     }
 }
 
 /// The ready nodes that meet the constraints of a service.
-pub(super) fn suitable<'a>(
+pub(super) fn eligible_nodes<'a>(
     service: &Service,
     store: &'a Store,
     seed: u64,
@@ -82,12 +82,11 @@ pub(super) fn suitable<'a>(
 }
 
 /// The memory of all nodes, with what tasks reserve of it now.
-pub(super) fn memory(cluster: &Cluster) -> Vec<NodeMemory> {
+pub(super) fn node_memory(cluster: &Cluster) -> Vec<NodeMemory> {
     let view = cluster.simulation().view();
     let Some(store) = view.store() else { return Vec::new() };
     let of_node = |node: &Arc<Node>| {
-        let total =
-            node.description.as_ref().and_then(|it| it.resources.as_ref()).map_or(0, |it| it.memory_bytes);
+        let total = total_memory(node);
         let reserved = total - free_memory(node, store);
         NodeMemory { node: view.host_name(node.host).to_owned(), total, before: reserved, after: reserved }
     };
@@ -96,16 +95,23 @@ pub(super) fn memory(cluster: &Cluster) -> Vec<NodeMemory> {
 
 /// The memory of a node that no task reserves.
 pub(super) fn free_memory(node: &Node, store: &Store) -> i64 {
-    let total =
-        node.description.as_ref().and_then(|it| it.resources.as_ref()).map_or(0, |it| it.memory_bytes);
     let active =
         store.tasks_of_node(node.id).filter(|task| task.is_active() && !task.status.state.is_terminal());
     let reserved = active.filter_map(|task| task.spec.resources.as_ref()?.reservations.as_ref());
-    total - reserved.map(|it| it.memory_bytes).sum::<i64>()
+    total_memory(node) - reserved.map(|resources| resources.memory_bytes).sum::<i64>()
+}
+
+fn total_memory(node: &Node) -> i64 {
+    let resources = node.description.as_ref().and_then(|description| description.resources.as_ref());
+    resources.map_or(0, |resources| resources.memory_bytes)
 }
 
 /// The running tasks of a service with their nodes.
-pub(super) fn running(service: ServiceId, store: &Store, cluster: &Cluster) -> BTreeMap<TaskId, String> {
+pub(super) fn running_tasks(
+    service: ServiceId,
+    store: &Store,
+    cluster: &Cluster,
+) -> BTreeMap<TaskId, String> {
     let runs = |task: &&Arc<Task>| {
         task.status.state == TaskState::Running && task.desired_state <= TaskState::Complete
     };
@@ -116,17 +122,17 @@ pub(super) fn running(service: ServiceId, store: &Store, cluster: &Cluster) -> B
     store.tasks_of_service(service).filter(runs).map(|task| (task.id, node(task))).collect()
 }
 
-/// The time until the last task of a service was in place and its update was over.
-pub(super) fn took(service: &Service, store: &Store, begun: SimTime) -> SimDuration {
+/// The time until the last task of a service ran and its update was complete.
+pub(super) fn time_to_converge(service: &Service, store: &Store, start: SimTime) -> SimDuration {
     let running = store.tasks_of_service(service.id).filter(|task| task.status.state == TaskState::Running);
     let last = running.filter_map(|task| task.status.timestamp).max();
     let updated = service.update_status.as_ref().and_then(|status| status.completed_at);
-    let last = last.max(updated).filter(|last| *last > begun);
-    last.map_or(SimDuration::ZERO, |last| last.since(begun))
+    let last = last.max(updated).filter(|last| *last > start);
+    last.map_or(SimDuration::ZERO, |last| last.since(start))
 }
 
-/// What docker says about the latest task that has ended with an error since a time.
-pub(super) fn failure(service: &Service, store: &Store, since: SimTime) -> Option<String> {
+/// Docker's error for the latest task that has failed since a time.
+pub(super) fn last_failure(service: &Service, store: &Store, since: SimTime) -> Option<String> {
     let failed = store.tasks_of_service(service.id).filter(|task| {
         task.status.state == TaskState::Failed && task.status.timestamp.is_some_and(|time| time > since)
     });
@@ -151,22 +157,22 @@ impl RunningCounts {
         RunningCounts(counts)
     }
 
-    /// The smallest number from a time on, and the longest time without any task: its begin and its length.
+    /// The minimum from a time on, and the longest time without any task: its start and its length.
     pub(super) fn since(
         &self,
         service: ServiceId,
-        begun: SimTime,
+        start: SimTime,
         end: SimTime,
     ) -> (u64, Option<(SimDuration, SimDuration)>) {
         let history = self.0.get(&service).map_or(&[][..], Vec::as_slice);
-        let first = history.partition_point(|(time, _)| *time <= begun);
+        let first = history.partition_point(|(time, _)| *time <= start);
         let mut fewest = first.checked_sub(1).map_or(0, |last| history[last].1);
         let mut longest: Option<(SimDuration, SimDuration)> = None;
         for (index, (time, count)) in history.iter().enumerate().skip(first) {
             fewest = fewest.min(*count);
             if *count == 0 {
                 let until = history.get(index + 1).map_or(end, |(next, _)| *next);
-                let (from, length) = (time.since(begun), until.since(*time));
+                let (from, length) = (time.since(start), until.since(*time));
                 if longest.is_none_or(|(_, known)| length > known) {
                     longest = Some((from, length));
                 }

@@ -171,6 +171,39 @@ fn a_config_has_new_content_under_its_old_name() {
 }
 
 #[test]
+fn a_refusal_lists_what_docker_has_done_by_then() {
+    let stack = |file: &str, secrets: &str| {
+        format!(
+            "services: {{web: {{image: w, configs: [page], secrets: [{secrets}]}}}}\nconfigs: {{page: {{file: {file}}}}}\nversion: '3.9'\n"
+        )
+    };
+    let changed = stack("two.txt", "key") + "secrets: {key: {file: key.txt}}\n";
+    let plan = Case::was(&stack("one.txt", "")).plan(&changed);
+    assert_eq!(
+        found(&plan, "refused").reasons,
+        ["By then it has created 1 secret. The rest stays as it is."]
+    );
+}
+
+#[test]
+fn a_guess_is_not_attributed_to_docker() {
+    let stack = "services: {web: {image: w, networks: [tiny], deploy: {replicas: 9}}}
+networks: {tiny: {ipam: {config: [{subnet: 10.9.0.0/29}]}}}
+version: '3.9'";
+    let plan = Case::default().plan(stack);
+    let reason = &found(&plan, "never-converges").reasons[0];
+    assert!(reason.contains("no free address") && !reason.contains("Docker says"), "{reason}");
+}
+
+#[test]
+fn a_broken_image_hits_its_own_service_and_not_one_with_a_similar_name() {
+    let stack = "services: {admin-web: {image: 'admin:1'}, web: {image: 'web:1'}}\nversion: '3.9'";
+    let plan = Case::was(stack).plan(&stack.replace("web:1", "web:2"));
+    let case = plan.what_if.iter().find(|case| case.case == "image-missing").expect("web has a new image");
+    assert_eq!((case.service.as_str(), case.outcome), ("web", "paused"));
+}
+
+#[test]
 fn a_network_that_exists_keeps_its_options() {
     let stack = |attachable: bool| {
         format!(

@@ -71,7 +71,7 @@ fn a_harmless_update() {
 
               ~ web   3 of 3 tasks replaced, one by one   image  shop/web:1.4 -> shop/web:1.5
 
-            No problem found. It takes 58 s, and at least 2 of 3 tasks run all the time. No request is lost.
+            No problem found. It takes 58 s, and at least 2 of 3 tasks run all the time. No request fails.
 
             Based on cluster.json, 15 runs, 100 requests/s to each published port.
         "#]],
@@ -93,7 +93,7 @@ fn an_update_that_loses_requests() {
             PROBLEM  api does not answer for 17 to 18 s.
               Its only task stops before the new one starts. Without a health check the new one gets requests
               6 s before it listens.
-              Add to services.api (tried: no request lost, the update takes 28 s instead of 18 s):
+              Add to services.api (tried: no request fails, the update takes 28 s instead of 18 s):
 
                   healthcheck:
                     test: [CMD, your-check]   # succeeds when the service answers
@@ -117,7 +117,7 @@ fn an_update_that_loses_requests() {
 
         **Problem.** api does not answer for 17 to 18 s. Its only task stops before the new one starts. Without a health check the new one gets requests 6 s before it listens.
 
-        Add to `services.api` (tried: no request lost):
+        Add to `services.api` (tried: no request fails):
         ```yaml
         healthcheck:
           test: [CMD, your-check]   # succeeds when the service answers
@@ -130,10 +130,10 @@ fn an_update_that_loses_requests() {
         <details><summary>What if · second by second</summary>
 
         ```text
-          what if                                     tasks that run   requests lost       the update
-          shop/api:1.5 cannot be pulled               api: 0 of 1      98 %, without end   pauses
-          shop/api:1.5 ends with an error after 1 s   api: 0 of 1      98 %, without end   pauses
-          w2 fails meanwhile                          api: 0 of 1      100 % for 34 s      never ends
+          what if                                      running tasks   failed requests     the update
+          shop/api:1.5 cannot be pulled                api: 0 of 1     98 %, without end   pauses
+          shop/api:1.5 exits with an error after 1 s   api: 0 of 1     98 %, without end   pauses
+          w2 fails meanwhile                           api: 0 of 1     100 % for 34 s      never ends
 
         One of the runs, with the deployment at 10s:
 
@@ -168,15 +168,15 @@ fn an_update_that_never_ends() {
 
               ~ web   0 of 3 tasks replaced   image  shop/web:1.4 -> shop/web:1.5
 
-            PROBLEM  The update of web never ends. All its tasks go on running.
+            PROBLEM  The update of web never ends. All its tasks keep running.
               Each new task starts before an old one stops (start-first), and no node can take one more:
 
                   w1, w2 and w3   needs 5 GiB, 3 GiB free of 8 GiB
                   m1, m2 and m3   node.role==worker, has 'MANAGER'
 
               Either of these under services.web helps (tried):
-                  deploy.update_config.order: stop-first     done after 47 s, no request lost
-                  deploy.resources.reservations.memory: 3g   done after 37 s, no request lost
+                  deploy.update_config.order: stop-first     done after 47 s, no request fails
+                  deploy.resources.reservations.memory: 3g   done after 37 s, no request fails
 
             Based on cluster.json, 11 runs, 100 requests/s to each published port.
         "#]],
@@ -198,7 +198,7 @@ fn a_scale_by_hand_that_is_undone() {
 
               ~ web   5 of 8 tasks stopped   deploy.replicas  8 -> 3
 
-            WARNING  36 % of the requests to web are lost from 5 s on, without end.
+            WARNING  36 % of the requests to web fail from 5 s on, without end.
 
             WARNING  This undoes the last change of web, which may have been made by hand: deploy.replicas goes
               back from 8 to 3.

@@ -1,0 +1,44 @@
+//! The mounts through which a service keeps data. Advice must not endanger them.
+use std::fmt;
+
+use sim_core::model::ServiceSpec;
+use sim_core::model::spec::{Mount, MountKind};
+
+/// A volume or bind mount to which the tasks of a service can write. Displayed as `the volume data`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WritableMount<'a>(&'a Mount);
+
+impl<'a> WritableMount<'a> {
+    /// The first one of a service. Read-only mounts, `tmpfs` and named pipes do not count.
+    #[must_use]
+    pub fn of(spec: &'a ServiceSpec) -> Option<Self> {
+        let holds_data = |mount: &&Mount| match mount.kind {
+            MountKind::Volume | MountKind::Bind | MountKind::Cluster => !mount.read_only,
+            MountKind::Tmpfs | MountKind::NamedPipe => false,
+        };
+        spec.task.container.mounts.iter().find(holds_data).map(WritableMount)
+    }
+
+    /// Why the usual advice is missing for this service, as a clause without a full stop.
+    #[must_use]
+    pub fn why_advice_is_withheld(self, service: &str) -> String {
+        format!("{service} can write to {self}, so running more of its tasks at once is not advised")
+    }
+}
+
+impl fmt::Display for WritableMount<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Mount { kind, source, target, .. } = self.0;
+        let printable = |text: &str| text.replace(char::is_control, " ");
+        if source.is_empty() {
+            write!(f, "the volume at {}", printable(target))
+        } else {
+            write!(
+                f,
+                "the {} {}",
+                if *kind == MountKind::Bind { "bind mount" } else { "volume" },
+                printable(source)
+            )
+        }
+    }
+}

@@ -1,0 +1,186 @@
+//! What a piece of advice changes, as a value, and how docker commands and stack files spell it.
+use sim_core::model::SwarmPort;
+
+/// An option of a service that advice can set.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum ServiceOption {
+    /// The command of the health check.
+    HealthTest,
+    /// The time between health checks.
+    HealthInterval,
+    /// The time that a health check may take.
+    HealthTimeout,
+    /// The time between SIGTERM and SIGKILL.
+    StopGracePeriod,
+    /// A published port.
+    Publish,
+    /// A network of the tasks.
+    Network,
+    /// Whether an update starts the new task or stops the old one first.
+    UpdateOrder,
+    /// How many tasks an update replaces at once.
+    UpdateParallelism,
+    /// The pause between the batches of an update.
+    UpdateDelay,
+    /// Whether a rollback starts the new task or stops the old one first.
+    RollbackOrder,
+    /// The memory that each task reserves.
+    ReserveMemory,
+    /// The number of tasks.
+    Replicas,
+}
+
+impl ServiceOption {
+    /// Its flag in `docker service create`: `--update-order`.
+    #[must_use]
+    pub fn flag(self) -> &'static str {
+        self.spellings().0
+    }
+
+    /// Its path below a service of a stack file: `deploy.update_config.order`.
+    #[must_use]
+    pub fn stack_key(self) -> &'static str {
+        self.spellings().1
+    }
+
+    fn spellings(self) -> (&'static str, &'static str) {
+        match self {
+            ServiceOption::HealthTest => ("--health-cmd", "healthcheck.test"),
+            ServiceOption::HealthInterval => ("--health-interval", "healthcheck.interval"),
+            ServiceOption::HealthTimeout => ("--health-timeout", "healthcheck.timeout"),
+            ServiceOption::StopGracePeriod => ("--stop-grace-period", "stop_grace_period"),
+            ServiceOption::Publish => ("--publish", "ports"),
+            ServiceOption::Network => ("--network", "networks"),
+            ServiceOption::UpdateOrder => ("--update-order", "deploy.update_config.order"),
+            ServiceOption::UpdateParallelism => ("--update-parallelism", "deploy.update_config.parallelism"),
+            ServiceOption::UpdateDelay => ("--update-delay", "deploy.update_config.delay"),
+            ServiceOption::RollbackOrder => ("--rollback-order", "deploy.rollback_config.order"),
+            ServiceOption::ReserveMemory => ("--reserve-memory", "deploy.resources.reservations.memory"),
+            ServiceOption::Replicas => ("--replicas", "deploy.replicas"),
+        }
+    }
+
+    pub(super) fn set_to(self, value: impl std::fmt::Display) -> Setting {
+        Setting { option: self, value: SettingValue::Literal(value.to_string()) }
+    }
+}
+
+/// An option with the advised value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Setting {
+    /// The option.
+    pub option: ServiceOption,
+    /// Its value.
+    pub value: SettingValue,
+}
+
+/// The value of a setting.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum SettingValue {
+    /// The same text on a command line and in a stack file: `start-first`, `5s`.
+    Literal(String),
+    /// A command that queries the program, which only its author knows.
+    HealthProbe,
+}
+
+/// Where the author of a service writes its settings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Syntax {
+    Flags,
+    StackFile,
+}
+
+impl Setting {
+    /// Its value as YAML, and a comment that explains a placeholder.
+    #[must_use]
+    pub fn yaml(&self) -> (&str, Option<&'static str>) {
+        match &self.value {
+            SettingValue::Literal(value) => (value, None),
+            SettingValue::HealthProbe => ("[CMD, your-check]", Some("succeeds when the service answers")),
+        }
+    }
+
+    /// `--replicas 2` or `deploy.replicas: 2`.
+    fn text(&self, syntax: Syntax) -> String {
+        let (name, separator) = match syntax {
+            Syntax::Flags => (self.option.flag(), " "),
+            Syntax::StackFile => (self.option.stack_key(), ": "),
+        };
+        match &self.value {
+            SettingValue::Literal(value) => format!("{name}{separator}{value}"),
+            SettingValue::HealthProbe => format!("{name} (a query to the program)"),
+        }
+    }
+}
+
+/// What a rule has changed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Change {
+    /// Settings of the service that receives the requests.
+    Settings(Vec<Setting>),
+    /// A setting of a service that has to be named, because it may be the one that sends the requests.
+    SettingOf {
+        /// The service.
+        service: String,
+        /// Its setting.
+        setting: Setting,
+    },
+    /// The program lets open requests finish, which may take a longer grace period.
+    GracefulShutdown(Option<Setting>),
+    /// Something about the service that is no single setting: `a port in ingress mode`.
+    Described(&'static str),
+    /// The firewall lets a port through between the nodes.
+    OpenPort(SwarmPort),
+    /// The clients: `{before}clients{after}`.
+    Clients {
+        /// The words before `clients`: `one retry by the `.
+        before: String,
+        /// The words after it.
+        after: &'static str,
+    },
+}
+
+impl Change {
+    /// The service whose settings it names, if that is not implied.
+    pub(super) fn named_service(&self) -> Option<&str> {
+        if let Change::SettingOf { service, .. } = self { Some(service) } else { None }
+    }
+
+    /// True if its text leaves open which service it changes, unless `for SERVICE` follows.
+    pub(super) fn implies_service(&self) -> bool {
+        matches!(self, Change::Settings(_) | Change::GracefulShutdown(_) | Change::Described(_))
+    }
+
+    /// The change in words that can follow "avoidable with". `service` names what it concerns.
+    pub(super) fn text(&self, syntax: Syntax, service: Option<&str>) -> String {
+        let text = match self {
+            Change::Settings(settings) => {
+                let settings: Vec<String> = settings.iter().map(|setting| setting.text(syntax)).collect();
+                settings.join(if syntax == Syntax::Flags { " " } else { ", " })
+            }
+            Change::SettingOf { service, setting } => format!("{} for {service}", setting.text(syntax)),
+            Change::GracefulShutdown(grace_period) => {
+                let within =
+                    grace_period.as_ref().map(|setting| format!(", within {}", setting.text(syntax)));
+                format!(
+                    "a program that finishes its requests after the stop signal{}",
+                    within.unwrap_or_default()
+                )
+            }
+            Change::Described(description) => (*description).to_owned(),
+            Change::OpenPort(port) => format!("port {} open between the nodes", port.number()),
+            Change::Clients { before, after } => {
+                let of = service.map(|service| format!(" of {service}"));
+                format!("{before}clients{}{after}", of.unwrap_or_default())
+            }
+        };
+        match service {
+            Some(service) if self.implies_service() => format!("{text} for {service}"),
+            Some(_) | None => text,
+        }
+    }
+}

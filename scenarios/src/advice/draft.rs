@@ -1,0 +1,305 @@
+//! A copy of a scenario or a planned deployment, which rules edit as its author would edit the files.
+use std::mem::discriminant;
+use std::sync::Arc;
+
+use reports::WritableMount;
+use sim_core::kernel::SimDuration;
+use sim_core::model::command::{
+    DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand, StackDeploy,
+};
+use sim_core::model::setup::{ImageProfile, ImageSetup, Setup, Stimulus, Traffic, image_name};
+use sim_core::model::spec::ContainerSpec;
+use sim_core::model::{HostId, ObjectId, PublishMode, ServiceMode, ServiceSpec, TrafficId, UpdateOrder};
+
+use super::change::Syntax;
+
+/// A set-up that is being edited to help one service.
+#[derive(Clone, Debug)]
+pub struct Draft {
+    pub(super) setup: Setup,
+    /// The deployment that a plan is about. It comes after the timeline.
+    planned: Option<StackDeploy>,
+    /// The full name of the service.
+    pub(super) service: String,
+    /// The specs that the service had in a run, wherever they came from: an imported cluster, or `--mount-add`.
+    history: Vec<ServiceSpec>,
+    /// The sources whose requests failed.
+    pub(super) sources: Vec<TrafficId>,
+    /// The most memory that a suitable node has free, in bytes, if a task finds no node.
+    pub(super) free_memory: Option<i64>,
+}
+
+impl Draft {
+    /// A draft of a scenario in whose run the service had these specs.
+    pub(super) fn of_run(setup: Setup, service: &str, history: Vec<ServiceSpec>) -> Self {
+        Draft {
+            setup,
+            planned: None,
+            service: service.to_owned(),
+            history,
+            sources: Vec::new(),
+            free_memory: None,
+        }
+    }
+
+    /// A draft of a deployment to a cluster. `service` is a full name, such as `shop_web`. `free_memory` is the most
+    /// that a suitable node has free, in bytes, if a task of the service finds no node.
+    #[must_use]
+    pub fn of_plan(setup: Setup, deploy: StackDeploy, service: &str, free_memory: Option<i64>) -> Self {
+        Draft { planned: Some(deploy), free_memory, ..Draft::of_run(setup, service, Vec::new()) }
+    }
+
+    /// The edited set-up, and the edited deployment of a plan.
+    #[must_use]
+    pub fn into_parts(self) -> (Setup, Option<StackDeploy>) {
+        (self.setup, self.planned)
+    }
+
+    pub(super) fn is_plan(&self) -> bool {
+        self.planned.is_some()
+    }
+
+    fn commands(&self) -> impl Iterator<Item = &DockerCommand> {
+        let commands = self.setup.timeline.iter().flat_map(|entry| {
+            let Stimulus::Commands { commands, .. } = &entry.stimulus else { return Default::default() };
+            commands.as_slice()
+        });
+        commands.map(|command| &*command.command)
+    }
+
+    /// Each complete definition of a service: by `service create`, through the API, or in a deployment of its stack.
+    pub(super) fn definitions_of<'a>(&'a self, service: &'a str) -> impl Iterator<Item = &'a ServiceCreate> {
+        let planned = self.planned.iter().flat_map(|deploy| &deploy.services);
+        let all = self.commands().flat_map(definitions).chain(planned);
+        all.filter(move |create| create.spec.annotations.name == service)
+    }
+
+    /// The spec in each definition of the service.
+    pub(super) fn specs(&self) -> impl Iterator<Item = &ServiceSpec> {
+        self.definitions_of(&self.service).map(|create| &create.spec)
+    }
+
+    /// The container in the first definition of the service.
+    pub(super) fn container(&self) -> Option<&ContainerSpec> {
+        self.specs().next().map(|spec| &spec.task.container)
+    }
+
+    /// The number of replicas in the first definition of the service. None if it is not replicated.
+    pub(super) fn replicas(&self) -> Option<u64> {
+        if let ServiceMode::Replicated { replicas } = self.specs().next()?.mode {
+            Some(replicas)
+        } else {
+            None
+        }
+    }
+
+    /// The flags of each `service update` of the service.
+    pub(super) fn updates(&self) -> impl Iterator<Item = &[SpecChange]> {
+        self.commands().filter_map(|command| {
+            let DockerCommand::Service(ServiceCommand::Update { service, changes, .. }) = command else {
+                return None;
+            };
+            (*service == self.service).then_some(changes.as_slice())
+        })
+    }
+
+    /// True if the service is updated: by `service update`, or because it is defined again.
+    pub(super) fn is_updated(&self) -> bool {
+        let existing = &self.setup.initial.existing.services;
+        let is_imported = existing.iter().any(|known| known.create.spec.annotations.name == self.service);
+        self.is_plan()
+            || self.updates().next().is_some()
+            || usize::from(is_imported) + self.specs().count() > 1
+    }
+
+    /// True if a command rolls the service back.
+    pub(super) fn is_rolled_back(&self) -> bool {
+        self.commands().any(|command| {
+            matches!(command, DockerCommand::Service(ServiceCommand::Rollback { service, .. }) if *service == self.service)
+        })
+    }
+
+    pub(super) fn has_host_port(&self) -> bool {
+        let mut ports = self.specs().flat_map(|spec| &spec.endpoint).flat_map(|endpoint| &endpoint.ports);
+        ports.any(|port| port.publish_mode == PublishMode::Host)
+    }
+
+    /// Whether the settings of a service are in a stack file.
+    pub(super) fn syntax_of(&self, service: &str) -> Syntax {
+        let deployments = self.commands().filter(|command| matches!(command, DockerCommand::Stack(_)));
+        let is_in_stack =
+            deployments.flat_map(definitions).any(|create| create.spec.annotations.name == service);
+        if is_in_stack { Syntax::StackFile } else { Syntax::Flags }
+    }
+
+    /// True if the service has a writable volume or bind mount at any time.
+    pub(super) fn writes_data(&self) -> bool {
+        self.specs().chain(&self.history).any(|spec| WritableMount::of(spec).is_some())
+    }
+
+    /// True if it also may run two tasks for one node: through its replicas, or because it starts new tasks first.
+    pub(super) fn has_concurrent_writers(&self) -> bool {
+        let has_several_tasks = |spec: &ServiceSpec| {
+            let starts_first = spec
+                .update
+                .iter()
+                .chain(&spec.rollback)
+                .any(|config| config.order == UpdateOrder::StartFirst);
+            starts_first
+                || !matches!(spec.mode, ServiceMode::Global | ServiceMode::Replicated { replicas: 0 | 1 })
+        };
+        self.writes_data() && self.specs().chain(&self.history).any(has_several_tasks)
+    }
+
+    /// The behaviour of the service's first image.
+    pub(super) fn program(&self) -> Option<&ImageProfile> {
+        Some(self.setup.images.profile(&self.container()?.image, HostId(0)))
+    }
+
+    /// The sources whose requests failed.
+    pub(super) fn traffic(&self) -> impl Iterator<Item = &Traffic> {
+        self.sources.iter().map(|source| &self.setup.traffic[source.index()])
+    }
+
+    /// Edits these sources. `edit` returns true if it has changed one, and so does this function.
+    pub(super) fn edit_traffic(&mut self, edit: impl Fn(&mut Traffic) -> bool) -> bool {
+        let mut has_changed = false;
+        for source in &self.sources {
+            has_changed |= edit(&mut self.setup.traffic[source.index()]);
+        }
+        has_changed
+    }
+
+    /// Edits all definitions of a service.
+    pub(super) fn edit_definitions_of(&mut self, service: &str, edit: impl FnMut(&mut ServiceCreate)) {
+        let planned = self.planned.iter_mut().flat_map(|deploy| &mut deploy.services);
+        let all = commands_mut(&mut self.setup).flat_map(definitions_mut).chain(planned);
+        all.filter(|create| create.spec.annotations.name == service).for_each(edit);
+    }
+
+    /// Edits the spec in all definitions of the service.
+    pub(super) fn edit_specs(&mut self, mut edit: impl FnMut(&mut ServiceSpec)) {
+        self.edit_definitions_of(&self.service.clone(), |create| edit(&mut create.spec));
+    }
+
+    /// Edits the flags of all updates of the service.
+    fn edit_updates(&mut self, mut edit: impl FnMut(&mut SpecChange)) {
+        for command in commands_mut(&mut self.setup) {
+            if let DockerCommand::Service(ServiceCommand::Update { service, changes, .. }) = command
+                && *service == self.service
+            {
+                changes.iter_mut().for_each(&mut edit);
+            }
+        }
+    }
+
+    /// Gives the service a flag from its creation on. Later commands that set the flag get the new value too. Returns
+    /// false if it had this value all the time.
+    pub(super) fn set_flag(&mut self, flag: &SpecChange) -> bool {
+        let mut has_changed = false;
+        self.edit_specs(|spec| {
+            let mut edited = spec.clone();
+            // Only flags about networks need to look up names, and they are not set here.
+            if flag.apply(&mut edited, &|_| None).is_ok() && edited != *spec {
+                *spec = edited;
+                has_changed = true;
+            }
+        });
+        self.edit_updates(|change| {
+            if is_same_flag(change, flag) && change != flag {
+                *change = flag.clone();
+                has_changed = true;
+            }
+        });
+        has_changed
+    }
+
+    /// Gives the service at least this number of replicas whenever it has any.
+    pub(super) fn raise_replicas(&mut self, minimum: u64) {
+        let raise = |replicas: &mut u64| {
+            if *replicas > 0 {
+                *replicas = minimum.max(*replicas);
+            }
+        };
+        self.edit_specs(|spec| {
+            if let ServiceMode::Replicated { replicas } = &mut spec.mode {
+                raise(replicas);
+            }
+        });
+        self.edit_updates(|change| {
+            if let SpecChange::Replicas(replicas) = change {
+                raise(replicas);
+            }
+        });
+        for command in commands_mut(&mut self.setup) {
+            if let DockerCommand::Service(ServiceCommand::Scale { replicas, .. }) = command {
+                let own = replicas.iter_mut().filter(|(name, _)| *name == self.service);
+                own.for_each(|(_, replicas)| raise(replicas));
+            }
+        }
+    }
+
+    /// Edits the behaviour of all images of the service.
+    pub(super) fn edit_programs(&mut self, edit: impl Fn(&mut ImageProfile)) {
+        let defined = self.specs().map(|spec| spec.task.container.image.clone());
+        let updated = self.updates().flatten().filter_map(|change| {
+            let SpecChange::Image(image) = change else { return None };
+            Some(image.clone())
+        });
+        let references: Vec<String> = defined.chain(updated).collect();
+        let images = &mut self.setup.images;
+        for reference in references {
+            let listed = images.listed.get(&reference).or_else(|| images.listed.get(image_name(&reference)));
+            let unlisted = || ImageSetup { profile: images.unlisted.clone(), ..ImageSetup::default() };
+            let mut image = listed.cloned().unwrap_or_else(unlisted);
+            std::iter::once(&mut image.profile).chain(image.on.values_mut()).for_each(&edit);
+            images.listed.insert(reference, image);
+        }
+    }
+}
+
+fn commands_mut(setup: &mut Setup) -> impl Iterator<Item = &mut DockerCommand> {
+    let commands = setup.timeline.iter_mut().flat_map(|entry| {
+        let Stimulus::Commands { commands, .. } = &mut entry.stimulus else { return Default::default() };
+        commands.as_mut_slice()
+    });
+    commands.map(|command| Arc::make_mut(&mut command.command))
+}
+
+/// The services that a command defines completely.
+fn definitions(command: &DockerCommand) -> &[ServiceCreate] {
+    if let DockerCommand::Service(ServiceCommand::Create(create) | ServiceCommand::Replace(create)) = command
+    {
+        std::slice::from_ref(create)
+    } else if let DockerCommand::Stack(StackCommand::Deploy(deploy)) = command {
+        &deploy.services
+    } else {
+        &[]
+    }
+}
+
+fn definitions_mut(command: &mut DockerCommand) -> &mut [ServiceCreate] {
+    if let DockerCommand::Service(ServiceCommand::Create(create) | ServiceCommand::Replace(create)) = command
+    {
+        std::slice::from_mut(&mut **create)
+    } else if let DockerCommand::Stack(StackCommand::Deploy(deploy)) = command {
+        &mut deploy.services
+    } else {
+        &mut []
+    }
+}
+
+fn is_same_flag(left: &SpecChange, right: &SpecChange) -> bool {
+    match (left, right) {
+        (SpecChange::Update(left), SpecChange::Update(right))
+        | (SpecChange::Rollback(left), SpecChange::Rollback(right)) => {
+            discriminant(left) == discriminant(right)
+        }
+        _ => discriminant(left) == discriminant(right),
+    }
+}
+
+/// A duration in seconds, rounded up.
+pub(super) fn whole_seconds(duration: SimDuration) -> u64 {
+    duration.as_nanos().div_ceil(1_000_000_000)
+}

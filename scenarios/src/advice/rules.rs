@@ -1,0 +1,132 @@
+//! The one list of advice, for `run` and for `plan`.
+//!
+//! To add a piece of advice, write a [`Rule`] in the file of its topic and give it a line in [`RULES`]. Its function
+//! checks the precondition, edits the [`Draft`] and describes the edit. `docs/advice.md` lists all rules.
+mod clients;
+mod network;
+mod programs;
+mod replicas;
+mod updates;
+
+use sim_core::model::Failure;
+
+use super::change::{Change, ServiceOption};
+use super::draft::Draft;
+
+/// All rules, the preferred ones first.
+pub static RULES: &[Rule] = &[
+    network::OPEN_DATA_PORT,
+    network::OPEN_GOSSIP_PORT,
+    network::OPEN_MANAGEMENT_PORT,
+    updates::START_FIRST,
+    updates::STOP_FIRST,
+    updates::ROLL_BACK_START_FIRST,
+    programs::HEALTH_CHECK,
+    programs::STOP_GRACE_PERIOD,
+    programs::GRACEFUL_SHUTDOWN,
+    updates::HALF_AT_A_TIME,
+    updates::ONE_AT_A_TIME,
+    updates::UPDATE_DELAY,
+    replicas::SECOND_REPLICA,
+    replicas::TWICE_THE_REPLICAS,
+    replicas::SMALLER_RESERVATION,
+    network::PUBLISHED_PORT,
+    network::INGRESS_MODE,
+    network::COMMON_NETWORK,
+    network::BALANCER_CHECKS,
+    network::BALANCER_FOR_ALL_NODES,
+    clients::NO_DNS_CACHE,
+    clients::RETRY,
+    clients::QUICK_RETRY,
+    clients::LONGER_TIMEOUT,
+];
+
+/// A piece of advice. It is only given after a simulation has shown that it helps.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Rule {
+    /// What sentences call it: `healthcheck`.
+    pub name: &'static str,
+    /// When it applies and why it helps, in one or two sentences.
+    pub explanation: &'static str,
+    /// The options of a service that it may set, each with its docker flag and its stack key.
+    pub options: &'static [ServiceOption],
+    /// What it can do to the data of a service.
+    pub data_risk: DataRisk,
+    /// `run` tries it after these failures of requests.
+    pub prevents: &'static [Failure],
+    /// `plan` tries it against this symptom.
+    pub symptom: Option<Symptom>,
+    /// True if it changes the clients, which an operator often cannot. It is then never combined with others.
+    pub(super) is_for_clients: bool,
+    /// True if it depends on the port or name that a source uses, so that each source needs a trial of its own.
+    pub(super) is_per_source: bool,
+    /// Its weight when fixes are ranked. Of two that help equally, the lighter one is preferred.
+    pub(super) weight: usize,
+    /// Returns None if its precondition does not hold.
+    edit: fn(&mut Draft) -> Option<Change>,
+}
+
+/// How advice can harm a service with a writable volume or bind mount. The simulation does not model data, so no trial
+/// would show the harm.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum DataRisk {
+    /// It cannot.
+    None,
+    /// It removes what keeps two tasks off one node. That is a risk if two can run at once.
+    Colocation,
+    /// More tasks run, or are replaced, at once.
+    Concurrency,
+}
+
+/// What goes wrong in a planned deployment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Symptom {
+    /// Requests fail, or no task runs.
+    Outage,
+    /// No node can take the next task.
+    Unschedulable,
+}
+
+/// No task was there to take the request.
+const NO_TASK: &[Failure] = &[
+    Failure::PortClosed,
+    Failure::NoBackend,
+    Failure::NoAddress,
+    Failure::NoName,
+    Failure::NoEntry,
+    Failure::Gone,
+    Failure::Unreachable,
+    Failure::TooSlow,
+    Failure::QueueFull,
+];
+
+impl Rule {
+    /// The defaults of a rule. The risk to data has none: each rule has to state it.
+    const fn new(data_risk: DataRisk, edit: fn(&mut Draft) -> Option<Change>) -> Self {
+        Rule {
+            name: "",
+            explanation: "",
+            options: &[],
+            data_risk,
+            prevents: &[],
+            symptom: None,
+            is_for_clients: false,
+            is_per_source: false,
+            weight: 1,
+            edit,
+        }
+    }
+
+    /// Edits a draft as its author would, and describes the edit. None if the rule does not apply or can harm data.
+    pub fn apply(&self, draft: &mut Draft) -> Option<Change> {
+        let can_harm_data = match self.data_risk {
+            DataRisk::None => false,
+            DataRisk::Colocation => draft.has_concurrent_writers(),
+            DataRisk::Concurrency => draft.writes_data(),
+        };
+        if can_harm_data { None } else { (self.edit)(draft) }
+    }
+}

@@ -1,0 +1,203 @@
+//! Advice on the path of a request: firewalls, load balancers, published ports and networks.
+use std::sync::Arc;
+
+use sim_core::kernel::{Ppm, SimDuration};
+use sim_core::model::command::NetworkReference;
+use sim_core::model::setup::{EntryCheck, Origin, Stimulus, SwarmPart, image_name};
+use sim_core::model::spec::{PortConfig, PublishMode};
+use sim_core::model::{Failure, Fault, HostId, SwarmPort, TransportProtocol};
+
+use super::{DataRisk, Rule};
+use crate::advice::change::{Change, ServiceOption};
+use crate::advice::draft::Draft;
+
+/// The node that received the request could not pass it on.
+const ENTRY: &[Failure] =
+    &[Failure::EntrySilent, Failure::EntryStopped, Failure::PortClosed, Failure::NotListening];
+/// Nodes do not reach each other, or do not know of each other's tasks.
+const FIREWALL: &[Failure] = &[
+    Failure::Unreachable,
+    Failure::DatagramLost,
+    Failure::Gone,
+    Failure::NoAddress,
+    Failure::NoBackend,
+    Failure::NoName,
+    Failure::PortClosed,
+];
+const NODE_CHECK: EntryCheck = EntryCheck { every: SimDuration::from_secs(2), falls: 2, rises: 2 };
+
+pub(super) const OPEN_DATA_PORT: Rule = Rule {
+    name: "VXLAN port",
+    explanation: "The firewall lets port 4789 through, which carries the traffic of overlay networks.",
+    prevents: FIREWALL,
+    ..Rule::new(DataRisk::None, |draft| open_port(draft, SwarmPort::Data))
+};
+
+pub(super) const OPEN_GOSSIP_PORT: Rule = Rule {
+    name: "gossip port",
+    explanation: "The firewall lets port 7946 through, on which nodes learn of each other's tasks.",
+    prevents: FIREWALL,
+    ..Rule::new(DataRisk::None, |draft| open_port(draft, SwarmPort::Gossip))
+};
+
+pub(super) const OPEN_MANAGEMENT_PORT: Rule = Rule {
+    name: "management port",
+    explanation: "The firewall lets port 2377 through, on which nodes reach the managers.",
+    prevents: FIREWALL,
+    ..Rule::new(DataRisk::None, |draft| open_port(draft, SwarmPort::Management))
+};
+
+/// Opens a port wherever the timeline blocks it.
+fn open_port(draft: &mut Draft, wanted: SwarmPort) -> Option<Change> {
+    let mut change = None;
+    for entry in &mut draft.setup.timeline {
+        let Stimulus::Fault(fault) = &mut entry.stimulus else { continue };
+        if let Fault::Block { from, to, one_way, port } = **fault
+            && port == wanted
+        {
+            // The entry has to stay, because later ones refer to it by its index.
+            *fault = Arc::new(Fault::Loss { from, to, one_way, rate: Ppm(0) });
+            change = Some(Change::OpenPort(port));
+        }
+    }
+    change
+}
+
+pub(super) const PUBLISHED_PORT: Rule = Rule {
+    name: "published port",
+    explanation: "The service publishes the port that clients use, and forwards it to one on which the program listens.",
+    options: &[ServiceOption::Publish],
+    prevents: &[Failure::PortClosed, Failure::WrongPort],
+    is_per_source: true,
+    ..Rule::new(DataRisk::None, published_port)
+};
+
+fn published_port(draft: &mut Draft) -> Option<Change> {
+    let source = draft.traffic().find(|source| matches!(source.origin, Origin::Outside { .. }))?;
+    let (protocol, published_port) = (source.protocol, source.port);
+    let listens_on = &draft.program()?.server.ports;
+    let target_port = match listens_on {
+        Some(ports) => ports.iter().find(|(known, _)| *known == protocol)?.1,
+        None => published_port,
+    };
+    let is_same = |port: &PortConfig| port.published_port == published_port && port.protocol == protocol;
+    let ports = draft.specs().next()?.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+    for port in ports.filter(|port| is_same(port)) {
+        let is_right = port.target_port == target_port || listens_on.is_none();
+        // The new port is in ingress mode, so replacing one in host mode has the risk of `INGRESS_MODE`.
+        if is_right || port.publish_mode == PublishMode::Host && draft.has_concurrent_writers() {
+            return None;
+        }
+    }
+    draft.edit_specs(|spec| {
+        let ports = &mut spec.endpoint.get_or_insert_default().ports;
+        ports.retain(|port| !is_same(port));
+        ports.push(PortConfig { protocol, target_port, published_port, ..PortConfig::default() });
+    });
+    let suffix = if protocol == TransportProtocol::Udp { "/udp" } else { "" };
+    Some(Change::Settings(vec![
+        ServiceOption::Publish.set_to(format!("{published_port}:{target_port}{suffix}")),
+    ]))
+}
+
+pub(super) const INGRESS_MODE: Rule = Rule {
+    name: "ingress mode",
+    explanation: "A port in host mode only leads to a task on the same node. In ingress mode, every node reaches all tasks.",
+    options: &[ServiceOption::Publish],
+    prevents: ENTRY,
+    ..Rule::new(DataRisk::Colocation, ingress_mode)
+};
+
+fn ingress_mode(draft: &mut Draft) -> Option<Change> {
+    if !draft.has_host_port() {
+        return None;
+    }
+    draft.edit_specs(|spec| {
+        let ports = spec.endpoint.iter_mut().flat_map(|endpoint| &mut endpoint.ports);
+        ports.for_each(|port| port.publish_mode = PublishMode::Ingress);
+    });
+    Some(Change::Described("a port in ingress mode"))
+}
+
+pub(super) const COMMON_NETWORK: Rule = Rule {
+    name: "common network",
+    explanation: "The calling service joins a network of the called one. If it uses a name that ends with one of its own \
+                  networks, the called service joins that one.",
+    options: &[ServiceOption::Network],
+    prevents: &[Failure::NoName],
+    is_per_source: true,
+    ..Rule::new(DataRisk::None, common_network)
+};
+
+fn common_network(draft: &mut Draft) -> Option<Change> {
+    let source = draft.traffic().next()?;
+    let caller = match &source.origin {
+        Origin::Outside { .. } => return None,
+        Origin::Tasks { service } => service.clone(),
+        Origin::Calls { image } => draft.setup.traffic.iter().find_map(|other| {
+            let used = &draft.definitions_of(&other.service).next()?.spec.task.container.image;
+            (used == image || image_name(used) == image).then(|| other.service.clone())
+        })?,
+    };
+    let networks = |service: &str| {
+        let references = draft.definitions_of(service).take(1).flat_map(|create| &create.networks);
+        references.map(|reference| reference.network.clone()).collect::<Vec<_>>()
+    };
+    let domain = source.address.rsplit_once('.').map(|(_, domain)| domain.to_owned());
+    let (service, network) = match domain.filter(|domain| networks(&caller).contains(domain)) {
+        Some(network) => (draft.service.clone(), network),
+        None => (caller, networks(&draft.service).first()?.clone()),
+    };
+    if networks(&service).contains(&network) {
+        return None;
+    }
+    draft.edit_definitions_of(&service, |create| {
+        create.networks.push(NetworkReference { network: network.clone(), ..NetworkReference::default() });
+    });
+    Some(Change::SettingOf { service, setting: ServiceOption::Network.set_to(network) })
+}
+
+pub(super) const BALANCER_CHECKS: Rule = Rule {
+    name: "load balancer checks",
+    explanation: "The load balancer in front of the nodes checks them, and skips those that do not answer.",
+    prevents: ENTRY,
+    ..Rule::new(DataRisk::None, balancer_checks)
+};
+
+fn balancer_checks(draft: &mut Draft) -> Option<Change> {
+    let has_changed = draft.edit_traffic(|source| {
+        if source.sends_datagrams() {
+            return false;
+        }
+        let Origin::Outside { through, check: check @ None } = &mut source.origin else { return false };
+        *check = (through.len() > 1).then_some(NODE_CHECK);
+        check.is_some()
+    });
+    has_changed.then_some(Change::Described("a load balancer that checks the nodes every 2 s"))
+}
+
+pub(super) const BALANCER_FOR_ALL_NODES: Rule = Rule {
+    name: "load balancer",
+    explanation: "Instead of a single node, clients use a load balancer that sends to all nodes and checks them.",
+    prevents: ENTRY,
+    ..Rule::new(DataRisk::None, balancer_for_all_nodes)
+};
+
+fn balancer_for_all_nodes(draft: &mut Draft) -> Option<Change> {
+    let members = draft.setup.hosts.iter().filter(|(_, host)| host.part != SwarmPart::None);
+    let nodes: Vec<HostId> = members.map(|(id, _)| id).collect();
+    let has_changed = draft.edit_traffic(|source| {
+        if source.sends_datagrams() {
+            return false;
+        }
+        let Origin::Outside { through, check } = &mut source.origin else { return false };
+        let applies = through.len() == 1 && nodes.len() > 1;
+        if applies {
+            through.clone_from(&nodes);
+            *check = Some(NODE_CHECK);
+        }
+        applies
+    });
+    has_changed
+        .then_some(Change::Described("a load balancer that sends to all nodes and checks them every 2 s"))
+}

@@ -1,0 +1,121 @@
+//! Advice on how the program of a service starts and stops.
+use sim_core::kernel::SimDuration;
+use sim_core::model::Failure;
+use sim_core::model::command::SpecChange;
+use sim_core::model::setup::Spread;
+
+use super::{DataRisk, Rule, Symptom};
+use crate::advice::change::{Change, ServiceOption, Setting, SettingValue};
+use crate::advice::draft::{Draft, whole_seconds};
+
+/// Docker's time between SIGTERM and SIGKILL.
+const DEFAULT_GRACE_PERIOD: SimDuration = SimDuration::from_secs(10);
+/// The program ended during the request.
+const ENDED: &[Failure] = &[Failure::Ended, Failure::Unanswered];
+
+pub(super) const HEALTH_CHECK: Rule = Rule {
+    name: "healthcheck",
+    explanation: "A health check that queries the program keeps requests away until it listens, and notices when it hangs.",
+    options: &[ServiceOption::HealthTest, ServiceOption::HealthInterval, ServiceOption::HealthTimeout],
+    prevents: &[Failure::NotListening, Failure::Hangs, Failure::NoEntry],
+    symptom: Some(Symptom::Outage),
+    ..Rule::new(DataRisk::None, health_check)
+};
+
+fn health_check(draft: &mut Draft) -> Option<Change> {
+    let program = draft.program()?;
+    let (listens_after, hangs_after) = (program.server.listens_after, program.server.hangs_after);
+    let health = &program.health;
+    let own_test =
+        draft.container()?.health.as_ref().map(|health| &health.test).filter(|test| !test.is_empty());
+    let test = own_test.or(health.check.as_ref().map(|check| &check.test));
+    let has_check = test.and_then(|test| test.first()).is_some_and(|kind| kind != "NONE");
+    let notices_start = health.healthy_after >= listens_after;
+    let notices_hang =
+        hangs_after.is_none_or(|hangs| health.unhealthy_after.is_some_and(|fails| fails <= hangs));
+    let is_always_ready = listens_after.is_zero() && hangs_after.is_none();
+    if is_always_ready || has_check && notices_start && notices_hang {
+        return None;
+    }
+    draft.edit_programs(|program| {
+        let (server, health) = (&program.server, &mut program.health);
+        health.healthy_after = health.healthy_after.max(server.listens_after);
+        if let Some(hangs_after) = server.hangs_after {
+            let fails_after = health.unhealthy_after.unwrap_or(hangs_after);
+            health.unhealthy_after = Some(fails_after.min(hangs_after));
+            health.hangs = true;
+        }
+    });
+    if has_check {
+        return Some(Change::Described("a health check that queries the program itself"));
+    }
+    // In a deployment the interval only delays the update. In a run it also decides how long a hang costs requests.
+    let seconds = if draft.is_plan() { 5 } else { 2 };
+    let interval = SimDuration::from_secs(seconds);
+    draft.set_flag(&SpecChange::HealthCommand("query the program".to_owned()));
+    draft.set_flag(&SpecChange::HealthInterval(interval));
+    let mut settings = vec![
+        Setting { option: ServiceOption::HealthTest, value: SettingValue::HealthProbe },
+        ServiceOption::HealthInterval.set_to(format!("{seconds}s")),
+    ];
+    if hangs_after.is_some() {
+        // The check of a program that hangs only fails after its timeout.
+        draft.set_flag(&SpecChange::HealthTimeout(interval));
+        settings.push(ServiceOption::HealthTimeout.set_to(format!("{seconds}s")));
+    }
+    Some(Change::Settings(settings))
+}
+
+pub(super) const STOP_GRACE_PERIOD: Rule = Rule {
+    name: "grace period",
+    explanation: "A program that is killed while it shuts down gets the time that it needs.",
+    options: &[ServiceOption::StopGracePeriod],
+    prevents: ENDED,
+    ..Rule::new(DataRisk::None, stop_grace_period)
+};
+
+fn stop_grace_period(draft: &mut Draft) -> Option<Change> {
+    let program = draft.program()?;
+    if program.ignores_stop || program.stop < grace_period(draft)? {
+        return None;
+    }
+    let seconds = whole_seconds(program.stop) + 1;
+    Some(Change::Settings(vec![set_grace_period(draft, seconds)]))
+}
+
+pub(super) const GRACEFUL_SHUTDOWN: Rule = Rule {
+    name: "graceful shutdown",
+    explanation: "The program finishes its open requests after the stop signal, with a longer grace period if necessary.",
+    options: &[ServiceOption::StopGracePeriod],
+    prevents: ENDED,
+    ..Rule::new(DataRisk::None, graceful_shutdown)
+};
+
+fn graceful_shutdown(draft: &mut Draft) -> Option<Change> {
+    let program = draft.program()?;
+    let longest_request = match program.server.takes {
+        Spread::Constant(duration) | Spread::Uniform(_, duration) => duration,
+        // The 99.9th percentile.
+        Spread::Exponential(mean) => mean.times(7),
+    };
+    let seconds = whole_seconds(longest_request) + 1;
+    let shutdown = SimDuration::from_secs(seconds);
+    if program.stop >= shutdown && !program.ignores_stop {
+        return None;
+    }
+    let is_killed = grace_period(draft)? <= shutdown;
+    draft.edit_programs(|program| {
+        program.stop = shutdown.max(program.stop);
+        program.ignores_stop = false;
+    });
+    Some(Change::GracefulShutdown(is_killed.then(|| set_grace_period(draft, seconds + 1))))
+}
+
+fn grace_period(draft: &Draft) -> Option<SimDuration> {
+    Some(draft.container()?.stop_grace_period.unwrap_or(DEFAULT_GRACE_PERIOD))
+}
+
+fn set_grace_period(draft: &mut Draft, seconds: u64) -> Setting {
+    draft.set_flag(&SpecChange::StopGracePeriod(SimDuration::from_secs(seconds)));
+    ServiceOption::StopGracePeriod.set_to(format!("{seconds}s"))
+}

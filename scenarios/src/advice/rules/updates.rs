@@ -1,0 +1,134 @@
+//! Advice on how a service is updated and rolled back.
+use sim_core::kernel::SimDuration;
+use sim_core::model::command::{SpecChange, UpdateConfigChange};
+use sim_core::model::{Failure, ServiceMode, UpdateOrder};
+
+use super::{DataRisk, NO_TASK, Rule, Symptom};
+use crate::advice::change::{Change, ServiceOption, Setting};
+use crate::advice::draft::{Draft, whole_seconds};
+
+pub(super) const START_FIRST: Rule = Rule {
+    name: "order",
+    explanation: "An update starts each new task before it stops the old one, so that one of them always answers.",
+    options: &[ServiceOption::UpdateOrder],
+    prevents: NO_TASK,
+    symptom: Some(Symptom::Outage),
+    ..Rule::new(DataRisk::Concurrency, start_first)
+};
+
+fn start_first(draft: &mut Draft) -> Option<Change> {
+    // A port in host mode forces the new task onto another node, but the users of a plan stay with the old one.
+    if draft.is_plan() && draft.has_host_port() {
+        return None;
+    }
+    set_order(draft, UpdateOrder::StartFirst)
+}
+
+pub(super) const STOP_FIRST: Rule = Rule {
+    name: "order",
+    explanation: "If no node has room for one more task, an update stops each old task first.",
+    options: &[ServiceOption::UpdateOrder],
+    symptom: Some(Symptom::Unschedulable),
+    ..Rule::new(DataRisk::None, stop_first)
+};
+
+fn stop_first(draft: &mut Draft) -> Option<Change> {
+    let starts_first =
+        draft.specs().any(|spec| spec.update.unwrap_or_default().order == UpdateOrder::StartFirst);
+    if starts_first { set_order(draft, UpdateOrder::StopFirst) } else { None }
+}
+
+pub(super) const ROLL_BACK_START_FIRST: Rule = Rule {
+    name: "rollback order",
+    explanation: "A rollback starts each new task before it stops the old one.",
+    options: &[ServiceOption::RollbackOrder],
+    prevents: NO_TASK,
+    ..Rule::new(DataRisk::Concurrency, roll_back_start_first)
+};
+
+fn roll_back_start_first(draft: &mut Draft) -> Option<Change> {
+    let order = UpdateOrder::StartFirst;
+    let applies =
+        draft.is_rolled_back() && draft.set_flag(&SpecChange::Rollback(UpdateConfigChange::Order(order)));
+    applies.then(|| Change::Settings(vec![ServiceOption::RollbackOrder.set_to(order.name())]))
+}
+
+pub(super) const HALF_AT_A_TIME: Rule = Rule {
+    name: "parallelism",
+    explanation: "An update replaces half of the tasks at once. That can be more than before: after a change of ports, \
+                  only new tasks get requests.",
+    options: &[ServiceOption::UpdateParallelism],
+    prevents: NO_TASK,
+    ..Rule::new(DataRisk::Concurrency, half_at_a_time)
+};
+
+fn half_at_a_time(draft: &mut Draft) -> Option<Change> {
+    let half = draft.replicas()? / 2;
+    if half > 1 && half != parallelism(draft)? { set_parallelism(draft, half) } else { None }
+}
+
+pub(super) const ONE_AT_A_TIME: Rule = Rule {
+    name: "parallelism",
+    explanation: "An update replaces one task at a time, so that the others keep answering.",
+    options: &[ServiceOption::UpdateParallelism],
+    prevents: NO_TASK,
+    symptom: Some(Symptom::Outage),
+    ..Rule::new(DataRisk::None, one_at_a_time)
+};
+
+fn one_at_a_time(draft: &mut Draft) -> Option<Change> {
+    if parallelism(draft)? > 1 { set_parallelism(draft, 1) } else { None }
+}
+
+pub(super) const UPDATE_DELAY: Rule = Rule {
+    name: "delay",
+    explanation: "If the program needs time to listen or to warm up, an update waits that long after each task.",
+    options: &[ServiceOption::UpdateDelay],
+    prevents: &[Failure::NotListening, Failure::TooSlow, Failure::QueueFull],
+    ..Rule::new(DataRisk::None, update_delay)
+};
+
+fn update_delay(draft: &mut Draft) -> Option<Change> {
+    let server = &draft.program()?.server;
+    let warm_up = server.slow_start.map(|start| start.lasts).unwrap_or_default();
+    let seconds = whole_seconds(server.listens_after + warm_up);
+    if seconds == 0 {
+        return None;
+    }
+    let setting = ServiceOption::UpdateDelay.set_to(format!("{seconds}s"));
+    configure_updates(draft, UpdateConfigChange::Delay(SimDuration::from_secs(seconds)), setting)
+}
+
+/// The largest number of tasks that an update replaces at once.
+fn parallelism(draft: &Draft) -> Option<u64> {
+    let all = match draft.specs().next()?.mode {
+        ServiceMode::Replicated { replicas } => replicas,
+        ServiceMode::Global => draft.setup.hosts.len() as u64,
+        ServiceMode::ReplicatedJob { .. } | ServiceMode::GlobalJob => return None,
+    };
+    let defined = draft.specs().map(|spec| spec.update.unwrap_or_default().parallelism);
+    let updated = draft.updates().flatten().filter_map(|change| {
+        let SpecChange::Update(UpdateConfigChange::Parallelism(slots)) = change else { return None };
+        Some(*slots)
+    });
+    defined.chain(updated).map(|slots| if slots == 0 { all } else { slots }).max()
+}
+
+fn set_order(draft: &mut Draft, order: UpdateOrder) -> Option<Change> {
+    configure_updates(
+        draft,
+        UpdateConfigChange::Order(order),
+        ServiceOption::UpdateOrder.set_to(order.name()),
+    )
+}
+
+fn set_parallelism(draft: &mut Draft, slots: u64) -> Option<Change> {
+    let setting = ServiceOption::UpdateParallelism.set_to(slots);
+    configure_updates(draft, UpdateConfigChange::Parallelism(slots), setting)
+}
+
+/// None if the service is never updated, or has this setting already.
+fn configure_updates(draft: &mut Draft, change: UpdateConfigChange, setting: Setting) -> Option<Change> {
+    let applies = draft.is_updated() && draft.set_flag(&SpecChange::Update(change));
+    applies.then(|| Change::Settings(vec![setting]))
+}

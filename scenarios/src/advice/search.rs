@@ -1,0 +1,283 @@
+//! The search of `run`: tries the rules that may prevent the failed requests of a run, each in another run.
+//!
+//! The work is limited by simulated events and requests, not by the clock, so equal runs get equal advice.
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use sim_core::model::{Fact, Failure, ObjectId, ServiceSpec, TaskSpec, TrafficId, UpdateState};
+use sim_core::record::{Existence, Keep};
+use sim_core::{Recording, Simulation};
+
+use super::change::{Change, Syntax};
+use super::draft::Draft;
+use super::rules::RULES;
+use crate::Scenario;
+use crate::runner::{NoRunObserver, RunOptions, RunOutcome, ScenarioRun};
+
+/// Maximum number of trials after a run.
+const TRIALS_MAX: u64 = 100;
+/// Maximum work of all trials together, if each takes as much as the first run: a few seconds on an ordinary machine.
+const WORK_MAX: u64 = 10_000_000;
+/// How many times the work of the first run a trial may take.
+const WORK_GROWTH: u64 = 2;
+/// Maximum number of changes in one trial.
+const CHANGES_MAX: usize = 3;
+
+/// A scenario with one or more changes that concern one service.
+#[derive(Clone, Debug)]
+pub struct Trial {
+    /// The changes in words, such as `--update-order start-first`.
+    pub with: String,
+    /// The service, or the one whose clients change.
+    pub service: String,
+    /// The number of changes.
+    pub changes: usize,
+    with_service: String,
+    scenario: Scenario,
+    steps: Vec<Step>,
+    baseline: Arc<Baseline>,
+}
+
+/// One rule, applied to one service and its clients.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Step {
+    /// Its index in [`RULES`].
+    rule: usize,
+    service: String,
+    /// The sources whose requests it may save.
+    sources: Vec<TrafficId>,
+}
+
+/// What the first run has shown.
+#[derive(Debug)]
+struct Baseline {
+    /// The services that had all their tasks and no update under way at its end. A trial only counts if they still do:
+    /// an update that never ends would lose no requests either.
+    complete: BTreeMap<String, Completed>,
+    /// Its events and requests.
+    work: u64,
+    /// All specs of each service to which requests failed.
+    specs: BTreeMap<String, Vec<ServiceSpec>>,
+}
+
+/// The state of a service that has all its tasks and no update under way.
+#[derive(Debug)]
+struct Completed {
+    /// The outcome of the last update.
+    update: Option<UpdateState>,
+    /// The latest spec of its tasks.
+    task: Option<TaskSpec>,
+}
+
+/// The requests to a service that failed in one way.
+#[derive(Debug, Default)]
+struct Lost {
+    count: u64,
+    sources: BTreeSet<TrafficId>,
+}
+
+/// Searches for changes that prevent the losses of a run, which must have kept its facts. `measure` runs trials and
+/// returns the number of requests that each of them lost, or None for those that do not count.
+///
+/// At first, every change is tried alone. Then those to the cluster are combined: the best one with each of the others,
+/// and so on as long as that helps. Nothing is tried if no request was lost, or if the run was too long.
+pub fn search(
+    scenario: &Scenario,
+    outcome: &RunOutcome,
+    mut measure: impl FnMut(&[Trial]) -> Vec<Option<u64>>,
+) {
+    let lost = losses(scenario, outcome);
+    let baseline = Arc::new(Baseline::new(outcome, lost.keys().copied()));
+    let mut budget = TRIALS_MAX.min(WORK_MAX / baseline.work) as usize;
+    let singles = steps(&lost).into_iter().filter_map(|step| Trial::new(scenario, vec![step], &baseline));
+    let singles: Vec<Trial> = singles.take(budget).collect();
+    budget -= singles.len();
+    let results = measure(&singles);
+    for service in lost.keys() {
+        let is_combinable = |trial: &Trial| trial.service == *service && !trial.is_for_clients();
+        let measured = singles.iter().zip(results.iter().copied()).filter(|(trial, _)| is_combinable(trial));
+        let Some((mut best, mut fewest)) = fewest_losses(measured) else { continue };
+        while fewest > 0 && best.steps.len() < CHANGES_MAX {
+            let others = singles.iter().filter(|trial| is_combinable(trial));
+            let combined: Vec<Trial> =
+                others.filter_map(|other| best.and(other, scenario)).take(budget).collect();
+            budget -= combined.len();
+            match fewest_losses(combined.iter().zip(measure(&combined))) {
+                Some((trial, lost)) if lost < fewest => (best, fewest) = (trial, lost),
+                Some(_) | None => break,
+            }
+        }
+    }
+}
+
+/// The first of the trials with the fewest lost requests, and their number.
+fn fewest_losses<'a>(measured: impl Iterator<Item = (&'a Trial, Option<u64>)>) -> Option<(Trial, u64)> {
+    let (trial, lost) =
+        measured.filter_map(|(trial, lost)| Some((trial, lost?))).min_by_key(|(_, lost)| *lost)?;
+    Some((trial.clone(), lost))
+}
+
+impl Baseline {
+    fn new<'a>(outcome: &RunOutcome, services: impl Iterator<Item = &'a str>) -> Self {
+        let recording = &outcome.recording;
+        // A name can have belonged to several services, so each is looked up at the time of its removal as well.
+        let removals =
+            recording.facts.iter().filter(|record| matches!(record.fact, Fact::ServiceRemoved { .. }));
+        let times: Vec<_> = removals.map(|record| record.time).chain([recording.ended]).collect();
+        let specs = |service: &str| {
+            let specs = times.iter().flat_map(|time| recording.specs.until(service, *time));
+            (service.to_owned(), specs.cloned().collect())
+        };
+        Baseline {
+            complete: complete_services(recording),
+            work: work(&outcome.simulation).max(1),
+            specs: services.map(specs).collect(),
+        }
+    }
+}
+
+/// The lost requests by service and failure.
+fn losses<'a>(scenario: &'a Scenario, outcome: &RunOutcome) -> BTreeMap<&'a str, BTreeMap<Failure, Lost>> {
+    let mut services = BTreeMap::<&str, BTreeMap<Failure, Lost>>::new();
+    for record in &outcome.recording.facts {
+        // A request that failed because of a call is saved by whatever saves the call.
+        let Fact::RequestsFailed(failed) = &record.fact else { continue };
+        if failed.via.is_none() {
+            let service = scenario.setup.traffic[failed.traffic.index()].service.as_str();
+            let lost = services.entry(service).or_default().entry(failed.failure).or_default();
+            lost.count += failed.count;
+            lost.sources.insert(failed.traffic);
+        }
+    }
+    services
+}
+
+/// All steps that may save requests, those that may save most first.
+fn steps(lost: &BTreeMap<&str, BTreeMap<Failure, Lost>>) -> Vec<Step> {
+    let mut steps = Vec::new();
+    for (service, failures) in lost {
+        for (index, rule) in RULES.iter().enumerate() {
+            let (mut count, mut sources) = (0, BTreeSet::new());
+            for (_, lost) in failures.iter().filter(|(failure, _)| rule.prevents.contains(failure)) {
+                count += lost.count;
+                sources.extend(lost.sources.iter().copied());
+            }
+            let sources: Vec<TrafficId> = sources.into_iter().collect();
+            let size = if rule.is_per_source { 1 } else { sources.len().max(1) };
+            for sources in sources.chunks(size) {
+                steps.push((
+                    count,
+                    Step { rule: index, service: (*service).to_owned(), sources: sources.to_vec() },
+                ));
+            }
+        }
+    }
+    steps.sort_by_key(|(count, _)| std::cmp::Reverse(*count));
+    steps.into_iter().map(|(_, step)| step).collect()
+}
+
+/// The services that have all their tasks and no update under way at the end of a run.
+fn complete_services(recording: &Recording) -> BTreeMap<String, Completed> {
+    let is_over =
+        |update| matches!(update, None | Some(UpdateState::Completed | UpdateState::RollbackCompleted));
+    let services = recording.census.services().map(|(_, service)| service);
+    let complete = services.filter(|service| {
+        !service.removed && service.counts.running >= service.desired() && is_over(service.update)
+    });
+    let completed = |name: &str, update| {
+        let task = match recording.specs.at(name, recording.ended) {
+            Existence::Present(spec) => Some(TaskSpec::clone(&spec.task)),
+            Existence::NotYet | Existence::Removed => None,
+        };
+        Completed { update, task }
+    };
+    complete.map(|service| (service.name.clone(), completed(&service.name, service.update))).collect()
+}
+
+impl Trial {
+    /// None if none of the steps applies.
+    fn new(scenario: &Scenario, steps: Vec<Step>, baseline: &Arc<Baseline>) -> Option<Self> {
+        let service = steps.first()?.service.clone();
+        let mut draft = Draft::of_run(scenario.setup.clone(), &service, baseline.specs[&service].clone());
+        let (mut changes, mut applied) = (Vec::new(), Vec::new());
+        for step in steps {
+            draft.sources.clone_from(&step.sources);
+            if let Some(change) = RULES[step.rule].apply(&mut draft) {
+                changes.push((draft.syntax_of(change.named_service().unwrap_or(&service)), change));
+                applied.push(step);
+            }
+        }
+        if applied.is_empty() {
+            return None;
+        }
+        Some(Trial {
+            with: describe(&changes, &service, false),
+            with_service: describe(&changes, &service, true),
+            service,
+            changes: applied.iter().map(|step| RULES[step.rule].weight).sum(),
+            scenario: Scenario { setup: draft.setup, expectations: Vec::new(), ..scenario.clone() },
+            steps: applied,
+            baseline: Arc::clone(baseline),
+        })
+    }
+
+    /// A trial with one more change. None if there is nothing more to change.
+    fn and(&self, other: &Trial, scenario: &Scenario) -> Option<Self> {
+        if other.steps.iter().any(|step| self.steps.contains(step)) {
+            return None;
+        }
+        let steps = self.steps.iter().chain(&other.steps).cloned().collect();
+        Trial::new(scenario, steps, &self.baseline).filter(|trial| trial.steps.len() > self.steps.len())
+    }
+
+    fn is_for_clients(&self) -> bool {
+        self.steps.iter().any(|step| RULES[step.rule].is_for_clients)
+    }
+
+    /// The changes in words, with the service that they concern.
+    #[must_use]
+    pub fn with_service(&self) -> String {
+        self.with_service.clone()
+    }
+
+    /// Runs the changed scenario and keeps the facts that tell its story. None if that takes much more work than the first
+    /// run, or if a service does not get as far as it did there.
+    #[must_use]
+    pub fn run(&self) -> Option<RunOutcome> {
+        let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
+        let mut observer = NoRunObserver;
+        let mut run = ScenarioRun::new(&self.scenario, options, &mut observer).for_story();
+        while run.next_slice() {
+            if work(run.simulation()) > self.baseline.work * WORK_GROWTH {
+                return None;
+            }
+        }
+        let outcome = run.finish();
+        let complete = complete_services(&outcome.recording);
+        // An update can be superfluous if the service is right from the beginning.
+        let is_reached = |(service, wanted): (&String, &Completed)| {
+            complete.get(service).is_some_and(|now| now.update == wanted.update || now.task == wanted.task)
+        };
+        self.baseline.complete.iter().all(is_reached).then_some(outcome)
+    }
+}
+
+/// Changes as a list: `A, B and C for web`. The service is named if `names_service` says so. If a change names a service of
+/// its own, each of the others does too.
+fn describe(changes: &[(Syntax, Change)], service: &str, names_service: bool) -> String {
+    let each_names_it = changes.iter().any(|(_, change)| change.named_service().is_some());
+    let last_implied = changes.iter().rposition(|(_, change)| change.implies_service()).unwrap_or(0);
+    let texts = changes.iter().enumerate().map(|(index, (syntax, change))| {
+        let is_named = each_names_it || names_service && index == last_implied;
+        change.text(*syntax, is_named.then_some(service))
+    });
+    let mut texts: Vec<String> = texts.collect();
+    let last = texts.pop().unwrap_or_default();
+    if texts.is_empty() { last } else { format!("{} and {last}", texts.join(", ")) }
+}
+
+/// The number of events and requests so far.
+fn work(simulation: &Simulation) -> u64 {
+    let requests = simulation.view().tallies().map(|(_, tally)| tally.total().sent);
+    simulation.events() + requests.sum::<u64>()
+}

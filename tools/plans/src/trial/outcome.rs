@@ -1,0 +1,265 @@
+//! What a run of a deployment has shown, read from the cluster at its end.
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use scenarios::Cluster;
+use sim_core::Store;
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::{Network, NetworkId, Service, ServiceSpec, TaskId, UpdateState};
+
+use super::progress::{
+    Progress, RunningCounts, eligible_nodes, free_memory, last_failure, running_tasks, time_to_converge,
+};
+use super::requests::Users;
+use super::{NodeMemory, Obstacle, Refusal, RequestLoss, Trial};
+use crate::words::belongs;
+
+/// What a run has shown.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Outcome {
+    /// Why docker gave up, and what it had done by then.
+    pub(crate) refusal: Option<Refusal>,
+    /// The services of the stack by name, including those that the files no longer have.
+    pub(crate) services: BTreeMap<String, ServiceOutcome>,
+    /// The number of networks that did not exist.
+    pub(crate) new_networks: u64,
+    /// The names of all networks.
+    pub(crate) networks: BTreeMap<NetworkId, String>,
+    /// Existing networks, with the options that the files change and docker ignores.
+    pub(crate) ignored_network_options: Vec<(String, Vec<&'static str>)>,
+    /// Events and requests.
+    pub(crate) work: u64,
+    /// The story, if it was kept.
+    pub(crate) story: String,
+    /// When the deployment started.
+    pub(crate) start: SimTime,
+    /// The memory of each node, if the story was kept.
+    pub(crate) memory: Vec<NodeMemory>,
+}
+
+/// What a run has shown about a service.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ServiceOutcome {
+    /// Its spec before; none if it is new.
+    pub(crate) before: Option<Arc<ServiceSpec>>,
+    /// Its spec before the last change that preceded the deployment.
+    pub(crate) previous: Option<Arc<ServiceSpec>>,
+    /// Its spec after; none if it was removed.
+    pub(crate) after: Option<Arc<ServiceSpec>>,
+    pub(crate) kept: u64,
+    pub(crate) replaced: u64,
+    pub(crate) new: u64,
+    pub(crate) stopped: u64,
+    /// The nodes of its tasks at the end.
+    pub(crate) nodes: BTreeSet<String>,
+    /// The number of ready nodes that meet its constraints, if its placement has changed.
+    pub(crate) eligible: usize,
+    /// The most memory that one of these nodes has free, in bytes, if the service is stuck.
+    pub(crate) free_memory: Option<i64>,
+    /// True if a replacement runs on a node that had no task of the service.
+    pub(crate) has_moved: bool,
+    pub(crate) end: End,
+    /// The time until it converged.
+    pub(crate) took: SimDuration,
+    /// The minimum number of running tasks.
+    pub(crate) fewest: u64,
+    /// The longest time without a running task: its start, counted from the deployment, and its length.
+    pub(crate) down: Option<(SimDuration, SimDuration)>,
+    /// True if none of its tasks ran at the end.
+    pub(crate) is_down: bool,
+    /// The requests to its published ports.
+    pub(crate) requests: Option<RequestLoss>,
+}
+
+impl ServiceOutcome {
+    /// How long it does not answer or, if it has no users, has no running task.
+    pub(crate) fn outage(&self) -> SimDuration {
+        match (&self.requests, self.down) {
+            (Some(requests), _) => requests.silence,
+            (None, Some((_, length))) => length,
+            (None, None) => SimDuration::ZERO,
+        }
+    }
+
+    pub(crate) fn failed_requests(&self) -> u64 {
+        self.requests.as_ref().map_or(0, |requests| requests.lost)
+    }
+}
+
+/// The final state of a service.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum End {
+    /// It has all its tasks.
+    #[default]
+    Converged,
+    /// Its update stopped and waits for the user.
+    Paused,
+    /// Its update was undone.
+    RolledBack,
+    /// It never gets all its tasks.
+    Stuck(Obstacle),
+    /// Its new tasks keep exiting, with this error of docker.
+    CrashLoop(String),
+}
+
+/// A service before the deployment.
+pub(super) struct Snapshot {
+    spec: Arc<ServiceSpec>,
+    previous: Option<Arc<ServiceSpec>>,
+    /// Its running tasks with their nodes.
+    running: BTreeMap<TaskId, String>,
+    has_converged: bool,
+}
+
+impl Snapshot {
+    /// The services of a stack, by name.
+    pub(super) fn of_stack(cluster: &Cluster, stack: &str) -> BTreeMap<String, Snapshot> {
+        let Some(store) = cluster.simulation().view().store() else { return BTreeMap::new() };
+        let mut snapshots = BTreeMap::new();
+        for service in store.services().filter(|service| belongs(&service.spec.annotations.labels, stack)) {
+            let snapshot = Snapshot {
+                spec: Arc::clone(&service.spec),
+                previous: service.previous_spec.clone(),
+                running: running_tasks(service.id, store, cluster),
+                has_converged: Progress::of(service, store, cluster).has_converged(),
+            };
+            snapshots.insert(service.name().to_owned(), snapshot);
+        }
+        snapshots
+    }
+
+    /// The outcome if the deployment has removed the service.
+    fn into_removed(self) -> ServiceOutcome {
+        ServiceOutcome {
+            before: Some(self.spec),
+            previous: self.previous,
+            stopped: self.running.len() as u64,
+            is_down: true,
+            ..ServiceOutcome::default()
+        }
+    }
+}
+
+/// A cluster after a deployment.
+pub(super) struct Deployed<'a> {
+    pub(super) trial: &'a Trial<'a>,
+    pub(super) cluster: &'a Cluster,
+    pub(super) users: &'a Users,
+    /// When the deployment started.
+    pub(super) start: SimTime,
+    /// When all services had their tasks, if they ever did.
+    pub(super) converged: Option<SimTime>,
+}
+
+impl Deployed<'_> {
+    /// Compares the cluster with the services that the stack had before.
+    pub(super) fn outcome(&self, mut before: BTreeMap<String, Snapshot>) -> Outcome {
+        let simulation = self.cluster.simulation();
+        let requests: u64 = simulation.view().tallies().map(|(_, tally)| tally.total().sent).sum();
+        let mut outcome =
+            Outcome { work: simulation.events() + requests, start: self.start, ..Outcome::default() };
+        if let Some(store) = simulation.view().store() {
+            let counts = RunningCounts::of(self.cluster);
+            let stack = &self.trial.deploy.stack;
+            for service in store.services().filter(|service| belongs(&service.spec.annotations.labels, stack))
+            {
+                let snapshot = before.remove(service.name());
+                let service_outcome = self.service(service, snapshot.as_ref(), store, &counts);
+                outcome.services.insert(service.name().to_owned(), service_outcome);
+            }
+            for network in store.networks() {
+                outcome.networks.insert(network.id, network.name().to_owned());
+                if network.meta.created_at >= self.start {
+                    outcome.new_networks += 1;
+                } else {
+                    outcome.ignored_network_options.extend(self.ignored_options(network));
+                }
+            }
+        }
+        outcome.services.extend(before.into_iter().map(|(name, snapshot)| (name, snapshot.into_removed())));
+        outcome
+    }
+
+    fn service(
+        &self,
+        service: &Service,
+        before: Option<&Snapshot>,
+        store: &Store,
+        counts: &RunningCounts,
+    ) -> ServiceOutcome {
+        let no_tasks = BTreeMap::new();
+        let old_tasks = before.map_or(&no_tasks, |before| &before.running);
+        let tasks = running_tasks(service.id, store, self.cluster);
+        let kept = tasks.keys().filter(|id| old_tasks.contains_key(id)).count() as u64;
+        let (gone, added) = (old_tasks.len() as u64 - kept, tasks.len() as u64 - kept);
+        let replaced = gone.min(added);
+        let is_new_node = |node: &String| old_tasks.values().all(|old_node| old_node != node);
+
+        // The deployment is not to blame for a service that was stuck before and that it leaves alone.
+        let is_untouched = before.is_some_and(|before| !before.has_converged && before.spec == service.spec);
+        let end = if is_untouched { End::Converged } else { self.end(service, store) };
+        let has_new_placement =
+            before.is_none_or(|before| before.spec.task.placement != service.spec.task.placement);
+        let eligible = || eligible_nodes(service, store, self.trial.seed);
+        let (fewest, down) = counts.since(service.id, self.start, self.cluster.now());
+        ServiceOutcome {
+            before: before.map(|before| Arc::clone(&before.spec)),
+            previous: before.and_then(|before| before.previous.clone()),
+            after: Some(Arc::clone(&service.spec)),
+            kept,
+            replaced,
+            new: added - replaced,
+            stopped: gone - replaced,
+            has_moved: replaced > 0 && tasks.values().any(is_new_node),
+            is_down: tasks.is_empty(),
+            nodes: tasks.into_values().collect(),
+            eligible: if has_new_placement { eligible().count() } else { 0 },
+            free_memory: if let End::Stuck(_) = end {
+                eligible().map(|node| free_memory(node, store)).max()
+            } else {
+                None
+            },
+            end,
+            took: time_to_converge(service, store, self.start),
+            fewest,
+            down: down.filter(|_| before.is_some()),
+            requests: self.users.losses(service.name(), self.cluster, self.start),
+        }
+    }
+
+    fn end(&self, service: &Service, store: &Store) -> End {
+        let update = service.update_status.as_ref().filter(|status| status.started_at >= Some(self.start));
+        match update.map(|status| status.state) {
+            Some(UpdateState::Paused | UpdateState::RollbackPaused) => return End::Paused,
+            Some(UpdateState::RollbackCompleted) => return End::RolledBack,
+            Some(UpdateState::Updating | UpdateState::RollbackStarted | UpdateState::Completed) | None => {}
+        }
+        // A program that exits after the monitoring period does not fail the update.
+        if update.is_none_or(|status| status.completed_at.is_some())
+            && let Some(error) = last_failure(service, store, self.converged.unwrap_or(self.start))
+        {
+            return End::CrashLoop(error);
+        }
+        match Progress::of(service, store, self.cluster).has_converged() {
+            true => End::Converged,
+            false => End::Stuck(Obstacle::of(service, store, self.cluster)),
+        }
+    }
+
+    /// The name of an existing network and the options that the files change, if they change any.
+    fn ignored_options(&self, network: &Network) -> Option<(String, Vec<&'static str>)> {
+        let wanted =
+            self.trial.deploy.networks.iter().find(|spec| spec.annotations.name == network.name())?;
+        let spec = &network.spec;
+        let options = [
+            ("attachable", wanted.attachable != spec.attachable),
+            ("internal", wanted.internal != spec.internal),
+            ("driver", wanted.driver() != spec.driver()),
+            ("driver_opts", wanted.options != spec.options),
+            ("ipam", !wanted.subnets.is_empty() && wanted.subnets != spec.subnets),
+        ];
+        let options: Vec<&str> =
+            options.into_iter().filter(|(_, differs)| *differs).map(|(key, _)| key).collect();
+        (!options.is_empty()).then(|| (network.name().to_owned(), options))
+    }
+}

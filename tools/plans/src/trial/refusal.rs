@@ -1,0 +1,44 @@
+//! Why docker gives up a deployment, and what it has done by then.
+use std::fmt;
+
+use sim_core::model::ConstraintError;
+use sim_core::model::details::{CommandDetails, DockerError, ErrorReason, ObjectChange};
+
+/// A deployment that docker has given up. Displayed as docker's errors, without the prefixes of the daemon and of gRPC.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Refusal {
+    /// It answered with errors, after these changes.
+    Errors { errors: Vec<DockerError>, done: Vec<ObjectChange> },
+    /// It did not answer, for example because the managers have no quorum.
+    Unanswered(String),
+}
+
+impl Refusal {
+    pub(super) fn of(details: &CommandDetails) -> Self {
+        Refusal::Errors { errors: details.errors.clone(), done: details.changes.clone() }
+    }
+
+    /// What to do about it, if docker's message does not say.
+    pub(crate) fn remedy(&self) -> Option<&'static str> {
+        let Refusal::Errors { errors, .. } = self else { return None };
+        let is_constraint = errors
+            .iter()
+            .any(|error| matches!(error.reason, Some(ErrorReason::Constraint(ConstraintError::NoOperator))));
+        is_constraint.then_some("write constraints such as `node.role == manager`, with two equals signs")
+    }
+}
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let text = |error: &DockerError| match &error.attempt {
+            Some(attempt) => format!("failed to {attempt}: {}", error.description),
+            None => error.description.clone(),
+        };
+        match self {
+            Refusal::Errors { errors, .. } => {
+                f.write_str(&errors.iter().map(text).collect::<Vec<_>>().join("; "))
+            }
+            Refusal::Unanswered(reason) => f.write_str(reason),
+        }
+    }
+}

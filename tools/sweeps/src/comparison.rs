@@ -1,0 +1,176 @@
+//! The differences between two sweeps with the same seeds: paired tests with a Bonferroni correction.
+use std::collections::BTreeSet;
+
+use reports::{Table, counted, plural};
+
+use crate::format::{COLUMN_GAP, percent};
+use crate::metrics::{IMPACTS, Metric, REQUESTS_FAILED_THROUGH, TIME_TO_HEAL, UNHEALED};
+use crate::rows::Row;
+use crate::statistics::{MIN_SAMPLES, difference_among, float, share_difference_among};
+
+/// How many of the most important metrics are named although they do not differ significantly.
+const NAMED_MAX: usize = 3;
+
+/// The rows of both sides, in the order of their seeds.
+type Sides<'a> = [&'a [Row]; 2];
+
+/// A value of both sides, paired by seed.
+struct Paired<'a> {
+    title: String,
+    /// None for a proportion of the runs, which is 0 or 1 in each.
+    metric: Option<Metric<'a>>,
+    pairs: Vec<(f64, f64)>,
+}
+
+/// The significant differences between two sweeps with the same seeds, as text. `names` head their columns.
+#[must_use]
+pub fn compare(names: [&str; 2], rows: [&[Row]; 2]) -> String {
+    let runs = rows[0].len();
+    if runs < MIN_SAMPLES {
+        return format!("Too few seeds: a significance test needs at least {MIN_SAMPLES}.\n");
+    }
+    let (all, one_sided) = pair_up(rows);
+    let tests = all.iter().filter(|paired| paired.differs()).count();
+    let header = ["", names[0], names[1], "difference", "95 % confidence interval"];
+    let mut table = Table::with_header(header).gap(COLUMN_GAP);
+    let mut insignificant = Vec::new();
+    for paired in &all {
+        match paired.significant_row(tests) {
+            Some(row) => table.row(row),
+            None => insignificant.push(paired),
+        }
+    }
+    let mut text =
+        if table.is_empty() { "No significant differences.\n".to_owned() } else { table.to_string() };
+    for (name, only) in names.iter().zip(&one_sided).filter(|(_, only)| !only.is_empty()) {
+        text += &format!("Only {name} has: {}.\n", only.join(", "));
+    }
+    let others = describe_insignificant(&insignificant, table.is_empty());
+    text + &format!("\n{runs} runs of each with the same seeds. {others}\n")
+}
+
+/// The values that both sides have, the most important first, and for each side what only it has.
+fn pair_up(sides: Sides<'_>) -> (Vec<Paired<'_>>, [Vec<String>; 2]) {
+    let all_rows = || sides.into_iter().flatten();
+    let keys: BTreeSet<&String> = all_rows().flat_map(|row| row.figures.keys()).collect();
+    let mut keys: Vec<&String> = keys.into_iter().collect();
+    keys.sort_by_key(|key| Metric::from_key(key).impact_rank().unwrap_or(IMPACTS.len()));
+    let mut all = vec![Paired::proportion("passed".to_owned(), sides, &|row| row.passed)];
+    let mut one_sided = [Vec::new(), Vec::new()];
+    for key in keys {
+        let metric = Metric::from_key(key);
+        let pairs = pairs(sides, &|row| row.figures.get(key).copied());
+        // With a single entry node, the requests that failed through it are all that failed.
+        let is_duplicate =
+            metric.name == REQUESTS_FAILED_THROUGH && all.iter().any(|other| other.pairs == pairs);
+        if pairs.len() >= MIN_SAMPLES && !is_duplicate {
+            all.push(Paired { title: metric.title(), metric: Some(metric), pairs });
+        }
+        let has_it = |row: &Row| row.figures.contains_key(key);
+        // That an event never occurs is a result. Other metrics are missing if there is nothing to measure.
+        let lacking =
+            sides.iter().position(|rows| !rows.iter().any(has_it)).filter(|_| !metric.is_time_to_event());
+        if let Some(lacking) = lacking {
+            let missing = describe_missing(metric, sides[lacking]);
+            if !one_sided[1 - lacking].contains(&missing) {
+                one_sided[1 - lacking].push(missing);
+            }
+        } else if !all_rows().all(has_it) {
+            // If every service recovered, a run without a time to heal had nothing to heal.
+            let unhealed = Metric { name: UNHEALED, ..metric }.key();
+            let has_healed = |row: &Row| row.figures.get(&unhealed).is_some_and(|count| *count <= 0.0);
+            let title = match metric.name == TIME_TO_HEAL && all_rows().all(has_healed) {
+                true => metric.title_with("something to heal"),
+                false => metric.title(),
+            };
+            all.push(Paired::proportion(format!("runs with {title}"), sides, &has_it));
+        }
+    }
+    (all, one_sided)
+}
+
+/// The values of the seeds for which both sides have one.
+fn pairs(sides: Sides<'_>, value: &dyn Fn(&Row) -> Option<f64>) -> Vec<(f64, f64)> {
+    sides[0].iter().zip(sides[1]).filter_map(|(left, right)| Some((value(left)?, value(right)?))).collect()
+}
+
+/// What these rows lack: the whole service or traffic source of a metric, or only the metric.
+fn describe_missing(metric: Metric<'_>, rows: &[Row]) -> String {
+    let mut keys = rows.iter().flat_map(|row| row.figures.keys());
+    match metric.subject {
+        Some(subject) if !keys.any(|key| Metric::from_key(key).subject == metric.subject) => subject.phrase(),
+        Some(_) | None => metric.title(),
+    }
+}
+
+/// Names the most important metrics that do not differ significantly, and counts the others.
+fn describe_insignificant(insignificant: &[&Paired<'_>], is_all: bool) -> String {
+    let important = insignificant
+        .iter()
+        .filter(|paired| paired.metric.and_then(Metric::impact_rank).is_some() && paired.differs());
+    let mut parts = Vec::new();
+    for paired in important.take(NAMED_MAX) {
+        let [left, right] = paired.means();
+        parts.push(format!("{} {left} and {right}", paired.title));
+    }
+    let others = (insignificant.len() - parts.len()) as u64;
+    match (parts.is_empty(), others) {
+        (true, 0) => String::new(),
+        (true, _) if is_all => {
+            format!("{} {} compared.", counted(others, "metric"), plural(others, "was", "were"))
+        }
+        (true, _) => {
+            format!(
+                "{} {} not differ significantly.",
+                counted(others, "other metric"),
+                plural(others, "does", "do")
+            )
+        }
+        (false, 0) => format!("No significant difference: {}.", parts.join("; ")),
+        (false, _) => {
+            format!("No significant difference: {}; {}.", parts.join("; "), counted(others, "other metric"))
+        }
+    }
+}
+
+impl Paired<'_> {
+    /// The proportion of runs for which something holds.
+    fn proportion(title: String, sides: Sides<'_>, holds: &dyn Fn(&Row) -> bool) -> Self {
+        Paired { title, metric: None, pairs: pairs(sides, &|row| Some(f64::from(u8::from(holds(row))))) }
+    }
+
+    fn differs(&self) -> bool {
+        self.pairs.iter().any(|(left, right)| left != right)
+    }
+
+    fn format(&self, value: f64) -> String {
+        self.metric.map_or_else(|| percent(value), |metric| metric.format(value))
+    }
+
+    /// The formatted mean of each side.
+    fn means(&self) -> [String; 2] {
+        let sums =
+            [self.pairs.iter().map(|pair| pair.0).sum::<f64>(), self.pairs.iter().map(|pair| pair.1).sum()];
+        sums.map(|sum| self.format(sum / float(self.pairs.len().max(1))))
+    }
+
+    /// Its row in the table, if the difference is significant as one of so many tests.
+    fn significant_row(&self, tests: usize) -> Option<[String; 5]> {
+        let difference = if self.metric.is_some() { difference_among } else { share_difference_among };
+        let (difference, low, high) = difference(&self.pairs, tests)?;
+        let [left, right] = self.means();
+        // Ignore differences that round to zero.
+        if low <= 0.0 && high >= 0.0 || left == right {
+            return None;
+        }
+        let signed =
+            |value: f64| format!("{}{}", if value > 0.0 { '+' } else { '-' }, self.format(value.abs()));
+        Some([
+            self.title.clone(),
+            left,
+            right,
+            signed(difference),
+            format!("{} to {}", signed(low), signed(high)),
+        ])
+    }
+}

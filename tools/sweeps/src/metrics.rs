@@ -1,0 +1,201 @@
+//! The metrics of a run, and the keys under which rows store them.
+//!
+//! A key is part of the file format: `requests_failed_total{traffic=users}`. Only this module writes and reads it. Labels
+//! and units come from the definition of the metric.
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
+
+use scenarios::runner::RunOutcome;
+use sim_core::metrics::{Label, METRICS, MetricKind};
+
+use crate::format::{self, Unit};
+
+/// The values of metrics by key, such as `requests_failed_total{traffic=users}`. Times are in seconds.
+pub type Metrics = BTreeMap<String, f64>;
+
+pub(crate) const REQUESTS_FAILED_THROUGH: &str = "requests_failed_through_total";
+pub(crate) const REPLICA_TIME_LOST: &str = "replica_time_lost_seconds";
+pub(crate) const TIME_TO_DETECT: &str = "time_to_detect_seconds";
+pub(crate) const TIME_TO_HEAL: &str = "time_to_heal_seconds";
+const TIME_TO_LEAD: &str = "time_to_lead_seconds";
+/// The faults from which a service had not recovered at the end of the run.
+pub(crate) const UNHEALED: &str = "unhealed_total";
+/// The docker commands that fail without being expected to. Runs without them lack this metric.
+pub(crate) const FAILED_COMMANDS: &str = "commands_failed_total";
+
+/// The metrics of impact on the users of a cluster, the most important first. Less is better.
+pub(crate) const IMPACTS: [&str; 7] = [
+    "requests_failed_total",
+    UNHEALED,
+    TIME_TO_HEAL,
+    REPLICA_TIME_LOST,
+    "task_failures_total",
+    TIME_TO_LEAD,
+    TIME_TO_DETECT,
+];
+
+struct Definition {
+    label: String,
+    unit: Unit,
+}
+
+/// The metrics of the engine and those that sweeps derive, by their stored names.
+static DEFINITIONS: LazyLock<BTreeMap<String, Definition>> = LazyLock::new(|| {
+    let of_engine = METRICS.iter().map(|kind| {
+        let unit = if kind.is_time() { Unit::Seconds } else { Unit::Count };
+        let label = kind.name.trim_end_matches("_ns").trim_end_matches("_total").replace('_', " ");
+        (stored_name(kind), Definition { label, unit })
+    });
+    let derived = [(UNHEALED, "unhealed"), (FAILED_COMMANDS, "commands failed")]
+        .map(|(name, label)| (name.to_owned(), Definition { label: label.to_owned(), unit: Unit::Count }));
+    of_engine.chain(derived).collect()
+});
+
+/// The engine counts nanoseconds, rows have seconds.
+fn stored_name(kind: &MetricKind) -> String {
+    kind.name.strip_suffix("_ns").map_or(kind.name.to_owned(), |name| format!("{name}_seconds"))
+}
+
+/// A metric of the cluster, of a service or of a traffic source.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Metric<'a> {
+    /// Its stored name: `time_to_heal_seconds`.
+    pub(crate) name: &'a str,
+    pub(crate) subject: Option<Subject<'a>>,
+}
+
+/// What a metric is about, by name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Subject<'a> {
+    Service(&'a str),
+    Traffic(&'a str),
+}
+
+impl Subject<'_> {
+    /// As a sentence names it: `service web`, `traffic "users"`.
+    pub(crate) fn phrase(self) -> String {
+        match self {
+            Subject::Service(name) => format!("service {name}"),
+            Subject::Traffic(name) => format!("traffic \"{name}\""),
+        }
+    }
+}
+
+impl<'a> Metric<'a> {
+    /// The inverse of [`Metric::key`]. Any other key is the name of a metric without a definition.
+    pub(crate) fn from_key(key: &'a str) -> Self {
+        let labelled = key.strip_suffix('}').and_then(|key| key.split_once('{'));
+        let metric = labelled.and_then(|(name, label)| match label.split_once('=')? {
+            ("service", service) => Some(Metric { name, subject: Some(Subject::Service(service)) }),
+            ("traffic", traffic) => Some(Metric { name, subject: Some(Subject::Traffic(traffic)) }),
+            _ => None,
+        });
+        metric.unwrap_or(Metric { name: key, subject: None })
+    }
+
+    pub(crate) fn key(self) -> String {
+        match self.subject {
+            None => self.name.to_owned(),
+            Some(Subject::Service(service)) => format!("{}{{service={service}}}", self.name),
+            Some(Subject::Traffic(traffic)) => format!("{}{{traffic={traffic}}}", self.name),
+        }
+    }
+
+    /// Its label and subject: `requests failed (users)`. A metric without a definition has its name as its label.
+    pub(crate) fn title(self) -> String {
+        self.title_with(DEFINITIONS.get(self.name).map_or(self.name, |definition| &definition.label))
+    }
+
+    /// The same with another label.
+    pub(crate) fn title_with(self, label: &str) -> String {
+        match self.subject {
+            None => label.to_owned(),
+            Some(Subject::Service(name) | Subject::Traffic(name)) => format!("{label} ({name})"),
+        }
+    }
+
+    pub(crate) fn unit(self) -> Unit {
+        DEFINITIONS.get(self.name).map_or(Unit::Count, |definition| definition.unit)
+    }
+
+    /// One of its values with its unit.
+    pub(crate) fn format(self, value: f64) -> String {
+        format::value(value, self.unit())
+    }
+
+    /// Its index in [`IMPACTS`].
+    pub(crate) fn impact_rank(self) -> Option<usize> {
+        IMPACTS.iter().position(|name| *name == self.name)
+    }
+
+    /// True if it is the time until an event. A run lacks it if the event does not occur.
+    pub(crate) fn is_time_to_event(self) -> bool {
+        [TIME_TO_DETECT, TIME_TO_HEAL, TIME_TO_LEAD].contains(&self.name)
+    }
+}
+
+/// The metrics of a run. Of values that differ only in their fault, node or cause, counts are added, and the longest time
+/// is kept. A time that was not over at the end of the run is left out.
+pub(crate) fn measure(outcome: &RunOutcome) -> Metrics {
+    let objects = &outcome.recording.census;
+    let mut metrics = Metrics::new();
+    let mut unfinished = BTreeSet::new();
+    for measurement in &outcome.recording.measurements {
+        let (mut service, mut traffic) = (None, None);
+        for label in &measurement.labels {
+            match label {
+                Label::Service(id) => service = Some(objects.service_name(*id)),
+                Label::Traffic(id) => traffic = Some(objects.names().traffic(*id)),
+                // These differ from run to run.
+                Label::Node(_) | Label::Host(_) | Label::Fault(_) | Label::Cause(_) => {}
+            }
+        }
+        let subject = service.as_deref().map(Subject::Service).or(traffic.map(Subject::Traffic));
+        let name = stored_name(measurement.kind());
+        // Every service has a replica time lost, so every service gets this metric too.
+        let is_unhealed = name == TIME_TO_HEAL && measurement.value.is_none();
+        if is_unhealed || name == REPLICA_TIME_LOST {
+            *metrics.entry(Metric { name: UNHEALED, subject }.key()).or_default() +=
+                f64::from(u8::from(is_unhealed));
+        }
+        let key = Metric { name: &name, subject }.key();
+        #[expect(clippy::cast_precision_loss, reason = "values are far below 2^53 in their units")]
+        match (measurement.value.map(|value| value as f64), measurement.kind().is_time()) {
+            (Some(nanoseconds), true) => {
+                let longest = metrics.entry(key).or_default();
+                *longest = longest.max(nanoseconds / 1e9);
+            }
+            (Some(count), false) => *metrics.entry(key).or_default() += count,
+            (None, true) => {
+                unfinished.insert(key);
+            }
+            (None, false) => {}
+        }
+    }
+    metrics.retain(|key, _| !unfinished.contains(key));
+    if !outcome.command_errors.is_empty() {
+        metrics.insert(FAILED_COMMANDS.to_owned(), outcome.command_errors.len() as f64);
+    }
+    metrics
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_metrics_that_sweeps_name_are_defined() {
+        for name in IMPACTS.into_iter().chain([REQUESTS_FAILED_THROUGH, FAILED_COMMANDS]) {
+            assert!(DEFINITIONS.contains_key(name), "{name}");
+        }
+    }
+
+    #[test]
+    fn the_name_of_a_subject_affects_neither_label_nor_unit() {
+        let name = "eu,tier=a {wait_seconds}";
+        let metric = Metric { name: "requests_failed_total", subject: Some(Subject::Traffic(name)) };
+        assert_eq!(Metric::from_key(&metric.key()), metric);
+        assert_eq!((metric.title(), metric.unit()), (format!("requests failed ({name})"), Unit::Count));
+        assert_eq!(Metric::from_key("time_to_heal_seconds{service=web}").format(15.94), "15.9 s");
+    }
+}
