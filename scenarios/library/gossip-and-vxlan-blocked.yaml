@@ -13,8 +13,8 @@ timeline:
   - { at: 20s, traffic: { name: at-master, to: "web:8080", through: [ master ], rate: 30/s, connect_timeout: 1s, for: 280s } }
   - { at: 20s, traffic: { name: at-worker2, to: "web:8080", through: [ worker2 ], rate: 30/s, connect_timeout: 1s, for: 280s } }
   - { at: 30s, fault: { block: [ worker2, all ], port: 7946, for: 60s } }
-  - { at: 45s, traffic: { name: alone, to: "web:8080", through: [ worker2 ], rate: 10/s, for: 40s } }
-  - { at: 45s, traffic: { name: without, to: "web:8080", through: [ master ], rate: 9/s, for: 40s } }
+  - { at: 45s, traffic: { name: worker2-users, to: "web:8080", through: [ worker2 ], rate: 10/s, for: 40s } }
+  - { at: 45s, traffic: { name: master-users, to: "web:8080", through: [ master ], rate: 9/s, for: 40s } }
   - { at: 50s, docker: "service create --detach --name late --replicas 2 --publish 8081:80 --constraint node.hostname!=worker2 nginx" }
   - { at: 60s, traffic: { name: late-at-worker2, to: "late:8081", through: [ worker2 ], rate: 10/s, for: 60s } }
   - { at: 60s, docker: "node ls" }
@@ -28,8 +28,8 @@ expect:
   # 7946 blocked: each side forgets the other, and on worker2 only its own task answers.
   - { over: [ 30s, 89s ], traffic: at-master, failed: 0, because: "Packets between containers still arrive." }
   - { over: [ 30s, 89s ], traffic: at-worker2, failed: 0 }
-  - { at: 86s, traffic: alone, failed: 0, tasks: 1 }
-  - { at: 86s, traffic: without, failed: 0, tasks: 2 }
+  - { at: 86s, traffic: worker2-users, failed: 0, tasks: 1 }
+  - { at: 86s, traffic: master-users, failed: 0, tasks: 2 }
   - { over: [ 60s, 89s ], traffic: late-at-worker2, ok: 0, because: "The node never learned about the service that was created meanwhile." }
   - { over: [ 100s, 119s ], traffic: late-at-worker2, failed: 0, because: "It learns about the service some seconds after the port is open again." }
   # Only datagrams are lost: nodes still know each other, and news arrives with the next full exchange of state.

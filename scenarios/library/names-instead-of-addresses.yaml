@@ -1,7 +1,7 @@
 # The name and the virtual address belong to the service and never change, but tasks come and go. Only use
 # `tasks.<name>` if you need the addresses of the tasks, and do not cache them.
 name: names-instead-of-addresses
-about: One service finds another by name while its tasks are replaced. The virtual address stays the same, the addresses of tasks do not.
+about: One service finds another by name while its tasks are replaced. The virtual IP stays the same, the addresses of tasks do not.
 seed: 5
 cluster:
   managers: [ { name: master, cpus: 2, memory: 2g, ip: 192.168.56.10 } ]

@@ -1,7 +1,7 @@
 # Without a majority, the cluster is frozen, not dead: running tasks continue, but nothing is repaired. First try to
 # bring managers back; only force a new cluster if they are lost for good.
 name: quorum-lost
-about: Two of three managers are gone. Running tasks continue, but nothing can be changed or repaired.
+about: Two of three managers are gone, and with them the quorum. Running tasks continue, but nothing can be changed or repaired.
 seed: 12
 cluster:
   managers:

@@ -1,6 +1,6 @@
 # A virtual address hides changes, DNS round robin exposes them. Only use dnsrr for clients that resolve names often.
 name: vip-or-dnsrr
-about: A client that caches addresses works well with a virtual address, but fails with DNS round robin.
+about: A client that caches addresses works well with a virtual IP, but fails with DNS round robin.
 seed: 36
 cluster:
   managers: [ { name: master, cpus: 2, memory: 2g, ip: 192.168.56.10 } ]

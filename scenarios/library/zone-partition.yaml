@@ -15,8 +15,8 @@ cluster:
     - { name: w3, zone: az3, labels: { az: az3 } }
 timeline:
   - { at: 1s, docker: "service create --name web --replicas 6 --placement-pref spread=node.labels.az --publish 8080:80 nginx" }
-  - { at: 50s, traffic: { name: lost, to: "web:8080", through: [ w1 ], rate: 30/s, for: 130s } }
-  - { at: 50s, traffic: { name: rest, to: "web:8080", through: [ w2, w3 ], rate: 30/s, for: 130s } }
+  - { at: 50s, traffic: { name: az1-users, to: "web:8080", through: [ w1 ], rate: 30/s, for: 130s } }
+  - { at: 50s, traffic: { name: other-users, to: "web:8080", through: [ w2, w3 ], rate: 30/s, for: 130s } }
   - { at: 60s, fault: { cut: [ az1, [ az2, az3 ] ] } }
   - { at: 61s, id: minority, on: m1, docker: "service scale --detach web=8" }
   - { at: 61s, on: m2, docker: "node ls" }
@@ -30,11 +30,11 @@ expect:
   - { between: [ 69s, 80.1s ], command: minority, fails: "node lost leader status", because: "The old leader steps down 10 to 20 s after the cut, whether there is a new one or not." }
   # Each side soon only sends to its own tasks. Dropping two of the four lost ones takes longer, because few nodes are
   # left to confirm a suspicion.
-  - { over: [ 50s, 59s ], traffic: lost, failed: 0 }
-  - { over: [ 60s, 67s ], traffic: lost, black_hole: { min: 100 } }
-  - { over: [ 110s, 180s ], traffic: lost, failed: 0 }
-  - { over: [ 60s, 65s ], traffic: rest, black_hole: { min: 20 } }
-  - { over: [ 70s, 180s ], traffic: rest, failed: 0 }
+  - { over: [ 50s, 59s ], traffic: az1-users, failed: 0 }
+  - { over: [ 60s, 67s ], traffic: az1-users, black_hole: { min: 100 } }
+  - { over: [ 110s, 180s ], traffic: az1-users, failed: 0 }
+  - { over: [ 60s, 65s ], traffic: other-users, black_hole: { min: 20 } }
+  - { over: [ 70s, 180s ], traffic: other-users, failed: 0 }
   - { between: [ 67s, 125s ], cluster: { leader: [ m2, m3 ] } }
   - { never: [ 60s, 93s ], node: w1, status: Down }
   - { between: [ 93s, 160s ], node: w1, status: Down, because: "This happens 27 to 33 s after the election." }
