@@ -1,4 +1,4 @@
-/** What one can do to the selected thing, if there is an engine. */
+/** Buttons that act on the selected host, task or service, if the page can run scenarios. */
 import { useComputed } from '@preact/signals';
 import { add, busy, engine } from './engine';
 import { type Run, valueAt } from './run';
@@ -6,17 +6,23 @@ import { now } from './state';
 
 type Entry = Record<string, unknown>;
 
-function actions(run: Run, subject: string, line: string, note: string, wanted: number): [string, Entry][] {
+/** The state of the selection, as far as it decides which buttons there are. */
+interface State {
+  isOff: boolean;
+  isCut: boolean;
+  isUnavailable: boolean;
+  wanted: number;
+}
+
+function actions(run: Run, subject: string, { isOff, isCut, isUnavailable, wanted }: State): [string, Entry][] {
   const name = run.nameOf(subject);
   switch (subject[0]) {
     case 'h': {
       const others = run.data.hosts.flatMap((host) => (host.name === name ? [] : [host.name]));
-      const isOff = /^(no power|engine)/.test(line);
-      const isCut = line.startsWith('cut off');
       return [
         isOff ? ['Switch on', { fault: { restart: name } }] : ['Pull the plug', { fault: { crash: name } }],
         isCut ? ['Reconnect', { fault: { heal: [name, others] } }] : ['Disconnect', { fault: { cut: [name, others] } }],
-        note
+        isUnavailable
           ? ['Activate', { docker: `node update --availability active ${name}` }]
           : ['Drain', { docker: `node update --availability drain ${name}` }],
       ];
@@ -37,14 +43,11 @@ function actions(run: Run, subject: string, line: string, note: string, wanted: 
 
 export function Actions({ run, subject }: { run: Run; subject: string }) {
   const number = Number(subject.slice(1));
-  const state = useComputed(() => {
-    const [, line = '', , note = ''] = (subject.startsWith('h') && valueAt(run.data.hosts[number]?.lines ?? [], now.value)) || [0];
-    const [, wanted = 0] = (subject.startsWith('s') && valueAt(run.data.services[number]?.steps ?? [], now.value)) || [0];
-    return [line, note, wanted].join('\n');
-  }).value;
+  const line = useComputed(() => (subject.startsWith('h') ? valueAt(run.data.hosts[number]?.lines ?? [], now.value) : undefined)).value;
+  const counts = useComputed(() => (subject.startsWith('s') ? valueAt(run.data.services[number]?.steps ?? [], now.value) : undefined)).value;
   if (!engine.value) return null;
-  const [line = '', note = '', wanted = '0'] = state.split('\n');
-  const all = actions(run, subject, line, note, Number(wanted));
+  const [, , , note = '', isOff = false, isCut = false] = line ?? [];
+  const all = actions(run, subject, { isOff, isCut, isUnavailable: note !== '', wanted: counts?.[1] ?? 0 });
   if (!all.length) return null;
   return (
     <p class="actions">

@@ -11,7 +11,7 @@ export const LOOKS = ['waits', 'starts', 'runs', 'leaves', 'done', 'failed', 'lo
 const HOSTS_MAX = 150;
 const TASKS_MAX = 1_500;
 /** The tasks without a host that are shown one by one. */
-const HOMELESS_MAX = 12;
+const UNASSIGNED_MAX = 12;
 
 function Tiles({ run, shelf, limit = Infinity }: { run: Run; shelf: Shelf; limit?: number }) {
   const tiles = useComputed(() => shelf.at(now.value)).value;
@@ -89,7 +89,7 @@ function Cell({ run, host }: { run: Run; host: number }) {
     ['old', count(Phase.Leaves, Phase.Starts)],
     ['run', count(Phase.Runs, Phase.Done)],
   ];
-  const label = `${data.name}, ${text}: ${count(Phase.Runs)} tasks running${bad ? `, ${bad} lost or failed` : ''}`;
+  const label = `${data.name}, ${text}: ${count(Phase.Runs)} running${bad ? `, ${bad} lost or failed` : ''}`;
   return (
     <button
       class={`cell${concern ? ' off' : ''}${picked.value === `h${host}` ? ' picked' : ''}`}
@@ -141,8 +141,8 @@ function groups(run: Run): Omit<ZoneProps, 'run' | 'isLarge'>[] {
   return grouped.filter((group) => group.hosts.length);
 }
 
-/** The phases that are seen in a run for long enough to need a word. */
-function Key({ run }: { run: Run }) {
+/** The legend: the phases that last long enough in this run to be visible. */
+function Legend({ run }: { run: Run }) {
   const seen = new Set<Phase>();
   for (const [, , steps] of run.data.tasks) {
     for (const [place, [from, phase]] of (steps ?? []).entries()) {
@@ -220,21 +220,21 @@ export function Cluster({ run, title }: { run: Run; title?: string }) {
         ))}
       </div>
       <div class="foot">
-        <Key run={run} />
-        <Homeless run={run} />
+        <Legend run={run} />
+        <Unassigned run={run} />
       </div>
     </main>
   );
 }
 
 /** Tasks without a host. Their room is always kept, so that nothing moves when some wait. */
-function Homeless({ run }: { run: Run }) {
-  const tiles = useComputed(() => run.homeless.at(now.value)).value;
-  if (!run.homeless.most) return null;
+function Unassigned({ run }: { run: Run }) {
+  const tiles = useComputed(() => run.unassigned.at(now.value)).value;
+  if (!run.unassigned.most) return null;
   return (
     <div class={`strip${tiles.length ? '' : ' room'}`}>
       <span>Pending</span>
-      <Tiles run={run} shelf={run.homeless} limit={HOMELESS_MAX} />
+      <Tiles run={run} shelf={run.unassigned} limit={UNASSIGNED_MAX} />
     </div>
   );
 }

@@ -3,14 +3,13 @@ import { signal } from '@preact/signals';
 import type { Lesson } from './data';
 import { library, open } from './engine';
 import { Row } from './Side';
-import { jump, now, play, run, seconds } from './state';
+import { jump, lesson, now, play, run, seconds } from './state';
 
-export const lesson = signal<number | null>(null);
 const language = signal<'en' | 'ko'>(navigator.language.startsWith('ko') ? 'ko' : 'en');
 const chosen = signal<number | null>(null);
 
 const WORDS = {
-  en: { lessons: 'Lessons', lesson: 'Lesson', prediction: 'What do you think?', right: 'Yes:', wrong: 'It is:', happens: 'What happens', why: 'Why', next: 'Next lesson', close: 'Close', other: '한국어' },
+  en: { lessons: 'Lessons', lesson: 'Lesson', prediction: 'What do you think?', right: 'Correct:', wrong: 'The answer is:', happens: 'What happens', why: 'Why', next: 'Next lesson', close: 'Close', other: '한국어' },
   ko: { lessons: '레슨', lesson: '레슨', prediction: '어떻게 될까요?', right: '맞습니다:', wrong: '정답은:', happens: '실제로 일어난 일', why: '이유', next: '다음 레슨', close: '닫기', other: 'English' },
 } as const;
 

@@ -5,7 +5,7 @@ import { Actions } from './Actions';
 import { LOOKS } from './Cluster';
 import { Phase } from './data';
 import { describe, type Fact, type Line, type Run, stepAt, valueAt } from './run';
-import { jump, now, other, pick, picked, seconds, why } from './state';
+import { duration, jump, lesson, now, other, pick, picked, seconds, why } from './state';
 import { Sign } from './symbols';
 
 /** The rows that a list shows at most, around this moment. */
@@ -116,7 +116,7 @@ function Gap({ time, total, text, isOpen }: { time: number; total: number; text:
       <span />
       <i />
       <span>
-        <b>{seconds(time, 1)}</b>
+        <b>{duration(time)}</b>
         {text}
       </span>
     </li>
@@ -152,11 +152,11 @@ function Chain({ run, fact }: { run: Run; fact: Fact }) {
       })}
       {next ? (
         <>
-          <Gap time={next.time - now.value} total={total} text={`to go${next.spent ? `: ${next.spent}` : ''}`} isOpen />
+          <Gap time={next.time - now.value} total={total} text={`left${next.spent ? `: ${next.spent}` : ''}`} isOpen />
           <Row time={seconds(next.time).replace(' s', '')} symbol={next.symbol} text={next.text} note={next.actor} isLater onClick={() => jump(next.time)} />
         </>
       ) : (
-        total > 200_000 && <li class="sum">{seconds(total, 1)} in all</li>
+        total > 200_000 && <li class="sum">{seconds(total, 1)} in total</li>
       )}
     </ol>
   );
@@ -187,7 +187,6 @@ function Consequences({ run, fact }: { run: Run; fact: Fact }) {
           onClick={() => jump(line.last)}
         />
       ))}
-      {!lines.length && <li class="sum">Nothing followed.</li>}
       {lines.some((line) => line.symbol === 'loss') && saved.size > 0 && (
         <li class="sum">What would have saved requests: {[...saved].join('; ')}.</li>
       )}
@@ -198,8 +197,8 @@ function Consequences({ run, fact }: { run: Run; fact: Fact }) {
 /** The log of a manager, and where the load balancer of a host sends connections. */
 function HostDetails({ run, host }: { run: Run; host: number }) {
   const data = run.data.hosts[host];
-  const look = useComputed(() => stepAt(run.data.logs, now.value)).value;
-  const [, ends = []] = run.data.logs[look] ?? [0];
+  const sample = useComputed(() => stepAt(run.data.logs, now.value)).value;
+  const [, ends = []] = run.data.logs[sample] ?? [0];
   const log = ends.find(([of]) => of === host);
   const place = useComputed(() => stepAt(run.data.backends ?? [], now.value)).value;
   const tasks = run.backends(host, run.data.backends?.[place]?.[0] ?? -1);
@@ -212,7 +211,7 @@ function HostDetails({ run, host }: { run: Run; host: number }) {
     <dl class="details">
       {data && (
         <>
-          <dt>Size</dt>
+          <dt>Resources</dt>
           <dd>
             {data.cpus / 1e9} CPUs, {Math.round(data.memory / 2 ** 30)} GiB
           </dd>
@@ -228,7 +227,7 @@ function HostDetails({ run, host }: { run: Run; host: number }) {
       )}
       {[...services].map(([service, all]) => (
         <>
-          <dt key={service}>Sends {service} to</dt>
+          <dt key={service}>Backends of {service}</dt>
           <dd>
             {all.map((task) => {
               const phase = valueAt(run.data.tasks[task]?.[2] ?? [], now.value)?.[1] ?? Phase.Gone;
@@ -271,13 +270,13 @@ function Why({ run }: { run: Run }) {
     <section class="side why" aria-label="Why">
       <h2>
         <span>{isFact && isRoot ? 'What followed' : title}</span>
-        <button onClick={() => pick('')}>All events</button>
+        <button onClick={() => pick('')}>{lesson.value === null ? 'All events' : 'Back to the lesson'}</button>
       </h2>
       <Actions run={run} subject={subject} />
       {host >= 0 && <HostDetails run={run} host={host} />}
       {host >= 0 && <HostTasks run={run} host={host} />}
       {!isFact && fact && <h3>Why</h3>}
-      {fact ? isRoot ? <Consequences run={run} fact={fact} /> : <Chain run={run} fact={fact} /> : <p class="soft">Nothing has happened to it.</p>}
+      {fact ? isRoot ? <Consequences run={run} fact={fact} /> : <Chain run={run} fact={fact} /> : <p class="soft">No events so far.</p>}
     </section>
   );
 }
@@ -286,7 +285,7 @@ function Why({ run }: { run: Run }) {
 const MOMENT = 100_000;
 
 /** Where two runs begin to differ. */
-function Difference({ run, next }: { run: Run; next: Run }) {
+function Difference({ run, next, title }: { run: Run; next: Run; title: string }) {
   const isOther = (line: Line, place: number): boolean => {
     const there = next.story[place];
     return line.text !== there?.text || Math.abs(line.time - there.time) > MOMENT;
@@ -294,11 +293,11 @@ function Difference({ run, next }: { run: Run; next: Run }) {
   const place = run.story.findIndex(isOther);
   const [here, there] = [run.story[place], next.story[place < 0 ? run.story.length : place]];
   if (!here && !there) return <p class="difference">Both runs tell the same story.</p>;
-  const time = Math.min(here?.time ?? Infinity, there?.time ?? Infinity);
-  const told = (line: Line | undefined): string => (line ? `${line.text} at ${seconds(line.time, 1)}` : 'nothing more happens');
+  const at = (line: Line) => <button onClick={() => jump(line.time)}>{seconds(line.time, 1)}</button>;
+  const told = (line: Line | undefined) => (line ? <>“{line.text}” at {at(line)}</> : 'nothing more happens');
   return (
     <p class="difference">
-      The same until <button onClick={() => jump(time)}>{seconds(time, 1)}</button>. Then {told(here)}; in the other run, {told(there)}.
+      First difference: {told(here)} here, and {there && here?.text === there.text ? <>at {at(there)}</> : told(there)} with {title}.
     </p>
   );
 }
@@ -307,7 +306,7 @@ export function Side({ run }: { run: Run }) {
   const beside = other.value;
   return (
     <>
-      {beside && <Difference run={run} next={beside.run} />}
+      {beside && <Difference run={run} next={beside.run} title={beside.title} />}
       {picked.value ? <Why key={picked.value} run={run} /> : <Story run={run} />}
     </>
   );

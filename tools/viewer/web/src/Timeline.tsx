@@ -20,7 +20,7 @@ function Buttons({ run }: { run: Run }) {
       <button aria-label={`Previous ${what}`} title={`Previous ${what}`} onClick={() => hop(-1)}>
         <Icon of="before" />
       </button>
-      <button aria-label={playing.value ? 'Stop' : 'Play'} onClick={() => play()}>
+      <button aria-label={playing.value ? 'Pause' : 'Play'} onClick={() => play()}>
         <Icon of={playing.value ? 'pause' : 'play'} />
       </button>
       <button aria-label={`Next ${what}`} title={`Next ${what}`} onClick={() => hop(1)}>
@@ -132,19 +132,19 @@ function span(from: number, to: number): { left: string; width: string } {
 
 /** Who leads, with the term. Orange where there is no leader. */
 function Leader({ run }: { run: Run }) {
-  const reigns = useMemo(() => leaders(run), [run]);
-  const current = useComputed(() => reigns.findLast((one) => one.from <= now.value && (now.value < one.to || one.to === run.end))).value;
-  const rows = Math.max(1, ...reigns.map((one) => one.row + 1));
+  const leaderships = useMemo(() => leaders(run), [run]);
+  const current = useComputed(() => leaderships.findLast((one) => one.from <= now.value && (now.value < one.to || one.to === run.end))).value;
+  const rows = Math.max(1, ...leaderships.map((one) => one.row + 1));
   const gaps: [number, number][] = [];
   let free = 0;
-  for (const one of [...reigns].sort((a, b) => a.from - b.from)) {
+  for (const one of [...leaderships].sort((a, b) => a.from - b.from)) {
     if (one.from > free) gaps.push([free, one.from]);
     free = Math.max(free, one.to);
   }
   if (free < run.end) gaps.push([free, run.end]);
   return (
     <Track name="Leader" value={current?.name ?? 'none'} note={current ? `term ${current.term}` : 'no task is replaced'} isBad={!current} height={rows * 22}>
-      {reigns.map((one) => (
+      {leaderships.map((one) => (
         <span key={`${one.name}${one.from}`} class="reign" style={{ ...span(Math.max(one.from, range.value[0]), one.to), top: `${one.row * 22}px` }}>
           {one.name}, term {one.term}
         </span>
@@ -156,34 +156,33 @@ function Leader({ run }: { run: Run }) {
   );
 }
 
-interface Reign {
+interface Leadership {
   name: string;
-  term: string;
+  term: number;
   from: number;
   to: number;
   row: number;
 }
 
-function leaders(run: Run): Reign[] {
-  const reigns: Reign[] = [];
+function leaders(run: Run): Leadership[] {
+  const leaderships: Leadership[] = [];
   for (const { name, lines } of run.data.hosts) {
-    for (const [place, [from, text]] of lines.entries()) {
-      const term = /^leader, term (\d+)/.exec(text)?.[1];
+    for (const [place, [from, , , , , , term]] of lines.entries()) {
       if (!term) continue;
       const to = lines[place + 1]?.[0] ?? run.end;
-      const last = reigns.at(-1);
+      const last = leaderships.at(-1);
       if (last?.name === name && last.to === from && last.term === term) last.to = to;
-      else reigns.push({ name, term, from, to, row: 0 });
+      else leaderships.push({ name, term, from, to, row: 0 });
     }
   }
-  reigns.sort((one, other) => one.from - other.from);
+  leaderships.sort((one, other) => one.from - other.from);
   const ends: number[] = [];
-  for (const one of reigns) {
+  for (const one of leaderships) {
     const free = ends.findIndex((end) => end <= one.from);
     one.row = free < 0 ? ends.length : free;
     ends[one.row] = one.to;
   }
-  return reigns;
+  return leaderships;
 }
 
 const THICK: Partial<Record<Phase, number>> = { [Phase.Waits]: 1, [Phase.Starts]: 1, [Phase.Runs]: 4, [Phase.Leaves]: 4, [Phase.Done]: 2 };
@@ -202,7 +201,7 @@ function Service({ run, service }: { run: Run; service: number }) {
   if (!data) return null;
   const [, wanted = 0, , , runs = 0, leaves = 0, , , lost = 0] = data.steps[step] ?? [0];
   const up = runs + leaves;
-  const note = `${wanted} wanted${lost ? `, managers see ${up + lost}` : ''}`;
+  const note = `${wanted} desired${lost ? `, ${up + lost} listed as running` : ''}`;
   const common = { name: data.name, subject: `s${service}`, value: `${up} running`, note, isBad: lost > 0 };
   if (lanes.length > LANES_MAX) {
     return (
@@ -250,7 +249,7 @@ function Areas({ run, service }: { run: Run; service: number }) {
   return <Chart height={64} times={times} series={series} />;
 }
 
-/** Requests per second, and those that were lost. */
+/** Requests per second, and those that failed. */
 function Requests({ run, source }: { run: Run; source: number }) {
   const data = run.data.traffic[source];
   const second = useComputed(() => Math.floor(now.value / 1e6)).value;
@@ -274,7 +273,7 @@ function Requests({ run, source }: { run: Run; source: number }) {
   const [begin, sent = 0, ...lost] = numbers ?? [];
   const isNow = begin === second;
   const causes = lost.flatMap((count, cause) => (count ? [`${count} ${data.causes[cause] ?? ''}`] : []));
-  const note = isNow && causes.length ? `lost: ${causes.join(', ')}` : `requests to ${data.to}`;
+  const note = isNow && causes.length ? causes.join(', ') : `requests to ${data.to}`;
   return (
     <Track name={data.name} subject={`r${source}`} value={isNow ? `${sent}/s` : ''} note={note} isBad={isNow && causes.length > 0} height={36}>
       <Chart height={36} times={charts.times} series={charts.series} />

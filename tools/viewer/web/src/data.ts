@@ -24,7 +24,7 @@ export interface RunData {
   hash: string;
   passed: boolean;
   expectations: { expected: string; verdict: string; seen: string; because: string | null }[];
-  /** For each phase, a label and what one says of a task. */
+  /** For each phase, its label in the legend and the predicate of a sentence about a task. */
   phases: [string, string][];
   zones: { name: string; notes: Steps<[string]> }[];
   hosts: HostData[];
@@ -37,14 +37,14 @@ export interface RunData {
   headlines: Steps<[string]>;
   /** Time since the fact before, distance to the cause, subject, phrase, line of the story. */
   facts: [number, number, string, number, number?][];
-  /** Words, whether the name of the subject stands before them, who acts, what was waited for, symbol, is it a step. */
-  phrases: [string, boolean, string, string, string, boolean][];
+  /** Words, whether the name of the subject stands before them, who acts, what was waited for, symbol, is it a step, words before the name. */
+  phrases: [string, boolean, string, string, string, boolean, string?][];
   /** First and last time, symbol, sentence. */
   story: [number, number, string, string][];
   /** The number of the fact, and the hosts that it strikes. */
   faults: [number, number[]][];
   commands: { at: number; on: number; line: string; exit: number | null; out: string }[];
-  /** For each look: host, last entry, commit index. */
+  /** For each sample: host, last entry, commit index. */
   logs: [number, [number, number, number][]][];
   /** Time, host, whether tasks were added, and the tasks; null means all. */
   backends: [number, number, boolean, number[] | null][] | null;
@@ -58,8 +58,8 @@ export interface HostData {
   manager: boolean;
   cpus: number;
   memory: number;
-  /** Text, concern (0: fine, 1: known to fail, 2: fails unnoticed), note. */
-  lines: Steps<[string, number, string]>;
+  /** Text, concern (0: fine, 1: known to fail, 2: fails unnoticed), note, is its engine off, is it cut off, its term as leader. */
+  lines: Steps<[string, number, string, boolean, boolean, number | null]>;
 }
 
 /** What the page can ask an engine, and what it answers. */

@@ -72,7 +72,7 @@ export async function add(entry: Record<string, unknown>): Promise<boolean> {
   const answer = await ask<Answer>({ ask: 'run', ...current, add: [{ at, ...entry }] });
   if (!answer) return false;
   accept(answer, time * 1_000, current.seed);
-  // What was just typed is what one wants to see the answer of.
+  // Select the new command, so that its output is shown.
   const typed = run.value?.facts.findLast((fact) => fact.symbol === 'command' && fact.time === time * 1_000);
   if (typed && 'docker' in entry) picked.value = `f${typed.id}`;
   play(true);
@@ -101,7 +101,7 @@ export const overHttp: Ask = async (question) => {
 };
 
 /** How often a page asks what is new in a cluster that others use. */
-const LOOK_EVERY = 1_000;
+const POLL_INTERVAL_MS = 1_000;
 
 /** Follows a cluster that others use. The page stays at the present unless somebody goes back. */
 export async function follow(): Promise<void> {
@@ -119,9 +119,9 @@ export async function follow(): Promise<void> {
       }
       problem.value = '';
     } catch {
-      problem.value = 'The cluster does not answer any more.';
+      problem.value = 'The cluster no longer answers.';
     }
-    await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY));
+    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
 }
 

@@ -1,4 +1,4 @@
-/** The page: what is so now, the cluster, why, and the time. */
+/** The page: the current state, the cluster, the side panel and the timeline. */
 import 'uplot/dist/uPlot.min.css';
 import './style.css';
 import { render } from 'preact';
@@ -6,11 +6,11 @@ import { useRef } from 'preact/hooks';
 import { Cluster } from './Cluster';
 import type { PageData, RunData } from './data';
 import { accept, busy, engine, follow, inWorker, library, loadLibrary, open, overHttp, problem } from './engine';
-import { LessonPanel, lesson } from './Lessons';
+import { LessonPanel } from './Lessons';
 import { Editor, Prompt } from './Prompt';
 import { Run } from './run';
 import { Side } from './Side';
-import { dark, faster, headline, hop, jump, now, other, pick, picked, play, playing, run, seconds, show, zoom } from './state';
+import { dark, faster, headline, hop, jump, lesson, now, other, pick, picked, play, playing, run, seconds, show, zoom } from './state';
 import { Axis, Tracks } from './Timeline';
 
 /** The data in a page: this one, or another report. */
@@ -44,16 +44,21 @@ async function compare(file: File | undefined): Promise<void> {
 }
 
 const KEYS: [string, string][] = [
-  ['space', 'play, stop'],
+  ['space', 'play, pause'],
   ['← →', 'previous event, next event'],
-  ['shift ← →', 'one second'],
+  ['shift ← →', 'one second back, forward'],
   ['f', 'next failure'],
-  ['home, end', 'begin, end'],
+  ['home, end', 'start, end'],
   ['+ −', 'faster, slower'],
   ['z', 'zoom to this moment, or to the causes shown'],
-  ['esc', 'all events'],
-  ['d', 'dark, light'],
+  ['esc', 'clear the selection'],
+  ['d', 'dark or light theme'],
 ];
+
+function toggleLessons(): void {
+  picked.value = '';
+  lesson.value = lesson.value === null ? -1 : null;
+}
 
 function Header({ shown }: { shown: Run }) {
   const help = useRef<HTMLDialogElement>(null);
@@ -87,7 +92,7 @@ function Header({ shown }: { shown: Run }) {
             {held} of {expectations.length} expectations hold
           </span>
         )}
-        {library.value && <button onClick={() => (lesson.value = lesson.value === null ? -1 : null)}>Lessons</button>}
+        {library.value && <button onClick={toggleLessons}>Lessons</button>}
         <Editor run={shown} />
         {other.value ? (
           <button onClick={() => (other.value = null)}>One run</button>
@@ -119,7 +124,7 @@ function Header({ shown }: { shown: Run }) {
 
 function App() {
   const shown = run.value;
-  if (!shown) return <p class="loading">{busy.value ? 'The cluster starts…' : problem.value || 'There is no run in this page.'}</p>;
+  if (!shown) return <p class="loading">{busy.value ? 'Starting the cluster…' : problem.value || 'There is no run in this page.'}</p>;
   const beside = other.value;
   return (
     <>
@@ -139,14 +144,14 @@ function App() {
           </div>
         )}
       </div>
-      <aside>{lesson.value === null ? <Side key={shown.data.hash} run={shown} /> : <LessonPanel />}</aside>
+      <aside>{lesson.value === null || picked.value ? <Side key={shown.data.hash} run={shown} /> : <LessonPanel />}</aside>
       <Axis run={shown} />
       <Tracks key={shown.data.hash} run={shown} />
     </>
   );
 }
 
-const HANDS: Record<string, (event: KeyboardEvent) => void> = {
+const KEY_HANDLERS: Record<string, (event: KeyboardEvent) => void> = {
   ' ': () => play(),
   ArrowRight: (event) => (event.shiftKey ? jump(now.value + 1e6) : hop(1)),
   ArrowLeft: (event) => (event.shiftKey ? jump(now.value - 1e6) : hop(-1)),
@@ -163,14 +168,14 @@ const HANDS: Record<string, (event: KeyboardEvent) => void> = {
 addEventListener('keydown', (event) => {
   const target = event.target as HTMLElement;
   const isTyping = /^(INPUT|SELECT|TEXTAREA)$/.test(target.tagName) || target.closest('dialog') !== null;
-  const hand = HANDS[event.key];
-  if (!hand || isTyping || event.ctrlKey || event.metaKey || event.altKey) return;
+  const handler = KEY_HANDLERS[event.key];
+  if (!handler || isTyping || event.ctrlKey || event.metaKey || event.altKey) return;
   if (event.key === ' ' && target.tagName === 'BUTTON') return;
   event.preventDefault();
-  hand(event);
+  handler(event);
 });
 
-/** The address keeps the moment and the selection, so that one can send a link to them: `#42.5/web.5`. */
+/** The URL fragment keeps the moment and the selection, so that one can send a link to them: `#42.5/web.5`. */
 function remember(): void {
   if (!run.value) return;
   const name = /^[thsr]/.test(picked.value) ? `/${encodeURIComponent(run.value.nameOf(picked.value))}` : '';

@@ -53,7 +53,7 @@ export function valueAt<T extends unknown[]>(steps: Steps<T>, time: number): [nu
 const collator = new Intl.Collator('en', { numeric: true });
 export const byName = (one: string, other: string): number => collator.compare(one, other);
 
-/** The tasks on a host, or without one. A moment is only put together when somebody looks at it. */
+/** The tasks on a host, or without one. The list for a moment is computed lazily. */
 export class Shelf {
   readonly times: [number][] = [];
   /** The most tasks that it ever holds: it keeps room for them, so that nothing jumps. */
@@ -96,7 +96,7 @@ export class Run {
   readonly facts: Fact[] = [];
   readonly story: Line[];
   readonly shelves: Shelf[];
-  readonly homeless = new Shelf();
+  readonly unassigned = new Shelf();
   /** The facts about each subject, in order. */
   private readonly about = new Map<string, Fact[]>();
 
@@ -104,8 +104,8 @@ export class Run {
     let time = 0;
     for (const [id, [later, back, subject, phrase, line]] of data.facts.entries()) {
       time += later;
-      const [words = '', isNamed = false, actor = '', spent = '', symbol = '', isStep = false] = data.phrases[phrase] ?? [];
-      const text = isNamed ? `${this.nameOf(subject)} ${words}` : words;
+      const [words = '', isNamed = false, actor = '', spent = '', symbol = '', isStep = false, article = ''] = data.phrases[phrase] ?? [];
+      const text = isNamed ? `${article}${this.nameOf(subject)} ${words}` : words;
       const cause = id - back;
       const root = this.facts[cause]?.root ?? id;
       const fact = { id, time, cause, root: root === 0 ? id : root, subject, text, actor, spent, symbol, isStep, line: line ?? -1 };
@@ -120,11 +120,11 @@ export class Run {
       for (const [place, [from, phase, host]] of (steps ?? []).entries()) {
         if (phase === P.Gone) continue;
         const to = steps?.[place + 1]?.[0] ?? Infinity;
-        (this.shelves[host] ?? this.homeless).add(task, phase, from, to);
+        (this.shelves[host] ?? this.unassigned).add(task, phase, from, to);
       }
     }
     const name = (task: number): string => data.tasks[task]?.[0] ?? '';
-    for (const shelf of [...this.shelves, this.homeless]) shelf.finish(name);
+    for (const shelf of [...this.shelves, this.unassigned]) shelf.finish(name);
   }
 
   /** What the names of all services begin with, if they are a stack: `shop_`. */
@@ -238,19 +238,19 @@ export class Run {
   }
 }
 
-/** `web.5 is running on manager-1`, as a subject is at a time. */
+/** The state of a subject at a time: `web.5 on manager-1 is running`. */
 export function describe(run: Run, subject: string, time: number): string {
   const [name, number] = [run.nameOf(subject), Number(subject.slice(1))];
   if (subject.startsWith('t')) {
     const step = valueAt(run.data.tasks[number]?.[2] ?? [], time);
     if (!step) return `${name} does not exist yet`;
     const on = step[1] !== P.Gone && run.data.hosts[step[2]]?.name;
-    return `${name} ${run.data.phases[step[1]]?.[1] ?? ''}${on ? ` on ${on}` : ''}`;
+    return `${name}${on ? ` on ${on}` : ''} ${run.data.phases[step[1]]?.[1] ?? ''}`;
   }
   if (subject.startsWith('h')) return `${name}: ${valueAt(run.data.hosts[number]?.lines ?? [], time)?.[1] ?? ''}`;
   if (subject.startsWith('s')) {
     const [, wanted = 0, , , runs = 0, leaves = 0] = valueAt(run.data.services[number]?.steps ?? [], time) ?? [0];
-    return `${name}: ${runs + leaves} running, ${wanted} wanted`;
+    return `${name}: ${runs + leaves} running, ${wanted} desired`;
   }
-  return name;
+  return subject.startsWith('r') ? `Traffic "${name}"` : name;
 }

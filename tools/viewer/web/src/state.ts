@@ -17,6 +17,8 @@ export const speed = signal(5);
 export const range = signal<[number, number]>([0, 1]);
 /** What is selected: a subject such as `t3`, or a fact such as `f12`. */
 export const picked = signal('');
+/** The number of the open lesson; -1 for the list of lessons. */
+export const lesson = signal<number | null>(null);
 export const dark = signal(matchMedia('(prefers-color-scheme: dark)').matches);
 
 const SPEEDS = [1, 2, 5, 10, 30, 100];
@@ -148,11 +150,16 @@ export function headline(shown: Run, time: number): string {
     sent += second[1] ?? 0;
     lost += second.slice(2).reduce((sum, count) => sum + count, 0);
   }
-  return lost ? `${said} ${lost} of ${sent} requests are lost.` : said;
+  return lost ? `${said} ${lost} of ${sent} ${sent === 1 ? 'request' : 'requests'} failed in this second.` : said;
 }
 
 /** `42.0 s`, or with three decimals where the moment is exact. */
 export function seconds(time: number, digits = 3): string {
   const text = (Math.floor(time / 1_000) / 1_000).toFixed(digits);
   return `${text} s`;
+}
+
+/** A duration: `20.4 s`, or `2 ms` if tenths of a second would round it to zero. */
+export function duration(micros: number): string {
+  return micros < 100_000 ? `${Math.max(1, Math.round(micros / 1_000))} ms` : seconds(micros, 1);
 }

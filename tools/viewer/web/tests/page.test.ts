@@ -49,6 +49,25 @@ test('a click on a task explains it down from the fault', async () => {
   expect(errors).toEqual([]);
 });
 
+test('the leader track shows each leader with its term', async () => {
+  const { page, errors } = await openPage(browser, report('leader-crash'));
+  expect(await page.locator('.reign').allTextContents()).toEqual(['m1, term 2', 'm3, term 3']);
+  expect(errors).toEqual([]);
+});
+
+test('a job that runs again counts from zero', async () => {
+  const timeline = [
+    '{ at: 0s, docker: "service create --detach --name batch --mode replicated-job --replicas 2 work" }',
+    '{ at: 30s, docker: "service update --detach --force batch" }',
+  ];
+  const text = `name: again\ncluster: { managers: 1 }\nimages: { work: { exit: { after: 5s, code: 0 } } }\ntimeline: [ ${timeline.join(', ')} ]\nuntil: 60s\n`;
+  const { page } = await openPage(browser, `${report(text)}#33`);
+  const sentence = page.locator('.now span');
+  expect(await sentence.textContent()).toBe('Job batch has completed 0 of 2 tasks in its second run; 2 are running.');
+  await page.keyboard.press('End');
+  expect(await sentence.textContent()).toBe('Job batch is complete.');
+});
+
 test('what users write stays text', async () => {
   const evil = '<img src=x onerror=alert(1)>';
   const text = `name: mine\nabout: "</script><script>alert(2)</script>"\ncluster: { managers: 1 }\ntimeline:\n  - { at: 1s, note: "${evil}" }\n`;
@@ -83,7 +102,7 @@ test('the live page runs commands and faults, and takes them back', async () => 
   }
 });
 
-test('a lesson asks for a prediction, and then shows why', async () => {
+test('a lesson asks for a prediction, shows why, and lets the learner use the cluster', async () => {
   const { address, stop } = await serve('worker-failure');
   try {
     const { page, errors } = await openPage(browser, address);
@@ -91,6 +110,12 @@ test('a lesson asks for a prediction, and then shows why', async () => {
     await page.locator('.lesson .event').first().click();
     await page.locator('.answers button').first().click();
     await page.getByRole('heading', { name: 'Why' }).waitFor();
+    await page.getByRole('combobox', { name: 'docker command' }).fill('node ls');
+    await page.keyboard.press('Enter');
+    await page.getByRole('heading', { name: 'What followed' }).waitFor();
+    expect(await page.locator('.side pre').textContent()).toContain('HOSTNAME');
+    await page.getByRole('button', { name: 'Back to the lesson' }).click();
+    await page.getByRole('heading', { name: /^Lesson 1/ }).waitFor();
     expect(errors).toEqual([]);
   } finally {
     stop();
