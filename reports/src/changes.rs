@@ -3,6 +3,7 @@ use std::collections::BTreeSet;
 
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
+use sim_core::model::command::{DockerCommand, ServiceCommand};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{
     CommandId, ContainerSpec, Fact, Placement, RestartCondition, RestartPolicy, ServiceId, ServiceSpec,
@@ -10,7 +11,7 @@ use sim_core::model::{
 
 use crate::words::conjoin;
 
-/// The difference between the spec that a service got at a time and the one before: `new image and env`. None if the
+/// The difference between the spec that a service got at a time and the one before: `new image and ports`. None if the
 /// tasks do not change.
 pub(crate) fn changes_at(service: ServiceId, time: SimTime, recording: &Recording) -> Option<String> {
     let [before, after] = specs_at(service, time, recording)?;
@@ -39,16 +40,15 @@ fn specs_at(service: ServiceId, time: SimTime, recording: &Recording) -> Option<
 
 /// True if a command at this time should have changed services, succeeded, and left them all as they were.
 pub(crate) fn changes_nothing(command: CommandId, time: SimTime, recording: &Recording) -> bool {
-    let begin = recording.facts.partition_point(|record| record.time < time);
-    let is_typed = |fact: &Fact| matches!(fact, Fact::Command { command: of, .. } if *of == command);
-    let mut later = recording.facts[begin..].iter().skip_while(|record| !is_typed(&record.fact));
-    let Some((typed, Fact::Command { line, .. })) = later.next().map(|record| (record.id, &record.fact))
+    let Some(DockerCommand::Service(ServiceCommand::Update { .. } | ServiceCommand::Scale { .. })) =
+        recording.census.names().command(command)
     else {
         return false;
     };
-    if !["service update", "service scale"].iter().any(|kind| line.starts_with(kind)) {
-        return false;
-    }
+    let start = recording.facts.partition_point(|record| record.time < time);
+    let is_typed = |fact: &Fact| matches!(fact, Fact::Command { command: of, .. } if *of == command);
+    let mut later = recording.facts[start..].iter().skip_while(|record| !is_typed(&record.fact));
+    let Some(typed) = later.next().map(|record| record.id) else { return false };
     let decides = |fact: &Fact| {
         let answer = if let Fact::Answer { exit, .. } = fact { Some(*exit == 0) } else { None };
         answer.or_else(|| matches!(fact, Fact::ServiceUpdated { .. }).then_some(false))
@@ -92,13 +92,13 @@ fn container_changes(old: &ContainerSpec, new: &ContainerSpec) -> Vec<String> {
     let has_other_entries = sorted(&old.env) != sorted(&new.env);
     let parts = [
         ("image", old.image != new.image),
-        ("digest of the image", old.image == new.image && old.digest != new.digest),
+        ("image digest", old.image == new.image && old.digest != new.digest),
         ("container labels", old.labels != new.labels),
         ("entrypoint", old.command != new.command),
         ("args", old.args != new.args),
         ("hostname", old.hostname != new.hostname),
-        ("env", has_other_entries),
-        ("order of env", old.env != new.env && !has_other_entries),
+        ("environment variables", has_other_entries),
+        ("order of environment variables", old.env != new.env && !has_other_entries),
         ("user", old.user != new.user),
         ("working directory", old.directory != new.directory),
         ("mounts", old.mounts != new.mounts),

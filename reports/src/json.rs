@@ -29,7 +29,7 @@ pub fn run_json_with(run: &Run<'_>, remedies: &[Remedy]) -> String {
     let params: Map<String, Value> =
         scenario.params.iter().map(|(name, value)| (name.clone(), Value::from(value.as_str()))).collect();
     let states: Vec<Value> =
-        run.state_hashes.iter().map(|(time, one)| json!([time.as_nanos(), hash(*one)])).collect();
+        run.state_hashes.iter().map(|(time, state)| json!([time.as_nanos(), hash(*state)])).collect();
     let object = json!({
         "schema": "swarm-sim/run/1",
         "scenario": {
@@ -64,10 +64,10 @@ pub fn run_json_with(run: &Run<'_>, remedies: &[Remedy]) -> String {
 /// Only the metrics, with the history of the sampled ones.
 #[must_use]
 pub fn metrics_json(run: &Run<'_>) -> String {
-    let histories = run.recording.measurements.iter().map(|one| {
+    let histories = run.recording.measurements.iter().map(|measurement| {
         let steps: Vec<Value> =
-            one.history.iter().map(|(time, value)| json!([time.as_nanos(), value])).collect();
-        let mut object = metric(one, run.recording);
+            measurement.history.iter().map(|(time, value)| json!([time.as_nanos(), value])).collect();
+        let mut object = metric(measurement, run.recording);
         object["history"] = steps.into();
         object
     });
@@ -192,8 +192,12 @@ fn manager_status(run: &Run<'_>, node: NodeId) -> Option<&'static str> {
 
 fn services(run: &Run<'_>) -> Vec<Value> {
     let (objects, seed) = (&run.recording.census, run.view.seed());
-    let listings: BTreeMap<ServiceId, (u64, u64)> =
-        run.view.service_listings().iter().map(|one| (one.service.id, (one.running, one.desired))).collect();
+    let listings: BTreeMap<ServiceId, (u64, u64)> = run
+        .view
+        .service_listings()
+        .iter()
+        .map(|listing| (listing.service.id, (listing.running, listing.desired)))
+        .collect();
     let services = objects.services().filter(|(_, service)| !service.removed);
     services
         .map(|(id, service)| {
@@ -216,7 +220,7 @@ fn services(run: &Run<'_>) -> Vec<Value> {
 
 fn tasks(run: &Run<'_>) -> Vec<Value> {
     let Some(store) = run.view.store() else { return Vec::new() };
-    store.tasks().map(|one| task(one, run)).collect()
+    store.tasks().map(|stored| task(stored, run)).collect()
 }
 
 fn task(task: &Task, run: &Run<'_>) -> Value {
@@ -245,7 +249,7 @@ fn port(port: &PortConfig) -> Value {
 }
 
 fn metrics(recording: &Recording) -> Vec<Value> {
-    recording.measurements.iter().map(|one| metric(one, recording)).collect()
+    recording.measurements.iter().map(|measurement| metric(measurement, recording)).collect()
 }
 
 fn metric(measurement: &Measurement, recording: &Recording) -> Value {

@@ -1,7 +1,7 @@
 //! A run as data for the page that shows it moment by moment.
 //!
 //! The page only draws: what tasks and hosts are at each moment, who noticed what, and every sentence come from here. Times
-//! are microseconds since the start. Objects are numbers: their places in the lists `hosts`, `services` and `tasks`. What
+//! are microseconds since the start. Objects are numbers: their indices in the lists `hosts`, `services` and `tasks`. What
 //! changes over time is a list of steps, each with the time from which it holds.
 mod cuts;
 mod facts;
@@ -37,8 +37,8 @@ const BACKENDS_MAX: usize = 100_000;
 #[must_use]
 pub fn page_json(run: &Run<'_>, view: &PageView, remedies: &[Remedy]) -> String {
     let replay = Replay::of(run, view);
-    let places = Places::of(run);
-    let facts = FactTable::of(run, &places);
+    let indices = Indices::of(run);
+    let facts = FactTable::of(run, &indices);
     let scenario = run.scenario;
     let params: Map<String, Value> =
         scenario.params.iter().map(|(name, value)| (name.clone(), Value::from(value.as_str()))).collect();
@@ -56,7 +56,7 @@ pub fn page_json(run: &Run<'_>, view: &PageView, remedies: &[Remedy]) -> String 
         "zones": replay.zones(),
         "hosts": replay.hosts(),
         "services": replay.services(),
-        "tasks": replay.tasks(&places),
+        "tasks": replay.tasks(&indices),
         "summary": replay.summary(),
         "headlines": replay.headlines().json(|text| text.as_str().into()),
         "facts": facts.facts,
@@ -65,7 +65,7 @@ pub fn page_json(run: &Run<'_>, view: &PageView, remedies: &[Remedy]) -> String 
         "faults": facts.faults,
         "commands": commands(run),
         "logs": view.logs(),
-        "backends": backends(run, &places),
+        "backends": backends(run, &indices),
         "traffic": traffic(run),
         "losses": losses_json(run, remedies),
     });
@@ -78,33 +78,33 @@ fn micros(time: SimTime) -> u64 {
 }
 
 /// The numbers that tasks and services have on the page.
-struct Places {
+struct Indices {
     tasks: BTreeMap<TaskId, usize>,
     services: BTreeMap<ServiceId, usize>,
 }
 
-impl Places {
+impl Indices {
     fn of(run: &Run<'_>) -> Self {
         let objects = &run.recording.census;
-        Places {
-            tasks: objects.tasks().enumerate().map(|(place, (id, _))| (id, place)).collect(),
-            services: objects.services().enumerate().map(|(place, (id, _))| (id, place)).collect(),
+        Indices {
+            tasks: objects.tasks().enumerate().map(|(index, (id, _))| (id, index)).collect(),
+            services: objects.services().enumerate().map(|(index, (id, _))| (id, index)).collect(),
         }
     }
 }
 
 /// What was typed, and what docker printed.
 fn commands(run: &Run<'_>) -> Vec<Value> {
-    let (mut commands, mut places) = (Vec::new(), BTreeMap::new());
+    let (mut commands, mut indices) = (Vec::new(), BTreeMap::new());
     for record in &run.recording.facts {
         if let Fact::Command { command, host, line } = &record.fact {
-            places.insert(*command, commands.len());
+            indices.insert(*command, commands.len());
             commands.push(json!({
                 "at": micros(record.time), "on": host.index(), "line": typed(line), "exit": null, "out": "",
             }));
         }
         if let Fact::Answer { command, exit, stdout, stderr, took } = &record.fact {
-            let command = &mut commands[places[command]];
+            let command = &mut commands[indices[command]];
             command["exit"] = (*exit).into();
             command["out"] = format!("{stdout}{stderr}").into();
             command["took"] = (took.as_nanos() / 1_000).into();
@@ -114,7 +114,7 @@ fn commands(run: &Run<'_>) -> Vec<Value> {
 }
 
 /// What changed in the load balancers of the nodes: time, host, whether tasks were added, and the tasks; null for all.
-fn backends(run: &Run<'_>, places: &Places) -> Value {
+fn backends(run: &Run<'_>, indices: &Indices) -> Value {
     let mut changes = Vec::new();
     let mut size = 0;
     for record in &run.recording.facts {
@@ -130,21 +130,21 @@ fn backends(run: &Run<'_>, places: &Places) -> Value {
             return Value::Null;
         }
         let is_added = *event == BackendEvent::Added;
-        let tasks: Vec<usize> = tasks.iter().filter_map(|task| places.tasks.get(task).copied()).collect();
+        let tasks: Vec<usize> = tasks.iter().filter_map(|task| indices.tasks.get(task).copied()).collect();
         changes.push(json!([micros(record.time), host.index(), is_added, tasks]));
     }
     changes.into()
 }
 
-/// How a client notices that a request is lost.
-fn plainly(cause: FailureCause) -> &'static str {
+/// How a client notices that a request has failed.
+fn symptom(cause: FailureCause) -> &'static str {
     match cause {
         FailureCause::Refused => "refused",
-        FailureCause::BlackHole => "without an answer",
-        FailureCause::Reset => "broken off",
-        FailureCause::Timeout => "too slow",
+        FailureCause::BlackHole => "timed out",
+        FailureCause::Reset => "reset",
+        FailureCause::Timeout => "answered too slowly",
         FailureCause::EntryDown => "sent to a dead node",
-        FailureCause::Unresolved => "without an address",
+        FailureCause::Unresolved => "not resolved by DNS",
     }
 }
 
@@ -154,15 +154,15 @@ fn traffic(run: &Run<'_>) -> Vec<Value> {
     let sources = plans.zip(&run.recording.tallies).map(|(plan, tally)| {
         let causes: Vec<FailureCause> =
             FailureCause::ALL.into_iter().filter(|cause| tally.total().failed_by(*cause) > 0).collect();
-        let seconds = tally.seconds().map(|(begins, counts)| {
+        let seconds = tally.seconds().map(|(start, counts)| {
             let lost = causes.iter().map(|cause| counts.failed_by(*cause));
-            let numbers = [begins.as_nanos() / 1_000_000_000, counts.sent];
+            let numbers = [start.as_nanos() / 1_000_000_000, counts.sent];
             numbers.into_iter().chain(lost).collect::<Vec<u64>>()
         });
         json!({
             "name": plan.name,
             "to": plan.service,
-            "causes": causes.iter().map(|cause| plainly(*cause)).collect::<Vec<_>>(),
+            "causes": causes.iter().map(|cause| symptom(*cause)).collect::<Vec<_>>(),
             "seconds": seconds.collect::<Vec<_>>(),
         })
     });

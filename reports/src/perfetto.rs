@@ -15,8 +15,8 @@ use crate::words::typed;
 const TIMELINE: usize = 0;
 /// The thread of a host that shows when its manager leads.
 const MANAGER: usize = 0;
-/// The length of what has none, so that it can be seen.
-const MOMENT_US: u64 = 1_000;
+/// The length of an instant event, so that it is visible.
+const INSTANT_US: u64 = 1_000;
 
 /// The whole run as one JSON object. It needs the facts of the run.
 #[must_use]
@@ -39,9 +39,9 @@ pub fn perfetto_json(recording: &Recording) -> String {
         match &record.fact {
             Fact::Command { command, line, .. } => {
                 let took = answers.get(command).copied().unwrap_or(0);
-                trace.moment(record, &typed(line), took);
+                trace.instant(record, &typed(line), took);
             }
-            Fact::Fault { fault } => trace.moment(record, &names.fault(fault), 0),
+            Fact::Fault { fault } => trace.instant(record, &names.fault(fault), 0),
             Fact::Leadership { host, active: true } => {
                 trace.open.insert((process(*host), MANAGER), ("leads", record.time));
             }
@@ -61,7 +61,7 @@ type Track = (usize, usize);
 struct Trace<'a> {
     recording: &'a Recording,
     events: Vec<Value>,
-    /// What goes on, with its begin.
+    /// The open span of each track, and its start time.
     open: BTreeMap<Track, (&'static str, SimTime)>,
 }
 
@@ -82,20 +82,20 @@ impl Trace<'_> {
         self.events.push(event);
     }
 
-    fn slice(&mut self, (process, thread): Track, name: &str, begins: u64, length: u64) {
+    fn slice(&mut self, (process, thread): Track, name: &str, start: u64, length: u64) {
         self.events.push(json!({
-            "ph": "X", "name": name, "pid": process, "tid": thread, "ts": begins, "dur": length,
+            "ph": "X", "name": name, "pid": process, "tid": thread, "ts": start, "dur": length,
         }));
     }
 
-    fn moment(&mut self, record: &FactRecord, name: &str, length: u64) {
-        self.slice((TIMELINE, 0), name, micros(record.time), length.max(MOMENT_US));
+    fn instant(&mut self, record: &FactRecord, name: &str, length: u64) {
+        self.slice((TIMELINE, 0), name, micros(record.time), length.max(INSTANT_US));
     }
 
-    /// Ends what goes on, if anything does.
+    /// Closes the open span of a track, if it has one.
     fn close(&mut self, track: Track, time: SimTime) {
-        if let Some((name, begun)) = self.open.remove(&track) {
-            self.slice(track, name, micros(begun), micros(time) - micros(begun));
+        if let Some((name, start)) = self.open.remove(&track) {
+            self.slice(track, name, micros(start), micros(time) - micros(start));
         }
     }
 

@@ -26,9 +26,10 @@ impl<'a> PlacementExplanation<'a> {
     /// The decisions about the task. Repeated decisions are listed as times of the first one.
     fn decisions(&self, objects: &ObjectIndex) -> Vec<(&'a Explanation, Vec<String>)> {
         let mut decisions: Vec<(&Explanation, Vec<String>)> = Vec::new();
-        for decision in self.decisions.iter().filter(|one| objects.task_name(one.task) == self.task) {
-            let repeats = |one: &&mut (&Explanation, Vec<String>)| {
-                Explanation { time: one.0.time, ..decision.clone() } == *one.0
+        for decision in self.decisions.iter().filter(|decision| objects.task_name(decision.task) == self.task)
+        {
+            let repeats = |(earlier, _): &&mut (&Explanation, Vec<String>)| {
+                Explanation { time: earlier.time, ..decision.clone() } == **earlier
             };
             match decisions.last_mut().filter(repeats) {
                 Some((_, again)) => again.push(time::seconds(decision.time)),
@@ -101,8 +102,7 @@ fn block(decision: &Explanation, objects: &ObjectIndex) -> Text {
     text.end_line();
     let table = decision.table(name_of);
     for line in table.lines().take(TABLE_LINES_MAX) {
-        let tone = if line.starts_with('>') { Tone::Good } else { Tone::Plain };
-        text.push(tone, format!("    {line}"));
+        text.plain(format!("    {line}"));
         text.end_line();
     }
     let hidden = table.lines().count().saturating_sub(TABLE_LINES_MAX);
@@ -140,10 +140,11 @@ fn without_decision(task: &str, objects: &ObjectIndex) -> String {
 pub(crate) fn placement_json(placement: Option<&PlacementExplanation<'_>>, run: &Run<'_>) -> Value {
     let Some(placement) = placement else { return Value::Null };
     let objects = &run.recording.census;
-    let decisions = placement.decisions.iter().filter(|one| objects.task_name(one.task) == placement.task);
+    let decisions =
+        placement.decisions.iter().filter(|decision| objects.task_name(decision.task) == placement.task);
     json!({
         "task": placement.task,
-        "decisions": decisions.map(|one| decision(one, objects)).collect::<Vec<_>>(),
+        "decisions": decisions.map(|explanation| decision(explanation, objects)).collect::<Vec<_>>(),
         "at_end": placement.now(run).map(|now| decision(&now, objects)),
     })
 }

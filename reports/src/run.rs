@@ -102,6 +102,6 @@ impl<'a> Run<'a> {
     #[must_use]
     pub fn passed(&self) -> bool {
         self.violations.is_empty()
-            && self.expectations.iter().all(|one| one.verdict != ExpectationStatus::Failed)
+            && self.expectations.iter().all(|result| result.verdict != ExpectationStatus::Failed)
     }
 }

@@ -1,13 +1,13 @@
 //! The story of a run: what happened, when and why, short enough to read even for ten thousand tasks.
 //!
 //! Facts are put into groups: if the same thing happens to several tasks or nodes for the same reason within a short
-//! time, that is one line. So is a replica that fails again and again in the same way. If the story is still too long, the time window of groups grows. The reason of a line is the
-//! nearest earlier group that explains it. A story names a reason once: it is left out if it stands just above, or if
-//! an earlier line about the same things has it.
-mod group_words;
+//! time, that is one line. So is a crash loop. If the story is still too long, the time window of groups grows. The
+//! reason of a line is the nearest earlier group that explains it. A story names a reason once: it is left out if it
+//! stands just above, or if an earlier line about the same things has it.
 mod groups;
 mod lines;
 mod loops;
+mod narrator;
 mod replacements;
 
 use std::collections::BTreeMap;
@@ -16,12 +16,10 @@ use sim_core::Recording;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{CommandId, Fact, FactId};
 
-pub(crate) use self::group_words::GroupWords;
-use self::group_words::fault_words;
 use self::groups::StoryGroups;
 pub(crate) use self::groups::{Group, merge_window};
 use self::loops::CrashLoops;
-use self::replacements::Replacements;
+pub(crate) use self::narrator::{Narrator, Sentence};
 use crate::text::Text;
 use crate::words::{FactKind, Weight, typed};
 
@@ -34,7 +32,15 @@ const WINDOWS_MS: [u64; 7] = [1_000, 3_000, 10_000, 30_000, 120_000, 600_000, u6
 /// The story of a run whose facts were kept.
 #[must_use]
 pub fn story(recording: &Recording) -> Text {
-    lines::print(&groups(recording), recording)
+    let narrator = Narrator::new(recording);
+    lines::print(&groups(&narrator), &narrator, None)
+}
+
+/// The lines of the story that start at or after `from` and before `to`, without the output of commands.
+#[must_use]
+pub fn story_between(recording: &Recording, from: SimTime, to: SimTime) -> Text {
+    let narrator = Narrator::new(recording);
+    lines::print(&groups(&narrator), &narrator, Some(from..to))
 }
 
 /// A line of the story as data.
@@ -49,10 +55,10 @@ pub(crate) struct Event {
 }
 
 /// The lines of the story in order.
-pub(crate) fn events(recording: &Recording) -> Vec<Event> {
-    let groups = groups(recording);
-    let words = GroupWords { recording, objects: &recording.census };
-    let commands: BTreeMap<CommandId, FactId> = recording
+pub(crate) fn events(narrator: &Narrator<'_>) -> Vec<Event> {
+    let groups = groups(narrator);
+    let commands: BTreeMap<CommandId, FactId> = narrator
+        .recording
         .facts
         .iter()
         .filter_map(|record| {
@@ -69,8 +75,8 @@ pub(crate) fn events(recording: &Recording) -> Vec<Event> {
             last: group.last,
             sentence: match &group.command {
                 Some(command) => typed(&command.line),
-                None if group.kind.is_fault() || group.kind == FactKind::Note => fault_words(group),
-                None => words.whole_line(group),
+                None if group.kind.is_fault() || group.kind == FactKind::Note => group.detail.clone(),
+                None => narrator.whole_line(group),
             },
             is_headline: group.kind.weight() == Weight::Headline,
             facts,
@@ -82,13 +88,11 @@ pub(crate) fn events(recording: &Recording) -> Vec<Event> {
 }
 
 /// The groups of a run, few enough to read.
-fn groups(recording: &Recording) -> StoryGroups {
-    let replacements = Replacements::of(recording);
-    let loops = CrashLoops::of(recording, &replacements);
+fn groups(narrator: &Narrator<'_>) -> StoryGroups {
+    let loops = CrashLoops::of(narrator.recording, &narrator.replacements);
     let mut story_groups = StoryGroups::default();
     for window in WINDOWS_MS {
-        story_groups =
-            StoryGroups::collect(recording, &replacements, &loops, SimDuration::from_millis(window));
+        story_groups = StoryGroups::collect(narrator, &loops, SimDuration::from_millis(window));
         if story_groups.len() <= LINES_MAX {
             break;
         }

@@ -5,13 +5,16 @@ use sim_core::metrics::{Label, Measurement};
 use sim_core::model::FactRecord;
 use sim_core::model::setup::{Setup, SwarmPart};
 
+use crate::fault_groups::FaultIndex;
 use crate::json::hash;
 use crate::losses::{Remedy, losses_text};
 use crate::placement::placement_text;
 use crate::plural::counted;
+use crate::story::Narrator;
+use crate::table::Table;
 use crate::text::{Text, Tone};
 use crate::traffic::traffic_table;
-use crate::words::sentence;
+use crate::words::cause_name;
 use crate::{ExpectationResult, ExpectationStatus, Run, story, time};
 
 /// Maximum number of lines per table. JSON has all.
@@ -82,13 +85,13 @@ fn heading(run: &Run<'_>, text: &mut Text) {
     text.end_line();
 }
 
-/// The hosts at the start of the run: `3 managers, 2 workers`, and hosts that are in no swarm yet.
+/// The hosts at the start of the run: `3 managers, 2 workers`, and hosts that are not in a swarm yet.
 fn parts(setup: &Setup) -> String {
     let count = |part| setup.hosts.values().filter(|host| host.part == part).count() as u64;
     let counts = [
         (count(SwarmPart::Manager), "manager", ""),
         (count(SwarmPart::Worker), "worker", ""),
-        (count(SwarmPart::None), "host", " in no swarm"),
+        (count(SwarmPart::None), "host", " not in a swarm"),
     ];
     let said = counts.into_iter().filter(|(number, ..)| *number > 0);
     said.map(|(number, word, rest)| counted(number, word) + rest).collect::<Vec<_>>().join(", ")
@@ -154,49 +157,56 @@ fn table(command: &str, output: &str, left_out: usize, text: &mut Text) {
 /// One line per value: name, labels, value.
 #[must_use]
 pub fn metrics_table(recording: &Recording) -> Text {
+    let faults = FaultIndex::of(recording);
     // Requests have their own table.
-    let is_of_traffic =
-        |one: &&Measurement| one.labels.iter().any(|label| matches!(label, Label::Traffic(_)));
-    let measurements = recording.measurements.iter().filter(|one| !is_of_traffic(one));
-    let rows: Vec<[String; 3]> = measurements.map(|one| row(one, recording)).collect();
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
-    let (names, labels) = (width(0), width(1));
-    let mut text = Text::new();
-    for [name, label, value] in &rows {
-        text.plain(format!("  {name:<names$}  {label:<labels$}  {value}"));
-        text.end_line();
-    }
-    text
-}
-
-fn row(measurement: &Measurement, recording: &Recording) -> [String; 3] {
-    let kind = measurement.kind();
-    let name = kind.name.trim_end_matches("_ns").trim_end_matches("_total").replace('_', " ");
-    let labels: Vec<String> = measurement.labels.iter().map(|one| label(*one, recording)).collect();
-    let value = match measurement.value {
-        None => "not before the end".to_owned(),
-        Some(value) if kind.is_time() => time::nanos(value),
-        Some(value) => value.to_string(),
+    let is_of_traffic = |measurement: &&Measurement| {
+        measurement.labels.iter().any(|label| matches!(label, Label::Traffic(_)))
     };
-    [name, labels.join(", "), value]
+    let mut rows: Vec<(&Measurement, String)> = Vec::new();
+    for measurement in recording.measurements.iter().filter(|measurement| !is_of_traffic(measurement)) {
+        let labels: Vec<String> =
+            measurement.labels.iter().map(|part| label(*part, &faults, recording)).collect();
+        let labels = labels.join(", ");
+        // Each link of a cut can have a value of its own. The cut as a whole has the longest.
+        let is_of_fault = measurement.labels.iter().any(|label| matches!(label, Label::Fault(_)));
+        let mut same_metric =
+            rows.iter_mut().rev().take_while(|(known, _)| is_of_fault && known.metric == measurement.metric);
+        match same_metric.find(|(_, known)| *known == labels) {
+            Some((known, _)) if known.value.unwrap_or(u64::MAX) < measurement.value.unwrap_or(u64::MAX) => {
+                *known = measurement
+            }
+            Some(_) => {}
+            None => rows.push((measurement, labels)),
+        }
+    }
+    let mut table = Table::new().indent(2);
+    for (measurement, labels) in rows {
+        let value = match measurement.value {
+            None => "not before the end".to_owned(),
+            Some(value) if measurement.kind().is_time() => time::nanos(value),
+            Some(value) => value.to_string(),
+        };
+        table.row([measurement.kind().label.to_owned(), labels, value]);
+    }
+    table.to_text()
 }
 
-fn label(label: Label, recording: &Recording) -> String {
+fn label(label: Label, faults: &FaultIndex, recording: &Recording) -> String {
     let objects = &recording.census;
     match label {
         Label::Service(service) => objects.service_name(service),
         Label::Node(node) => objects.node_name(node),
         Label::Host(host) => objects.names().host(host).to_owned(),
         Label::Traffic(traffic) => objects.names().traffic(traffic).to_owned(),
-        Label::Cause(cause) => cause.name().replace('_', " "),
+        Label::Cause(cause) => cause_name(cause).to_owned(),
         Label::Fault(fact) => {
-            let fault_record = recording.origins.fault_record(fact).expect("labels name faults that struck");
-            format!("{} at {}", objects.names().fault(&fault_record.fault), time::short(fault_record.time))
+            let fault = faults.group(fact);
+            format!("{} at {}", fault.words(), time::short(fault.time))
         }
     }
 }
 
-/// One or two lines per expectation: result, expectation, observed state.
+/// Each expectation with its result, the observed state, and the explanation of its author.
 #[must_use]
 pub fn expectation_lines(expectations: &[ExpectationResult]) -> Text {
     let mut text = Text::new();
@@ -209,15 +219,14 @@ pub fn expectation_lines(expectations: &[ExpectationResult]) -> Text {
         text.plain("  ");
         text.push(tone, word);
         text.plain(format!("  {expected}"));
-        if !seen.is_empty() {
-            let tone = if *verdict == ExpectationStatus::Failed { Tone::Bad } else { Tone::Faint };
-            text.push(tone, format!(": {seen}"));
+        if *verdict == ExpectationStatus::Failed {
+            text.end_line();
+            text.push(Tone::Bad, format!("        {seen}"));
+            text.push(Tone::Faint, format!(" ({place})"));
+        } else if !seen.is_empty() {
+            text.push(Tone::Faint, format!(" ({seen})"));
         }
         text.end_line();
-        if *verdict == ExpectationStatus::Failed {
-            text.push(Tone::Faint, format!("        expected in {place}"));
-            text.end_line();
-        }
         if let Some(because) = because {
             text.push(Tone::Faint, format!("        {because}"));
             text.end_line();
@@ -246,15 +255,16 @@ fn violations(run: &Run<'_>, text: &mut Text) {
 fn last_facts(recording: &Recording, time: SimTime) -> Vec<String> {
     let before = recording.facts.partition_point(|record| record.time <= time);
     let facts = &recording.facts[before.saturating_sub(LAST_FACTS)..before];
+    let narrator = Narrator::new(recording);
     let line = |record: &FactRecord| {
-        let words = sentence(record, &recording.census);
+        let words = narrator.fact(record);
         format!("    fact {} at {}: {words}", record.id.0, time::seconds(record.time))
     };
     facts.iter().map(line).collect()
 }
 
 fn verdict(run: &Run<'_>, text: &mut Text) {
-    let count = |verdict| run.expectations.iter().filter(|one| one.verdict == verdict).count();
+    let count = |verdict| run.expectations.iter().filter(|result| result.verdict == verdict).count();
     let (passed, failed, skipped) = (
         count(ExpectationStatus::Passed),
         count(ExpectationStatus::Failed),
@@ -300,10 +310,10 @@ mod tests {
     }
 
     #[test]
-    fn a_host_in_no_swarm_is_not_said_to_be_a_worker() {
+    fn a_host_outside_the_swarm_is_not_counted_as_a_worker() {
         assert_eq!(said(&[SwarmPart::Manager, SwarmPart::Worker, SwarmPart::Worker]), "1 manager, 2 workers");
-        assert_eq!(said(&[SwarmPart::None]), "1 host in no swarm");
+        assert_eq!(said(&[SwarmPart::None]), "1 host not in a swarm");
         let all = [SwarmPart::Manager, SwarmPart::Worker, SwarmPart::None, SwarmPart::None];
-        assert_eq!(said(&all), "1 manager, 1 worker, 2 hosts in no swarm");
+        assert_eq!(said(&all), "1 manager, 1 worker, 2 hosts not in a swarm");
     }
 }

@@ -5,12 +5,14 @@ use std::sync::Arc;
 
 use expect_test::expect_file;
 use sim_core::Recording;
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{CommandId, Fact, Fault, HostId, Place, TaskState, ZoneId};
 
 use self::builder::RecordingBuilder;
 use crate::fault_groups::fault_groups;
-use crate::{CHARTS, ScenarioInfo, metrics_csv, metrics_table, story, trace_header, trace_line};
+use crate::{
+    CHARTS, ScenarioInfo, metrics_csv, metrics_table, story, story_between, trace_header, trace_line,
+};
 
 /// Six replicas; a worker with two of them crashes; the leader crashes later.
 fn worker_failure() -> Recording {
@@ -65,6 +67,14 @@ fn the_story_names_what_happened_when_and_why() {
 }
 
 #[test]
+fn an_excerpt_has_the_lines_of_its_interval() {
+    let excerpt =
+        story_between(&worker_failure(), SimTime::from_secs(80), SimTime::from_secs(96)).to_string();
+    let times: Vec<&str> = excerpt.lines().filter_map(|line| line.split_whitespace().next()).collect();
+    assert_eq!(times, ["80.000", "91.000", "95.000"]);
+}
+
+#[test]
 fn metrics_print_as_a_table() {
     expect_file!["../testdata/metrics.txt"].assert_eq(&metrics_table(&worker_failure()).to_string());
 }
@@ -92,7 +102,7 @@ fn the_chart_shows_tasks_faults_and_leaders() {
 }
 
 #[test]
-fn a_cut_of_a_zone_from_many_hosts_is_one_blow() {
+fn a_cut_of_a_zone_from_many_hosts_is_one_event() {
     let mut builder = RecordingBuilder::new(4);
     let cut = |host| {
         let (from, to) = (Place::Zone(ZoneId(0)), Place::Host(HostId(host)));
@@ -105,8 +115,10 @@ fn a_cut_of_a_zone_from_many_hosts_is_one_blow() {
     let fault_groups = fault_groups(&builder.end(30_000));
     let told: Vec<(String, usize)> =
         fault_groups.iter().map(|fault_group| (fault_group.words(), fault_group.facts.len())).collect();
-    let expected =
-        [("cut between default and [worker-1 to worker-4]", 4), ("cut between default and worker-1", 1)];
+    let expected = [
+        ("cut between the other hosts and [worker-1 to worker-4]", 4),
+        ("cut between the other hosts and worker-1", 1),
+    ];
     assert_eq!(told, expected.map(|(words, faults)| (words.to_owned(), faults)));
 }
 

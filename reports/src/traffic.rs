@@ -6,43 +6,34 @@ use sim_core::model::{FailureCause, HostId, ObjectId, TrafficId};
 use sim_core::traffic::{Counts, Tally};
 
 use crate::Run;
+use crate::table::Table;
 use crate::text::Text;
+use crate::words::cause_name;
 
-/// One line per source: requests sent, requests still open at the end of the run, failures by cause, latencies, and the
+/// One line per source: requests sent, requests in flight at the end of the run, failures by cause, latencies, and the
 /// worst second.
 pub(crate) fn traffic_table(recording: &Recording) -> Text {
     let failed_by = |cause| recording.tallies.iter().any(|tally| tally.total().failed_by(cause) > 0);
     let causes: Vec<FailureCause> = FailureCause::ALL.into_iter().filter(|cause| failed_by(*cause)).collect();
-    let some_under_way = recording.tallies.iter().any(|tally| tally.total().under_way() > 0);
+    let has_in_flight = recording.tallies.iter().any(|tally| tally.total().under_way() > 0);
     let mut head: Vec<String> = ["source", "sent", "ok", "failed"].map(str::to_owned).into();
-    head.extend(some_under_way.then(|| "under way".to_owned()));
-    head.extend(causes.iter().map(|cause| cause.name().replace('_', " ")));
+    head.extend(has_in_flight.then(|| "in flight".to_owned()));
+    head.extend(causes.iter().map(|cause| cause_name(*cause).to_owned()));
     head.extend(["p50", "p90", "p99", "max", "worst second"].map(str::to_owned));
-    let mut rows = vec![head];
-    for (place, tally) in recording.tallies.iter().enumerate() {
-        let name = recording.census.names().traffic(TrafficId::from_index(place));
-        rows.push(row(name, tally, some_under_way, &causes));
+    let columns = head.len();
+    let mut table = Table::with_header(head).indent(2).align_right(1..columns);
+    for (index, tally) in recording.tallies.iter().enumerate() {
+        let name = recording.census.names().traffic(TrafficId::from_index(index));
+        table.row(row(name, tally, has_in_flight, &causes));
     }
-    let widths: Vec<usize> = (0..rows[0].len())
-        .map(|column| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0))
-        .collect();
-    let mut text = Text::new();
-    for row in rows {
-        let cells = row.iter().zip(&widths).enumerate().map(|(place, (cell, width))| match place {
-            0 => format!("{cell:<width$}"),
-            _ => format!("{cell:>width$}"),
-        });
-        text.plain(format!("  {}", cells.collect::<Vec<_>>().join("  ").trim_end()));
-        text.end_line();
-    }
-    text
+    table.to_text()
 }
 
-fn row(name: &str, tally: &Tally, some_under_way: bool, causes: &[FailureCause]) -> Vec<String> {
+fn row(name: &str, tally: &Tally, has_in_flight: bool, causes: &[FailureCause]) -> Vec<String> {
     let total = tally.total();
     let mut row = vec![name.to_owned()];
     row.extend([total.sent, total.answered, total.failed()].map(|count| count.to_string()));
-    row.extend(some_under_way.then(|| total.under_way().to_string()));
+    row.extend(has_in_flight.then(|| total.under_way().to_string()));
     row.extend(causes.iter().map(|cause| total.failed_by(*cause).to_string()));
     row.extend(
         [50, 90, 99, 100].map(|percent| tally.latency(percent).map_or_else(|| "-".to_owned(), latency)),
@@ -51,13 +42,13 @@ fn row(name: &str, tally: &Tally, some_under_way: bool, causes: &[FailureCause])
     row
 }
 
-/// The second with the most failed requests: `31 s: 17 of 50 lost`.
+/// The second with the most failed requests: `31 s: 17 of 50 failed`.
 fn worst_second(tally: &Tally) -> String {
     let failing = tally.seconds().filter(|(_, counts)| counts.failed() > 0);
     // Of equal seconds, the first counts.
     let worst = failing.reduce(|best, next| if next.1.failed() > best.1.failed() { next } else { best });
-    let words = |(begins, counts): (sim_core::kernel::SimTime, &Counts)| {
-        format!("{}: {} of {} lost", crate::time::short(begins), counts.failed(), counts.sent)
+    let words = |(start, counts): (sim_core::kernel::SimTime, &Counts)| {
+        format!("{}: {} of {} failed", crate::time::short(start), counts.failed(), counts.sent)
     };
     worst.map_or_else(|| "-".to_owned(), words)
 }
@@ -79,9 +70,9 @@ pub(crate) fn traffic_json(run: &Run<'_>) -> Vec<Value> {
         let tasks = tally.answered_by().map(|(task, answered)| {
             json!({ "name": objects.task_name(task), "id": task.text(run.view.seed()), "ok": answered })
         });
-        let seconds = tally.seconds().map(|(begins, counts)| {
+        let seconds = tally.seconds().map(|(start, counts)| {
             let mut second = counts_json(counts);
-            second["time_ns"] = begins.as_nanos().into();
+            second["time_ns"] = start.as_nanos().into();
             second
         });
         let latency = |percent| tally.latency(percent).map(SimDuration::as_nanos);

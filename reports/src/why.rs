@@ -2,20 +2,22 @@
 //!
 //! The run ends at the time in question, so "right now" is the end of the run. All answers come from facts and the view
 //! of the cluster: the control loops report their next steps, nothing is guessed.
+mod crash_loops;
 mod history;
 mod joins;
 mod json;
 mod reasons;
 mod slots;
 mod subject;
+mod traffic;
 pub(crate) mod waits;
 
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{CommandId, Fact, FactRecord, HostId, NodeId, Subject};
+use sim_core::model::{CommandId, Fact, FactRecord, HostId, NodeId, Subject, TaskState};
 
-use self::history::history;
+use self::history::{Entry, history, task_failures};
 pub(crate) use self::reasons::late_effect;
 use self::reasons::{Reason, end_of_client, explains, reasons, updates_of};
 pub use self::subject::UnknownSubject;
@@ -23,13 +25,16 @@ use crate::Run;
 use crate::backends::StaleBackends;
 use crate::losses::{Remedy, is_misconfigured, losses_text};
 use crate::plural::counted;
-use crate::story::GroupWords;
+use crate::story::{Narrator, Sentence};
 use crate::text::{Text, Tone};
 use crate::time;
-use crate::words::{Weight, describe, reason_clause, sentence, subject_name};
+use crate::words::{Weight, describe, subject_name};
 
 /// Maximum number of lines in the history. The last ones are shown.
 const LINES_MAX: usize = 40;
+
+/// The width of the column of times, and of the gap after it.
+const INDENT: &str = "             ";
 
 /// Maximum number of reasons. The last ones are shown.
 const REASONS_MAX: usize = 12;
@@ -38,6 +43,7 @@ const REASONS_MAX: usize = 12;
 pub struct Answer<'a> {
     run: &'a Run<'a>,
     subject: Subject,
+    narrator: Narrator<'a>,
     reasons: Vec<Reason<'a>>,
     /// What the subject is waiting for, in sentences.
     now: Vec<String>,
@@ -69,18 +75,23 @@ pub fn why<'a>(run: &'a Run<'a>, name: &str) -> Result<Answer<'a>, UnknownSubjec
         (run.recording.told_after_parting(), run.recording.census.is_present(subject));
     let facts = run.recording.facts.iter().filter(|record| !(is_shown && elsewhere(record)));
     let facts: Vec<&FactRecord> = facts.filter(concerns).collect();
-    let reasons = reasons(subject, &facts, run);
-    Ok(Answer { run, subject, reasons, now: waits::now(subject, run), facts, remedies: &[] })
+    let narrator = Narrator::about(subject, run.recording);
+    let reasons = reasons(subject, &facts, run, &narrator);
+    Ok(Answer { run, subject, narrator, reasons, now: waits::now(subject, run), facts, remedies: &[] })
+}
+
+/// The name of the task that [`why`] would explain: `web.2` for the start of its id. None for other subjects.
+#[must_use]
+pub fn task_name(run: &Run<'_>, name: &str) -> Option<String> {
+    let Ok(Subject::Task(task)) = subject::find(run, name) else { return None };
+    Some(run.recording.census.task_name(task))
 }
 
 /// A fact and its causes, nearest first, one per line. The run must have kept its facts.
 #[must_use]
 pub fn chain_of_causes(run: &Run<'_>, fact: &FactRecord) -> Text {
-    let subject = fact.fact.subject();
-    let answer =
-        Answer { run, subject, reasons: Vec::new(), now: Vec::new(), facts: Vec::new(), remedies: &[] };
     let mut text = Text::new();
-    answer.chain(fact, &mut text);
+    chain(fact, run, &Narrator::about(fact.fact.subject(), run.recording), &mut text);
     text
 }
 
@@ -159,6 +170,7 @@ impl<'a> Answer<'a> {
         let left_out = (hidden > 0).then_some(left_out);
         let reasons = self.reasons[hidden..].iter().map(|reason| reason.sentence.as_str());
         paragraph("Why", left_out.as_deref().into_iter().chain(reasons), &mut text);
+        self.explain_hint(&mut text);
         paragraph("Right now", self.now.iter().map(String::as_str), &mut text);
         if let Subject::Traffic(traffic) = self.subject
             && let Some(lost) = losses_text(self.run, Some(traffic), self.remedies)
@@ -168,11 +180,30 @@ impl<'a> Answer<'a> {
         }
         text.section("What happened");
         self.history(&mut text);
-        if let Some(last) = self.facts.last().filter(|last| !is_misconfigured(last, self.run)) {
+        let has_cause =
+            |last: &FactRecord| self.recording().causes(last.id).any(|cause| cause.fact != Fact::Start);
+        if let Some(last) =
+            self.facts.last().filter(|last| has_cause(last) && !is_misconfigured(last, self.run))
+        {
             text.section("Causes of the last event");
-            self.chain(last, &mut text);
+            chain(last, self.run, &self.narrator, &mut text);
         }
         text
+    }
+
+    /// For a task that the scheduler has considered, where to see how it ranked the nodes.
+    fn explain_hint(&self, text: &mut Text) {
+        let is_decision = |record: &&FactRecord| {
+            matches!(record.fact, Fact::TaskAssigned { .. } | Fact::TaskState { to: TaskState::Pending, .. })
+        };
+        if matches!(self.subject, Subject::Task(_)) && self.facts.iter().any(is_decision) {
+            let name = subject_name(self.subject, &self.recording().census);
+            text.push(
+                Tone::Faint,
+                format!("  `swarm-sim run` with `--explain {name}` shows how the scheduler rated each node"),
+            );
+            text.end_line();
+        }
     }
 
     fn recording(&self) -> &'a Recording {
@@ -188,16 +219,10 @@ impl<'a> Answer<'a> {
             Subject::Service(_) => format!("service {name}"),
             Subject::Node(_) => format!("node {name}"),
             Subject::Host(_) => format!("host {name}"),
-            Subject::Command(command) => self.command_name(command).unwrap_or(name),
+            Subject::Command(command) => command_name(command, self.run),
             Subject::Traffic(_) => format!("traffic {name}"),
             Subject::Run | Subject::Network(_) => name,
         }
-    }
-
-    /// The `id` of a command in the scenario.
-    fn command_name(&self, command: CommandId) -> Option<String> {
-        let named = self.run.scenario.command_names.iter().find(|(id, _)| *id == command);
-        named.map(|(_, name)| format!("command {name}"))
     }
 
     /// If the `id` stands for a list of commands: how to ask for the others.
@@ -212,50 +237,59 @@ impl<'a> Answer<'a> {
         })
     }
 
-    /// A fact as a sentence. The answer of a command uses its `id`.
-    fn describe(&self, record: &FactRecord) -> String {
-        let words = sentence(record, &self.recording().census);
-        let Fact::Answer { command, took, .. } = record.fact else { return words };
-        let name = self.command_name(command).unwrap_or_else(|| format!("command {}", command.0));
-        match end_of_client(command, self.recording()) {
-            Some(end) => format!("{name} is answered after {}; {end}", time::nanos(took.as_nanos())),
-            None => words.replacen(&format!("command {}", command.0), &name, 1),
-        }
-    }
-
+    /// The facts about the subject. Those of a service include the failures of its tasks.
     fn history(&self, text: &mut Text) {
-        let groups = history(&self.facts, self.recording());
-        let hidden = groups.len().saturating_sub(LINES_MAX);
+        let mut facts = self.facts.clone();
+        if let Subject::Service(service) = self.subject {
+            facts.extend(task_failures(service, self.recording()));
+            facts.sort_by_key(|record| record.id);
+        }
+        let entries = history(&facts, &self.narrator);
+        let hidden = entries.len().saturating_sub(LINES_MAX);
         if hidden > 0 {
-            text.push(Tone::Faint, format!("             {hidden} earlier lines are not shown"));
+            text.push(Tone::Faint, format!("{INDENT}{} not shown", counted(hidden as u64, "earlier line")));
             text.end_line();
         }
-        let words = GroupWords { recording: self.recording(), objects: &self.recording().census };
-        for group in &groups[hidden..] {
+        for Entry { group, message } in &entries[hidden..] {
             let single = group.single().and_then(|fact| self.recording().fact(fact));
-            let told = single.map(|record| self.describe(record));
-            let told = told.unwrap_or_else(|| words.whole_line(group));
-            line(group.first, &told, text);
+            let answer = single.and_then(|record| answer(record, self.run, &self.narrator));
+            line(group.first, &answer.unwrap_or_else(|| self.narrator.whole_line(group)), text);
+            if let Some(message) = message {
+                text.push(Tone::Faint, format!("{INDENT}| {message}"));
+                text.end_line();
+            }
         }
-        if self.facts.is_empty() {
-            text.plain("             nothing yet");
+        if facts.is_empty() {
+            text.plain(format!("{INDENT}no events so far"));
             text.end_line();
         }
     }
+}
 
-    /// The fact and its causes, nearest first.
-    fn chain(&self, last: &FactRecord, text: &mut Text) {
-        line(last.time, &self.describe(last), text);
-        for cause in self.recording().causes(last.id) {
-            let is_answer = matches!(cause.fact, Fact::Answer { .. });
-            let words = match is_answer {
-                true => self.describe(cause),
-                false => reason_clause(cause, &self.recording().census),
-            };
-            let is_thing = matches!(cause.fact, Fact::Command { .. } | Fact::Fault { .. });
-            let because = if is_thing { "because of the" } else { "because" };
-            line(cause.time, &format!("  {because} {words}"), text);
-        }
+/// A command by its `id` in the scenario, or else by its number.
+fn command_name(command: CommandId, run: &Run<'_>) -> String {
+    let named = run.scenario.command_names.iter().find(|(id, _)| *id == command);
+    named.map_or_else(|| format!("command {}", command.0), |(_, name)| format!("command \"{name}\""))
+}
+
+/// The answer of a command as a sentence. None for other facts.
+fn answer(record: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
+    let Fact::Answer { command, took, .. } = record.fact else { return None };
+    let name = command_name(command, run);
+    Some(match end_of_client(command, run.recording) {
+        Some(end) => format!("{name} is answered after {}; {end}", time::nanos(took.as_nanos())),
+        None => Sentence { names: name, ..narrator.fact(record) }.to_string(),
+    })
+}
+
+/// A fact and its causes, nearest first.
+fn chain(last: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
+    let words = |record| answer(record, run, narrator).unwrap_or_else(|| narrator.fact(record).to_string());
+    line(last.time, &words(last), text);
+    for cause in run.recording.causes(last.id) {
+        let is_noun = matches!(cause.fact, Fact::Command { .. } | Fact::Fault { .. });
+        let because = if is_noun { "because of the" } else { "because" };
+        line(cause.time, &format!("  {because} {}", words(cause)), text);
     }
 }
 

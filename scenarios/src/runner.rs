@@ -214,7 +214,7 @@ impl<'a> Progress<'a> {
     fn finish(self) -> RunOutcome {
         let Progress { scenario, cluster, judge, state_hashes, .. } = self;
         let (simulation, recorder) = cluster.into_parts();
-        let command_errors = judge.command_errors(scenario);
+        let command_errors = judge.command_errors(scenario, simulation.view());
         let judgements = judge.finish(scenario, &recorder, simulation.view());
         let recording = recorder.finish(&simulation);
         RunOutcome { recording, judgements, state_hashes, simulation, command_errors }

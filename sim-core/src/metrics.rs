@@ -64,6 +64,8 @@ pub const METRICS: &[MetricKind] = &[
 pub struct MetricKind {
     /// Name, which ends with the unit: `_ns` for nanoseconds, `_total` for counts over the whole run.
     pub name: &'static str,
+    /// Its name in tables for people: `time to detect`.
+    pub label: &'static str,
     /// What it measures, in one sentence.
     pub meaning: &'static str,
     make: fn() -> Box<dyn Metric>,

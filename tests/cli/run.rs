@@ -93,7 +93,7 @@ fn an_earlier_end_leaves_expectations_unreached_and_fails_none() {
     let ran = run(&folder, &["run", "small.yaml", "--until", "20s"]);
     assert_eq!(ran.code, 0);
     assert!(
-        ran.stdout.contains("skip  at 35s, node worker-2: availability Drain: the run ended at 20.000 s"),
+        ran.stdout.contains("skip  at 35s, node worker-2: availability Drain (the run ended at 20.000 s)"),
         "{}",
         ran.stdout
     );
@@ -352,7 +352,7 @@ fn entries_count_whoever_has_written_them() {
     fs::write(folder.join("entries.yaml"), scenario).expect("the file can be written");
     let entries = |until: &str| {
         let ran = run(&folder, &["run", "entries.yaml", "--until", until]);
-        let line = ran.stdout.lines().find(|line| line.contains("raft entries")).map(str::to_owned);
+        let line = ran.stdout.lines().find(|line| line.contains("Raft entries")).map(str::to_owned);
         let number = line.and_then(|line| line.split_whitespace().last()?.parse::<u64>().ok());
         number.expect("the metric is there")
     };
@@ -395,7 +395,8 @@ fn whoever_is_refused_is_refused_because_of_what_ended_the_manager() {
         - { at: 60s, fault: { crash: manager-2 } }\nuntil: 120s\n";
     fs::write(folder.join("refused.yaml"), scenario).expect("the file can be written");
     let ran = run(&folder, &["run", "refused.yaml"]);
-    let refused: Vec<&str> = ran.stdout.lines().filter(|line| line.contains("connection refused")).collect();
+    let refused: Vec<&str> =
+        ran.stdout.lines().filter(|line| line.contains("cannot reach a leader")).collect();
     expect_file!["../testdata/refused.txt"].assert_eq(&refused.join("\n"));
 }
 
@@ -448,12 +449,15 @@ fn lost_requests_have_a_reason_and_what_would_have_saved_them() {
         lines.take_while(|line| *line != "Expectations").map(|line| format!("{line}\n")).collect();
     expect_file!["../testdata/lost-requests.txt"].assert_eq(&text);
     let chart = fs::read_to_string(folder.join("report/requests.svg")).expect("a report has this chart");
-    for title in
-        ["of-a: requests per second, sent to a", "of-a: failed per second", "refused 668", "reset 13"]
-    {
+    for title in [
+        "&quot;of-a&quot;: requests per second to a",
+        "&quot;of-a&quot;: failed per second",
+        "refused 668",
+        "reset 13",
+    ] {
         assert!(chart.contains(title), "{title}");
     }
-    assert!(!chart.contains("of-d: failed per second"), "nothing failed there");
+    assert!(!chart.contains("&quot;of-d&quot;: failed per second"), "nothing failed there");
 }
 
 #[test]
@@ -489,7 +493,7 @@ fn requests_under_way_at_the_end_are_counted_as_such() {
     let table = ran.stdout.split("\n\n").find(|part| part.starts_with("Traffic")).expect("there is traffic");
     expect_test::expect![[r#"
         Traffic
-          source  sent  ok  failed  under way        p50        p90        p99        max  worst second
+          source  sent  ok  failed  in flight        p50        p90        p99        max  worst second
           users    101  81       0         20  2000.8 ms  2000.8 ms  2000.8 ms  2000.8 ms             -"#]]
     .assert_eq(table);
     let json: Value =
@@ -510,5 +514,5 @@ fn a_crash_during_an_update_has_a_time_to_heal() {
     fs::write(folder.join("heal.yaml"), text).expect("the file can be written");
     let ran = run(&folder, &["run", "heal.yaml"]);
     let line = ran.stdout.lines().find(|line| line.trim_start().starts_with("time to heal"));
-    assert_eq!(line, Some("  time to heal       crash of worker-2 at 29 s, web       18.704 s"));
+    assert_eq!(line, Some("  time to heal                    crash of worker-2 at 29 s, web       18.704 s"));
 }

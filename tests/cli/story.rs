@@ -1,7 +1,7 @@
 //! The section "Story" of reports: one scenario and its expected text for each kind of event.
 use std::path::Path;
 
-use crate::common::section;
+use crate::common::{folder, run, section};
 use expect_test::expect_file;
 use test_each_file::test_each_path;
 
@@ -16,4 +16,21 @@ fn a_task_can_end_after_the_one_that_replaces_it_was_created() {
     let file = "scenarios/testdata/control/two-jobs-orchestrators.yaml";
     let story = section("Story", &Path::new(env!("CARGO_MANIFEST_DIR")).join(file));
     assert!(story.contains(" is complete"), "{story}");
+}
+
+/// The cut is two faults, one for each link. The second election follows from its repair.
+#[test]
+fn a_cut_has_one_name_and_only_time_without_a_leader_counts() {
+    let report = run(&folder("story-one-cut"), &["run", "zone-partition", "--no-advice"]).stdout;
+    assert_eq!(
+        report.matches("between az1 and").count(),
+        report.matches("between az1 and [az2, az3]").count()
+    );
+    let rows = report.lines().filter(|line| line.trim_start().starts_with("time without a leader"));
+    let rows: Vec<String> = rows.map(|row| row.split_whitespace().collect::<Vec<_>>().join(" ")).collect();
+    let expected = [
+        "time without a leader cut between az1 and [az2, az3] at 60 s, m2 12.361 s",
+        "time without a leader recovery of the network between az1 and [az2, az3] at 180 s, m3 33.045 s",
+    ];
+    assert_eq!(rows, expected);
 }

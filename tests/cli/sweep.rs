@@ -294,7 +294,12 @@ fn a_fatal_loss_can_be_seen() {
     let fatal = run(&folder, &["run", "fatal.yaml", "--no-advice"]);
     let hosts = "manager-1, manager-2, manager-3, worker-1 and worker-3";
     assert!(ran.stdout.contains(&format!("but not that of {hosts}")), "{}", ran.stdout);
-    assert!(fatal.stdout.contains(&format!("fault: crash of {hosts}\n")), "{}{}", fatal.stdout, fatal.stderr);
+    assert!(
+        fatal.stdout.contains("fault: crash of manager-1 to manager-3, worker-1 and worker-3\n"),
+        "{}{}",
+        fatal.stdout,
+        fatal.stderr
+    );
 }
 
 #[test]

@@ -23,8 +23,8 @@ fn every_scenario_of_a_folder_is_run_and_failures_are_explained() {
         ran.stdout,
         "PASS good (seed 7)\n\
          FAIL wrong (seed 7)\n  \
-           FAIL  at 35s, node worker-2: availability Drain: availability Active since 0.000 s\n        \
-                 expected in ./wrong.yaml:9\n\
+           FAIL  at 35s, node worker-2: availability Drain\n        \
+                 expected availability Drain, saw Active since 0.000 s (./wrong.yaml:9)\n\
          1 passed, 1 failed\n"
     );
 }

@@ -34,9 +34,10 @@ fn a_task_that_never_ran_did_not_stop() {
         web.1, task sjqxz67w88j6vswvhzl594u88 at 60 s
 
         Why
-          web.1 was created at 0.001 s because of the command `docker service create --detach --name web --constraint node.labels.x==1 app` on manager-1 at 0 s
-          web.1 was told to stop at 30.002 s because of the command `docker service update --detach --force web` on manager-1 at 30 s
-          web.1 ended without ever running at 30.053 s because of the command `docker service update --detach --force web` on manager-1 at 30 s"#]]
+          web.1 was created at 0.001 s, because of the command `docker service create --detach --name web --constraint node.labels.x==1 app` on manager-1 at 0 s
+          web.1 was told to stop at 30.002 s, because of the command `docker service update --detach --force web` on manager-1 at 30 s
+          web.1 ended without ever running at 30.053 s, because of the command `docker service update --detach --force web` on manager-1 at 30 s
+          `swarm-sim run` with `--explain web.1` shows how the scheduler rated each node"#]]
     .assert_eq(why);
 }
 
@@ -127,7 +128,7 @@ fn a_command_says_how_its_client_ended_that_waited() {
         ran.stdout.lines().filter(|line| line.contains("answered")).map(str::trim).collect();
     expect_test::expect![[r#"
         it was answered at 30 s, after 0.000 s; its client waited until 32.8 s and failed with exit code 1: service update paused: update paused due to failure or early termination of task j0bm7yapoy7h41k1xss96ab2w
-        30.000 s  command up is answered after 0.000 s; its client waited until 32.8 s and failed with exit code 1: service update paused: update paused due to failure or early termination of task j0bm7yapoy7h41k1xss96ab2w"#]].assert_eq(&told.join("\n"));
+        30.000 s  command "up" is answered after 0.000 s; its client waited until 32.8 s and failed with exit code 1: service update paused: update paused due to failure or early termination of task j0bm7yapoy7h41k1xss96ab2w"#]].assert_eq(&told.join("\n"));
 }
 
 #[test]
@@ -279,4 +280,49 @@ fn an_update_tells_that_it_was_rolled_back() {
 #[test]
 fn the_first_task_of_a_job_slot_replaces_none() {
     expect_file!["../testdata/why/job.txt"].assert_eq(&explained("job", &["backup"]));
+}
+
+/// One section of the answer about a scenario of the library, without its heading.
+fn library_section(heading: &str, arguments: &[&str]) -> String {
+    let ran = run(&folder(&format!("why-{}-{heading}", arguments[0])), &[&["why"], arguments].concat());
+    let section = ran.stdout.split("\n\n").find_map(|part| part.strip_prefix(heading));
+    section
+        .unwrap_or_else(|| panic!("no section {heading}: {}{}", ran.stdout, ran.stderr))
+        .trim_matches('\n')
+        .to_owned()
+}
+
+#[test]
+fn a_task_says_why_it_got_its_node() {
+    expect_test::expect![[r#"
+          web.5 was created at 40.533 s, because worker-2 went Down at 40.53 s: its heartbeats stopped because of the crash of worker-2 at 30 s
+          web.5 went to manager-1 at 40.587 s: tied with manager-2
+          `swarm-sim run` with `--explain web.5` shows how the scheduler rated each node"#]].assert_eq(&library_section("Why", &["worker-failure", "web.5"]));
+}
+
+#[test]
+fn traffic_without_failures_gives_its_result() {
+    expect_test::expect![[r#"
+          6 requests were sent to web-alb: 6 answered, 0 failed
+          the answers came from web-alb.1 and web-alb.2"#]]
+    .assert_eq(&library_section("Right now", &["routing-mesh-any-node", "at-master"]));
+}
+
+#[test]
+fn a_crash_loop_is_explained_and_keeps_dockers_message() {
+    let sections =
+        ["Right now", "What happened"].map(|heading| library_section(heading, &["crash-loop", "a"]));
+    expect_test::expect![[r#"
+          1 of 1 task is listed as running
+          a.1 is in a crash loop: 31 tasks have failed since 1.757 s (exit 1), and the restart policy replaces each after 5s, without a limit of attempts
+            0.001 s  a is created
+            1.757 s  a.1 has failed (exit 1) (31 times, about every 6 s, the last at 193.942 s)
+                     | task: non-zero exit (1)"#]].assert_eq(&sections.join("\n"));
+}
+
+#[test]
+fn reasons_are_in_order_of_time() {
+    let why = library_section("Why", &["update-stalls", "web"]);
+    let position = |event: &str| why.find(event).unwrap_or_else(|| panic!("{event}: {why}"));
+    assert!(position("replaced at 51.577 s") < position("got a new spec at 330 s"), "{why}");
 }

@@ -49,7 +49,7 @@ pub(super) fn bold(size: i32, colour: RGBColor) -> TextStyle<'static> {
 pub(super) fn colour(kind: MarkerKind) -> RGBColor {
     match kind {
         MarkerKind::Fault => VERMILION,
-        MarkerKind::Mended => GREEN,
+        MarkerKind::Repair => GREEN,
         MarkerKind::Leader => PURPLE,
         MarkerKind::Planned => BLUE,
     }
@@ -61,7 +61,7 @@ pub(super) fn draw_sign(area: &Area<'_>, (x, y): (i32, i32), kind: MarkerKind, n
     let (r, filled) = (SIGN_RADIUS, colour(kind).filled());
     let outcome = match kind {
         MarkerKind::Fault => area.draw(&Circle::new((x, y), r, filled)),
-        MarkerKind::Mended => {
+        MarkerKind::Repair => {
             area.draw(&Rectangle::new([(x - r + 1, y - r + 1), (x + r - 1, y + r - 1)], filled))
         }
         MarkerKind::Leader => {

@@ -15,7 +15,7 @@ pub(super) enum MarkerKind {
     /// A fault.
     Fault,
     /// A repair.
-    Mended,
+    Repair,
     /// A manager took over as leader.
     Leader,
     /// A node was drained, paused or made active again.
@@ -37,8 +37,8 @@ pub(super) fn markers(recording: &Recording) -> Vec<Marker> {
         .iter()
         .map(|fault_group| Marker {
             time: fault_group.time,
-            kind: if fault_group.is_repair { MarkerKind::Mended } else { MarkerKind::Fault },
-            text: fault_group.words(),
+            kind: if fault_group.is_repair { MarkerKind::Repair } else { MarkerKind::Fault },
+            text: fault_group.headline.clone(),
         })
         .collect();
     for record in &recording.facts {

@@ -15,6 +15,7 @@ use super::frame::{Axes, Frame, LEFT};
 use super::steps::seconds;
 use crate::ScenarioInfo;
 use crate::updates::{ServiceUpdate, updates};
+use crate::words::cause_name;
 
 pub(super) const KIND: ChartKind = ChartKind {
     file: "requests.svg",
@@ -80,7 +81,8 @@ fn sources(recording: &Recording) -> Vec<Shown<'_>> {
     let names = recording.census.names();
     let shown = recording.tallies.iter().enumerate().map(|(place, tally)| {
         let id = TrafficId::from_index(place);
-        let services = recording.census.services().filter(|(_, one)| one.name == names.traffic_service(id));
+        let services =
+            recording.census.services().filter(|(_, service)| service.name == names.traffic_service(id));
         Shown { id, tally, service: services.map(|(service, _)| service).last() }
     });
     shown.filter(|source| source.tally.total().sent > 0).collect()
@@ -102,7 +104,7 @@ fn draw_all(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Shown<'_
     let (name, service) = (names.traffic(source.id), names.traffic_service(source.id));
     let buckets = buckets(source.tally, frame);
     let most = buckets.iter().map(|bucket| bucket.rate(bucket.counts.sent)).max().unwrap_or(0);
-    let title = format!("{name}: requests per second, sent to {service}");
+    let title = format!("\"{name}\": requests per second to {service}");
     let top = most + (most / 4).max(1);
     let mut axes = frame.axes(area, number, &title, top);
     drawn(axes.draw_series(update_bands(frame, source, recording, top)));
@@ -117,7 +119,7 @@ fn draw_failed(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Shown
     let name = recording.census.names().traffic(source.id);
     let buckets = buckets(source.tally, frame);
     let most = buckets.iter().map(|bucket| bucket.rate(bucket.counts.failed())).max().unwrap_or(0);
-    let title = format!("{name}: failed per second");
+    let title = format!("\"{name}\": failed per second");
     let top = most + (most / 8).max(1);
     let mut axes = frame.axes(area, number, &title, top);
     drawn(axes.draw_series(update_bands(frame, source, recording, top)));
@@ -126,7 +128,7 @@ fn draw_failed(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Shown
     draw_stack(&mut axes, &buckets, &causes);
     let mut x = LEFT + 24 + 7 * title.chars().count() as i32;
     for cause in causes {
-        let words = format!("{} {}", cause.name().replace('_', " "), source.tally.total().failed_by(cause));
+        let words = format!("{} {}", cause_name(cause), source.tally.total().failed_by(cause));
         drawn(area.draw(&Rectangle::new([(x, 10), (x + 14, 22)], colour(cause).filled())));
         drawn(area.draw_text(&words, &left(14, INK), (x + 20, 16)));
         x += 34 + 13 * words.len() as i32 / 2;
@@ -151,7 +153,7 @@ fn update_bands<'a>(
 fn draw_stack(axes: &mut Axes<'_, '_>, buckets: &[Bucket], causes: &[FailureCause]) {
     for (place, cause) in causes.iter().enumerate() {
         let bars = buckets.iter().filter(|bucket| bucket.counts.failed_by(*cause) > 0).map(|bucket| {
-            let below: u64 = causes[..place].iter().map(|one| bucket.counts.failed_by(*one)).sum();
+            let below: u64 = causes[..place].iter().map(|lower| bucket.counts.failed_by(*lower)).sum();
             let (low, high) = (bucket.rate(below), bucket.rate(below + bucket.counts.failed_by(*cause)));
             Rectangle::new([(bucket.from, low), (bucket.to, high)], colour(*cause).filled())
         });
@@ -195,13 +197,13 @@ fn draw_end(area: &Area<'_>, (x, y): (i32, i32)) {
 fn buckets(tally: &Tally, frame: &Frame<'_>) -> Vec<Bucket> {
     let length = (frame.end().as_nanos() / 1_000_000_000).div_ceil(frame.columns()).max(1);
     let mut buckets: Vec<Bucket> = Vec::new();
-    for (begins, counts) in tally.seconds() {
-        let begins = begins.as_nanos() / 1_000_000_000 / length * length;
-        match buckets.last_mut().filter(|bucket| bucket.from == begins as f64) {
+    for (start, counts) in tally.seconds() {
+        let start = start.as_nanos() / 1_000_000_000 / length * length;
+        match buckets.last_mut().filter(|bucket| bucket.from == start as f64) {
             Some(bucket) => bucket.counts.add(counts),
             None => {
-                let from = SimTime::from_secs(begins);
-                let to = SimTime::from_secs(begins + length).min(frame.end());
+                let from = SimTime::from_secs(start);
+                let to = SimTime::from_secs(start + length).min(frame.end());
                 buckets.push(Bucket { from: seconds(from), to: seconds(to), counts: *counts, length });
             }
         }

@@ -1,4 +1,5 @@
-//! Desired and running tasks of each service over time, with the events that explain them. One panel per service.
+//! Desired tasks of each service over time, and those that the managers list as running, with the events that explain
+//! them. One panel per service. A task on a dead node is listed as running until the node is Down.
 use std::collections::BTreeMap;
 
 use plotters::prelude::*;
@@ -15,7 +16,7 @@ use crate::ScenarioInfo;
 
 pub(super) const KIND: ChartKind = ChartKind {
     file: "tasks.svg",
-    meaning: "Desired and running tasks of each service, with faults and leader changes.",
+    meaning: "Desired tasks of each service and those listed as running, with faults and leader changes.",
     applies: |_| true,
     draw,
 };
@@ -47,12 +48,12 @@ fn draw(recording: &Recording, scenario: &ScenarioInfo) -> String {
 }
 
 fn draw_legend(root: &Area<'_>) {
-    let entries = [("running", 640), ("desired", 750), ("missing", 860)];
+    let entries = [("listed as running", 575), ("desired", 750), ("missing", 860)];
     for (word, x) in entries {
         drawn(root.draw_text(word, &left(14, INK), (x + 38, 50)));
     }
-    drawn(root.draw(&Rectangle::new([(640, 50), (670, 58)], BLUE.mix(0.15).filled())));
-    drawn(root.draw(&PathElement::new([(640, 50), (670, 50)], BLUE.stroke_width(3))));
+    drawn(root.draw(&Rectangle::new([(575, 50), (605, 58)], BLUE.mix(0.15).filled())));
+    drawn(root.draw(&PathElement::new([(575, 50), (605, 50)], BLUE.stroke_width(3))));
     for dash in 0..3 {
         let x = 750 + dash * 11;
         drawn(root.draw(&PathElement::new([(x, 50), (x + 7, 50)], INK.stroke_width(2))));
@@ -62,7 +63,7 @@ fn draw_legend(root: &Area<'_>) {
 
 fn draw_panel(frame: &Frame<'_>, area: &Area<'_>, number: usize, panel: &Panel<'_>) {
     let most = panel.desired.iter().chain(panel.running).map(|(_, value)| *value).max().unwrap_or(0);
-    let name = format!("{}: tasks", panel.name);
+    let name = format!("{}: tasks, as the managers list them", panel.name);
     let mut axes = frame.axes(area, number, &name, most + (most / 8).max(1));
     let (end, columns) = (frame.end(), frame.columns());
     let running = corners(panel.running, end, columns);
@@ -79,8 +80,8 @@ fn draw_panel(frame: &Frame<'_>, area: &Area<'_>, number: usize, panel: &Panel<'
 
 fn panels(recording: &Recording) -> Vec<Panel<'_>> {
     let histories = |name: &str| -> BTreeMap<ServiceId, &[(SimTime, u64)]> {
-        let of_metric = recording.measurements.iter().filter(|one| one.kind().name == name);
-        of_metric.filter_map(|one| Some((service(one)?, one.history.as_slice()))).collect()
+        let of_metric = recording.measurements.iter().filter(|series| series.kind().name == name);
+        of_metric.filter_map(|series| Some((service(series)?, series.history.as_slice()))).collect()
     };
     let (desired, running) = (histories("tasks_desired"), histories("tasks_running"));
     running

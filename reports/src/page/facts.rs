@@ -6,22 +6,22 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::{Fact, FactRecord, ObjectId, Subject};
 
 use super::spent::{actor, spent};
-use super::{Places, micros};
+use super::{Indices, micros};
 use crate::Run;
-use crate::story::{Event, events};
-use crate::words::{FactKind, Weight, describe, sentence, subject_name, typed};
+use crate::story::{Event, Narrator, Sentence, events};
+use crate::words::{Age, FactKind, Weight, describe, typed};
 
-/// Shorter times need no reason.
-const MOMENT: SimDuration = SimDuration::from_millis(50);
+/// Shorter delays need no reason.
+const DELAY_MIN: SimDuration = SimDuration::from_millis(50);
 /// The number of a fact that no line of the story is about.
 const UNTOLD: i64 = -1;
 
-/// Facts, as the page has them. Their numbers are their places in the list; those of load balancers are left out.
+/// Facts, as the page has them. Their numbers are their indices in the list; those of load balancers are left out.
 pub(super) struct FactTable {
     /// Time since the fact before, distance to the cause, subject, phrase, and the line of the story that tells it.
     pub(super) facts: Vec<Value>,
     /// The words, whether the name of the subject stands before them, who acts, what the time was spent on, the symbol,
-    /// and whether it is only a step of something else.
+    /// whether it is only a step of something else, and the words before the name: `the old `.
     pub(super) phrases: Vec<Value>,
     /// First and last time, symbol, and sentence.
     pub(super) story: Vec<Value>,
@@ -39,20 +39,21 @@ fn symbol(record: &FactRecord) -> &'static str {
 }
 
 impl FactTable {
-    pub(super) fn of(run: &Run<'_>, places: &Places) -> Self {
+    pub(super) fn of(run: &Run<'_>, indices: &Indices) -> Self {
         let (recording, objects) = (run.recording, &run.recording.census);
-        let story = events(recording);
+        let narrator = Narrator::new(recording);
+        let story = events(&narrator);
         let mut line_of = vec![UNTOLD; recording.facts.len()];
         for (line, event) in (0..).zip(&story) {
-            for place in event.facts.iter().filter_map(|fact| recording.place(*fact)) {
-                line_of[place] = line;
+            for index in event.facts.iter().filter_map(|fact| recording.place(*fact)) {
+                line_of[index] = line;
             }
         }
         let mut phrases = BTreeMap::new();
         let mut numbers: Vec<usize> = Vec::with_capacity(recording.facts.len());
         let (mut facts, mut faults, mut last) = (Vec::new(), Vec::new(), 0);
         for (record, line) in recording.facts.iter().zip(line_of) {
-            let cause = recording.place(record.cause).and_then(|place| numbers.get(place));
+            let cause = recording.place(record.cause).and_then(|index| numbers.get(index));
             let cause = cause.copied().unwrap_or_default();
             if let Fact::Backends { .. } = record.fact {
                 numbers.push(cause);
@@ -64,22 +65,22 @@ impl FactTable {
                 let hosts: Vec<usize> = fault.hosts().iter().map(|host| host.index()).collect();
                 faults.push(json!([number, hosts]));
             }
-            let reason = recording.fact(record.cause).filter(|cause| record.time.since(cause.time) >= MOMENT);
+            let reason =
+                recording.fact(record.cause).filter(|cause| record.time.since(cause.time) >= DELAY_MIN);
             let reason = reason.map_or("", |cause| spent(cause, record));
-            let words = words(record, run);
-            let name = subject_name(record.fact.subject(), objects);
-            let (is_named, words) = match words.strip_prefix(&format!("{name} ")) {
-                Some(rest) => (true, rest.to_owned()),
-                None => (false, words),
-            };
+            let subject = subject(record.fact.subject(), run, indices);
+            let sentence = sentence(record, &narrator);
+            // The page puts the name back, so that many facts share a phrase.
+            let is_named = !sentence.names.is_empty() && !subject.is_empty();
+            let (article, words) =
+                if is_named { (sentence.age.article(), sentence.rest) } else { ("", sentence.to_string()) };
             let next = phrases.len();
             let is_step = describe(record, objects).kind.weight() == Weight::Step;
-            let phrase = (words, is_named, actor(&record.fact), reason, symbol(record), is_step);
+            let phrase = (words, is_named, actor(&record.fact), reason, symbol(record), is_step, article);
             let phrase = *phrases.entry(phrase).or_insert(next);
             // The time of lost requests is when they were sent.
             let time =
                 if let Fact::RequestsFailed(lost) = &record.fact { lost.first_sent } else { record.time };
-            let subject = subject(record.fact.subject(), run, places);
             let (time, back) = (i64::try_from(micros(time)).unwrap_or(i64::MAX), number - cause);
             let mut fact = vec![Value::from(time - last), back.into(), subject.into(), phrase.into()];
             fact.extend((line != UNTOLD).then(|| line.into()));
@@ -87,8 +88,8 @@ impl FactTable {
             facts.push(Value::Array(fact));
         }
         let mut table = vec![Value::Null; phrases.len()];
-        for ((words, is_named, actor, reason, symbol, is_step), place) in phrases {
-            table[place] = json!([words, is_named, actor, reason, symbol, is_step]);
+        for ((words, is_named, actor, reason, symbol, is_step, article), index) in phrases {
+            table[index] = json!([words, is_named, actor, reason, symbol, is_step, article]);
         }
         FactTable {
             facts,
@@ -100,19 +101,19 @@ impl FactTable {
 }
 
 /// A fact as a sentence. Commands are told as they were typed.
-fn words(record: &FactRecord, run: &Run<'_>) -> String {
+fn sentence(record: &FactRecord, narrator: &Narrator<'_>) -> Sentence {
     if let Fact::Command { line, .. } = &record.fact {
-        return typed(line);
+        return Sentence { age: Age::Current, names: String::new(), rest: typed(line) };
     }
-    sentence(record, &run.recording.census)
+    narrator.fact(record)
 }
 
 /// The object that a fact is about: `t` and the number of a task, `h` of a host, `s` of a service, `r` of a source of
 /// requests, `c` of a command. Empty for others.
-fn subject(subject: Subject, run: &Run<'_>, places: &Places) -> String {
+fn subject(subject: Subject, run: &Run<'_>, indices: &Indices) -> String {
     match subject {
-        Subject::Task(task) => places.tasks.get(&task).map(|place| format!("t{place}")),
-        Subject::Service(service) => places.services.get(&service).map(|place| format!("s{place}")),
+        Subject::Task(task) => indices.tasks.get(&task).map(|index| format!("t{index}")),
+        Subject::Service(service) => indices.services.get(&service).map(|index| format!("s{index}")),
         Subject::Host(host) => Some(format!("h{}", host.index())),
         Subject::Node(node) => run.recording.census.node(node).map(|node| format!("h{}", node.host.index())),
         Subject::Traffic(traffic) => Some(format!("r{}", traffic.index())),

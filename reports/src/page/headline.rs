@@ -1,6 +1,6 @@
 //! The one sentence that says how things stand: what is missing, and whether anything is done about it.
 use super::tasks::{PHASES, Phase};
-use crate::plural::counted;
+use crate::plural::{counted, plural};
 use crate::words::{Enumeration, enumerate};
 
 /// A service at a moment.
@@ -16,8 +16,16 @@ pub(super) struct ServiceNow<'a> {
     pub(super) is_unnoticed: bool,
     /// True if its update waits for the user.
     pub(super) is_paused: bool,
-    /// For a job, how many tasks have completed and how many should.
-    pub(super) job: Option<(u64, u64)>,
+    pub(super) job: Option<JobProgress>,
+}
+
+/// The progress of the current iteration of a replicated job.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct JobProgress {
+    pub(super) completed: u64,
+    pub(super) total: u64,
+    /// How often it has been run again.
+    pub(super) iteration: u64,
 }
 
 /// The rest of the cluster at a moment.
@@ -42,20 +50,18 @@ impl ServiceNow<'_> {
         self.count(Phase::Runs) + self.count(Phase::Leaves)
     }
 
-    fn is_as_wanted(&self) -> bool {
-        if let Some((completed, wanted)) = self.job {
-            return completed == wanted && self.running() == 0;
+    fn is_converged(&self) -> bool {
+        if let Some(job) = self.job {
+            return job.completed == job.total && self.running() == 0;
         }
         self.count(Phase::Runs) == self.wanted && self.count(Phase::Leaves) == 0
     }
 
     fn exists(&self) -> bool {
-        self.wanted > 0
-            || self.running() > 0
-            || self.job.is_some_and(|(completed, wanted)| completed != wanted)
+        self.wanted > 0 || self.running() > 0 || self.job.is_some_and(|job| job.completed != job.total)
     }
 
-    /// The part of its tasks that run, in thousandths.
+    /// The share of its tasks that run, per mille.
     fn health(&self) -> u64 {
         (self.running() * 1_000).checked_div(self.wanted).unwrap_or(1_000)
     }
@@ -64,10 +70,10 @@ impl ServiceNow<'_> {
 /// `5 of 6 tasks of web are running. No manager has noticed yet.`
 pub(super) fn headline(services: &[ServiceNow<'_>], cluster: &ClusterNow) -> String {
     let present: Vec<&ServiceNow<'_>> = services.iter().filter(|service| service.exists()).collect();
-    let off: Vec<&&ServiceNow<'_>> = present.iter().filter(|service| !service.is_as_wanted()).collect();
+    let off: Vec<&&ServiceNow<'_>> = present.iter().filter(|service| !service.is_converged()).collect();
     let mut sentences = match off.iter().min_by_key(|service| service.health()) {
-        Some(worst) => trouble(worst, cluster),
-        None => vec![peace(services, &present)],
+        Some(worst) => deviation(worst, cluster),
+        None => vec![steady_state(services, &present)],
     };
     if off.len() > 1 {
         let others = counted(off.len() as u64 - 1, "other service");
@@ -87,42 +93,61 @@ pub(super) fn headline(services: &[ServiceNow<'_>], cluster: &ClusterNow) -> Str
     sentences.join(" ")
 }
 
-fn peace(services: &[ServiceNow<'_>], present: &[&ServiceNow<'_>]) -> String {
+fn steady_state(services: &[ServiceNow<'_>], present: &[&ServiceNow<'_>]) -> String {
     let done: Vec<&ServiceNow<'_>> =
         services.iter().filter(|service| service.count(Phase::Done) > 0 && service.wanted == 0).collect();
     let total: u64 = present.iter().map(|service| service.wanted).sum();
     match (present, &done[..]) {
         ([], []) => "Nothing is deployed.".to_owned(),
-        ([], [job]) => format!("{} is complete.", job.name),
+        ([], [job]) => format!("Job {} is complete.", job.name),
         ([], _) => "All jobs are complete.".to_owned(),
-        ([one], _) if total == 1 => format!("{} is running.", one.name),
-        ([one], _) if total == 2 => format!("Both tasks of {} are running.", one.name),
-        ([one], _) => format!("All {total} tasks of {} are running.", one.name),
+        ([service], _) => format!("{}.", all_running(total, service.name)),
+        _ if total == 2 => "Both tasks are running.".to_owned(),
         _ => format!("All {total} tasks are running."),
     }
 }
 
-/// What is not as wanted about a service, and what happens next.
-fn trouble(service: &ServiceNow<'_>, cluster: &ClusterNow) -> Vec<String> {
+fn all_running(tasks: u64, service: &str) -> String {
+    match tasks {
+        1 => format!("The only task of {service} is running"),
+        2 => format!("Both tasks of {service} are running"),
+        _ => format!("All {tasks} tasks of {service} are running"),
+    }
+}
+
+/// `one is`, `3 are`
+fn so_many(tasks: u64, singular: &str, plural: &str) -> String {
+    if tasks == 1 { format!("one {singular}") } else { format!("{tasks} {plural}") }
+}
+
+fn job_progress(name: &str, job: JobProgress, running: u64) -> String {
+    let JobProgress { completed, total, iteration } = job;
+    let count = match completed > total {
+        true => format!("{}, more than the {total} requested", counted(completed, "task")),
+        false => format!("{completed} of {}", counted(total, "task")),
+    };
+    let run = match iteration {
+        0 => String::new(),
+        1 => " in its second run".to_owned(),
+        _ => format!(" in run {}", iteration + 1),
+    };
+    let rest =
+        if running > 0 { format!("; {} running", so_many(running, "is", "are")) } else { String::new() };
+    format!("Job {name} has completed {count}{run}{rest}.")
+}
+
+/// How a service differs from its desired state, and what happens next.
+fn deviation(service: &ServiceNow<'_>, cluster: &ClusterNow) -> Vec<String> {
     let ServiceNow { name, wanted, outdated, .. } = *service;
     let (running, leaving) = (service.running(), service.count(Phase::Leaves));
-    let are =
-        |number: u64, rest: &str| format!("{number} {} {rest}.", if number == 1 { "is" } else { "are" });
-    let have =
-        |number: u64, rest: &str| format!("{number} {} {rest}.", if number == 1 { "has" } else { "have" });
-    if let Some((completed, wanted)) = service.job {
-        let rest = if running > 0 { vec![are(running, "running")] } else { Vec::new() };
-        let done = match completed > wanted {
-            true => format!("{name} has completed {}, but only {wanted} should.", counted(completed, "task")),
-            false => format!("{name} has completed {completed} of {}.", counted(wanted, "task")),
-        };
-        return std::iter::once(done).chain(rest).collect();
+    if let Some(job) = service.job {
+        return vec![job_progress(name, job, running)];
     }
     let new = service.count(Phase::Runs);
     if outdated > 0 && wanted > 0 && !service.is_unnoticed {
         let update = match service.is_paused {
             true => format!("The update of {name} is paused"),
-            false => format!("{name} is being updated"),
+            false => format!("Service {name} is being updated"),
         };
         return vec![match running < wanted {
             true => format!("{update}: {running} of {wanted} tasks are running, {new} with the new version."),
@@ -131,37 +156,32 @@ fn trouble(service: &ServiceNow<'_>, cluster: &ClusterNow) -> Vec<String> {
     }
     if running > wanted {
         let tasks = counted(running, "task");
-        let is = if running == 1 { "is" } else { "are" };
-        let need = if wanted == 1 { "is" } else { "are" };
         return vec![match wanted {
-            0 => format!("{tasks} of {name} {is} stopping."),
-            _ => format!("{tasks} of {name} are running, but only {wanted} {need} wanted."),
+            0 => format!("{tasks} of {name} {} stopping.", plural(running, "is", "are")),
+            _ => format!("{tasks} of {name} are running, but only {} desired.", so_many(wanted, "is", "are")),
         }];
     }
     if running == wanted && leaving > 0 {
         return vec![format!(
-            "All {wanted} tasks of {name} are running, but {}",
-            are(leaving, "about to stop")
+            "{}; {} about to stop.",
+            all_running(wanted, name),
+            so_many(leaving, "is", "are")
         )];
     }
-    let mut sentences = vec![match wanted {
-        1 => format!("{name} is not running."),
-        _ => format!("{running} of {wanted} tasks of {name} are running."),
-    }];
+    let state = match running {
+        0 => format!("Service {name} has no running task"),
+        _ => format!("{running} of {wanted} tasks of {name} {} running", plural(running, "is", "are")),
+    };
     if service.is_unnoticed && !cluster.lacks_leader {
-        sentences.push("No manager has noticed yet.".to_owned());
-        return sentences;
+        return vec![format!("{state}."), "No manager has noticed yet.".to_owned()];
     }
-    let (failed, waits, starts) =
-        (service.count(Phase::Failed), service.count(Phase::Waits), service.count(Phase::Starts));
-    if waits > 0 {
-        sentences.push(are(waits, "waiting for a node"));
-    } else if starts > 0 {
-        sentences.push(are(starts, "starting"));
-    } else if failed > 0 {
-        sentences.push(have(failed, "failed"));
-    }
-    sentences
+    let next = match [Phase::Waits, Phase::Starts, Phase::Failed].map(|phase| service.count(phase)) {
+        [0, 0, 0] => String::new(),
+        [0, 0, failed] => format!("; {} failed", so_many(failed, "has", "have")),
+        [0, starting, _] => format!("; {} starting", so_many(starting, "is", "are")),
+        [pending, ..] => format!("; {} waiting for a node", so_many(pending, "is", "are")),
+    };
+    vec![format!("{state}{next}.")]
 }
 
 #[cfg(test)]
@@ -189,29 +209,35 @@ mod tests {
         let said = |service: ServiceNow<'_>| headline(&[service], &ClusterNow::default());
         assert_eq!(said(service(0, &[])), "Nothing is deployed.");
         assert_eq!(said(service(6, &[(Phase::Runs, 6)])), "All 6 tasks of web are running.");
-        assert_eq!(said(service(1, &[(Phase::Runs, 1)])), "web is running.");
-        assert_eq!(said(service(0, &[(Phase::Done, 5)])), "web is complete.");
-        let job = |completed| ServiceNow { job: Some((completed, 5)), ..service(1, &[(Phase::Runs, 1)]) };
-        assert_eq!(said(job(2)), "web has completed 2 of 5 tasks. 1 is running.");
-        assert_eq!(said(job(9)), "web has completed 9 tasks, but only 5 should. 1 is running.");
+        assert_eq!(said(service(1, &[(Phase::Runs, 1)])), "The only task of web is running.");
+        assert_eq!(said(service(0, &[(Phase::Done, 5)])), "Job web is complete.");
+        let job = |completed| ServiceNow {
+            job: Some(JobProgress { completed, total: 5, iteration: 0 }),
+            ..service(1, &[(Phase::Runs, 1)])
+        };
+        assert_eq!(said(job(2)), "Job web has completed 2 of 5 tasks; one is running.");
+        assert_eq!(said(job(9)), "Job web has completed 9 tasks, more than the 5 requested; one is running.");
         let lost = ServiceNow { is_unnoticed: true, ..service(6, &[(Phase::Runs, 5), (Phase::Lost, 1)]) };
         assert_eq!(said(lost), "5 of 6 tasks of web are running. No manager has noticed yet.");
         let starts = service(6, &[(Phase::Runs, 5), (Phase::GivenUp, 1), (Phase::Starts, 1)]);
-        assert_eq!(said(starts), "5 of 6 tasks of web are running. 1 is starting.");
+        assert_eq!(said(starts), "5 of 6 tasks of web are running; one is starting.");
         let waits = service(3, &[(Phase::Waits, 3)]);
-        assert_eq!(said(waits), "0 of 3 tasks of web are running. 3 are waiting for a node.");
+        assert_eq!(said(waits), "Service web has no running task; 3 are waiting for a node.");
     }
 
     #[test]
     fn an_update_is_not_a_failure() {
         let said = |service: ServiceNow<'_>| headline(&[service], &ClusterNow::default());
         let full = ServiceNow { outdated: 4, ..service(6, &[(Phase::Runs, 2), (Phase::Leaves, 4)]) };
-        assert_eq!(said(full), "web is being updated: 2 of 6 tasks have the new version.");
+        assert_eq!(said(full), "Service web is being updated: 2 of 6 tasks have the new version.");
         let short = ServiceNow {
             outdated: 3,
             ..service(6, &[(Phase::Runs, 2), (Phase::Leaves, 3), (Phase::Starts, 1)])
         };
-        assert_eq!(said(short), "web is being updated: 5 of 6 tasks are running, 2 with the new version.");
+        assert_eq!(
+            said(short),
+            "Service web is being updated: 5 of 6 tasks are running, 2 with the new version."
+        );
         let paused = ServiceNow { is_paused: true, outdated: 4, ..service(6, &[(Phase::Leaves, 4)]) };
         assert_eq!(
             said(paused),
@@ -219,7 +245,7 @@ mod tests {
         );
         assert_eq!(
             said(service(2, &[(Phase::Runs, 2), (Phase::Leaves, 1)])),
-            "3 tasks of web are running, but only 2 are wanted."
+            "3 tasks of web are running, but only 2 are desired."
         );
         assert_eq!(said(service(0, &[(Phase::Leaves, 2)])), "2 tasks of web are stopping.");
     }
@@ -231,7 +257,7 @@ mod tests {
             ClusterNow { lacks_leader: true, cut_off: Some("az1".to_owned()), ..ClusterNow::default() };
         assert_eq!(
             headline(&[lost], &cluster),
-            "1 of 2 tasks of web are running. az1 is cut off. The swarm has no leader, so tasks are not replaced."
+            "1 of 2 tasks of web is running. az1 is cut off. The swarm has no leader, so tasks are not replaced."
         );
         let down = vec!["m2".to_owned(), "m3".to_owned()];
         let cluster = ClusterNow { lacks_majority: true, down, ..ClusterNow::default() };

@@ -38,6 +38,11 @@ pub(super) struct HostLine {
     pub(super) concern: u8,
     /// `drained` or `paused`
     pub(super) note: &'static str,
+    /// True if its engine does not run.
+    pub(super) is_off: bool,
+    pub(super) is_cut_off: bool,
+    /// Its term, if it is the Raft leader and not cut off.
+    pub(super) leads_term: Option<u64>,
 }
 
 impl HostTrack {
@@ -90,9 +95,17 @@ impl HostTrack {
         };
         let seen_as =
             |text: &str| seen.as_ref().map_or(text.to_owned(), |seen| format!("{text}, listed as {seen}"));
+        let is_cut_off = self.cut_off.is_some();
         if let Some(fails) = fails {
             let concern = if self.status == Some(NodeState::Down) { 1 } else { 2 };
-            return HostLine { text: seen_as(fails), concern, note };
+            return HostLine {
+                text: seen_as(fails),
+                concern,
+                note,
+                is_off: true,
+                is_cut_off,
+                leads_term: None,
+            };
         }
         let is_ready = self.status == Some(NodeState::Ready);
         let role = self.raft.map(|(role, term)| {
@@ -108,10 +121,11 @@ impl HostTrack {
             (None, Some(role)) if is_ready => role,
             (None, Some(role)) => seen_as(&role),
             (None, None) if is_ready => "Ready".to_owned(),
-            (None, None) => seen.map_or("in no swarm".to_owned(), |seen| format!("listed as {seen}")),
+            (None, None) => seen.map_or("not in a swarm".to_owned(), |seen| format!("listed as {seen}")),
         };
         let concern = if self.cut_off.is_some() && is_ready { 2 } else { 0 };
-        HostLine { text, concern, note }
+        let leads = self.raft.filter(|(role, _)| *role == RaftRole::Leader && !is_cut_off);
+        HostLine { text, concern, note, is_off: false, is_cut_off, leads_term: leads.map(|(_, term)| term) }
     }
 }
 

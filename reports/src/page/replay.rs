@@ -1,4 +1,4 @@
-//! Goes through the facts of a run once more, and notes what the page shows at each moment.
+//! Replays the facts of a run, and records what the page shows at each moment.
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
@@ -12,12 +12,12 @@ use sim_core::model::{
 use sim_core::record::Existence;
 
 use super::cuts::{Cuts, cut_off};
-use super::headline::{ClusterNow, ServiceNow, headline};
+use super::headline::{ClusterNow, JobProgress, ServiceNow, headline};
 use super::hosts::{Engine, HostTrack, leader};
 use super::steps::Steps;
 use super::summary::{shortage, summary};
 use super::tasks::{PHASES, Phase, TaskTrack};
-use super::{PageView, Places};
+use super::{Indices, PageView};
 use crate::Run;
 use crate::changes::changes;
 
@@ -64,9 +64,10 @@ struct ServiceTrack<'a> {
     /// How many tasks should run, with the times of the changes that lie ahead.
     wanted: u64,
     changes: &'a [(SimTime, u64)],
-    /// For a job, how many tasks should complete.
-    job: Option<u64>,
-    completed: u64,
+    /// For a job, the progress of its current iteration.
+    job: Option<JobProgress>,
+    /// The first task of that iteration, as an index into `tasks`.
+    iteration_start: usize,
     /// True if its update waits for the user.
     is_paused: bool,
     steps: Steps<Vec<u64>>,
@@ -137,10 +138,10 @@ impl<'a> Replay<'a> {
             self.host(leader).leads = true;
         }
         let wanted = |service: ServiceId| {
-            let of_service = |one: &&sim_core::metrics::Measurement| {
-                one.kind().name == "tasks_desired" && one.labels == [Label::Service(service)]
+            let of_service = |series: &&sim_core::metrics::Measurement| {
+                series.kind().name == "tasks_desired" && series.labels == [Label::Service(service)]
             };
-            self.run.recording.measurements.iter().find(of_service).map_or(&[][..], |one| &one.history)
+            self.run.recording.measurements.iter().find(of_service).map_or(&[][..], |series| &series.history)
         };
         let track = |(id, entry): (ServiceId, &'a sim_core::metrics::ServiceEntry)| {
             (id, ServiceTrack { name: &entry.name, changes: wanted(id), ..ServiceTrack::default() })
@@ -148,7 +149,8 @@ impl<'a> Replay<'a> {
         self.services = self.run.recording.census.services().map(track).collect();
         let services: Vec<ServiceId> = self.services.keys().copied().collect();
         services.into_iter().for_each(|service| self.specify(service, SimTime::ZERO));
-        let host_of = |node: NodeId| view.opening.nodes.iter().find(|one| one.id == node).map(|one| one.host);
+        let host_of =
+            |node: NodeId| view.opening.nodes.iter().find(|known| known.id == node).map(|known| known.host);
         for task in &view.opening.tasks {
             let track = TaskTrack::existing(task, task.node.and_then(host_of));
             self.add_task(task.id, track, task.service, SimTime::ZERO);
@@ -204,7 +206,14 @@ impl<'a> Replay<'a> {
                     host.status = None;
                 }
             }
-            Fact::ServiceCreated { service } | Fact::ServiceUpdated { service } => {
+            Fact::ServiceCreated { service } => self.specify(*service, record.time),
+            Fact::ServiceUpdated { service } => {
+                // Every update runs a job again.
+                if let Some(ServiceTrack { job: Some(job), tasks, iteration_start, .. }) =
+                    self.services.get_mut(service)
+                {
+                    (job.completed, job.iteration, *iteration_start) = (0, job.iteration + 1, tasks.len());
+                }
                 self.specify(*service, record.time);
             }
             Fact::ServiceUpdateStatus { service, to, .. } => {
@@ -215,7 +224,7 @@ impl<'a> Replay<'a> {
             Fact::TaskCreated { task, service, node, desired, .. } => {
                 let host = node.and_then(|node| Some(self.run.recording.census.node(node)?.host));
                 let version =
-                    service.and_then(|service| self.services.get(&service)).map_or(0, |one| one.version);
+                    service.and_then(|service| self.services.get(&service)).map_or(0, |track| track.version);
                 self.add_task(*task, TaskTrack::created(host, *desired, version), *service, record.time);
             }
             fact => {
@@ -228,8 +237,10 @@ impl<'a> Replay<'a> {
                 shown.track.learn(fact, has_check);
                 if let Fact::TaskState { to: TaskState::Complete, .. } = fact
                     && let Some(service) = shown.service.and_then(|service| self.services.get_mut(&service))
+                    && let Some(job) = &mut service.job
+                    && service.tasks.get(service.iteration_start).is_some_and(|first| *first <= task)
                 {
-                    service.completed += 1;
+                    job.completed += 1;
                 }
                 self.refresh(task, record.time);
             }
@@ -262,7 +273,7 @@ impl<'a> Replay<'a> {
         let Some(service) = self.services.get_mut(&id) else { return };
         let Existence::Present(spec) = self.run.recording.specs.at(service.name, now) else { return };
         if let ServiceMode::ReplicatedJob { total_completions, .. } = spec.mode {
-            service.job = Some(total_completions);
+            service.job.get_or_insert_default().total = total_completions;
         }
         let known = service.versions.iter().position(|version| changes(version, spec).is_none());
         let version = known.unwrap_or_else(|| {
@@ -343,7 +354,7 @@ impl<'a> Replay<'a> {
                 outdated: service.outdated,
                 is_unnoticed: unnoticed.contains(id),
                 is_paused: service.is_paused,
-                job: service.job.map(|wanted| (service.completed, wanted)),
+                job: service.job,
             })
             .collect();
         let text = headline(&services, &self.cluster());
@@ -368,10 +379,14 @@ impl<'a> Replay<'a> {
     /// What the run cost the users of its services.
     pub(super) fn summary(&self) -> Vec<String> {
         let services = self.services.values().filter(|service| service.job.is_none());
-        let shortages = services.map(|one| (one.name, shortage(&one.steps, self.run.recording.ended)));
+        let shortages =
+            services.map(|service| (service.name, shortage(&service.steps, self.run.recording.ended)));
         let totals =
             self.run.recording.tallies.iter().map(|tally| (tally.total().sent, tally.total().failed()));
-        summary(shortages.collect(), totals.fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1)))
+        summary(
+            shortages.collect(),
+            totals.fold((0, 0), |(sent, failed), source| (sent + source.0, failed + source.1)),
+        )
     }
 
     pub(super) fn headlines(&self) -> &Steps<String> {
@@ -387,7 +402,7 @@ impl<'a> Replay<'a> {
         zones.collect()
     }
 
-    /// Name, zone, resources, and what is said about it: text, concern, note.
+    /// Name, zone, resources, and its state over time: the fields of `HostLine`.
     pub(super) fn hosts(&self) -> Vec<Value> {
         let hosts = self.run.view.setup().hosts.iter().map(|(id, host)| {
             let roles = |record: &FactRecord| {
@@ -401,7 +416,7 @@ impl<'a> Replay<'a> {
                 "manager": is_manager,
                 "cpus": host.resources.nano_cpus,
                 "memory": host.resources.memory_bytes,
-                "lines": self.hosts[&id].lines.json(|line| json!([line.text, line.concern, line.note])),
+                "lines": self.hosts[&id].lines.json(|line| json!([line.text, line.concern, line.note, line.is_off, line.is_cut_off, line.leads_term])),
             })
         });
         hosts.collect()
@@ -416,14 +431,14 @@ impl<'a> Replay<'a> {
     }
 
     /// Name, service, and what it is over time: phase and host.
-    pub(super) fn tasks(&self, places: &Places) -> Vec<Value> {
+    pub(super) fn tasks(&self, indices: &Indices) -> Vec<Value> {
         let objects = &self.run.recording.census;
         let tasks = objects.tasks().map(|(id, entry)| {
             let steps = self.tasks.get(&id).map(|task| {
                 task.steps
                     .json(|(phase, host)| json!([*phase as u8, host.map_or(-1, |host| host.index() as i64)]))
             });
-            let service = entry.service.and_then(|service| places.services.get(&service));
+            let service = entry.service.and_then(|service| indices.services.get(&service));
             json!([objects.task_name(id), service, steps])
         });
         tasks.collect()

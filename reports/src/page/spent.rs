@@ -45,12 +45,12 @@ pub(super) fn actor(fact: &Fact) -> &'static str {
 pub(super) fn spent(cause: &FactRecord, effect: &FactRecord) -> &'static str {
     match &effect.fact {
         Fact::NodeStatus { from: NodeState::Unknown, to: NodeState::Down, .. } => {
-            "a leader is elected, and then waits for the node to register"
+            "the node does not report to the new leader"
         }
         Fact::NodeStatus { to: NodeState::Down, .. } => "heartbeats are missing",
         Fact::NodeStatus { to: NodeState::Ready, .. } => "the node starts and registers",
         Fact::Session { event: SessionEvent::Failed { .. }, .. } => "the agent gets no answer",
-        Fact::Session { .. } => "the agent waits before it tries again",
+        Fact::Session { .. } => "the agent backs off before it retries",
         Fact::TaskDesired { to: TaskState::Running, .. } => match cause.fact {
             Fact::Container { .. } => "",
             _ => "restart delay",
@@ -63,11 +63,11 @@ pub(super) fn spent(cause: &FactRecord, effect: &FactRecord) -> &'static str {
         },
         Fact::TaskAssigned { .. } => "no node is suitable",
         Fact::TaskState { to: TaskState::Running, .. } => "the container starts and passes its health check",
-        Fact::TaskState { to: TaskState::Orphaned, .. } => "the node stays away",
+        Fact::TaskState { to: TaskState::Orphaned, .. } => "the node stays Down",
         Fact::ServiceUpdateStatus {
             to: Some(UpdateState::Completed | UpdateState::RollbackCompleted),
             ..
-        } => "the new tasks are watched",
+        } => "the new tasks are monitored",
         Fact::ServiceUpdateStatus { to: Some(UpdateState::Paused | UpdateState::RollbackPaused), .. } => {
             "the new tasks fail"
         }

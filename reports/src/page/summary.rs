@@ -3,12 +3,14 @@ use sim_core::kernel::{SimDuration, SimTime};
 
 use super::steps::Steps;
 use super::tasks::Phase;
+use crate::plural::counted;
 use crate::time;
 
 /// The services that are named. The others are counted.
 const SERVICES_MAX: usize = 3;
 
-/// How long a service had fewer tasks than wanted after its first complete moment, and how long it had none.
+/// How long a service had fewer tasks than it had already converged to, and how long it had none. Tasks that are
+/// starting for the first time, after a deployment or a scale-up, are not missing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Shortage {
     pub(super) short: SimDuration,
@@ -17,24 +19,24 @@ pub(super) struct Shortage {
 
 /// The shortage of a service. `steps` has the tasks wanted and then those in each phase.
 pub(super) fn shortage(steps: &Steps<Vec<u64>>, end: SimTime) -> Shortage {
-    let (mut shortage, mut was_complete) = (Shortage::default(), false);
+    let (mut shortage, mut converged) = (Shortage::default(), 0);
     let steps: Vec<&(SimTime, Vec<u64>)> = steps.iter().collect();
     let ends = steps.iter().skip(1).map(|(time, _)| *time).chain([end]);
-    for ((begin, counts), end) in steps.iter().zip(ends) {
+    for ((start, counts), end) in steps.iter().zip(ends) {
         let (wanted, running) =
             (counts[0], counts[1 + Phase::Runs as usize] + counts[1 + Phase::Leaves as usize]);
-        was_complete |= running >= wanted && wanted > 0;
-        if was_complete && running < wanted {
-            shortage.short = shortage.short + end.since(*begin);
+        converged = if running >= wanted { wanted } else { converged.min(wanted) };
+        if running < converged {
+            shortage.short = shortage.short + end.since(*start);
             if running == 0 {
-                shortage.down = shortage.down + end.since(*begin);
+                shortage.down = shortage.down + end.since(*start);
             }
         }
     }
     shortage
 }
 
-/// `web had too few tasks for 15.9 s.`
+/// `Service web had too few tasks for 15.9 s.`
 pub(super) fn summary(mut services: Vec<(&str, Shortage)>, requests: (u64, u64)) -> Vec<String> {
     services.retain(|(_, shortage)| shortage.short >= SimDuration::from_millis(100));
     services.sort_by_key(|(_, shortage)| std::cmp::Reverse((shortage.down, shortage.short)));
@@ -47,19 +49,23 @@ pub(super) fn summary(mut services: Vec<(&str, Shortage)>, requests: (u64, u64))
         .iter()
         .take(SERVICES_MAX)
         .map(|(name, Shortage { short, down })| match *down {
-            _ if down == short => format!("{name} was down for {}.", seconds(*down)),
-            SimDuration::ZERO => format!("{name} had too few tasks for {}.", seconds(*short)),
+            _ if down == short => format!("Service {name} was down for {}.", seconds(*down)),
+            SimDuration::ZERO => format!("Service {name} had too few tasks for {}.", seconds(*short)),
             _ => {
-                format!("{name} had too few tasks for {}, and none for {}.", seconds(*short), seconds(*down))
+                format!(
+                    "Service {name} had too few tasks for {}, and none for {}.",
+                    seconds(*short),
+                    seconds(*down)
+                )
             }
         })
         .collect();
     if hidden > 0 {
-        sentences.push(format!("{hidden} more had too few tasks for a while."));
+        sentences.push(format!("{} had too few tasks for a while.", counted(hidden as u64, "more service")));
     }
     let (sent, lost) = requests;
     if lost > 0 {
-        sentences.push(format!("{lost} of {sent} requests were lost."));
+        sentences.push(format!("{lost} of {sent} requests failed."));
     }
     sentences
 }
@@ -69,10 +75,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_had_been_there_can_be_missing() {
+    fn a_deployment_and_a_scale_up_are_no_shortage() {
         let mut steps = Steps::default();
         for (second, wanted, running) in
-            [(0, 2, 0), (1, 2, 2), (30, 2, 1), (35, 2, 0), (40, 2, 2), (50, 0, 0)]
+            [(0, 2, 0), (1, 2, 2), (30, 2, 1), (35, 2, 0), (40, 2, 2), (42, 5, 2), (45, 5, 5), (50, 0, 0)]
         {
             let mut counts = vec![0; 9];
             (counts[0], counts[1 + Phase::Runs as usize]) = (wanted, running);
@@ -83,9 +89,9 @@ mod tests {
         let down = Shortage { short: SimDuration::from_secs(7), down: SimDuration::from_secs(7) };
         let said = summary(vec![("web", short), ("db", down), ("ok", Shortage::default())], (100, 7));
         let expected = [
-            "db was down for 7 s.",
-            "web had too few tasks for 10 s, and none for 5 s.",
-            "7 of 100 requests were lost.",
+            "Service db was down for 7 s.",
+            "Service web had too few tasks for 10 s, and none for 5 s.",
+            "7 of 100 requests failed.",
         ];
         assert_eq!(said, expected);
     }

@@ -27,12 +27,12 @@ pub(super) enum Phase {
 /// The number of phases.
 pub(super) const PHASES: usize = 9;
 
-/// For each phase, a label and what one says of a task.
+/// For each phase, its label in the legend and the predicate of a sentence about a task.
 pub(super) const PHASE_WORDS: [[&str; 2]; PHASES] = [
     ["waiting", "is waiting for a node"],
     ["starting", "is starting"],
     ["running", "is running"],
-    ["running, to be stopped", "is running, but is to be stopped"],
+    ["running, about to stop", "is running, but about to stop"],
     ["finished", "has finished"],
     ["failed", "has failed"],
     ["lost, not noticed yet", "is lost, and no manager has noticed yet"],
@@ -46,7 +46,7 @@ enum Container {
     None,
     Up,
     /// It runs, and its health is checked for the first time.
-    Untested,
+    Unchecked,
     /// Its program ended, with success or without.
     Ended {
         is_success: bool,
@@ -87,7 +87,7 @@ impl TaskTrack {
             Fact::TaskDesired { to, .. } => self.desired = *to,
             Fact::TaskRemoved { .. } => self.is_removed = true,
             Fact::Container { event, .. } => match event {
-                ContainerEvent::Started if has_check => self.container = Container::Untested,
+                ContainerEvent::Started if has_check => self.container = Container::Unchecked,
                 ContainerEvent::Started | ContainerEvent::Healthy | ContainerEvent::Unmanaged => {
                     self.container = Container::Up;
                 }
@@ -113,8 +113,8 @@ impl TaskTrack {
         match self.container {
             Container::Up if is_wanted && self.version == version => return Phase::Runs,
             Container::Up => return Phase::Leaves,
-            Container::Untested if is_wanted => return Phase::Starts,
-            Container::Untested => return Phase::Leaves,
+            Container::Unchecked if is_wanted => return Phase::Starts,
+            Container::Unchecked => return Phase::Leaves,
             Container::Lost if !is_wanted && !has_ended => return Phase::GivenUp,
             Container::None | Container::Ended { .. } | Container::Lost => {}
         }

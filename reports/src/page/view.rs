@@ -9,18 +9,18 @@ use sim_core::model::{HostId, Node, ObjectId, RaftRole, Task};
 use super::micros;
 
 /// The logs of the managers are recorded this often in a run, at most.
-const LOOKS_MAX: u64 = 500;
-/// The shortest time between two looks at the logs.
-const PAUSE_MIN: SimDuration = SimDuration::from_millis(100);
+const SAMPLES_MAX: u64 = 500;
+/// The shortest time between two samples of the logs.
+const INTERVAL_MIN: SimDuration = SimDuration::from_millis(100);
 
-/// Watches a run for the page.
+/// Observes a run for the page.
 #[derive(Clone, Debug, Default)]
 pub struct PageView {
     /// The cluster at the start.
     pub(super) opening: Opening,
-    has_begun: bool,
+    has_started: bool,
     next: SimTime,
-    /// For each look, the length of each manager's log and its commit index.
+    /// For each sample, the length of each manager's log and its commit index.
     logs: Vec<(SimTime, Vec<LogEnd>)>,
 }
 
@@ -42,23 +42,27 @@ struct LogEnd {
 }
 
 impl PageView {
-    /// Looks at the cluster at the end of an instant.
+    /// Samples the cluster at the end of an instant.
     pub fn look(&mut self, now: SimTime, view: View<'_>) {
-        if !self.has_begun {
-            self.has_begun = true;
+        if !self.has_started {
+            self.has_started = true;
             let store = view.store();
             self.opening = Opening {
                 nodes: store.into_iter().flat_map(|store| store.nodes().cloned()).collect(),
                 tasks: store.into_iter().flat_map(|store| store.tasks().cloned()).collect(),
-                members: view.raft_members().iter().map(|one| (one.host, one.role, one.term)).collect(),
+                members: view
+                    .raft_members()
+                    .iter()
+                    .map(|member| (member.host, member.role, member.term))
+                    .collect(),
                 leader: view.leader(),
             };
         }
         if now < self.next {
             return;
         }
-        let pause = SimDuration::from_nanos(view.setup().until.as_nanos() / LOOKS_MAX).max(PAUSE_MIN);
-        self.next = now + pause;
+        let interval = SimDuration::from_nanos(view.setup().until.as_nanos() / SAMPLES_MAX).max(INTERVAL_MIN);
+        self.next = now + interval;
         let ends: Vec<LogEnd> = view
             .raft_members()
             .iter()
@@ -75,7 +79,7 @@ impl PageView {
 
     /// For each change: time, then host, last entry and commit index of each manager.
     pub(super) fn logs(&self) -> Vec<Value> {
-        let end = |one: &LogEnd| json!([one.host.index(), one.last, one.commit]);
+        let end = |log: &LogEnd| json!([log.host.index(), log.last, log.commit]);
         let look = |(time, ends): &(SimTime, Vec<LogEnd>)| {
             json!([micros(*time), ends.iter().map(end).collect::<Vec<_>>()])
         };

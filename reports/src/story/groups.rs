@@ -6,13 +6,14 @@ use sim_core::Recording;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
-    CommandId, Fact, FactId, FactRecord, HostId, NoEffect, NodeId, ServiceId, Subject, TaskId, TaskState,
+    CommandId, Fact, FactId, FactRecord, HostId, NoEffect, NodeId, Place, ServiceId, Subject, TaskId,
+    TaskState,
 };
 
 use super::loops::{CrashLoops, is_end, latest_end};
-use super::replacements::Replacements;
+use super::narrator::Narrator;
 use crate::causes::is_own_doing;
-use crate::words::{FactKind, Weight, Wording, describe, is_mere_step};
+use crate::words::{Age, FactKind, Weight, Wording, is_mere_step};
 
 /// How long a task can be NEW before the story mentions it: usually it takes some milliseconds.
 const ALLOCATION_LONG: SimDuration = SimDuration::from_secs(5);
@@ -21,6 +22,7 @@ const ALLOCATION_LONG: SimDuration = SimDuration::from_secs(5);
 #[derive(Clone, Debug)]
 pub(crate) struct Group {
     pub(crate) kind: FactKind,
+    pub(crate) age: Age,
     pub(crate) detail: String,
     pub(crate) first: SimTime,
     pub(crate) last: SimTime,
@@ -38,8 +40,6 @@ pub(crate) struct GroupMember {
     pub(crate) fact: FactId,
     pub(super) time: SimTime,
     pub(super) subject: Subject,
-    /// The last word of a fault that can be merged with others: `worker-2` in `crash of worker-2`.
-    pub(super) tail: Option<String>,
     /// The node that the task was assigned to, if that is the event.
     pub(super) node: Option<NodeId>,
     /// Failed requests.
@@ -74,7 +74,10 @@ pub(crate) struct CommandLine {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Key {
     kind: FactKind,
+    age: Age,
     detail: String,
+    /// For a fault without effect on a link: its near end, and whether it is one way.
+    link: Option<(Place, bool)>,
     service: Option<ServiceId>,
     reason: Option<usize>,
 }
@@ -93,12 +96,8 @@ pub(super) struct StoryGroups {
 
 impl StoryGroups {
     /// Groups all facts. Facts that are further apart than `window` belong to different groups.
-    pub(super) fn collect(
-        recording: &Recording,
-        replacements: &Replacements,
-        loops: &CrashLoops,
-        window: SimDuration,
-    ) -> Self {
+    pub(super) fn collect(narrator: &Narrator<'_>, loops: &CrashLoops, window: SimDuration) -> Self {
+        let (recording, replacements) = (narrator.recording, &narrator.replacements);
         let mut story_groups = StoryGroups::default();
         story_groups.explanations.reserve_exact(recording.facts.len());
         for record in &recording.facts {
@@ -112,8 +111,8 @@ impl StoryGroups {
             let own = explanation.filter(|found| !is_own_doing(record, found.fact, recording));
             let task = if let Subject::Task(task) = record.fact.subject() { Some(task) } else { None };
             let group = match task.and_then(|task| loops.first(task)) {
-                Some(first) => story_groups.add_turn(record, first, &recording.census),
-                None => story_groups.add(record, own, &recording.census, replacements, window),
+                Some(first) => story_groups.add_repetition(record, first, &recording.census),
+                None => story_groups.add(record, own, narrator, window),
             };
             if let Some(task) = task.filter(|task| loops.is_first(*task))
                 && let Some(group) = group.filter(|_| is_end(&record.fact))
@@ -134,6 +133,7 @@ impl StoryGroups {
             let wording = Wording {
                 kind: FactKind::TaskUnallocated,
                 subject: created.fact.subject(),
+                age: Age::Current,
                 detail: String::new(),
             };
             let told = FactRecord { time: created.time + ALLOCATION_LONG, ..created.clone() };
@@ -158,12 +158,12 @@ impl StoryGroups {
     }
 
     /// Adds the end of a later task of a loop to that of the first one. Nothing else about such a task is mentioned.
-    fn add_turn(&mut self, record: &FactRecord, first: TaskId, objects: &ObjectIndex) -> Option<usize> {
+    fn add_repetition(&mut self, record: &FactRecord, first: TaskId, objects: &ObjectIndex) -> Option<usize> {
         let Subject::Task(task) = record.fact.subject() else { return None };
         let index = *self.loops.get(&first).filter(|_| is_end(&record.fact))?;
         let is_own = objects.task(task).is_some_and(|task| task.ended == Some(record.id));
         let group = self.groups.get_mut(index).filter(|_| is_own)?;
-        group.add(record, record.fact.subject(), None);
+        group.add(record);
         Some(index)
     }
 
@@ -172,10 +172,10 @@ impl StoryGroups {
         &mut self,
         record: &FactRecord,
         explanation: Option<GroupRef>,
-        objects: &ObjectIndex,
-        replacements: &Replacements,
+        narrator: &Narrator<'_>,
         window: SimDuration,
     ) -> Option<usize> {
+        let (objects, replacements) = (&narrator.recording.census, &narrator.replacements);
         if let Fact::Command { command, host, line } = &record.fact {
             return Some(self.add_command(record, explanation, *command, *host, line));
         }
@@ -189,15 +189,15 @@ impl StoryGroups {
         if matches!(record.fact, Fact::Backends { .. }) || is_mere_step(&record.fact) {
             return None;
         }
-        let mut wording = describe(record, objects);
+        let mut wording = narrator.describe(record);
         if let Fact::TaskCreated { task, .. } = record.fact
             && replacements.is_successor(task)
         {
-            wording.kind = FactKind::TaskReplaced;
+            (wording.kind, wording.age) = (FactKind::TaskReplaced, Age::Current);
         }
-        let goes_without_saying = matches!(record.fact, Fact::TaskDesired { task, .. }
+        let is_implied = matches!(record.fact, Fact::TaskDesired { task, .. }
             if replacements.is_replaced_at(task, record.time));
-        if goes_without_saying || wording.kind.weight() == Weight::Step {
+        if is_implied || wording.kind.weight() == Weight::Step {
             return None;
         }
         Some(self.join(wording, record, explanation, objects, window))
@@ -212,7 +212,7 @@ impl StoryGroups {
         line: &Arc<str>,
     ) -> usize {
         let typed = CommandLine { id: command, host, line: Arc::clone(line), answer: None };
-        let group = Group::new(FactKind::Command, String::new(), record, explanation);
+        let group = Group::new(FactKind::Command, Age::Current, String::new(), record, explanation);
         self.groups.push(Group { command: Some(typed), ..group });
         self.commands.insert(command, self.groups.len() - 1);
         self.groups.len() - 1
@@ -227,21 +227,27 @@ impl StoryGroups {
         objects: &ObjectIndex,
         window: SimDuration,
     ) -> usize {
-        let Wording { kind, subject, detail } = wording;
-        let (detail, tail) = split_detail(kind, &record.fact, detail);
+        let Wording { kind, subject, age, detail } = wording;
+        let link = if let Fact::WithoutEffect(NoEffect::SameLink { from, one_way, .. }) = record.fact {
+            Some((from, one_way))
+        } else {
+            None
+        };
+        // Each member has its own link or node; the line lists them.
+        let detail = if link.is_some() || kind == FactKind::TaskAssigned { String::new() } else { detail };
         let task = if let Subject::Task(task) = subject { objects.task(task) } else { None };
         let service = task.and_then(|task| task.service);
-        let key = Key { kind, detail, service, reason: explanation.map(|found| found.group) };
+        let key = Key { kind, age, detail, link, service, reason: explanation.map(|found| found.group) };
         let merge_window = merge_window(kind, window);
         let open = self.open.get(&key).copied();
         let open = open.filter(|group| record.time.since(self.groups[*group].last) <= merge_window);
         let index = open.unwrap_or_else(|| {
-            self.groups.push(Group::new(kind, key.detail.clone(), record, explanation));
+            self.groups.push(Group::new(kind, age, key.detail.clone(), record, explanation));
             self.open.insert(key, self.groups.len() - 1);
             self.groups.len() - 1
         });
         let group = &mut self.groups[index];
-        group.add(record, subject, tail);
+        group.add(record);
         if let Some((reason, found)) = group.reason.as_mut().zip(explanation) {
             reason.facts.insert(found.fact);
         }
@@ -266,28 +272,15 @@ fn unallocated(recording: &Recording) -> Vec<&FactRecord> {
     found
 }
 
-/// Splits a detail into the part that a group shares and the part that is specific to one event.
-fn split_detail(kind: FactKind, fact: &Fact, detail: String) -> (String, Option<String>) {
-    // A fault between one place and all others is one fault per link.
-    let is_link = matches!(fact, Fact::WithoutEffect(NoEffect::SameLink { .. }));
-    match (kind, detail.rsplit_once(' ')) {
-        (FactKind::Fault | FactKind::Repair, Some((head, tail))) => (head.to_owned(), Some(tail.to_owned())),
-        (FactKind::WithoutEffect, Some((head, tail))) if is_link => (head.to_owned(), Some(tail.to_owned())),
-        // Each task has its own node; the group lists them.
-        (FactKind::TaskAssigned, _) => (String::new(), None),
-        _ => (detail, None),
-    }
-}
-
 /// Maximum distance between two events of a kind in one line.
 pub(crate) fn merge_window(kind: FactKind, window: SimDuration) -> SimDuration {
     const RETRIES: u64 = 20;
-    if matches!(kind, FactKind::Fault | FactKind::Repair | FactKind::Note | FactKind::UpdateState) {
+    if kind.is_fault() || kind == FactKind::Note || kind.update_noun().is_some() {
         // Simultaneous events belong together; a later one is news.
         return SimDuration::ZERO;
     }
     // Failed attempts are repeated every few seconds and need no line each.
-    if kind == FactKind::SessionLost {
+    if kind.is_session_failure() {
         SimDuration::from_nanos(window.as_nanos().saturating_mul(RETRIES))
     } else {
         window
@@ -297,8 +290,8 @@ pub(crate) fn merge_window(kind: FactKind, window: SimDuration) -> SimDuration {
 impl Group {
     /// A group without a reason that begins with this fact.
     pub(crate) fn alone(wording: Wording, record: &FactRecord) -> Self {
-        let mut group = Group::new(wording.kind, wording.detail, record, None);
-        group.add(record, wording.subject, None);
+        let mut group = Group::new(wording.kind, wording.age, wording.detail, record, None);
+        group.add(record);
         group
     }
 
@@ -308,15 +301,22 @@ impl Group {
     }
 
     /// Adds a fact.
-    pub(crate) fn add(&mut self, record: &FactRecord, subject: Subject, tail: Option<String>) {
+    pub(crate) fn add(&mut self, record: &FactRecord) {
         self.last = record.time;
-        self.members.push(GroupMember::of(record, subject, tail));
+        self.members.push(GroupMember::of(record));
     }
 
-    fn new(kind: FactKind, detail: String, record: &FactRecord, explanation: Option<GroupRef>) -> Self {
+    fn new(
+        kind: FactKind,
+        age: Age,
+        detail: String,
+        record: &FactRecord,
+        explanation: Option<GroupRef>,
+    ) -> Self {
         let reason = |found: GroupRef| Reason { group: found.group, facts: [found.fact].into() };
         Group {
             kind,
+            age,
             detail,
             first: record.time,
             last: record.time,
@@ -334,14 +334,14 @@ impl Group {
         let last = members.last().map_or(self.last, |member| member.time);
         let (kind, detail, reason, command) =
             (self.kind, self.detail.clone(), self.reason.clone(), self.command.clone());
-        Group { kind, detail, first, last, members, reason, command }
+        Group { kind, age: self.age, detail, first, last, members, reason, command }
     }
 }
 
 impl GroupMember {
-    fn of(record: &FactRecord, subject: Subject, tail: Option<String>) -> Self {
+    fn of(record: &FactRecord) -> Self {
         let node = if let Fact::TaskAssigned { node, .. } = record.fact { Some(node) } else { None };
         let requests = if let Fact::RequestsFailed(failed) = &record.fact { failed.count } else { 0 };
-        GroupMember { fact: record.id, time: record.time, subject, tail, node, requests }
+        GroupMember { fact: record.id, time: record.time, subject: record.fact.subject(), node, requests }
     }
 }

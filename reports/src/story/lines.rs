@@ -1,14 +1,16 @@
 //! Writes groups as lines: time, what happened, why.
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use sim_core::Recording;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{CommandId, Fact, Subject, UpdateState};
+use sim_core::model::details::{Action, ErrorReason};
+use sim_core::model::{CommandId, Fact};
 use sim_core::progress::{ProgressEnd, ServiceProgress};
 
-use super::group_words::{GroupWords, StoryName, fault_words};
 use super::groups::{CommandLine, Group, Reason, StoryGroups};
+use super::narrator::{Narrator, StoryName};
 use crate::changes::changes_nothing;
 use crate::text::{Text, Tone};
 use crate::time;
@@ -24,18 +26,28 @@ const JUST_NOW: SimDuration = SimDuration::from_secs(1);
 /// Width of the column of times.
 const TIME_WIDTH: usize = 11;
 
-pub(super) fn print(story_groups: &StoryGroups, recording: &Recording) -> Text {
+/// The whole story, or an excerpt: the lines that start in an interval, without the output of commands.
+pub(super) fn print(
+    story_groups: &StoryGroups,
+    narrator: &Narrator<'_>,
+    excerpt: Option<Range<SimTime>>,
+) -> Text {
+    let recording = narrator.recording;
     let mut printer = Printer {
         story_groups,
         recording,
         objects: &recording.census,
-        words: GroupWords { recording, objects: &recording.census },
+        narrator,
+        is_excerpt: excerpt.is_some(),
         text: Text::new(),
         known_reason: None,
         last_lines: BTreeMap::new(),
         unread: Vec::new(),
     };
     let mut order: Vec<usize> = (0..story_groups.len()).collect();
+    order.retain(|index| {
+        excerpt.as_ref().is_none_or(|times| times.contains(&story_groups.groups()[*index].first))
+    });
     // The removal of a node and the end of its tasks are one commit, which lists the tasks first.
     order.sort_by_key(|index| {
         let group = &story_groups.groups()[*index];
@@ -51,7 +63,8 @@ struct Printer<'a> {
     story_groups: &'a StoryGroups,
     recording: &'a Recording,
     objects: &'a ObjectIndex,
-    words: GroupWords<'a>,
+    narrator: &'a Narrator<'a>,
+    is_excerpt: bool,
     text: Text,
     /// The last group that was printed, or named as a reason.
     known_reason: Option<usize>,
@@ -76,15 +89,15 @@ impl Printer<'_> {
         self.text.plain(format!("  {indent}"));
         match &group.command {
             Some(command) => self.command(command, group.first),
-            None => self.happening(index, group),
+            None => self.event(index, group),
         }
         if group.kind.is_reason() {
             self.known_reason = Some(index);
         }
     }
 
-    fn happening(&mut self, index: usize, group: &Group) {
-        let (sentence, extent) = self.words.line(group);
+    fn event(&mut self, index: usize, group: &Group) {
+        let (sentence, extent) = self.narrator.line(group);
         self.text.push(group.kind.told().tone, sentence);
         self.text.push(Tone::Faint, extent);
         if !group.kind.is_fault() {
@@ -146,44 +159,34 @@ impl Printer<'_> {
             (None, Some(end)) => {
                 format!(
                     "after the {end} of {} at {}",
-                    self.words.names(&group).text,
+                    self.narrator.names(&group).text,
                     time::short(group.first)
                 )
             }
-            (None, None) if group.kind.is_fault() => reason_of_fault(&fault_words(&group), group.first),
-            (None, None) => match self.update_noun(&group) {
+            (None, None) if group.kind.is_fault() => {
+                reason_of_fault(&self.narrator.fault(group.members[0].fact).words(), group.first)
+            }
+            (None, None) => match group.kind.update_noun() {
                 Some(update) => {
                     format!(
                         "because of the {update} of {} at {}",
-                        self.words.names(&group).text,
+                        self.narrator.names(&group).text,
                         time::short(group.first)
                     )
                 }
                 // The line of the reason itself has the details.
-                None => {
-                    let sentence = self.words.sentence(&group);
-                    format!("because {}", sentence.split(": ").next().unwrap_or(&sentence))
-                }
+                None => format!("because {}", self.narrator.clause(&group)),
             },
         }
-    }
-
-    /// Whether a change of the update status concerns an update or a rollback.
-    fn update_noun(&self, group: &Group) -> Option<&'static str> {
-        let record = self.recording.fact(group.members.first()?.fact)?;
-        let Fact::ServiceUpdateStatus { to, .. } = &record.fact else { return None };
-        Some(match to {
-            Some(
-                UpdateState::RollbackStarted | UpdateState::RollbackPaused | UpdateState::RollbackCompleted,
-            ) => "rollback",
-            Some(UpdateState::Updating | UpdateState::Paused | UpdateState::Completed) | None => "update",
-        })
     }
 
     fn command(&mut self, command: &CommandLine, at: SimTime) {
         self.text.plain(format!("{}$ ", self.objects.names().host(command.host)));
         self.text.push(Tone::Command, typed(&command.line));
         self.text.end_line();
+        if self.is_excerpt {
+            return;
+        }
         let Some((exit, took, stdout, stderr)) = &command.answer else {
             self.continuation(Tone::Bad, "no answer before the end of the run");
             return;
@@ -197,7 +200,7 @@ impl Printer<'_> {
                 let late = time::seconds(late);
                 self.continuation(Tone::Bad, &format!("still took effect at {late}"));
             }
-            if let Some(creator) = creator(command.id, stderr, self.recording) {
+            if let Some(creator) = creator(command.id, at, self.recording) {
                 let hint = format!(
                     "`{creator}` ran at the same time: put both commands in one list to run them in order"
                 );
@@ -207,7 +210,7 @@ impl Printer<'_> {
             self.continuation(Tone::Faint, &format!("answered after {after}"));
         }
         if changes_nothing(command.id, at, self.recording) {
-            self.continuation(Tone::Faint, "the spec stays the same");
+            self.continuation(Tone::Faint, "the spec is unchanged");
         }
         let recording = self.recording;
         for progress in recording.progress.iter().filter(|progress| progress.command == command.id) {
@@ -217,11 +220,7 @@ impl Printer<'_> {
 
     /// The last output of the client while it waited. Tasks in their normal state are left out.
     fn progress(&mut self, progress: &ServiceProgress) {
-        let lines = progress.lines.iter().map(|line| line.split(" [").next().unwrap_or_default().trim_end());
-        let remarkable = |line: &&str| {
-            !line.is_empty() && ![": running", ": complete"].iter().any(|state| line.ends_with(state))
-        };
-        let lines: Vec<&str> = lines.filter(remarkable).collect();
+        let lines: Vec<&str> = progress.notable_lines().collect();
         self.output(Tone::Faint, &lines.join("\n"));
         match &progress.end {
             None => self.continuation(Tone::Bad, "waited until the end of the run"),
@@ -262,15 +261,18 @@ impl Printer<'_> {
 }
 
 /// Another command at the same time that creates the object that this one did not find.
-fn creator<'a>(command: CommandId, error: &str, recording: &'a Recording) -> Option<&'a str> {
-    let mut missing = error.split_once(" not found")?.0.rsplit(' ');
-    let (name, kind) = (missing.next()?, missing.next()?);
-    let at = recording.facts.iter().find(|record| record.fact.subject() == Subject::Command(command))?.time;
-    recording.facts.iter().filter(|record| record.time == at).find_map(|record| {
-        let Fact::Command { line, .. } = &record.fact else { return None };
-        let mut words = line.split([' ', '=']);
-        let creates =
-            words.next() == Some(kind) && words.next() == Some("create") && words.any(|word| word == name);
+fn creator(command: CommandId, at: SimTime, recording: &Recording) -> Option<&str> {
+    let (kind, name) =
+        recording.command_details(command).errors.iter().find_map(|error| match &error.reason {
+            Some(ErrorReason::Missing { kind, name }) => Some((*kind, name)),
+            _ => None,
+        })?;
+    let simultaneous = &recording.facts[recording.facts.partition_point(|record| record.time < at)..];
+    simultaneous.iter().take_while(|record| record.time == at).find_map(|record| {
+        let Fact::Command { command, line, .. } = &record.fact else { return None };
+        let mut changes = recording.command_details(*command).changes.iter();
+        let creates = changes
+            .any(|change| change.action == Action::Create && change.kind == kind && change.name == *name);
         creates.then_some(&**line)
     })
 }

@@ -8,7 +8,7 @@ use super::replacements::Replacements;
 use crate::words::{FactKind, describe};
 
 /// How often a replica must end in the same way.
-const TURNS_MIN: usize = 3;
+const REPEATS_MIN: usize = 3;
 
 /// The loops of a run. In each, a task and its successors ended in the same way.
 #[derive(Debug, Default)]
@@ -36,7 +36,7 @@ impl CrashLoops {
                 loops.entry(head).or_default().push(task);
             }
         }
-        loops.retain(|_, successors| successors.len() + 1 >= TURNS_MIN);
+        loops.retain(|_, successors| successors.len() + 1 >= REPEATS_MIN);
         first.retain(|_, head| loops.contains_key(head));
         CrashLoops { first, heads: loops.into_keys().collect() }
     }

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{Fact, FactRecord, NodeId, ServiceId, ServiceMode, Slot, TaskId, TaskState};
+use sim_core::model::{Fact, FactId, FactRecord, NodeId, ServiceId, ServiceMode, Slot, TaskId, TaskState};
+
+use crate::words::Age;
 
 /// A replica: a slot of a service, or a node for a global service.
 type ReplicaKey = (ServiceId, Slot, Option<NodeId>);
@@ -14,10 +16,12 @@ type ReplicaKey = (ServiceId, Slot, Option<NodeId>);
 pub(super) struct Replacements {
     /// The latest task of every desired replica.
     latest: BTreeMap<ReplicaKey, TaskId>,
-    /// Tasks that replaced another one, with that.
+    /// The task that each successor replaced.
     predecessors: BTreeMap<TaskId, TaskId>,
-    /// Replaced tasks, with the time.
-    replaced: BTreeMap<TaskId, SimTime>,
+    /// Replaced tasks, with the creation of their successor and its time.
+    replaced: BTreeMap<TaskId, (FactId, SimTime)>,
+    /// The fact with which each successor reached `Running`.
+    started: BTreeMap<TaskId, FactId>,
 }
 
 impl Replacements {
@@ -46,7 +50,19 @@ impl Replacements {
 
     /// True if another task replaced this one at exactly this time.
     pub(super) fn is_replaced_at(&self, task: TaskId, time: SimTime) -> bool {
-        self.replaced.get(&task) == Some(&time)
+        self.replaced.get(&task).is_some_and(|(_, at)| *at == time)
+    }
+
+    /// What a task is at a fact: old once it has a successor, and new until it runs and its predecessor has ended.
+    pub(super) fn age(&self, task: TaskId, at: FactId, objects: &ObjectIndex) -> Age {
+        if self.replaced.get(&task).is_some_and(|(replaced, _)| *replaced < at) {
+            return Age::Old;
+        }
+        let Some(predecessor) = self.predecessor(task) else { return Age::Current };
+        let has_started = self.started.get(&task).is_some_and(|started| *started < at);
+        let is_alone =
+            objects.task(predecessor).and_then(|entry| entry.ended).is_some_and(|ended| ended < at);
+        if has_started && is_alone { Age::Current } else { Age::New }
     }
 
     fn note(&mut self, record: &FactRecord, objects: &ObjectIndex) {
@@ -55,7 +71,12 @@ impl Replacements {
             && let Some(before) = self.latest.insert(replica, task)
         {
             self.predecessors.insert(task, before);
-            self.replaced.insert(before, record.time);
+            self.replaced.insert(before, (record.id, record.time));
+        }
+        if let Fact::TaskState { task, to: TaskState::Running, .. } = record.fact
+            && self.is_successor(task)
+        {
+            self.started.entry(task).or_insert(record.id);
         }
         // A replica that the user removed counts as new when it comes back.
         if let Fact::TaskDesired { task, to: TaskState::Remove, .. } = record.fact

@@ -1,32 +1,63 @@
 //! The history of the subject: one line per event; events that repeat soon share a line.
 use sim_core::Recording;
 use sim_core::kernel::SimDuration;
-use sim_core::model::FactRecord;
+use sim_core::model::{Fact, FactRecord, ServiceId, TaskState};
 
-use crate::story::{Group, merge_window};
-use crate::words::{FactKind, Weight, Wording, describe};
+use crate::story::{Group, Narrator, merge_window};
+use crate::words::{Age, FactKind, Weight, docker_message};
 
 /// Maximum distance between events in one line.
 const WINDOW: SimDuration = SimDuration::from_secs(1);
-/// The same for lost requests, which are recorded per second.
+/// The same for failed requests, which are recorded per second.
 const REQUESTS_WINDOW: SimDuration = SimDuration::from_secs(2);
+/// The same for tasks that fail in the same way, as in a crash loop.
+const FAILURES_WINDOW: SimDuration = SimDuration::from_secs(60);
+
+/// A line of the history.
+pub(super) struct Entry<'a> {
+    pub(super) group: Group,
+    /// Docker's own message, if the sentence has other words.
+    pub(super) message: Option<&'a str>,
+}
 
 /// All facts, in the order of the first one of each line.
-pub(super) fn history(facts: &[&FactRecord], recording: &Recording) -> Vec<Group> {
-    let mut groups: Vec<Group> = Vec::new();
+pub(super) fn history<'a>(facts: &[&'a FactRecord], narrator: &Narrator<'_>) -> Vec<Entry<'a>> {
+    let mut entries: Vec<Entry<'_>> = Vec::new();
     for record in facts {
-        let Wording { kind, subject, detail } = describe(record, &recording.census);
-        let window = if kind == FactKind::RequestsFailed { REQUESTS_WINDOW } else { WINDOW };
-        let merge_window = merge_window(kind, window);
-        let is_more = |group: &&mut Group| {
-            group.kind == kind && group.detail == detail && record.time.since(group.last) <= merge_window
+        let (wording, message) = (narrator.describe(record), docker_message(&record.fact));
+        let (kind, is_failure) = (wording.kind, is_failure(&record.fact));
+        let window = match kind == FactKind::RequestsFailed {
+            true => REQUESTS_WINDOW,
+            false if is_failure => FAILURES_WINDOW,
+            false => WINDOW,
+        };
+        let window = merge_window(kind, window);
+        let is_repeated = |entry: &&mut Entry<'_>| {
+            let Entry { group, message: earlier } = &**entry;
+            let is_same = group.kind == kind && group.detail == wording.detail && *earlier == message;
+            is_same && (is_failure || group.age == wording.age) && record.time.since(group.last) <= window
         };
         // Events from the timeline and headlines get a line each.
         let merges = kind.weight() == Weight::Line && kind != FactKind::WithoutEffect;
-        match groups.iter_mut().rev().find(is_more).filter(|_| merges) {
-            Some(open) => open.add(record, subject, None),
-            None => groups.push(Group::alone(Wording { kind, subject, detail }, record)),
+        match entries.iter_mut().rev().take_while(|_| merges).find(is_repeated) {
+            Some(Entry { group, .. }) => {
+                if group.age != wording.age {
+                    group.age = Age::Current;
+                }
+                group.add(record);
+            }
+            None => entries.push(Entry { group: Group::alone(wording, record), message }),
         }
     }
-    groups
+    entries
+}
+
+/// The facts with which tasks of a service failed or were rejected.
+pub(super) fn task_failures(service: ServiceId, recording: &Recording) -> impl Iterator<Item = &FactRecord> {
+    let tasks = recording.census.tasks().filter(move |(_, task)| task.service == Some(service));
+    tasks.filter_map(|(_, task)| recording.fact(task.ended?)).filter(|record| is_failure(&record.fact))
+}
+
+pub(super) fn is_failure(fact: &Fact) -> bool {
+    matches!(fact, Fact::TaskState { to: TaskState::Failed | TaskState::Rejected, .. })
 }

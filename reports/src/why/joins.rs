@@ -1,15 +1,14 @@
 //! Why a node could not join a swarm in time.
+use sim_core::model::details::ErrorReason;
 use sim_core::model::{Fact, FactRecord, Fault, Place, Subject, SwarmPort};
 
 use crate::Run;
 
-/// What docker prints if joining takes too long.
-const TIMEOUT: &str = "Timeout was reached before node joined";
-
 /// The fault that closed port 2377 of a joining node, or its link, when its client gave up, if there was one.
 pub(super) fn obstacle<'a>(answer: &FactRecord, run: &Run<'a>) -> Option<&'a FactRecord> {
-    let Fact::Answer { command, stderr, .. } = &answer.fact else { return None };
-    if !stderr.contains(TIMEOUT) {
+    let Fact::Answer { command, .. } = &answer.fact else { return None };
+    let errors = &run.recording.command_details(*command).errors;
+    if !errors.iter().any(|error| error.reason == Some(ErrorReason::JoinTimeout)) {
         return None;
     }
     let typed =

@@ -2,9 +2,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::client::pretty;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
+use sim_core::model::explanation::PlacementOutcome;
+use sim_core::model::node::NodeMessage;
 use sim_core::model::{
     CommandId, ContainerEvent, Fact, FactId, FactRecord, NodeState, ServiceId, Subject, TaskId, TaskState,
     UpdateState,
@@ -13,10 +14,11 @@ use sim_core::progress::{ProgressEnd, ServiceProgress};
 
 use super::joins;
 use crate::causes::is_own_doing;
-use crate::changes::{changes_at, changes_nothing};
+use crate::changes::changes_nothing;
 use crate::losses::{Incident, incidents, is_misconfigured};
-use crate::words::typed;
-use crate::words::{Enumeration, Wording, describe, enumerate, sentence as tell_sentence, subject_name};
+use crate::plural::plural;
+use crate::story::Narrator;
+use crate::words::{Age, Enumeration, Wording, describe, enumerate, subject_name, typed};
 use crate::{Run, time};
 
 /// Maximum number of sentences about replaced tasks of a service.
@@ -33,8 +35,13 @@ pub(super) struct Reason<'a> {
     pub(super) sentence: String,
 }
 
-/// The facts that decided the state of the subject, in order.
-pub(super) fn reasons<'a>(subject: Subject, facts: &[&'a FactRecord], run: &'a Run<'a>) -> Vec<Reason<'a>> {
+/// The facts that decided the state of the subject, in order of time.
+pub(super) fn reasons<'a>(
+    subject: Subject,
+    facts: &[&'a FactRecord],
+    run: &'a Run<'a>,
+    narrator: &Narrator<'_>,
+) -> Vec<Reason<'a>> {
     let mut decisive: Vec<&FactRecord> = Vec::new();
     // Of the effects of a command, only the end of an update tells how it went. Tasks do not explain the state of their
     // node.
@@ -56,15 +63,16 @@ pub(super) fn reasons<'a>(subject: Subject, facts: &[&'a FactRecord], run: &'a R
         }
     }
     decisive.reverse();
-    let explained = decisive.into_iter().map(|fact| explain(fact, None, subject, run));
+    let explained = decisive.into_iter().map(|fact| explain(fact, None, subject, run, narrator));
     let mut reasons: Vec<Reason<'_>> = explained.collect();
     if let Subject::Traffic(traffic) = subject {
         reasons.extend(incidents(run, traffic).into_iter().filter_map(|Incident { last, sentence }| {
-            Some(explain(run.recording.fact(last)?, Some(sentence), subject, run))
+            Some(explain(run.recording.fact(last)?, Some(sentence), subject, run, narrator))
         }));
     }
     if let Subject::Service(service) = subject {
-        reasons.extend(replacements(service, run.recording));
+        reasons.extend(replacements(service, run.recording, narrator));
+        reasons.sort_by_key(|reason| reason.fact.id);
     }
     reasons
 }
@@ -95,8 +103,23 @@ struct Replaced<'a> {
     names: Vec<String>,
 }
 
+impl Replaced<'_> {
+    /// True if a task of this name was replaced because it failed by itself.
+    fn is_crash_of(&self, name: &str) -> bool {
+        self.names == [name] && self.links.last().is_some_and(|origin| is_crash(origin))
+    }
+}
+
+fn is_crash(origin: &FactRecord) -> bool {
+    super::history::is_failure(&origin.fact)
+}
+
 /// Why tasks of a service were replaced other than by an update, the most recent reason first.
-fn replacements<'a>(service: ServiceId, recording: &'a Recording) -> Vec<Reason<'a>> {
+fn replacements<'a>(
+    service: ServiceId,
+    recording: &'a Recording,
+    narrator: &Narrator<'_>,
+) -> Vec<Reason<'a>> {
     let objects = &recording.census;
     let mut found: Vec<Replaced<'_>> = Vec::new();
     // The first task of a slot, or of a node, replaces none: a job creates it when others have completed.
@@ -112,8 +135,10 @@ fn replacements<'a>(service: ServiceId, recording: &'a Recording) -> Vec<Reason<
             continue;
         };
         let name = objects.task_name(task);
-        let is_same = |one: &&mut Replaced<'_>| one.links.last().is_some_and(|other| other.id == last.id);
+        let is_same = |known: &&mut Replaced<'_>| known.links.last().is_some_and(|other| other.id == last.id);
         let is_full = found.len() == REPLACEMENTS_MAX;
+        // Of a crash loop, the last replacement is enough.
+        let repeats = is_crash(last) && found.iter().any(|known| known.is_crash_of(&name));
         match found.iter_mut().find(is_same) {
             Some(same) => {
                 same.names.push(name);
@@ -122,15 +147,15 @@ fn replacements<'a>(service: ServiceId, recording: &'a Recording) -> Vec<Reason<
                     same.links = vec![last];
                 }
             }
-            None if is_full => {}
+            None if is_full || repeats => {}
             None => found.push(Replaced { fact, links, names: vec![name] }),
         }
     }
     let reason = |Replaced { fact, links, names }| {
         let Enumeration { text, distinct, .. } = enumerate(names);
-        let were = if distinct > 1 { "were" } else { "was" };
+        let were = plural(distinct as u64, "was", "were");
         let mut sentence = format!("{text} {were} replaced at {}", time::short(fact.time));
-        append_chain(fact, &links, objects, &mut sentence);
+        append_chain(fact, &links, narrator, &mut sentence);
         Reason { fact, links, sentence }
     };
     found.into_iter().map(reason).collect()
@@ -151,24 +176,29 @@ fn aspect(record: &FactRecord, subject: Subject, objects: &ObjectIndex) -> Optio
     kind.told().aspect.filter(|_| is_told)
 }
 
-/// `web.3 was created at 43.913 s because worker-2 went Down at 43.912 s: its heartbeats stopped because of the crash
+/// `web.3 was created at 43.913 s, because worker-2 went Down at 43.912 s: its heartbeats stopped because of the crash
 /// of worker-2 at 30 s`
 ///
 /// `told` is the sentence for a group of facts, if the fact stands for one.
-fn explain<'a>(fact: &'a FactRecord, told: Option<String>, asked: Subject, run: &'a Run<'a>) -> Reason<'a> {
+fn explain<'a>(
+    fact: &'a FactRecord,
+    told: Option<String>,
+    asked: Subject,
+    run: &'a Run<'a>,
+    narrator: &Narrator<'_>,
+) -> Reason<'a> {
     let recording = run.recording;
     let links = links(fact, recording);
-    let objects = &recording.census;
-    let mut sentence = told.unwrap_or_else(|| clause(fact, fact.fact.subject(), objects));
-    if let Fact::ServiceUpdated { service } = fact.fact
-        && let Some(changes) = changes_at(service, fact.time, recording)
-    {
-        sentence = sentence.replacen("a new spec", &format!("a new spec ({changes})"), 1);
+    let mut sentence =
+        told.or_else(|| answer(fact, run, narrator)).unwrap_or_else(|| clause(fact, None, narrator));
+    if let Fact::TaskAssigned { task, .. } = fact.fact {
+        sentence.extend(placement(task, run).map(|reason| format!(": {reason}")));
+        return Reason { fact, links: Vec::new(), sentence };
     }
     if let Fact::Answer { command, .. } = fact.fact
         && changes_nothing(command, SimTime::ZERO, recording)
     {
-        sentence.push_str("; the spec stayed the same");
+        sentence.push_str("; the spec was unchanged");
     }
     if let Fact::Answer { command, exit: 0, .. } = fact.fact
         && let Some(end) = end_of_client(command, recording)
@@ -179,14 +209,6 @@ fn explain<'a>(fact: &'a FactRecord, told: Option<String>, asked: Subject, run: 
     {
         sentence.push_str(&format!("; it still took effect at {}", time::short(late)));
     }
-    if let Some(obstacle) = joins::obstacle(fact, run)
-        && let Fact::Fault { fault } = &obstacle.fact
-    {
-        let (since, fault) = (time::short(obstacle.time), objects.names().fault(fault));
-        let told = sentence.trim_end_matches('.').len();
-        sentence.truncate(told);
-        sentence.push_str(&format!("; the {fault} had been in effect since {since}"));
-    }
     // Events of the timeline need no reason, answers and updates belong to their command, and a missing common network
     // needs no event.
     let is_own = |link: &&FactRecord| link.fact.subject() == fact.fact.subject();
@@ -195,9 +217,29 @@ fn explain<'a>(fact: &'a FactRecord, told: Option<String>, asked: Subject, run: 
         || links.first().is_some_and(is_asked)
         || matches!(fact.fact, Fact::Answer { .. }) && links.first().is_none_or(is_own);
     if !is_complete && !is_misconfigured(fact, run) {
-        append_chain(fact, &links, objects, &mut sentence);
+        append_chain(fact, &links, narrator, &mut sentence);
     }
     Reason { fact, links, sentence }
+}
+
+/// Why the scheduler chose the node of a task, if the run has recorded that.
+fn placement(task: TaskId, run: &Run<'_>) -> Option<String> {
+    let decision = run.placement?.decisions.iter().rfind(|decision| decision.task == task)?;
+    let PlacementOutcome::Placed { won_by, .. } = decision.outcome else { return None };
+    Some(won_by.text(|node| run.recording.census.node_name(node)))
+}
+
+/// The answer of a command, in the past tense. None for other facts.
+fn answer(record: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
+    let Fact::Answer { exit, stderr, took, .. } = &record.fact else { return None };
+    let (at, took) = (time::short(record.time), time::nanos(took.as_nanos()));
+    if *exit == 0 {
+        return Some(format!("it was answered at {at}, after {took}"));
+    }
+    let obstacle = joins::obstacle(record, run).map_or_else(String::new, |fault| {
+        format!(", during the {} that began at {}", narrator.fault(fault.id).words(), time::short(fault.time))
+    });
+    Some(format!("it failed at {at}, after {took}, with exit code {exit}{obstacle}: {}", stderr.trim_end()))
 }
 
 /// The end of a client that waited for the tasks after its command was answered. If it waited for several services, the
@@ -267,38 +309,33 @@ fn end_of_predecessor<'a>(fact: &FactRecord, recording: &'a Recording) -> Option
     (named.id < end.id && end.id < fact.id).then_some(end)
 }
 
-fn append_chain(fact: &FactRecord, links: &[&FactRecord], objects: &ObjectIndex, sentence: &mut String) {
+fn append_chain(fact: &FactRecord, links: &[&FactRecord], narrator: &Narrator<'_>, sentence: &mut String) {
     let told = if links.len() > LINKS_MAX { LINKS_MAX - 1 } else { links.len() };
-    let chain = [&fact].into_iter().chain(links).map(|record| record.fact.subject());
     // Tasks with the same name are described relative to the first one.
-    let task = chain.into_iter().find(|subject| matches!(subject, Subject::Task(_)));
-    let about = task.unwrap_or(fact.fact.subject());
+    let first_task = [&fact]
+        .into_iter()
+        .chain(links)
+        .find_map(|record| if let Subject::Task(task) = record.fact.subject() { Some(task) } else { None });
     let mut before = fact;
-    for (place, link) in links[..told].iter().enumerate() {
-        match (is_silence(before), &link.fact) {
-            (true, Fact::Fault { fault }) => {
-                let (since, fault) = (time::short(link.time), objects.names().fault(fault));
-                sentence.push_str(&format!(": its heartbeats stopped because of the {fault} at {since}"));
-            }
-            _ => {
-                // A comma separates the details after a colon.
-                let comma = if place == 0 && !sentence.contains(": ") { "" } else { "," };
-                sentence.push_str(&format!("{comma} because {}", as_cause(link, about, objects)));
-            }
-        }
+    for link in &links[..told] {
+        let is_outage = is_silence(before) && matches!(link.fact, Fact::Fault { .. });
+        let joint = if is_outage { ": its heartbeats stopped" } else { "," };
+        sentence.push_str(&format!("{joint} because {}", as_cause(link, first_task, narrator)));
         before = link;
     }
     if let Some(last) = links.last().filter(|_| links.len() > told) {
-        sentence.push_str(&format!(", and so on, ultimately because {}", as_cause(last, about, objects)));
+        sentence
+            .push_str(&format!(", and so on, ultimately because {}", as_cause(last, first_task, narrator)));
     }
 }
 
 /// True if a node went Down because its heartbeats stopped.
 fn is_silence(record: &FactRecord) -> bool {
-    matches!(&record.fact, Fact::NodeStatus { to: NodeState::Down, message, .. } if message.starts_with("heartbeat failure"))
+    let Fact::NodeStatus { to: NodeState::Down, message, .. } = &record.fact else { return false };
+    matches!(NodeMessage::of(message), Some(NodeMessage::HeartbeatFailure | NodeMessage::NotRegistered))
 }
 
-/// True for the states of an update whose messages say what went wrong.
+/// True for the states of an update that mean that something went wrong.
 fn is_setback(state: UpdateState) -> bool {
     matches!(state, UpdateState::Paused | UpdateState::RollbackStarted | UpdateState::RollbackPaused)
 }
@@ -314,84 +351,35 @@ pub(super) fn explains(fact: &Fact) -> bool {
 }
 
 /// The clause after "because".
-fn as_cause(record: &FactRecord, about: Subject, objects: &ObjectIndex) -> String {
-    let at = time::short(record.time);
-    if let Fact::Command { line, host, .. } = &record.fact {
-        return format!("of the command `{}` on {} at {at}", typed(line), objects.names().host(*host));
+fn as_cause(record: &FactRecord, beside: Option<TaskId>, narrator: &Narrator<'_>) -> String {
+    if matches!(record.fact, Fact::Command { .. } | Fact::Fault { .. }) {
+        return format!("of the {} at {}", narrator.fact(record), time::short(record.time));
     }
-    if let Fact::Fault { fault } = &record.fact {
-        return format!("of the {} at {at}", objects.names().fault(fault));
-    }
-    clause(record, about, objects)
+    clause(record, beside, narrator)
 }
 
-/// A name in a sentence about something else: another task of the same name is "the old" or "the new" one.
-fn name_beside(subject: Subject, about: Subject, objects: &ObjectIndex) -> String {
+/// The fact in the past tense, with its time. Another task with the name of `beside` is "the old" or "the new" one.
+fn clause(record: &FactRecord, beside: Option<TaskId>, narrator: &Narrator<'_>) -> String {
+    let (objects, at) = (&narrator.recording.census, time::short(record.time));
+    if let Fact::Command { line, host, .. } = &record.fact {
+        return format!("`{}` was run on {} at {at}", typed(line), objects.names().host(*host));
+    }
+    if let Fact::Fault { .. } = record.fact {
+        return format!("{} at {at}", narrator.fault(record.id).past);
+    }
+    let Wording { kind, subject, detail, .. } = narrator.describe(record);
     let name = subject_name(subject, objects);
-    match (subject, about) {
-        (Subject::Task(one), Subject::Task(other))
-            if one != other && name == subject_name(about, objects) =>
-        {
-            format!("the {} {name}", if one < other { "old" } else { "new" })
+    let age = match (subject, beside) {
+        (Subject::Task(task), Some(other)) if task != other && name == objects.task_name(other) => {
+            if task < other { Age::Old } else { Age::New }
         }
-        _ => name,
-    }
-}
-
-/// The fact in the past tense, with its time.
-fn clause(record: &FactRecord, about: Subject, objects: &ObjectIndex) -> String {
-    let name = name_beside(record.fact.subject(), about, objects);
-    let at = time::short(record.time);
-    let with = |did: &str, detail: &str| {
-        if detail.is_empty() {
-            format!("{name} {did} at {at}")
-        } else {
-            format!("{name} {did} at {at}: {detail}")
-        }
+        _ => Age::Current,
     };
-    if let Fact::Command { line, host, .. } = &record.fact {
-        let host = objects.names().host(*host);
-        return format!("`{}` was run on {host} at {at} (from the timeline)", typed(line));
-    }
-    if let Fact::Fault { fault } = &record.fact {
-        return format!("the {} happened at {at} (from the timeline)", objects.names().fault(fault));
-    }
-    if let Fact::Answer { exit, stderr, took, .. } = &record.fact {
-        let took = time::nanos(took.as_nanos());
-        return match exit {
-            0 => format!("it was answered at {at}, after {took}"),
-            _ => format!("it failed at {at}, after {took}, with exit code {exit}: {}", stderr.trim_end()),
-        };
-    }
-    if let Fact::NodeStatus { to, message, .. } = &record.fact {
-        // The fault behind the missing heartbeats follows, if there is one.
-        let message = if is_silence(record) && record.cause.0 > 0 { "" } else { message };
-        return match to {
-            NodeState::Down => with("went Down", message),
-            NodeState::Unknown | NodeState::Ready | NodeState::Disconnected => {
-                with(&format!("became {}", pretty(to.name())), message)
-            }
-        };
-    }
-    if let Fact::ServiceUpdateStatus { to: Some(to), message, .. } = &record.fact {
-        let explains = is_setback(*to);
-        return with(update(*to), if explains { message } else { "" });
-    }
+    let name = format!("{}{name}", age.article());
     if matches!(record.fact, Fact::TaskDesired { to: TaskState::Remove, .. }) {
-        return with("was told to stop for good", "");
+        return format!("{name} was marked for removal at {at}");
     }
-    let Wording { kind, detail, .. } = describe(record, objects);
-    let past = kind.in_the_past(&name, &detail, &at);
-    past.unwrap_or_else(|| format!("{} at {at}", tell_sentence(record, objects)))
-}
-
-fn update(state: UpdateState) -> &'static str {
-    match state {
-        UpdateState::Updating => "began its update",
-        UpdateState::Paused => "paused its update",
-        UpdateState::Completed => "completed its update",
-        UpdateState::RollbackStarted => "began its rollback",
-        UpdateState::RollbackPaused => "paused its rollback",
-        UpdateState::RollbackCompleted => "completed its rollback",
-    }
+    // The fault behind the missing heartbeats follows, if there is one.
+    let detail = if is_silence(record) && record.cause.0 > 0 { "" } else { &detail };
+    kind.in_the_past(&name, detail, &at)
 }

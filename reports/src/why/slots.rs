@@ -24,11 +24,11 @@ pub(super) struct SlotReason {
 }
 
 impl SlotReason {
-    fn passing(sentence: String) -> Self {
+    fn temporary(sentence: String) -> Self {
         SlotReason { sentence, is_final: false }
     }
 
-    fn lasting(sentence: String) -> Self {
+    fn permanent(sentence: String) -> Self {
         SlotReason { sentence, is_final: true }
     }
 }
@@ -57,12 +57,12 @@ impl FinalState<'_> {
         });
         let sentence = |node: &Arc<Node>| {
             let (name, on) = (&service.spec.annotations.name, self.objects.node_name(node.id));
-            SlotReason::passing(format!("{name} has no task on {on}: {on} is paused"))
+            SlotReason::temporary(format!("{name} has no task on {on}: {on} is paused"))
         };
         paused.map(sentence).collect()
     }
 
-    /// The tasks of each replica, oldest first. Of a job, only those of the present round.
+    /// The tasks of each replica, oldest first. Of a job, only those of the current iteration.
     fn tasks_by_replica(&self, service: &Service) -> BTreeMap<Replica, Vec<&Arc<Task>>> {
         let is_global = is_global(service);
         let mut replicas = BTreeMap::<Replica, Vec<&Arc<Task>>>::new();
@@ -101,25 +101,25 @@ impl FinalState<'_> {
         match (&wanted[..], &running[..]) {
             ([], []) => self.not_replaced(tasks.last()?),
             ([task], _) if task.status.state < TaskState::Running => {
-                Some(SlotReason::passing(self.task(task)))
+                Some(SlotReason::temporary(self.task(task)))
             }
             ([_], [_]) => None,
-            ([_, _, ..], _) => Some(SlotReason::passing(self.several(service, &wanted))),
+            ([_, _, ..], _) => Some(SlotReason::temporary(self.several(service, &wanted))),
             (_, running) => {
                 let old = running.iter().find(|task| !task.is_active())?;
-                Some(SlotReason::passing(self.leftover(old)))
+                Some(SlotReason::temporary(self.leftover(old)))
             }
         }
     }
 
-    /// A task that should have ended still counts as running.
+    /// A task that should have ended is still listed as running.
     fn leftover(&self, task: &Task) -> String {
         let (name, node) = (self.name(task.id), task.node.and_then(|node| self.store.node(node)));
-        let Some(node) = node else { return format!("an old {name} still counts as running") };
+        let Some(node) = node else { return format!("an old {name} is still listed as running") };
         let on = self.objects.node_name(node.id);
         match node.status.state {
             NodeState::Down => format!(
-                "the old {name} on {on} still counts as running: {on} is Down and cannot report that it has ended"
+                "the old {name} on {on} is still listed as running: {on} is Down and cannot report that it has ended"
             ),
             NodeState::Unknown | NodeState::Ready | NodeState::Disconnected => {
                 format!("the old {name} on {on} was told to stop and has not ended yet")
@@ -140,7 +140,7 @@ impl FinalState<'_> {
         let why = match state {
             _ if self.view.update_waits(service.id).is_some() => "the update has not removed the old one yet",
             Some(UpdateState::Paused | UpdateState::RollbackPaused) => "a paused update removes nothing",
-            _ => "the update that started the last one was replaced before it removed the others",
+            _ => "the update that started the newest one was superseded before it removed the others",
         };
         format!("{name} has {} that should run, {images}: {why}", counted(tasks.len() as u64, "task"))
     }
@@ -166,22 +166,24 @@ impl FinalState<'_> {
             };
             if let Some(obstacle) = obstacle {
                 let sentence = format!("{name} {ended} and is not replaced: {on} is {obstacle}");
-                return Some(SlotReason::passing(sentence));
+                return Some(SlotReason::temporary(sentence));
             }
             if !constraint::node_matches(&service.spec.task.constraints(), node, self.view.seed()) {
                 let sentence =
                     format!("{name} {ended} and is not replaced: {on} does not meet the constraints");
-                return Some(SlotReason::passing(sentence));
+                return Some(SlotReason::temporary(sentence));
             }
         }
         if task.spec_version != service.spec_version && self.view.update_waits(service.id).is_some() {
-            return Some(SlotReason::passing(format!("{name} {ended}; the update has not replaced it yet")));
+            return Some(SlotReason::temporary(format!(
+                "{name} {ended}; the update has not replaced it yet"
+            )));
         }
         let rule = match self.view.restart_refusal(task.id)? {
             RestartRefusal::JobDone => return None,
             RestartRefusal::Never => "its restart condition is `none`".to_owned(),
             RestartRefusal::OnlyFailures => {
-                "its restart condition is `on-failure`, and exit code 0 is no failure".to_owned()
+                "its restart condition is `on-failure`, and exit code 0 is not a failure".to_owned()
             }
             RestartRefusal::AttemptsUsed { used, allowed, window } => {
                 let within = window.map_or_else(String::new, |window| format!(" within {window}"));
@@ -192,7 +194,7 @@ impl FinalState<'_> {
                 )
             }
         };
-        Some(SlotReason::lasting(format!("{name} {ended} and is not replaced: {rule}")))
+        Some(SlotReason::permanent(format!("{name} {ended} and is not replaced: {rule}")))
     }
 
     /// How and when a task ended: `failed at 7.2 s`.
@@ -212,15 +214,15 @@ impl FinalState<'_> {
                 let is_met = self.store.nodes().any(|node| matches(node));
                 Some(match is_met {
                     false => {
-                        SlotReason::lasting(format!("{name} has no tasks: no node meets its constraints"))
+                        SlotReason::permanent(format!("{name} has no tasks: no node meets its constraints"))
                     }
-                    true => SlotReason::passing(format!(
+                    true => SlotReason::temporary(format!(
                         "{name} has no tasks: no node that meets its constraints is ready and active"
                     )),
                 })
             }
             ServiceMode::Replicated { replicas: 0 } => {
-                Some(SlotReason::passing(format!("{name} has no tasks: it is scaled to 0")))
+                Some(SlotReason::temporary(format!("{name} has no tasks: it is scaled to 0")))
             }
             ServiceMode::Replicated { .. } | ServiceMode::ReplicatedJob { .. } => None,
         }

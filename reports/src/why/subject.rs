@@ -67,7 +67,7 @@ fn subjects(run: &Run<'_>) -> [Vec<(Subject, String)>; 6] {
     let nodes = objects.nodes().map(|(id, _)| (Subject::Node(id), objects.node_name(id)));
     let traffic = run.view.setup().traffic.iter().enumerate();
     let traffic =
-        traffic.map(|(place, one)| (Subject::Traffic(TrafficId::from_index(place)), one.name.clone()));
+        traffic.map(|(index, source)| (Subject::Traffic(TrafficId::from_index(index)), source.name.clone()));
     let tasks = objects.tasks().map(|(id, _)| (Subject::Task(id), objects.task_name(id)));
     [
         commands.collect(),
@@ -80,9 +80,9 @@ fn subjects(run: &Run<'_>) -> [Vec<(Subject, String)>; 6] {
 }
 
 /// The task whose id starts with this text.
-fn task_by_id(run: &Run<'_>, beginning: &str) -> Option<Subject> {
+fn task_by_id(run: &Run<'_>, prefix: &str) -> Option<Subject> {
     let objects = &run.recording.census;
-    let is_meant = |text: String| beginning.len() >= ID_LENGTH_MIN && text.starts_with(beginning);
+    let is_meant = |text: String| prefix.len() >= ID_LENGTH_MIN && text.starts_with(prefix);
     let mut tasks = objects.tasks().filter(|(id, _)| is_meant(id.text(objects.names().seed())));
     tasks.next().map(|(id, _)| Subject::Task(id))
 }

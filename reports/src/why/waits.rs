@@ -5,20 +5,19 @@ use std::sync::Arc;
 use sim_core::client::pretty;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::setup::Origin;
 use sim_core::model::{
     CommandId, ContainerEvent, Fact, FactRecord, HostId, Network, NetworkId, NodeId, NodeRole, NodeState,
-    ObjectId, Service, Subject, Subnet, Task, TaskId, TaskState, TrafficId, UpdateState,
+    Service, Subject, Subnet, Task, TaskId, TaskState, UpdateState,
 };
 use sim_core::progress::ServiceProgress;
-use sim_core::record::Existence;
 use sim_core::{Recording, SlotWaits, StartWaits, Store, UpdatePhase, UpdateWaits, View};
 
+use super::crash_loops::crash_loops;
 use super::slots::SlotReason;
+use super::traffic;
 use crate::Run;
-use crate::backends::StaleBackends;
 use crate::losses::has_check;
-use crate::plural::counted;
+use crate::plural::{counted, plural};
 use crate::time;
 
 /// Maximum number of slots of a service that are described one by one.
@@ -26,19 +25,20 @@ const SLOTS_MAX: usize = 8;
 
 /// What a subject is waiting for when the run ends.
 pub(crate) fn now(subject: Subject, run: &Run<'_>) -> Vec<String> {
+    if let Subject::Traffic(source) = subject {
+        return traffic::result(source, run);
+    }
     let Some(store) = run.view.store() else { return Vec::new() };
     let (objects, containers) = (&run.recording.census, Containers::of(run.recording));
-    let scene = FinalState { view: run.view, store, objects, containers };
+    let state = FinalState { view: run.view, store, objects, containers };
     let mut sentences = match subject {
-        Subject::Service(service) => store.service(service).map(|service| scene.service(service)),
-        Subject::Task(task) => store.task(task).map(|task| vec![scene.task(task)]),
-        Subject::Node(node) => scene.node(node),
-        Subject::Traffic(traffic) => {
-            let silent = nothing_sent(traffic, run);
-            return silent.into_iter().chain(scene.stale_backends(traffic, run)).collect();
+        Subject::Service(service) => {
+            store.service(service).map(|service| state.service(service, run.recording))
         }
-        Subject::Command(command) => Some(scene.client(command, run.recording)),
-        Subject::Run | Subject::Host(_) | Subject::Network(_) => None,
+        Subject::Task(task) => store.task(task).map(|task| vec![state.task(task)]),
+        Subject::Node(node) => state.node(node),
+        Subject::Command(command) => Some(state.client(command, run.recording)),
+        Subject::Run | Subject::Host(_) | Subject::Network(_) | Subject::Traffic(_) => None,
     };
     if let Some(sentences) = sentences.as_mut().filter(|_| run.view.leader().is_none()) {
         sentences.push("there is no leader: nothing changes until one is elected".to_owned());
@@ -109,36 +109,7 @@ impl Containers {
     }
 }
 
-/// Why a source inside the swarm has sent nothing, although it should have.
-fn nothing_sent(traffic: TrafficId, run: &Run<'_>) -> Option<String> {
-    let recording = run.recording;
-    let Origin::Tasks { service } = &run.view.setup().traffic[traffic.index()].origin else { return None };
-    let is_begin =
-        |record: &&FactRecord| matches!(record.fact, Fact::Traffic { traffic: one, .. } if one == traffic);
-    let begun = recording.facts.iter().find(is_begin)?.time;
-    let is_silent = recording.ended > begun && recording.tallies[traffic.index()].total().sent == 0;
-    is_silent.then(|| match recording.specs.at(service, recording.ended) {
-        Existence::NotYet => {
-            format!("nothing was sent: there is no service {service}")
-        }
-        Existence::Removed => {
-            format!("nothing was sent: the service {service} has been removed")
-        }
-        Existence::Present(_) => format!("nothing was sent: no task of {service} was running"),
-    })
-}
-
 impl FinalState<'_> {
-    /// Backends at which requests fail, but to which nodes still send.
-    fn stale_backends(&self, traffic: TrafficId, run: &Run<'_>) -> Vec<String> {
-        let stale = StaleBackends::of(run.recording, Some(traffic));
-        let sentence = |(host, task)| {
-            let (node, task) = (self.objects.names().host(host), self.objects.task_name(task));
-            format!("{node} still sends connections to {task}")
-        };
-        stale.that_remain().map(sentence).collect()
-    }
-
     /// What the client of a command is waiting for, and whether that can still happen.
     fn client(&self, command: CommandId, recording: &Recording) -> Vec<String> {
         let is_answer =
@@ -157,13 +128,14 @@ impl FinalState<'_> {
         let is_final = slots.iter().any(|slot| slot.is_final);
         sentences.extend(shortened(slots));
         if is_final {
-            sentences.push(format!("its client waits in vain until a command changes {name}"));
+            sentences.push(format!("its client will keep waiting until a command changes {name}"));
         }
         sentences
     }
 
-    fn service(&self, service: &Service) -> Vec<String> {
-        let (mut sentences, mut told) = (Vec::new(), Vec::new());
+    fn service(&self, service: &Service, recording: &Recording) -> Vec<String> {
+        let (mut sentences, mut told) = (Vec::from_iter(self.progress(service)), Vec::new());
+        sentences.extend(crash_loops(service, recording));
         let state = service.update_status.as_ref().map(|status| status.state);
         match (self.view.update_waits(service.id), state) {
             (Some(waits), _) => {
@@ -177,11 +149,27 @@ impl FinalState<'_> {
                 "the update is paused until you run `docker service update` or `docker service rollback`"
                     .to_owned(),
             ),
-            (None, _) => sentences.push("no update is under way".to_owned()),
+            (None, _) => {}
         }
         sentences.extend(shortened(self.slots(service, &told)));
         sentences.extend(self.long_history(service));
         sentences
+    }
+
+    /// How many tasks of a service are listed as running, or those of a job as complete.
+    fn progress(&self, service: &Service) -> Option<String> {
+        if service.spec.mode.is_job() {
+            let completed = self.view.completed_of_job(service.id)?;
+            return Some(format!(
+                "{} {} completed",
+                counted(completed, "task"),
+                plural(completed, "has", "have")
+            ));
+        }
+        let entry = self.objects.service(service.id)?;
+        let (running, desired) = (entry.counts.running, entry.desired());
+        let are = plural(desired, "is", "are");
+        (desired > 0).then(|| format!("{running} of {} {are} listed as running", counted(desired, "task")))
     }
 
     fn update(&self, waits: &UpdateWaits, parallelism: u64) -> Vec<String> {
@@ -281,16 +269,18 @@ impl FinalState<'_> {
         };
         let on = self.objects.node_name(node);
         if self.store.node(node).is_some_and(|node| node.status.state == NodeState::Down) {
-            return format!("{name} stays {} until {on} returns and reports its state", state.name());
+            return format!("{name} stays {} until {on} returns and reports its state", pretty(state.name()));
         }
         let desired = if task.desired_state > TaskState::Complete { " and was told to stop" } else { "" };
         match self.containers.over.get(&task.id) {
             Some((at, end)) => format!(
-                "the managers still consider {name} {} on {on}{desired}, but its container {end} at {}",
-                state.name(),
+                "{name} is still listed as {} on {on}{desired}, but its container {end} at {}",
+                pretty(state.name()),
                 time::short(*at)
             ),
-            None => self.step(task).unwrap_or_else(|| format!("{name} is {} on {on}{desired}", state.name())),
+            None => self
+                .step(task)
+                .unwrap_or_else(|| format!("{name} is {} on {on}{desired}", pretty(state.name()))),
         }
     }
 
@@ -312,7 +302,7 @@ impl FinalState<'_> {
             (TaskState::Starting, ContainerEvent::Started) if has_check(&task.spec, self.view.setup()) => {
                 Some(format!(
                     "{name} has run on {on} since {at}, but has not passed its health check: until then it gets no \
-                     requests, and its name is unknown"
+                     requests, and DNS does not list it"
                 ))
             }
             _ => None,
@@ -340,7 +330,7 @@ impl FinalState<'_> {
         }
         let service = task.service.and_then(|service| self.store.service(service));
         if service.is_some_and(|service| service.endpoint.is_none()) {
-            return "a published port or a virtual address of its service".to_owned();
+            return "a published port or a virtual IP for its service".to_owned();
         }
         match networks.iter().map(|network| network.name()).collect::<Vec<_>>().join(" and ") {
             names if names.is_empty() => "the allocator".to_owned(),
@@ -371,8 +361,8 @@ impl FinalState<'_> {
         let state = self.store.node(node)?.status.state;
         let running = self.view.running_of_node(node);
         let name = self.objects.node_name(node);
-        let tasks = counted(running as u64, "running task");
-        let mut sentence = format!("{name} is {} and has {tasks}", pretty(state.name()));
+        let tasks = counted(running as u64, "task");
+        let mut sentence = format!("{name} is {}, with {tasks} listed as running", pretty(state.name()));
         let counts = |task: &&Arc<Task>| task.status.state == TaskState::Running && task.is_active();
         let over = |task: &&Arc<Task>| self.containers.over.contains_key(&task.id);
         match self.store.tasks_of_node(node).filter(counts).filter(over).count() {
@@ -408,12 +398,12 @@ impl FinalState<'_> {
         }
         let others = self.store.nodes().filter(|other| other.id != id && other.role == NodeRole::Manager);
         Some(match (wanted, others.count()) {
-            (NodeRole::Manager, _) => format!("{name} is to become a manager"),
+            (NodeRole::Manager, _) => format!("{name} is being promoted to manager"),
             (NodeRole::Worker, 0) => {
-                format!("{name} is to become a worker as soon as there is another manager")
+                format!("{name} will be demoted as soon as there is another manager")
             }
             (NodeRole::Worker, _) => format!(
-                "{name} is to become a worker: every 5 s, the leader tries to remove it from the Raft cluster, which needs a quorum without it"
+                "{name} is being demoted: every 5 s, the leader tries to remove it from the Raft cluster, which needs a quorum without it"
             ),
         })
     }

@@ -18,19 +18,32 @@ pub(crate) fn enumerate(names: impl IntoIterator<Item = String>) -> Enumeration 
     enumerate_split(names.into_iter().map(split_number).collect())
 }
 
-/// The same for names that are split into their beginning and the number at their end.
-pub(crate) fn enumerate_split<P: AsRef<str> + Ord>(mut distinct: Vec<(P, Option<u64>)>) -> Enumeration {
-    let total = distinct.len();
-    distinct.sort_unstable();
-    distinct.dedup();
-    let parts = ranges(&distinct);
-    let shown = if parts.len() > PARTS_MAX { PARTS_MAX - 1 } else { parts.len() };
-    let mut texts: Vec<String> = parts[..shown].iter().map(Range::text).collect();
-    let hidden: u64 = parts[shown..].iter().map(|range| range.count).sum();
+/// The same for names that are split into their prefix and the number at their end.
+pub(crate) fn enumerate_split<P: AsRef<str> + Ord>(mut names: Vec<(P, Option<u64>)>) -> Enumeration {
+    let total = names.len();
+    let text = conjoin(&parts(&mut names));
+    Enumeration { text, distinct: names.len(), total }
+}
+
+/// One name, or several as a YAML list: `[az2, az3]`.
+pub(crate) fn bracketed(names: impl IntoIterator<Item = String>) -> String {
+    let mut names: Vec<_> = names.into_iter().map(split_number).collect();
+    let list = parts(&mut names).join(", ");
+    if names.len() > 1 { format!("[{list}]") } else { list }
+}
+
+/// Sorts and deduplicates names, and returns the first of their ranges and the count of the rest.
+fn parts<P: AsRef<str> + Ord>(names: &mut Vec<(P, Option<u64>)>) -> Vec<String> {
+    names.sort_unstable();
+    names.dedup();
+    let ranges = ranges(names);
+    let shown = if ranges.len() > PARTS_MAX { PARTS_MAX - 1 } else { ranges.len() };
+    let mut texts: Vec<String> = ranges[..shown].iter().map(Range::text).collect();
+    let hidden: u64 = ranges[shown..].iter().map(|range| range.count).sum();
     if hidden > 0 {
         texts.push(format!("{hidden} more"));
     }
-    Enumeration { text: conjoin(&texts), distinct: distinct.len(), total }
+    texts
 }
 
 /// `a`, `a and b`, `a, b and c`.

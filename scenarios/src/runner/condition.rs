@@ -5,7 +5,7 @@ use std::sync::Arc;
 use sim_core::View;
 use sim_core::client::pretty;
 use sim_core::metrics::{NodeEntry, ObjectIndex, ServiceEntry};
-use sim_core::model::{CommandId, HostId, NodeId, ServiceId, Task};
+use sim_core::model::{CommandId, HostId, NodeId, ServiceId, Task, TaskState};
 use sim_core::progress::{ClientState, Clients};
 use sim_core::traffic::{Counts, Tally};
 
@@ -16,6 +16,9 @@ use crate::{
     Bounds, ClusterCondition, CommandOutcome, ExpectationSubject, ManagerCondition, NodeCondition, Replica,
     RequestCount, ServiceCondition, TaskCondition, TaskName, TrafficCondition,
 };
+
+/// Conditions count what the managers believe, as `docker service ls` does.
+const RUNNING_TASKS: [&str; 2] = ["task listed as running", "tasks listed as running"];
 
 /// The state that conditions can refer to.
 pub(super) struct ConditionContext<'a> {
@@ -32,10 +35,46 @@ pub(super) struct ConditionContext<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Observation {
     pub(super) holds: bool,
-    /// The observed values in words.
+    /// The observed values in words: `5 tasks listed as running`.
     pub(super) seen: String,
+    /// The conditions that do not hold, in the same words. Empty if there was nothing to compare them with.
+    pub(super) unmet: String,
     /// True if there is no result yet: the command has no answer, or its client is still waiting.
     pub(super) undecided: bool,
+}
+
+impl Observation {
+    /// `expected no failed request, saw 131`
+    pub(super) fn mismatch(&self) -> &str {
+        if self.unmet.is_empty() { &self.seen } else { &self.unmet }
+    }
+}
+
+/// The result of one condition.
+struct Check {
+    seen: String,
+    /// What was expected and what was seen, if the condition does not hold.
+    mismatch: Option<String>,
+}
+
+impl Check {
+    /// Compares one property, such as the `status` of a node.
+    fn property(holds: bool, name: &str, expected: impl FnOnce() -> String, seen: &str) -> Self {
+        let mismatch = (!holds).then(|| format!("expected {name} {}, saw {seen}", expected()));
+        Check { seen: format!("{name} {seen}"), mismatch }
+    }
+
+    /// Compares a count of things, which `noun` names in the singular and the plural.
+    fn count(bounds: Bounds, noun: [&str; 2], count: u64) -> Self {
+        let mismatch =
+            (!bounds.contain(count)).then(|| format!("expected {}, saw {count}", text::amount(bounds, noun)));
+        Check { seen: text::amount(Bounds::exactly(count), noun), mismatch }
+    }
+
+    /// The condition does not hold because there is nothing to compare.
+    fn missing(seen: String) -> Self {
+        Check { mismatch: Some(seen.clone()), seen }
+    }
 }
 
 /// The subjects of the facts at one instant, in addition to those in the index.
@@ -59,7 +98,8 @@ impl Changes {
             ExpectationSubject::Task { task, .. } => touched_service(&task.service, objects),
             ExpectationSubject::Node { conditions, host, .. } => {
                 // No fact records whether managers can reach each other.
-                let of_raft = conditions.iter().any(|one| matches!(one, NodeCondition::Manager(_)));
+                let of_raft =
+                    conditions.iter().any(|condition| matches!(condition, NodeCondition::Manager(_)));
                 let touched = |node| objects.node(node).is_some_and(|entry| entry.host == *host);
                 self.any && of_raft || objects.touched_nodes().any(touched)
             }
@@ -75,44 +115,51 @@ fn touched_service(name: &str, objects: &ObjectIndex) -> bool {
 }
 
 /// Checks all conditions on a subject.
-pub(super) fn observe(subject: &ExpectationSubject, scene: &ConditionContext<'_>) -> Observation {
+pub(super) fn observe(subject: &ExpectationSubject, context: &ConditionContext<'_>) -> Observation {
     match subject {
-        ExpectationSubject::Service { name, conditions } => match service(name, scene.objects) {
-            None => absent(format!("no service {name}")),
-            Some((id, entry)) => all(conditions, |one| service_condition(one, id, entry, scene)),
+        ExpectationSubject::Service { name, conditions } => match service(name, context.objects) {
+            None => absent(format!("there is no service {name}")),
+            Some((id, entry)) => {
+                all(conditions, |condition| service_condition(condition, id, entry, context))
+            }
         },
         ExpectationSubject::Node { host, number, conditions } => {
-            let node = node(*host, *number, scene.objects);
-            all(conditions, |one| node_condition(one, node, scene))
+            let node = node(*host, *number, context.objects);
+            all(conditions, |condition| node_condition(condition, node, context))
         }
-        ExpectationSubject::Task { task, conditions } => match newest_task(task, scene) {
-            None => absent("no such task".to_owned()),
-            Some(task) => all(conditions, |one| task_condition(one, &task, scene)),
+        ExpectationSubject::Task { task, conditions } => match newest_task(task, context) {
+            None => absent("there is no such task".to_owned()),
+            Some(task) => all(conditions, |condition| task_condition(condition, &task, context)),
         },
-        ExpectationSubject::Cluster { conditions } => all(conditions, |one| cluster_condition(one, scene)),
-        ExpectationSubject::Command { commands, outcome, .. } => command(commands, outcome, scene),
+        ExpectationSubject::Cluster { conditions } => {
+            all(conditions, |condition| cluster_condition(condition, context))
+        }
+        ExpectationSubject::Command { commands, outcome, .. } => command(commands, outcome, context),
         ExpectationSubject::Traffic { traffic, over, conditions, .. } => {
-            let (_, tally) = scene
+            let (_, tally) = context
                 .view
                 .tallies()
                 .find(|(id, _)| id == traffic)
                 .expect("traffic has a tally from the start");
             let counts = over.map_or(*tally.total(), |(from, to)| tally.between(from, to));
-            all(conditions, |one| traffic_condition(one, &counts, tally))
+            all(conditions, |condition| traffic_condition(condition, &counts, tally))
         }
     }
 }
 
 fn absent(seen: String) -> Observation {
-    Observation { holds: false, seen, undecided: false }
+    Observation { holds: false, seen, unmet: String::new(), undecided: false }
 }
 
 /// Combines conditions: all must hold, and the observed value of each is shown.
-fn all<C>(conditions: &[C], look: impl Fn(&C) -> (bool, String)) -> Observation {
-    let both =
-        |(holds, seen): (bool, String), (too, more): (bool, String)| (holds && too, seen + ", " + &more);
-    let (holds, seen) = conditions.iter().map(look).reduce(both).unwrap_or((true, String::new()));
-    Observation { holds, seen, undecided: false }
+fn all<C>(conditions: &[C], check: impl Fn(&C) -> Check) -> Observation {
+    let (mut seen, mut unmet) = (Vec::new(), Vec::new());
+    for check in conditions.iter().map(check) {
+        seen.push(check.seen);
+        unmet.extend(check.mismatch);
+    }
+    unmet.dedup();
+    Observation { holds: unmet.is_empty(), seen: seen.join(", "), unmet: unmet.join("; "), undecided: false }
 }
 
 /// The current service with this name.
@@ -124,32 +171,39 @@ fn service_condition(
     condition: &ServiceCondition,
     id: ServiceId,
     entry: &ServiceEntry,
-    scene: &ConditionContext<'_>,
-) -> (bool, String) {
+    context: &ConditionContext<'_>,
+) -> Check {
     let counts = entry.counts;
     match condition {
-        ServiceCondition::Running(bounds) => number(*bounds, "running", counts.running),
-        ServiceCondition::Completed(bounds) => {
-            number(*bounds, "completed", scene.view.completed_of_job(id).unwrap_or(0))
+        ServiceCondition::Running(bounds) => Check::count(*bounds, RUNNING_TASKS, counts.running),
+        ServiceCondition::Completed(bounds) => Check::count(
+            *bounds,
+            ["completed task", "completed tasks"],
+            context.view.completed_of_job(id).unwrap_or(0),
+        ),
+        ServiceCondition::Pending(bounds) => {
+            Check::count(*bounds, ["pending task", "pending tasks"], counts.pending)
         }
-        ServiceCondition::Pending(bounds) => number(*bounds, "pending", counts.pending),
-        ServiceCondition::Tasks(bounds) => number(*bounds, "tasks", counts.tasks),
+        ServiceCondition::Tasks(bounds) => Check::count(*bounds, ["task", "tasks"], counts.tasks),
         ServiceCondition::Replicas { running, desired } => {
-            match entry.replicas().or_else(|| scene.view.service_replicas(id)) {
+            match entry.replicas().or_else(|| context.view.service_replicas(id)) {
                 Some(replicas) => {
-                    (replicas == (*running, *desired), format!("replicas {}/{}", replicas.0, replicas.1))
+                    let seen = format!("{}/{}", replicas.0, replicas.1);
+                    Check::property(
+                        replicas == (*running, *desired),
+                        "replicas",
+                        || format!("{running}/{desired}"),
+                        &seen,
+                    )
                 }
-                None => (false, "no manager runs".to_owned()),
+                None => Check::missing("no manager is running".to_owned()),
             }
         }
         ServiceCondition::Update(state) => {
-            (entry.update == *state, format!("update {}", text::update(entry.update)))
+            let expected = || text::update(*state).to_owned();
+            Check::property(entry.update == *state, "update status", expected, text::update(entry.update))
         }
     }
-}
-
-fn number(bounds: Bounds, word: &str, number: u64) -> (bool, String) {
-    (bounds.contain(number), format!("{word} {number}"))
 }
 
 /// The node object of a host: the one with this number, or the last one.
@@ -167,112 +221,127 @@ fn node(host: HostId, number: Option<u32>, objects: &ObjectIndex) -> Option<(Nod
 fn node_condition(
     condition: &NodeCondition,
     node: Option<(NodeId, &NodeEntry)>,
-    scene: &ConditionContext<'_>,
-) -> (bool, String) {
-    if let (NodeCondition::Status(wanted), None) = (condition, node) {
-        return (wanted.is_none(), "status none".to_owned());
-    }
-    let Some((id, entry)) = node else { return (false, "no such node".to_owned()) };
-    match condition {
-        NodeCondition::Status(wanted) => {
-            (*wanted == Some(entry.state), format!("status {}", pretty(entry.state.name())))
+    context: &ConditionContext<'_>,
+) -> Check {
+    match (condition, node) {
+        (NodeCondition::Status(wanted), _) => {
+            let state = node.map(|(_, entry)| entry.state);
+            Check::property(*wanted == state, "status", || text::status(*wanted), &text::status(state))
         }
-        NodeCondition::Availability(wanted) => {
-            (*wanted == entry.availability, format!("availability {}", pretty(entry.availability.name())))
+        (_, None) => Check::missing("there is no such node".to_owned()),
+        (NodeCondition::Availability(wanted), Some((_, entry))) => {
+            let seen = pretty(entry.availability.name());
+            Check::property(*wanted == entry.availability, "availability", || pretty(wanted.name()), &seen)
         }
-        NodeCondition::Running(bounds) => number(*bounds, "running", entry.running),
-        NodeCondition::Manager(wanted) => {
-            let status = scene.view.manager_status(id);
+        (NodeCondition::Running(bounds), Some((_, entry))) => {
+            Check::count(*bounds, RUNNING_TASKS, entry.running)
+        }
+        (NodeCondition::Manager(wanted), Some((id, _))) => {
+            let status = context.view.manager_status(id);
             let status = status.map(|status| ManagerCondition::of(status.leader, status.reachable));
-            (*wanted == status, format!("manager {}", text::manager(status)))
+            let expected = || text::manager(*wanted).to_owned();
+            Check::property(*wanted == status, "manager status", expected, text::manager(status))
         }
     }
 }
 
 /// The newest task of a replica. Ids are assigned in order of creation.
-fn newest_task(name: &TaskName, scene: &ConditionContext<'_>) -> Option<Arc<Task>> {
-    let store = scene.view.store()?;
-    let (id, _) = service(&name.service, scene.objects)?;
+fn newest_task(name: &TaskName, context: &ConditionContext<'_>) -> Option<Arc<Task>> {
+    let store = context.view.store()?;
+    let (id, _) = service(&name.service, context.objects)?;
     let task = match name.replica {
         Replica::Slot(slot) => store.tasks_of_slot(id, sim_core::model::Slot(slot)).last(),
         Replica::Host(host) => {
-            let node = scene.objects.node_of_host(host)?;
+            let node = context.objects.node_of_host(host)?;
             store.tasks_of_node(node).filter(|task| task.service == Some(id)).last()
         }
     };
     task.cloned()
 }
 
-fn task_condition(condition: &TaskCondition, task: &Task, scene: &ConditionContext<'_>) -> (bool, String) {
+fn task_condition(condition: &TaskCondition, task: &Task, context: &ConditionContext<'_>) -> Check {
+    let state = |name, wanted: TaskState, seen: TaskState| {
+        Check::property(seen == wanted, name, || pretty(wanted.name()), &pretty(seen.name()))
+    };
     match condition {
-        TaskCondition::State(state) => {
-            (task.status.state == *state, format!("state {}", pretty(task.status.state.name())))
-        }
-        TaskCondition::Desired(state) => {
-            (task.desired_state == *state, format!("desired {}", pretty(task.desired_state.name())))
-        }
+        TaskCondition::State(wanted) => state("state", *wanted, task.status.state),
+        TaskCondition::Desired(wanted) => state("desired state", *wanted, task.desired_state),
         TaskCondition::Node(hosts) => {
-            let node = task.node.and_then(|node| Some((node, scene.objects.node(node)?)));
-            let name = node.map_or("none".to_owned(), |(node, _)| scene.objects.node_name(node));
-            (node.is_some_and(|(_, entry)| hosts.contains(&entry.host)), format!("node {name}"))
+            let node = task.node.and_then(|node| Some((node, context.objects.node(node)?)));
+            let name = node.map_or("none".to_owned(), |(node, _)| context.objects.node_name(node));
+            let holds = node.is_some_and(|(_, entry)| hosts.contains(&entry.host));
+            Check::property(holds, "node", || text::any_of(hosts, context.objects.names()), &name)
         }
         TaskCondition::Error(part) => {
-            (task.status.err.contains(part), format!("error {:?}", task.status.err))
+            let seen = format!("{:?}", task.status.err);
+            Check::property(task.status.err.contains(part), "error", || format!("containing {part:?}"), &seen)
         }
     }
 }
 
-fn cluster_condition(condition: &ClusterCondition, scene: &ConditionContext<'_>) -> (bool, String) {
+fn cluster_condition(condition: &ClusterCondition, context: &ConditionContext<'_>) -> Check {
     match condition {
         ClusterCondition::Leader(hosts) => {
-            let leader = scene.view.leader();
-            let name = leader.map_or("none", |host| scene.objects.names().host(host));
+            let (leader, names) = (context.view.leader(), context.objects.names());
             let holds = leader.map_or(hosts.is_empty(), |leader| hosts.contains(&leader));
-            (holds, format!("leader {name}"))
+            let expected = || if hosts.is_empty() { "none".to_owned() } else { text::any_of(hosts, names) };
+            Check::property(holds, "leader", expected, leader.map_or("none", |host| names.host(host)))
         }
-        ClusterCondition::Ready(bounds) => number(*bounds, "ready", scene.objects.ready()),
+        ClusterCondition::Ready(bounds) => {
+            Check::count(*bounds, ["Ready node", "Ready nodes"], context.objects.ready())
+        }
     }
 }
 
-fn traffic_condition(condition: &TrafficCondition, counts: &Counts, tally: &Tally) -> (bool, String) {
+fn traffic_condition(condition: &TrafficCondition, counts: &Counts, tally: &Tally) -> Check {
     match condition {
         TrafficCondition::Count(count, bounds) => {
-            let seen = match count {
-                RequestCount::Sent => counts.sent,
-                RequestCount::Answered => counts.answered,
-                RequestCount::Failed => counts.failed(),
-                RequestCount::FailedBy(cause) => counts.failed_by(*cause),
-                RequestCount::Retries => tally.retries(),
-                RequestCount::Tasks => tally.answered_by().count() as u64,
+            let (noun, seen) = match count {
+                RequestCount::Sent => (["sent request", "sent requests"], counts.sent),
+                RequestCount::Answered => (["answered request", "answered requests"], counts.answered),
+                RequestCount::Failed => (["failed request", "failed requests"], counts.failed()),
+                RequestCount::FailedBy(cause) => (text::failed_requests(*cause), counts.failed_by(*cause)),
+                RequestCount::Retries => (["retry", "retries"], tally.retries()),
+                RequestCount::Tasks => {
+                    (["answering task", "answering tasks"], tally.answered_by().count() as u64)
+                }
             };
-            number(*bounds, count.key(), seen)
+            Check::count(*bounds, noun, seen)
         }
         TrafficCondition::Latency { percent, min, max } => {
-            let key = latency_key(*percent);
+            let name = format!("{} latency", latency_key(*percent));
             match tally.latency(*percent) {
-                Some(latency) => ((*min..=*max).contains(&latency), format!("{key} {latency}")),
-                None => (false, format!("no {key}, because no request was answered")),
+                Some(latency) => {
+                    let expected = || text::duration_range(*min, *max);
+                    Check::property((*min..=*max).contains(&latency), &name, expected, &latency.to_string())
+                }
+                None => Check::missing(format!("no {name}, because no request was answered")),
             }
         }
     }
 }
 
 /// Every command must end as expected. The first one that does not is shown.
-fn command(commands: &[CommandId], outcome: &CommandOutcome, scene: &ConditionContext<'_>) -> Observation {
+fn command(commands: &[CommandId], outcome: &CommandOutcome, context: &ConditionContext<'_>) -> Observation {
     if *outcome == CommandOutcome::Waits {
-        return waits(commands, scene);
+        return waits(commands, context);
     }
     let (mut printed, mut shown) = (String::new(), String::new());
-    let undecided = |seen: &str| Observation { holds: false, seen: seen.to_owned(), undecided: true };
+    let undecided = |seen: &str| Observation {
+        holds: false,
+        seen: seen.to_owned(),
+        unmet: String::new(),
+        undecided: true,
+    };
     for command in commands {
-        let Some(Answered { exit, output }) = scene.answers.get(command) else {
+        let Some(Answered { exit, output }) = context.answers.get(command) else {
             return undecided("no answer yet");
         };
-        let clients = scene.clients.expect("clients are followed if an expectation needs them");
+        let clients = context.clients.expect("clients are followed if an expectation needs them");
         let (exit, output) = match clients.state(*command) {
             ClientState::Done => (*exit, output.clone()),
-            ClientState::Waiting => return undecided("answered, but with the client waiting"),
-            ClientState::Failed(complaint) => (1, format!("{output}{complaint}")),
+            ClientState::Waiting => return undecided("it was answered, but its client is still waiting"),
+            ClientState::Failed(error) => (1, format!("{output}{error}")),
             ClientState::Lost => return absent("the client died with its host".to_owned()),
         };
         let holds = match outcome {
@@ -280,7 +349,7 @@ fn command(commands: &[CommandId], outcome: &CommandOutcome, scene: &ConditionCo
             CommandOutcome::Fails(part) => exit != 0 && output.contains(part),
         };
         if !holds {
-            return absent(format!("exit {exit}, {:?}", output.trim_end()));
+            return absent(format!("it exited with code {exit} and printed {:?}", output.trim_end()));
         }
         printed.push_str(&output);
         shown.push_str(&clients.shown(*command));
@@ -288,28 +357,36 @@ fn command(commands: &[CommandId], outcome: &CommandOutcome, scene: &ConditionCo
     if let CommandOutcome::Prints(parts) = outcome
         && !parts.iter().all(|part| printed.contains(part) || shown.contains(part))
     {
-        return absent(format!("printed {:?}", printed.trim_end()));
+        return absent(format!("it printed {:?}", printed.trim_end()));
     }
     let seen = match outcome {
         CommandOutcome::Succeeds => "it succeeded",
         CommandOutcome::Fails(_) => "it failed",
         CommandOutcome::Prints(_) | CommandOutcome::Waits => "it did",
     };
-    Observation { holds: true, seen: seen.to_owned(), undecided: false }
+    Observation { holds: true, seen: seen.to_owned(), unmet: String::new(), undecided: false }
 }
 
 /// True if one of the commands has begun and not ended.
-fn waits(commands: &[CommandId], scene: &ConditionContext<'_>) -> Observation {
-    let clients = scene.clients.expect("clients are followed if an expectation needs them");
-    let mut seen = "it has not begun";
-    for command in commands.iter().filter(|command| scene.begun.contains(command)) {
-        let state = scene.answers.get(command).map(|answer| (answer.exit, clients.state(*command)));
+fn waits(commands: &[CommandId], context: &ConditionContext<'_>) -> Observation {
+    let clients = context.clients.expect("clients are followed if an expectation needs them");
+    let mut seen = "it has not started";
+    for command in commands.iter().filter(|command| context.begun.contains(command)) {
+        let state = context.answers.get(command).map(|answer| (answer.exit, clients.state(*command)));
         seen = match state {
-            None => return Observation { holds: true, seen: "it has no answer".to_owned(), undecided: true },
+            None => {
+                return Observation {
+                    holds: true,
+                    seen: "it has no answer".to_owned(),
+                    unmet: String::new(),
+                    undecided: true,
+                };
+            }
             Some((_, ClientState::Waiting)) => {
                 return Observation {
                     holds: true,
                     seen: "its client is waiting".to_owned(),
+                    unmet: String::new(),
                     undecided: true,
                 };
             }

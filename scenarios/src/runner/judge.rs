@@ -3,6 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::View;
 use sim_core::kernel::SimTime;
+use sim_core::model::details::ErrorKind;
 use sim_core::model::{CommandId, Fact, FactRecord};
 use sim_core::record::Recorder;
 
@@ -29,7 +30,7 @@ pub struct Judgement {
     pub at: Location,
     /// The expectation: `at 29s, service web: running 6`.
     pub expected: String,
-    /// The observed state, and since when.
+    /// The observed state, and since when. For a failure, what was expected instead: `expected no failed request, saw 131`.
     pub seen: String,
     /// The author's explanation.
     pub because: Option<String>,
@@ -63,7 +64,8 @@ impl<'a> Judge<'a> {
         let is_watching =
             |expectation: &Expectation| !matches!(expectation.when, When::AtEnd | When::Over(..));
         let all = scenario.expectations.iter().enumerate();
-        let watching = all.filter(|(_, one)| is_watching(one)).map(|(place, _)| place).collect();
+        let watching =
+            all.filter(|(_, expectation)| is_watching(expectation)).map(|(index, _)| index).collect();
         let (answers, begun) = (BTreeMap::new(), BTreeSet::new());
         Judge { trackers, watching, answers, begun, changes: Changes::default() }
     }
@@ -97,9 +99,9 @@ impl<'a> Judge<'a> {
         let changes = std::mem::take(&mut self.changes);
         let objects = recorder.objects();
         let scene = context(&self.answers, &self.begun, recorder, view);
-        self.watching.retain(|place| self.trackers[*place].is_open());
-        for place in &self.watching {
-            let tracker = &mut self.trackers[*place];
+        self.watching.retain(|index| self.trackers[*index].is_open());
+        for index in &self.watching {
+            let tracker = &mut self.trackers[*index];
             if tracker.is_new() || changes.concern(tracker.subject(), objects) {
                 tracker.look(time, &scene);
             }
@@ -116,14 +118,14 @@ impl<'a> Judge<'a> {
     }
 
     /// The output of commands that failed because an object does not exist, if they have no `id` in the scenario.
-    pub(super) fn command_errors(&self, scenario: &Scenario) -> Vec<String> {
+    pub(super) fn command_errors(&self, scenario: &Scenario, view: View<'_>) -> Vec<String> {
         let named: BTreeSet<CommandId> = scenario.command_names.values().flatten().copied().collect();
         let is_mistake =
-            |output: &str| ["not found", "No such "].iter().any(|unknown| output.contains(unknown));
+            |id| view.command_details(id).errors.iter().any(|error| error.kind == ErrorKind::NotFound);
         let failed = self
             .answers
             .iter()
-            .filter(|(id, answer)| answer.exit != 0 && !named.contains(id) && is_mistake(&answer.output));
+            .filter(|(id, answer)| answer.exit != 0 && !named.contains(id) && is_mistake(**id));
         failed.map(|(_, answer)| answer.output.trim().to_owned()).collect()
     }
 

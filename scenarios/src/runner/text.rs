@@ -1,12 +1,15 @@
 //! Expectations in words.
+//!
+//! The text of an expectation repeats the keys of the file. Sweeps store it and lessons refer to it, so it must not change.
 use sim_core::client::pretty;
+use sim_core::kernel::SimDuration;
 use sim_core::metrics::Names;
-use sim_core::model::{HostId, UpdateState};
+use sim_core::model::{FailureCause, HostId, NodeState, UpdateState};
 
 use crate::expect::latency_key;
 use crate::{
-    ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ManagerCondition, NodeCondition,
-    Replica, ServiceCondition, TaskCondition, TrafficCondition,
+    Bounds, ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ManagerCondition,
+    NodeCondition, Replica, ServiceCondition, TaskCondition, TrafficCondition,
 };
 
 /// `at 29s, service web: running 6`
@@ -69,8 +72,7 @@ fn service_condition(condition: &ServiceCondition) -> String {
 
 fn node_condition(condition: &NodeCondition) -> String {
     match condition {
-        NodeCondition::Status(None) => "status none".to_owned(),
-        NodeCondition::Status(Some(state)) => format!("status {}", pretty(state.name())),
+        NodeCondition::Status(state) => format!("status {}", status(*state)),
         NodeCondition::Availability(availability) => format!("availability {}", pretty(availability.name())),
         NodeCondition::Manager(status) => format!("manager {}", manager(*status)),
         NodeCondition::Running(bounds) => format!("running {bounds}"),
@@ -98,17 +100,47 @@ fn traffic_condition(condition: &TrafficCondition) -> String {
     match condition {
         TrafficCondition::Count(count, bounds) => format!("{} {bounds}", count.key()),
         TrafficCondition::Latency { percent, min, max } => {
-            let key = latency_key(*percent);
-            match (min.is_zero(), max.as_nanos() == u64::MAX) {
-                (_, true) => format!("{key} at least {min}"),
-                (true, false) => format!("{key} at most {max}"),
-                (false, false) => format!("{key} {min} to {max}"),
-            }
+            format!("{} {}", latency_key(*percent), duration_range(*min, *max))
         }
     }
 }
 
-fn any_of(hosts: &[HostId], names: &Names) -> String {
+/// `at most 5ms`
+pub(super) fn duration_range(min: SimDuration, max: SimDuration) -> String {
+    match (min.is_zero(), max.as_nanos() == u64::MAX) {
+        (_, true) => format!("at least {min}"),
+        (true, false) => format!("at most {max}"),
+        (false, false) => format!("{min} to {max}"),
+    }
+}
+
+/// `no failed request`, `at least 2 failed requests`
+pub(super) fn amount(bounds: Bounds, [singular, plural]: [&str; 2]) -> String {
+    match (bounds.min, bounds.max) {
+        (0, 0) => format!("no {singular}"),
+        (0 | 1, 1) | (1, u64::MAX) => format!("{bounds} {singular}"),
+        _ => format!("{bounds} {plural}"),
+    }
+}
+
+/// The requests that failed for a cause, in the singular and the plural.
+pub(super) fn failed_requests(cause: FailureCause) -> [&'static str; 2] {
+    match cause {
+        FailureCause::Refused => ["refused request", "refused requests"],
+        FailureCause::BlackHole => ["request lost in a black hole", "requests lost in a black hole"],
+        FailureCause::Reset => ["reset request", "reset requests"],
+        FailureCause::Timeout => ["timed-out request", "timed-out requests"],
+        FailureCause::EntryDown => ["request to a dead node", "requests to a dead node"],
+        FailureCause::Unresolved => ["unresolved request", "unresolved requests"],
+    }
+}
+
+/// Docker's word for the status of a node.
+pub(super) fn status(state: Option<NodeState>) -> String {
+    state.map_or_else(|| "none".to_owned(), |state| pretty(state.name()))
+}
+
+pub(super) fn any_of(hosts: &[HostId], names: &Names) -> String {
     hosts.iter().map(|host| names.host(*host)).collect::<Vec<_>>().join(" or ")
 }
 

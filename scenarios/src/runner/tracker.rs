@@ -64,11 +64,11 @@ impl<'a> Tracker<'a> {
                 self.pass(&format!("since {}", time.in_seconds()))
             }
             When::Always(first, last) if (first..=last).contains(&time) && !holds => {
-                let seen = format!("{} at {}", self.seen(), time.in_seconds());
+                let seen = format!("{} at {}", self.mismatch(), time.in_seconds());
                 self.fail(&seen);
             }
             When::Never(first, last) if (first..=last).contains(&time) && holds => {
-                let seen = format!("{} at {}", self.seen(), time.in_seconds());
+                let seen = format!("saw {} at {}", self.seen(), time.in_seconds());
                 self.fail(&seen);
             }
             When::Sometimes(first, last) if (first..=last).contains(&time) && holds => {
@@ -96,16 +96,18 @@ impl<'a> Tracker<'a> {
         match self.expectation.when {
             When::At(_) | When::By(_) if holds => self.pass(&format!("since {}", since.in_seconds())),
             When::At(_) | When::By(_) => {
-                self.fail(&format!("{} since {}", self.seen(), seen_since.in_seconds()))
+                self.fail(&format!("{} since {}", self.mismatch(), seen_since.in_seconds()))
             }
             When::Between(first, _) if time == first && holds => {
                 self.fail(&format!("already true since {}", since.in_seconds()))
             }
-            When::Between(_, last) if time == last => self.fail(&format!("still {}", self.seen())),
+            When::Between(_, last) if time == last => {
+                self.fail(&format!("{} at {}", self.mismatch(), time.in_seconds()))
+            }
             When::Always(_, last) if time == last => self.pass("always true"),
             When::Never(_, last) if time == last => self.pass("never true"),
             When::Sometimes(_, last) if time == last => {
-                self.fail(&format!("{} at {}", self.seen(), time.in_seconds()))
+                self.fail(&format!("{} at {}", self.mismatch(), time.in_seconds()))
             }
             When::Between(..)
             | When::Always(..)
@@ -123,16 +125,15 @@ impl<'a> Tracker<'a> {
             return;
         }
         let observation = observe(self.subject(), scene);
+        let mismatch = observation.mismatch().to_owned();
         match (self.expectation.when, observation) {
             (When::AtEnd, Observation { undecided: true, seen, .. }) if is_cut_short => {
                 self.decided = Some((Verdict::NotReached, seen));
             }
             (When::AtEnd, Observation { holds: true, seen, .. }) => self.pass(&seen),
-            (When::AtEnd, Observation { holds: false, seen, .. }) => self.fail(&seen),
+            (When::AtEnd, Observation { holds: false, .. }) => self.fail(&mismatch),
             (When::Over(_, last), Observation { holds: true, seen, .. }) if last <= until => self.pass(&seen),
-            (When::Over(_, last), Observation { holds: false, seen, .. }) if last <= until => {
-                self.fail(&seen)
-            }
+            (When::Over(_, last), Observation { holds: false, .. }) if last <= until => self.fail(&mismatch),
             _ => {
                 self.decided = Some((Verdict::NotReached, format!("the run ended at {}", until.in_seconds())))
             }
@@ -149,6 +150,10 @@ impl<'a> Tracker<'a> {
 
     fn seen(&self) -> &str {
         self.last.as_ref().map_or("", |look| &look.observation.seen)
+    }
+
+    fn mismatch(&self) -> &str {
+        self.last.as_ref().map_or("", |look| look.observation.mismatch())
     }
 
     fn pass(&mut self, seen: &str) {

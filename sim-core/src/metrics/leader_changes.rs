@@ -5,6 +5,7 @@ use crate::model::{Fact, FactRecord};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "leader_changes_total",
+    label: "leader changes",
     meaning: "Times that the control loops of a manager started after the start of the run.",
     make: || Box::new(LeaderChanges::default()),
 };

@@ -4,6 +4,7 @@ use crate::kernel::SimTime;
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "messages_total",
+    label: "messages",
     meaning: "Messages delivered, without periodic keep-alives.",
     make: || Box::new(Messages),
 };

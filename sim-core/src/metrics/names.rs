@@ -19,8 +19,20 @@ pub struct Names {
     zones: IdMap<ZoneId, Arc<str>>,
     /// The name of each source, and of the service that it sends to.
     traffic: Arc<[(String, String)]>,
-    /// The services that each command refers to.
-    services: Arc<SortedMap<CommandId, Vec<String>>>,
+    commands: Arc<SortedMap<CommandId, KnownCommand>>,
+}
+
+/// A command, and the services that it refers to.
+#[derive(Clone, Debug)]
+struct KnownCommand {
+    command: Arc<DockerCommand>,
+    services: Vec<String>,
+}
+
+impl KnownCommand {
+    fn new(command: &Arc<DockerCommand>) -> Self {
+        KnownCommand { command: Arc::clone(command), services: services_of(command) }
+    }
 }
 
 impl Names {
@@ -28,8 +40,8 @@ impl Names {
     #[must_use]
     pub fn new(setup: &Setup, seed: u64) -> Self {
         let traffic = setup.traffic.iter().map(named).collect();
-        let services = Arc::new(services_of_commands(setup));
-        let mut names = Names { seed, hosts: IdMap::new(), zones: IdMap::new(), traffic, services };
+        let commands = Arc::new(commands_of(setup));
+        let mut names = Names { seed, hosts: IdMap::new(), zones: IdMap::new(), traffic, commands };
         for (id, host) in setup.hosts.iter() {
             names.hosts.insert(id, host.name.as_str().into());
         }
@@ -40,9 +52,9 @@ impl Names {
     }
 
     /// Learns a command that was added during the run.
-    pub(crate) fn add_command(&mut self, id: CommandId, command: &DockerCommand) {
-        if !self.services.contains_key(&id) {
-            Arc::make_mut(&mut self.services).insert(id, services_of(command));
+    pub(crate) fn add_command(&mut self, id: CommandId, command: &Arc<DockerCommand>) {
+        if !self.commands.contains_key(&id) {
+            Arc::make_mut(&mut self.commands).insert(id, KnownCommand::new(command));
         }
     }
 
@@ -86,7 +98,19 @@ impl Names {
     /// [`ServiceCommand::services`](crate::model::command::ServiceCommand::services).
     #[must_use]
     pub fn services_of(&self, command: CommandId) -> &[String] {
-        self.services.get(&command).map_or(&[], Vec::as_slice)
+        self.commands.get(&command).map_or(&[], |known| &known.services)
+    }
+
+    /// A command of the timeline, or one that was added during the run and has started.
+    #[must_use]
+    pub fn command(&self, command: CommandId) -> Option<&DockerCommand> {
+        self.commands.get(&command).map(|known| &*known.command)
+    }
+
+    /// The number of zones.
+    #[must_use]
+    pub fn zone_count(&self) -> usize {
+        self.zones.len()
     }
 
     /// The name of a host or zone.
@@ -101,45 +125,47 @@ impl Names {
     /// A fault in words: `crash of worker-2`.
     #[must_use]
     pub fn fault(&self, fault: &Fault) -> String {
-        let hosts = |hosts: &[HostId]| self.enumerate(hosts);
-        let link = |from, to, one_way| self.link(from, to, one_way);
+        let target = if let Some((from, to, one_way)) = fault.link() {
+            self.link(from, to, one_way)
+        } else if let Fault::KillTask { task } | Fault::ByHand { task, .. } = fault {
+            task.clone()
+        } else {
+            self.enumerate(fault.hosts())
+        };
+        self.fault_on(fault, &target)
+    }
+
+    /// The same with other words for its hosts, its task or its link (`between az1 and [az2, az3]`), so that one
+    /// description can stand for several faults.
+    #[must_use]
+    pub fn fault_on(&self, fault: &Fault, target: &str) -> String {
         match fault {
-            Fault::Crash { hosts: which } => format!("crash of {}", hosts(which)),
-            Fault::LoseDisk { hosts: which } => format!("loss of the disk of {}", hosts(which)),
-            Fault::Kill { hosts: which, containers_survive: false } => {
-                format!("SIGKILL to the engine on {}", hosts(which))
+            Fault::Crash { .. } => format!("crash of {target}"),
+            Fault::LoseDisk { .. } => format!("loss of the disk of {target}"),
+            Fault::Kill { containers_survive: false, .. } => format!("SIGKILL to the engine on {target}"),
+            Fault::Kill { containers_survive: true, .. } => {
+                format!("SIGKILL to the engine on {target}, whose containers survive")
             }
-            Fault::Kill { hosts: which, containers_survive: true } => {
-                format!("SIGKILL to the engine on {}, whose containers survive", hosts(which))
-            }
-            Fault::Stop { hosts: which } => format!("shutdown of the engine on {}", hosts(which)),
-            Fault::Restart { hosts: which } => format!("restart of {}", hosts(which)),
+            Fault::Stop { .. } => format!("shutdown of the engine on {target}"),
+            Fault::Restart { .. } => format!("restart of {target}"),
             Fault::Readdress { host, address } => format!("new address {address} of {}", self.host(*host)),
-            Fault::Freeze { hosts: which } => format!("freeze of {}", hosts(which)),
-            Fault::Thaw { hosts: which } => format!("thaw of {}", hosts(which)),
-            Fault::Cut { from, to, one_way } => format!("cut {}", link(*from, *to, *one_way)),
-            Fault::Heal { from, to, one_way } => {
-                format!("recovery of the network {}", link(*from, *to, *one_way))
+            Fault::Freeze { .. } => format!("freeze of {target}"),
+            Fault::Thaw { .. } => format!("thaw of {target}"),
+            Fault::Cut { .. } => format!("cut {target}"),
+            Fault::Heal { .. } => format!("recovery of the network {target}"),
+            Fault::Slow { by, .. } => format!("delay of {by} {target}"),
+            Fault::Loss { rate, .. } => format!("loss of {} {target}", percent(*rate)),
+            Fault::Block { port, .. } => format!("block of port {} {target}", port.number()),
+            Fault::GossipLoss { rate, .. } => format!("loss of {} of the gossip {target}", percent(*rate)),
+            Fault::KillTask { .. } => format!("SIGKILL to the container of {target}"),
+            Fault::ByHand { action: ContainerAction::Stop(_), .. } => {
+                format!("`docker stop` for the container of {target}")
             }
-            Fault::Slow { from, to, one_way, by } => format!("delay of {by} {}", link(*from, *to, *one_way)),
-            Fault::Loss { from, to, one_way, rate } => {
-                format!("loss of {} {}", percent(*rate), link(*from, *to, *one_way))
+            Fault::ByHand { action: ContainerAction::Restart(_), .. } => {
+                format!("`docker restart` for the container of {target}")
             }
-            Fault::Block { from, to, one_way, port } => {
-                format!("block of port {} {}", port.number(), link(*from, *to, *one_way))
-            }
-            Fault::GossipLoss { from, to, one_way, rate } => {
-                format!("loss of {} of the gossip {}", percent(*rate), link(*from, *to, *one_way))
-            }
-            Fault::KillTask { task } => format!("SIGKILL to the container of {task}"),
-            Fault::ByHand { task, action: ContainerAction::Stop(_) } => {
-                format!("`docker stop` for the container of {task}")
-            }
-            Fault::ByHand { task, action: ContainerAction::Restart(_) } => {
-                format!("`docker restart` for the container of {task}")
-            }
-            Fault::ByHand { task, action: ContainerAction::Signal(signal) } => {
-                format!("SIG{} to the container of {task}", signal.name())
+            Fault::ByHand { action: ContainerAction::Signal(signal), .. } => {
+                format!("SIG{} to the container of {target}", signal.name())
             }
             Fault::Push { image } => format!("push of another image as {image}"),
             Fault::Registry { name, state } => match state {
@@ -148,10 +174,8 @@ impl Names {
                 RegistryState::Away => format!("outage of the registry {name}"),
                 RegistryState::Closed => format!("refused connections at the registry {name}"),
             },
-            Fault::SlowDisk { hosts: which, .. } if fault.is_repair() => {
-                format!("end of the disk delay on {}", hosts(which))
-            }
-            Fault::SlowDisk { hosts: which, by } => format!("disk delay of {by} on {}", hosts(which)),
+            Fault::SlowDisk { .. } if fault.is_repair() => format!("end of the disk delay on {target}"),
+            Fault::SlowDisk { by, .. } => format!("disk delay of {by} on {target}"),
         }
     }
 
@@ -192,12 +216,12 @@ impl Names {
     }
 }
 
-fn services_of_commands(setup: &Setup) -> SortedMap<CommandId, Vec<String>> {
+fn commands_of(setup: &Setup) -> SortedMap<CommandId, KnownCommand> {
     let lists = setup.timeline.iter().filter_map(|entry| match &entry.stimulus {
         Stimulus::Commands { commands, .. } => Some(commands),
         Stimulus::Fault(_) | Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => None,
     });
-    lists.flatten().map(|typed| (typed.id, services_of(&typed.command))).collect()
+    lists.flatten().map(|typed| (typed.id, KnownCommand::new(&typed.command))).collect()
 }
 
 /// The name of a source of requests, and of the service that it sends to.

@@ -4,6 +4,7 @@ use crate::kernel::SimTime;
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "raft_entries_total",
+    label: "Raft entries",
     meaning: "Entries that managers committed to their replicated logs after the start of the run.",
     make: || Box::new(RaftEntries),
 };

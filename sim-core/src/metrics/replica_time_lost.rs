@@ -5,6 +5,7 @@ use crate::model::{IdMap, ServiceId};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "replica_time_lost_ns",
+    label: "replica time listed as missing",
     meaning: "Missing tasks times the time they were missing, from the creation of the service on.",
     make: || Box::new(ReplicaTimeLost::default()),
 };

@@ -5,6 +5,7 @@ use crate::model::{Fact, FactRecord, IdMap, ServiceId, TaskState};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "task_failures_total",
+    label: "task failures",
     meaning: "Tasks of the service that ended FAILED or REJECTED.",
     make: || Box::new(TaskFailures::default()),
 };

@@ -5,6 +5,7 @@ use crate::model::{Fact, FactRecord, IdMap, ServiceId, TaskState};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "task_starts_total",
+    label: "task starts",
     meaning: "Tasks of the service that reached RUNNING.",
     make: || Box::new(TaskStarts::default()),
 };

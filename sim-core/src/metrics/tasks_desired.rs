@@ -5,6 +5,7 @@ use crate::kernel::SimTime;
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "tasks_desired",
+    label: "tasks desired",
     meaning: "Tasks of the service that should run; 0 once it is removed.",
     make: || Box::new(TasksDesired::default()),
 };

@@ -5,6 +5,7 @@ use crate::kernel::SimTime;
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "tasks_running",
+    label: "tasks listed as running",
     meaning: "Tasks of the service that run and should run, as far as the managers know.",
     make: || Box::new(TasksRunning::default()),
 };

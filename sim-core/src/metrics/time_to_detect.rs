@@ -6,6 +6,7 @@ use crate::model::{Fact, FactId, FactRecord, NodeId, NodeState};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "time_to_detect_ns",
+    label: "time to detect",
     meaning: "From the fault to the node's status DOWN.",
     make: || Box::new(TimeToDetect::default()),
 };

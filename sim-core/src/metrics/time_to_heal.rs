@@ -12,6 +12,7 @@ use crate::model::{Fact, FactId, FactRecord, IdMap, NodeState, ServiceId, Subjec
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "time_to_heal_ns",
+    label: "time to heal",
     meaning: "From the fault until the service has as many running tasks as desired again.",
     make: || Box::new(TimeToHeal::default()),
 };

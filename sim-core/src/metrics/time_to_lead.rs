@@ -1,11 +1,12 @@
 //! Time for which the swarm had no working leader because of a fault.
 
-use super::{Label, Metric, MetricContext, MetricKind, Reading, Totals};
+use super::{FaultRecord, Label, Metric, MetricContext, MetricKind, Reading, Totals};
 use crate::kernel::{SimDuration, SimTime, SortedMap};
 use crate::model::{Fact, FactId, FactRecord, HostId};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "time_to_lead_ns",
+    label: "time without a leader",
     meaning: "From the fault to the start of the control loops on the next leader.",
     make: || Box::new(TimeToLead::default()),
 };
@@ -13,26 +14,34 @@ pub(super) const KIND: MetricKind = MetricKind {
 #[derive(Clone, Debug, Default)]
 struct TimeToLead {
     times: SortedMap<FactId, (HostId, SimDuration)>,
-    /// The fault that ended the last leadership.
-    ousted_by: Option<FactId>,
+    /// The host that took over last, and the fact that says so. None while the first leader of the run leads.
+    leader: Option<(HostId, FactId)>,
+    /// The fault that made this leader step down.
+    ousted_by: Option<FaultRecord>,
 }
 
 impl Metric for TimeToLead {
-    /// If a repair leads to an election, the time counts for the fault it repairs, unless the repair itself
-    /// ended the last leadership.
     fn fact(&mut self, record: &FactRecord, scene: MetricContext<'_>) {
         let Fact::Leadership { host, active } = record.fact else { return };
-        let fault_record = scene.origins.fault_record(record.id);
+        let origin = scene.origins.fault_record(record.id);
         if !active {
-            self.ousted_by = fault_record.map(|fault_record| fault_record.id);
-        } else if let Some(fault_record) = fault_record {
-            let costs = if self.ousted_by == Some(fault_record.id) {
-                None
-            } else {
-                scene.origins.damage(fault_record)
-            };
-            let fault = costs.unwrap_or(fault_record);
-            self.times.entry(fault.id).or_insert((host, record.time.since(fault.time)));
+            // A leader that is cut off may step down after its successor has taken over.
+            if self.leader.is_none_or(|(leader, _)| leader == host) {
+                self.ousted_by = origin.cloned();
+            }
+            return;
+        }
+        let (previous, ousted_by) = (self.leader.replace((host, record.id)), self.ousted_by.take());
+        let Some(origin) = origin else { return };
+        // An election can lead back to an old cut although its repair ended the last leadership. Any other repair
+        // that leads to an election counts for the fault that it repairs.
+        let fault = match &ousted_by {
+            Some(ousted_by) if ousted_by.id >= origin.id => ousted_by,
+            _ => scene.origins.damage(origin).unwrap_or(origin),
+        };
+        // If a leader has taken over since the fault, the time since then was not without one.
+        if previous.is_none_or(|(_, took_over)| took_over < fault.id) {
+            self.times.insert(fault.id, (host, record.time.since(fault.time)));
         }
     }
 

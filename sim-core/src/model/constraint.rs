@@ -146,6 +146,11 @@ impl Constraint {
         }
     }
 
+    /// True if it compares a label of the node or of its engine.
+    pub(crate) fn is_about_label(&self) -> bool {
+        matches!(self.subject, ConstraintKey::NodeLabel(_) | ConstraintKey::EngineLabel(_))
+    }
+
     fn wants(&self, equal: bool) -> bool {
         equal == (self.operator == Operator::Equal)
     }

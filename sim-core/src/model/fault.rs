@@ -208,6 +208,21 @@ pub enum Fault {
 }
 
 impl Fault {
+    /// For a fault of the network, both ends of its link, and whether it affects only this direction.
+    #[must_use]
+    pub fn link(&self) -> Option<(Place, Place, bool)> {
+        let (Fault::Cut { from, to, one_way }
+        | Fault::Heal { from, to, one_way }
+        | Fault::Slow { from, to, one_way, .. }
+        | Fault::Loss { from, to, one_way, .. }
+        | Fault::Block { from, to, one_way, .. }
+        | Fault::GossipLoss { from, to, one_way, .. }) = self
+        else {
+            return None;
+        };
+        Some((*from, *to, *one_way))
+    }
+
     /// The hosts that it affects. Faults of links and of single containers affect none.
     #[must_use]
     pub fn hosts(&self) -> &[HostId] {

@@ -207,3 +207,50 @@ impl Node {
         self.status.state == NodeState::Down || self.spec.availability == Availability::Drain
     }
 }
+
+/// A message that the dispatcher stores in the status of a node. SwarmKit keeps only its text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum NodeMessage {
+    /// The heartbeats of its session stopped.
+    HeartbeatFailure,
+    /// It did not register with a new leader in time.
+    NotRegistered,
+    /// A new leader waits for it to register.
+    LeadershipChange,
+}
+
+impl NodeMessage {
+    /// SwarmKit's text (spec control-plane 6.1).
+    #[must_use]
+    pub const fn text(self) -> &'static str {
+        match self {
+            NodeMessage::HeartbeatFailure => "heartbeat failure",
+            NodeMessage::NotRegistered => "heartbeat failure for node in \"unknown\" state",
+            NodeMessage::LeadershipChange => {
+                "Node moved to \"unknown\" state due to leadership change in cluster"
+            }
+        }
+    }
+
+    /// Classifies a stored text. None if it is empty or not the dispatcher's.
+    #[must_use]
+    pub fn of(text: &str) -> Option<Self> {
+        let all = [NodeMessage::HeartbeatFailure, NodeMessage::NotRegistered, NodeMessage::LeadershipChange];
+        all.into_iter().find(|message| message.text() == text)
+    }
+}
+
+/// Why a node's call to a manager failed. SwarmKit keeps only the text of the error: see [`CallFailure::of`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum CallFailure {
+    /// The call timed out, or its connection was refused or reset.
+    Unreachable,
+    /// The manager knows no leader to forward the call to.
+    NoLeader,
+    /// The node's certificate is not accepted.
+    Denied,
+    /// Any other error, such as a session that the dispatcher no longer knows.
+    Other,
+}

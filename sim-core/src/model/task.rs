@@ -276,3 +276,33 @@ impl Task {
         self.desired_state <= TaskState::Complete
     }
 }
+
+/// The error of a task whose container exited with a code other than zero. SwarmKit keeps only its text, which
+/// `Display` writes and [`NonZeroExit::of`] reads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct NonZeroExit {
+    /// The exit code.
+    pub code: i32,
+    /// True if the container was stopped because its health check failed.
+    pub unhealthy: bool,
+}
+
+impl NonZeroExit {
+    const PREFIX: &str = "task: non-zero exit (";
+    const UNHEALTHY: &str = ": dockerexec: unhealthy container";
+
+    /// Classifies the error of a task. None for all other errors.
+    #[must_use]
+    pub fn of(error: &str) -> Option<Self> {
+        let (code, rest) = error.strip_prefix(Self::PREFIX)?.split_once(')')?;
+        let unhealthy = rest == Self::UNHEALTHY;
+        (unhealthy || rest.is_empty()).then_some(NonZeroExit { code: code.parse().ok()?, unhealthy })
+    }
+}
+
+impl fmt::Display for NonZeroExit {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}{}){}", Self::PREFIX, self.code, if self.unhealthy { Self::UNHEALTHY } else { "" })
+    }
+}

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use super::ServiceProgress;
 use crate::model::TaskState;
 
 /// Characters of the longest state that is shown.
@@ -76,6 +77,21 @@ impl fmt::Display for Line {
             }
         }
     }
+}
+
+impl ServiceProgress {
+    /// Its [`lines`](Self::lines) without progress bars, and without those of tasks that are running or complete.
+    pub fn notable_lines(&self) -> impl Iterator<Item = &str> {
+        let settled = [TaskState::Running, TaskState::Complete]
+            .map(|state| format!(": {}", state.name().to_lowercase()));
+        let lines = self.lines.iter().map(|line| without_bar(line));
+        lines.filter(move |line| !line.is_empty() && !settled.iter().any(|state| line.ends_with(state)))
+    }
+}
+
+fn without_bar(line: &str) -> &str {
+    let is_bar = |bar: &str| bar.trim_matches(['=', '>', ' ']) == "]";
+    line.rsplit_once(" [").filter(|(_, bar)| is_bar(bar)).map_or(line, |(text, _)| text.trim_end())
 }
 
 fn bar(current: u64, total: u64) -> String {

@@ -9,11 +9,13 @@
 //!
 //! The manager is chosen before the delay begins. A host with its own manager never connects to another, even if its
 //! manager cannot reach a leader. Losing the session does not affect tasks.
+mod errors;
 mod phase;
 
 use std::borrow::Cow;
 use std::sync::Arc;
 
+use self::errors::{NO_MANAGERS, OPENING_TIMED_OUT, heartbeat_error, stream_error};
 use self::phase::{Gone, Heartbeat, Phase};
 use super::alarm::Alarm;
 use super::remotes::Remotes;
@@ -22,7 +24,7 @@ use crate::kernel::{Ppm, Shared, SimDuration, SimTime, StateDigest, Stream, Stre
 use crate::model::{Fact, FactId, HostId, Node, NodeDescription, NodeId, SessionEvent};
 use crate::protocol::{
     AgentTimer, CallError, CallId, CallResult, Component, DispatcherRequest, DueHeartbeat, Effects, Request,
-    Response, RpcMessage, SessionId, SessionMessage, StatusCode,
+    Response, RpcMessage, SessionId, SessionMessage,
 };
 
 /// Timeout for the first item of a session and for the answer to a heartbeat (spec control-plane 1.3).
@@ -210,7 +212,7 @@ impl Session {
         }
         effects.set_cause(self.wanted_by);
         let Some(peer) = peer else {
-            self.fail("no remote hosts provided".into(), Gone::Nothing, effects);
+            self.fail(NO_MANAGERS.into(), Gone::Nothing, effects);
             return;
         };
         let call = effects.ids.mint_call(Component::Agent);
@@ -326,9 +328,7 @@ impl Session {
     /// Handles a call that was not answered in time.
     pub(super) fn timed_out(&mut self, call: CallId, effects: &mut Effects) {
         let (peer, error) = match self.phase {
-            Phase::Opening { peer, call: opening, .. } if opening == call => {
-                (peer, "session initiation timed out".into())
-            }
+            Phase::Opening { peer, call: opening, .. } if opening == call => (peer, OPENING_TIMED_OUT.into()),
             Phase::Open { peer, heartbeat: Heartbeat::Sent { call: sent, .. }, .. } if sent == call => {
                 (peer, heartbeat_error(&CallError::TimedOut))
             }
@@ -396,22 +396,4 @@ impl Session {
 
 fn limit(call: CallId, effects: &mut Effects) -> Alarm {
     Alarm::set(AgentTimer::CallTimeout(call), effects.now() + DISPATCHER_TIMEOUT, effects)
-}
-
-/// The error text for the end of a stream. A stream that the dispatcher closes without an error ends with `EOF`.
-fn stream_error(answer: &CallResult) -> Cow<'static, str> {
-    match answer {
-        Ok(_) => "EOF".into(),
-        Err(error) => error.to_string().into(),
-    }
-}
-
-/// The error text for a failed heartbeat. `NotFound` is quoted without its code.
-fn heartbeat_error(error: &CallError) -> Cow<'static, str> {
-    match error {
-        CallError::Status(status) if status.code == StatusCode::NotFound => "node not registered".into(),
-        CallError::Status(_) | CallError::Refused | CallError::Reset | CallError::TimedOut => {
-            error.to_string().into()
-        }
-    }
 }

@@ -1,5 +1,6 @@
 //! `swarm-sim why`: explains the state of a task, node, service, command or traffic source.
-use reports::{Run, why};
+use reports::{PlacementExplanation, Run, task_name, why};
+use scenarios::reporting::finished_run;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::suggest;
 use sim_core::record::Keep;
@@ -19,19 +20,22 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
         return Err(CliError::refused(problem, "use --until to extend the run"));
     }
     scenario.setup.until = at;
-    let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-    let outcome = simulate(&scenario, &source.label, || runner::run(&scenario, options, &mut NoRunObserver))?;
-    let run = Run {
-        scenario: &describe(&scenario, &source.label),
-        recording: &outcome.recording,
-        view: outcome.simulation.view(),
-        trace_hash: outcome.simulation.trace_hash(),
-        state_hashes: &outcome.state_hashes,
-        expectations: &[],
-        violations: outcome.simulation.violations(),
-        placement: None,
-        raft: None,
+    let info = describe(&scenario, &source.label);
+    let run_explaining = |explain| {
+        let options = RunOptions { keep: Keep::Facts, explain, ..RunOptions::default() };
+        simulate(&scenario, &source.label, || runner::run(&scenario, options, &mut NoRunObserver))
     };
+    // The scheduler records its reasons only on request, and only a run can tell which task an id stands for.
+    let request = scenario.explain_request(&arguments.subject).ok();
+    let mut outcome = run_explaining(request.clone())?;
+    if request.is_none()
+        && let Some(task) = task_name(&finished_run(&info, &outcome, &[]), &arguments.subject)
+    {
+        outcome = run_explaining(scenario.explain_request(&task).ok())?;
+    }
+    let placement =
+        PlacementExplanation { task: &arguments.subject, decisions: outcome.simulation.explanations() };
+    let run = Run { placement: Some(placement), ..finished_run(&info, &outcome, &[]) };
     let answer = why(&run, &arguments.subject).map_err(|unknown| {
         let known = unknown.known.iter().map(String::as_str);
         let help = suggest::help(&unknown.name, known, "known subjects");

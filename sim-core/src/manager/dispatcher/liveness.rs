@@ -5,6 +5,7 @@ use super::steps::{DispatcherStep, may_run};
 use super::{BATCH_ROUTINE, Dispatcher, FIRST_ORPHAN_ROUTINE, Phase};
 use crate::kernel::{SimDuration, SimTime};
 use crate::manager::loops::{Context, Step};
+use crate::model::node::NodeMessage;
 use crate::model::{Fact, FactId, HostId, NodeId, SessionEvent};
 use crate::protocol::{DueHeartbeat, Elided, LoopTimer, SessionId, Status};
 
@@ -120,8 +121,8 @@ impl Dispatcher {
         let cause = end.or_else(outage).unwrap_or(registered.last_message);
         effects.set_cause(cause);
         let message = match registered.session {
-            Some(_) => "heartbeat failure",
-            None => "heartbeat failure for node in \"unknown\" state",
+            Some(_) => NodeMessage::HeartbeatFailure.text(),
+            None => NodeMessage::NotRegistered.text(),
         };
         if self.queue.registers(node) {
             let host = registered.object.host;

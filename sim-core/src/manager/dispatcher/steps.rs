@@ -7,11 +7,9 @@ use super::liveness::{NODE_DOWN_PERIOD, UNKNOWN_PERIODS};
 use super::nodes::RegisteredNode;
 use super::updates::NodeUpdate;
 use crate::manager::loops::Step;
+use crate::model::node::NodeMessage;
 use crate::model::{Node, NodeId, NodeState, Task, TaskId, TaskState, TaskStatus};
 use crate::store::{StoreError, Transaction};
-
-/// The status message of a node between a change of leadership and its next registration (spec control-plane 6.1).
-const UNKNOWN_MESSAGE: &str = "Node moved to \"unknown\" state due to leadership change in cluster";
 
 /// A write of the dispatcher.
 #[derive(Clone, Debug)]
@@ -57,7 +55,7 @@ impl Dispatcher {
         }
         let mut node = Node::clone(&object);
         node.status.state = NodeState::Unknown;
-        node.status.message = UNKNOWN_MESSAGE.into();
+        node.status.message = NodeMessage::LeadershipChange.text().into();
         let grace = self.periods.choose(object.host).times(UNKNOWN_PERIODS);
         let mut registered = RegisteredNode::new(object, None, transaction.cause());
         registered.expiry = Deadline::at(transaction.now() + grace);

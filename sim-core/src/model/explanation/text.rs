@@ -47,7 +47,7 @@ impl Explanation {
                 format!("goes to {}: {}", name_of(*node), won_by.text(&name_of))
             }
             PlacementOutcome::Confirmed { node } => {
-                format!("goes to {}, the node that it came with", name_of(*node))
+                format!("goes to {}, the node that it was created for", name_of(*node))
             }
             PlacementOutcome::Refused { err } => format!("waits: {err}"),
         }
@@ -81,7 +81,7 @@ impl NodeExplanation {
             value => format!("{value}: {tasks}"),
         }));
         cells.extend(verdicts.iter().map(|verdict| {
-            let word = if verdict.passes { "ok" } else { "FAILS" };
+            let word = if verdict.passes { "ok" } else { "rejected" };
             format!("{word}: {}", verdict.detail)
         }));
         cells
@@ -89,24 +89,30 @@ impl NodeExplanation {
 }
 
 impl WonBy {
-    fn text(self, name_of: impl Fn(NodeId) -> String) -> String {
+    /// The reason in words: `fewer tasks of the service than w2`.
+    #[must_use]
+    pub fn text(self, name_of: impl Fn(NodeId) -> String) -> String {
         match self {
             WonBy::OnlyNode => "no other node passes the filters".to_owned(),
             WonBy::OnlyNodeOfBranch => {
-                "its branch was to get a task and has no other node that passes the filters".to_owned()
+                "the placement preference chose its group of nodes, in which no other node passes the filters"
+                    .to_owned()
             }
             WonBy::FewerFailures(other) => format!("fewer recent failures than {}", name_of(other)),
             WonBy::FewerTasksOfService(other) => {
                 format!("fewer tasks of the service than {}", name_of(other))
             }
             WonBy::FewerTasks(other) => {
-                format!("as many tasks of the service as {}, fewer in all", name_of(other))
+                format!("as many tasks of the service as {}, and fewer tasks in total", name_of(other))
             }
-            WonBy::Tie(other) => format!("a tie with {}", name_of(other)),
+            WonBy::Tie(other) => format!("tied with {}", name_of(other)),
             WonBy::OrderOfGroup(other) => {
-                format!("its turn in the order of the group, although {} has fewer tasks now", name_of(other))
+                format!(
+                    "next in the round robin of this batch, although {} has fewer tasks now",
+                    name_of(other)
+                )
             }
-            WonBy::ClassicStrategy => "first by the strategy of standalone Swarm".to_owned(),
+            WonBy::ClassicStrategy => "ranked first by the strategy of standalone Swarm".to_owned(),
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Why an operation on a container fails.
 use std::fmt;
 
+use crate::model::task::NonZeroExit;
 use crate::model::{FileKind, PortConfig};
 
 /// Why an operation failed, in the words of Docker Engine and SwarmKit.
@@ -64,9 +65,8 @@ impl fmt::Display for OperationError {
                 )
             }
             OperationError::NoSuchContainer(name) => write!(f, "No such container: {name}"),
-            OperationError::Exit { code, unhealthy: false } => write!(f, "task: non-zero exit ({code})"),
-            OperationError::Exit { code, unhealthy: true } => {
-                write!(f, "task: non-zero exit ({code}): dockerexec: unhealthy container")
+            OperationError::Exit { code, unhealthy } => {
+                NonZeroExit { code: *code, unhealthy: *unhealthy }.fmt(f)
             }
         }
     }

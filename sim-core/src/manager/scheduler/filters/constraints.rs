@@ -27,8 +27,12 @@ impl Filter for ConstraintFilter {
         let node = node.node();
         let broken = needs.constraints.iter().find(|constraint| !constraint.holds_for(node, needs.seed));
         match broken {
-            Some(constraint) => format!("{constraint}, has '{}'", constraint.found_on(node, needs.seed)),
-            None => "all hold".to_owned(),
+            Some(constraint) => match constraint.found_on(node, needs.seed).as_str() {
+                "" if constraint.is_about_label() => format!("needs {constraint}, has no such label"),
+                "" => format!("needs {constraint}, has no such attribute"),
+                value => format!("needs {constraint}, has '{value}'"),
+            },
+            None => "all met".to_owned(),
         }
     }
 }

@@ -29,6 +29,17 @@ impl Filter for ReadyFilter {
 
     fn detail(&self, _needs: &Needs<'_>, node: &NodeInfo) -> String {
         let node = node.node();
-        format!("{} and {}", node.status.state.name(), node.spec.availability.name())
+        let state = match node.status.state {
+            NodeState::Ready => "Ready",
+            NodeState::Down => "Down",
+            NodeState::Unknown => "Unknown",
+            NodeState::Disconnected => "Disconnected",
+        };
+        match node.spec.availability {
+            Availability::Active if node.status.state == NodeState::Ready => "Ready and active".to_owned(),
+            Availability::Active => format!("the node is {state}"),
+            Availability::Pause => format!("the node is {state} and paused"),
+            Availability::Drain => format!("the node is {state} and drained"),
+        }
     }
 }

@@ -1,11 +1,24 @@
-//! Lost requests in words.
+//! Failed requests in words.
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{Failure, HostId, RequestsFailed};
+use sim_core::model::{Failure, FailureCause, HostId, RequestsFailed};
 
-/// `12 requests from users are lost: refused, web.1 does not listen yet`.
+use crate::plural::{counted, plural};
+
+/// `12 requests from "users" to web fail: refused, web.1 is not listening yet`.
 pub(crate) fn lost_requests(count: u64, sources: &str, why: &str) -> String {
-    let (requests, are) = if count == 1 { ("request", "is") } else { ("requests", "are") };
-    format!("{count} {requests} from {sources} {are} lost: {why}")
+    format!("{} from {sources} {}: {why}", counted(count, "request"), plural(count, "fails", "fail"))
+}
+
+/// The name of a cause in sentences and tables.
+pub(crate) fn cause_name(cause: FailureCause) -> &'static str {
+    match cause {
+        FailureCause::Refused => "refused",
+        FailureCause::BlackHole => "black hole",
+        FailureCause::Reset => "reset",
+        FailureCause::Timeout => "timeout",
+        FailureCause::EntryDown => "entry down",
+        FailureCause::Unresolved => "unresolved",
+    }
 }
 
 /// The failure of requests, and the tasks and nodes involved.
@@ -22,7 +35,7 @@ pub(super) fn requests_failed(failed: &RequestsFailed, objects: &ObjectIndex) ->
         Failure::NotListening => format!("{task} is not listening yet"),
         Failure::WrongPort => format!("{task} listens on other ports"),
         Failure::Gone => format!("{task}{at} is gone, but {entry} still sends to it"),
-        Failure::NoAddress => format!("the virtual address does not exist on {entry}"),
+        Failure::NoAddress => format!("the virtual IP does not exist on {entry}"),
         Failure::Unreachable => format!("{task}{at} on {} cannot be reached from {entry}", host(failed.host)),
         Failure::DatagramLost => format!("datagrams between {entry} and {task} were lost"),
         Failure::FlowExpired => format!("{entry} dropped datagrams for {task}{at}, which was gone"),
@@ -31,20 +44,20 @@ pub(super) fn requests_failed(failed: &RequestsFailed, objects: &ObjectIndex) ->
         }
         Failure::Unanswered => format!("{task} ended during the request without closing the connection"),
         Failure::Ended => format!("{task} ended during the request"),
-        Failure::Expired => format!("{entry} no longer knows the connection to {task}"),
+        Failure::Expired => format!("the connection to {task} has expired on {entry}"),
         Failure::Idle => format!("{entry} dropped the idle connection to {task}"),
         Failure::ClientGone => format!("their sender {task} ended"),
         Failure::TooSlow => format!("{task} took too long to answer"),
         Failure::SlowWay => format!("packets between {entry} and {task} were late or lost"),
         Failure::Hangs => format!("{task} hangs"),
-        Failure::QueueFull => format!("{task} has no room for more"),
+        Failure::QueueFull => format!("the request queue of {task} is full"),
         Failure::EntrySilent => format!("{entry} does not answer"),
         Failure::NoEntry => "the load balancer considers no node healthy".to_owned(),
         Failure::NoName => format!("the name does not resolve on {entry}"),
     };
-    let cause = failed.failure.cause().name().replace('_', " ");
+    let cause = cause_name(failed.failure.cause());
     match failed.via {
-        Some(call) => format!("{cause} in the call {}, {what}", objects.names().traffic(call)),
+        Some(call) => format!("{cause} in the call \"{}\", {what}", objects.names().traffic(call)),
         None => format!("{cause}, {what}"),
     }
 }

@@ -1,0 +1,341 @@
+//! Turns a fact or a group of facts into a sentence: the subjects, what happened to them, how often and until when.
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use sim_core::Recording;
+use sim_core::kernel::SimTime;
+use sim_core::metrics::ObjectIndex;
+use sim_core::model::{
+    Fact, FactId, FactRecord, NoEffect, NodeId, ServiceId, ServiceMode, Slot, Subject, TaskId,
+};
+
+use super::groups::{Group, GroupMember};
+use super::replacements::Replacements;
+use crate::changes::changes_at;
+use crate::fault_groups::{FaultGroup, FaultIndex, Links};
+use crate::time;
+use crate::words::{
+    Age, Enumeration, FactKind, Wording, conjoin, describe, enumerate, enumerate_split, lost_requests,
+    subject_name,
+};
+
+/// Maximum number of tasks whose nodes are listed one by one.
+const ASSIGNMENTS_MAX: usize = 8;
+/// Maximum number of nodes that are listed with their number of tasks.
+const NODES_MAX: usize = 6;
+/// From this number on, a list of all nodes is replaced by their count.
+const ALL_NODES_MIN: usize = 4;
+/// How often the same thing must happen to one subject for its interval to be told.
+const REPEATS_MIN: usize = 3;
+
+/// What the story calls a subject. All tasks of a slot have the same name.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum StoryName {
+    Replica(ServiceId, Slot),
+    Other(String),
+}
+
+impl StoryName {
+    pub(super) fn of(subject: Subject, objects: &ObjectIndex) -> Self {
+        let entry = if let Subject::Task(task) = subject { objects.task(task) } else { None };
+        let replica = entry.and_then(|task| {
+            let id = task.service?;
+            let is_global = matches!(objects.service(id)?.mode, ServiceMode::Global | ServiceMode::GlobalJob);
+            (!is_global).then_some(StoryName::Replica(id, task.slot))
+        });
+        replica.unwrap_or_else(|| StoryName::Other(subject_name(subject, objects)))
+    }
+}
+
+/// A sentence without its time and reason: `the old web.1 has stopped`.
+pub(crate) struct Sentence {
+    pub(crate) age: Age,
+    /// The names that it starts with. Empty if it starts with other words.
+    pub(crate) names: String,
+    pub(crate) rest: String,
+}
+
+impl Sentence {
+    fn without_names(rest: String) -> Self {
+        Sentence { age: Age::Current, names: String::new(), rest }
+    }
+}
+
+impl fmt::Display for Sentence {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let space = if self.names.is_empty() { "" } else { " " };
+        write!(f, "{}{}{space}{}", self.age.article(), self.names, self.rest)
+    }
+}
+
+/// Puts the facts of a run into words.
+pub(crate) struct Narrator<'a> {
+    pub(crate) recording: &'a Recording,
+    pub(super) replacements: Replacements,
+    faults: FaultIndex,
+    /// The task that the text is about. Others of its name are old or new relative to it.
+    focus: Option<TaskId>,
+}
+
+#[expect(clippy::wildcard_enum_match_arm, reason = "most kinds are told by their phrase alone")]
+impl<'a> Narrator<'a> {
+    pub(crate) fn new(recording: &'a Recording) -> Self {
+        Self::about(Subject::Run, recording)
+    }
+
+    /// A narrator for a text about one subject.
+    pub(crate) fn about(subject: Subject, recording: &'a Recording) -> Self {
+        let focus = if let Subject::Task(task) = subject { Some(task) } else { None };
+        Narrator {
+            recording,
+            replacements: Replacements::of(recording),
+            faults: FaultIndex::of(recording),
+            focus,
+        }
+    }
+
+    fn objects(&self) -> &'a ObjectIndex {
+        &self.recording.census
+    }
+
+    /// The group of a fault, which has its names.
+    pub(crate) fn fault(&self, fact: FactId) -> &FaultGroup {
+        self.faults.group(fact)
+    }
+
+    /// A fact in words, with what only other facts can tell.
+    pub(crate) fn describe(&self, record: &FactRecord) -> Wording {
+        let mut wording = describe(record, self.objects());
+        match (wording.kind, wording.subject) {
+            (FactKind::Fault | FactKind::Repair, _) => {
+                wording.detail.clone_from(&self.fault(record.id).headline)
+            }
+            (FactKind::UpdateStarts | FactKind::ServiceUpdated, Subject::Service(service)) => {
+                wording.detail = changes_at(service, record.time, self.recording).unwrap_or_default();
+            }
+            (kind, Subject::Task(task)) => {
+                let age = self.replacements.age(task, record.id, self.objects());
+                if kind == FactKind::TaskExited && age == Age::Old {
+                    wording.kind = FactKind::TaskExitReported;
+                }
+                wording.age = self.age_beside_focus(task).unwrap_or(age);
+            }
+            _ => {}
+        }
+        wording
+    }
+
+    fn age_beside_focus(&self, task: TaskId) -> Option<Age> {
+        let name = |task| self.objects().task_name(task);
+        let focus = self.focus.filter(|focus| name(*focus) == name(task))?;
+        Some(match task.cmp(&focus) {
+            std::cmp::Ordering::Less => Age::Old,
+            std::cmp::Ordering::Equal => Age::Current,
+            std::cmp::Ordering::Greater => Age::New,
+        })
+    }
+
+    /// A single fact as a sentence. A command or a fault is a noun phrase: `crash of w1`.
+    pub(crate) fn fact(&self, record: &FactRecord) -> Sentence {
+        if let Fact::Fault { .. } = record.fact {
+            return Sentence::without_names(self.fault(record.id).words());
+        }
+        self.sentence(&Group::alone(self.describe(record), record))
+    }
+
+    /// What happened, and how often and until when: `web.1 has failed`,
+    /// ` (3 times, about every 7 s, the last at 19.870 s)`.
+    pub(crate) fn line(&self, group: &Group) -> (String, String) {
+        let names = self.names(group);
+        let sentence = self.sentence_about(group, &names);
+        let prefix = match group.kind {
+            FactKind::Fault => "fault: ",
+            FactKind::Repair => "repair: ",
+            FactKind::Note => "note: ",
+            _ => "",
+        };
+        (format!("{prefix}{sentence}"), self.extent(group, &names))
+    }
+
+    /// The same in one piece.
+    pub(crate) fn whole_line(&self, group: &Group) -> String {
+        let (sentence, extent) = self.line(group);
+        sentence + &extent
+    }
+
+    /// A group as the clause after "because", without its explanation: `worker-2 is Down`.
+    pub(super) fn clause(&self, group: &Group) -> String {
+        let Enumeration { text, distinct, .. } = self.names(group);
+        let rest = group.kind.brief_predicate(&group.detail, distinct > 1);
+        Sentence { age: group.age, names: text, rest }.to_string()
+    }
+
+    /// How often and until when, if it happened more than once.
+    fn extent(&self, group: &Group, names: &Enumeration) -> String {
+        let Enumeration { distinct, total, .. } = *names;
+        // These lines have numbers of their own, or stand for one event of the timeline.
+        let is_counted =
+            matches!(group.kind, FactKind::RequestsFailed | FactKind::WithoutEffect | FactKind::Note)
+                || group.kind.is_fault()
+                || group.kind == FactKind::TaskAssigned && total > ASSIGNMENTS_MAX;
+        let unit = if group.kind.is_session_failure() { "attempts" } else { "times" };
+        let times = (total > distinct && !is_counted).then(|| format!("{total} {unit}"));
+        let interval = group.kind.end_of_task().and_then(|_| self.interval(group));
+        let last = time::seconds(group.last);
+        let end = (last != time::seconds(group.first)).then(|| match group.kind {
+            FactKind::RequestsFailed => format!("until {last}"),
+            FactKind::TaskRuns | FactKind::NodeState | FactKind::NodeDown => format!("the last since {last}"),
+            _ => format!("the last at {last}"),
+        });
+        let parts: Vec<String> = times.into_iter().chain(interval).chain(end).collect();
+        if parts.is_empty() { String::new() } else { format!(" ({})", parts.join(", ")) }
+    }
+
+    /// The mean time between repetitions for the first subject: `about every 7 s`.
+    fn interval(&self, group: &Group) -> Option<String> {
+        let name = StoryName::of(group.members.first()?.subject, self.objects());
+        let same =
+            group.members.iter().filter(|member| StoryName::of(member.subject, self.objects()) == name);
+        let times: Vec<SimTime> = same.map(|member| member.time).collect();
+        let [first, .., last] = times[..] else { return None };
+        let mean = last.since(first).as_nanos() / (times.len() as u64 - 1);
+        let seconds = (mean + 500_000_000) / 1_000_000_000;
+        (times.len() >= REPEATS_MIN && seconds > 0).then(|| format!("about every {seconds} s"))
+    }
+
+    pub(crate) fn names(&self, group: &Group) -> Enumeration {
+        if let Some((service, mut slots)) = self.replicas(group) {
+            let prefix = format!("{}.", self.objects().service_name(service));
+            slots.sort_unstable();
+            return enumerate_split(slots.into_iter().map(|slot| (&*prefix, Some(slot))).collect());
+        }
+        let mut names =
+            enumerate(group.members.iter().map(|member| subject_name(member.subject, self.objects())));
+        let is_of_nodes = group.kind.is_session_failure()
+            || matches!(group.kind, FactKind::NodeAwaited | FactKind::NodeState);
+        if is_of_nodes && names.distinct >= ALL_NODES_MIN && names.distinct == self.objects().nodes().count()
+        {
+            names.text = format!("all {} nodes", names.distinct);
+        }
+        names
+    }
+
+    /// The slots of all members, if they are replicas of one service: there may be a million of them.
+    fn replicas(&self, group: &Group) -> Option<(ServiceId, Vec<u64>)> {
+        let replica = |member: &GroupMember| match StoryName::of(member.subject, self.objects()) {
+            StoryName::Replica(service, slot) => Some((service, u64::from(slot.0))),
+            StoryName::Other(_) => None,
+        };
+        let (service, _) = replica(group.members.first()?)?;
+        let slots = group.members.iter().map(|member| replica(member).filter(|(of, _)| *of == service));
+        Some((service, slots.map(|replica| Some(replica?.1)).collect::<Option<_>>()?))
+    }
+
+    /// The event and its subjects.
+    pub(crate) fn sentence(&self, group: &Group) -> Sentence {
+        self.sentence_about(group, &self.names(group))
+    }
+
+    fn sentence_about(&self, group: &Group, names: &Enumeration) -> Sentence {
+        let many = names.distinct > 1;
+        let named = |rest| Sentence { age: group.age, names: names.text.clone(), rest };
+        match group.kind {
+            FactKind::Command | FactKind::Fault | FactKind::Repair | FactKind::Note => {
+                Sentence::without_names(group.detail.clone())
+            }
+            FactKind::WithoutEffect => {
+                Sentence::without_names(format!("no effect: {}", self.no_effect(group)))
+            }
+            FactKind::TrafficStarts => {
+                Sentence::without_names(format!("traffic {}{} starts", names.text, self.destination(group)))
+            }
+            FactKind::RequestsFailed => {
+                let requests = group.members.iter().map(|member| member.requests).sum();
+                let sources = format!("{}{}", names.text, self.destination(group));
+                Sentence::without_names(lost_requests(requests, &sources, &group.detail))
+            }
+            FactKind::TaskAssigned if group.members.len() <= ASSIGNMENTS_MAX => {
+                self.single_assignments(group)
+            }
+            FactKind::TaskAssigned => {
+                named(format!("{} {}", group.kind.phrase(many), self.tasks_per_node(group)))
+            }
+            FactKind::TaskExitReported => {
+                named(self.common_node(group) + &group.kind.predicate(&group.detail, many))
+            }
+            _ => named(group.kind.predicate(&group.detail, many)),
+        }
+    }
+
+    /// Why faults had no effect. A fault between one place and all others is one fault per link.
+    fn no_effect(&self, group: &Group) -> String {
+        let links = group.members.iter().filter_map(|member| match self.recording.fact(member.fact)?.fact {
+            Fact::WithoutEffect(NoEffect::SameLink { from, to, one_way }) => Some((from, to, one_way)),
+            _ => None,
+        });
+        let links = Links::of(links, self.objects().names());
+        links.map_or_else(|| group.detail.clone(), |links| format!("nothing changes {}", links.words()))
+    }
+
+    /// ` to web`, if all traffic sources of a group send to one service.
+    fn destination(&self, group: &Group) -> String {
+        let services = group.members.iter().filter_map(|member| match member.subject {
+            Subject::Traffic(traffic) => Some(self.objects().names().traffic_service(traffic)),
+            _ => None,
+        });
+        only(services).map_or_else(String::new, |service| format!(" to {service}"))
+    }
+
+    /// `on worker-2 `, if all tasks of a group are on one node and their names do not say so.
+    fn common_node(&self, group: &Group) -> String {
+        let nodes = group.members.iter().filter_map(|member| match member.subject {
+            Subject::Task(task) => self.objects().task(task)?.node,
+            _ => None,
+        });
+        let node = only(nodes).filter(|_| self.replicas(group).is_some());
+        node.map_or_else(String::new, |node| format!("on {} ", self.objects().node_name(node)))
+    }
+
+    /// `web.1 and web.4 go to worker-1, web.2 to worker-2`
+    fn single_assignments(&self, group: &Group) -> Sentence {
+        let mut tasks_of_node = BTreeMap::<NodeId, Vec<String>>::new();
+        for member in &group.members {
+            if let Some(node) = member.node {
+                tasks_of_node.entry(node).or_default().push(subject_name(member.subject, self.objects()));
+            }
+        }
+        let mut assignments =
+            tasks_of_node.into_iter().map(|(node, tasks)| (enumerate(tasks), self.objects().node_name(node)));
+        let (first, node) = assignments.next().expect("a task went to a node");
+        let mut rest = format!("{} {node}", group.kind.phrase(first.distinct > 1));
+        rest.extend(assignments.map(|(tasks, node)| format!(", {} to {node}", tasks.text)));
+        Sentence { age: group.age, names: first.text, rest }
+    }
+
+    /// `worker-1 (2), worker-2 (2) and worker-3 (1)`
+    fn tasks_per_node(&self, group: &Group) -> String {
+        let mut counts = BTreeMap::<NodeId, u64>::new();
+        for node in group.members.iter().filter_map(|member| member.node) {
+            *counts.entry(node).or_default() += 1;
+        }
+        if counts.len() <= NODES_MAX {
+            let texts: Vec<String> = counts
+                .iter()
+                .map(|(node, count)| format!("{} ({count})", self.objects().node_name(*node)))
+                .collect();
+            return conjoin(&texts);
+        }
+        let min = counts.values().min().expect("a task went to a node");
+        let max = counts.values().max().expect("a task went to a node");
+        match min == max {
+            true => format!("{} nodes, {max} each", counts.len()),
+            false => format!("{} nodes, {min} to {max} each", counts.len()),
+        }
+    }
+}
+
+/// The value that all items have, if there is one.
+fn only<T: Ord>(items: impl Iterator<Item = T>) -> Option<T> {
+    let mut distinct: BTreeSet<T> = items.collect();
+    distinct.pop_first().filter(|_| distinct.is_empty())
+}

@@ -1,0 +1,65 @@
+//! Explains replicas whose tasks keep failing at the end of the run.
+use std::collections::BTreeMap;
+
+use sim_core::Recording;
+use sim_core::model::spec::DEFAULT_RESTART_DELAY;
+use sim_core::model::{FactRecord, Service};
+
+use super::history::is_failure;
+use crate::plural::{counted, plural};
+use crate::time;
+use crate::words::{describe, enumerate};
+
+/// How many tasks of a replica must fail in a row.
+const FAILURES_MIN: usize = 3;
+/// A loop is over when its newest task has lasted this many times the mean interval between its failures.
+const INTERVALS_MAX: u64 = 2;
+
+/// A sentence about the replicas of a service that are in a crash loop, if there are any.
+pub(super) fn crash_loops(service: &Service, recording: &Recording) -> Option<String> {
+    let objects = &recording.census;
+    // For each replica, the ends of its tasks in order of creation. None for a task that has not ended.
+    let mut ends = BTreeMap::<String, Vec<Option<&FactRecord>>>::new();
+    for (id, task) in objects.tasks().filter(|(_, task)| task.service == Some(service.id)) {
+        ends.entry(objects.task_name(id)).or_default().push(task.ended.and_then(|end| recording.fact(end)));
+    }
+    let loops: Vec<(String, Vec<&FactRecord>)> = ends
+        .into_iter()
+        .filter_map(|(name, ends)| Some((name, ongoing_failures(&ends, recording)?)))
+        .collect();
+    let failures = || loops.iter().flat_map(|(_, failures)| failures);
+    let (first, last) = (failures().min_by_key(|end| end.id)?, failures().max_by_key(|end| end.id)?);
+    let replicas = enumerate(loops.iter().map(|(name, _)| name.clone()));
+    let policy = service.spec.task.restart.unwrap_or_default();
+    let limit = match policy.max_attempts {
+        0 => "without a limit of attempts".to_owned(),
+        attempts => {
+            let window = policy.window.filter(|window| !window.is_zero());
+            let within = window.map_or_else(String::new, |window| format!(" within {window}"));
+            format!("up to {}{within}", counted(attempts, "attempt"))
+        }
+    };
+    Some(format!(
+        "{} {} in a crash loop: {} have failed since {} ({}), and the restart policy replaces each after {}, {limit}",
+        replicas.text,
+        plural(replicas.distinct as u64, "is", "are"),
+        counted(failures().count() as u64, "task"),
+        time::short(first.time),
+        describe(last, objects).detail,
+        policy.delay.unwrap_or(DEFAULT_RESTART_DELAY),
+    ))
+}
+
+/// The consecutive failures before the newest task of a replica, latest first, if the replica is likely to fail again.
+fn ongoing_failures<'a>(
+    ends: &[Option<&'a FactRecord>],
+    recording: &Recording,
+) -> Option<Vec<&'a FactRecord>> {
+    let [earlier @ .., None] = ends else { return None };
+    let failures: Vec<&FactRecord> =
+        earlier.iter().rev().map_while(|end| end.filter(|end| is_failure(&end.fact))).collect();
+    let [last, .., first] = failures[..] else { return None };
+    let interval = last.time.max(first.time).since(first.time).as_nanos() / (failures.len() as u64 - 1);
+    let is_ongoing = recording.ended.since(last.time).as_nanos() <= interval.saturating_mul(INTERVALS_MAX);
+    (failures.len() >= FAILURES_MIN && is_ongoing).then_some(failures)
+}
