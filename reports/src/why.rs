@@ -91,7 +91,7 @@ pub fn task_name(run: &Run<'_>, name: &str) -> Option<String> {
 #[must_use]
 pub fn chain_of_causes(run: &Run<'_>, fact: &FactRecord) -> Text {
     let mut text = Text::new();
-    chain(fact, run, &Narrator::about(fact.fact.subject(), run.recording), &mut text);
+    chain(fact, run, &Narrator::new(run.recording), &mut text);
     text
 }
 

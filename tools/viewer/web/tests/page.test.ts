@@ -45,7 +45,11 @@ test('a click on a task explains it down from the fault', async () => {
   expect(why).toMatch(/crash of worker-2.*10\.5 s.*heartbeats are missing.*worker-2 is Down.*5\.0 s.*restart delay.*web\.5 is running/);
   await page.keyboard.press('Escape');
   await page.getByRole('searchbox', { name: 'Filter' }).fill('worker-2 is');
-  expect(await page.locator('.event').allTextContents()).toEqual(['40.5worker-2 is Down: heartbeat failure', '120.0worker-2 is Ready']);
+  expect(await page.locator('.event').allTextContents()).toEqual([
+    '40.5worker-2 is Down: heartbeat failure',
+    '120.0worker-2 is Ready',
+    '120.1the old web.5 on worker-2 is reported as failed (exit 255)',
+  ]);
   expect(errors).toEqual([]);
 });
 
