@@ -1,14 +1,7 @@
 //! The result of each run, and tables of them for other programs.
 use std::collections::{BTreeMap, BTreeSet};
 use std::str::FromStr;
-use std::sync::Arc;
 
-use parquet::basic::{LogicalType, Repetition, Type as Kind};
-use parquet::data_type::{BoolType, ByteArray, ByteArrayType, DoubleType, Int64Type};
-use parquet::errors::ParquetError;
-use parquet::file::properties::WriterProperties;
-use parquet::file::writer::SerializedFileWriter;
-use parquet::schema::types::Type;
 use reports::csv_cell;
 use scenarios::runner::{RunOutcome, Verdict};
 use serde::{Deserialize, Serialize};
@@ -131,68 +124,8 @@ pub fn csv(rows: &[Row]) -> String {
     header + &lines.collect::<String>()
 }
 
-/// The same table in the format of Apache Parquet.
-///
-/// # Panics
-/// Never: everything is written to memory.
-#[must_use]
-pub fn parquet(rows: &[Row]) -> Vec<u8> {
-    write_parquet(&columns(rows)).expect("the columns fit their schema")
-}
-
-fn write_parquet(columns: &[(String, Column)]) -> Result<Vec<u8>, ParquetError> {
-    let field = |(name, column): &(String, Column)| {
-        let (kind, logical) = match column {
-            Column::Whole(_) => (Kind::INT64, None),
-            Column::Text(_) => (Kind::BYTE_ARRAY, Some(LogicalType::String)),
-            Column::Flag(_) => (Kind::BOOLEAN, None),
-            Column::Number(_) => (Kind::DOUBLE, None),
-        };
-        let field = Type::primitive_type_builder(name, kind).with_repetition(Repetition::OPTIONAL);
-        field.with_logical_type(logical).build().map(Arc::new)
-    };
-    let fields = columns.iter().map(field).collect::<Result<Vec<_>, _>>()?;
-    let schema = Arc::new(Type::group_type_builder("runs").with_fields(fields).build()?);
-    let properties = WriterProperties::builder().set_created_by("swarm-sim".to_owned()).build();
-    let mut writer = SerializedFileWriter::new(Vec::new(), schema, Arc::new(properties))?;
-    let mut group = writer.next_row_group()?;
-    for (_, column) in columns {
-        let mut out = group.next_column()?.ok_or(ParquetError::General("a column is missing".to_owned()))?;
-        match column {
-            Column::Whole(values) => {
-                let (present, levels) = split_nulls(values);
-                out.typed::<Int64Type>().write_batch(&present, Some(&levels), None)?;
-            }
-            Column::Text(values) => {
-                let (present, levels) = split_nulls(values);
-                let texts: Vec<ByteArray> = present.iter().map(|text| text.as_str().into()).collect();
-                out.typed::<ByteArrayType>().write_batch(&texts, Some(&levels), None)?;
-            }
-            Column::Flag(values) => {
-                let (present, levels) = split_nulls(values);
-                out.typed::<BoolType>().write_batch(&present, Some(&levels), None)?;
-            }
-            Column::Number(values) => {
-                let (present, levels) = split_nulls(values);
-                out.typed::<DoubleType>().write_batch(&present, Some(&levels), None)?;
-            }
-        }
-        out.close()?;
-    }
-    group.close()?;
-    writer.into_inner()
-}
-
-/// The non-null values, and Parquet's definition level of each row.
-fn split_nulls<T: Clone>(values: &[Option<T>]) -> (Vec<T>, Vec<i16>) {
-    let levels = values.iter().map(|value| i16::from(value.is_some()));
-    (values.iter().flatten().cloned().collect(), levels.collect())
-}
-
 #[cfg(test)]
 mod tests {
-    use parquet::file::reader::{FileReader, SerializedFileReader};
-    use parquet::record::RowAccessor;
 
     use super::*;
 
@@ -230,16 +163,6 @@ mod tests {
             [kind(&["1", "-2"]), kind(&["0.5", "1"]), kind(&["1.10", "2"])],
             ["whole", "number", "text"]
         );
-    }
-
-    #[test]
-    fn other_programs_read_the_same_rows() {
-        let file = SerializedFileReader::new(bytes::Bytes::from(parquet(&rows()))).expect("it is Parquet");
-        let read = file.get_row_iter(None).expect("it has rows").map(|row| row.expect("rows are whole"));
-        let read: Vec<(i64, f64)> = read
-            .map(|row| (row.get_long(0).expect("a seed"), row.get_double(4).expect("a metric")))
-            .collect();
-        assert_eq!(read, [(0, 0.0), (1, 1.5)]);
     }
 
     #[test]
