@@ -7,6 +7,7 @@ mod lookup;
 pub mod queue;
 pub mod random;
 mod shared;
+mod sort;
 pub mod sorted;
 pub mod time;
 pub mod trace;
@@ -19,6 +20,7 @@ pub use queue::{EventQueue, TimerId};
 pub use random::{Ppm, Stream, Streams};
 pub(crate) use shared::Shared;
 pub(crate) use sim_derive::StateDigest;
+pub(crate) use sort::SortIndirect;
 pub use sorted::{SortedMap, SortedSet};
 pub use time::{SimDuration, SimTime};
 

@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 use self::wait::{Awaited, Wait};
 use crate::cluster::{LeaderAnswer, View};
-use crate::kernel::{SimDuration, SimTime};
+use crate::kernel::{SimDuration, SimTime, SortIndirect};
 use crate::manager::api::find_service;
 use crate::model::command::{ClientWait, DockerCommand, ServiceCommand, ServiceCreate, StackCommand};
 use crate::model::setup::{Setup, Stimulus};
@@ -172,7 +172,7 @@ impl Clients {
         for client in &self.waiting {
             self.over.push(progress(client.command, &client.waits[0], None));
         }
-        self.over.sort_by_key(|progress| (progress.command, progress.began));
+        self.over.sort_indirect_by_key(|progress| (progress.command, progress.began));
         self.over
     }
 

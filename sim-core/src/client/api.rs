@@ -11,7 +11,7 @@ use super::node_json::node_json;
 use super::service_json::{labels_json, meta, port_json, service_json_with, task_json};
 use super::words::with_digest;
 use super::{DisplayContext, TaskContainer};
-use crate::kernel::SimDuration;
+use crate::kernel::{SimDuration, SortIndirect};
 use crate::model::network::NetworkAttachment;
 use crate::model::{Cluster, File, Network, NodeId, NodeRole, Platform, PortConfig, Task};
 use crate::protocol::{
@@ -99,7 +99,7 @@ impl ApiView {
             .iter()
             .map(|network| (network.name().to_owned(), network_json(network, &engine, self.view)));
         let mut all: Vec<(String, Json)> = of_swarm.chain(local).collect();
-        all.sort_by(|(left, _), (right, _)| natural_order(left, right));
+        all.sort_indirect_by(|(left, _), (right, _)| natural_order(left, right));
         self.text(all.into_iter().map(|(_, json)| json).collect())
     }
 

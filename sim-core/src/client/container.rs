@@ -3,7 +3,7 @@ use super::DisplayContext;
 use super::calendar::date_and_time;
 use super::table::TextTable;
 use super::words::{ellipsis, human_duration, pinned_image, short_image};
-use crate::kernel::SimTime;
+use crate::kernel::{SimTime, SortIndirect};
 use crate::model::command::Listing;
 use crate::model::image::ImageReference;
 use crate::model::spec::{Mount, MountKind};
@@ -56,7 +56,8 @@ pub(super) fn container_table(
         .filter(|container| any_state || container.state == ContainerState::Running)
         .filter(|container| passes(container, listing, view))
         .collect();
-    shown.sort_by_key(|container| std::cmp::Reverse((container.times.created_at, container.task.id)));
+    shown
+        .sort_indirect_by_key(|container| std::cmp::Reverse((container.times.created_at, container.task.id)));
     shown.truncate(selection.last.unwrap_or(usize::MAX));
     let mut table = TextTable::new(&COLUMNS, USUAL_COLUMNS);
     let cut = |text: String, length| if listing.no_trunc { text } else { ellipsis(&text, length) };
@@ -135,7 +136,7 @@ pub(super) fn status(container: &ContainerListing, now: SimTime) -> String {
 /// merged into ranges and come first.
 fn ports(ports: &[PortConfig]) -> String {
     let mut sorted: Vec<&PortConfig> = ports.iter().collect();
-    sorted.sort_by_key(|port| (port.target_port, port.published_port, port.protocol));
+    sorted.sort_indirect_by_key(|port| (port.target_port, port.published_port, port.protocol));
     let (same, other): (Vec<&PortConfig>, Vec<&PortConfig>) =
         sorted.into_iter().partition(|port| port.published_port == port.target_port);
     let mut ranges: Vec<(u16, u16, &str)> = Vec::new();

@@ -9,7 +9,7 @@ use super::natural::natural_order;
 use super::service_json::{labels_json, meta};
 use super::table::TextTable;
 use super::words::human_duration;
-use crate::kernel::SimTime;
+use crate::kernel::{SimTime, SortIndirect};
 use crate::model::command::Listing;
 use crate::model::spec::Driver;
 use crate::model::{File, FileKind};
@@ -48,7 +48,7 @@ pub(super) fn file_table(
     view: DisplayContext,
 ) -> Result<String, String> {
     let mut files: Vec<&Arc<File>> = files.iter().collect();
-    files.sort_by(|one, other| natural_order(one.name(), other.name()));
+    files.sort_indirect_by(|one, other| natural_order(one.name(), other.name()));
     let columns = columns(kind);
     let mut table = TextTable::new(columns, columns.len() - 1);
     let age = |time: SimTime| format!("{} ago", human_duration(view.now.since(time)));

@@ -6,6 +6,7 @@ use super::json::{Json, Object};
 use super::node_json::authority_json;
 use super::service_json::meta;
 use super::words::{bytes_size, human_duration};
+use crate::kernel::SortIndirect;
 use crate::model::version::ENGINE_VERSION;
 use crate::model::{Cluster, EngineDescription, NodeDescription};
 use crate::protocol::{EngineInfo, LocalState};
@@ -112,7 +113,7 @@ fn swarm_json(engine: &EngineInfo, swarm: &SwarmInfo, seed: u64) -> Object {
     let address = if is_member { engine.address.to_string() } else { String::new() };
     let error = swarm.error.as_ref().or(engine.error.as_ref()).cloned().unwrap_or_default();
     let mut addresses = engine.managers.clone();
-    addresses.sort();
+    addresses.sort_indirect();
     let managers: Json = addresses.iter().map(|address| Object::new().set("Addr", address)).collect();
     let (nodes, leaders) = swarm.nodes.unwrap_or_default();
     Object::new()
@@ -249,7 +250,7 @@ fn swarm_section(engine: &EngineInfo, swarm: &SwarmInfo, seed: u64) -> (String, 
     if !engine.managers.is_empty() {
         text.push_str("  Manager Addresses:\n");
         let mut addresses = engine.managers.clone();
-        addresses.sort();
+        addresses.sort_indirect();
         addresses.iter().for_each(|address| {
             let _ = writeln!(text, "   {address}");
         });

@@ -158,7 +158,12 @@ impl From<SimDuration> for Json {
 
 impl<T: Into<Json>> FromIterator<T> for Json {
     fn from_iter<I: IntoIterator<Item = T>>(items: I) -> Self {
-        Json::List(items.into_iter().map(Into::into).collect())
+        // A loop is much less code for each kind of iterator than `collect`.
+        let mut list = Vec::new();
+        for item in items {
+            list.push(item.into());
+        }
+        Json::List(list)
     }
 }
 

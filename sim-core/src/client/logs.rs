@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::calendar::log_timestamp;
 use super::{DisplayContext, short};
-use crate::kernel::SimTime;
+use crate::kernel::{SimTime, SortIndirect};
 use crate::model::command::{LogOptions, LogPrefix};
 use crate::model::details::{LogRecord, LogStream};
 use crate::model::setup::ImageLogs;
@@ -51,7 +51,7 @@ impl ServiceLog {
         let is_there = |node: NodeId| !self.unavailable.contains(&node);
         let mut there: Vec<Arc<Task>> =
             tasks.filter(|task| task.node.is_some_and(is_there)).cloned().collect();
-        there.sort_by_key(|task| (task.slot, task.node, Reverse((task.meta.created_at, task.id))));
+        there.sort_indirect_by_key(|task| (task.slot, task.node, Reverse((task.meta.created_at, task.id))));
         there
     }
 
@@ -132,7 +132,7 @@ pub(super) fn log_text(
             });
         }
     }
-    unknown.sort_unstable();
+    unknown.sort_indirect();
     unknown.dedup();
     for image in unknown {
         let _ = writeln!(

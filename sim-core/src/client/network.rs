@@ -6,7 +6,7 @@ use super::natural::natural_order;
 use super::network_json::allocated_driver;
 use super::table::TextTable;
 use super::{DisplayContext, hex_id, short};
-use crate::kernel::SimTime;
+use crate::kernel::{SimTime, SortIndirect};
 use crate::model::command::Listing;
 use crate::model::{Network, NodeId};
 use crate::protocol::Filters;
@@ -65,7 +65,7 @@ pub(crate) fn network_table(
     let is_new = |row: &Row| !networks.iter().any(|network| network.name() == row.name);
     let local = local_networks(own, view).filter(|row| is_new(row) && admits(&listing.filters, row));
     let mut rows: Vec<Row> = of_swarm.chain(local).collect();
-    rows.sort_by(|one, other| natural_order(&one.name, &other.name));
+    rows.sort_indirect_by(|one, other| natural_order(&one.name, &other.name));
     let id = |row: &Row| if listing.no_trunc { row.id.clone() } else { short(&row.id).to_owned() };
     let mut table = TextTable::new(&COLUMNS, USUAL_COLUMNS);
     for row in rows {

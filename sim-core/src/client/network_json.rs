@@ -7,7 +7,7 @@ use super::json::{Json, Object};
 use super::network::{GATEWAY_NETWORK, LOCAL_NETWORKS, local_network_id};
 use super::service_json::{labels_json, meta};
 use super::{DisplayContext, NetworkSummary, SHORT_ID, hex_id};
-use crate::kernel::SimTime;
+use crate::kernel::{SimTime, SortIndirect};
 use crate::model::{AllocatedSubnet, HostId, Labels, Network, NetworkSpec, NodeId, Subnet};
 use crate::protocol::{ContainerListing, ContainerState, EngineNetworks, JoinedNetwork};
 
@@ -279,7 +279,7 @@ fn attached_locally(name: &str, subnet: Subnet, engine: &EngineNetworks, seed: u
             if is_gateway { is_on("overlay") } else { networks.is_empty() || is_on("bridge") }
         })
         .collect();
-    containers.sort_by_key(|container| (container.times.created_at, container.task.id));
+    containers.sort_indirect_by_key(|container| (container.times.created_at, container.task.id));
     let ingress = (is_gateway && !engine.joined.is_empty())
         .then(|| ("ingress-sbox".to_owned(), "gateway_ingress-sbox".to_owned()));
     let containers = containers.into_iter().map(|container| {

@@ -7,6 +7,7 @@ use super::calendar::date_and_time;
 use super::natural::natural_order;
 use super::table::TextTable;
 use super::words::{bytes_size, pretty};
+use crate::kernel::SortIndirect;
 use crate::model::command::Listing;
 use crate::model::{Labels, Node, NodeDescription, NodeId};
 use crate::protocol::{ManagerStatus, NodeListing};
@@ -39,7 +40,7 @@ pub(crate) fn node_table(
     view: DisplayContext,
 ) -> Result<String, String> {
     let mut nodes: Vec<&NodeListing> = nodes.iter().collect();
-    nodes.sort_by(|one, other| natural_order(one.node.hostname(), other.node.hostname()));
+    nodes.sort_indirect_by(|one, other| natural_order(one.node.hostname(), other.node.hostname()));
     let mut table = TextTable::new(&COLUMNS, USUAL_COLUMNS);
     for NodeListing { node, manager } in nodes {
         let (id, is_own) = (node.id.text(view.seed), Some(node.id) == own);

@@ -3,6 +3,7 @@ use super::natural::natural_order;
 use super::table::TextTable;
 use super::words::short_image;
 use super::{DisplayContext, short};
+use crate::kernel::SortIndirect;
 use crate::model::command::Listing;
 use crate::model::spec::TransportProtocol;
 use crate::model::{PortConfig, PublishMode, Service, ServiceMode};
@@ -36,7 +37,7 @@ pub(crate) fn service_table(
     view: DisplayContext,
 ) -> Result<String, String> {
     let mut services: Vec<&ServiceListing> = services.iter().collect();
-    services.sort_by(|one, other| natural_order(one.service.name(), other.service.name()));
+    services.sort_indirect_by(|one, other| natural_order(one.service.name(), other.service.name()));
     let id = |service: &Service| short(&service.id.text(view.seed)).to_owned();
     let mut table = TextTable::new(&COLUMNS, COLUMNS.len());
     for listed in services {
@@ -87,7 +88,7 @@ fn ports(service: &Service) -> String {
     let given = service.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
     let mut ports: Vec<&PortConfig> =
         given.filter(|port| port.publish_mode == PublishMode::Ingress).collect();
-    ports.sort_by_key(|port| (port.protocol.name(), port.published_port));
+    ports.sort_indirect_by_key(|port| (port.protocol.name(), port.published_port));
     let mut ranges: Vec<PortRange> = Vec::new();
     for port in ports {
         match ranges.last_mut().filter(|range| range.continues_with(port)) {

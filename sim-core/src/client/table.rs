@@ -3,6 +3,7 @@ use std::fmt::Write;
 
 use super::format::filled;
 use super::json::{Json, Object};
+use crate::kernel::SortIndirect;
 use crate::model::command::{ListFormat, Listing, Template, TemplatePart};
 
 /// Every column except the last is three spaces wider than its widest cell, and at least ten characters wide.
@@ -61,7 +62,7 @@ impl TextTable {
             .filter(|(_, name)| !name.is_empty())
             .collect();
         // Docker sorts the fields of `{{json .}}`.
-        names.sort_by_key(|(_, name)| *name);
+        names.sort_indirect_by_key(|(_, name)| *name);
         let mut lines = String::new();
         for row in &self.rows {
             let set = |object: Object, (column, name): &(usize, &str)| object.set(name, row[*column].clone());

@@ -6,6 +6,7 @@ use super::natural::natural_order;
 use super::table::TextTable;
 use super::words::{ellipsis, human_duration, pinned_image, pretty, short_image};
 use super::{DisplayContext, short};
+use crate::kernel::SortIndirect;
 use crate::model::command::{ListFormat, Listing};
 use crate::model::{PortConfig, Slot, Task};
 use crate::protocol::TaskListing;
@@ -50,7 +51,7 @@ pub(crate) fn first_tasks(
         rows.select_nth_unstable_by(max, order);
         rows.truncate(max);
     }
-    rows.sort_by(order);
+    rows.sort_indirect_by(order);
     let mut table = TextTable::new(&COLUMNS, COLUMNS.len());
     let is_table = !matches!(listing.format, Some(ListFormat::Lines(_)));
     // A task that is listed twice looks the same in both rows: like its last one.

@@ -6,6 +6,7 @@ use crate::client::{
     ClientError, DisplayContext, EngineError, NetworkSummary, TaskContainer, container_id,
     find_local_network, local_networks,
 };
+use crate::kernel::SortIndirect;
 use crate::manager::Manager;
 use crate::manager::api::{ApiContext, read};
 use crate::model::details::{ErrorKind, ObjectKind};
@@ -149,7 +150,7 @@ impl<'a> EngineView<'a> {
     /// Its containers, the newest first.
     pub(super) fn listings(self) -> Vec<ContainerListing> {
         let mut listings = self.host.node.containers(self.effects);
-        listings.sort_by_key(|listed| std::cmp::Reverse((listed.times.created_at, listed.task.id)));
+        listings.sort_indirect_by_key(|listed| std::cmp::Reverse((listed.times.created_at, listed.task.id)));
         listings
     }
 

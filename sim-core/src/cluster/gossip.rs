@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::{Power, SimulatedCluster, networks};
 use crate::gossip::{Gossip, Links, Operation, Payload, PeerId, RecordKey, TableChange};
-use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet, StateDigest};
+use crate::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet, StateDigest};
 use crate::model::{
     BackendChange, Defect, EndpointId, EndpointRecord, FactId, Heading, HostId, NetworkId, RecordChange,
     RecordEvent, SwarmPort, TaskId,
@@ -333,7 +333,7 @@ impl GossipBridge {
                 joined.map(|(host, _)| *host).collect()
             }
         };
-        members.sort();
+        members.sort_indirect();
         members
     }
 

@@ -139,14 +139,14 @@ impl<S: Copy + Eq + Hash, M: Clone> Broadcasts<S, M> {
         // In ascending order of their numbers, each usually goes to the end of its new list.
         let mut taken = taken.into_iter().rev().peekable();
         while let Some(((sent, size_bytes), queued)) = taken.next() {
-            let alike = std::iter::from_fn(|| taken.next_if(|(place, _)| *place == (sent, size_bytes)));
-            let alike = std::iter::once(queued).chain(alike.map(|(_, queued)| queued));
             if sent + self.rounds + 1 >= i64::from(limit) {
-                let alike: Vec<_> = alike.collect();
-                alike.iter().for_each(|queued| self.forget(size_bytes.0, queued));
-            } else {
-                let queue = self.queue.entry((sent + 1, size_bytes)).or_default();
-                alike.for_each(|queued| put(queue, queued));
+                self.forget(size_bytes.0, &queued);
+                continue;
+            }
+            let queue = self.queue.entry((sent + 1, size_bytes)).or_default();
+            put(queue, queued);
+            while let Some((_, alike)) = taken.next_if(|(place, _)| *place == (sent, size_bytes)) {
+                put(queue, alike);
             }
         }
     }

@@ -127,23 +127,22 @@ impl<K, V> SortedMap<K, V> {
         self.chunks.tidy();
     }
 
+    #[inline(never)]
     fn put(&mut self, (mut chunk, mut index): Position, key: K, value: V) -> &mut V {
-        if self.chunks.filled().get(chunk).is_some_and(|entries| entries.len() == CHUNK_MAX) {
+        let full = match &self.chunks {
+            Chunks::One(entries) => entries.len() == CHUNK_MAX,
+            Chunks::Many(chunks, _) => chunk < chunks.len() && chunks[chunk].len() == CHUNK_MAX,
+        };
+        if full {
             // Keys inserted in ascending order leave full chunks behind.
             let middle = if index == CHUNK_MAX { CHUNK_MAX } else { CHUNK_MAX / 2 };
-            let mut behind = self.chunks.as_mut()[chunk].split_off(middle);
-            if behind.is_empty() {
-                // It is filled by the keys that follow.
-                behind.reserve_exact(CHUNK_MAX);
-            }
-            self.chunks.insert(chunk + 1, behind);
+            self.chunks.split(chunk, middle);
             if index >= middle {
                 (chunk, index) = (chunk + 1, index - middle);
             }
         }
         let entries = self.chunks.filling(chunk);
-        entries.insert(index, (key, value));
-        &mut entries[index].1
+        &mut entries.insert_mut(index, (key, value)).1
     }
 }
 
@@ -468,6 +467,7 @@ impl<K: fmt::Debug, V: fmt::Debug> fmt::Debug for SortedMap<K, V> {
 }
 
 impl<K: StateDigest, V: StateDigest> StateDigest for SortedMap<K, V> {
+    #[inline(never)]
     fn digest(&self, digest: &mut Digest) {
         digest.sequence(self.iter());
     }

@@ -1,7 +1,7 @@
 //! Forwards requests from a manager that does not lead to the leader (spec control-plane 3.6).
 use std::collections::VecDeque;
 
-use crate::kernel::{Renamed, SimDuration, SortedMap, StateDigest};
+use crate::kernel::{Renamed, SimDuration, SortIndirect, SortedMap, StateDigest};
 use crate::model::{FactId, HostId, NodeId};
 use crate::protocol::{CallId, Component, Effects, ManagerTimer, ReplyTo, Request, RpcMessage, Timer};
 
@@ -111,7 +111,7 @@ impl Forwarding {
         let lasting = self.passed_on.iter().map(|(call, passed_on)| (*call, passed_on));
         let brief = self.brief.iter().map(|(call, passed_on)| (*call, passed_on));
         let mut all: Vec<_> = lasting.chain(brief).collect();
-        all.sort_unstable_by_key(|(call, _)| *call);
+        all.sort_indirect_by_key(|(call, _)| *call);
         all
     }
 

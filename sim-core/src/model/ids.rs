@@ -195,12 +195,12 @@ impl<I: ObjectId, T> IdMap<I, T> {
 
     /// All values in id order.
     pub fn values(&self) -> impl Iterator<Item = &T> {
-        self.slots.iter().flatten()
+        self.slots.iter().filter_map(Option::as_ref)
     }
 
     /// All values in id order, mutable.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut T> {
-        self.slots.iter_mut().flatten()
+        self.slots.iter_mut().filter_map(Option::as_mut)
     }
 
     /// All ids in order.

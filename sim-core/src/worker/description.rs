@@ -1,4 +1,5 @@
 //! The node description that an agent sends to its manager.
+use crate::kernel::SortIndirect;
 use crate::model::setup::HostSetup;
 use crate::model::version::ENGINE_VERSION;
 use crate::model::{EngineDescription, NodeDescription};
@@ -28,7 +29,7 @@ pub(crate) fn describe(setup: &HostSetup) -> NodeDescription {
     let built_in = ENGINE_PLUGINS.map(|(kind, name)| (kind.to_owned(), name.to_owned()));
     let mut plugins: Vec<(String, String)> =
         built_in.into_iter().chain(setup.plugins.iter().cloned()).collect();
-    plugins.sort();
+    plugins.sort_indirect();
     NodeDescription {
         hostname: setup.hostname().to_owned(),
         platform: Some(setup.platform.clone()),

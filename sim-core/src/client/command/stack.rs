@@ -8,7 +8,7 @@ use crate::client::natural::natural_order;
 use crate::client::plan::{Ask, OwnHost};
 use crate::client::table::TextTable;
 use crate::client::{DisplayContext, service_table, task_table};
-use crate::kernel::{SimDuration, StateDigest};
+use crate::kernel::{SimDuration, SortIndirect, StateDigest};
 use crate::model::command::{
     DockerCommand, Listing, ResolveImage, STACK_IMAGE_LABEL, STACK_LABEL, ServiceCreate, StackCommand,
     StackDeploy,
@@ -133,7 +133,7 @@ impl CommandRun {
                     |name: &str| deploy.services.iter().any(|create| create.spec.annotations.name == name);
                 let names = run.services.iter().map(|listed| listed.service.name().to_owned());
                 let mut names: Vec<String> = names.filter(|name| !is_kept(name)).collect();
-                names.sort();
+                names.sort_indirect();
                 names.into_iter().map(|service| ApiWrite::RemoveService { service }.into()).collect()
             }
             4 => vec![ApiRead::ListNetworks(Filters::new()).into()],
@@ -218,7 +218,7 @@ impl CommandRun {
             let _ = writeln!(self.remarks, "Nothing found in stack: {stack}");
         }
         let mut names: Vec<String> = services.iter().map(|listed| listed.service.name().to_owned()).collect();
-        names.sort();
+        names.sort_indirect();
         let services = names.into_iter().map(|service| ApiWrite::RemoveService { service });
         let file =
             |file: &Arc<File>| ApiWrite::RemoveFile { kind: file.spec.kind, file: file.name().to_owned() };
@@ -379,7 +379,7 @@ fn stack_table(services: &[ServiceListing], listing: &Listing) -> Result<String,
         *stacks.entry(labels.get(STACK_LABEL).map_or("", String::as_str)).or_default() += 1;
     }
     let mut stacks: Vec<(&str, u64)> = stacks.into_iter().collect();
-    stacks.sort_by(|(one, _), (other, _)| natural_order(one, other));
+    stacks.sort_indirect_by(|(one, _), (other, _)| natural_order(one, other));
     let mut table = TextTable::new(&COLUMNS, COLUMNS.len());
     for (name, services) in stacks {
         table.add([name.into(), services.to_string().into()]);

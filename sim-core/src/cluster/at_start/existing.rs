@@ -2,7 +2,7 @@
 use std::sync::Arc;
 
 use super::INDEX_AT_START;
-use crate::kernel::SimTime;
+use crate::kernel::{SimTime, SortIndirect};
 use crate::manager::allocator::{AllocatorStep, Need, NewAllocator, write};
 use crate::manager::api::existing_spec;
 use crate::model::setup::{ExistingObjects, ExistingService, ExistingTask};
@@ -60,7 +60,7 @@ pub(super) fn add(
                     let added = add_service(service, Arc::clone(&present), previous.clone(), transaction);
                     // What has ended is older than what runs.
                     let mut tasks: Vec<_> = service.tasks.iter().zip(&older).collect();
-                    tasks.sort_by_key(|(task, _)| task.state == TaskState::Running);
+                    tasks.sort_indirect_by_key(|(task, _)| task.state == TaskState::Running);
                     for (task, older) in tasks {
                         add_task(task, &added, older.as_deref(), members, transaction);
                     }

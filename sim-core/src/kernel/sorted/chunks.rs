@@ -2,6 +2,8 @@
 use std::borrow::Borrow;
 use std::cmp::Ordering;
 
+use super::CHUNK_MAX;
+
 /// The number of entries that a search passes in one step.
 const STRIDE: usize = 8;
 
@@ -21,14 +23,17 @@ pub(super) fn chunk_of<'a, K: Borrow<Q>, V, Q: Ord + ?Sized>(
     key: &Q,
 ) -> (usize, &'a [(K, V)]) {
     let [others @ .., _] = chunks else { return (0, &[]) };
-    let ends_before = |chunk: &Chunk<K, V>| chunk.last().is_some_and(|(last, _)| last.borrow() < key);
-    // New objects have the highest ids.
-    let index = if others.last().is_some_and(ends_before) {
-        others.len()
-    } else {
-        others.partition_point(ends_before)
-    };
-    (index, &chunks[index])
+    // A binary search that begins at the end, because new objects have the highest ids.
+    let (mut low, mut high) = (0, others.len());
+    let mut middle = high.wrapping_sub(1);
+    while low < high {
+        match others[middle].as_slice() {
+            [.., (last, _)] if last.borrow() < key => low = middle.wrapping_add(1),
+            _ => high = middle,
+        }
+        middle = low.midpoint(high);
+    }
+    (low, &chunks[low])
 }
 
 /// The index of a key in a chunk, or the index at which it would be inserted.
@@ -56,12 +61,35 @@ pub(super) fn search<K: Borrow<Q>, V, Q: Ord + ?Sized>(
 }
 
 /// All chunks of a map. Most maps are small, so they have one chunk without a list around it.
-#[derive(Clone)]
 pub(super) enum Chunks<K, V> {
     /// The only chunk, which may be empty.
     One(Chunk<K, V>),
     /// Chunks of which none is empty, and the number of their entries.
     Many(Vec<Chunk<K, V>>, usize),
+}
+
+impl<K: Clone, V: Clone> Clone for Chunks<K, V> {
+    #[inline(never)]
+    fn clone(&self) -> Self {
+        match self {
+            Chunks::One(chunk) => Chunks::One(chunk.clone()),
+            Chunks::Many(chunks, length) => {
+                let mut copies = Vec::with_capacity(chunks.len());
+                let mut rest = chunks.as_slice();
+                while let [chunk, others @ ..] = rest {
+                    append(&mut copies, chunk.clone());
+                    rest = others;
+                }
+                Chunks::Many(copies, *length)
+            }
+        }
+    }
+}
+
+/// Adds a chunk at the end. All that lengthens a list of chunks goes through here, so that it is compiled once.
+#[inline(never)]
+fn append<K, V>(chunks: &mut Vec<Chunk<K, V>>, chunk: Chunk<K, V>) {
+    chunks.push(chunk);
 }
 
 impl<K, V> Chunks<K, V> {
@@ -101,22 +129,31 @@ impl<K, V> Chunks<K, V> {
             Chunks::Many(chunks, length) => {
                 *length += 1;
                 if chunks.is_empty() {
-                    chunks.push(Vec::new());
+                    append(chunks, Vec::new());
                 }
                 &mut chunks[index]
             }
         }
     }
 
-    /// Inserts a chunk with entries that were split off another one. The caller fills it if it is empty.
-    pub(super) fn insert(&mut self, index: usize, chunk: Chunk<K, V>) {
-        if let Chunks::One(only) = self {
-            let length = only.len() + chunk.len();
-            *self = Chunks::Many(vec![std::mem::take(only)], length);
-        }
-        if let Chunks::Many(chunks, _) = self {
-            chunks.insert(index, chunk);
-        }
+    /// Moves the entries of a chunk from an index on into a new chunk behind it. The caller fills it if it is empty.
+    #[cold]
+    #[inline(never)]
+    pub(super) fn split(&mut self, chunk: usize, index: usize) {
+        let length = self.len();
+        let entries = &mut self.as_mut()[chunk];
+        // An empty chunk is filled by the keys that follow.
+        let behind = if index < CHUNK_MAX { entries.split_off(index) } else { Vec::with_capacity(CHUNK_MAX) };
+        let mut chunks = match self {
+            Chunks::One(only) => {
+                let mut chunks = Vec::new();
+                append(&mut chunks, std::mem::take(only));
+                chunks
+            }
+            Chunks::Many(chunks, _) => std::mem::take(chunks),
+        };
+        chunks.insert(chunk + 1, behind);
+        *self = Chunks::Many(chunks, length);
     }
 
     /// Removes an entry.

@@ -198,6 +198,7 @@ impl<T: fmt::Debug> fmt::Debug for SortedSet<T> {
 }
 
 impl<T: StateDigest> StateDigest for SortedSet<T> {
+    #[inline(never)]
     fn digest(&self, digest: &mut Digest) {
         digest.sequence(self.iter());
     }

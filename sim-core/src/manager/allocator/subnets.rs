@@ -5,7 +5,7 @@ use std::net::Ipv4Addr;
 
 use super::error::AllocationError;
 use super::serial::Serial;
-use crate::kernel::{SortedSet, StateDigest};
+use crate::kernel::{SortIndirect, SortedSet, StateDigest};
 use crate::model::{AllocatedSubnet, NetworkSpec, Subnet, SubnetSpec};
 
 /// The first VXLAN id that is chosen automatically (spec networking 1).
@@ -30,7 +30,7 @@ impl Subnets {
     /// Drops pools that lie within another one.
     pub(super) fn new(pools: &[Subnet], block_bits: u8) -> Self {
         let mut sorted: Vec<Subnet> = pools.to_vec();
-        sorted.sort();
+        sorted.sort_indirect();
         let mut kept: Vec<(Subnet, u8)> = Vec::new();
         for pool in sorted {
             if !kept.iter().any(|(known, _)| known.overlaps(pool)) {

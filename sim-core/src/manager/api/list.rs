@@ -3,6 +3,7 @@ use std::sync::Arc;
 
 use super::filters::Conditions;
 use super::lookup::{find_node, find_service};
+use crate::kernel::SortIndirect;
 use crate::model::{NodeId, NodeRole, Service, ServiceId, ServiceMode, Task, TaskState};
 use crate::protocol::{
     ApiError, Filters, MemberList, NodeListing, NodeQuery, ServiceDetails, ServiceListing, SwarmDetails,
@@ -83,7 +84,7 @@ pub fn list_service_tasks(
         // The client adds the services to the user's `service` filter, and a task must match only one of all these.
         found.extend(wanted_services(store, &conditions, seed)?);
     }
-    found.sort();
+    found.sort_indirect();
     found.dedup();
     let nodes = wanted_nodes(store, &conditions, seed)?;
     let tasks = found.into_iter().flat_map(|service| store.tasks_of_service(service));

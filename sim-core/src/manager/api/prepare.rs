@@ -12,6 +12,7 @@ use super::lookup::{find_file, find_network, find_node, find_service};
 use super::name::generated_name;
 use super::services::{check_changed_service, check_new_service};
 use super::swarm::changed_cluster_spec;
+use crate::kernel::SortIndirect;
 use crate::model::command::{self, NetworkReference, NodeChange, ServiceCreate, SpecChange};
 use crate::model::image::ImageReference;
 use crate::model::spec::NetworkAttachmentConfig;
@@ -138,7 +139,7 @@ fn resolved_spec(create: &ServiceCreate, store: &Store, seed: u64) -> Result<Ser
         let NetworkReference { aliases, driver_options, .. } = reference.clone();
         task.networks.push(NetworkAttachmentConfig { network, aliases, driver_options });
     }
-    task.networks.sort_by_key(|attachment| attachment.network);
+    task.networks.sort_indirect_by_key(|attachment| attachment.network);
     tag_image(&mut task.container);
     resolve_files(&mut task.container, store)?;
     spec.task = Arc::new(task);
@@ -195,7 +196,9 @@ fn updated_service(
         change.apply(&mut spec, &|network| find_network(store, network, seed).ok())?;
     }
     let container = &mut Arc::make_mut(&mut spec.task).container;
-    container.mounts.sort_by(|one, other| (&one.source, &one.target).cmp(&(&other.source, &other.target)));
+    container
+        .mounts
+        .sort_indirect_by(|one, other| (&one.source, &one.target).cmp(&(&other.source, &other.target)));
     tag_image(container);
     resolve_files(container, store)?;
     with_spec(service, spec, store)

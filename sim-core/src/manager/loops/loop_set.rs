@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::{Context, ControlLoop, LeaderLoops, MAIN_ROUTINE, Routine};
-use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest};
+use crate::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, StateDigest};
 use crate::manager::dispatcher::{Dispatcher, SessionAtStart};
 use crate::manager::orchestrator::jobs;
 use crate::model::HostId;
@@ -47,7 +47,7 @@ impl LoopSet {
     /// The same in the order of starting and stopping, with the dispatcher first (spec control-plane 5.1, 5.2).
     pub(super) fn dispatcher_first(&self) -> Vec<LoopKind> {
         let mut kinds = self.kinds();
-        kinds.sort_by_key(|kind| *kind != LoopKind::Dispatcher);
+        kinds.sort_indirect_by_key(|kind| *kind != LoopKind::Dispatcher);
         kinds
     }
 

@@ -1,5 +1,5 @@
 //! Slots: all tasks of one replica or, in a global service, of one node.
-use crate::kernel::{Digest, SortedMap, StateDigest};
+use crate::kernel::{Digest, SortIndirect, SortedMap, StateDigest};
 use std::cmp::Reverse;
 use std::sync::Arc;
 
@@ -45,11 +45,11 @@ pub(crate) fn newest(slot: &[Arc<Task>]) -> Option<&Arc<Task>> {
 /// other slots before them on their node, then running ones, then those with low numbers.
 pub(crate) fn sorted_by_worth(slots: SortedMap<Slot, SlotTasks>) -> Vec<SlotTasks> {
     let mut slots: Vec<SlotTasks> = slots.into_values().collect();
-    slots.sort_by_key(|tasks| Reverse(has_running_task(tasks)));
+    slots.sort_indirect_by_key(|tasks| Reverse(has_running_task(tasks)));
     let mut seen_on_node: SortedMap<NodeId, u32> = SortedMap::new();
     let mut placed: Vec<(u32, SlotTasks)> =
         slots.into_iter().map(|tasks| (place_on_node(&tasks, &mut seen_on_node), tasks)).collect();
-    placed.sort_by_key(|(place, _)| *place);
+    placed.sort_indirect_by_key(|(place, _)| *place);
     placed.into_iter().map(|(_, tasks)| tasks).collect()
 }
 

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::restart::Supervisor;
 use super::slot::SlotTasks;
 use super::step::OrchestratorStep;
-use crate::kernel::{SimTime, SortedMap};
+use crate::kernel::{SimTime, SortIndirect, SortedMap};
 use crate::manager::loops::{Context, Step};
 use crate::model::{FactId, Service, ServiceMode, SlotTuple, Task, TaskState, UpdateState, UpdateStatus};
 use crate::protocol::Effects;
@@ -70,7 +70,7 @@ fn resume(task: &Task, now: SimTime) -> Option<OrchestratorStep> {
 fn rebuild_history(tuple: SlotTuple, mut tasks: SlotTasks, restart: &mut Supervisor) {
     let newest = tasks.iter().filter_map(|task| task.spec_version).max();
     tasks.retain(|task| task.spec_version.is_some() && task.spec_version == newest);
-    tasks.sort_by_key(|task| task.meta.created_at);
+    tasks.sort_indirect_by_key(|task| task.meta.created_at);
     for task in tasks.iter().skip(1) {
         restart.history.record(tuple, task, task.meta.created_at);
     }

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use super::filters::{FILTERS, Filter, builtin};
 use super::needs::Needs;
 use super::node_info::NodeInfo;
+use crate::kernel::SortIndirect;
 use crate::policy::BuiltinFilter;
 
 /// The filters that apply to a task, with their counters.
@@ -69,7 +70,7 @@ impl<'a> Pipeline<'a> {
     /// there were none.
     pub(super) fn explain(&self) -> String {
         let mut failed: Vec<&Counter> = self.enabled.iter().filter(|counter| counter.failures > 0).collect();
-        failed.sort_by_key(|counter| Reverse(counter.failures));
+        failed.sort_indirect_by_key(|counter| Reverse(counter.failures));
         let parts = failed.iter().map(|counter| FILTERS[counter.filter].explain(counter.failures));
         parts.collect::<Vec<_>>().join("; ")
     }

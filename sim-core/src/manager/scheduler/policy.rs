@@ -17,7 +17,7 @@ use super::pipeline::Pipeline;
 use super::rank::Rank;
 use super::tick::{CONFIRMED_MESSAGE, no_suitable_node_error};
 use super::tree::Level;
-use crate::kernel::{SimTime, SortedMap};
+use crate::kernel::{SimTime, SortIndirect, SortedMap};
 use crate::model::explanation::{NodeVerdict, PolicyExplanation, PolicyOutcome};
 use crate::model::{Explanations, Node, NodeId, Resources, ServiceId, Task, TransportProtocol};
 use crate::policy::{NodeRecord, NodeView, TaskView};
@@ -85,7 +85,7 @@ impl Scheduler {
         };
         let mut nodes: Vec<(NodeId, NodeVerdict)> = visits.into_iter().map(judge).collect();
         // The sort is stable, so ties go to the node that was visited first.
-        nodes.sort_by(best_first);
+        nodes.sort_indirect_by(best_first);
         let outcome = match (nodes.first(), task.node) {
             (Some((node, NodeVerdict::Ranked(_))), None) => PolicyOutcome::Placed(*node),
             (Some((node, NodeVerdict::Ranked(_))), Some(_)) => PolicyOutcome::Confirmed(*node),
@@ -144,7 +144,7 @@ fn rejections(nodes: &[(NodeId, NodeVerdict)], pipeline: &Pipeline<'_>) -> Strin
             parts.push((count, filter.explain(count)));
         }
     }
-    parts.sort_by_key(|(count, _)| Reverse(*count));
+    parts.sort_indirect_by_key(|(count, _)| Reverse(*count));
     let mut counts: SortedMap<String, u32> = SortedMap::new();
     for (_, verdict) in nodes {
         if let NodeVerdict::RejectedByPolicy(reason) = verdict {
@@ -153,7 +153,7 @@ fn rejections(nodes: &[(NodeId, NodeVerdict)], pipeline: &Pipeline<'_>) -> Strin
     }
     let mut reasons: Vec<(u32, String)> =
         counts.iter().map(|(reason, count)| (*count, reason.clone())).collect();
-    reasons.sort_by_key(|(count, _)| Reverse(*count));
+    reasons.sort_indirect_by_key(|(count, _)| Reverse(*count));
     let unlisted: u32 = reasons.iter().skip(REASONS_MAX).map(|(count, _)| count).sum();
     let listed = reasons.iter().take(REASONS_MAX);
     let mut parts: Vec<String> = parts.into_iter().map(|(_, text)| text).collect();

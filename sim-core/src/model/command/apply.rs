@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use super::options::{change_capabilities, change_list};
 use super::{NetworkReference, SpecChange, UpdateConfigChange};
-use crate::kernel::SimDuration;
+use crate::kernel::{SimDuration, SortIndirect};
 use crate::model::spec::{
     ContainerSpec, DEFAULT_MONITOR, DEFAULT_RESTART_DELAY, HealthConfig, Limits, Mount,
     NetworkAttachmentConfig, ResourceRequirements,
@@ -120,7 +120,7 @@ impl SpecChange {
                 let constraints = &mut placement(&mut task.placement).constraints;
                 constraints.extend_from_slice(add);
                 constraints.retain(|constraint| !remove.contains(constraint));
-                constraints.sort();
+                constraints.sort_indirect();
             }
             SpecChange::Preferences { add, remove } => {
                 let preferences = &mut placement(&mut task.placement).preferences;
@@ -219,7 +219,7 @@ fn change_mounts(mounts: &mut Vec<Mount>, add: &[Mount], remove: &[String]) {
     mounts.retain(|mount| !add.iter().any(|new| new.target == mount.target));
     mounts.extend_from_slice(add);
     mounts.retain(|mount| !remove.contains(&mount.target));
-    mounts.sort_by(|a, b| (&a.source, &a.target).cmp(&(&b.source, &b.target)));
+    mounts.sort_indirect_by(|a, b| (&a.source, &a.target).cmp(&(&b.source, &b.target)));
 }
 
 fn resources(resources: &mut Option<ResourceRequirements>) -> &mut ResourceRequirements {
@@ -240,7 +240,7 @@ fn reservations(requirements: &mut Option<ResourceRequirements>) -> &mut crate::
 fn add_generic(reserved: &mut Vec<GenericResource>, add: &[GenericResource]) {
     reserved.retain(|known| !add.iter().any(|new| new.kind() == known.kind()));
     reserved.extend_from_slice(add);
-    reserved.sort();
+    reserved.sort_indirect();
 }
 
 fn remove_generic(reserved: &mut Vec<GenericResource>, kinds: &[String]) -> Result<(), ChangeError> {
@@ -299,7 +299,7 @@ fn change_networks(
         let NetworkReference { aliases, driver_options, .. } = request.clone();
         attached.push(NetworkAttachmentConfig { network: id, aliases, driver_options });
     }
-    attached.sort_by_key(|known| known.network);
+    attached.sort_indirect_by_key(|known| known.network);
     Ok(())
 }
 
@@ -313,7 +313,7 @@ fn change_ports(ports: &mut Vec<PortConfig>, add: &[PortConfig], remove: &[PortC
     let before: Vec<String> = ports.iter().map(port_text).collect();
     ports.retain(|port| !remove.iter().any(|other| matches(port, other)));
     ports.extend(add.iter().filter(|port| !before.contains(&port_text(port))).cloned());
-    ports.sort_by_key(port_text);
+    ports.sort_indirect_by_key(port_text);
 }
 
 /// Docker's text for a port, by which it sorts the list: `8080:80/tcp/ingress`.

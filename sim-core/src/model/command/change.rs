@@ -1,6 +1,6 @@
 //! The changes that `docker service update` can make to a spec.
 use super::NetworkReference;
-use crate::kernel::SimDuration;
+use crate::kernel::{SimDuration, SortIndirect};
 use crate::model::spec::{Driver, Mount};
 use crate::model::{
     EndpointMode, FailureAction, FileKind, FileReference, GenericResource, Labels, Platform, PortConfig,
@@ -194,7 +194,7 @@ impl ListChange {
     pub(super) fn apply(&self, list: &mut Vec<String>) {
         list.extend_from_slice(&self.add);
         list.retain(|text| !self.remove.contains(text));
-        list.sort();
+        list.sort_indirect();
         list.dedup();
     }
 }

@@ -1,7 +1,7 @@
 //! Changes the lists among the container options: capabilities, groups, kernel parameters and ulimits. Each is stored
 //! sorted, so that the same values never replace a task.
 use super::ListChange;
-use crate::kernel::SortedSet;
+use crate::kernel::{SortIndirect, SortedSet};
 use crate::model::Labels;
 use crate::model::spec::{join_list, split_list};
 
@@ -52,7 +52,7 @@ pub(super) fn change_list(options: &mut Labels, option: &str, change: &ListChang
             entries.push(added.clone());
         }
     }
-    entries.sort();
+    entries.sort_indirect();
     set(options, option, &entries);
 }
 

@@ -2,6 +2,7 @@
 use std::fmt::Write as _;
 
 use super::{Explanation, NodeExplanation, PlacementOutcome, WonBy};
+use crate::kernel::SortIndirect;
 use crate::model::NodeId;
 
 /// Columns before those of preferences and filters.
@@ -64,7 +65,7 @@ impl Explanation {
     /// The nodes in the order in which the scheduler prefers them, followed by those that fail a filter.
     fn by_rank(&self) -> Vec<&NodeExplanation> {
         let mut nodes: Vec<&NodeExplanation> = self.nodes.iter().collect();
-        nodes.sort_by_key(|node| {
+        nodes.sort_indirect_by_key(|node| {
             (!node.passes(), node.ranked_failures, node.tasks_of_service, node.tasks, node.node)
         });
         nodes

@@ -3,6 +3,7 @@
 //! [`ContainerSpec::other`] stores them as text, which is hashed. This module is the only one that knows that format, in
 //! both directions.
 use super::{ContainerSpec, Labels};
+use crate::kernel::SortIndirect;
 use crate::model::command::STACK_LABEL;
 
 /// The options in [`ContainerSpec::other`]. Texts that mean the same, such as an absent `tty` and `false`, give equal
@@ -79,7 +80,7 @@ impl ContainerOptions {
         };
         let mut ulimits: Vec<Ulimit> =
             split_list(&take("ulimit")).iter().filter_map(|text| Ulimit::parse(text)).collect();
-        ulimits.sort_by(|left, right| left.name.cmp(&right.name));
+        ulimits.sort_indirect_by(|left, right| left.name.cmp(&right.name));
         // `docker service create` always sends `Init`, `docker stack deploy` only if the file has it.
         let absent_init = (!container.labels.contains_key(STACK_LABEL)).then_some(false);
         let credential_spec = Some(take("credential-spec")).filter(|text| !text.is_empty());
@@ -173,7 +174,7 @@ fn capabilities(list: &str) -> Vec<String> {
         if name == "ALL" || name.starts_with("CAP_") { name } else { format!("CAP_{name}") }
     };
     let mut names: Vec<String> = split_list(list).iter().map(full).collect();
-    names.sort();
+    names.sort_indirect();
     names.dedup();
     names
 }
