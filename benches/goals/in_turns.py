@@ -1,0 +1,43 @@
+"""Runs the goals with two builds of swarm-sim in turns, and prints their median wall times and the median ratio.
+
+python3 benches/goals/in_turns.py OLD_PROGRAM NEW_PROGRAM [WORD]
+"""
+
+from __future__ import annotations
+
+import statistics
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+# Each command with its number of turns.
+GOALS = {
+    "run small.yaml": 301,
+    "sweep small.yaml --seeds 0..1000": 11,
+    "run idle.yaml": 5,
+    "run published.yaml": 3,
+    "storm --seeds 0..100": 3,
+    "run million.yaml": 3,
+}
+
+
+def seconds(program: Path, command: str) -> float:
+    start = time.perf_counter()
+    subprocess.run([program, *command.split()], cwd=Path(__file__).parent, capture_output=True, check=True)
+    return time.perf_counter() - start
+
+
+def main(old: str, new: str, word: str = "") -> None:
+    programs = Path(old).resolve(), Path(new).resolve()
+    print(f"{'':34}{'old':>11}{'new':>11}{'new / old':>11}")
+    for command, turns in GOALS.items():
+        if word in command:
+            pairs = [[seconds(program, command) for program in programs] for _ in range(turns)]
+            before, after = (statistics.median(times) for times in zip(*pairs, strict=True))
+            ratio = statistics.median(second / first for first, second in pairs)
+            print(f"{command:34}{before:9.4g} s{after:9.4g} s{ratio:11.2f}", flush=True)
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
