@@ -56,7 +56,9 @@ fn sources(folder: &Path) -> Vec<(PathBuf, String)> {
     entries.sort();
     let mut found = Vec::new();
     for path in entries {
-        if path.is_dir() {
+        if path.ends_with("compat/src") {
+            // Generated from the releases.
+        } else if path.is_dir() {
             found.extend(sources(&path));
         } else if path.extension().is_some_and(|extension| extension == "rs") {
             let text = fs::read_to_string(&path).expect("source files are text");

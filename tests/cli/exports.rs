@@ -53,7 +53,7 @@ fn one_run_gives_both_the_text_and_the_json() {
     let folder = folder("json-file");
     let both = run(&folder, &["run", "worker-failure", "--json", "run.json"]);
     assert_eq!(both.stdout, run(&folder, &["run", "worker-failure"]).stdout, "{}", both.stderr);
-    let json = std::fs::read_to_string(folder.join("run.json")).expect("the file is written");
+    let json = fs::read_to_string(folder.join("run.json")).expect("the file is written");
     assert_eq!(json, run(&folder, &["run", "worker-failure", "--format", "json"]).stdout);
     assert_eq!(run(&folder, &["run", "worker-failure", "--json", "run.json"]).code, 2, "the file exists");
 }

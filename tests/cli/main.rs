@@ -10,6 +10,7 @@ mod losses;
 mod new;
 mod open;
 mod plan;
+mod released;
 mod run;
 mod serve;
 mod shell;

@@ -222,7 +222,7 @@ fn two_scenarios_are_compared_with_the_same_seeds() {
     fs::write(folder.join("other.yaml"), UPDATE.replace("stop-first", "start-first"))
         .expect("the folder is there");
     let ran = run(&folder, &["compare", "one.yaml", "other.yaml", "--seeds", "0..10"]);
-    assert!(ran.stdout.contains("replica time lost (web)"), "{}{}", ran.stdout, ran.stderr);
+    assert!(ran.stdout.contains("replica time listed as missing (web)"), "{}{}", ran.stdout, ran.stderr);
     let same = run(&folder, &["compare", "one.yaml", "one.yaml", "--seeds", "0..6"]);
     assert!(same.stdout.starts_with("No significant differences."), "{}", same.stdout);
     let few = run(&folder, &["compare", "one.yaml", "other.yaml", "--seeds", "0..5"]);
@@ -237,7 +237,7 @@ fn settings_and_schedulers_are_compared() {
         |others: &[&str]| run(&folder, &[&["compare", "one.yaml", "--seeds", "0..10"], others].concat());
     let ran = compared(&["order=start-first"]);
     assert!(ran.stdout.contains("one.yaml") && ran.stdout.contains("order=start-first"), "{}", ran.stdout);
-    assert!(ran.stdout.contains("replica time lost (web)"), "{}{}", ran.stdout, ran.stderr);
+    assert!(ran.stdout.contains("replica time listed as missing (web)"), "{}{}", ran.stdout, ran.stderr);
     let ran = compared(&["settings.persist=[1ms, 2ms],order=stop-first", "settings.persist=[80ms, 90ms]"]);
     assert!(ran.stdout.contains("settings.persist=[80ms, 90ms]"), "{}{}", ran.stdout, ran.stderr);
     let ran = compared(&["settings.scheduler=swarmkit"]);

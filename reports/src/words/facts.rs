@@ -47,6 +47,7 @@ pub(crate) struct Wording {
 
 /// A fact in words, as far as they do not depend on other facts. The narrator adds the rest: the names of faults, the
 /// age of tasks, and what a new spec changes.
+#[expect(clippy::wildcard_enum_match_arm, reason = "`CallFailure` is not exhaustive")]
 pub(crate) fn describe(record: &FactRecord, objects: &ObjectIndex) -> Wording {
     let fact = &record.fact;
     let host = |host| objects.names().host(host).to_owned();

@@ -4,6 +4,7 @@ use std::io::{IsTerminal, Write};
 use scenarios::lessons::{Language, Lesson, all, wrapped};
 use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions, library};
+use sim_core::kernel::SimTime;
 use sim_core::record::Keep;
 
 use super::simulate;
@@ -113,12 +114,9 @@ fn story(lesson: &Lesson) -> Result<String, CliError> {
     let outcome =
         simulate(&scenario, &lesson.scenario, || runner::run(&scenario, options, &mut NoRunObserver))?;
     let (from, to) = lesson.shows;
-    let is_shown = |line: &&str| {
-        let second = line.split('.').next().and_then(|second| second.trim().parse::<u64>().ok());
-        second.is_some_and(|second| (from..=to).contains(&second))
-    };
-    let story = reports::story(&outcome.recording).to_string();
-    Ok(story.lines().filter(is_shown).map(|line| paragraph(line, STORY_INDENT)).collect())
+    let story =
+        reports::story_between(&outcome.recording, SimTime::from_secs(from), SimTime::from_secs(to + 1));
+    Ok(story.to_string().lines().map(|line| paragraph(line, STORY_INDENT)).collect())
 }
 
 fn paragraph(text: &str, indent: usize) -> String {

@@ -6,6 +6,7 @@ use reports::{
     metrics_json, open_metrics, page_json, perfetto_json, report_with, run_json_with, trace_header,
     trace_line,
 };
+use scenarios::reporting::finished_run;
 use scenarios::runner::{self, RunObserver, RunOptions, RunOutcome};
 use scenarios::{NoSuchTask, Scenario};
 use sim_core::View;
@@ -87,18 +88,12 @@ fn publish(
 ) -> Result<(), CliError> {
     let expectations = expectations(outcome);
     let run = Run {
-        scenario: info,
-        recording: &outcome.recording,
-        view: outcome.simulation.view(),
-        trace_hash: outcome.simulation.trace_hash(),
-        state_hashes: &outcome.state_hashes,
-        expectations: &expectations,
-        violations: outcome.simulation.violations(),
         placement: arguments
             .explain
             .as_deref()
             .map(|task| PlacementExplanation { task, decisions: outcome.simulation.explanations() }),
         raft,
+        ..finished_run(info, outcome, &expectations)
     };
     if let (Some(folder), Some(page)) = (&arguments.report, page) {
         write_report(folder, &run, &page_json(&run, page, remedies))?;

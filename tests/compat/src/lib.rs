@@ -1,5 +1,5 @@
 //! Uses every public item of the releases. Nothing here runs: that it compiles is the test.
-#![allow(deprecated, dead_code, unused, clippy::all, clippy::wildcard_enum_match_arm)]
+#![allow(deprecated, dead_code, unused, unused_qualifications, clippy::all, clippy::wildcard_enum_match_arm)]
 
 /// Requires that a type implements some traits.
 macro_rules! implements {

@@ -43,7 +43,7 @@ struct Definition {
 static DEFINITIONS: LazyLock<BTreeMap<String, Definition>> = LazyLock::new(|| {
     let of_engine = METRICS.iter().map(|kind| {
         let unit = if kind.is_time() { Unit::Seconds } else { Unit::Count };
-        let label = kind.name.trim_end_matches("_ns").trim_end_matches("_total").replace('_', " ");
+        let label = kind.label.to_owned();
         (stored_name(kind), Definition { label, unit })
     });
     let derived = [(UNHEALED, "unhealed"), (FAILED_COMMANDS, "commands failed")]

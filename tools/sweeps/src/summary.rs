@@ -114,7 +114,7 @@ impl Summary {
         if !undetected.is_empty() && columns.iter().any(|key| Metric::from_key(key).name == REPLICA_TIME_LOST)
         {
             text += &format!(
-                "Replica time lost counts what the managers know. With {}, the lost node goes unnoticed.\n",
+                "Replica time counts what the managers know. With {}, the lost node goes unnoticed.\n",
                 alternatives(&undetected)
             );
         }

@@ -236,8 +236,7 @@ impl Experiment {
             let domains =
                 self.domains.iter().filter(|(_, members)| members.iter().any(|host| hosts.contains(host)));
             let domains: Vec<String> = domains.map(|(name, _)| name.clone()).collect();
-            (!domains.is_empty())
-                .then(|| (service.to_owned(), FatalLoss { domains: domains, seed: self.seed }))
+            (!domains.is_empty()).then(|| (service.to_owned(), FatalLoss { domains, seed: self.seed }))
         };
         self.cluster.services().filter_map(fatal_loss).collect()
     }
