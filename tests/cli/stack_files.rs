@@ -64,3 +64,22 @@ fn a_scenario_that_lacks_its_cluster_is_not_taken_for_a_stack_file() {
     let ran = run(&folder, &["run", "mine.yaml"]);
     assert!(ran.code == 2 && ran.stderr.contains("unknown key `services`"), "{}", ran.stderr);
 }
+
+#[test]
+fn a_stack_whose_tasks_find_no_node_fails() {
+    let folder = folder("stack-too-large");
+    let stack = "services: { web: { image: app, deploy: { replicas: 2, resources: { reservations: { memory: 999G } } } } }";
+    fs::write(folder.join("stack.yml"), stack).expect("written");
+    let tested = run(&folder, &["test", "stack.yml"]);
+    assert!(tested.code == 1 && tested.stdout.contains("running 2"), "{}{}", tested.stdout, tested.stderr);
+}
+
+#[test]
+fn a_run_says_that_node_labels_are_assumed() {
+    let folder = folder("stack-with-labels");
+    let stack =
+        "services: { web: { image: app, deploy: { placement: { constraints: [node.labels.x==y] } } } }";
+    fs::write(folder.join("stack.yml"), stack).expect("written");
+    let ran = run(&folder, &["run", "stack.yml"]);
+    assert!(ran.code == 0 && ran.stdout.contains("assumed to have the node labels"), "{}", ran.stdout);
+}

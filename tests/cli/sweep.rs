@@ -156,7 +156,13 @@ until: 39s
     assert!(ran.stdout.contains("Best:  workers=2"), "{}{}", ran.stdout, ran.stderr);
     assert!(ran.stdout.contains(" of 10 runs"), "{}", ran.stdout);
     let ran = run(&folder, &["compare", "one.yaml", "two.yaml", "--seeds", "0..10"]);
-    assert!(ran.stdout.contains("runs with time to heal (web)   0 %"), "{}{}", ran.stdout, ran.stderr);
+    let healed = ran.stdout.lines().find_map(|line| line.strip_prefix("runs with time to heal (web)"));
+    assert!(
+        healed.is_some_and(|cells| cells.trim_start().starts_with("0 %")),
+        "{}{}",
+        ran.stdout,
+        ran.stderr
+    );
 }
 
 #[test]

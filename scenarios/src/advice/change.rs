@@ -131,7 +131,7 @@ pub enum Change {
     },
     /// The program lets open requests finish, which may take a longer grace period.
     GracefulShutdown(Option<Setting>),
-    /// Something about the service that is no single setting: `a port in ingress mode`.
+    /// Something about the service that is not a single setting: `a port in ingress mode`.
     Described(&'static str),
     /// The firewall lets a port through between the nodes.
     OpenPort(SwarmPort),

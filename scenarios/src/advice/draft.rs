@@ -49,6 +49,13 @@ impl Draft {
         Draft { planned: Some(deploy), free_memory, ..Draft::of_run(setup, service, Vec::new()) }
     }
 
+    /// Adds the spec that the service had before the deployment: its old tasks run beside the new ones.
+    #[must_use]
+    pub fn replacing(mut self, spec: Option<&ServiceSpec>) -> Self {
+        self.history.extend(spec.cloned());
+        self
+    }
+
     /// The edited set-up, and the edited deployment of a plan.
     #[must_use]
     pub fn into_parts(self) -> (Setup, Option<StackDeploy>) {

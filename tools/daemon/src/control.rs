@@ -51,9 +51,14 @@ pub(crate) fn run(state: &mut State, text: &str) -> Result<String, SessionError>
             return Ok(answer.to_string());
         }
         ("save", []) => return state.scenario().map_err(|errors| SessionError(errors.to_string())),
+        ("fork", [name]) if units::duration(name).is_ok() => {
+            return Err(SessionError(format!(
+                "`back {name}` means a time: give the fork a name such as `calm`"
+            )));
+        }
         ("fork", [name]) => {
             state.fork(name);
-            return Ok(format!("`back {name}` returns to {}\n", state.cluster().now()));
+            return Ok(format!("`back {name}` returns to {}\n", state.cluster().now().in_seconds()));
         }
         ("status", []) => return Ok(format!("{}{}\n", time(state), host_names(state))),
         ("help", _) => return Ok(format!("{CONTROL_HELP}\n")),

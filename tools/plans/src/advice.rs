@@ -190,8 +190,10 @@ impl<'a> Search<'a> {
     /// The deployment after these rules. None if one of them does not apply, or cannot be written in a stack file.
     fn edit(&self, rules: &[&'static Rule]) -> Option<(Vec<Edit>, Trial<'a>)> {
         let trial = self.runs.trial(1);
+        let before = self.runs.outcomes.first()?.services.get(self.service)?.before.as_deref();
         let mut draft =
-            Draft::of_plan((*trial.setup).clone(), trial.deploy.clone(), self.service, self.free_memory);
+            Draft::of_plan((*trial.setup).clone(), trial.deploy.clone(), self.service, self.free_memory)
+                .replacing(before);
         let mut edits = Vec::new();
         for &rule in rules {
             let Change::Settings(settings) = rule.apply(&mut draft)? else { return None };

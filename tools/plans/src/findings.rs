@@ -292,7 +292,7 @@ fn add_advice(finding: &mut Finding, runs: &Runs<'_>, service: &ServicePlan, wor
     let is_solved = finding.advice.iter().any(|advice| advice.lost == 0 && advice.silence.is_zero());
     if !is_solved
         && worst.replaced > 0
-        && let Some(mount) = worst.after.as_deref().and_then(WritableMount::of)
+        && let Some(mount) = worst.after.iter().chain(&worst.before).find_map(|spec| WritableMount::of(spec))
     {
         finding.reasons.push(format!("{}.", mount.why_advice_is_withheld(&service.name)));
     }

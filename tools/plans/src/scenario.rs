@@ -1,13 +1,15 @@
-//! A scenario to begin with: the first deployment of a stack, with what it leads to as expectations.
+//! A scenario to begin with: the first deployment of a stack, which is expected to run all its replicas.
 use std::fmt::Write;
 
 use scenarios::edit::yaml::scalar;
 use scenarios::shell::quote;
 use sim_core::model::setup::{HostSetup, SwarmPart};
+use sim_core::model::spec::ServiceMode;
 use sim_core::model::{Setup, TransportProtocol};
 
 use crate::plan::trial;
 use crate::question::{PlanError, Question};
+use crate::trial::End;
 use crate::words::key;
 
 /// How long users send requests after the deployment.
@@ -27,11 +29,13 @@ pub fn first_scenario(question: &Question<'_>, paths: &[String]) -> Result<Strin
         let help = refusal.remedy().unwrap_or("`swarm-sim plan -c FILE` says what it leaves behind");
         return Err(PlanError::Refused { problem, help: help.to_owned() });
     }
+    let is_labelled = prepared.setup.hosts.values().any(|host| !host.labels.is_empty());
+    let assumed = if is_labelled { " that is assumed to have the node labels which it asks for" } else { "" };
     let mut text = format!(
         "# The first deployment of a stack. Add commands, faults, requests and expectations to see what happens.\n\
          name: {}\nabout: {}\ncluster:\n",
         scalar(stack),
-        scalar(&format!("The stack {stack} is deployed to a new cluster"))
+        scalar(&format!("The stack {stack} is deployed to a new cluster{assumed}"))
     );
     write_hosts(&prepared.setup, &mut text);
     let existing = &prepared.setup.initial.existing;
@@ -80,7 +84,14 @@ pub fn first_scenario(question: &Question<'_>, paths: &[String]) -> Result<Strin
     let _ = writeln!(text, "  # - {{at: {}s, fault: {{crash: worker-1}}}}", ready + 10);
     let _ = write!(text, "until: {}s\nexpect:\n", ready + TRAFFIC_SECONDS + 10);
     for (name, service) in &outcome.services {
-        let _ = writeln!(text, "  - {{by: {ready}s, service: {}, running: {}}}", scalar(name), service.new);
+        // A service that does not converge must fail its expectation.
+        let wanted = match (&service.end, service.after.as_ref().map(|spec| spec.mode)) {
+            (End::Converged, _) => service.new,
+            (_, Some(ServiceMode::Replicated { replicas })) => replicas,
+            (_, Some(ServiceMode::Global)) => service.new.max(1),
+            _ => service.new,
+        };
+        let _ = writeln!(text, "  - {{by: {ready}s, service: {}, running: {wanted}}}", scalar(name));
     }
     Ok(text)
 }

@@ -38,6 +38,11 @@ const CREATE_ONE: &str = "docker service create -d --name one nginx";
 const CREATE_TWO: &str = "docker service create -d --name two nginx";
 
 #[test]
+fn a_fork_cannot_be_named_like_a_time() {
+    assert!(session().control("fork 30s").is_err_and(|error| error.to_string().contains("means a time")));
+}
+
+#[test]
 fn a_fork_keeps_its_own_commands() {
     let mut session = session();
     control(&mut session, &["fork a", CREATE_ONE, "fork b", "back a", CREATE_TWO, "back b"]);

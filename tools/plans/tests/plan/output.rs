@@ -141,14 +141,14 @@ fn an_update_that_loses_requests() {
                        | Updating service shop_api (id: ujw9vkw7huzpufxad8fkwo8gb)
                        | Updating service shop_db (id: gqse7egpw7rjgoh2ujd7h06sy)
                        | Updating service shop_web (id: prg71a9jxtzigvx01kpirgu1p)
-           10.005 s  shop_api: update in progress (new image)
+           10.005 s  shop_api is being updated (new image)
            10.010 s    shop_api.1 is created
            10.010 s    shop_api.1 is told to stop
            10.066 s    shop_api.1 goes to w2
            10.166 s    shop_api.1 pulls its image
            13.365 s    shop_api.1 has stopped
            22.669 s    shop_api.1 is running
-           27.671 s  shop_api: update completed
+           27.671 s  shop_api has completed its update
         ```
 
         </details>
@@ -172,7 +172,7 @@ fn an_update_that_never_ends() {
               Each new task starts before an old one stops (start-first), and no node can take one more:
 
                   w1, w2 and w3   needs 5 GiB, 3 GiB free of 8 GiB
-                  m1, m2 and m3   node.role==worker, has 'MANAGER'
+                  m1, m2 and m3   needs node.role==worker, has 'MANAGER'
 
               Either of these under services.web helps (tried):
                   deploy.update_config.order: stop-first     done after 47 s, no request fails
