@@ -292,20 +292,25 @@ fn library_section(heading: &str, arguments: &[&str]) -> String {
         .to_owned()
 }
 
+/// A section without its indentation, which an expected text in the code cannot have.
+fn dedent(section: &str) -> String {
+    section.lines().map(|line| line.strip_prefix("  ").unwrap_or(line)).collect::<Vec<_>>().join("\n")
+}
+
 #[test]
 fn a_task_says_why_it_got_its_node() {
     expect_test::expect![[r#"
-          web.5 was created at 40.533 s, because worker-2 went Down at 40.53 s: its heartbeats stopped because of the crash of worker-2 at 30 s
-          web.5 went to manager-1 at 40.587 s: tied with manager-2
-          `swarm-sim run` with `--explain web.5` shows how the scheduler rated each node"#]].assert_eq(&library_section("Why", &["worker-failure", "web.5"]));
+        web.5 was created at 40.533 s, because worker-2 went Down at 40.53 s: its heartbeats stopped because of the crash of worker-2 at 30 s
+        web.5 went to manager-1 at 40.587 s: tied with manager-2
+        `swarm-sim run` with `--explain web.5` shows how the scheduler rated each node"#]].assert_eq(&dedent(&library_section("Why", &["worker-failure", "web.5"])));
 }
 
 #[test]
 fn traffic_without_failures_gives_its_result() {
     expect_test::expect![[r#"
-          6 requests were sent to web-alb: 6 answered, 0 failed
-          the answers came from web-alb.1 and web-alb.2"#]]
-    .assert_eq(&library_section("Right now", &["routing-mesh-any-node", "at-master"]));
+        6 requests were sent to web-alb: 6 answered, 0 failed
+        the answers came from web-alb.1 and web-alb.2"#]]
+    .assert_eq(&dedent(&library_section("Right now", &["routing-mesh-any-node", "at-master"])));
 }
 
 #[test]
@@ -313,11 +318,11 @@ fn a_crash_loop_is_explained_and_keeps_dockers_message() {
     let sections =
         ["Right now", "What happened"].map(|heading| library_section(heading, &["crash-loop", "a"]));
     expect_test::expect![[r#"
-          1 of 1 task is listed as running
-          a.1 is in a crash loop: 31 tasks have failed since 1.757 s (exit 1), and the restart policy replaces each after 5s, without a limit of attempts
-            0.001 s  a is created
-            1.757 s  a.1 has failed (exit 1) (31 times, about every 6 s, the last at 193.942 s)
-                     | task: non-zero exit (1)"#]].assert_eq(&sections.join("\n"));
+        1 of 1 task is listed as running
+        a.1 is in a crash loop: 31 tasks have failed since 1.757 s (exit 1), and the restart policy replaces each after 5s, without a limit of attempts
+          0.001 s  a is created
+          1.757 s  a.1 has failed (exit 1) (31 times, about every 6 s, the last at 193.942 s)
+                   | task: non-zero exit (1)"#]].assert_eq(&dedent(&sections.join("\n")));
 }
 
 #[test]

@@ -31,7 +31,7 @@ def test_a_cluster_heals() -> None:
 
 
 def test_a_run_and_a_sweep() -> None:
-    result = run("how-results-managers", managers=3)
+    result = run("how-many-managers", managers=3)
     assert not result.passed and "Story" in result.story and result.page.startswith("<!")
     results = sweep("worker-failure", 20)
     assert results.table.num_rows == 20
@@ -40,7 +40,7 @@ def test_a_run_and_a_sweep() -> None:
         run("nope")
     for value in ("3,5", "3..5"):
         with pytest.raises(ValueError, match="managers"):
-            sweep("how-results-managers", 1, managers=["2", value])
+            sweep("how-many-managers", 1, managers=["2", value])
 
 
 def test_a_run_starts_the_program_once(monkeypatch: pytest.MonkeyPatch) -> None:

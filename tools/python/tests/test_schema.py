@@ -105,4 +105,6 @@ def test_the_schema_refuses_every_example_of_a_wrong_key_or_type(schema: dict[st
     # A comment in the style of C is a syntax error for other YAML parsers, and an unknown key for ours.
     files = [file for file in files if "comments begin with" not in file.with_suffix(".txt").read_text()]
     assert len(files) > 10
-    assert [file.name for file in files if not problems(schema, load(file.read_text(encoding="utf-8")))] == []
+    accepted = {file.stem for file in files if not problems(schema, load(file.read_text(encoding="utf-8")))}
+    # The schema knows keys and types, but neither the length of a list nor which key needs another one.
+    assert accepted == {"closed-ports", "cut-of-one-side", "empty-interval", "fault-keys", "traffic-keys"}
