@@ -8,6 +8,7 @@ from __future__ import annotations
 import statistics
 import subprocess
 import sys
+import tempfile
 import time
 from pathlib import Path
 
@@ -23,9 +24,12 @@ GOALS = {
 
 
 def seconds(program: Path, command: str) -> float:
-    start = time.perf_counter()
-    subprocess.run([program, *command.split()], cwd=Path(__file__).parent, capture_output=True, check=True)
-    return time.perf_counter() - start
+    words = [Path(__file__).resolve().with_name(word) if word.endswith(".yaml") else word for word in command.split()]
+    # A new folder each time, because a sweep would resume from its earlier results.
+    with tempfile.TemporaryDirectory() as folder:
+        start = time.perf_counter()
+        subprocess.run([program, *words], cwd=folder, capture_output=True, check=True)
+        return time.perf_counter() - start
 
 
 def main(old: str, new: str, word: str = "") -> None:
