@@ -3,6 +3,7 @@
 //! All names are resolved, all units are integers, and everything has been checked. Only the seed is not part of it.
 //! Where a scenario leaves something out, the defaults of this module apply (decisions: default numbers).
 mod existing;
+mod extensions;
 mod host;
 mod image;
 mod image_logs;
@@ -13,6 +14,7 @@ mod timeline;
 mod traffic;
 
 pub use existing::{ExistingObjects, ExistingService, ExistingTask};
+pub use extensions::Extensions;
 pub use host::{HostSetup, LinkSetup, SwarmPart};
 pub use image::{Exit, HealthBehaviour, ImageProfile, ImageSetup, Images, image_name};
 pub use image_logs::ImageLogs;

@@ -1,0 +1,25 @@
+//! The part of a set-up that is newer than the released struct [`Setup`], which cannot get further fields.
+use std::sync::Arc;
+
+use super::Setup;
+
+/// Settings, and properties of hosts, images and traffic sources, that [`Setup`] has no field for.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Extensions {}
+
+/// The extensions of a set-up that has none.
+static NONE: Extensions = Extensions {};
+
+impl Setup {
+    /// Its extensions. Clones and struct updates keep them, unless they replace `zones`, which is where they are stored.
+    #[must_use]
+    pub fn extensions(&self) -> &Extensions {
+        self.zones.extensions.as_deref().unwrap_or(&NONE)
+    }
+
+    /// Its extensions, for changing them.
+    pub fn extensions_mut(&mut self) -> &mut Extensions {
+        Arc::make_mut(self.zones.extensions.get_or_insert_default())
+    }
+}
