@@ -63,3 +63,4 @@ pub use explain::NoSuchTask;
 pub use parse::{BYTES_MAX, is_stack_file, keys, text_of};
 pub use scenario::{Scenario, ScenarioOptions};
 pub use schema::json_schema;
+pub use stacks::limits;

@@ -13,6 +13,7 @@ mod error;
 mod go;
 mod image;
 mod interpolate;
+pub mod limits;
 mod load;
 mod ports;
 mod printer;
