@@ -51,12 +51,12 @@ fn main() -> ExitCode {
     };
     let mut stdout = std::io::stdout().lock();
     match stdout.write_all(text.as_bytes()).and_then(|()| stdout.flush()) {
-        Ok(()) => ExitCode::from(u8::from(!passed)),
-        Err(error) if error.kind() == ErrorKind::BrokenPipe => ExitCode::SUCCESS,
-        Err(error) => {
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => {
             eprintln!("error: cannot write standard output: {error}");
             ExitCode::from(2)
         }
+        // A closed pipe does not change the verdict.
+        Ok(()) | Err(_) => ExitCode::from(u8::from(!passed)),
     }
 }
 

@@ -138,13 +138,18 @@ fn end_of_content(text: &str, key: usize, mut end: usize) -> usize {
     }
 }
 
+/// Adds a top-level key that the file lacks. `value` is YAML in flow style. The other lines keep their numbers.
+#[must_use]
+pub fn with_key(text: &str, key: &str, value: &str) -> String {
+    with_new_key(text, key, value, &format!(" {value}"))
+}
+
 /// Adds a key to a file that is a block, or to one in braces, such as JSON.
 fn with_new_key(text: &str, key: &str, in_braces: &str, in_block: &str) -> String {
-    let begins = |line: &&str| !line.trim().is_empty() && !line.trim_start().starts_with('#');
-    if text.lines().find(begins).is_some_and(|line| line.trim_start().starts_with('{'))
-        && let Some(brace) = text.find('{')
-    {
-        return format!("{{ \"{key}\": {in_braces},{}", &text[brace + 1..]);
+    let is_content = |line: &str| !matches!(line.trim(), "" | "---") && !line.trim_start().starts_with('#');
+    let start: usize = text.split_inclusive('\n').take_while(|line| !is_content(line)).map(str::len).sum();
+    if let Some(rest) = text[start..].trim_start().strip_prefix('{') {
+        return format!("{} \"{key}\": {in_braces},{rest}", &text[..text.len() - rest.len()]);
     }
     format!("{}\n{key}:{in_block}\n", text.trim_end())
 }

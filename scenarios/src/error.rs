@@ -1,13 +1,13 @@
 //! Errors in scenario files: what is wrong, where, and how to fix it.
 //!
-//! Errors look like those of a compiler: location, problem, the line with a caret, help. They are plain text; the command
-//! line adds colour.
+//! Errors look like those of a compiler: location, problem, the line with a caret, help.
 pub(crate) mod width;
 
 use std::borrow::Cow;
 use std::fmt;
 
 pub use docker_commands::CommandProblem;
+use reports::{Text, Tone};
 
 use crate::units::UnitError;
 
@@ -228,43 +228,67 @@ impl ScenarioError {
 impl std::error::Error for ScenarioError {}
 impl std::error::Error for ScenarioErrors {}
 
+impl ScenarioErrors {
+    /// The first twenty errors with tones for a terminal. Each begins with `label`, such as `error: `.
+    #[must_use]
+    pub fn to_text(&self, label: &Text) -> Text {
+        const SHOWN: usize = 20;
+        let mut text = Text::new();
+        for (index, error) in self.0.iter().take(SHOWN).enumerate() {
+            if index > 0 {
+                text.end_line();
+            }
+            text.append(label.clone());
+            text.append(error.to_text());
+        }
+        if self.0.len() > SHOWN {
+            text.plain(format!("\n... and {} more errors\n", self.0.len() - SHOWN));
+        }
+        text
+    }
+}
+
+impl ScenarioError {
+    fn to_text(&self) -> Text {
+        let Location { file, line, column, pointer, excerpt, mark, width, bytes: _ } = &self.at;
+        // A value can contain line breaks, after which the message would look like a second one.
+        let problem = self.problem.to_string().replace("\n`", "`").replace('\n', " ");
+        let position = if *line == 0 { String::new() } else { format!(":{line}:{column}") };
+        let mut text = Text::new();
+        text.push(Tone::Heading, format!("{file}{position}: {problem}"));
+        text.end_line();
+        if *line > 0 {
+            let margin = " ".repeat(line.to_string().len());
+            let columns = |from: usize, count: usize| -> usize {
+                excerpt.chars().skip(from).take(count).map(width::of).sum()
+            };
+            let (before, marked) = (columns(0, *mark), columns(*mark, *width));
+            text.plain(format!(" {line} | {excerpt}\n {margin} |"));
+            text.push(Tone::Bad, format!(" {}{}", " ".repeat(before), "^".repeat(marked.max(1))));
+            text.end_line();
+            if !pointer.is_empty() {
+                text.plain(format!(" {margin} = in {pointer}\n"));
+            }
+        }
+        if !self.help.is_empty() {
+            text.push(Tone::Command, "help");
+            text.plain(format!(": {}\n", self.help));
+        }
+        text
+    }
+}
+
 /// All errors, or the first twenty.
 impl fmt::Display for ScenarioErrors {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        const SHOWN: usize = 20;
-        for (index, error) in self.0.iter().take(SHOWN).enumerate() {
-            let separator = if index == 0 { "" } else { "\n" };
-            write!(f, "{separator}{error}")?;
-        }
-        match self.0.len().saturating_sub(SHOWN) {
-            0 => Ok(()),
-            more => write!(f, "\n... and {more} more errors\n"),
-        }
+        self.to_text(&Text::new()).fmt(f)
     }
 }
 
 /// `worker.yaml:14:5: there is no host ...`, the line with a caret, and the help; ends with a line break.
 impl fmt::Display for ScenarioError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Location { file, line, column, pointer, excerpt, mark, width, bytes: _ } = &self.at;
-        // A value can contain line breaks, after which the message would look like a second one.
-        let problem = self.problem.to_string().replace("\n`", "`").replace('\n', " ");
-        if *line == 0 {
-            writeln!(f, "{file}: {problem}")?;
-        } else {
-            writeln!(f, "{file}:{line}:{column}: {problem}")?;
-            let margin = " ".repeat(line.to_string().len());
-            writeln!(f, " {line} | {excerpt}")?;
-            let columns = |from: usize, count: usize| -> usize {
-                excerpt.chars().skip(from).take(count).map(width::of).sum()
-            };
-            let (before, marked) = (columns(0, *mark), columns(*mark, *width));
-            writeln!(f, " {margin} | {}{}", " ".repeat(before), "^".repeat(marked.max(1)))?;
-            if !pointer.is_empty() {
-                writeln!(f, " {margin} = in {pointer}")?;
-            }
-        }
-        if self.help.is_empty() { Ok(()) } else { writeln!(f, "help: {}", self.help) }
+        self.to_text().fmt(f)
     }
 }
 

@@ -27,6 +27,8 @@ use crate::{Scenario, When};
 
 /// Number of slices of a run. Observers learn after each how far the run is.
 const SLICES: u64 = 200;
+/// A longer run has more slices, so that its progress shows.
+const SLICE_MAX: SimDuration = SimDuration::from_secs(600);
 
 /// Options of a run.
 #[derive(Clone, Debug, Default)]
@@ -69,8 +71,8 @@ pub struct RunOutcome {
     pub judgements: Vec<Judgement>,
     /// The state hash at the times that expectations name (or every second), and at the end.
     pub state_hashes: Vec<(SimTime, u64)>,
-    /// What commands have printed that name an object that does not exist. Those with an `id` are left out: expectations
-    /// can say that they fail.
+    /// One line for each command that names an object that does not exist, with its errors as the client prints them.
+    /// Commands with an `id` are left out: expectations can say that they fail.
     pub command_errors: Vec<String>,
 }
 
@@ -122,7 +124,7 @@ impl<'a> ScenarioRun<'a> {
         observer: &'a mut dyn RunObserver,
     ) -> Self {
         let setup = Arc::new(scenario.setup.clone());
-        let slice = SimDuration::from_nanos((setup.until.as_nanos() / SLICES).max(1));
+        let slice = SimDuration::from_nanos((setup.until.as_nanos() / SLICES).max(1)).min(SLICE_MAX);
         let progress = Progress::new(scenario, setup, scenario.seed, options);
         ScenarioRun { progress, slice, observer }
     }

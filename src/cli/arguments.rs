@@ -10,7 +10,7 @@ use std::path::PathBuf;
 use std::str::FromStr;
 
 use clap::{Args, Parser, Subcommand, ValueEnum, ValueHint};
-use scenarios::units;
+use scenarios::{limits, units};
 use sim_core::kernel::SimTime;
 use sim_core::kernel::random::seed_range;
 
@@ -159,10 +159,10 @@ pub(crate) struct TestArguments {
     #[arg(value_name = "PATH", required = true, value_hint = ValueHint::AnyPath)]
     pub(crate) paths: Vec<String>,
     /// Run each scenario with these seeds instead of its own; 0..50 means fifty seeds, 0 to 49
-    #[arg(long, value_name = "A..B", value_parser = seed_range)]
+    #[arg(long, value_name = "A..B", value_parser = limited_seeds)]
     pub(crate) seeds: Option<Range<u64>>,
     /// Number of parallel runs [default: number of CPUs]
-    #[arg(long, value_name = "N", value_parser = whole_number(1, u16::MAX))]
+    #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
     /// Pin the trace hashes of the runs that pass in `hashes.txt` next to the scenarios
     #[arg(long, conflicts_with = "seeds")]
@@ -175,13 +175,13 @@ pub(crate) struct TestArguments {
 #[derive(Args, Debug)]
 pub(crate) struct StormArguments {
     /// Seeds of the storms; 0..50 means fifty storms, 0 to 49
-    #[arg(long, value_name = "A..B", value_parser = seed_range)]
+    #[arg(long, value_name = "A..B", value_parser = limited_seeds)]
     pub(crate) seeds: Range<u64>,
     /// Virtual minutes of faults per storm
     #[arg(long, value_name = "N", default_value_t = 60, value_parser = whole_number(1, 10_000_u32))]
     pub(crate) minutes: u32,
     /// Number of parallel storms [default: number of CPUs]
-    #[arg(long, value_name = "N", value_parser = whole_number(1, u16::MAX))]
+    #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
     /// Folder for the scenario files of failed storms
     #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", default_value = "storms")]
@@ -354,6 +354,19 @@ where
         let number = text.parse().ok().filter(|number| (min..=max).contains(number));
         number.ok_or_else(|| format!("expected a number from {min} to {max}"))
     }
+}
+
+/// A range of seeds whose results are all kept in memory.
+fn limited_seeds(text: &str) -> Result<Range<u64>, String> {
+    let seeds = seed_range(text)?;
+    limits::RUNS
+        .check(seeds.end - seeds.start)
+        .map_err(|exceeded| format!("{exceeded}; {}", exceeded.help()))?;
+    Ok(seeds)
+}
+
+fn job_count(text: &str) -> Result<u16, String> {
+    whole_number(1, limits::JOBS.max as u16)(text)
 }
 
 fn time(text: &str) -> Result<SimTime, String> {

@@ -24,7 +24,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use scenarios::reporting::{describe, expectations};
 use scenarios::runner::RunOutcome;
-use scenarios::{Scenario, ScenarioOptions};
+use scenarios::{Scenario, ScenarioOptions, limits};
 
 use crate::arguments::Selection;
 use crate::failure::CliError;
@@ -40,6 +40,13 @@ fn simulate(
         let run = format!("please report this with the scenario {label} and the seed {}", scenario.seed);
         CliError::Bug { run }
     })
+}
+
+/// Rejects a run that is too long for `--check`, which keeps a state hash for every virtual second.
+fn check_duration(scenario: &Scenario) -> Result<(), CliError> {
+    const NANOS_PER_DAY: u64 = 86_400_000_000_000;
+    limits::CHECKED_DAYS.check(scenario.setup.until.as_nanos().div_ceil(NANOS_PER_DAY))?;
+    Ok(())
 }
 
 /// Reads and resolves a scenario.

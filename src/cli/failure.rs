@@ -3,6 +3,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use scenarios::ScenarioErrors;
+use scenarios::limits::Exceeded;
 
 /// Errors of commands.
 #[derive(Debug)]
@@ -30,8 +31,12 @@ pub(crate) enum CliError {
         /// How to reproduce it.
         run: String,
     },
-    /// Standard output was closed.
-    BrokenPipe,
+}
+
+impl From<Exceeded> for CliError {
+    fn from(exceeded: Exceeded) -> Self {
+        CliError::refused(exceeded.to_string(), exceeded.help())
+    }
 }
 
 impl CliError {
@@ -45,18 +50,13 @@ impl CliError {
 
     /// A write to standard output failed.
     pub(crate) fn stdout(error: io::Error) -> Self {
-        if error.kind() == io::ErrorKind::BrokenPipe {
-            CliError::BrokenPipe
-        } else {
-            CliError::file(Path::new("standard output"), "write", error)
-        }
+        CliError::file(Path::new("standard output"), "write", error)
     }
 
     pub(crate) fn exit_code(&self) -> u8 {
         match self {
             CliError::Scenarios(_) | CliError::File { .. } | CliError::Refused { .. } => 2,
             CliError::Bug { .. } => 1,
-            CliError::BrokenPipe => 0,
         }
     }
 }

@@ -75,7 +75,6 @@ fn main() -> ExitCode {
     match outcome {
         Ok(ExitStatus::Passed) => ExitCode::SUCCESS,
         Ok(ExitStatus::Failed) => ExitCode::from(1),
-        Err(CliError::BrokenPipe) => ExitCode::SUCCESS,
         Err(failure) => {
             output::print_failure(&failure);
             ExitCode::from(failure.exit_code())
@@ -92,7 +91,8 @@ fn better_error(error: &clap::Error) -> Option<CliError> {
             || command.ends_with(".yml");
         let is_scenario = is_file || scenarios::library::text(&command).is_some();
         let problem = format!("unknown command `{command}`");
-        let help = format!("to run this scenario, write `swarm-sim run {command}`");
+        let help =
+            format!("to run this scenario, write `swarm-sim run {}`", scenarios::shell::quote(&command));
         return is_scenario.then(|| CliError::refused(problem, help));
     }
     let Some(ContextValue::Strings(arguments)) = error.get(ContextKind::InvalidArg) else { return None };

@@ -1,19 +1,17 @@
 //! Standard output and standard error, with colours on a terminal.
 //!
-//! `anstream` removes colours in pipes and files, and if `NO_COLOR` is set.
+//! `anstream` removes colours in pipes and files, and if `NO_COLOR` is set. If the reader of a pipe has gone, nothing more
+//! is printed, but the command goes on: it still writes its files, and its exit code is still its verdict.
+use std::borrow::Cow;
 use std::io::{BufWriter, Write};
 
 use anstream::stream::{AsLockedWrite, RawStream};
 use anstream::{AutoStream, ColorChoice};
 use anstyle::{AnsiColor, Style};
 use reports::{Text, Tone};
-use scenarios::ScenarioErrors;
+use scenarios::limits::Exceeded;
 
 use crate::failure::CliError;
-
-const ERROR: Style = AnsiColor::Red.on_default().bold();
-const HELP: Style = AnsiColor::Cyan.on_default();
-const STRONG: Style = Style::new().bold();
 
 /// The width of output that does not go to a terminal. Clap uses the same for its help.
 const WIDTH_DEFAULT: usize = 100;
@@ -28,7 +26,15 @@ pub(crate) fn width() -> usize {
 
 /// Prints a text with a colour for each tone.
 pub(crate) fn print(text: &Text) -> Result<(), CliError> {
-    write_text(anstream::stdout().lock(), text).map_err(CliError::stdout)
+    ignore_closed_pipe(write_text(anstream::stdout().lock(), text)).map_err(CliError::stdout)
+}
+
+/// A reader may close its pipe early, as `head` does.
+pub(crate) fn ignore_closed_pipe(written: std::io::Result<()>) -> std::io::Result<()> {
+    match written {
+        Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => Ok(()),
+        written => written,
+    }
 }
 
 /// Prints a text to standard error, because standard output has another use. Write errors are ignored.
@@ -52,7 +58,7 @@ fn write_text(out: AutoStream<impl RawStream + AsLockedWrite>, text: &Text) -> s
 
 fn write_spans(out: &mut impl Write, text: &Text) -> std::io::Result<()> {
     for (tone, part) in text.spans() {
-        let style = style(tone);
+        let (style, part) = (style(tone), escape_controls(part));
         if style == Style::new() {
             write!(out, "{part}")?;
         } else {
@@ -62,60 +68,60 @@ fn write_spans(out: &mut impl Write, text: &Text) -> std::io::Result<()> {
     Ok(())
 }
 
+/// Escapes control characters as JSON does, except line feeds and tabs. They come from input, and a terminal would
+/// take them for commands.
+fn escape_controls(text: &str) -> Cow<'_, str> {
+    let is_escaped = |c: char| c.is_control() && !matches!(c, '\n' | '\t');
+    if !text.contains(is_escaped) {
+        return Cow::Borrowed(text);
+    }
+    let escape = |c: char| if is_escaped(c) { format!("\\u{:04x}", u32::from(c)) } else { c.to_string() };
+    Cow::Owned(text.chars().map(escape).collect())
+}
+
 /// Prints a text without changes.
 pub(crate) fn print_plain(text: &str) -> Result<(), CliError> {
     let mut stdout = std::io::stdout().lock();
-    stdout.write_all(text.as_bytes()).and_then(|()| stdout.flush()).map_err(CliError::stdout)
+    let written = stdout.write_all(text.as_bytes()).and_then(|()| stdout.flush());
+    ignore_closed_pipe(written).map_err(CliError::stdout)
 }
 
 /// Prints a remark to standard error. Write errors are ignored.
 pub(crate) fn print_remark(remark: &str) {
-    let _ = writeln!(anstream::stderr().lock(), "{remark}");
+    let _ = writeln!(anstream::stderr().lock(), "{}", escape_controls(remark));
 }
 
 /// Prints an error to standard error. Write errors are ignored.
 pub(crate) fn print_failure(failure: &CliError) {
-    let mut stderr = anstream::stderr().lock();
+    let mut label = Text::new();
+    label.push(Tone::Bad, "error");
+    label.plain(": ");
     let (problem, help) = match failure {
         CliError::Scenarios(files) => {
-            let _ = files.iter().try_for_each(|errors| write_errors(&mut stderr, errors));
-            return;
+            return files.iter().for_each(|errors| print_aside(&errors.to_text(&label)));
         }
         CliError::File { path, action, error } => {
-            (format!("cannot {action} {}: {error}", path.display()), "")
+            let help = Exceeded::cause_of(error).map_or("", Exceeded::help);
+            (format!("cannot {action} {}: {error}", path.display()), help)
         }
         CliError::Refused { problem, help } => (problem.clone(), help.as_str()),
         CliError::Bug { run } => {
             ("internal error: an assertion in the simulator failed".to_owned(), run.as_str())
         }
-        CliError::BrokenPipe => return,
     };
-    let _ = writeln!(stderr, "{ERROR}error{ERROR:#}: {problem}");
+    let mut text = label;
+    text.plain(format!("{problem}\n"));
     if !help.is_empty() {
-        let _ = writeln!(stderr, "{HELP}help{HELP:#}: {help}");
+        text.push(Tone::Command, "help");
+        text.plain(format!(": {help}\n"));
     }
-}
-
-/// Prints errors in a scenario like a compiler. They are plain text; only parts of them are coloured.
-fn write_errors(stderr: &mut impl Write, errors: &ScenarioErrors) -> std::io::Result<()> {
-    for line in errors.to_string().lines() {
-        let (margin, content) = line.split_once('|').unwrap_or(("", ""));
-        let is_mark =
-            margin.trim().is_empty() && !content.is_empty() && content.trim_matches([' ', '^']).is_empty();
-        match line.strip_prefix("help: ") {
-            Some(help) => writeln!(stderr, "{HELP}help{HELP:#}: {help}")?,
-            None if is_mark => writeln!(stderr, "{margin}|{ERROR}{content}{ERROR:#}")?,
-            None if line.starts_with(' ') || line.is_empty() => writeln!(stderr, "{line}")?,
-            None => writeln!(stderr, "{ERROR}error{ERROR:#}: {STRONG}{line}{STRONG:#}")?,
-        }
-    }
-    Ok(())
+    print_aside(&text);
 }
 
 fn style(tone: Tone) -> Style {
     match tone {
         Tone::Plain => Style::new(),
-        Tone::Heading => STRONG,
+        Tone::Heading => Style::new().bold(),
         Tone::Faint => Style::new().dimmed(),
         Tone::Command => AnsiColor::Cyan.on_default(),
         Tone::Fault => AnsiColor::Yellow.on_default().bold(),

@@ -1,12 +1,26 @@
 //! Runs work in parallel, with a progress bar.
+use std::num::NonZero;
+
 use indicatif::ProgressBar;
 use rayon::ThreadPoolBuilder;
 
-/// Runs work on this many threads, or on one per CPU. The workers advance the bar.
+use crate::failure::CliError;
+use crate::output;
+
+/// Runs never wait for anything, so more threads would only take memory.
+const THREADS_PER_CPU_MAX: usize = 4;
+
+/// Runs work on this many threads, or on one per CPU. The workers advance the bar. If the system cannot start the
+/// threads, the program exits with an error.
 pub(crate) fn run<R: Send>(jobs: Option<u16>, bar: &ProgressBar, work: impl FnOnce() -> R + Send) -> R {
-    let threads = jobs.map_or(0, usize::from);
-    let pool = ThreadPoolBuilder::new().num_threads(threads).build().expect("threads can be started");
-    let result = pool.install(work);
+    let cpus = || std::thread::available_parallelism().map_or(1, NonZero::get);
+    let threads = jobs.map_or(0, |jobs| usize::from(jobs).min(cpus() * THREADS_PER_CPU_MAX));
+    let result = ThreadPoolBuilder::new().num_threads(threads).build().map(|pool| pool.install(work));
     bar.finish_and_clear();
-    result
+    result.unwrap_or_else(|error| {
+        let help = "use fewer with --jobs, or with the environment variable RAYON_NUM_THREADS";
+        let failure = CliError::refused(format!("cannot start threads: {error}"), help);
+        output::print_failure(&failure);
+        std::process::exit(failure.exit_code().into())
+    })
 }

@@ -1,50 +1,74 @@
 //! Progress bars on standard error, if that is a terminal.
 use std::io::IsTerminal;
-use std::time::Duration;
+use std::sync::LazyLock;
+use std::time::{Duration, Instant};
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use scenarios::runner::RunObserver;
 use sim_core::kernel::SimTime;
 
-/// A bar that only appears for longer work.
+/// A command that ends sooner shows no progress.
+const DELAY: Duration = Duration::from_secs(1);
+const REDRAW_INTERVAL: Duration = Duration::from_millis(100);
+
+/// When the first bar was created. The delay applies to the whole command, which may have many short phases.
+static START: LazyLock<Instant> = LazyLock::new(Instant::now);
+
+/// A bar with a spinner in front of an `indicatif` template. It appears after [`DELAY`], and is then redrawn by a thread
+/// of its own, so it moves even while the work reports nothing.
 pub(crate) fn bar(length: u64, template: &str) -> ProgressBar {
+    let bar = ProgressBar::with_draw_target(Some(length), ProgressDrawTarget::hidden());
     if !std::io::stderr().is_terminal() {
-        return ProgressBar::hidden();
+        return bar;
     }
-    let bar = ProgressBar::with_draw_target(Some(length), ProgressDrawTarget::stderr_with_hz(10));
-    let style = ProgressStyle::with_template(template).expect("the template is right");
-    bar.set_style(style.progress_chars("=> "));
+    let style = ProgressStyle::with_template(&format!("{{spinner}} {template}"));
+    bar.set_style(style.expect("the template is valid").progress_chars("=> "));
+    let (weak, delay) = (bar.downgrade(), DELAY.saturating_sub(START.elapsed()));
+    // If no thread can be started, the work goes on without a bar.
+    let _ = std::thread::Builder::new().spawn(move || {
+        std::thread::sleep(delay);
+        if let Some(bar) = weak.upgrade().filter(|bar| !bar.is_finished()) {
+            bar.set_draw_target(ProgressDrawTarget::stderr());
+            bar.enable_steady_tick(REDRAW_INTERVAL);
+        }
+    });
     bar
 }
 
 /// A spinner for work of unknown length.
 pub(crate) fn spinner(what: &str) -> ProgressBar {
-    let spinner = bar(0, "{spinner} {msg} {elapsed}").with_message(what.to_owned());
-    spinner.enable_steady_tick(Duration::from_millis(100));
-    spinner
+    bar(0, "{msg} {elapsed}").with_message(what.to_owned())
 }
 
-/// The elapsed virtual time, for the bar of a single run.
-pub(crate) struct RunBar {
-    bar: ProgressBar,
-    started: std::time::Instant,
+/// Does work that prints nothing, and shows a spinner meanwhile.
+pub(crate) fn during<R>(what: &str, work: impl FnOnce() -> R) -> R {
+    let spinner = spinner(what);
+    let result = work();
+    spinner.finish_and_clear();
+    result
 }
 
-/// Shorter runs have no bar.
-const BAR_DELAY: Duration = Duration::from_millis(300);
+/// Shows the virtual time of a single run, until it is dropped.
+pub(crate) struct RunBar(ProgressBar);
 
 impl RunBar {
     pub(crate) fn new(until: SimTime) -> Self {
-        let bar = bar(until.as_nanos() / 1_000_000_000, "{bar:40} {pos} of {len} virtual seconds");
-        RunBar { bar, started: std::time::Instant::now() }
+        RunBar(bar(seconds(until), "{bar:30} {pos} of {len} virtual seconds, {elapsed}"))
     }
+}
 
-    pub(crate) fn reached(&self, time: SimTime) {
-        if self.started.elapsed() > BAR_DELAY {
-            self.bar.set_position(time.as_nanos() / 1_000_000_000);
-        }
+impl RunObserver for RunBar {
+    fn reached(&mut self, time: SimTime) {
+        self.0.set_position(seconds(time));
     }
+}
 
-    pub(crate) fn finish(&self) {
-        self.bar.finish_and_clear();
+impl Drop for RunBar {
+    fn drop(&mut self) {
+        self.0.finish_and_clear();
     }
+}
+
+fn seconds(time: SimTime) -> u64 {
+    time.as_nanos() / 1_000_000_000
 }

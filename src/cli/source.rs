@@ -15,11 +15,17 @@ use stacks::Client;
 pub(crate) use self::input::Input;
 pub(crate) use self::stack::{Nodes, StackOptions, deployment_of_files};
 use crate::failure::CliError;
+use crate::files;
 
 /// The name of standard input as a scenario, and of standard output as a file.
 pub(crate) const STANDARD: &str = "-";
 
 const STANDARD_LABEL: &str = "standard input";
+
+/// What messages call an input that the user has named.
+pub(crate) fn label(name: &str) -> &str {
+    if name == STANDARD { STANDARD_LABEL } else { name }
+}
 
 /// An unparsed scenario.
 #[derive(Clone, Debug)]
@@ -60,7 +66,7 @@ impl ScenarioSource {
         let folder = self.file.as_deref().and_then(Path::parent).unwrap_or(Path::new(""));
         match std::path::absolute(folder.join(".")) {
             Ok(folder) if self.file.is_some() || self.label == STANDARD_LABEL => {
-                let mut client = Client::on_disk(&folder.to_string_lossy());
+                let mut client = files::client_in(&folder);
                 if self.is_stack {
                     client.variables = variables();
                 }

@@ -3,6 +3,7 @@ mod common;
 mod docs;
 mod explain;
 mod exports;
+mod files;
 mod help;
 mod library;
 mod list;

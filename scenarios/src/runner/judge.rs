@@ -117,16 +117,15 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// The output of commands that failed because an object does not exist, if they have no `id` in the scenario.
+    /// The errors of each command that failed because an object does not exist, if it has no `id` in the scenario.
     pub(super) fn command_errors(&self, scenario: &Scenario, view: View<'_>) -> Vec<String> {
         let named: BTreeSet<CommandId> = scenario.command_names.values().flatten().copied().collect();
-        let is_mistake =
-            |id| view.command_details(id).errors.iter().any(|error| error.kind == ErrorKind::NotFound);
-        let failed = self
-            .answers
-            .iter()
-            .filter(|(id, answer)| answer.exit != 0 && !named.contains(id) && is_mistake(**id));
-        failed.map(|(_, answer)| answer.output.trim().to_owned()).collect()
+        let unnamed = self.answers.keys().filter(|id| !named.contains(id));
+        unnamed
+            .map(|id| &view.command_details(*id).errors)
+            .filter(|errors| errors.iter().any(|error| error.kind == ErrorKind::NotFound))
+            .map(|errors| errors.iter().map(|error| error.printed.trim()).collect::<Vec<_>>().join("; "))
+            .collect()
     }
 
     /// The run is over.

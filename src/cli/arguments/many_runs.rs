@@ -7,7 +7,7 @@ use scenarios::units;
 use sim_core::kernel::random::seed_range;
 use sweeps::Varied;
 
-use super::whole_number;
+use super::{job_count, limited_seeds, whole_number};
 
 #[derive(Args, Debug)]
 pub(crate) struct SweepArguments {
@@ -46,7 +46,7 @@ pub(crate) struct SweepArguments {
     #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with = "shard")]
     pub(crate) merge: Option<PathBuf>,
     /// Number of parallel runs [default: number of CPUs]
-    #[arg(long, value_name = "N", value_parser = whole_number(1, 999_u16))]
+    #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
     /// Use the folder even if it has other files or another sweep, whose results are replaced
     #[arg(long)]
@@ -65,10 +65,10 @@ pub(crate) struct CompareArguments {
     #[arg(long)]
     pub(crate) stack: bool,
     /// Run both with these seeds
-    #[arg(long, value_name = "A..B", value_parser = seed_range, default_value = "0..100")]
+    #[arg(long, value_name = "A..B", value_parser = limited_seeds, default_value = "0..100")]
     pub(crate) seeds: Range<u64>,
     /// Number of parallel runs [default: number of CPUs]
-    #[arg(long, value_name = "N", value_parser = whole_number(1, 999_u16))]
+    #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
 }
 
@@ -84,7 +84,7 @@ pub(crate) struct SurviveArguments {
     #[arg(long)]
     pub(crate) zones: bool,
     /// Try the placements of these seeds
-    #[arg(long, value_name = "A..B", value_parser = seed_range, default_value = "0..10")]
+    #[arg(long, value_name = "A..B", value_parser = limited_seeds, default_value = "0..10")]
     pub(crate) seeds: Range<u64>,
     /// Number of failure orders to sample per seed, if there are too many to try all
     #[arg(long, value_name = "N", default_value_t = 100, value_parser = whole_number(1, 1_000_000_usize))]
@@ -93,7 +93,7 @@ pub(crate) struct SurviveArguments {
     #[arg(long, value_name = "FILE")]
     pub(crate) out: Option<PathBuf>,
     /// Number of parallel runs [default: number of CPUs]
-    #[arg(long, value_name = "N", value_parser = whole_number(1, 999_u16))]
+    #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
     /// Replace an existing file
     #[arg(long)]
@@ -124,7 +124,7 @@ pub(crate) struct SizeArguments {
     #[arg(long, value_name = "DAYS", default_value_t = 30.0, value_parser = days)]
     pub(crate) days: f64,
     /// Number of parallel runs [default: number of CPUs]
-    #[arg(long, value_name = "N", value_parser = whole_number(1, 999_u16))]
+    #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
 }
 

@@ -1,12 +1,13 @@
 //! `swarm-sim import`: turns dumps of a real cluster into a scenario.
-use std::io::{IsTerminal, Read};
-use std::path::Path;
+use std::io::IsTerminal;
 
 use scenarios::dump::{Dump, DumpError, DumpFile, Values};
+use scenarios::limits::{self, Budget};
 
 use crate::arguments::ImportArguments;
 use crate::failure::CliError;
-use crate::source::STANDARD;
+use crate::files::read_input;
+use crate::source::{STANDARD, label};
 use crate::{ExitStatus, output};
 
 /// How to make a dump, for people who have none yet.
@@ -33,15 +34,11 @@ pub(crate) fn read_dump(files: &[String]) -> Result<Dump, CliError> {
         [] => &standard,
         files => files,
     };
+    let mut total = Budget::new(&limits::DUMP_FILES);
     let read = |name: &String| {
-        let mut contents = Vec::new();
-        let read = match name.as_str() {
-            STANDARD => std::io::stdin().lock().read_to_end(&mut contents).map(|_| contents),
-            path => std::fs::read(path),
-        };
-        let contents = read.map_err(|error| CliError::file(Path::new(name), "read", error))?;
-        let name = if name == STANDARD { "standard input" } else { name };
-        Ok(DumpFile { name: name.to_owned(), contents })
+        let contents = read_input(name, &limits::DUMP_FILES)?;
+        total.spend(contents.len())?;
+        Ok(DumpFile { name: label(name).to_owned(), contents })
     };
     let files = files.iter().map(read).collect::<Result<Vec<DumpFile>, CliError>>()?;
     Dump::read(&files).map_err(|error| {

@@ -6,14 +6,16 @@ use std::time::SystemTime;
 
 use indicatif::ProgressBar;
 use plans::{Level, Plan, PlanError, Question, Target, Verdict};
-use scenarios::{Scenario, ScenarioError, ScenarioOptions};
+use scenarios::limits::{self, Budget};
+use scenarios::{Scenario, ScenarioError, ScenarioOptions, edit};
 use sim_core::model::setup::Images;
 use stacks::{Client, StackFile};
 
 use super::import::read_dump;
 use crate::arguments::{FailOn, PlanArguments, PlanFormat};
 use crate::failure::CliError;
-use crate::source::{STANDARD, variables};
+use crate::files::{client_in, read_input};
+use crate::source::{STANDARD, label, variables};
 use crate::{ExitStatus, output, progress};
 
 pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
@@ -45,7 +47,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         prune: arguments.prune,
         now: Some(SystemTime::now()),
     };
-    let bar = progress::bar(0, "{spinner} {pos} runs of the deployment");
+    let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
     let plan = simulate(&question, &bar)?;
     match arguments.format {
         PlanFormat::Text => output::print(&plan.to_text(arguments.details))?,
@@ -89,7 +91,7 @@ fn fails(plan: &Plan, fail_on: FailOn) -> bool {
 /// A docker client as it would be here: with the environment variables of this process, and in the folder of the first file.
 pub(crate) fn client(first: &str) -> Client<'static> {
     let here = std::env::current_dir().unwrap_or_default();
-    let mut client = Client::on_disk(&here.to_string_lossy());
+    let mut client = client_in(&here);
     client.variables = variables();
     if first != STANDARD {
         client.folder = client.folder_of(first);
@@ -99,25 +101,20 @@ pub(crate) fn client(first: &str) -> Client<'static> {
 
 /// Reads stack files. One of them can be standard input.
 pub(crate) fn read_files(names: &[String]) -> Result<Vec<StackFile>, CliError> {
+    let mut total = Budget::new(&limits::REFERENCED_FILES);
     let read = |name: &String| {
-        let contents = match name.as_str() {
-            STANDARD => std::io::read_to_string(std::io::stdin()).map(String::into_bytes),
-            path => std::fs::read(path),
-        };
-        let contents = contents.map_err(|error| CliError::file(Path::new(name), "read", error))?;
-        let name = if name == STANDARD { "standard input" } else { name };
-        Ok(StackFile { name: name.to_owned(), contents })
+        let contents = read_input(name, &limits::STACK_FILE)?;
+        total.spend(contents.len())?;
+        Ok(StackFile { name: label(name).to_owned(), contents })
     };
     names.iter().map(read).collect()
 }
 
 /// The images of a scenario, or of a file that has nothing but `images`.
 fn read_images(path: &Path) -> Result<Images, CliError> {
-    let bytes = std::fs::read(path).map_err(|error| CliError::file(path, "read", error))?;
-    let name = path.display().to_string();
-    let mut text = String::from_utf8(bytes).map_err(|_| {
-        CliError::refused(format!("{name} is not text in UTF-8"), "write it as in scenario files")
-    })?;
+    let path = path.to_string_lossy();
+    let (name, bytes) = (label(&path), read_input(&path, &limits::SCENARIO_FILE)?);
+    let mut text = scenarios::text_of(&bytes, name).map_err(|errors| CliError::Scenarios(vec![errors]))?;
     // A file that is not YAML has no keys, and the parser explains its mistake.
     let keys = scenarios::keys(text.as_bytes());
     let lacks = |wanted: &str| keys.as_ref().is_some_and(|keys| keys.iter().all(|key| key != wanted));
@@ -127,10 +124,10 @@ fn read_images(path: &Path) -> Result<Images, CliError> {
     }
     for (key, value) in [("name", "images"), ("cluster", "{managers: 1}")] {
         if lacks(key) {
-            text += &format!("\n{key}: {value}\n");
+            text = edit::with_key(&text, key, value);
         }
     }
-    let scenario = Scenario::parse(&text, &name, &ScenarioOptions::default());
+    let scenario = Scenario::parse(&text, name, &ScenarioOptions::default());
     let is_call = |error: &ScenarioError| error.at.pointer.contains("/server/calls/");
     match scenario {
         Ok(scenario) => Ok(scenario.setup.images),

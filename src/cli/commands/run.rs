@@ -1,5 +1,5 @@
 //! `swarm-sim run`: runs one scenario and prints its story or JSON.
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use reports::{
     CHARTS, PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo, metrics_csv,
@@ -15,11 +15,11 @@ use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ExplainRequest, FactRecord};
 use sim_core::record::Keep;
 
-use super::{describe, expectations, load, simulate};
+use super::{check_duration, describe, expectations, load, simulate};
 use crate::arguments::{Format, RunArguments};
 use crate::failure::CliError;
-use crate::files::{NewFile, check_report, check_trace, is_standard_output, remove, write};
-use crate::progress::RunBar;
+use crate::files::{self, NewFile, check_distinct, check_report, check_trace, is_standard_output, write};
+use crate::progress::{self, RunBar};
 use crate::{ExitStatus, advice, output};
 
 const METRICS_JSON: &str = "metrics.json";
@@ -37,6 +37,10 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
         check_report(folder, &report_names(), arguments.force)?;
     }
     let (source, scenario) = load(&arguments.selection)?;
+    check_distinct(&outputs(arguments))?;
+    if arguments.check {
+        check_duration(&scenario)?;
+    }
     let explain = match &arguments.explain {
         Some(task) => Some(explain_request(&scenario, task)?),
         None => None,
@@ -62,7 +66,6 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     publish(arguments, &info, &outcome, raft.as_ref(), page.as_ref(), &remedies)?;
     if arguments.format == Format::Text {
         for error in outcome.command_errors.iter().take(COMMAND_ERRORS_MAX) {
-            let error = error.lines().last().unwrap_or_default();
             output::print_remark(&format!("a docker command failed: {error}"));
         }
     }
@@ -70,6 +73,18 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     // The process is about to end. Dropping a million tasks one by one would take seconds.
     std::mem::forget(outcome);
     Ok(status)
+}
+
+/// All paths that the command may write, each with its flag.
+fn outputs(arguments: &RunArguments) -> Vec<(&'static str, PathBuf)> {
+    let RunArguments { trace, perfetto, json, report, .. } = arguments;
+    let flags = [("--trace", trace), ("--perfetto", perfetto), ("--json", json), ("--report", report)];
+    let mut outputs: Vec<_> =
+        flags.into_iter().filter_map(|(flag, path)| Some((flag, path.clone()?))).collect();
+    if let Some(folder) = report {
+        outputs.extend(report_names().into_iter().map(|name| ("--report", folder.join(name))));
+    }
+    outputs
 }
 
 /// The placement to explain. A task that cannot exist in the scenario is an error.
@@ -96,7 +111,10 @@ fn publish(
         ..finished_run(info, outcome, &expectations)
     };
     if let (Some(folder), Some(page)) = (&arguments.report, page) {
-        write_report(folder, &run, &page_json(&run, page, remedies))?;
+        progress::during("writing the report", || {
+            write_report(folder, &run, &page_json(&run, page, remedies))
+        })?;
+        output::print_remark(&format!("report written: open {} in a browser", folder.join(PAGE).display()));
     }
     if let Some(path) = &arguments.perfetto {
         write(path, &perfetto_json(run.recording))?;
@@ -107,10 +125,11 @@ fn publish(
     // Programs that read a file from standard output expect nothing else there.
     let outputs = [&arguments.trace, &arguments.perfetto, &arguments.json];
     let is_stdout_taken = outputs.into_iter().flatten().any(|path| is_standard_output(path));
+    let story = || progress::during("writing the story", || report_with(&run, remedies));
     match arguments.format {
-        Format::Text if is_stdout_taken => output::print_aside(&report_with(&run, remedies)),
+        Format::Text if is_stdout_taken => output::print_aside(&story()),
         Format::Json if is_stdout_taken => output::print_remark(&run_json_with(&run, remedies)),
-        Format::Text => return output::print(&report_with(&run, remedies)),
+        Format::Text => return output::print(&story()),
         Format::Json => return output::print_plain(&run_json_with(&run, remedies)),
     }
     Ok(())
@@ -125,6 +144,12 @@ fn report_names() -> Vec<&'static str> {
 
 fn write_report(folder: &Path, run: &Run<'_>, page: &str) -> Result<(), CliError> {
     std::fs::create_dir_all(folder).map_err(|error| CliError::file(folder, "write", error))?;
+    let had_report = files::is_report(folder);
+    // A killed run can have left temporary files.
+    let entries = std::fs::read_dir(folder).map_err(|error| CliError::file(folder, "read", error))?;
+    for entry in entries.flatten().filter(|entry| files::is_temporary(entry.file_name())) {
+        files::remove(&entry.path())?;
+    }
     write(&folder.join(METRICS_JSON), &metrics_json(run))?;
     write(&folder.join(PAGE), &viewer::report(page))?;
     write(&folder.join(METRICS_CSV), &metrics_csv(run.recording))?;
@@ -133,11 +158,10 @@ fn write_report(folder: &Path, run: &Run<'_>, page: &str) -> Result<(), CliError
         let file = folder.join(chart.file);
         match chart.draw(run.recording, run.scenario) {
             Some(svg) => write(&file, &svg)?,
-            // An earlier report can have left one.
-            None => remove(&file)?,
+            None if had_report => files::remove_chart(&file)?,
+            None => {}
         }
     }
-    output::print_remark(&format!("report written: open {} in a browser", folder.join(PAGE).display()));
     Ok(())
 }
 
@@ -157,7 +181,7 @@ impl ProgressAndTrace {
     }
 
     fn finish(self) -> Result<(Option<RaftView>, Option<PageView>), CliError> {
-        self.bar.finish();
+        drop(self.bar);
         self.trace.map_or(Ok(()), NewFile::finish)?;
         Ok((self.raft, self.page))
     }

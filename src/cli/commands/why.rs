@@ -1,13 +1,14 @@
 //! `swarm-sim why`: explains the state of a task, node, service, command or traffic source.
 use reports::{PlacementExplanation, Run, task_name, why};
 use scenarios::reporting::finished_run;
-use scenarios::runner::{self, NoRunObserver, RunOptions};
+use scenarios::runner::{self, RunOptions};
 use scenarios::suggest;
 use sim_core::record::Keep;
 
 use super::{describe, load, simulate};
 use crate::arguments::{Format, WhyArguments};
 use crate::failure::CliError;
+use crate::progress::RunBar;
 use crate::{ExitStatus, advice, output};
 
 /// The run ends at the time in question, so that the answer is about its end.
@@ -23,7 +24,7 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
     let info = describe(&scenario, &source.label);
     let run_explaining = |explain| {
         let options = RunOptions { keep: Keep::Facts, explain, ..RunOptions::default() };
-        simulate(&scenario, &source.label, || runner::run(&scenario, options, &mut NoRunObserver))
+        simulate(&scenario, &source.label, || runner::run(&scenario, options, &mut RunBar::new(at)))
     };
     // The scheduler records its reasons only on request, and only a run can tell which task an id stands for.
     let request = scenario.explain_request(&arguments.subject).ok();

@@ -26,7 +26,8 @@ impl ScenarioSource {
         collect_files(folder, &mut files)?;
         let mut found = Found::default();
         for path in files {
-            let input = has_scenario_name(&path)
+            // Reading a pipe or a device may never end. A broken link is read, so that it is reported.
+            let input = (has_scenario_name(&path) && (path.is_file() || !path.exists()))
                 .then(|| Input::read(&path.display().to_string(), false))
                 .transpose()?;
             let is_in_subfolder = path.parent() != Some(folder);

@@ -1,12 +1,14 @@
 //! Reads what a command line names as its scenario, and tells stack files from scenario files.
-use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use scenarios::{BYTES_MAX, is_stack_file, keys, library};
+use scenarios::{is_stack_file, keys, library, limits};
 
-use super::{STANDARD, STANDARD_LABEL, ScenarioSource, StackOptions, scenario_help, similar_scenario, stack};
+use super::{
+    STANDARD, STANDARD_LABEL, ScenarioSource, StackOptions, label, scenario_help, similar_scenario, stack,
+};
 use crate::failure::CliError;
+use crate::files::{open_input, read_input};
 
 /// A scenario file or a stack file, as it was read.
 #[derive(Clone, Debug)]
@@ -24,25 +26,16 @@ impl Input {
     /// a scenario is an error, and anything else counts as a stack file.
     pub(crate) fn read(name: &str, must_be_stack: bool) -> Result<Self, CliError> {
         let path = Path::new(name);
-        // One byte more than a scenario may have lets the parser notice a file that is too large.
-        let limit = if must_be_stack { u64::MAX } else { BYTES_MAX as u64 + 1 };
         let (label, file, bytes) = match library::text(name) {
-            _ if name == STANDARD => {
-                (STANDARD_LABEL.to_owned(), None, read_up_to(std::io::stdin().lock(), limit))
-            }
-            Some(text) if !path.exists() => (format!("{name}.yaml"), None, Ok(text.into())),
+            _ if name == STANDARD => (STANDARD_LABEL.to_owned(), None, read(name, must_be_stack)?),
+            Some(text) if !path.exists() => (format!("{name}.yaml"), None, text.into()),
             _ => {
                 if !must_be_stack && !path.exists() {
                     check_library_name(name)?;
                 }
-                (
-                    name.to_owned(),
-                    Some(path.to_owned()),
-                    File::open(path).and_then(|file| read_up_to(file, limit)),
-                )
+                (name.to_owned(), Some(path.to_owned()), read(name, must_be_stack)?)
             }
         };
-        let bytes = bytes.map_err(|error| CliError::file(Path::new(&label), "read", error))?;
         if must_be_stack && keys(&bytes).is_some_and(|keys| keys.iter().any(|key| key == "cluster")) {
             let help = "give a stack file, as for `docker stack deploy`; `run`, `sweep` and `survive` take scenarios too";
             return Err(CliError::refused(format!("{label} is a scenario, not a stack file"), help));
@@ -60,9 +53,15 @@ impl Input {
     }
 }
 
-fn read_up_to(file: impl Read, limit: u64) -> std::io::Result<Vec<u8>> {
+fn read(name: &str, must_be_stack: bool) -> Result<Vec<u8>, CliError> {
+    if must_be_stack {
+        return read_input(name, &limits::STACK_FILE);
+    }
+    // With one byte more than a scenario may have, the parser reports the size among the errors of other files.
     let mut bytes = Vec::new();
-    file.take(limit).read_to_end(&mut bytes)?;
+    let read =
+        open_input(name).and_then(|input| input.take(limits::SCENARIO_FILE.max + 1).read_to_end(&mut bytes));
+    read.map_err(|error| CliError::file(Path::new(label(name)), "read", error))?;
     Ok(bytes)
 }
 

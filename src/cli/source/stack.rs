@@ -8,6 +8,7 @@ use stacks::StackFile;
 use super::{Input, STANDARD, ScenarioSource};
 use crate::commands::plan::{client, refusal};
 use crate::failure::CliError;
+use crate::progress;
 
 /// How a stack file becomes a scenario.
 #[derive(Clone, Copy, Debug, Default)]
@@ -100,5 +101,5 @@ fn deployment(files: &[Input], paths: &[String], options: &StackOptions<'_>) -> 
         prune: false,
         now: None,
     };
-    first_scenario(&question, paths).map_err(refusal)
+    progress::during("trying the deployment", || first_scenario(&question, paths)).map_err(refusal)
 }

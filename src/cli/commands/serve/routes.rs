@@ -18,7 +18,7 @@ use super::origin::{Reach, refusal};
 use super::{Served, streams};
 
 /// The largest body of a request.
-const BODY_MAX: usize = 4 << 20;
+const BODY_MAX: usize = scenarios::limits::API_REQUEST.max as usize;
 /// How often a pending request polls for its response.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 

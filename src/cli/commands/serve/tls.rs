@@ -68,13 +68,19 @@ fn unreadable(path: &Path, error: impl std::fmt::Display) -> CliError {
     CliError::refused(format!("cannot read {}: {error}", path.display()), FILES)
 }
 
+fn read(path: &Path) -> Result<Vec<u8>, CliError> {
+    let pem = std::fs::File::open(path).and_then(|file| scenarios::limits::TEXT_FILE.read(file));
+    pem.map_err(|error| unreadable(path, error))
+}
+
 fn certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>, CliError> {
-    let file = CertificateDer::pem_file_iter(path).map_err(|error| unreadable(path, error))?;
+    let pem = read(path)?;
+    let file = CertificateDer::pem_slice_iter(&pem);
     file.collect::<Result<_, _>>().map_err(|error| unreadable(path, error))
 }
 
 fn key(path: &Path) -> Result<PrivateKeyDer<'static>, CliError> {
-    PrivateKeyDer::from_pem_file(path).map_err(|error| unreadable(path, error))
+    PrivateKeyDer::from_pem_slice(&read(path)?).map_err(|error| unreadable(path, error))
 }
 
 fn roots(path: &Path) -> Result<RootCertStore, CliError> {

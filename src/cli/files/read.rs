@@ -1,0 +1,73 @@
+//! Reads files within their limits, and remembers the inputs of the command, so that no output replaces one.
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, PoisonError};
+
+use scenarios::limits::Limit;
+use stacks::Client;
+
+use super::paths::is_same_file;
+use crate::failure::CliError;
+use crate::source::{STANDARD, label};
+
+/// The inputs that this process has read.
+static INPUTS: Mutex<BTreeSet<PathBuf>> = Mutex::new(BTreeSet::new());
+
+fn remember(path: &str) {
+    INPUTS.lock().unwrap_or_else(PoisonError::into_inner).insert(path.into());
+}
+
+/// True if the command has read this file as one of its inputs, under any name.
+pub(super) fn is_input(path: &Path) -> bool {
+    let inputs = INPUTS.lock().unwrap_or_else(PoisonError::into_inner);
+    path.is_file() && inputs.iter().any(|input| is_same_file(input, path))
+}
+
+/// Opens an input that the user has named: a file, a pipe, a device, or `-` for standard input.
+pub(crate) fn open_input(name: &str) -> io::Result<Box<dyn Read>> {
+    if name == STANDARD {
+        remember("/dev/stdin");
+        return Ok(Box::new(io::stdin().lock()));
+    }
+    remember(name);
+    Ok(Box::new(File::open(name)?))
+}
+
+/// Reads all of an input that the user has named; see [`open_input`].
+pub(crate) fn read_input(name: &str, limit: &'static Limit) -> Result<Vec<u8>, CliError> {
+    let bytes = open_input(name).and_then(|input| limit.read(input));
+    bytes.map_err(|error| CliError::file(Path::new(label(name)), "read", error))
+}
+
+/// Reads a file that the program looks for by itself, and may replace later. A pipe or a device of that name is an
+/// error, because reading it may never end.
+pub(crate) fn read_regular(path: &Path, limit: &'static Limit) -> io::Result<Vec<u8>> {
+    limit.read(open_regular(path)?)
+}
+
+fn open_regular(path: &Path) -> io::Result<File> {
+    if !fs::metadata(path)?.is_file() {
+        return Err(io::Error::other("not a regular file"));
+    }
+    File::open(path)
+}
+
+/// The first few lines of a regular file; empty if it cannot be read.
+pub(super) fn head(path: &Path) -> String {
+    let mut bytes = Vec::new();
+    let _ = open_regular(path).and_then(|file| file.take(512).read_to_end(&mut bytes));
+    String::from_utf8_lossy(&bytes).into_owned()
+}
+
+/// A docker client in a folder, given by its absolute path. The files that it reads count as inputs.
+pub(crate) fn client_in(folder: &Path) -> Client<'static> {
+    Client {
+        files: &|path| {
+            remember(path);
+            (Client::on_disk("/").files)(path)
+        },
+        ..Client::on_disk(&folder.to_string_lossy())
+    }
+}
