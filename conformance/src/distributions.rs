@@ -126,20 +126,17 @@ impl DistributionReport {
         let mut text = String::new();
         for (name, runs, rows) in &self.groups {
             let _ = writeln!(text, "{name} ({runs} recorded runs)");
-            let _ = writeln!(
-                text,
-                "  {:<42} {:>28}  {:>28}  verdict",
-                "figure", "recorded min/median/max", "simulated min/median/max"
-            );
-            for row in rows {
-                let FigureRow { name, recorded, simulated, verdict } = row;
-                let _ = writeln!(
-                    text,
-                    "  {name:<42} {:>28}  {:>28}  {verdict}",
+            let header = ["figure", "recorded min/median/max", "simulated min/median/max", "verdict"];
+            let mut table = reports::Table::with_header(header).indent(2).align_right(1..3);
+            for FigureRow { name, recorded, simulated, verdict } in rows {
+                table.row([
+                    name.to_string(),
                     recorded.to_string(),
-                    simulated.to_string()
-                );
+                    simulated.to_string(),
+                    verdict.to_string(),
+                ]);
             }
+            text.push_str(&table.to_string());
             text.push('\n');
         }
         for note in &self.notes {

@@ -352,14 +352,12 @@ impl EngineReport {
                 left_out.map_or_else(String::new, |reason| format!(" (partly not compared: {reason})"));
             writeln!(text, "{name}: {words}{left_out}").expect("a text takes everything");
         }
-        let width = topics.keys().map(|topic| topic.len()).max().unwrap_or(0).max("topic".len());
-        writeln!(text, "\n{:width$}  agree  differ  known  not compared", "topic")
-            .expect("a text takes everything");
-        for (topic, [agree, differ, known, not_compared]) in topics {
-            writeln!(text, "{topic:width$}  {agree:5}  {differ:6}  {known:5}  {not_compared:12}")
-                .expect("a text takes everything");
+        let header = ["topic", "agree", "differ", "known", "not compared"];
+        let mut table = reports::Table::with_header(header).align_right(1..5);
+        for (topic, counts) in topics {
+            table.row(std::iter::once(topic.to_owned()).chain(counts.map(|count| count.to_string())));
         }
-        text
+        format!("{text}\n{table}")
     }
 }
 

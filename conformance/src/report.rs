@@ -63,10 +63,10 @@ impl ClassReport {
         self.warned.extend(warned);
     }
 
-    fn write_row(&self, name: &str, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    fn row(&self, name: &str) -> Vec<String> {
         let ClassReport { cases, facts, failed, warned } = self;
-        let passed = cases - failed.len();
-        writeln!(f, "{name:<22}{cases:>6}{passed:>8}{:>8}{:>10}{facts:>8}", failed.len(), warned.len())
+        let counts = [*cases, cases - failed.len(), failed.len(), warned.len(), *facts];
+        std::iter::once(name.to_owned()).chain(counts.map(|count| count.to_string())).collect()
     }
 }
 
@@ -103,14 +103,14 @@ impl Report {
 impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let columns = ["class", "cases", "passed", "failed", "warnings", "facts"];
-        let [class, cases, passed, failed, warnings, facts] = columns;
-        writeln!(f, "{class:<22}{cases:>6}{passed:>8}{failed:>8}{warnings:>10}{facts:>8}")?;
+        let mut table = reports::Table::with_header(columns).align_right(1..6);
         let mut total = ClassReport::default();
         for (name, class) in &self.classes {
-            class.write_row(name, f)?;
+            table.row(class.row(name));
             total.add(class.clone());
         }
-        total.write_row("total", f)?;
+        table.row(total.row("total"));
+        write!(f, "{table}")?;
         let failed = self.classes.values().flat_map(|class| &class.failed).map(|case| ("failed", case));
         let warned = self.classes.values().flat_map(|class| &class.warned).map(|case| ("warning", case));
         for (word, case) in failed.chain(warned) {
