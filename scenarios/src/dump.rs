@@ -2,10 +2,12 @@
 //!
 //! [`Dump::read`] takes any number of files, each with one JSON document or several in a row. What the simulation does not
 //! know is named in [`Dump::remarks`], never dropped in silence.
+mod credentials;
 mod objects;
 mod read;
 mod redact;
 mod scenario;
+mod syntax;
 
 use std::collections::BTreeMap;
 use std::fmt;

@@ -3,6 +3,7 @@ mod api_round_trip;
 mod cluster;
 mod control_plane;
 mod docs;
+mod dump;
 mod errors;
 mod event_order;
 mod flag_effects;

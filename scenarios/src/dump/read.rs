@@ -1,16 +1,13 @@
 //! Reads the JSON documents of a dump and sorts them by what they describe.
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::SystemTime;
+use std::time::{Duration, SystemTime};
 
 use docker_api::{FromJson, Network, Node, Service, SwarmInfo, Task};
 use serde_json::{Map, Value};
-use stacks::api;
+use stacks::{Timestamp, api};
 
+use super::syntax::{self, HOW_TO};
 use super::{Dump, DumpError, DumpFile, DumpedService};
-use crate::parse;
-
-/// How a dump is made.
-const HOW_TO: &str = "a dump is the output of `docker node inspect`, `docker service inspect` and the like";
 
 /// The state of reading the files of a dump.
 struct Reading<'a> {
@@ -31,17 +28,8 @@ impl Dump {
             Reading { dump: Dump::default(), indices: BTreeMap::new(), file: "", unknown: BTreeSet::new() };
         for file in files {
             reading.file = &file.name;
-            let text = text_of(file)?;
-            let documents = serde_json::Deserializer::from_str(&text).into_iter::<Value>();
-            let mut is_empty = true;
-            for document in documents {
-                let document = document.map_err(|error| broken(&file.name, &text, &error))?;
-                is_empty = false;
-                reading.document(document)?;
-            }
-            if is_empty {
-                let problem = "the file is empty".to_owned();
-                return Err(DumpError { at: file.name.clone(), problem, help: HOW_TO.to_owned() });
+            for document in syntax::documents(file)? {
+                reading.document(normalized(document))?;
             }
         }
         let Reading { mut dump, unknown, .. } = reading;
@@ -55,48 +43,26 @@ impl Dump {
     }
 }
 
-/// The text of a file, without a byte order mark.
-fn text_of(file: &DumpFile) -> Result<String, DumpError> {
-    let text = match parse::any_size(&file.contents) {
-        Some(text) => text.into_owned(),
-        None => {
-            let problem = "the file is not text".to_owned();
-            return Err(DumpError { at: file.name.clone(), problem, help: HOW_TO.to_owned() });
-        }
-    };
-    Ok(text.strip_prefix('\u{feff}').map(str::to_owned).unwrap_or(text))
-}
-
-fn broken(file: &str, text: &str, error: &serde_json::Error) -> DumpError {
-    let line = text.lines().nth(error.line().saturating_sub(1)).unwrap_or_default().trim();
-    let (problem, help) = if error.is_eof() {
-        ("the file ends in the middle of an object", "was the dump cut off? Make it again")
-    } else if line.contains("HOSTNAME") || line.contains("REPLICAS") || line.contains("NETWORK ID") {
-        (
-            "this is a table, not JSON",
-            "use `inspect` instead of `ls`, such as `docker node inspect $(docker node ls -q)`",
-        )
-    } else {
-        ("this is not JSON", HOW_TO)
-    };
-    DumpError { at: format!("{file}:{}", error.line()), problem: problem.to_owned(), help: help.to_owned() }
-}
-
-/// Removes nulls, which some engines write for absent fields.
-fn without_nulls(value: Value) -> Value {
+/// Removes nulls, which some engines write for absent fields, and reads `5e+09`, which Go writes for a large whole number
+/// that has passed through a float, as a whole number.
+fn normalized(value: Value) -> Value {
     match value {
         Value::Object(fields) => {
             let fields = fields.into_iter().filter(|(_, value)| !value.is_null());
-            Value::Object(fields.map(|(name, value)| (name, without_nulls(value))).collect())
+            Value::Object(fields.map(|(name, value)| (name, normalized(value))).collect())
         }
-        Value::Array(items) => Value::Array(items.into_iter().map(without_nulls).collect()),
-        plain @ (Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_)) => plain,
+        Value::Array(items) => Value::Array(items.into_iter().map(normalized).collect()),
+        Value::Number(number) => match number.as_f64().filter(|_| number.is_f64()) {
+            Some(float) if float.fract() == 0.0 && float.abs() < i64::MAX as f64 => (float as i64).into(),
+            Some(_) | None => Value::Number(number),
+        },
+        plain @ (Value::Null | Value::Bool(_) | Value::String(_)) => plain,
     }
 }
 
 impl Reading<'_> {
     fn document(&mut self, document: Value) -> Result<(), DumpError> {
-        match without_nulls(document) {
+        match document {
             Value::Array(items) => items.into_iter().try_for_each(|item| self.document(item)),
             Value::Object(fields) => self.object(fields),
             Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {
@@ -205,9 +171,10 @@ impl Reading<'_> {
     }
 }
 
-/// A time in a dump.
+/// A time in a dump: RFC 3339, in any zone. None before 1970, where Go has the time that stands for "never".
 pub(super) fn time(text: &str) -> Option<SystemTime> {
-    humantime::parse_rfc3339_weak(text).ok()
+    let nanos = Timestamp::parse_flag(&text.replacen(' ', "T", 1))?.unix_nanos();
+    SystemTime::UNIX_EPOCH.checked_add(Duration::from_nanos(nanos.try_into().ok()?))
 }
 
 /// Adds an object, in place of an earlier description of it.

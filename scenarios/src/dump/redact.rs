@@ -1,10 +1,11 @@
-//! Redacts what may be secret: values of environment variables, and whatever looks like credentials.
+//! Removes from the objects of a dump what may be secret: the values of environment variables, and credentials in
+//! commands, labels and options.
 use std::collections::BTreeMap;
 
+use sim_core::model::command::STACK_IMAGE_LABEL;
 use stacks::api;
 
-/// The placeholder for a redacted value.
-pub(super) const REMOVED: &str = "(removed)";
+use super::credentials::{self, REMOVED};
 
 /// If values that may be secret are copied from a dump.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -16,106 +17,79 @@ pub enum Values {
     Keep,
 }
 
-/// Words in the names of credentials.
-const SECRET_WORDS: [&str; 12] = [
-    "password",
-    "passwd",
-    "passphrase",
-    "secret",
-    "token",
-    "credential",
-    "auth",
-    "apikey",
-    "api_key",
-    "api-key",
-    "private",
-    "cert",
-];
-/// Prefixes of password hashes.
-const HASHES: [&str; 6] = ["$apr1$", "$2a$", "$2b$", "$2y$", "$5$", "$6$"];
+impl super::Dump {
+    /// A copy without values that may be secret. Specs are left to [`service`], since tasks are told apart by them.
+    pub(super) fn redacted_except_specs(&self) -> Self {
+        let mut dump = self.clone();
+        let placements = self.services.iter().map(|service| &service.spec.task_template.placement);
+        let constraints: Vec<&String> = placements.flat_map(|placement| &placement.constraints).collect();
+        for node in &mut dump.nodes {
+            for labels in [&mut node.spec.labels, &mut node.description.engine.labels] {
+                // A value that a constraint asks for decides where tasks run, and stands in the file anyway.
+                let is_asked_for = |name: &str, value: &str| {
+                    constraints
+                        .iter()
+                        .any(|constraint| constraint.contains(name) && constraint.contains(value))
+                };
+                pairs_except(labels, &is_asked_for);
+            }
+        }
+        for network in &mut dump.networks {
+            pairs(&mut network.labels);
+            pairs(&mut network.options);
+        }
+        for secret in &mut dump.secrets {
+            pairs(&mut secret.labels);
+            secret.data.clear();
+            secret.driver.iter_mut().for_each(|driver| pairs(&mut driver.options));
+        }
+        for config in &mut dump.configs {
+            pairs(&mut config.labels);
+            config.data.clear();
+        }
+        for task in &mut dump.tasks {
+            task.status.err = credentials::in_text(&task.status.err);
+        }
+        dump
+    }
+}
 
 /// Redacts a service spec.
 pub(super) fn service(spec: &mut api::ServiceSpec) {
     pairs(&mut spec.labels);
-    task(&mut spec.task_template);
-}
-
-/// Redacts a task spec.
-pub(super) fn task(spec: &mut api::TaskSpec) {
-    let container = &mut spec.container_spec;
+    let task = &mut spec.task_template;
+    let container = &mut task.container_spec;
     pairs(&mut container.labels);
     for variable in &mut container.env {
         if let Some((name, _)) = variable.split_once('=') {
             *variable = format!("{name}={REMOVED}");
         }
     }
-    words(&mut container.command);
-    words(&mut container.args);
+    // The entry point can end with a flag whose value is the first argument.
+    let mut line = [container.command.as_slice(), &container.args].concat();
+    credentials::in_arguments(&mut line);
+    container.args = line.split_off(container.command.len());
+    container.command = line;
     if let Some(check) = &mut container.healthcheck {
-        words(&mut check.test);
+        credentials::in_arguments(&mut check.test);
     }
-    let mounts = container.mounts.iter_mut().filter_map(|mount| mount.volume_options.as_mut());
-    let volumes = mounts.filter_map(|options| options.driver_config.as_mut());
-    volumes.chain(&mut spec.log_driver).for_each(|driver| pairs(&mut driver.options));
+    for volume in container.mounts.iter_mut().filter_map(|mount| mount.volume_options.as_mut()) {
+        pairs(&mut volume.labels);
+        volume.driver_config.iter_mut().for_each(|driver| pairs(&mut driver.options));
+    }
+    task.log_driver.iter_mut().for_each(|driver| pairs(&mut driver.options));
+    task.networks.iter_mut().for_each(|network| pairs(&mut network.driver_opts));
 }
 
 fn pairs(pairs: &mut BTreeMap<String, String>) {
+    // A deployment compares this label with its image, whose digest looks like a key.
+    pairs_except(pairs, &|name, _| name == STACK_IMAGE_LABEL);
+}
+
+fn pairs_except(pairs: &mut BTreeMap<String, String>, is_kept: &dyn Fn(&str, &str) -> bool) {
     for (name, value) in pairs {
-        if is_secret_name(name) || is_secret_value(value) {
-            REMOVED.clone_into(value);
+        if !is_kept(name, value) {
+            *value = credentials::in_pair(name, value);
         }
-    }
-}
-
-/// Arguments such as `--password=x`, `--token x` and `https://user:x@host`.
-fn words(words: &mut [String]) {
-    let mut follows_name = false;
-    for word in words {
-        let value = word.split_once('=').map(|(name, _)| name.to_owned());
-        if let Some(name) = value.filter(|name| is_secret_name(name)) {
-            *word = format!("{name}={REMOVED}");
-            follows_name = false;
-        } else if follows_name && !word.starts_with('-') || is_secret_value(word) {
-            REMOVED.clone_into(word);
-            follows_name = false;
-        } else {
-            follows_name = word.starts_with('-') && is_secret_name(word);
-        }
-    }
-}
-
-fn is_secret_name(name: &str) -> bool {
-    let name = name.to_lowercase();
-    SECRET_WORDS.iter().any(|word| name.contains(word))
-}
-
-/// True for password hashes, PEM blocks, and URLs with a password.
-fn is_secret_value(value: &str) -> bool {
-    let has_password = value.split("://").skip(1).any(|address| {
-        let end = address.find('/').unwrap_or(address.len());
-        address[..end].split_once('@').is_some_and(|(user, _)| user.contains(':'))
-    });
-    has_password || HASHES.iter().any(|hash| value.contains(hash)) || value.contains("-----BEGIN")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn credentials_are_removed_and_the_rest_stays() {
-        let mut args: Vec<String> =
-            ["--name=web", "--db-password=x", "--token", "y", "-v", "https://a:b@c/d"]
-                .map(str::to_owned)
-                .into();
-        words(&mut args);
-        assert_eq!(args, ["--name=web", "--db-password=(removed)", "--token", REMOVED, "-v", REMOVED]);
-        let mut labels = BTreeMap::from([
-            ("traefik.users".to_owned(), "admin:$apr1$x".to_owned()),
-            ("traefik.port".to_owned(), "80".to_owned()),
-        ]);
-        pairs(&mut labels);
-        assert_eq!(labels["traefik.users"], REMOVED);
-        assert_eq!(labels["traefik.port"], "80");
     }
 }

@@ -33,6 +33,26 @@ impl Dump {
     /// The cluster as a scenario file, without a timeline.
     #[must_use]
     pub fn to_scenario(&self, values: Values) -> Imported {
+        if values == Values::Keep {
+            return self.write(values);
+        }
+        let mut imported = self.redacted_except_specs().write(values);
+        let has_free_text = |service: &DumpedService| {
+            let container = &service.spec.task_template.container_spec;
+            let mut labels = service.spec.labels.keys().chain(container.labels.keys());
+            container.command.len() + container.args.len() > 0
+                || container.healthcheck.is_some()
+                || labels.any(|name| !name.starts_with("com.docker."))
+        };
+        if self.services.iter().any(has_free_text) {
+            let remark = "credentials were removed where their name or form shows them; read the commands, \
+                          health checks and labels before you share the file";
+            imported.remarks.push(remark.to_owned());
+        }
+        imported
+    }
+
+    fn write(&self, values: Values) -> Imported {
         let mut remarks = self.remarks.clone();
         let names = Names {
             nodes: node_names(&self.nodes),
@@ -64,7 +84,7 @@ impl Dump {
             cluster.insert("settings".to_owned(), Value::Object(self.settings.iter().map(setting).collect()));
         }
         cluster.insert("networks".to_owned(), self.network_tables().into());
-        let (secrets, configs) = (self.known_secrets(), self.known_configs(values));
+        let (secrets, configs) = (self.known_secrets(), self.known_configs());
         cluster.insert("secrets".to_owned(), secrets.into());
         cluster.insert("configs".to_owned(), configs.into());
         let mut tasks: BTreeMap<&str, Vec<&DumpedTask>> = BTreeMap::new();
@@ -146,19 +166,15 @@ impl Dump {
         known.into_values().collect()
     }
 
-    /// The same for configs. Their content is only kept if that was asked for.
-    fn known_configs(&self, values: Values) -> Vec<Value> {
+    /// The same for configs.
+    fn known_configs(&self) -> Vec<Value> {
         let references =
             self.services.iter().flat_map(|service| &service.spec.task_template.container_spec.configs);
         let mut known: BTreeMap<&str, Value> =
             references.map(|config| (config.config_name.as_str(), json!(config.config_name))).collect();
-        for dumped in &self.configs {
-            let mut config = dumped.clone();
-            if values == Values::Remove {
-                config.data.clear();
-            }
+        for config in &self.configs {
             let is_bare = config.labels.is_empty() && config.data.is_empty();
-            known.insert(&dumped.name, if is_bare { json!(config.name) } else { json!(config) });
+            known.insert(&config.name, if is_bare { json!(config.name) } else { json!(config) });
         }
         known.into_values().collect()
     }
