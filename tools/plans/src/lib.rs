@@ -8,6 +8,7 @@
 mod advice;
 mod fields;
 mod findings;
+mod hidden;
 mod json;
 mod markdown;
 mod plan;

@@ -1,76 +1,116 @@
 //! A plan as a comment on a pull request.
-use reports::Text;
+use reports::{Text, counted};
 
 use crate::findings::{Finding, Level};
 use crate::plan::{Action, Plan, ServicePlan, Verdict};
-use crate::text::{FINDINGS_MAX, SERVICES_MAX, groups, yaml};
+use crate::text::{FIELDS_MAX, SERVICES_MAX, groups, yaml};
 
-/// GitHub refuses longer comments.
-const LENGTH_MAX: usize = 65_536;
-/// The maximum length of the details.
-const DETAILS_MAX: usize = 40_000;
+/// The bytes that findings, table and details share, in this order of importance. GitHub refuses comments of more than
+/// 65 536 characters; the rest is for the title, the summary and the notices.
+const BODY_MAX: usize = 56_000;
+/// The part of them that findings leave to the table.
+const TABLE_MIN: usize = 12_000;
+/// The most findings in one paragraph.
+const GROUP_MAX: usize = 50;
+/// The most characters of a value, a title or the last line.
+const PHRASE_MAX: usize = 300;
 
 impl Plan {
     /// The plan in Markdown: the answer first, the details folded. It begins with an HTML comment, by which a CI
-    /// job finds and replaces its previous one.
+    /// job finds and replaces its previous one. It fits into a comment on GitHub, and says what it has left out for that.
     #[must_use]
     pub fn to_markdown(&self) -> String {
-        let mut text =
-            format!("<!-- swarm-sim plan: {} -->\n### {}\n", self.stack.replace("--", "__"), self.title());
+        let findings = self.paragraphs(BODY_MAX - TABLE_MIN);
+        let table = self.table(BODY_MAX - findings.len());
+        let details = self.folded_details(BODY_MAX.saturating_sub(findings.len() + table.len()));
+        let summary = self.summary().filter(|_| self.verdict() != Verdict::Unchanged);
+        let summary = summary.map(|summary| format!("{}\n\n", escape(&summary))).unwrap_or_default();
+        format!(
+            "<!-- swarm-sim plan: {} -->\n### {}\n{table}{findings}{summary}{details}<sub>{}</sub>\n",
+            shortened(&self.stack).replace("--", "__"),
+            self.title(),
+            escape(&shortened(&self.basis.sentence()))
+        )
+    }
+
+    /// The findings, the worst first, as far as they fit into `room` bytes.
+    fn paragraphs(&self, room: usize) -> String {
+        let groups = groups(&self.findings.iter().collect::<Vec<_>>());
+        let (mut text, mut omitted) = (String::new(), 0);
+        for group in groups.iter().flat_map(|group| group.chunks(GROUP_MAX)) {
+            let paragraph = paragraph(group);
+            if omitted == 0 && text.len() + paragraph.len() <= room {
+                text.push_str(&paragraph);
+            } else {
+                omitted += group.len() as u64;
+            }
+        }
+        if omitted > 0 {
+            let omitted = counted(omitted, "more finding");
+            text.push_str(&format!("**Left out: {omitted}.** The text format with `--details` has all.\n\n"));
+        }
+        text
+    }
+
+    /// The services that change, as far as they fit into `room` bytes.
+    fn table(&self, room: usize) -> String {
         let listed: Vec<&ServicePlan> =
             self.services.iter().filter(|service| service.action != Action::None).collect();
-        if !listed.is_empty() {
-            text.push_str("| service | tasks | change |\n|---|---|---|\n");
-            for service in listed.iter().take(SERVICES_MAX) {
-                let change = match service.action {
-                    Action::Create => escape(&service.placement_lines().join("; ")),
-                    Action::Remove => "removed".to_owned(),
-                    Action::Update | Action::None | Action::Orphan => fields(service),
-                };
-                text.push_str(&format!(
-                    "| {} | {} | {change} |\n",
-                    escape(&service.name),
-                    escape(&service.tasks())
-                ));
+        if listed.is_empty() {
+            return String::new();
+        }
+        let mut text = "| service | tasks | change |\n|---|---|---|\n".to_owned();
+        for (index, service) in listed.iter().enumerate() {
+            let change = match service.action {
+                Action::Create => escape(&service.placement_lines().join("; ")),
+                Action::Remove => "removed".to_owned(),
+                Action::Update | Action::None | Action::Orphan => fields(service),
+            };
+            let row = format!("| {} | {} | {change} |\n", escape(&service.name), escape(&service.tasks()));
+            if index == SERVICES_MAX || text.len() + row.len() > room {
+                text.push_str(&format!("| and {} more | | |\n", listed.len() - index));
+                break;
             }
-            if listed.len() > SERVICES_MAX {
-                text.push_str(&format!("| and {} more | | |\n", listed.len() - SERVICES_MAX));
-            }
-            text.push('\n');
+            text.push_str(&row);
         }
-        for group in groups(&self.findings.iter().collect::<Vec<_>>()).iter().take(FINDINGS_MAX) {
-            text.push_str(&paragraph(group));
-        }
-        if let Some(summary) = self.summary().filter(|_| self.verdict() != Verdict::Unchanged) {
-            text.push_str(&format!("{}\n\n", escape(&summary)));
-        }
+        text + "\n"
+    }
+
+    /// The details, as far as their lines fit into `room` bytes.
+    fn folded_details(&self, room: usize) -> String {
         let mut details = Text::new();
         self.details(&mut details);
         let details = details.to_string();
-        if !details.trim().is_empty() {
-            // A fence longer than any in the text cannot be closed by it.
-            let fence = "`".repeat(longest_run(&details, '`').max(2) + 1);
-            let shown: String = details.chars().take(DETAILS_MAX).collect();
-            text.push_str(&format!(
-                "<details><summary>What if · second by second</summary>\n\n{fence}text\n{}\n{fence}\n\n</details>\n\n",
-                shown.trim_end()
-            ));
+        let details = details.trim_end();
+        if details.is_empty() {
+            return String::new();
         }
-        text.push_str(&format!("<sub>{}</sub>\n", escape(&self.basis.sentence())));
-        text.chars().take(LENGTH_MAX / 2).collect()
+        // A fence longer than any in the text cannot be closed by it.
+        let fence = "`".repeat(longest_run(details, '`').max(2) + 1);
+        let room = room.saturating_sub(2 * fence.len());
+        let (shown, notice) = if details.len() <= room {
+            (details, String::new())
+        } else {
+            let end = details.as_bytes()[..room].iter().rposition(|byte| *byte == b'\n').unwrap_or(0);
+            let omitted = counted(details[end..].trim_start().lines().count() as u64, "more line");
+            (&details[..end], format!("Left out: {omitted}. The text format with `--details` has all.\n\n"))
+        };
+        let block =
+            if shown.is_empty() { String::new() } else { format!("{fence}text\n{shown}\n{fence}\n\n") };
+        format!("<details><summary>What if · second by second</summary>\n\n{block}{notice}</details>\n\n")
     }
 
     /// The verdict.
     fn title(&self) -> String {
         let first = self.findings.iter().find(|finding| !finding.is_accepted && finding.level != Level::Note);
-        let stack = escape(&self.stack);
+        let stack = escape(&shortened(&self.stack));
         match (first, self.verdict()) {
             (Some(finding), _) if finding.level == Level::Problem => {
-                format!("{stack}: {}", escape(finding.text.trim_end_matches('.')))
+                format!("{stack}: {}", escape(&shortened(finding.text.trim_end_matches('.'))))
             }
             (_, Verdict::Unchanged) => format!("{stack}: nothing changes"),
             (_, Verdict::Fine) if !self.is_new => format!("{stack}: no problem found"),
-            _ => escape(self.heading().trim_end_matches('.')),
+            _ => escape(&shortened(self.heading().trim_end_matches('.'))),
         }
     }
 }
@@ -80,7 +120,18 @@ fn fields(service: &ServicePlan) -> String {
         Some((old, new)) => format!("{} {} → {}", code(&field.path), code(old), code(new)),
         None => format!("{} {}", code(&field.path), field.change.name()),
     };
-    service.fields.iter().map(field).collect::<Vec<_>>().join("<br>")
+    let mut lines: Vec<String> = service.fields.iter().take(FIELDS_MAX).map(field).collect();
+    if service.fields.len() > FIELDS_MAX {
+        lines.push(format!("and {} more", service.fields.len() - FIELDS_MAX));
+    }
+    lines.join("<br>")
+}
+
+fn shortened(text: &str) -> String {
+    match text.char_indices().nth(PHRASE_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
 }
 
 fn paragraph(group: &[&Finding]) -> String {
@@ -122,7 +173,7 @@ fn paragraph(group: &[&Finding]) -> String {
 
 /// A value as code, also inside a table.
 fn code(value: &str) -> String {
-    format!("`{}`", value.replace('`', "'").replace('|', "\\|"))
+    format!("`{}`", shortened(value).replace('`', "'").replace('|', "\\|"))
 }
 
 /// Escapes Markdown and HTML, and `@` so that it mentions nobody.

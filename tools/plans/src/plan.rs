@@ -9,6 +9,7 @@ use sim_core::model::{NetworkId, ServiceMode, ServiceSpec};
 
 use crate::fields::{Field, differences};
 use crate::findings::{self, Finding, Level};
+use crate::hidden::{self, Masks};
 use crate::question::{Basis, PlanError, Prepared, Question};
 use crate::trial::{End, NodeMemory, Outcome, ServiceOutcome, Trial};
 use crate::what_if::{self, WhatIf};
@@ -212,11 +213,18 @@ fn run_all(trials: Vec<Trial<'_>>, tick: &(dyn Fn() + Sync)) -> Vec<Outcome> {
 /// # Errors
 /// If docker refuses the files, or the cluster cannot be simulated.
 pub fn plan(question: &Question<'_>, tick: &(dyn Fn() + Sync)) -> Result<Plan, PlanError> {
-    let mut prepared = question.prepare()?;
+    let mut prepared = question.prepare().map_err(|mut error| {
+        if let PlanError::Stack(error) = &mut error {
+            hidden::in_error(error, question.files.iter().chain(question.was));
+        }
+        error
+    })?;
+    let masks = Masks::of(&prepared);
     let first = Trial { keeps_story: true, ..trial(&prepared, 1) }.run();
     tick();
     if prepared.was.is_some() && first.services.is_empty() {
-        let error = first.refusal.map(|refusal| refusal.to_string()).unwrap_or_default();
+        let mut error = first.refusal.map(|refusal| refusal.to_string()).unwrap_or_default();
+        masks.apply(&mut error);
         return Err(PlanError::Refused {
             problem: format!("docker refuses the stack as it was: {error}"),
             help: "give --was the files that are deployed now".to_owned(),
@@ -225,7 +233,8 @@ pub fn plan(question: &Question<'_>, tick: &(dyn Fn() + Sync)) -> Result<Plan, P
     let moves = |service: &&ServiceOutcome| service.replaced + service.new + service.stopped > 0;
     let moving = first.services.values().filter(moves).count().max(1) as u64;
     let count = (WORK_MAX / first.work.max(1)).min(CHANGES_MAX / moving + 1).clamp(1, RUNS_MAX);
-    let story = first.story.clone();
+    let mut story = first.story.clone();
+    masks.apply(&mut story);
     let mut outcomes = vec![first];
     outcomes.extend(run_all((2..=count).map(|seed| trial(&prepared, seed)).collect(), tick));
     prepared.basis.runs = outcomes.len();
@@ -237,7 +246,8 @@ pub fn plan(question: &Question<'_>, tick: &(dyn Fn() + Sync)) -> Result<Plan, P
     let names: BTreeSet<&String> = names.collect();
     let services: Vec<ServicePlan> = names.into_iter().map(|name| service(&runs, name)).collect();
     let is_new = services.iter().all(|service| service.action == Action::Create);
-    let findings = findings::all(&runs, &services, is_new);
+    let mut findings = findings::all(&runs, &services, is_new);
+    findings.iter_mut().for_each(|finding| masks.apply_to_finding(finding));
     let mut basis = prepared.basis.clone();
     basis.assumes_pull = services.iter().any(|service| has_unknown_pull_time(&prepared, service));
     let what_if = what_if::all(&runs, &services);

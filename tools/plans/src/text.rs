@@ -11,10 +11,10 @@ use crate::what_if::WhatIf;
 use crate::words::{WIDTH, list, plain, span, spans, wrap};
 
 /// How many settings of a service are listed without details.
-const FIELDS_MAX: usize = 6;
+pub(crate) const FIELDS_MAX: usize = 6;
 /// How many services and how many findings are listed without details.
 pub(crate) const SERVICES_MAX: usize = 60;
-pub(crate) const FINDINGS_MAX: usize = 15;
+const FINDINGS_MAX: usize = 15;
 /// How many groups of nodes are listed.
 const NODES_MAX: usize = 6;
 

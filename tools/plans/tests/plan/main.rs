@@ -1,6 +1,8 @@
 //! Plans of deployments: the accidents that they are to prevent, and how they read.
 mod accidents;
 mod advice;
+mod long;
 mod output;
 mod rules;
+mod secrets;
 mod world;

@@ -37,37 +37,6 @@ fn order_and_spelling_are_no_change() {
 }
 
 #[test]
-fn no_output_has_a_value_that_may_be_secret() {
-    const MARK: &str = "hunter2";
-    let secret = |mark: &str| {
-        format!(
-            "
-services:
-  web:
-    image: shop/web:1.4
-    command: serve --token {mark}
-    entrypoint: [run, {mark}]
-    environment: {{PASSWORD: {mark}}}
-    labels: {{users: 'admin:{mark}'}}
-    healthcheck: {{test: curl -u admin:{mark} localhost}}
-    logging: {{driver: splunk, options: {{splunk-token: {mark}}}}}
-    volumes: ['data:/data']
-    deploy: {{labels: {{auth: {mark}}}}}
-volumes:
-  data: {{driver: local, driver_opts: {{o: 'password={mark}'}}}}
-"
-        )
-    };
-    for (was, now) in [(MARK, "other"), ("other", MARK)] {
-        let plan = Case::was(&secret(was)).plan(&secret(now));
-        assert!(plan.services[0].fields.len() >= 7, "{}", plan.to_text(true));
-        for text in [plan.to_text(true).to_string(), plan.to_markdown(), plan.to_json().to_string()] {
-            assert!(!text.contains(MARK), "{text}");
-        }
-    }
-}
-
-#[test]
 fn an_accepted_outage_is_no_problem() {
     let text =
         "services: {web: {image: 'w:1', ports: ['80:80'], x-swarm-sim: {accept: [outage]}}}\nversion: '3.9'";

@@ -1,7 +1,7 @@
 //! A small cluster, the stacks that run on it, and questions about them.
 use std::collections::BTreeMap;
 
-use plans::{Advice, Finding, Plan, Question, Target, plan};
+use plans::{Advice, Finding, Plan, PlanError, Question, Target, plan};
 use scenarios::dump::{Dump, DumpFile};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Value, json};
@@ -68,6 +68,10 @@ impl Case {
 
     /// What happens if this file is deployed.
     pub(crate) fn plan(&self, text: &str) -> Plan {
+        self.try_plan(text).unwrap_or_else(|error| panic!("{error}"))
+    }
+
+    pub(crate) fn try_plan(&self, text: &str) -> Result<Plan, PlanError> {
         let texts: Vec<&str> =
             std::iter::once(text).chain(self.overrides.iter().map(String::as_str)).collect();
         let client = Client { files: &|path| Ok(path.as_bytes().to_vec()), ..Client::without_files() };
@@ -92,7 +96,7 @@ impl Case {
             prune: self.prune,
             now: None,
         };
-        plan(&question, &|| ()).unwrap_or_else(|error| panic!("{error}"))
+        plan(&question, &|| ())
     }
 
     /// What happens if one also follows an advice for a service.

@@ -1,0 +1,113 @@
+//! Keeps values that may be secret out of what a plan quotes from docker. Plans end up in pull requests and CI logs.
+use std::collections::BTreeSet;
+
+use sim_core::model::template::{self, TemplateError, TemplateValues};
+use sim_core::model::{ContainerSpec, Labels};
+use stacks::{ErrorKind, StackError, StackFile};
+
+use crate::findings::Finding;
+use crate::question::Prepared;
+use crate::words::plain;
+
+const HIDDEN: &str = "(hidden)";
+/// The keys of stack files whose values may be secret. Extensions hold the anchors that they refer to.
+const SECRET_KEYS: [&str; 8] =
+    ["environment", "labels", "command", "entrypoint", "healthcheck", "options", "driver_opts", "x-"];
+
+/// The passages in which docker would quote a value of the services of a plan, and what stands for each.
+pub(crate) struct Masks(BTreeSet<(String, String)>);
+
+impl Masks {
+    pub(crate) fn of(prepared: &Prepared) -> Self {
+        let deploys = std::iter::once(&prepared.deploy).chain(&prepared.was);
+        let existing = prepared.setup.initial.existing.services.iter();
+        let existing = existing.flat_map(|service| std::iter::once(&service.create).chain(&service.previous));
+        let mut masks = Masks(BTreeSet::new());
+        for create in deploys.flat_map(|deploy| &deploy.services).chain(existing) {
+            masks.add(&create.spec.task.container);
+        }
+        masks
+    }
+
+    fn add(&mut self, container: &ContainerSpec) {
+        for variable in &container.env {
+            let Some((name, value)) = variable.split_once('=') else { continue };
+            if self.add_template(value) {
+                self.0.insert((format!("{variable:?}"), format!("\"{name}={HIDDEN}\"")));
+            }
+        }
+        self.add_template(&container.hostname);
+        if let Some(program) = container.command.first().or(container.args.first()) {
+            self.0.insert((format!("exec: \"{program}\""), format!("exec: {HIDDEN}")));
+            self.0.insert((format!("stat {program}:"), format!("stat {HIDDEN}:")));
+        }
+    }
+
+    /// False if the template is valid, so that docker has no reason to quote it.
+    fn add_template(&mut self, text: &str) -> bool {
+        let Err(error) = template::expand(text, &TemplateValues::same("name", &Labels::new())) else {
+            return false;
+        };
+        let reason = match error {
+            TemplateError::Refused(_) => "what follows `{{` in the value is not a valid template",
+            TemplateError::NotSimulated(_) => "only values, `index` and `join` are simulated in a template",
+        };
+        self.0.insert((error.to_string(), reason.to_owned()));
+        true
+    }
+
+    pub(crate) fn apply(&self, text: &mut String) {
+        // Longer passages come first, because they may contain shorter ones.
+        let mut masks: Vec<&(String, String)> = self.0.iter().collect();
+        masks.sort_by_key(|(passage, _)| std::cmp::Reverse(passage.len()));
+        for (passage, mask) in masks {
+            // Findings have spaces for control characters.
+            for form in [passage, &plain(passage)] {
+                if text.contains(form) {
+                    *text = text.replace(form, mask);
+                }
+            }
+        }
+    }
+
+    pub(crate) fn apply_to_finding(&self, finding: &mut Finding) {
+        std::iter::once(&mut finding.text).chain(&mut finding.reasons).for_each(|text| self.apply(text));
+    }
+}
+
+/// An error of a stack file without its line and the values that it quotes, if they may be secret.
+pub(crate) fn in_error<'a>(error: &mut StackError, files: impl Iterator<Item = &'a StackFile>) {
+    let Some(at) = &mut error.at else { return };
+    let mut files = files.filter(|file| file.name == at.file);
+    if !files.any(|file| may_be_secret(&String::from_utf8_lossy(&file.contents).replace('\0', ""), at.line)) {
+        return;
+    }
+    at.excerpt = format!("{HIDDEN}: this line may contain a secret");
+    (at.mark, at.width) = (0, HIDDEN.len());
+    if error.kind == ErrorKind::Interpolation
+        && let Some((before, rest)) = error.message.split_once('"')
+        && let Some((_, after)) = rest.rsplit_once('"')
+    {
+        error.message = format!("{before}{HIDDEN}{after}");
+    }
+}
+
+/// True if a line, counted from 1, or a line that encloses it has one of [`SECRET_KEYS`]. The file may not be valid YAML,
+/// so this goes by indentation.
+fn may_be_secret(text: &str, line: usize) -> bool {
+    let lines: Vec<&str> = text.lines().take(line).collect();
+    let mut depth = usize::MAX;
+    for line in lines.into_iter().rev().filter(|line| !line.trim().is_empty()) {
+        // The items of a list may be indented like its key.
+        let indent = line.len() - line.trim_start_matches([' ', '\t', '-']).len();
+        if indent >= depth || depth != usize::MAX && line.trim_start().starts_with('#') {
+            continue;
+        }
+        depth = indent;
+        let mut words = line.split([' ', '\t', '{', ',', '"', '\'', ':', '\u{feff}']);
+        if words.any(|word| SECRET_KEYS.iter().any(|key| word.starts_with(key))) {
+            return true;
+        }
+    }
+    false
+}

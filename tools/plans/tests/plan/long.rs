@@ -1,0 +1,42 @@
+//! Plans that are too long for a comment.
+use plans::Plan;
+
+use crate::world::Case;
+
+/// A plan of one service with 25 changed variables and an outage, repeated for this many services.
+fn long_plan(services: usize) -> Plan {
+    let stack = |version: u32| {
+        let variables: Vec<String> =
+            (0..25).map(|number| format!("SETTING_NUMBER_{number}: v{version}")).collect();
+        format!("services: {{web: {{image: 'web:{version}', environment: {{{}}}}}}}", variables.join(", "))
+    };
+    let mut plan = Case::was(&stack(1)).plan(&stack(2));
+    let (service, finding) = (plan.services.remove(0), plan.findings.remove(0));
+    for number in 0..services {
+        let name = format!("service-number-{number}");
+        let text = format!("No task of {name} runs.");
+        plan.findings.push(plans::Finding { service: Some(name.clone()), text, ..finding.clone() });
+        plan.services.push(plans::ServicePlan { name, ..service.clone() });
+    }
+    plan.story = plan.story.repeat(200);
+    plan
+}
+
+#[test]
+fn markdown_shortens_fields_and_details_and_keeps_the_findings() {
+    let markdown = long_plan(45).to_markdown();
+    assert!(markdown.len() < 65_536);
+    assert!((0..45).all(|number| markdown.contains(&format!("No task of service-number-{number} runs."))));
+    assert_eq!(markdown.matches("<br>and 20 more |").count(), 45);
+    assert!(markdown.contains("```\n\nLeft out: ") && markdown.ends_with("</sub>\n"), "{markdown}");
+}
+
+#[test]
+fn markdown_counts_the_findings_that_do_not_fit() {
+    let markdown = long_plan(2_000).to_markdown();
+    assert!(markdown.len() < 65_536);
+    // The title repeats the first one.
+    let shown = markdown.matches("No task of service-number-").count() - 1;
+    assert!(markdown.contains(&format!("**Left out: {} more findings.**", 2_000 - shown)), "{markdown}");
+    assert!(markdown.contains(" more | | |\n") && markdown.ends_with("</sub>\n"));
+}

@@ -1,0 +1,80 @@
+//! Values that may be secret stay out of plans, and out of their errors.
+use plans::Plan;
+
+use crate::world::{Case, found};
+
+const MARK: &str = "hunter2";
+
+fn assert_hidden(plan: &Plan) {
+    for text in [plan.to_text(true).to_string(), plan.to_markdown(), plan.to_json().to_string()] {
+        assert!(!text.contains(MARK), "{text}");
+    }
+}
+
+#[test]
+fn no_output_has_a_value_that_may_be_secret() {
+    let secret = |mark: &str| {
+        format!(
+            "
+services:
+  web:
+    image: shop/web:1.4
+    command: serve --token {mark}
+    entrypoint: [run, {mark}]
+    environment: {{PASSWORD: {mark}}}
+    labels: {{users: 'admin:{mark}'}}
+    healthcheck: {{test: curl -u admin:{mark} localhost}}
+    logging: {{driver: splunk, options: {{splunk-token: {mark}}}}}
+    volumes: ['data:/data']
+    deploy: {{labels: {{auth: {mark}}}}}
+volumes:
+  data: {{driver: local, driver_opts: {{o: 'password={mark}'}}}}
+"
+        )
+    };
+    for (was, now) in [(MARK, "other"), ("other", MARK)] {
+        let plan = Case::was(&secret(was)).plan(&secret(now));
+        assert!(plan.services[0].fields.len() >= 7, "{}", plan.to_text(true));
+        assert_hidden(&plan);
+    }
+}
+
+#[test]
+fn a_value_that_docker_refuses_is_named_and_not_quoted() {
+    for value in ["x{{hunter2}}", "hunter2{{", "{{.Node.hunter2}}", "{{hunter2 | a}}", "\\n\\\"{{hunter2}}"] {
+        let stack = format!("services: {{web: {{image: w, environment: {{PASSWORD: \"{value}\"}}}}}}");
+        let plan = Case::default().plan(&stack);
+        assert!(found(&plan, "refused").text.contains("PASSWORD=(hidden)"), "{}", plan.to_text(true));
+        assert_hidden(&plan);
+        let error = Case::was(&stack).try_plan("services: {web: {image: w}}").unwrap_err().to_string();
+        assert!(error.contains("PASSWORD") && !error.contains(MARK), "{error}");
+    }
+}
+
+#[test]
+fn a_program_that_the_image_lacks_is_not_quoted() {
+    for program in ["hunter2", "/bin/hunter2"] {
+        let case = Case::default().images("  w: {programs: [sh]}");
+        let plan = case.plan(&format!("services: {{web: {{image: w, command: {program} now}}}}"));
+        assert!(plan.to_text(true).to_string().contains("exec: (hidden)"), "{}", plan.to_text(true));
+        assert_hidden(&plan);
+    }
+}
+
+#[test]
+fn an_error_shows_its_line_unless_that_may_be_secret() {
+    let error = |rest: &str| {
+        let stack = format!("services:\n  web:\n    image: w\n{rest}");
+        Case::default().try_plan(&stack).unwrap_err().to_string()
+    };
+    for rest in [
+        "    environment:\n      USER: a\n      PASSWORD: pa$ hunter2\n",
+        "    environment:\n    - PASSWORD=pa$ hunter2\n",
+        "    command: login 'hunter2\n",
+        "x-common: &common\n  PASSWORD: [hunter2\n",
+    ] {
+        let error = error(rest);
+        assert!(error.contains("docker-stack.yml:") && !error.contains(MARK), "{error}");
+    }
+    assert!(error("    environment: {A: b}\n    ports: [eighty]\n").contains("ports: [eighty]"));
+}
