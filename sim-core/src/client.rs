@@ -36,7 +36,7 @@ pub use words::{human_duration, pretty, with_digest};
 
 pub(crate) use api::ApiView;
 pub(crate) use calendar::date_of_certificate;
-pub(crate) use command::CommandRun;
+pub(crate) use command::{CommandRun, NodeIds};
 pub(crate) use container::container_id;
 pub(crate) use engine::MANAGERS_LIMIT;
 pub(crate) use error::{ClientError, EngineError};

@@ -168,9 +168,7 @@ impl SimulatedCluster {
             return;
         }
         if let Timer::Client(timer) = timer {
-            return self.with_clients(id, effects, |clients, engine_state, effects| {
-                clients.fire(timer, engine_state, effects)
-            });
+            return self.fire_client_timer(id, timer, effects);
         }
         let has_endpoints = self.may_have_endpoints();
         let Host { node, mesh, .. } = self.host_mut(id);

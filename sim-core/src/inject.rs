@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::cluster::{Power, SimulatedCluster, View};
 use crate::kernel::SimDuration;
-use crate::model::setup::{ClientCommand, Stimulus, TimelineEntry};
+use crate::model::setup::{Stimulus, TimelineEntry};
 use crate::model::{ContainerAction, Fact, FactId, Fault, HostId, NoEffect, TaskId, TaskState};
 use crate::node::DockerClients;
 use crate::protocol::Effects;
@@ -17,7 +17,9 @@ pub(crate) fn stimulate(cluster: &mut SimulatedCluster, entry: usize, effects: &
     let TimelineEntry { at, stimulus } = &setup.timeline[entry];
     cluster.awaited.remove(&(*at, entry as u32));
     match stimulus {
-        Stimulus::Commands { host, commands } => run_commands(cluster, *host, commands, effects),
+        Stimulus::Commands { host, commands } => {
+            cluster.run_commands(*host, commands.iter().cloned().collect(), effects);
+        }
         Stimulus::Fault(fault) => {
             let fact = apply_fault(cluster, fault, None, effects);
             cluster.fault_facts.insert(entry, fact);
@@ -33,19 +35,6 @@ pub(crate) fn stimulate(cluster: &mut SimulatedCluster, entry: usize, effects: &
         Stimulus::Traffic(traffic) => cluster.begin_traffic(*traffic, effects),
     }
     cluster.machine_changed(effects);
-}
-
-fn run_commands(
-    cluster: &mut SimulatedCluster,
-    host: Option<HostId>,
-    commands: &[ClientCommand],
-    effects: &mut Effects,
-) {
-    let host = host.unwrap_or_else(|| cluster.default_client_host());
-    let generations = cluster.host_mut(host).node.generations;
-    effects.enter(host, generations, FactId::START);
-    let commands = commands.iter().cloned().collect();
-    cluster.with_clients(host, effects, |clients, site, effects| clients.run(commands, site, effects));
 }
 
 /// Applies a fault. `ended` is the earlier fault that this one repairs, if its duration is over.

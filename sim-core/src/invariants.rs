@@ -26,7 +26,7 @@ use self::seen::Seen;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::{SimTime, SortedMap};
 use crate::manager::Manager;
-use crate::model::{FactRecord, HostId, IdMap};
+use crate::model::{FactRecord, HostId, IdMap, Setup};
 use crate::protocol::LogId;
 
 /// Log indexes kept for comparison. A member that lags further behind is compared again once it has caught up.
@@ -90,9 +90,9 @@ fn of_history() -> Vec<Box<dyn Invariant>> {
 }
 
 /// Invariants that apply to the whole run, in the order of the checks.
-fn of_run() -> Vec<Box<dyn Invariant>> {
+fn of_run(setup: &Setup) -> Vec<Box<dyn Invariant>> {
     vec![
-        Box::new(causes::CauseChains::default()),
+        Box::new(causes::CauseChains::of(setup)),
         Box::new(task_states::TaskStates),
         Box::new(addresses::Addresses::default()),
         Box::new(attachments::IngressAttachments::default()),
@@ -114,8 +114,8 @@ pub(crate) struct Checks {
 }
 
 impl Checks {
-    pub(crate) fn new() -> Self {
-        Checks { histories: SortedMap::new(), seen: IdMap::new(), run: of_run(), violations: Vec::new() }
+    pub(crate) fn new(setup: &Setup) -> Self {
+        Checks { histories: SortedMap::new(), seen: IdMap::new(), run: of_run(setup), violations: Vec::new() }
     }
 
     pub(crate) fn after_event(

@@ -41,7 +41,7 @@ pub(crate) use self::engine_state::EngineState;
 pub(crate) use self::expiry::refused_handshake;
 use self::life::{Life, Startup};
 use self::lock::LOCKED;
-pub(crate) use self::own_networks::answer as own_network_answer;
+pub(crate) use self::own_networks::{add_removed_networks, answer as own_network_answer};
 pub(crate) use self::phase::Identity;
 use self::phase::{Components, Membership, Phase};
 pub(crate) use self::requests::EngineAnswer;

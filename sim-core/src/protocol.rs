@@ -36,7 +36,9 @@ pub(crate) use messages::{
     StatusCode, StatusUpdate, StreamItem,
 };
 pub(crate) use network_orders::{NetworkOrder, Program};
-pub(crate) use request::{CaRequest, CertificateRequest, DispatcherRequest, RaftRequest, Request};
+pub(crate) use request::{
+    ApiCall, CaRequest, CertificateRequest, DispatcherRequest, RaftRequest, Request, ServiceVersion,
+};
 pub use timers::LoopKind;
 pub(crate) use timers::{AgentTimer, ClientTimer, LoopTimer, ManagerTimer, NodeTimer, Timer};
 pub(crate) use validity::{VALIDITY_MIN, Validity};

@@ -80,7 +80,7 @@ impl Simulation {
 
     /// Checks all invariants from now on.
     pub fn check_invariants(&mut self) {
-        self.checks = Some(Checks::new());
+        self.checks = Some(Checks::new(&self.cluster.setup));
     }
 
     /// The invariants that were broken so far; empty if they are not checked.

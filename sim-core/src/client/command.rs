@@ -1,14 +1,17 @@
 //! A docker command in progress. It makes its requests one after the other and collects its output.
 mod changes;
 mod containers;
+mod node_ids;
 mod print;
 mod stack;
 mod unlock;
+mod versions;
 
 use std::collections::VecDeque;
 use std::fmt::Write;
 use std::sync::Arc;
 
+pub(crate) use self::node_ids::NodeIds;
 pub(super) use self::stack::COLUMNS as STACK_COLUMNS;
 use self::stack::StackRun;
 use super::info::{SwarmInfo, engine_info, info_json};
@@ -24,6 +27,7 @@ use crate::model::details::{CommandDetails, DockerError, ErrorKind, LogRecord, O
 use crate::model::image::ImageReference;
 use crate::protocol::{
     ApiError, ApiRead, ApiRequest, ApiResponse, ApiWrite, EngineInfo, EngineNetworks, EngineResponse,
+    ServiceVersion,
 };
 
 /// The warning before the ingress network is removed, with the prompt and the user's answer.
@@ -56,6 +60,9 @@ pub(crate) struct CommandRun {
     /// The image of the service, if the registry does not have it and the client checks that.
     #[digest(skip = "known from the start of the command")]
     unknown_image: Option<String>,
+    /// The service as `service update` has read it before it asks the registry.
+    #[digest(skip = "the answers determine it")]
+    read_version: Option<ServiceVersion>,
     /// What `service logs` has learned so far.
     #[digest(skip = "added with `engine_networks`")]
     service_log: ServiceLog,
@@ -93,20 +100,25 @@ impl CommandRun {
     #[must_use]
     pub(crate) fn new(mut command: Arc<DockerCommand>, seed: u64, host: &dyn OwnHost) -> Self {
         let mut unknown_image = None;
-        let mut first = None;
+        let mut first = Vec::new();
+        node_ids::fill_in(&mut command, seed, host);
         recognize_digest(&mut command, host);
         if let Some(image) = asked_image(&command).map(str::to_owned)
             && let DockerCommand::Service(command) = Arc::make_mut(&mut command)
         {
             command.set_platforms(host.platforms(&image));
             let (digest, takes) = host.ask_registry(&image, command.brings_credentials());
-            first = Some(Ask::Registry(takes)).filter(|_| !takes.is_zero());
+            if !takes.is_zero() {
+                first.extend(versions::read_before_registry(command));
+                first.push(Ask::Registry(takes));
+            }
             command.set_digest(digest);
             unknown_image = Some(image).filter(|_| digest.is_none());
         }
         CommandRun {
             stack: StackRun::of(&command, host),
             unknown_image,
+            read_version: None,
             waiting: first.into_iter().chain(asks(&command, seed, host)).collect(),
             command,
             seed,
@@ -182,6 +194,11 @@ impl CommandRun {
             && let ApiRequest::Read(_) = request
         {
             return self.confirm(answer);
+        }
+        if let DockerCommand::Service(ServiceCommand::Update { .. }) = *self.command
+            && let ApiRequest::Read(_) = request
+        {
+            return self.service_read(answer);
         }
         let view = DisplayContext { seed: self.seed, now };
         match answer {

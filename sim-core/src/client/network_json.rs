@@ -8,6 +8,7 @@ use super::network::{GATEWAY_NETWORK, LOCAL_NETWORKS, local_network_id};
 use super::service_json::{labels_json, meta};
 use super::{DisplayContext, NetworkSummary, SHORT_ID, hex_id};
 use crate::kernel::{SimTime, SortIndirect};
+use crate::model::network::{BRIDGE_SUBNET, GATEWAY_SUBNET};
 use crate::model::{AllocatedSubnet, HostId, Labels, Network, NetworkSpec, NodeId, Subnet};
 use crate::protocol::{ContainerListing, ContainerState, EngineNetworks, JoinedNetwork};
 
@@ -34,11 +35,7 @@ pub(super) const FIELDS: [&str; 19] = [
     "Status",
 ];
 
-/// The subnets of the networks of every engine, whose other addresses its containers get.
-const BRIDGE_SUBNET: Subnet = Subnet { address: Ipv4Addr::new(172, 17, 0, 0), prefix_bits: 16 };
-const GATEWAY_SUBNET: Subnet = Subnet { address: Ipv4Addr::new(172, 18, 0, 0), prefix_bits: 16 };
-
-/// Their options.
+/// The options of the bridges of every engine.
 const BRIDGE_OPTIONS: [(&str, &str); 6] = [
     ("com.docker.network.bridge.default_bridge", "true"),
     ("com.docker.network.bridge.enable_icc", "true"),

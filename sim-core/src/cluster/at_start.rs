@@ -272,7 +272,7 @@ fn store_at_start(setup: &Setup, members: &[HostId], ready: bool, seed: u64, eff
     }
     let changes = transaction.into_changes();
     store.apply(&changes);
-    existing::add(&setup.initial.existing, members, seed, &mut store, effects);
+    existing::add(setup, members, seed, &mut store, effects);
     store
 }
 

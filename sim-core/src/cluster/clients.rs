@@ -1,12 +1,14 @@
 //! Connects the docker clients of a host with its engine.
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::host::{Host, Power};
 use super::{SimulatedCluster, View};
 use crate::client::ClientError;
-use crate::model::{Cluster, Heading, HostId, SwarmPort};
+use crate::model::setup::ClientCommand;
+use crate::model::{Cluster, FactId, Heading, HostId, SwarmPort};
 use crate::node::{DockerClients, Engine, EngineState};
-use crate::protocol::{Effects, EngineResponse};
+use crate::protocol::{ClientTimer, Effects, EngineResponse};
 use crate::store::Store;
 
 /// What would happen to a client's request to the swarm if it were sent now.
@@ -43,6 +45,34 @@ impl SimulatedCluster {
             .or_else(|| first(|host| host.power == Power::On))
             .or_else(|| first(|_| true))
             .expect("a cluster has hosts")
+    }
+
+    /// Runs commands one after the other, on a host or else on the default host.
+    pub(crate) fn run_commands(
+        &mut self,
+        host: Option<HostId>,
+        commands: VecDeque<ClientCommand>,
+        effects: &mut Effects,
+    ) {
+        let host = host.unwrap_or_else(|| self.default_client_host());
+        let generations = self.host(host).node.generations;
+        effects.enter(host, generations, FactId::START);
+        self.with_clients(host, effects, |clients, engine_state, effects| {
+            clients.run(commands, engine_state, effects)
+        });
+    }
+
+    /// Handles an expired timer of the clients of a host. A list of commands may continue on another host.
+    pub(super) fn fire_client_timer(&mut self, id: HostId, timer: ClientTimer, effects: &mut Effects) {
+        if let ClientTimer::Next(command) = timer
+            && let Some(host) = self.setup.extensions().host_changes.get(&command).copied()
+        {
+            let commands = self.host_mut(id).clients.take_commands(command);
+            return self.run_commands(host, commands, effects);
+        }
+        self.with_clients(id, effects, |clients, engine_state, effects| {
+            clients.fire(timer, engine_state, effects)
+        });
     }
 
     /// Lets the clients of a host act on the state of their engine. They have causes of their own.
@@ -117,6 +147,7 @@ impl SimulatedCluster {
             own,
             nodes: effects.history.nodes().to_vec(),
             networks,
+            removed_networks: self.removed_networks(id),
             setup: Arc::clone(&self.setup),
             swarm,
             registries: Arc::clone(&effects.registries),

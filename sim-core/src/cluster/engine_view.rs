@@ -11,7 +11,7 @@ use crate::manager::Manager;
 use crate::manager::api::{ApiContext, read};
 use crate::model::details::{ErrorKind, ObjectKind};
 use crate::model::{Cluster, File, FileKind, HostId, Network, Node, NodeId, Service, Task};
-use crate::node::{Engine, own_network_answer};
+use crate::node::{Engine, add_removed_networks, own_network_answer};
 use crate::protocol::{
     ApiError, ApiRead, ApiRequest, ApiResponse, ContainerListing, Effects, Filters, NodeListing, NodeQuery,
     ServiceDetails, find_container,
@@ -203,10 +203,15 @@ impl<'a> EngineView<'a> {
         self.only(networks)
     }
 
-    /// Asks the leader about networks. Without one, the engine answers from the networks that it has.
+    /// Asks the leader about networks, and adds those that only the engine has. Without a leader, the engine answers
+    /// alone.
     fn read_networks(self, request: ApiRead) -> Result<ApiResponse, EngineRefusal> {
-        let Err(refusal) = self.leader() else { return self.read(&request) };
         let state = self.cluster.engine_state(self.id, self.effects);
+        let Err(refusal) = self.leader() else {
+            let mut response = self.read(&request)?;
+            add_removed_networks(&request, &mut response, &state, self.seed());
+            return Ok(response);
+        };
         let answer = own_network_answer(&ApiRequest::Read(request), &state, self.seed()).ok_or(refusal)?;
         answer.map_err(|error| self.refusal(&error))
     }

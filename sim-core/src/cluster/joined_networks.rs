@@ -1,5 +1,6 @@
 //! Describes the swarm networks of an engine, as `docker network inspect` shows them.
 use std::net::Ipv4Addr;
+use std::sync::Arc;
 
 use super::{SimulatedCluster, View};
 use crate::kernel::SortedSet;
@@ -9,6 +10,17 @@ use crate::protocol::{Effects, EngineNetworks, JoinedNetwork};
 use crate::store::Store;
 
 impl SimulatedCluster {
+    /// The networks that the swarm no longer has, but that containers of a host still use.
+    pub(super) fn removed_networks(&self, id: HostId) -> Vec<Arc<Network>> {
+        let mut networks =
+            self.host(id).node.agent.as_ref().map_or(Vec::new(), |agent| agent.networks_in_use());
+        if !networks.is_empty() {
+            let store = View::new(self).store();
+            networks.retain(|network| store.is_some_and(|store| store.network(network.id).is_none()));
+        }
+        networks
+    }
+
     /// Adds what the engine of a host knows about the networks of the swarm.
     pub(super) fn add_networks(&self, id: HostId, networks: &mut EngineNetworks, effects: &Effects) {
         let host = self.hosts.get(id).expect("clients have hosts");
@@ -25,7 +37,10 @@ impl SimulatedCluster {
             balancer: balancer(network),
             peers: self.gossip_bridge.members(id, network).into_iter().filter_map(address).collect(),
         };
-        networks.joined = host.mesh.joined().map(describe).collect();
+        let removed = self.removed_networks(id);
+        let present: SortedSet<NetworkId> =
+            host.mesh.joined().chain(removed.iter().map(|network| network.id)).collect();
+        networks.joined = present.iter().copied().map(describe).collect();
         let of_store = |store: &Store| -> Vec<(Subnet, u64)> {
             store.networks().flat_map(|network| in_use(network, store)).collect()
         };

@@ -3,7 +3,9 @@
 
 use super::Invariant;
 use crate::kernel::{SortedMap, SortedSet};
-use crate::model::{BackendEvent, ContainerEvent, Fact, FactRecord, Fault, HostId, NetworkId, TaskId};
+use crate::model::{
+    BackendEvent, ContainerEvent, Fact, FactId, FactRecord, Fault, HostId, NetworkId, TaskId,
+};
 
 /// Follows the facts about backends.
 #[derive(Clone, Debug, Default)]
@@ -28,6 +30,12 @@ impl Invariant for ActivatedBackends {
             self.forget(fault);
         }
         let Fact::Backends { host, network, event, tasks, .. } = &record.fact else { return Ok(()) };
+        // Containers that run from the start have no fact of their own.
+        if record.cause == FactId::START {
+            for task in tasks.iter() {
+                self.owners.insert(*task, *host);
+            }
+        }
         tasks.iter().try_for_each(|task| self.follow(*host, *network, *event, *task))
     }
 }

@@ -1,11 +1,14 @@
 //! No address and no port of the routing mesh has two holders, and no task gets past NEW without its
 //! addresses (spec networking 11, I1 to I3).
+//!
+//! There is one exception, as in SwarmKit: a service whose allocation has failed still lists the virtual IPs that the
+//! allocator has released (decisions: addresses of a service that cannot be allocated).
 use std::net::Ipv4Addr;
 
 use super::Invariant;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::SortedSet;
-use crate::model::{NetworkAttachment, PublishMode, TaskState};
+use crate::model::{EndpointMode, NetworkAttachment, NetworkId, PublishMode, Service, ServiceId, TaskState};
 use crate::store::Store;
 
 /// Checks stores in sweeps. Managers with equal chains have equal stores, and a store that has not changed
@@ -14,7 +17,11 @@ use crate::store::Store;
 pub(super) struct Addresses {
     /// Chains of the stores that were in order when one had last changed.
     in_order: SortedSet<u64>,
+    /// The virtual IPs that were given away while their service waited for its allocation. A rollback keeps them.
+    released: ReleasedAddresses,
 }
+
+type ReleasedAddresses = SortedSet<(ServiceId, NetworkId, u32)>;
 
 impl Invariant for Addresses {
     fn name(&self) -> &'static str {
@@ -28,7 +35,7 @@ impl Invariant for Addresses {
         let mut in_order = SortedSet::new();
         for store in cluster.managers().map(|(_, manager)| manager.store()) {
             if in_order.insert(store.chain()) && !self.in_order.contains(&store.chain()) {
-                check(store)?;
+                check(store, &mut self.released)?;
             }
         }
         self.in_order = in_order;
@@ -36,7 +43,25 @@ impl Invariant for Addresses {
     }
 }
 
-fn check(store: &Store) -> Result<(), String> {
+/// True if the spec of a service asks for a virtual IP that it does not have.
+fn lacks_virtual_ip(service: &Service, store: &Store) -> bool {
+    let given = || service.endpoint.iter().flat_map(|endpoint| &endpoint.virtual_ips);
+    let lacks = |network: NetworkId| given().all(|entry| entry.network != network);
+    let is_round_robin =
+        service.spec.endpoint.as_ref().is_some_and(|spec| spec.mode == EndpointMode::DnsRoundRobin);
+    let lacks_ingress = || store.networks().any(|network| network.spec.ingress && lacks(network.id));
+    !is_round_robin
+        && (service.spec.task.networks.iter().any(|request| lacks(request.network))
+            || service.spec.publishes_ingress_port() && lacks_ingress())
+}
+
+/// The virtual IPs that the store lists for a service.
+fn virtual_ips(service: &Service) -> impl Iterator<Item = (NetworkId, Ipv4Addr)> {
+    let entries = service.endpoint.iter().flat_map(|endpoint| &endpoint.virtual_ips);
+    entries.filter_map(|entry| Some((entry.network, entry.address?)))
+}
+
+fn check(store: &Store, released: &mut ReleasedAddresses) -> Result<(), String> {
     let alive = || store.tasks().filter(|task| !task.status.state.is_terminal());
     let of_tasks = alive().flat_map(|task| &task.networks);
     let of_nodes = store.nodes().flat_map(|node| &node.attachments);
@@ -44,16 +69,29 @@ fn check(store: &Store) -> Result<(), String> {
         .chain(of_nodes)
         .flat_map(|attachment| attachment.addresses.iter().map(|address| (attachment.network.id, *address)));
     let endpoints = || store.services().filter_map(|service| service.endpoint.as_ref());
-    let virtual_ips = endpoints().flat_map(|endpoint| &endpoint.virtual_ips);
-    let virtual_ips = virtual_ips.filter_map(|entry| Some((entry.network, entry.address?)));
+    let of_services = store.services().flat_map(|service| virtual_ips(service));
     let gateways = store.networks().flat_map(|network| {
         network.allocated.iter().flatten().map(|allocated| (network.id, allocated.gateway))
     });
-    let held = attached.chain(virtual_ips).chain(gateways);
+    let held = attached.chain(of_services).chain(gateways);
     let mut held: Vec<_> = held.map(|(network, address)| (network, address.to_bits())).collect();
     held.sort_unstable();
-    if let Some([(network, address), _]) = held.windows(2).find(|pair| pair[0] == pair[1]) {
-        return Err(format!("{} is held twice on {network:?}", Ipv4Addr::from_bits(*address)));
+    for holders in held.chunk_by(|left, right| left == right).filter(|holders| holders.len() > 1) {
+        let (network, bits) = holders[0];
+        let address = Ipv4Addr::from_bits(bits);
+        let mut former_holders = 0;
+        for service in store.services() {
+            let entry = (service.id, network, bits);
+            if virtual_ips(service).any(|listed| listed == (network, address))
+                && (released.contains(&entry) || lacks_virtual_ip(service, store))
+            {
+                released.insert(entry);
+                former_holders += 1;
+            }
+        }
+        if holders.len() > former_holders + 1 {
+            return Err(format!("{address} is held twice on {network:?}"));
+        }
     }
     let mut ports = SortedSet::new();
     for port in endpoints().flat_map(|endpoint| &endpoint.ports) {
@@ -98,7 +136,7 @@ mod tests {
             });
             transaction.create_task(task).expect("the ids differ");
         }
-        check(transaction.store())
+        check(transaction.store(), &mut SortedSet::new())
     }
 
     #[test]

@@ -3,18 +3,27 @@
 //! A cause is an earlier fact, so every chain ends at the start. A fact may name the start itself as its
 //! cause only if it comes from outside the cluster, or from a state that has lasted since the start: a
 //! running process, for example, may hold an election by bad luck alone. Changes of services, tasks and
-//! networks always have another cause. This is checked for each fact, so it holds for every chain.
+//! networks always have another cause, unless the swarm has services from the start. This is checked for each fact, so
+//! it holds for every chain.
 
 use super::Invariant;
 use crate::kernel::{SimTime, SortedSet};
-use crate::model::{Fact, FactId, FactRecord};
+use crate::model::{Fact, FactId, FactRecord, Setup};
 
 /// The earlier facts that the next one is compared with.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(super) struct CauseChains {
     last: Option<(FactId, SimTime)>,
     /// Faults so far. A repair may name the fault that it ends as its cause.
     faults: SortedSet<FactId>,
+    has_services_from_the_start: bool,
+}
+
+impl CauseChains {
+    pub(super) fn of(setup: &Setup) -> Self {
+        let has_services_from_the_start = !setup.initial.existing.services.is_empty();
+        CauseChains { last: None, faults: SortedSet::new(), has_services_from_the_start }
+    }
 }
 
 /// The causes that a kind of fact may have.
@@ -48,7 +57,7 @@ impl Invariant for CauseChains {
             CauseOrigin::Start => *id == FactId::START && is_root,
             CauseOrigin::Outside => cause < id && (is_root || (is_fault && self.faults.contains(cause))),
             CauseOrigin::SinceStart => cause < id,
-            CauseOrigin::Reason => cause < id && !is_root,
+            CauseOrigin::Reason => cause < id && (!is_root || self.has_services_from_the_start),
         };
         if !fits {
             return Err(format!("fact {id:?} ({}) is caused by {cause:?}", fact.kind()));

@@ -11,7 +11,7 @@ use crate::kernel::queue::TimerId;
 use crate::kernel::{SimDuration, StateDigest};
 use crate::model::{HostId, NodeId};
 use crate::protocol::{
-    ApiRequest, CaRequest, CallError, CallId, CallResult, Effects, RaftRequest, ReplyTo, Request, Response,
+    ApiCall, CaRequest, CallError, CallId, CallResult, Effects, RaftRequest, ReplyTo, Request, Response,
     RpcMessage, Status, StatusCode, StoreEntry, StreamItem,
 };
 use crate::raft::{self, Body};
@@ -181,7 +181,7 @@ impl Manager {
     }
 
     /// Executes a client's request with the current members of the Raft cluster, on which some requests depend.
-    fn execute_api(&mut self, reply: ReplyTo, from: HostId, request: Box<ApiRequest>, effects: &mut Effects) {
+    fn execute_api(&mut self, reply: ReplyTo, from: HostId, request: Box<ApiCall>, effects: &mut Effects) {
         let members = self.member_list();
         if !self.leads() {
             let version = self.raft.commit_index();

@@ -16,6 +16,11 @@ pub struct Subnet {
     pub prefix_bits: u8,
 }
 
+/// The subnet of `docker0`, the default bridge of every engine.
+pub(crate) const BRIDGE_SUBNET: Subnet = Subnet { address: Ipv4Addr::new(172, 17, 0, 0), prefix_bits: 16 };
+/// The subnet of `docker_gwbridge`, which every engine in a swarm has.
+pub(crate) const GATEWAY_SUBNET: Subnet = Subnet { address: Ipv4Addr::new(172, 18, 0, 0), prefix_bits: 16 };
+
 impl Subnet {
     /// The range that contains the address, aligned to its prefix: `10.9.0.0/29` for `10.9.0.5/29`.
     #[must_use]

@@ -13,8 +13,8 @@ use crate::model::details::CommandDetails;
 use crate::model::setup::{ClientCommand, Settings};
 use crate::model::{CommandId, Fact, FactId};
 use crate::protocol::{
-    ApiRead, ApiRequest, CallError, CallId, CallResult, ClientTimer, Component, Effects, EngineRequest,
-    HostRequest, Request, Response, RpcMessage, Timer,
+    ApiCall, ApiRead, ApiRequest, CallError, CallId, CallResult, ClientTimer, Component, Effects,
+    EngineRequest, HostRequest, Request, Response, RpcMessage, Timer,
 };
 
 /// How long a shell takes from the end of one client to the first request of the next.
@@ -114,10 +114,15 @@ impl DockerClients {
         match timer {
             ClientTimer::CallTimeout(call) => self.hang_up(call, engine_state, effects),
             ClientTimer::Next(command) => {
-                let commands = self.next.remove(&command).unwrap_or_default();
+                let commands = self.take_commands(command);
                 self.run(commands, engine_state, effects);
             }
         }
+    }
+
+    /// Takes the remaining commands of a shell, which begin with `next`.
+    pub(crate) fn take_commands(&mut self, next: CommandId) -> VecDeque<ClientCommand> {
+        self.next.remove(&next).unwrap_or_default()
     }
 
     /// Ends a call that has reached the engine's timeout.
@@ -219,7 +224,7 @@ impl DockerClients {
                 Some(client)
             }
             Ask::Swarm(request, limit) => {
-                let of_itself = own_networks::refusal(&request, engine_state.engine);
+                let of_itself = own_networks::refusal(&request, engine_state);
                 let answer = match (of_itself, engine_state.engine.refusal()) {
                     (Some(error), _) => Err(error),
                     (None, Some(error)) => {
@@ -301,7 +306,8 @@ impl DockerClients {
         let call = effects.ids.mint_call(Component::Client);
         let timer = Timer::Client(ClientTimer::CallTimeout(call));
         let timeout = Some(effects.set_timer(timer, effects.now() + limit.unwrap_or(self.call_limit)));
-        effects.send(effects.host(), RpcMessage::Request { call, request: Request::Api(Box::new(request)) });
+        let request = Box::new(ApiCall { based_on: client.run.version_for(&request), request });
+        effects.send(effects.host(), RpcMessage::Request { call, request: Request::Api(request) });
         self.waiting.insert(call, Waiting { client, timeout });
     }
 
@@ -332,9 +338,12 @@ impl DockerClients {
         };
         // If no leader answers a request about networks, the engine answers from its own knowledge.
         let is_unanswered = matches!(result, Err(ClientError::Engine(_) | ClientError::TimedOut));
-        let request = client.run.request().filter(|_| is_unanswered);
-        let own = request.and_then(|request| own_networks::answer(request, engine_state, self.seed));
-        client.run.answered(own.unwrap_or(result), effects.now());
+        let request = client.run.request().expect("the call is a request to the swarm");
+        let result = match is_unanswered {
+            true => own_networks::answer(request, engine_state, self.seed).unwrap_or(result),
+            false => own_networks::amended(request, result, engine_state, self.seed),
+        };
+        client.run.answered(result, effects.now());
         self.proceed(client, engine_state, effects);
         self.engine_goes_on(engine_state, effects);
     }

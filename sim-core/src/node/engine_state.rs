@@ -22,6 +22,8 @@ pub(crate) struct EngineState {
     pub(crate) nodes: Vec<(HostId, NodeId)>,
     /// The swarm networks that exist on this engine.
     pub(crate) networks: Vec<Arc<Network>>,
+    /// The networks that were removed from the swarm, and that the engine keeps until its last container on them stops.
+    pub(crate) removed_networks: Vec<Arc<Network>>,
     /// Contains the names of the hosts.
     pub(crate) setup: Arc<Setup>,
     /// The current state of the swarm.

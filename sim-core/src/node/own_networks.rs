@@ -1,5 +1,5 @@
-//! An engine's own answers about networks, for when it cannot reach a manager. They cover the swarm networks that
-//! exist on the engine.
+//! An engine's own answers about networks. They cover the swarm networks that exist on the engine, and matter if it
+//! cannot reach a manager, or if it still has a network that was removed from the swarm.
 //!
 //! A worker has the ingress network and those of its containers. An engine outside a swarm has none of them. The client
 //! adds the networks that are local to its engine.
@@ -7,14 +7,15 @@ use super::{Engine, EngineState, NO_SWARM};
 use crate::client::ClientError;
 use crate::manager::api::{find_network_among, select_networks};
 use crate::manager::bootstrap::PREDEFINED_NETWORKS;
-use crate::model::details::ErrorKind;
-use crate::protocol::{ApiRead, ApiRequest, ApiResponse, ApiWrite};
+use crate::model::details::{ErrorKind, ObjectKind};
+use crate::protocol::{ApiError, ApiRead, ApiRequest, ApiResponse, ApiWrite, NetworkError};
 
 /// The networks that every engine creates for itself.
 const OWN_NETWORKS: [&str; 3] = ["bridge", "host", "none"];
 
 /// The error for a change that the engine rejects before it contacts a manager.
-pub(super) fn refusal(request: &ApiRequest, engine: Engine) -> Option<ClientError> {
+pub(super) fn refusal(request: &ApiRequest, engine_state: &EngineState) -> Option<ClientError> {
+    let engine = engine_state.engine;
     let is_own = |name: &str| OWN_NETWORKS.contains(&name);
     match request {
         _ if engine == Engine::Down => None,
@@ -35,6 +36,15 @@ pub(super) fn refusal(request: &ApiRequest, engine: Engine) -> Option<ClientErro
                 format!("operation is not permitted on predefined {name} network "),
             ))
         }
+        ApiRequest::Write(ApiWrite::CreateNetwork(spec))
+            if engine == Engine::Manager
+                && engine_state
+                    .removed_networks
+                    .iter()
+                    .any(|network| network.name() == spec.annotations.name) =>
+        {
+            Some(ClientError::Refused(NetworkError::Exists(spec.annotations.name.clone()).into()))
+        }
         ApiRequest::Write(ApiWrite::CreateNetwork(spec)) => {
             let written = spec.subnets.iter().map(|request| request.subnet);
             let mut meant = written.map(|subnet| (subnet, subnet.aligned()));
@@ -53,12 +63,12 @@ pub(crate) fn answer(
     engine_state: &EngineState,
     seed: u64,
 ) -> Option<Result<ApiResponse, ClientError>> {
-    let networks: Vec<_> = engine_state.networks.iter().collect();
+    let networks: Vec<_> = engine_state.networks.iter().chain(&engine_state.removed_networks).collect();
     let known = |reference: &String| find_network_among(&networks, reference, seed);
     match request {
         _ if engine_state.engine == Engine::Down => None,
         ApiRequest::Read(ApiRead::ListNetworks(filters)) => {
-            let selected = select_networks(engine_state.networks.iter(), filters, seed);
+            let selected = select_networks(networks.iter().copied(), filters, seed);
             Some(selected.map(ApiResponse::Networks).map_err(ClientError::Refused))
         }
         ApiRequest::Read(ApiRead::InspectNetworks { networks }) => {
@@ -72,5 +82,57 @@ pub(crate) fn answer(
             Some(Err(ClientError::engine(ErrorKind::Unavailable, NO_SWARM)))
         }
         ApiRequest::Read(_) | ApiRequest::Write(_) => None,
+    }
+}
+
+/// The leader's answer as the engine passes it on, given the removed networks that it still has.
+pub(super) fn amended(
+    request: &ApiRequest,
+    mut answer: Result<ApiResponse, ClientError>,
+    engine_state: &EngineState,
+    seed: u64,
+) -> Result<ApiResponse, ClientError> {
+    match (request, &mut answer) {
+        (ApiRequest::Read(read), Ok(response)) => add_removed_networks(read, response, engine_state, seed),
+        // The engine finds its own copy, and asks the leader to remove the network with that id.
+        (
+            ApiRequest::Write(ApiWrite::RemoveNetwork { .. }),
+            Err(ClientError::Refused(ApiError::NoSuch { kind: ObjectKind::Network, reference })),
+        ) => {
+            let removed: Vec<_> = engine_state.removed_networks.iter().collect();
+            if let Ok(network) = find_network_among(&removed, reference, seed) {
+                *reference = network.id.text(seed);
+            }
+        }
+        _ => {}
+    }
+    answer
+}
+
+/// Adds the removed networks that the engine still has to the leader's list or description of networks.
+pub(crate) fn add_removed_networks(
+    request: &ApiRead,
+    response: &mut ApiResponse,
+    engine_state: &EngineState,
+    seed: u64,
+) {
+    let removed: Vec<_> = engine_state.removed_networks.iter().collect();
+    match (request, response) {
+        (ApiRead::ListNetworks(filters), ApiResponse::Networks(listed)) => {
+            // The leader has accepted the filters.
+            for network in select_networks(removed.iter().copied(), filters, seed).unwrap_or_default() {
+                if listed.iter().all(|known| known.id != network.id) {
+                    listed.push(network);
+                }
+            }
+        }
+        (ApiRead::InspectNetworks { networks }, ApiResponse::NetworkDetails(details)) => {
+            for (reference, details) in networks.iter().zip(details).filter(|(_, details)| details.is_err()) {
+                if let Ok(network) = find_network_among(&removed, reference, seed) {
+                    *details = Ok(network.clone());
+                }
+            }
+        }
+        _ => {}
     }
 }

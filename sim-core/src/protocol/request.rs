@@ -6,7 +6,7 @@ use std::fmt::{self, Debug};
 use std::sync::Arc;
 
 use super::{ApiRequest, Member, SessionId, StatusUpdate, StoreEntry};
-use crate::model::{Availability, ClusterId, HostId, NodeDescription, NodeId};
+use crate::model::{Availability, ClusterId, HostId, NodeDescription, NodeId, Service, ServiceId};
 use crate::raft::{self, RaftId};
 
 /// A request to a manager.
@@ -17,7 +17,7 @@ pub(crate) enum Request {
     /// From a host that needs a certificate.
     Ca(CaRequest),
     /// From a docker client, to the control API.
-    Api(Box<ApiRequest>),
+    Api(Box<ApiCall>),
     /// A manager asks to become a member of the Raft cluster (spec control-plane 3.3).
     JoinRaft {
         member: Member,
@@ -28,6 +28,34 @@ pub(crate) enum Request {
     Raft { sender: NodeId, request: RaftRequest },
     /// The manager `by` forwards a request that it received from the host `from` (spec control-plane 3.6).
     Forwarded { by: NodeId, from: HostId, request: Box<Request> },
+}
+
+/// A request to the control API.
+#[derive(Clone, Debug)]
+pub(crate) struct ApiCall {
+    pub(crate) request: ApiRequest,
+    /// For an update of a service that the client has read in an earlier request: what it has read. All other writes
+    /// read their object when they arrive.
+    pub(crate) based_on: Option<ServiceVersion>,
+}
+
+impl<R: Into<ApiRequest>> From<R> for ApiCall {
+    fn from(request: R) -> Self {
+        ApiCall { request: request.into(), based_on: None }
+    }
+}
+
+/// A version of a service.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct ServiceVersion {
+    pub(crate) service: ServiceId,
+    pub(crate) version: u64,
+}
+
+impl ServiceVersion {
+    pub(crate) fn of(service: &Service) -> Self {
+        ServiceVersion { service: service.id, version: service.meta.version }
+    }
 }
 
 /// A request to the dispatcher.
@@ -135,7 +163,7 @@ impl Debug for Request {
         match self {
             Request::Dispatcher(request) => request.fmt(f),
             Request::Ca(request) => request.fmt(f),
-            Request::Api(request) => write!(f, "Api({request:?})"),
+            Request::Api(call) => write!(f, "Api({:?})", call.request),
             Request::JoinRaft { member, cluster } => {
                 write!(f, "JoinRaft {{ member: {member:?}, cluster: {cluster:?} }}")
             }

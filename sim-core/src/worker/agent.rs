@@ -7,7 +7,7 @@ use super::session::{AgentStreams, Session};
 use crate::kernel::{Shared, SimTime, SortedSet, StateDigest};
 use crate::model::setup::Setup;
 use crate::model::{
-    ContainerAction, HostId, NetworkAttachment, Node, NodeDescription, NodeId, Task, TaskId,
+    ContainerAction, HostId, Network, NetworkAttachment, Node, NodeDescription, NodeId, Task, TaskId,
     TransportProtocol,
 };
 use crate::protocol::{
@@ -288,6 +288,11 @@ impl Agent {
     /// The containers of the host.
     pub(crate) fn containers(&self, effects: &Effects) -> Vec<ContainerListing> {
         self.executor.containers(effects)
+    }
+
+    /// The overlay networks of the containers that have a process.
+    pub(crate) fn networks_in_use(&self) -> Vec<Arc<Network>> {
+        self.executor.networks_in_use()
     }
 
     /// Sets whether a manager runs on the host. This affects the next session, not the current one.

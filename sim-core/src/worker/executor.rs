@@ -11,6 +11,7 @@ mod health;
 mod images;
 mod listing;
 mod mounts;
+mod networks;
 mod ports;
 mod program;
 mod registry;
@@ -21,6 +22,7 @@ mod transition;
 use std::sync::Arc;
 
 use self::images::ImageStore;
+use self::networks::LeftoverNetworks;
 use self::ports::HostPorts;
 use self::task_manager::TaskManager;
 pub(crate) use self::templates::expanded;
@@ -56,6 +58,9 @@ pub(super) struct Executor {
 struct Provided {
     /// The networks on which the node has an address for its load balancer.
     networks: SortedSet<NetworkId>,
+    /// The removed networks that are in the way of these.
+    #[digest(skip = "follows from `networks` and the tasks")]
+    leftovers: LeftoverNetworks,
     /// The secrets and configs of its tasks. They are only in memory.
     #[digest(items)]
     files: SortedSet<FileId>,
@@ -149,6 +154,7 @@ impl Executor {
     pub(super) fn configure(&mut self, attachments: &[NetworkAttachment], effects: &mut Effects) {
         let attached = attachments.iter().map(|attachment| attachment.network.id).collect();
         if self.provided.networks != attached {
+            self.provided.leftovers = self.leftover_networks(attachments);
             self.provided.networks = attached;
             let networks = attachments.iter().map(AttachedNetwork::of).collect();
             effects.order(NetworkOrder::Configure(networks));
@@ -160,7 +166,7 @@ impl Executor {
         let container = &task.spec.container;
         let references = FileKind::ALL.into_iter().flat_map(|kind| container.files(kind));
         self.provided.files.extend(references.filter_map(|reference| reference.file));
-        self.images.has_been_pulled(&task);
+        self.images.has_been_pulled(&task, &self.site);
         let manager = TaskManager::at_start(Arc::clone(&task), &self.site, &mut self.ports, effects);
         self.tasks.insert(task.id, Box::new(manager));
     }
@@ -233,7 +239,7 @@ impl Executor {
             let task = tasks.get_mut(&task).expect("accepted above");
             context.because(cause, |context| task.run(context));
         }
-        self.free_ports();
+        self.free_resources();
     }
 
     /// The engine process starts and resumes the tasks on disk.
@@ -246,7 +252,7 @@ impl Executor {
             context.because(cause, |context| task.resume(new_process, context));
         }
         tasks.retain(|_, task| !task.is_gone());
-        self.free_ports();
+        self.free_resources();
     }
 
     /// Sets the ports on which the engine listens for the routing mesh.
@@ -270,7 +276,7 @@ impl Executor {
             }
         };
         act_on(tasks, id, |task| task.fire(timer, &mut context));
-        self.free_ports();
+        self.free_resources();
     }
 
     /// Kills the container process of a task, which exits with code 137. False if there is none.
@@ -285,7 +291,7 @@ impl Executor {
         let mut context = Context { site, images, ports, provided, reporter, effects };
         let mut is_killed = false;
         act_on(tasks, task, |task| is_killed = task.kill_container(engine_notices, &mut context));
-        self.free_ports();
+        self.free_resources();
         is_killed
     }
 
@@ -311,7 +317,7 @@ impl Executor {
         let Executor { site, tasks, images, ports, provided, .. } = self;
         let mut context = Context { site, images, ports, provided, reporter, effects };
         act_on(tasks, task, |task| task.remove_container(&mut context));
-        self.free_ports();
+        self.free_resources();
     }
 
     /// The host loses power.
@@ -320,7 +326,7 @@ impl Executor {
         self.images.engine_ended();
         let Executor { site, tasks, .. } = self;
         each(tasks, effects, |task, effects| task.lose_power(site, effects));
-        self.free_ports();
+        self.free_resources();
     }
 
     /// The engine process dies.
@@ -328,14 +334,14 @@ impl Executor {
         self.forget_networks();
         self.images.engine_ended();
         each(&mut self.tasks, effects, |task, effects| task.engine_died(containers_survive, effects));
-        self.free_ports();
+        self.free_resources();
     }
 
     /// A new engine process stops the containers that its predecessor has left running.
     pub(super) fn stop_old_containers(&mut self, effects: &mut Effects) {
         let Executor { site, tasks, .. } = self;
         each(tasks, effects, |task, effects| task.stop_for_next_engine(site, effects));
-        self.free_ports();
+        self.free_resources();
     }
 
     /// True while a new engine process waits for the end of such containers.
@@ -361,13 +367,15 @@ impl Executor {
         self.images.engine_ended();
         let Executor { site, tasks, .. } = self;
         each(tasks, effects, |task, effects| task.engine_stopped(site, effects));
-        self.free_ports();
+        self.free_resources();
     }
 
-    /// Frees the host ports of containers that have no process any more.
-    fn free_ports(&mut self) {
-        let Executor { tasks, ports, .. } = self;
-        ports.keep(|task| tasks.get(&task).is_some_and(|manager| manager.has_process()));
+    /// Frees the host ports and the leftover networks of containers that have no process any more.
+    fn free_resources(&mut self) {
+        let Executor { tasks, ports, provided, .. } = self;
+        let has_process = |task: TaskId| tasks.get(&task).is_some_and(|manager| manager.has_process());
+        ports.keep(has_process);
+        provided.leftovers.retain(has_process);
     }
 
     /// Reports the last status of every assigned task.

@@ -314,8 +314,17 @@ fn is_same(left: &FileSpec, right: &FileSpec) -> bool {
     left.kind == right.kind && left.annotations.name == right.annotations.name
 }
 
-/// Gives a synthetic cluster what a stack requires: node labels, and external networks, secrets and configs.
+/// Gives a synthetic cluster what a stack requires: CPUs for its limits, node labels, and external networks, secrets
+/// and configs.
 fn provide_prerequisites(setup: &mut Setup, deploy: &StackDeploy) {
+    const CPU: i64 = 1_000_000_000;
+    let limits =
+        deploy.services.iter().filter_map(|create| create.spec.task.resources.as_ref()?.limits.as_ref());
+    let largest = limits.map(|limits| limits.nano_cpus).max().unwrap_or(0);
+    let whole_cpus = largest.saturating_add(CPU - 1) / CPU * CPU;
+    for host in setup.hosts.values_mut() {
+        host.resources.nano_cpus = host.resources.nano_cpus.max(whole_cpus);
+    }
     for create in &deploy.services {
         let constraints = create.spec.task.constraints();
         let wanted = |name: &str| {

@@ -108,9 +108,12 @@ fn piped_input<'a>(question: &Question<'a>, paths: &[String]) -> Result<Option<&
 }
 
 fn write_hosts(setup: &Setup, text: &mut String) {
+    let is_larger = |host: &HostSetup| {
+        host.resources.nano_cpus > HostSetup::new(&host.name, host.zone, host.address).resources.nano_cpus
+    };
     for (key, part) in [("managers", SwarmPart::Manager), ("workers", SwarmPart::Worker)] {
         let hosts: Vec<&HostSetup> = setup.hosts.values().filter(|host| host.part == part).collect();
-        if hosts.iter().all(|host| host.labels.is_empty() && host.hostname.is_none()) {
+        if hosts.iter().all(|host| host.labels.is_empty() && host.hostname.is_none() && !is_larger(host)) {
             let _ = writeln!(text, "  {key}: {}", hosts.len());
             continue;
         }
@@ -119,6 +122,9 @@ fn write_hosts(setup: &Setup, text: &mut String) {
             let mut entry = format!("name: {}", scalar(&host.name));
             if let Some(hostname) = &host.hostname {
                 let _ = write!(entry, ", hostname: {}", scalar(hostname));
+            }
+            if is_larger(host) {
+                let _ = write!(entry, ", cpus: {}", crate::words::cpus(host.resources.nano_cpus));
             }
             if !host.labels.is_empty() {
                 let labels =

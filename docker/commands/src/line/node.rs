@@ -98,7 +98,5 @@ fn named(text: String) -> NodeReference {
 /// The node that `w1#2` refers to: the second node object of host `w1`. None for any other text.
 #[must_use]
 pub fn nth_node(text: &str) -> Option<NodeReference> {
-    let (hostname, number) = text.rsplit_once('#')?;
-    let number = number.parse().ok().filter(|number| *number > 0)?;
-    Some(NodeReference::Nth { hostname: hostname.to_owned(), number })
+    NodeReference::parse_nth(text)
 }

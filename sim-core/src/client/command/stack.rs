@@ -74,7 +74,7 @@ impl StackRun {
         Some(StackRun { images: images.collect(), ..StackRun::default() })
     }
 
-    fn service(&self, name: &str) -> Option<&ServiceListing> {
+    pub(super) fn service(&self, name: &str) -> Option<&ServiceListing> {
         self.services.iter().find(|listed| listed.service.name() == name)
     }
 }

@@ -156,7 +156,7 @@ impl ClientWorld {
     /// Sends a request to the leader and commits the changes that it proposes.
     fn ask(&mut self, request: ApiRequest) -> Result<crate::protocol::ApiResponse, ClientError> {
         let reply = ReplyTo { host: HostId(0), call: CallId { caller: Component::Client, number: 0 } };
-        let request = Request::Api(Box::new(request));
+        let request = Request::Api(Box::new(request.into()));
         self.loops.set_members(&self.members);
         self.loops.request(reply, HostId(0), request, &self.store, &mut self.effects);
         while let Some(changes) = self.loops.next_proposal(&mut self.store, &mut self.effects, self.version) {

@@ -2,10 +2,12 @@
 use std::sync::Arc;
 
 use super::INDEX_AT_START;
+use crate::client::NodeIds;
 use crate::kernel::{SimTime, SortIndirect};
 use crate::manager::allocator::{AllocatorStep, Need, NewAllocator, write};
 use crate::manager::api::existing_spec;
-use crate::model::setup::{ExistingObjects, ExistingService, ExistingTask};
+use crate::model::command::ServiceCreate;
+use crate::model::setup::{ExistingObjects, ExistingService, ExistingTask, Setup};
 use crate::model::{
     File, HostId, JobStatus, Meta, Network, NodeId, ObjectId, Service, ServiceSpec, Task, TaskState,
     TaskStatus, UpdateStatus,
@@ -18,16 +20,15 @@ const FORMER_SPEC: u64 = 0;
 const PRESENT_SPEC: u64 = 1;
 
 /// Adds the objects. Nodes are numbered in the order of `members`.
-pub(super) fn add(
-    existing: &ExistingObjects,
-    members: &[HostId],
-    seed: u64,
-    store: &mut Store,
-    effects: &mut Effects,
-) {
+pub(super) fn add(setup: &Setup, members: &[HostId], seed: u64, store: &mut Store, effects: &mut Effects) {
+    let existing = &setup.initial.existing;
     if *existing == ExistingObjects::default() {
         return;
     }
+    let nth_node = |name: &str, number: u32| {
+        let host = setup.host(name).filter(|_| number == 1)?;
+        members.iter().position(|member| *member == host).map(NodeId::from_index)
+    };
     let mut commit = |store: &mut Store, write: &mut dyn FnMut(&mut Transaction<'_>)| {
         let cause = effects.cause();
         let ids = &mut effects.ids.objects;
@@ -52,7 +53,11 @@ pub(super) fn add(
         // Services refer to networks, so they come after them.
         if matches!(need, Need::Services) {
             for service in &existing.services {
-                let spec = |create| Arc::new(existing_spec(create, store, seed));
+                let spec = |create: &ServiceCreate| {
+                    let mut create = create.clone();
+                    NodeIds { seed, nth_node: &nth_node }.fill_service(&mut create);
+                    Arc::new(existing_spec(&create, store, seed))
+                };
                 let (present, previous) = (spec(&service.create), service.previous.as_ref().map(spec));
                 let older = service.tasks.iter().map(|task| task.older.as_deref().map(spec));
                 let older: Vec<Option<Arc<ServiceSpec>>> = older.collect();

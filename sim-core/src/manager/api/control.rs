@@ -9,7 +9,9 @@ use crate::kernel::{SortedMap, StateDigest};
 use crate::manager::loops::{Context, ControlLoop, Step, StoreEvent, WriteError, WriteOutcome};
 use crate::manager::tie_breaker::TieBreaker;
 use crate::model::HostId;
-use crate::protocol::{ApiError, ApiRequest, ApiResponse, Effects, MemberList, ReplyTo, Request, Response};
+use crate::protocol::{
+    ApiCall, ApiError, ApiRequest, ApiResponse, Effects, MemberList, ReplyTo, Request, Response,
+};
 use crate::store::{Store, StoreError, Transaction};
 
 /// Abandons the transaction of a rejected request; the caller gets the full error.
@@ -89,14 +91,15 @@ impl ControlLoop for ControlApi {
     }
 
     fn request(&mut self, reply: ReplyTo, _from: HostId, request: Request, context: &mut Context<'_>) {
-        let Request::Api(request) = request else { unreachable!("{request:?} is not an API request") };
-        let request = match *request {
+        let Request::Api(call) = request else { unreachable!("{request:?} is not an API request") };
+        let ApiCall { request, based_on } = *call;
+        let request = match request {
             ApiRequest::Read(request) => {
                 return answer(Some(reply), read(&request, context.store, &self.api_context), context);
             }
             ApiRequest::Write(request) => {
                 let added = added_variables(&request);
-                let mut prepared = prepare(request, context.store, &self.api_context);
+                let mut prepared = prepare(request, based_on, context.store, &self.api_context);
                 if let Ok(Prepared::Write(PreparedWrite::UpdateService { service, spec, .. })) = &mut prepared
                     && !added.is_empty()
                 {
@@ -137,7 +140,7 @@ impl ControlLoop for ControlApi {
 /// Answers for a manager that already leads the Raft cluster but has not started its loops yet. It reads and
 /// validates as usual but cannot write (spec control-plane 3.2, 4).
 pub(crate) fn answer_while_starting(
-    request: ApiRequest,
+    ApiCall { request, based_on }: ApiCall,
     store: &mut Store,
     members: MemberList,
     seed: u64,
@@ -147,7 +150,7 @@ pub(crate) fn answer_while_starting(
     let api_context = ApiContext { seed, members };
     let write = match request {
         ApiRequest::Read(request) => return read(&request, store, &api_context),
-        ApiRequest::Write(request) => match prepare(request, store, &api_context)? {
+        ApiRequest::Write(request) => match prepare(request, based_on, store, &api_context)? {
             Prepared::Done(response) => return Ok(response),
             Prepared::Write(write) => write,
         },

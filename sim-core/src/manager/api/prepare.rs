@@ -3,7 +3,8 @@
 //! Docker's client and engine read an object, change its spec and send it back with the version that they
 //! read; the manager validates the spec before it opens a transaction (spec control-plane 4, 8.4). All of
 //! that happens here when the request arrives. The prepared write, which waits for the lock, refers to
-//! objects by id and fails if its object has changed in the meantime.
+//! objects by id and fails if its object has changed in the meantime. A client that does something else
+//! between its read and its write sends the version that it has read.
 use std::sync::Arc;
 
 use super::execute::ApiContext;
@@ -20,7 +21,7 @@ use crate::model::{
     Cluster, ClusterSpec, ContainerSpec, FileId, FileKind, FileSpec, NetworkId, NetworkSpec, NodeId,
     NodeRole, NodeSpec, Service, ServiceId, ServiceSpec, TaskSpec,
 };
-use crate::protocol::{ApiError, ApiResponse, ApiWrite, NodeQuery};
+use crate::protocol::{ApiError, ApiResponse, ApiWrite, NodeQuery, ObjectKind, ServiceVersion};
 use crate::store::Store;
 
 /// The outcome of preparing a write request.
@@ -57,11 +58,15 @@ pub(crate) enum PreparedWrite {
 /// If an object that it names does not exist, or the change is invalid.
 pub(super) fn prepare(
     request: ApiWrite,
+    based_on: Option<ServiceVersion>,
     store: &Store,
     api_context: &ApiContext,
 ) -> Result<Prepared, ApiError> {
     let seed = api_context.seed;
-    let write = match request {
+    if let Some(read) = based_on.filter(|read| store.service(read.service).is_none()) {
+        return Err(ApiError::NoSuch { kind: ObjectKind::Service, reference: read.service.text(seed) });
+    }
+    let mut write = match request {
         ApiWrite::CreateService(create) => PreparedWrite::CreateService(new_spec(&create, store, seed)?),
         ApiWrite::UpdateService { service, changes } => {
             updated_service(find_service(store, &service, seed)?, &changes, store, seed)?
@@ -117,6 +122,9 @@ pub(super) fn prepare(
             PreparedWrite::RotateUnlockKey { version: stored_cluster(store)?.meta.version }
         }
     };
+    if let (PreparedWrite::UpdateService { version, .. }, Some(read)) = (&mut write, based_on) {
+        *version = read.version;
+    }
     Ok(Prepared::Write(write))
 }
 
@@ -179,6 +187,11 @@ fn replaced_service(
     // Only `docker stack deploy` keeps the counter, so this is the body of an API request.
     if !keeps_force {
         spec.keep_unsent(&service.spec);
+    }
+    // An engine keeps the registry credentials of a service unless it gets new ones.
+    let credentials = &mut Arc::make_mut(&mut spec.task).container.pull_options;
+    if credentials.is_none() {
+        credentials.clone_from(&service.spec.task.container.pull_options);
     }
     with_spec(service, spec, store)
 }

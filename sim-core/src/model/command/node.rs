@@ -64,3 +64,13 @@ pub struct NodeChange {
     /// `--label-add` and `--label-rm`. Removing a label that the node lacks is an error of the client.
     pub labels: LabelChange,
 }
+
+impl NodeReference {
+    /// The node that `w1#2` refers to: the second node object of host `w1`. `None` for any other text.
+    #[must_use]
+    pub fn parse_nth(text: &str) -> Option<Self> {
+        let (hostname, number) = text.rsplit_once('#')?;
+        let number = number.parse().ok().filter(|number| *number > 0)?;
+        Some(NodeReference::Nth { hostname: hostname.to_owned(), number })
+    }
+}

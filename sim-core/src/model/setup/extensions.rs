@@ -1,15 +1,21 @@
 //! The part of a set-up that is newer than the released struct [`Setup`], which cannot get further fields.
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::Setup;
+use crate::model::{CommandId, HostId};
 
 /// Settings, and properties of hosts, images and traffic sources, that [`Setup`] has no field for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Extensions {}
+pub struct Extensions {
+    /// The commands at which a list of commands moves to another host, each with that host; `None` is the default host.
+    /// The first command of a list runs on the host of its entry.
+    pub host_changes: BTreeMap<CommandId, Option<HostId>>,
+}
 
 /// The extensions of a set-up that has none.
-static NONE: Extensions = Extensions {};
+static NONE: Extensions = Extensions { host_changes: BTreeMap::new() };
 
 impl Setup {
     /// Its extensions. Clones and struct updates keep them, unless they replace `zones`, which is where they are stored.

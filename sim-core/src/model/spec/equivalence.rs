@@ -33,8 +33,8 @@ impl ServiceSpec {
         }
     }
 
-    /// Takes over from `stored` what the body of an API request cannot express: the registry credentials, which an
-    /// engine keeps unless it gets new ones, and the difference between an absent block and an empty one.
+    /// Takes over from `stored` what the body of an API request cannot express: the difference between an absent block
+    /// and an empty one.
     pub(crate) fn keep_unsent(&mut self, stored: &ServiceSpec) {
         fn keep_absent<T: Default + PartialEq>(new: &mut Option<T>, old: Option<&T>) {
             new.take_if(|new| old.is_none() && *new == T::default());
@@ -43,9 +43,6 @@ impl ServiceSpec {
         let task = Arc::make_mut(&mut self.task);
         keep_absent(&mut task.resources, stored.task.resources.as_ref());
         keep_absent(&mut task.placement, stored.task.placement.as_ref());
-        if task.container.pull_options.is_none() {
-            task.container.pull_options.clone_from(&stored.task.container.pull_options);
-        }
     }
 }
 

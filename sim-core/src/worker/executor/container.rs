@@ -18,6 +18,8 @@ use crate::worker::alarm::Alarm;
 
 /// The exit code of a process that was running when its host lost power.
 const EXIT_OF_POWER_LOSS: i32 = 255;
+/// How long an attempt to start a container takes that fails because a network is missing.
+const START_RETRY: SimDuration = SimDuration::from_millis(100);
 
 /// The life cycle of a container.
 #[derive(Clone, Debug)]
@@ -95,6 +97,16 @@ impl Container {
     pub(super) fn start(&mut self, owner: Owner<'_>, effects: &mut Effects) {
         assert!(matches!(self, Container::Created), "only a created container is started");
         *self = Container::Starting { done: owner.engine_alarm(owner.profile().start, effects), stop: None };
+    }
+
+    /// Repeats a start that is due but cannot succeed yet. False if none is due, or if a stop was requested.
+    pub(super) fn retry_start(&mut self, owner: Owner<'_>, effects: &mut Effects) -> bool {
+        let Container::Starting { done, stop: None } = self else { return false };
+        let is_due = done.is_due(effects);
+        if is_due {
+            *done = owner.engine_alarm(START_RETRY, effects);
+        }
+        is_due
     }
 
     /// Completes an engine operation. True if a process without a health check has just started, which makes it ready

@@ -7,13 +7,12 @@ use super::container::{Container, Health, Owner};
 use super::endpoints::{has_service_binding, network_conflict, overlays};
 use super::error::OperationError;
 use super::health::HealthVerdict;
+use super::images::digest_of;
 use super::mounts::mounts_of;
 use super::ports::HostPorts;
-use super::program::lacks_memory;
 use super::transition::ControllerCall;
 use super::{Context, ExecutorHost};
 use crate::kernel::{SimDuration, SimTime, StateDigest};
-use crate::model::image::ImageReference;
 use crate::model::setup::RegistryAnswer;
 use crate::model::{ContainerAction, ContainerEvent, FactId, FileKind, Task};
 use crate::protocol::{AgentTimer, Effects};
@@ -100,6 +99,9 @@ impl Controller {
     ) -> Result<(), OperationError> {
         self.stop_awaiting_attachments(context.effects);
         if overlays(owner.task).all(|wanted| context.provided.networks.contains(&wanted.network.id)) {
+            if owner.site.overlaps_a_bridge(owner.task) || context.provided.leftovers.overlap(owner.task) {
+                return Err(OperationError::PoolOverlaps);
+            }
             owner.attach(context.effects);
             return self.prepare(owner, context);
         }
@@ -144,8 +146,12 @@ impl Controller {
     ) -> Result<(), OperationError> {
         let Owner { task, site } = owner;
         let digest = digest_of(task).unwrap_or(answer.digest);
-        let oldest = if answer.refusal.is_some() && digest_of(task).is_none() { 0 } else { digest };
-        if (oldest..=digest).any(|digest| context.images.has(task, digest, site)) {
+        let is_there = match (digest_of(task), answer.refusal) {
+            (None, Some(_)) => context.images.has_tag(task, site),
+            _ => context.images.has(task, digest, site),
+        };
+        if is_there {
+            context.images.tag(task, site);
             return self.create(owner, context.effects);
         }
         if let Some(refusal) = answer.refusal {
@@ -160,9 +166,7 @@ impl Controller {
     }
 
     fn create(&mut self, owner: Owner<'_>, effects: &mut Effects) -> Result<(), OperationError> {
-        if lacks_memory(owner.task) {
-            return Err(OperationError::MemoryLimit);
-        }
+        owner.site.check_limits(owner.task)?;
         if let Some(source) = owner.site.missing_source(&mounts_of(owner.task, owner.site)) {
             return Err(OperationError::NoBindSource(source.to_owned()));
         }
@@ -276,6 +280,7 @@ impl Controller {
     pub(super) fn pulled(&mut self, wanted: bool, task: &Task, context: &mut Context<'_>) {
         let owner = Owner { task, site: context.site };
         owner.record_event(ContainerEvent::Pulled, context.effects);
+        context.images.tag(task, context.site);
         if wanted {
             self.unprepared = self.create(owner, context.effects).err().map(Box::new);
         }
@@ -318,6 +323,9 @@ impl Controller {
         }
         let Some(container) = &mut self.container else { return };
         match timer {
+            AgentTimer::Engine(_)
+                if context.provided.leftovers.have_a_name_of(task)
+                    && container.retry_start(owner, effects) => {}
             AgentTimer::Engine(_) => match container.engine_done(owner, context.ports, effects) {
                 Ok(true) if operation != Some(ControllerCall::Shutdown) => owner.enable(effects),
                 Ok(_) => {}
@@ -494,13 +502,6 @@ impl Controller {
             container.engine_started(owner, ports, effects);
         }
     }
-}
-
-/// The digest of a task's image, if its service names one.
-fn digest_of(task: &Task) -> Option<u32> {
-    let container = &task.spec.container;
-    let is_named = || ImageReference::parse(&container.image).is_some_and(ImageReference::has_digest);
-    container.digest.or_else(|| is_named().then_some(0))
 }
 
 /// The first secret or config of a container that its node does not have, because it was removed from the swarm.

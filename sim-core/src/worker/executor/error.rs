@@ -11,6 +11,10 @@ pub(super) enum OperationError {
     Pull(String),
     /// The service allows less memory than the engine accepts.
     MemoryLimit,
+    /// The service allows more CPUs than the host has, which is this number.
+    CpuLimit(u64),
+    /// A subnet of the task overlaps that of another network of the engine.
+    PoolOverlaps,
     /// The engine cannot start the program.
     Program(String),
     NoSuchContainer(String),
@@ -40,6 +44,12 @@ impl fmt::Display for OperationError {
         match self {
             OperationError::Pull(error) => f.write_str(error),
             OperationError::MemoryLimit => f.write_str("Minimum memory limit allowed is 6MB"),
+            OperationError::CpuLimit(cpus) => {
+                write!(f, "range of CPUs is from 0.01 to {cpus}.00, as there are only {cpus} CPUs available")
+            }
+            OperationError::PoolOverlaps => {
+                f.write_str("invalid pool request: Pool overlaps with other one on this address space")
+            }
             OperationError::Program(error) => write!(f, "starting container failed: {error}"),
             OperationError::NoAttachments => {
                 f.write_str("node is missing network attachments, ip addresses may be exhausted")

@@ -1,12 +1,14 @@
 //! The images that a host has, and the pulls in progress.
 //!
 //! Tasks that need the same image share one pull. A pull continues when a task's preparation is interrupted, and is
-//! cancelled when no task needs the image any more.
+//! cancelled when no task needs the image any more. A pull by digest does not give the image its tag, in either image
+//! store (spec control-plane 7.7).
 
 use std::borrow::Cow;
 
 use super::ExecutorHost;
 use crate::kernel::{SortedMap, SortedSet, StateDigest};
+use crate::model::image::ImageReference;
 use crate::model::{FactId, Task, TaskId};
 use crate::protocol::{AgentTimer, Effects};
 use crate::worker::alarm::Alarm;
@@ -16,6 +18,9 @@ use crate::worker::alarm::Alarm;
 pub(super) struct ImageStore {
     /// Images pulled during the run. Those cached from the start are in the image profiles.
     pulled: SortedSet<String>,
+    /// The tags that were pulled by name. Images that are cached from the start have their tags too.
+    #[digest(skip = "follows from the tasks that the host has prepared")]
+    tags: SortedSet<String>,
     /// The number of pulls so far.
     count: u32,
     #[digest(items)]
@@ -37,9 +42,23 @@ impl ImageStore {
         (is_cached || self.pulled.contains(&*name(task, digest))) && site.fits_platform(task)
     }
 
+    /// True if the host has any image under the tag of a task.
+    pub(super) fn has_tag(&self, task: &Task, site: &ExecutorHost) -> bool {
+        let is_tagged = site.profile(task).cached || self.tags.contains(task.spec.container.image.as_str());
+        is_tagged && site.fits_platform(task)
+    }
+
+    /// Completes a successful pull for a task: the image gets its tag, unless the task asks for a digest.
+    pub(super) fn tag(&mut self, task: &Task, site: &ExecutorHost) {
+        if digest_of(task).is_none() && !self.has_tag(task, site) {
+            self.tags.insert(task.spec.container.image.clone());
+        }
+    }
+
     /// The host has had the image of a task since before the run.
-    pub(super) fn has_been_pulled(&mut self, task: &Task) {
+    pub(super) fn has_been_pulled(&mut self, task: &Task, site: &ExecutorHost) {
         self.pulled.insert(name(task, task.spec.container.digest.unwrap_or(0)).into_owned());
+        self.tag(task, site);
     }
 
     /// True if the image is being pulled for a task.
@@ -90,4 +109,11 @@ impl ImageStore {
 fn name(task: &Task, digest: u32) -> Cow<'_, str> {
     let image = &task.spec.container.image;
     if digest == 0 { Cow::Borrowed(image) } else { Cow::Owned(format!("{image}@{digest}")) }
+}
+
+/// The digest of a task's image, if its service names one.
+pub(super) fn digest_of(task: &Task) -> Option<u32> {
+    let container = &task.spec.container;
+    let is_named = || ImageReference::parse(&container.image).is_some_and(ImageReference::has_digest);
+    container.digest.or_else(|| is_named().then_some(0))
 }

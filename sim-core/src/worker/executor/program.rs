@@ -1,19 +1,55 @@
 //! What an engine checks before it creates a container and before it starts the program (spec control-plane 7.7).
 use super::ExecutorHost;
+use super::error::OperationError;
 use crate::model::Task;
+use crate::model::spec::Limits;
 
-/// The smallest limit that the engine accepts.
+/// The smallest memory limit that the engine accepts.
 const MEMORY_MIN: i64 = 6 << 20;
+const NANO_CPUS_PER_CPU: u64 = 1_000_000_000;
+/// The engine turns a CPU limit into a CFS quota, in microseconds per period of this length.
+const CFS_PERIOD_MICROS: u64 = 100_000;
+/// The smallest CFS quota that the kernel accepts, in microseconds.
+const CFS_QUOTA_MIN: u64 = 1_000;
+/// How the errors of the OCI runtime begin.
+const RUNTIME_ERROR: &str = "failed to create task for container: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init";
 
-/// True if the service limits its containers to less memory than the engine accepts.
-pub(super) fn lacks_memory(task: &Task) -> bool {
-    let limits = task.spec.resources.as_ref().and_then(|resources| resources.limits.as_ref());
-    limits.is_some_and(|limits| (1..MEMORY_MIN).contains(&limits.memory_bytes))
+fn limits(task: &Task) -> Option<&Limits> {
+    task.spec.resources.as_ref()?.limits.as_ref()
 }
 
 impl ExecutorHost {
-    /// Why the program of a task cannot start: the image lacks it, or the user that it runs as. Images that list neither
-    /// have everything.
+    /// Checks the resource limits of a task before its container is created.
+    ///
+    /// # Errors
+    /// If the memory limit is below the engine's minimum, or the CPU limit above the CPUs of the host.
+    pub(super) fn check_limits(&self, task: &Task) -> Result<(), OperationError> {
+        let Some(limits) = limits(task) else { return Ok(()) };
+        if (1..MEMORY_MIN).contains(&limits.memory_bytes) {
+            return Err(OperationError::MemoryLimit);
+        }
+        let host = self.setup.hosts.get(self.host).expect("hosts come from the set-up");
+        // An engine counts whole CPUs, and has at least one.
+        let cpus = host.resources.nano_cpus.unsigned_abs().div_ceil(NANO_CPUS_PER_CPU).max(1);
+        if limits.nano_cpus.unsigned_abs().div_ceil(NANO_CPUS_PER_CPU) > cpus {
+            return Err(OperationError::CpuLimit(cpus));
+        }
+        Ok(())
+    }
+
+    /// The kernel's error for a CPU limit below 0.01, which the manager and the engine let pass.
+    fn quota_error(&self, task: &Task) -> Option<String> {
+        let quota = limits(task)?.nano_cpus.unsigned_abs() / (NANO_CPUS_PER_CPU / CFS_PERIOD_MICROS);
+        (1..CFS_QUOTA_MIN).contains(&quota).then(|| {
+            let id = task.id.container_id(self.seed);
+            format!(
+                "{RUNTIME_ERROR}: error setting cgroup config for procHooks process: failed to write \"{quota} {CFS_PERIOD_MICROS}\": write /sys/fs/cgroup/system.slice/docker-{id}.scope/cpu.max: invalid argument"
+            )
+        })
+    }
+
+    /// Why the program of a task cannot start: the image lacks it or the user that it runs as, or its CPU limit is too
+    /// low. Images that list neither programs nor users have everything.
     pub(super) fn program_error(&self, task: &Task) -> Option<String> {
         let (container, profile) = (&task.spec.container, self.profile(task));
         let user = container.user.split(':').next().unwrap_or_default();
@@ -25,6 +61,9 @@ impl ExecutorHost {
         if !has_user {
             return Some(format!("unable to find user {user}: no matching entries in passwd file"));
         }
+        if let Some(error) = self.quota_error(task) {
+            return Some(error);
+        }
         let program = container.command.first().or(container.args.first())?;
         if profile.programs.is_empty() || profile.programs.contains(program) {
             return None;
@@ -33,8 +72,6 @@ impl ExecutorHost {
             true => format!("stat {program}: no such file or directory"),
             false => "executable file not found in $PATH".to_owned(),
         };
-        Some(format!(
-            "failed to create task for container: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: exec: \"{program}\": {reason}"
-        ))
+        Some(format!("{RUNTIME_ERROR}: exec: \"{program}\": {reason}"))
     }
 }

@@ -267,3 +267,11 @@ fn a_failed_update_is_rolled_back_in_silence() {
     let plan = Case::was(&text).images("  'shop/web:1.5': {missing: true}\n").plan(&newer(&text));
     assert_eq!(found(&plan, "rolled-back").level, Level::Problem);
 }
+
+#[test]
+fn a_cpu_limit_is_no_problem_on_hosts_of_unknown_size() {
+    let text =
+        web("    deploy: {resources: {limits: {cpus: '12.5'}}, update_config: {order: start-first}}\n");
+    let plan = Case::was(&text).plan(&newer(&text));
+    assert!(plan.findings.iter().all(|finding| finding.level != Level::Problem), "{}", plan.to_text(true));
+}

@@ -6,8 +6,8 @@ use crate::model::command::{ClientWait, ServiceCreate, SpecChange};
 use crate::model::spec::{Mount, MountKind, MountOptions};
 use crate::model::*;
 use crate::protocol::{
-    ApiError, ApiRead, ApiRequest, ApiResponse, ApiWrite, CallId, Component, Effects, LogId, LoopKind,
-    MemberList, ReplyTo, Request, Response, RpcMessage,
+    ApiCall, ApiError, ApiRead, ApiRequest, ApiResponse, ApiWrite, CallId, Component, Effects, LogId,
+    LoopKind, MemberList, ReplyTo, Request, Response, RpcMessage,
 };
 use crate::store::{ChangeSet, Store, StoreError, Transaction};
 
@@ -47,7 +47,7 @@ impl Leader {
         self.calls += 1;
         let reply =
             ReplyTo { host: HostId(7), call: CallId { caller: Component::Client, number: self.calls } };
-        let request = Request::Api(Box::new(request.into()));
+        let request = Request::Api(Box::new(ApiCall::from(request)));
         self.loops.request(reply, HostId(7), request, &self.store, &mut self.effects);
         reply
     }
