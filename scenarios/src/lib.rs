@@ -38,6 +38,7 @@ mod file;
 pub mod lessons;
 pub mod library;
 mod parse;
+mod prompt;
 #[doc(hidden)]
 pub mod reporting;
 mod resolve;

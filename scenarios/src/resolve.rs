@@ -66,7 +66,7 @@ pub(crate) fn resolve(
     if !reader.errors.is_empty() {
         return Err(ScenarioErrors::new(reader.errors));
     }
-    let setup = Setup {
+    let mut setup = Setup {
         initial: Initial { existing, ..Initial::default() },
         start: cluster.start,
         hosts: cluster.hosts,
@@ -81,6 +81,7 @@ pub(crate) fn resolve(
         until: options.until.unwrap_or(until),
         sabotage: sim_core::model::Sabotage::default(),
     };
+    setup.extensions_mut().host_changes = timeline.host_changes;
     let file_seed = seed.unwrap_or(0);
     let settings = options.sets.iter().filter(|(name, _)| settings::setting(name).is_some());
     reader.parameters.extend(settings.cloned());

@@ -54,7 +54,8 @@ impl CommandError {
     }
 
     /// An invalid combination of words.
-    pub(crate) fn usage(message: &str) -> Self {
+    #[must_use]
+    pub fn usage(message: &str) -> Self {
         CommandError {
             problem: CommandProblem::Usage(message.to_owned()),
             part: String::new(),
@@ -62,7 +63,9 @@ impl CommandError {
         }
     }
 
-    pub(crate) fn with_help(self, help: &str) -> Self {
+    /// The same error with a hint on how to fix it.
+    #[must_use]
+    pub fn with_help(self, help: &str) -> Self {
         CommandError { help: help.to_owned(), ..self }
     }
 }

@@ -17,6 +17,7 @@ mod node;
 mod pasted;
 mod ports;
 mod problem;
+mod prompt;
 mod service;
 mod stack;
 mod surroundings;
@@ -32,6 +33,7 @@ use sim_core::model::{ContainerAction, DockerCommand, FileKind, HostId};
 
 pub use self::node::nth_node;
 pub use self::pasted::{PastedCommand, PastedText};
+pub(crate) use self::prompt::after_docker;
 pub use self::stack::stack_deploy;
 use self::surroundings::STANDARD_INPUT;
 pub use self::surroundings::Surroundings;

@@ -1,6 +1,10 @@
 //! Shell quoting: splits a command line into words, and quotes a word for one.
 //!
 //! There is no shell: variables, pipes and further commands are rejected, so that a pasted line is never misread.
+mod hints;
+
+use self::hints::shell_error;
+pub use self::hints::substitution_hint;
 use crate::error::{CommandError, CommandProblem};
 
 /// Quotes a word for a POSIX shell and for the command lines of scenarios. A word without special characters stays as it
@@ -19,6 +23,9 @@ pub(crate) fn split(line: &str) -> Result<Vec<String>, CommandError> {
     let mut words = Vec::new();
     let mut word: Option<String> = None;
     let mut rest = line.chars();
+    let shell = |sign: char, behind: &str| {
+        shell_error(&line[..line.len() - behind.len() - sign.len_utf8()], sign, behind)
+    };
     while let Some(c) = rest.next() {
         match c {
             _ if c.is_whitespace() => words.extend(word.take()),
@@ -73,7 +80,7 @@ fn until_double_quote(rest: &mut std::str::Chars<'_>) -> Result<String, CommandE
     while let Some(c) = rest.next() {
         match c {
             '"' => return Ok(text),
-            '`' => return Err(shell(c, rest.as_str())),
+            '`' => return Err(shell_error("", c, rest.as_str())),
             '\\' => match rest.next().ok_or_else(unclosed)? {
                 '\n' => {}
                 escaped @ ('"' | '\\' | '$' | '`') => text.push(escaped),
@@ -94,38 +101,6 @@ fn broken_line() -> CommandError {
     let problem = CommandProblem::Usage("this backslash is not at the end of a line".to_owned());
     let help = "write the command in a `|` block (`docker: |`), or leave out the backslash";
     CommandError { part: "\\".to_owned(), ..error(problem, help) }
-}
-
-/// The error for shell syntax, from its first metacharacter on.
-fn shell(sign: char, behind: &str) -> CommandError {
-    let all = format!("{sign}{behind}");
-    let first_line = all.lines().next().unwrap_or_default().trim_end();
-    let (part, help) = match sign {
-        '$' | '`' => {
-            let end = if sign == '`' { behind.find('`') } else { behind.find(')') };
-            let part = end.map_or(first_line, |end| &all[..end + 2]);
-            (part, format!("there is no shell: write what `{part}` stands for, such as the name of a host"))
-        }
-        ';' | '&' if behind.trim_matches(['&', ' ']).is_empty() => {
-            (first_line, format!("leave out `{first_line}`"))
-        }
-        ';' | '&' => {
-            let help = "write each command on a line of its own in a `|` block, or as a list: \
-                        `docker: [\"service ls\", \"node ls\"]`";
-            (if behind.starts_with('&') { "&&" } else { &all[..1] }, help.to_owned())
-        }
-        '<' if behind.find('>').is_some_and(|end| end > 0 && !behind.starts_with([' ', '<'])) => {
-            let placeholder = &all[..behind.find('>').map_or(0, |end| end + 2)];
-            (placeholder, format!("write a real value in place of `{placeholder}`"))
-        }
-        '|' | '<' | '>' => (
-            first_line,
-            format!("leave out `{first_line}`; if the character belongs to the word, quote the word"),
-        ),
-        '#' => (&all[..1], "write comments in YAML, or add an entry with `note: ...`".to_owned()),
-        _ => (&all[..1], "if the character belongs to the word, quote the word".to_owned()),
-    };
-    CommandError { part: part.to_owned(), ..error(CommandProblem::Shell(sign), &help) }
 }
 
 fn error(problem: CommandProblem, help: &str) -> CommandError {

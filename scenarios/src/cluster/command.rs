@@ -13,6 +13,7 @@ use stacks::Client;
 
 use super::{Cluster, Watcher, secs};
 use crate::docker::{self, CommandError, PastedText, Surroundings};
+use crate::prompt::{ClientHost, client_host};
 
 /// How long a client waits for its engine. A real one has no timeout.
 const ANSWER_TIMEOUT: SimDuration = secs(120);
@@ -131,6 +132,11 @@ impl Cluster {
         for command in &pasted.commands {
             docker::check_shell(&command.line)?;
             let parsed = self.parse_command(&command.line, input)?;
+            let hosts = &self.simulation.view().setup().hosts;
+            let ClientHost { host, note } = client_host(command, &parsed, host, hosts)?;
+            if let Some(note) = note {
+                self.stimulate(Stimulus::Note(note.into()));
+            }
             let output = self.run_command(host, &command.line, parsed)?;
             printed.push_str(&output.stdout);
         }

@@ -145,7 +145,7 @@ pub(super) fn fill(text: &str, parameters: &BTreeMap<String, String>) -> Result<
 
 fn no_name(behind: &str) -> FillError {
     let help = match behind.strip_prefix('(').and_then(|inner| inner.split_once(')')) {
-        Some((command, _)) => format!("there is no shell: write what `$({command})` stands for"),
+        Some((command, _)) => crate::shell::substitution_hint(&format!("$({command})")),
         None => "write `${name}` for a parameter and `$$` for a dollar sign".to_owned(),
     };
     FillError { problem: Problem::Placeholder, part: "$".to_owned(), help }

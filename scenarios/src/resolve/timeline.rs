@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use sim_core::kernel::SimTime;
 use sim_core::model::command::{NetworkReference, ServiceCreate};
-use sim_core::model::setup::{ExistingObjects, Images, Origin, Stimulus, TimelineEntry, Traffic};
+use sim_core::model::setup::{ExistingObjects, HostSetup, Images, Origin, Stimulus, TimelineEntry, Traffic};
 use sim_core::model::template::{self, TemplateValues};
-use sim_core::model::{CommandId, Fault, Labels, ObjectId, TrafficId};
+use sim_core::model::{CommandId, Fault, HostId, IdMap, Labels, ObjectId, TrafficId};
 use stacks::Client;
 
 use self::commands::GivenToClient;
@@ -29,6 +29,8 @@ use crate::yaml::Spanned;
 pub(super) struct ResolvedTimeline {
     pub(super) entries: Vec<TimelineEntry>,
     pub(super) command_names: BTreeMap<String, Vec<CommandId>>,
+    /// The commands whose prompt moves their list to another host.
+    pub(super) host_changes: BTreeMap<CommandId, Option<HostId>>,
     /// Names of the services that commands create.
     pub(super) services: BTreeSet<String>,
     /// All traffic sources: those of the timeline first, then the calls of programs.
@@ -51,6 +53,7 @@ struct Draft {
 /// Reads the entries in order.
 struct Timeline<'a> {
     names: &'a PlaceNames,
+    hosts: &'a IdMap<HostId, HostSetup>,
     addresses: Addresses,
     images: &'a Images,
     /// Has the files that commands refer to.
@@ -58,6 +61,7 @@ struct Timeline<'a> {
     drafts: Vec<Draft>,
     commands: u32,
     command_names: BTreeMap<String, Vec<CommandId>>,
+    host_changes: BTreeMap<CommandId, Option<HostId>>,
     services: BTreeSet<String>,
     /// Aliases on networks, each with the network and the service.
     aliases: BTreeMap<String, BTreeSet<(String, String)>>,
@@ -87,12 +91,14 @@ pub(super) fn resolve(
 ) -> ResolvedTimeline {
     let mut timeline = Timeline {
         names: &cluster.names,
+        hosts: &cluster.hosts,
         addresses: Addresses::of(cluster),
         images,
         client,
         drafts: Vec::new(),
         commands: 0,
         command_names: BTreeMap::new(),
+        host_changes: BTreeMap::new(),
         services: BTreeSet::new(),
         aliases: BTreeMap::new(),
         networks: BTreeMap::new(),
@@ -132,8 +138,16 @@ pub(super) fn resolve(
             owner.clone_into(&mut source.service);
         }
     }
-    let Timeline { drafts, command_names, services, times, last, .. } = timeline;
-    ResolvedTimeline { entries: in_order(drafts), command_names, services, traffic, times, last }
+    let Timeline { drafts, command_names, host_changes, services, times, last, .. } = timeline;
+    ResolvedTimeline {
+        entries: in_order(drafts),
+        command_names,
+        host_changes,
+        services,
+        traffic,
+        times,
+        last,
+    }
 }
 
 /// Checks that a command creates a service with this name.

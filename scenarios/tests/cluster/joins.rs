@@ -199,3 +199,14 @@ fn clu_041_a_promoted_worker_can_join_raft_through_any_manager() {
         Ok(())
     });
 }
+
+#[test]
+fn a_pasted_command_runs_on_the_host_of_its_prompt() {
+    each(0..1, |seed| {
+        let mut swarm = machines(1, 1, 0).seed(seed).start();
+        assert!(swarm.docker("root@elsewhere:~# docker swarm leave --force").is_err());
+        swarm.docker("root@worker-1:~# docker swarm leave --force")?;
+        assert!(swarm.docker("node ls")?.contains("Leader"));
+        Ok(())
+    });
+}

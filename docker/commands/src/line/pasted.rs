@@ -1,6 +1,7 @@
 //! Docker commands as people paste them: with `docker` and a prompt in front, several in one text, and with the
 //! typographic characters of web pages.
 use super::CommandError;
+use super::prompt::{Prompt, after_docker, host_names_of_first_line};
 use crate::error::CommandProblem;
 
 /// Typographic dashes that replace hyphens on web pages and in word processors.
@@ -29,6 +30,8 @@ pub struct PastedCommand {
     pub line: String,
     /// The line on which it begins, counted from 0 without blank lines at the beginning of the text.
     pub row: usize,
+    /// The names or addresses of the host in its prompt. Empty if there is no prompt, or if it shows no host.
+    pub host_names: Vec<String>,
     /// True if a prompt stood in front of it.
     has_prompt: bool,
 }
@@ -42,7 +45,7 @@ impl PastedText {
             next: 0,
             is_block,
             hash_is_prompt: hash_is_prompt(text),
-            has_prompts: is_block && text.lines().any(|line| after_prompt(line.trim()).is_some()),
+            has_prompts: is_block && text.lines().any(|line| Prompt::split(line.trim()).is_some()),
             left_out: 0,
             found: PastedText::default(),
             command: PastedCommand::default(),
@@ -130,6 +133,7 @@ impl Reading {
                 break;
             }
             self.next += length;
+            self.command.host_names = host_names_of_first_line(&line);
             self.left_out += 1;
             // The line break.
             self.take();
@@ -228,21 +232,30 @@ impl Reading {
 
     /// True if a `#` begins a comment.
     fn is_comment(&self) -> bool {
-        let is_first = self.command.line.trim().is_empty();
-        let rest: String = self.text[self.next..].iter().take(16).collect();
-        let is_prompt = is_first && self.hash_is_prompt && after_docker(rest.trim_start()).is_some();
+        let before = self.command.line.trim_start();
+        let rest: String = self.text[self.next..].iter().take(16).take_while(|c| **c != '\n').collect();
+        let ends_prompt = || {
+            let line = format!("{before}#{rest}");
+            Prompt::split(&line).is_some_and(|prompt| prompt.typed == rest.trim_start())
+        };
+        let is_prompt = after_docker(rest.trim_start()).is_some()
+            && if before.is_empty() { self.hash_is_prompt } else { ends_prompt() };
         self.is_block && !is_prompt
     }
 
     fn end_command(&mut self) {
         let mut command = std::mem::take(&mut self.command);
         let line = command.line.trim();
-        let behind = after_prompt(line);
-        command.has_prompt = behind.is_some();
+        let prompt = Prompt::split(line);
+        command.has_prompt = prompt.is_some();
+        // Otherwise the line before may have named the host.
+        if !line.starts_with('$') {
+            command.host_names = prompt.as_ref().map_or(Vec::new(), Prompt::host_names);
+        }
         if command.has_prompt && line.starts_with('#') {
             self.remark("read `#` in front of `docker` as the prompt of root, not as a comment");
         }
-        let line = behind.unwrap_or(line);
+        let line = prompt.map_or(line, |prompt| prompt.typed);
         let is_blank = line.is_empty();
         command.line = after_docker(line).unwrap_or(line).to_owned();
         if !is_blank {
@@ -256,41 +269,11 @@ impl Reading {
 /// suggests.
 fn is_output(line: &str) -> bool {
     let typed = line.trim();
-    if typed.is_empty() || typed.starts_with('#') || after_prompt(typed).is_some() {
+    if typed.is_empty() || typed.starts_with('#') || Prompt::split(typed).is_some() {
         return false;
     }
     let first = typed.split_whitespace().next().unwrap_or_default();
     line.starts_with([' ', '\t']) || (after_docker(typed).is_none() && !super::is_command(first))
-}
-
-/// The rest of a line after a prompt such as `$ `, `root@m1:~# ` or `PS C:\> `.
-fn after_prompt(line: &str) -> Option<&str> {
-    if line == "$" {
-        return Some("");
-    }
-    let (end, sign) = line.char_indices().find(|(at, c)| {
-        matches!(c, '$' | '#' | '%' | '>') && line[at + c.len_utf8()..].starts_with(char::is_whitespace)
-    })?;
-    let (before, behind) = (&line[..end], line[end + sign.len_utf8()..].trim_start());
-    let names_host = before.contains('@') && before.split_whitespace().count() <= 2;
-    match before {
-        "" if sign == '$' => Some(behind),
-        _ if before.is_empty() || names_host || before.starts_with("PS ") => {
-            after_docker(behind).map(|_| behind)
-        }
-        _ => None,
-    }
-}
-
-/// The rest of a line after `docker` or `sudo docker`.
-fn after_docker(line: &str) -> Option<&str> {
-    let word = |line: &str, word: &str| {
-        let rest = line.strip_prefix(word)?;
-        (rest.is_empty() || rest.starts_with(char::is_whitespace))
-            .then(|| line.len() - rest.trim_start().len())
-    };
-    let line = word(line, "sudo").map_or(line, |end| &line[end..]);
-    word(line, "docker").map(|end| &line[end..])
 }
 
 /// The error for a word such as `[IP address]`, which is a placeholder in a tutorial.
@@ -380,6 +363,45 @@ mod tests {
         assert_eq!(lines("docker-machine ls", false), ["docker-machine ls"]);
         assert_eq!(lines("service create nginx sh -c 'a $ docker'", false).len(), 1);
         assert_eq!(lines("$", true), [""; 0]);
+    }
+
+    #[test]
+    fn prompts_name_their_hosts() {
+        for (prompt, hosts) in [
+            ("$ ", ""),
+            ("❯ ", ""),
+            ("➜  shop git:(main) ", ""),
+            ("/ # ", ""),
+            ("~/shop$ ", ""),
+            ("bash-5.1$ ", ""),
+            (r"C:\Users\me>", ""),
+            (r"PS C:\Users\me> ", ""),
+            ("[manager1]$ ", "manager1"),
+            ("[manager1] $ ", "manager1"),
+            ("[root@w1 ~]# ", "w1"),
+            ("root@w1:~#", "w1"),
+            ("root@w1 ~ # ", "w1"),
+            ("(venv) me@w1.example.com:~/shop (main)$ ", "w1.example.com"),
+            ("me@w1 shop % ", "w1"),
+            ("[12:30:01] me@w1:~$ ", "w1"),
+            ("w1$ ", "w1"),
+            ("w1> ", "w1"),
+            ("w1:~$ ", "w1"),
+            ("w1:~ # ", "w1"),
+            ("[node1] (local) root@192.168.0.13 ~\n$ ", "node1 192.168.0.13"),
+            ("web.1.abc@w1 | GET /\n$ ", ""),
+        ] {
+            let commands = PastedText::read(&format!("{prompt}docker node ls\n"), true).commands;
+            let [command] = &commands[..] else { panic!("{prompt}: {commands:?}") };
+            assert_eq!((&*command.line, &*command.host_names.join(" ")), ("node ls", hosts), "{prompt}");
+        }
+    }
+
+    #[test]
+    fn a_line_that_calls_docker_later_is_not_output() {
+        let text = "$ docker info # docker says\nroot@m1:~# TAG=2 docker stack ls\n[m1]$ echo x | docker secret ls\n";
+        assert_eq!(lines(text, true), ["info", "TAG=2 docker stack ls", "echo x | docker secret ls"]);
+        assert_eq!(lines("info # docker says", true), ["info"]);
     }
 
     #[test]

@@ -7,13 +7,14 @@ use sim_core::model::command::{
     JoinToken, ServiceCommand, ServiceCreate, SpecChange, StackCommand, SwarmCommand,
 };
 use sim_core::model::setup::{ClientCommand, Stimulus};
-use sim_core::model::{CommandId, DockerCommand};
+use sim_core::model::{CommandId, DockerCommand, HostId};
 
 use super::super::reader::{Pointer, Reader};
 use super::Timeline;
 use crate::docker::{self, CommandError, PastedText, Surroundings};
 use crate::error::{Location, NameKind, Problem};
 use crate::file::{TextOrList, YamlText};
+use crate::prompt::{ClientHost, client_host};
 
 /// The remark about a join token that was copied.
 const FOREIGN_TOKEN: &str = "a copied join token fits only the swarm and the seed that printed it; in any other run, \
@@ -87,12 +88,19 @@ impl Timeline<'_> {
     ) {
         let GivenToClient { id, on, input } = *given;
         let host = reader.given(on, &pointer.key("on"), |reader, text, at| reader.host(self.names, text, at));
-        let mut commands = Vec::new();
+        let mut placed = Vec::new();
         let typed = input.map(|text| reader.with_known_parameters(&text.value));
         let typed = Input { text: typed, is_read: Cell::new(false) };
         for text in lines.texts() {
-            commands.extend(self.commands(reader, time, text, &typed, &pointer.key("docker")));
+            placed.extend(self.commands(reader, time, text, host, &typed, &pointer.key("docker")));
         }
+        let (hosts, mut commands): (Vec<Option<HostId>>, Vec<ClientCommand>) = placed.into_iter().unzip();
+        for (pair, command) in hosts.windows(2).zip(commands.iter().skip(1)) {
+            if pair[0] != pair[1] {
+                self.host_changes.insert(command.id, pair[1]);
+            }
+        }
+        let host = hosts.first().copied().flatten();
         if let TextOrList::List(list) = lines
             && list.value.is_empty()
         {
@@ -113,14 +121,16 @@ impl Timeline<'_> {
         }
     }
 
+    /// The commands of a text, each with its host. `on` is the host that the entry names.
     fn commands(
         &mut self,
         reader: &mut Reader<'_>,
         time: SimTime,
         text: &YamlText,
+        on: Option<HostId>,
         input: &Input,
         pointer: &Pointer,
-    ) -> Vec<ClientCommand> {
+    ) -> Vec<(Option<HostId>, ClientCommand)> {
         let place = reader.place(text.at, pointer);
         let pasted = PastedText::read(&text.value, text.at.is_block);
         for remark in &pasted.remarks {
@@ -138,20 +148,28 @@ impl Timeline<'_> {
                 false => place.clone(),
             };
             let errors = reader.errors.len();
-            match self.command(reader, time, &pasted_command.line, input, &place) {
-                Ok(command) => {
-                    if command.as_ref().is_some_and(|command| has_foreign_token(&command.command)) {
+            let placed =
+                self.command(reader, time, &pasted_command.line, input, &place).and_then(|command| {
+                    let Some(command) = command else { return Ok(None) };
+                    Ok(Some((client_host(pasted_command, &command.command, on, self.hosts)?, command)))
+                });
+            match placed {
+                Ok(None) => {}
+                Ok(Some((ClientHost { host, note }, command))) => {
+                    if let Some(note) = note {
+                        self.push(time, None, Stimulus::Note(note.into()));
+                    }
+                    if has_foreign_token(&command.command) {
                         self.push(time, None, Stimulus::Note(FOREIGN_TOKEN.into()));
                     }
-                    let idle: Vec<String> = command.iter().flat_map(|it| self.without_work(it)).collect();
-                    for image in idle {
+                    for image in self.without_work(&command) {
                         let note = format!(
                             "containers of {image} end at once, because their program has neither a command nor input; \
                              add a command such as `sleep 1d`, or an entry under `images` if yours run on"
                         );
                         self.push(time, None, Stimulus::Note(note.into()));
                     }
-                    commands.extend(command);
+                    commands.push((host, command));
                 }
                 // The host of this name or address has been refused.
                 Err(error) if reader.is_undefined(error.part.split(':').next().unwrap_or_default()) => {}
