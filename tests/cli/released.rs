@@ -1,4 +1,8 @@
 //! What the release fb6fe456 has written, opened by today's program.
+#[path = "../compat/tests/corrected.rs"]
+mod corrected;
+
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -9,10 +13,26 @@ fn released(name: &str) -> PathBuf {
 }
 
 #[test]
-fn its_library_passes_with_its_pinned_hashes() {
-    let ran = run(&released(""), &["test", "library"]);
-    assert_eq!(ran.code, 0, "{}{}", ran.stdout, ran.stderr);
-    assert!(ran.stdout.contains("82 passed"), "{}", ran.stdout);
+fn its_library_passes_with_its_pinned_hashes_except_for_the_listed_corrections() {
+    let ran = run(&released(".."), &["test", "fb6fe456/library"]);
+    let (mut changes, mut runs, mut name) = (BTreeSet::new(), 0, "");
+    for line in ran.stdout.lines() {
+        if let Some(heading) = line.strip_prefix("PASS ").or_else(|| line.strip_prefix("FAIL ")) {
+            name = heading.split(' ').next().expect("a run has a name");
+            runs += 1;
+        } else if line.starts_with("  the trace hash is ") {
+            changes.insert(format!("fb6fe456/library/{name}.yaml hash"));
+        } else if let Some((_, place)) = line.rsplit_once(" (fb6fe456/library") {
+            let (_, number) = place.trim_end_matches(')').rsplit_once(':').expect("a place has a line");
+            changes.insert(format!("fb6fe456/library/{name}.yaml:{number}"));
+        } else if let Some(detail) = line.strip_prefix("  ") {
+            // No correction excuses a violated invariant or an internal error.
+            let known = [" ", "FAIL", "it was pinned by swarm-sim 0.1.0", "a docker command failed"];
+            assert!(known.iter().any(|start| detail.starts_with(start)), "{name}: {detail}");
+        }
+    }
+    assert_eq!((runs, ran.code), (82, i32::from(!changes.is_empty())), "{}{}", ran.stdout, ran.stderr);
+    corrected::assert_listed("fb6fe456/library/", &changes, &ran.stdout);
 }
 
 #[test]

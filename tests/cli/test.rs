@@ -4,6 +4,7 @@ use std::path::Path;
 
 use crate::common::{command, files, finish, folder, run, scenario};
 
+const VERSION: &str = env!("CARGO_PKG_VERSION");
 const HOLDS: &str = "{ by: 35s, service: web, running: 4 }";
 const BREAKS: &str = "{ at: 35s, node: worker-2, availability: Drain }";
 
@@ -67,7 +68,8 @@ fn pinned_hashes_are_written_on_demand_and_compared_ever_after() {
     assert_eq!(files(&folder), ["good.yaml"], "nothing is pinned without --update");
     assert_eq!(run(&folder, &["test", ".", "--update"]).code, 0);
     let pins = fs::read_to_string(folder.join("hashes.txt")).expect("hashes are pinned");
-    assert!(pins.starts_with("good 7 ") && pins.len() == "good 7 \n".len() + 16, "{pins}");
+    let start = format!("#pinned-by-{VERSION} 0 0\ngood 7 ");
+    assert!(pins.starts_with(&start) && pins.len() == start.len() + 17, "{pins}");
     assert_eq!(run(&folder, &["test", "."]).code, 0);
     fs::write(folder.join("hashes.txt"), "good 7 0123456789abcdef\n").expect("written");
     let ran = run(&folder, &["test", "."]);
@@ -76,6 +78,40 @@ fn pinned_hashes_are_written_on_demand_and_compared_ever_after() {
     assert_eq!(run(&folder, &["test", ".", "--seeds", "8..9"]).code, 0, "other seeds have no pinned hash");
     fs::write(folder.join("hashes.txt"), "good seven\n").expect("written");
     assert_eq!(run(&folder, &["test", "."]).code, 2);
+}
+
+#[test]
+fn a_mismatch_names_the_version_that_pinned_the_hash() {
+    let folder = folder("test-pin-versions");
+    write(&folder, "good", HOLDS);
+    let hint = |note: &str| {
+        fs::write(folder.join("hashes.txt"), format!("{note}good 7 0123456789abcdef\n")).expect("written");
+        let ran = run(&folder, &["test", "."]);
+        assert_eq!(ran.code, 1, "{}", ran.stderr);
+        ran.stdout.lines().find(|line| line.contains("pinned by")).map(str::to_owned)
+    };
+    let older = format!(
+        "  it was pinned by swarm-sim 0.1.0, and this is {VERSION}: \
+         CHANGELOG.md lists the results that were corrected since; --update pins the new hash"
+    );
+    assert_eq!(hint(""), Some(older));
+    assert_eq!(hint(&format!("#pinned-by-{VERSION} 0 0\n")), None);
+    assert!(hint("#pinned-by-10.0.0 0 0\n").is_some_and(|hint| hint.contains("upgrade swarm-sim")));
+    fs::write(folder.join("hashes.txt"), "#pinned-by-me 0 0\n").expect("written");
+    assert_eq!(run(&folder, &["test", "."]).code, 2);
+}
+
+#[test]
+fn hashes_that_are_not_pinned_again_keep_their_version() {
+    let folder = folder("test-pin-some");
+    write(&folder, "good", HOLDS);
+    write(&folder, "other", HOLDS);
+    fs::write(folder.join("hashes.txt"), "good 7 0123456789abcdef\nother 7 0123456789abcdef\n")
+        .expect("written");
+    assert_eq!(run(&folder, &["test", "good.yaml", "--update"]).code, 0);
+    let ran = run(&folder, &["test", "."]);
+    assert!(ran.stdout.starts_with("PASS good (seed 7)\nFAIL other"), "{}", ran.stdout);
+    assert!(ran.stdout.contains("pinned by swarm-sim 0.1.0"), "{}", ran.stdout);
 }
 
 #[test]

@@ -123,7 +123,7 @@ fn run_one(job: &Job, arguments: &TestArguments, pins: &BTreeMap<PathBuf, Pins>)
     let trace_hash = outcome.simulation.trace_hash();
     let pins = job.folder.as_ref().and_then(|folder| pins.get(folder));
     let pinned = pins.and_then(|pins| pins.get(&job.scenario)).filter(|_| !arguments.update);
-    let moved = pinned.filter(|pinned| *pinned != trace_hash);
+    let moved = pinned.filter(|pinned| pinned.hash != trace_hash);
     let passed = outcome.passed() && moved.is_none();
     let mut text = heading(job, passed);
     if !passed {
@@ -134,8 +134,15 @@ fn run_one(job: &Job, arguments: &TestArguments, pins: &BTreeMap<PathBuf, Pins>)
         text.end_line();
     }
     if let Some(pinned) = moved {
-        text.push(Tone::Bad, format!("  the trace hash is {trace_hash:016x}, but {pinned:016x} is pinned"));
+        text.push(
+            Tone::Bad,
+            format!("  the trace hash is {trace_hash:016x}, but {:016x} is pinned", pinned.hash),
+        );
         text.end_line();
+        if let Some(hint) = pinned.version_hint() {
+            text.plain(format!("  {hint}"));
+            text.end_line();
+        }
     }
     Finished { passed, text, trace_hash: Some(trace_hash) }
 }

@@ -1,4 +1,5 @@
-//! Scenario files of format 1, as the first release read them: each is read and does what it expects.
+//! Scenario files of format 1, as the first release read them: each is read and does what it expects, except for
+//! the corrections in `corrected.txt`.
 use std::fs;
 use std::path::Path;
 
@@ -6,20 +7,11 @@ use scenarios::runner::{self, NoRunObserver, RunOptions, Verdict};
 use scenarios::{Scenario, ScenarioOptions};
 use test_each_file::test_each_path;
 
+use crate::corrected::assert_listed;
+
 test_each_path! { in "./tests/compat/format-1/run" as run => does_what_it_expects }
 // These use every key, and describe no cluster that makes sense.
 test_each_path! { in "./tests/compat/format-1/read" as read => is_read }
-
-/// Files that expect a result which has been corrected since, each with the reason. They must still be read and run, and
-/// each must still differ, so that the list stays true.
-const CORRECTED: [(&str, &str); 3] = [
-    (
-        "one-node-swarm",
-        "`network ls` also lists the networks of the engine, and `info` begins with lines about the engine",
-    ),
-    ("join-blocked-2377", "nodes cannot be promoted if the only manager advertises an unreachable address"),
-    ("unhealthy-replaced", "`service ps --no-trunc` shows images with their digests"),
-];
 
 fn parsed(file: &Path) -> Scenario {
     let bytes = fs::read(file).expect("the file can be read");
@@ -33,12 +25,12 @@ fn is_read(file: &Path) {
 
 fn does_what_it_expects(file: &Path) {
     let outcome = runner::run(&parsed(file), RunOptions::default(), &mut NoRunObserver);
-    let failed = outcome.judgements.iter().filter(|one| one.verdict == Verdict::Failed);
-    let failed: Vec<String> =
-        failed.map(|one| format!("{}: {}: {}", one.at.line, one.expected, one.seen)).collect();
-    let name = file.file_stem().and_then(|name| name.to_str()).expect("the files have names");
-    match CORRECTED.iter().find(|(corrected, _)| *corrected == name) {
-        Some((_, reason)) => assert!(!failed.is_empty(), "nothing differs any more, although {reason}"),
-        None => assert!(failed.is_empty(), "{}", failed.join("\n")),
-    }
+    let path = file.to_string_lossy().replace('\\', "/");
+    let (_, name) = path.rsplit_once("tests/compat/").expect("the file is in this package");
+    let failed = || outcome.judgements.iter().filter(|judgement| judgement.verdict == Verdict::Failed);
+    let changes = failed().map(|failed| format!("{name}:{}", failed.at.line)).collect();
+    let details: String = failed()
+        .map(|failed| format!("{}: {}: {}\n", failed.at.line, failed.expected, failed.seen))
+        .collect();
+    assert_listed(name, &changes, &details);
 }

@@ -2,7 +2,11 @@
 //!
 //! They have their own file, so that a new hash never changes a file of the author. A hash only applies to a scenario
 //! with its own seed, parameters and end.
+//!
+//! A line `#pinned-by-VERSION 0 0` names the version that pinned the hashes below it. It has the shape of a hash line,
+//! because version 0.1.0 rejects every other line.
 use std::collections::BTreeMap;
+use std::fmt;
 use std::path::{Path, PathBuf};
 
 use scenarios::Scenario;
@@ -11,13 +15,24 @@ use crate::failure::CliError;
 use crate::files::write;
 
 const FILE: &str = "hashes.txt";
+const VERSION_PREFIX: &str = "#pinned-by-";
+/// The version that wrote no version line.
+const FIRST_VERSION: &str = "0.1.0";
+const THIS_VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// The pinned hashes of a folder.
 #[derive(Debug)]
 pub(super) struct Pins {
     path: PathBuf,
-    hashes: BTreeMap<(String, u64), u64>,
+    hashes: BTreeMap<(String, u64), Pin>,
     changed: bool,
+}
+
+/// A pinned hash, and the version of the program that pinned it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Pin {
+    pub(super) hash: u64,
+    version: String,
 }
 
 /// Reads the pinned hashes of a folder. Without a file there are none.
@@ -28,43 +43,80 @@ pub(super) fn pins_beside(folder: &Path) -> Result<Pins, CliError> {
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => String::new(),
         Err(error) => return Err(CliError::file(&path, "read", error)),
     };
-    let mut hashes = BTreeMap::new();
+    let (mut hashes, mut version) = (BTreeMap::new(), FIRST_VERSION);
     for (number, line) in text.lines().enumerate() {
-        let (name, seed, hash) = parse(line).ok_or_else(|| {
-            let problem = format!("{}:{}: invalid line", path.display(), number + 1);
-            CliError::refused(problem, "a line needs a name, a seed and a hash of 16 hexadecimal digits")
-        })?;
-        hashes.insert((name, seed), hash);
+        let invalid =
+            |help| CliError::refused(format!("{}:{}: invalid line", path.display(), number + 1), help);
+        let (name, seed, hash) = parse(line)
+            .ok_or_else(|| invalid("a line needs a name, a seed and a hash of 16 hexadecimal digits"))?;
+        match name.strip_prefix(VERSION_PREFIX) {
+            Some(named) if release_number(named).is_some() => version = named,
+            Some(_) => return Err(invalid("a version has three numbers: `#pinned-by-0.2.0 0 0`")),
+            None => _ = hashes.insert((name.to_owned(), seed), Pin { hash, version: version.to_owned() }),
+        }
     }
     Ok(Pins { path, hashes, changed: false })
 }
 
-fn parse(line: &str) -> Option<(String, u64, u64)> {
+fn parse(line: &str) -> Option<(&str, u64, u64)> {
     let words: Vec<&str> = line.split_whitespace().collect();
     let [name, seed, hash] = words.as_slice() else { return None };
-    Some(((*name).to_owned(), seed.parse().ok()?, u64::from_str_radix(hash, 16).ok()?))
+    Some((*name, seed.parse().ok()?, u64::from_str_radix(hash, 16).ok()?))
+}
+
+/// The major, minor and patch number of a version.
+fn release_number(version: &str) -> Option<[u64; 3]> {
+    let numbers = version.split(['-', '+']).next()?.split('.').map(|number| number.parse().ok());
+    numbers.collect::<Option<Vec<u64>>>()?.try_into().ok()
+}
+
+impl Pin {
+    /// What may explain a mismatch, if another version pinned the hash.
+    pub(super) fn version_hint(&self) -> Option<String> {
+        let Pin { version, .. } = self;
+        let advice = match release_number(version) > release_number(THIS_VERSION) {
+            true => {
+                "upgrade swarm-sim, or pin this version's hash with --update; CHANGELOG.md lists what differs"
+            }
+            false => "CHANGELOG.md lists the results that were corrected since; --update pins the new hash",
+        };
+        (version != THIS_VERSION)
+            .then(|| format!("it was pinned by swarm-sim {version}, and this is {THIS_VERSION}: {advice}"))
+    }
 }
 
 impl Pins {
     /// The pinned hash of an unchanged scenario.
-    pub(super) fn get(&self, scenario: &Scenario) -> Option<u64> {
-        let key = (scenario.name.clone(), scenario.seed);
-        self.hashes.get(&key).copied().filter(|_| scenario.is_unchanged)
+    pub(super) fn get(&self, scenario: &Scenario) -> Option<&Pin> {
+        self.hashes.get(&(scenario.name.clone(), scenario.seed)).filter(|_| scenario.is_unchanged)
     }
 
     /// Pins a hash, and removes those of the same scenario with other seeds.
     pub(super) fn set(&mut self, scenario: &Scenario, hash: u64) {
         self.hashes.retain(|(name, seed), _| *name != scenario.name || *seed == scenario.seed);
-        let before = self.hashes.insert((scenario.name.clone(), scenario.seed), hash);
-        self.changed |= before != Some(hash);
+        let pin = Pin { hash, version: THIS_VERSION.to_owned() };
+        let before = self.hashes.insert((scenario.name.clone(), scenario.seed), pin.clone());
+        self.changed |= before != Some(pin);
     }
 
     /// Writes the file if it has changed.
     pub(super) fn write(&self) -> Result<(), CliError> {
-        if !self.changed {
-            return Ok(());
+        if self.changed { write(&self.path, &self.to_string()) } else { Ok(()) }
+    }
+}
+
+/// The text of the file. Hashes that were not pinned again keep their version.
+impl fmt::Display for Pins {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut versions: Vec<&str> = self.hashes.values().map(|pin| pin.version.as_str()).collect();
+        versions.sort_unstable();
+        versions.dedup();
+        for version in versions {
+            writeln!(f, "{VERSION_PREFIX}{version} 0 0")?;
+            for ((name, seed), pin) in self.hashes.iter().filter(|(_, pin)| pin.version == version) {
+                writeln!(f, "{name} {seed} {:016x}", pin.hash)?;
+            }
         }
-        let line = |((name, seed), hash): (&(String, u64), &u64)| format!("{name} {seed} {hash:016x}\n");
-        write(&self.path, &self.hashes.iter().map(line).collect::<String>())
+        Ok(())
     }
 }
