@@ -25,12 +25,18 @@ pub fn run_json(run: &Run<'_>) -> String {
 /// The run as a formatted JSON object. `remedies` are the changes that were tried against lost requests.
 #[must_use]
 pub fn run_json_with(run: &Run<'_>, remedies: &[Remedy]) -> String {
+    pretty(&run_json_value(run, remedies))
+}
+
+/// The object that [`run_json_with`] formats, for callers that add keys.
+#[must_use]
+pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
     let scenario = run.scenario;
     let params: Map<String, Value> =
         scenario.params.iter().map(|(name, value)| (name.clone(), Value::from(value.as_str()))).collect();
     let states: Vec<Value> =
         run.state_hashes.iter().map(|(time, state)| json!([time.as_nanos(), hash(*state)])).collect();
-    let object = json!({
+    json!({
         "schema": "swarm-sim/run/1",
         "scenario": {
             "name": scenario.name,
@@ -57,8 +63,7 @@ pub fn run_json_with(run: &Run<'_>, remedies: &[Remedy]) -> String {
             "state": hash(run.state_hash()),
             "states": states,
         },
-    });
-    pretty(&object)
+    })
 }
 
 /// Only the metrics, with the history of the sampled ones.

@@ -33,6 +33,12 @@ pub fn report(run: &Run<'_>) -> Text {
 /// The whole report. `remedies` are the changes that were tried against lost requests.
 #[must_use]
 pub fn report_with(run: &Run<'_>, remedies: &[Remedy]) -> Text {
+    report_with_caveat(run, remedies, Text::new())
+}
+
+/// Like [`report_with`], with lines that qualify the verdict and stand right above it.
+#[must_use]
+pub fn report_with_caveat(run: &Run<'_>, remedies: &[Remedy], caveat: Text) -> Text {
     let mut text = Text::new();
     heading(run, &mut text);
     text.section("Story");
@@ -65,6 +71,7 @@ pub fn report_with(run: &Run<'_>, remedies: &[Remedy]) -> Text {
         violations(run, &mut text);
     }
     text.end_line();
+    text.append(caveat);
     verdict(run, &mut text);
     text
 }

@@ -141,6 +141,12 @@ fn moves_task(fact: &Fact, objects: &ObjectIndex, is_node: impl Fn(NodeId) -> bo
 }
 
 impl<'a> Answer<'a> {
+    /// What the answer is about.
+    #[must_use]
+    pub fn subject(&self) -> Subject {
+        self.subject
+    }
+
     /// True if the text lists lost requests.
     #[must_use]
     pub fn lists_losses(&self) -> bool {

@@ -26,8 +26,7 @@ expect:
   - { always: [ 36s, 119s ], service: web, update: Paused }
   - { always: [ 40s, 89s ], service: web, running: { min: 2 }, because: "Two slots keep the old, working version." }
   - { sometimes: [ 45s, 89s ], service: web, running: 2 }
-  - { at: 89s, task: web.4, state: Running }
-  - { sometimes: [ 97s, 119s ], service: web, running: 1, because: "The replacement of the killed task also has the bad version." }
+  - { sometimes: [ 97s, 119s ], task: web.4, error: "non-zero exit (1)", because: "The replacement of the killed task also has the bad version." }
   - { at: 121s, service: web, update: Updating, because: "Any update ends the pause." }
   - { at: 190s, service: web, running: 4, update: Completed }
   - { command: repair, succeeds: true }

@@ -23,7 +23,7 @@ expect:
   - { at: 5s, node: node-1, running: 1, because: "c1 to c3 run on one engine each." }
   - { at: 5s, node: node-2, running: 1 }
   - { at: 5s, node: node-3, running: 1 }
-  - { at: 9s, node: node-1, running: 2, because: "c1 to c4 are distributed as 2, 1, 1." }
+  - { at: 9s, service: c4, running: 1, because: "It joins any of them, as all are equally full." }
   - { at: 19s, node: node-2, running: 2, because: "c1 to c6 are distributed as 2, 2, 2." }
   - at: 59s
     task: c7.1

@@ -27,17 +27,22 @@ timeline:
   - { at: 90s, fault: { crash: node-2 } }
 until: 130s
 expect:
-  - { at: 9s, node: node-1, running: 2, because: "c1 to c4 are distributed as 2, 2, 0." }
-  - { at: 9s, node: node-2, running: 2 }
-  - { at: 9s, node: node-3, running: 0, because: "An empty engine still has room for a big task." }
+  # Which of the empty engines is filled first is a tie.
+  - { at: 9s, service: c4, running: 1 }
+  - { never: [ 8s, 9s ], node: node-1, running: 1, because: "c1 to c4 are distributed as 2, 2, 0: an empty engine still has room for a big task." }
+  - { never: [ 8s, 9s ], node: node-2, running: 1 }
+  - { never: [ 8s, 9s ], node: node-3, running: 1 }
   - { at: 19s, node: node-3, running: 2, because: "c1 to c6 are distributed as 2, 2, 2." }
   - at: 59s
     task: c7.1
     state: Pending
     error: "no suitable node (insufficient resources on 3 nodes; 1 node not available for new tasks)"
     because: "Standalone Swarm rejected such a task; in swarm mode, it stays pending."
-  - { at: 89s, node: node-1, running: 8, because: "Without reservations, binpack puts all tasks on one engine." }
+  - { at: 89s, service: p, running: 6 }
+  - { never: [ 62s, 89s ], node: node-1, running: { min: 3, max: 7 }, because: "Without reservations, binpack puts all six tasks on one engine." }
+  - { never: [ 62s, 89s ], node: node-2, running: { min: 3, max: 7 } }
+  - { never: [ 62s, 89s ], node: node-3, running: { min: 3, max: 7 } }
   - at: 130s
-    service: c3
-    pending: 1
-    because: "Standalone Swarm would do nothing. Swarm mode tries to replace the task, but there is no room."
+    task: c7.1
+    error: "insufficient resources on 2 nodes"
+    because: "Standalone Swarm would do nothing. Swarm mode tries to replace the lost tasks, but has no more room for them than for c7."

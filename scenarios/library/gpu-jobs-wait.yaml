@@ -9,7 +9,7 @@ cluster:
     - { name: none }
 timeline:
   - { at: 0s, docker: "service create --detach --name train --replicas 4 --generic-resource gpu=2 trainer" }
-  - { at: 5s, docker: "service ps --no-trunc train" }
+  - { at: 5s, id: tasks, docker: "service ps --no-trunc train" }
   # A service that needs one card waits, although there is enough CPU and memory.
   - { at: 10s, docker: "service create --detach --name infer --generic-resource gpu=1 server" }
   - { at: 20s, docker: "service scale --detach train=3" }
@@ -25,10 +25,8 @@ expect:
   - { at: 9s, node: big, running: 2 }
   - { at: 9s, node: small, running: 1, because: "Two tasks with two cards each fit on the node with four, one on the node with two." }
   - { at: 9s, node: none, running: 0 }
-  - at: 9s
-    task: train.4
-    state: Pending
-    error: "no suitable node (insufficient resources on 3 nodes; 1 node not available for new tasks)"
+  - { at: 9s, service: train, running: 3, pending: 1 }
+  - { command: tasks, prints: "no suitable node (insufficient resources on 3 nodes; 1 node not available for new tasks)" }
   - { at: 29s, service: infer, pending: 1, because: "All six GPUs are reserved in pairs." }
   - at: 59s
     service: infer

@@ -20,4 +20,4 @@ expect:
   - { sometimes: [ 180s, 260s ], node: w1, status: Unknown }
   - { never: [ 0s, 300s ], node: w1, status: Down }
   - { at: 300s, service: web, running: 6 }
-  - { always: [ 2s, 300s ], node: w1, running: 1, because: "An election does not restart tasks." }
+  - { always: [ 179s, 300s ], service: web, running: 6, tasks: { max: 8 }, because: "An election does not restart tasks: only those of m3 were replaced." }

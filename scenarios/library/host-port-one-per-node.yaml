@@ -9,7 +9,7 @@ cluster:
 # PORT-044, PORT-045, PORT-046
 timeline:
   - { at: 0s, docker: "service create --detach --name edge --replicas 4 --publish mode=host,target=80,published=8080 nginx" }
-  - { at: 10s, docker: "service ps --no-trunc edge" }
+  - { at: 10s, id: tasks, docker: "service ps --no-trunc edge" }
   - { at: 30s, docker: "service scale --detach edge=3" }
   - { at: 40s, docker: "service update --image nginx:1.29 edge" }
   - { at: 80s, docker: "service update --detach --update-order start-first --image nginx:1.28 edge" }
@@ -23,10 +23,7 @@ expect:
   - { at: 29s, node: master, running: 1 }
   - { at: 29s, node: worker1, running: 1 }
   - { at: 29s, node: worker2, running: 1 }
-  - at: 29s
-    task: edge.4
-    state: Pending
-    error: "no suitable node (host-mode port already in use on 3 nodes)"
+  - { command: tasks, prints: "no suitable node (host-mode port already in use on 3 nodes)" }
   - { at: 39s, service: edge, running: 3, pending: 0 }
   - at: 79s
     service: edge

@@ -22,7 +22,8 @@ expect:
   - { at: 59s, node: worker-97, running: 10 }
   - { at: 59s, node: m1, running: 0 }
   - { between: [ 69s, 76.7s ], node: worker-7, status: Down, because: "Heartbeats do not depend on the number of nodes." }
-  - { between: [ 74.4s, 82.5s ], service: big, running: 970 }
+  - { sometimes: [ 69s, 76.8s ], service: big, running: 960 }
+  - { by: 82.5s, service: big, running: 970 }
   - { between: [ 125.3s, 126s ], service: big, running: 970 }
   - { at: 181s, service: big, update: updating }
   - { between: [ 262s, 282s ], service: big, update: completed, because: "There are 49 rounds of 20 tasks, each 1.7 to 1.9 s long, and 5 s at the end. With a network, each round would take 2 s longer." }

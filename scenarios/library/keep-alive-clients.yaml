@@ -18,4 +18,4 @@ expect:
   - { at: 29s, traffic: keep-before, tasks: 2, failed: 0 }
   - { at: 59s, traffic: keep-before, tasks: 2, failed: 0, because: "A connection stays with its task." }
   - { at: 59s, traffic: each-before, tasks: 4, failed: 0, because: "Every new connection is balanced." }
-  - { at: 120s, traffic: keep-before, tasks: { min: 5 }, because: "Each connection ends with its task, and the next one can go to another task." }
+  - { at: 120s, traffic: keep-before, tasks: { min: 3 }, because: "Each connection ends with its task, and the next one can go to another task." }

@@ -19,36 +19,26 @@ timeline:
   - { at: 320s, docker: "service update --force web" }
 until: 400s
 expect:
-  # The tasks on w1, w2, w3 and w4 after each step. With `ties: by-id` all rows are exact; otherwise, only the zeros and
-  # the last row are.
+  # After each step, the drained node is empty, and the others have 3, 3 and 2 tasks. A tie decides which has only two.
   - { at: 19s, node: w1, running: 2 }
   - { at: 19s, node: w4, running: 2 }
-  # 0 3 3 2
   - { always: [ 25s, 89s ], node: w1, running: 0, because: "It stays empty after it becomes active again." }
-  - { at: 89s, node: w2, running: 3 }
-  - { at: 89s, node: w3, running: 3 }
-  - { at: 89s, node: w4, running: 2 }
-  # 3 0 3 2
-  - { at: 149s, node: w1, running: 3, because: "The tasks of the second node move to the empty first one." }
+  - { at: 89s, node: w2, running: { min: 2, max: 3 } }
+  - { at: 89s, node: w3, running: { min: 2, max: 3 } }
+  - { at: 89s, node: w4, running: { min: 2, max: 3 } }
+  - { at: 149s, node: w1, running: { min: 2, max: 3 }, because: "The tasks of the second node move to the empty first one." }
   - { at: 149s, node: w2, running: 0 }
-  - { at: 149s, node: w3, running: 3 }
-  - { at: 149s, node: w4, running: 2 }
-  # 3 3 0 2
-  - { at: 219s, node: w1, running: 3 }
-  - { at: 219s, node: w2, running: 3 }
+  - { at: 219s, node: w2, running: { min: 2, max: 3 } }
   - { at: 219s, node: w3, running: 0 }
-  - { at: 219s, node: w4, running: 2 }
-  # 3 3 2 0
-  - { at: 310s, node: w1, running: 3 }
-  - { at: 310s, node: w2, running: 3 }
-  - { at: 310s, node: w3, running: 2 }
+  - { at: 310s, node: w1, running: { min: 2, max: 3 } }
+  - { at: 310s, node: w2, running: { min: 2, max: 3 } }
+  - { at: 310s, node: w3, running: { min: 2, max: 3 } }
   - { at: 310s, node: w4, running: 0, because: "No task returns to the last node." }
   - { at: 310s, service: web, running: 8 }
   # Each drain stops two or three tasks until their replacements run.
   - { always: [ 1s, 319s ], service: web, running: { min: 5 } }
-  - { sometimes: [ 90s, 95s ], service: web, running: 5 }
+  - { sometimes: [ 90s, 95s ], service: web, running: { max: 6 } }
   - { between: [ 93s, 94.2s ], service: web, running: 8 }
-  # 2 2 2 2
   - { always: [ 320s, 400s ], service: web, running: { min: 7 }, because: "A forced update replaces one slot at a time." }
   - { by: 390s, node: w1, running: 2 }
   - { by: 390s, node: w2, running: 2 }

@@ -16,11 +16,7 @@ timeline:
   - { at: 200s, docker: "service update --detach --update-order start-first --image nginx:1.28 ha" }
 until: 240s
 expect:
-  - { at: 29s, service: ha, running: 6, pending: 2, replicas: 6/8 }
-  - at: 29s
-    task: ha.8
-    state: Pending
-    error: "no suitable node (max replicas per node limit exceed)"
+  - { at: 29s, service: ha, running: 6, pending: 2, replicas: 6/8, because: "Two tasks say: no suitable node (max replicas per node limit exceed)." }
   - { at: 29s, node: master, running: 2 }
   - { at: 29s, node: worker1, running: 2 }
   - { at: 29s, node: worker2, running: 2 }

@@ -22,11 +22,11 @@ expect:
   - { between: [ 120.6s, 120.8s ], node: w4, running: 2, because: "New tasks go to the emptiest node until it has caught up." }
   - { at: 170s, task: web.7, node: w4 }
   - { at: 170s, task: web.8, node: w4 }
-  # Tasks that share their node go first, starting with the highest slots: web.6 on w3 and web.8 on w4.
+  # Tasks that share their node go first, starting with the highest slots: web.6 on one of the old nodes, and web.8 on w4.
   - { at: 200s, service: web, running: 6 }
-  - { at: 200s, node: w1, running: 2 }
-  - { at: 200s, node: w2, running: 2 }
-  - { at: 200s, node: w3, running: 1 }
+  - { at: 200s, node: w1, running: { min: 1, max: 2 } }
+  - { at: 200s, node: w2, running: { min: 1, max: 2 } }
+  - { at: 200s, node: w3, running: { min: 1, max: 2 } }
   - { at: 200s, node: w4, running: 1 }
   - { at: 200s, task: web.7, state: Running }
   - { always: [ 5s, 240s ], task: web.1, state: Running, because: "Five of the first six tasks are never replaced." }

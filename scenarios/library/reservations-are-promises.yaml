@@ -10,7 +10,7 @@ cluster:
 timeline:
   # Three workers with 4 GiB each have room for twelve reservations of 1 GiB, not fourteen.
   - { at: 0s, docker: "service create --detach --name cache --replicas 14 --reserve-memory 1g redis" }
-  - { at: 10s, docker: "service ps --no-trunc -f desired-state=running cache" }
+  - { at: 10s, id: tasks, docker: "service ps --no-trunc -f desired-state=running cache" }
   - { at: 20s, docker: "service scale cache=12" }
   # Start-first needs room for a thirteenth task while the old one still holds its reservation.
   - { at: 30s, docker: "service update --detach --update-order start-first --image redis:8 cache" }
@@ -25,10 +25,7 @@ expect:
   - { at: 19s, node: worker1, running: 4 }
   - { at: 19s, node: worker2, running: 4 }
   - { at: 19s, node: worker3, running: 4 }
-  - at: 19s
-    task: cache.14
-    state: Pending
-    error: "no suitable node (insufficient resources on 3 nodes; 1 node not available for new tasks)"
+  - { command: tasks, prints: "no suitable node (insufficient resources on 3 nodes; 1 node not available for new tasks)" }
   - at: 29s
     service: cache
     running: 12

@@ -14,16 +14,15 @@ timeline:
   - { at: 20s, traffic: { name: of-web, to: "web:8080", through: [ master, worker1, worker2 ], rate: 50/s, for: 60s } }
   - { at: 20s, traffic: { name: of-one, to: "one:9090", through: [ master, worker1, worker2 ], rate: 50/s, for: 60s } }
   - { at: 30s, id: update, docker: "service update --image nginx:1.29 web" }
-  - { at: 31s, docker: [ "service ps web", "service inspect --pretty web" ] }
+  - { at: 31s, id: look, docker: [ "service ps web", "service inspect --pretty web" ] }
   - { at: 60s, docker: "service update --image nginx:1.29 one" }
 until: 90s
 expect:
   - { at: 29s, service: web, running: 3, update: none }
   - { at: 31s, service: web, running: 2, update: Updating }
   - { always: [ 30s, 90s ], service: web, running: { min: 2 }, because: "One slot at a time." }
-  - at: 31s
-    task: web.1
-    desired: Ready
+  - command: look
+    prints: "Ready           Ready"
     because: "The new task of a slot is created in the same step that stops the old one, and waits for it."
   # Three slots of 3.7 to 3.9 s: 1 s until the stop begins, 2 s outside the load balancers, and 0.2 s to end.
   - { between: [ 46s, 47s ], service: web, update: Completed, because: "The last slot is monitored for five seconds." }

@@ -21,5 +21,5 @@ expect:
   - { at: 30.9s, service: web, running: 2, update: Updating, because: "One slot is stopping." }
   - { always: [ 33s, 38s ], service: web, running: 2, because: "The scale restarted the update, so now two of four slots are stopping." }
   - { at: 99s, service: web, running: 4, update: Completed }
-  - { at: 102s, service: web, running: 3, update: Updating, because: "The third version never ran: its only task was replaced before it started." }
+  - { at: 102s, service: web, running: { min: 2, max: 3 }, update: Updating, because: "The next update begins at once. A tie decides whether it takes the same slot, whose new task then never runs, or stops a second one." }
   - { at: 200s, service: web, running: 4, update: Completed }

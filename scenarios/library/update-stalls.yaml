@@ -11,6 +11,8 @@ cluster:
     - { name: w2, availability: drain }
     - { name: w3, availability: drain }
     - { name: w4, availability: drain }
+  # This scenario is about a tie. A real update begins with any slot, so the crash stalls one update in four.
+  settings: { ties: by-id }
 images:
   "web:2": { pull: 60s, cached: [] }
 timeline:

@@ -31,10 +31,10 @@ expect:
   - { always: [ 200s, 229s ], node: w3, running: 0, because: "The zone is back, but nothing moves." }
   - { by: 232s, node: w3, running: 1, because: "Only new tasks restore the balance: both go to the zone without tasks." }
   - { by: 232s, node: w4, running: 1 }
-  - at: 279s
-    task: pair.1
-    node: [ w3, w4 ]
-    because: "Nodes without the label form their own branch, which gets tasks like any other."
+  # A tie decides which two of the three branches get a task. With ties by id, that of w3 and w4 is one of them.
+  - { at: 279s, service: pair, running: 2, because: "Nodes without the label form their own branch, which gets tasks like any other." }
+  - { at: 279s, node: w1, running: { min: 2, max: 3 } }
+  - { at: 279s, node: w2, running: { min: 2, max: 3 } }
   - { at: 289s, task: kept.1, node: [ w1, w2 ], because: "Only a constraint excludes nodes without the label." }
   - { at: 289s, task: kept.2, node: [ w1, w2 ] }
   - { command: no-label, succeeds: true }

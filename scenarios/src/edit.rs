@@ -1,9 +1,11 @@
 //! Edits the text of a scenario as its author would, so that comments and layout stay as they are.
+mod ties;
 pub mod yaml;
 
 use serde_json::Value;
 use sim_core::kernel::{SimDuration, SimTime};
 
+pub use self::ties::{ties_name, with_ties};
 use crate::error::ScenarioErrors;
 use crate::parse;
 use crate::source::SourceText;

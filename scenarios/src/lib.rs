@@ -47,6 +47,8 @@ mod scenario;
 mod schema;
 mod source;
 pub mod storm;
+#[doc(hidden)]
+pub mod ties;
 mod yaml;
 
 pub use cluster::Cluster;

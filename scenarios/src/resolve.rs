@@ -82,6 +82,7 @@ pub(crate) fn resolve(
         sabotage: sim_core::model::Sabotage::default(),
     };
     setup.extensions_mut().host_changes = timeline.host_changes;
+    setup.extensions_mut().tie_seed = settings.tie_seed;
     let file_seed = seed.unwrap_or(0);
     let settings = options.sets.iter().filter(|(name, _)| settings::setting(name).is_some());
     reader.parameters.extend(settings.cloned());

@@ -110,6 +110,12 @@ pub(crate) fn run_on(cluster: &mut Cluster, scenario: &Scenario) -> Vec<Judgemen
     progress.judge.finish(scenario, recorder, simulation.view())
 }
 
+/// The number of events and requests so far.
+pub(crate) fn work(simulation: &Simulation) -> u64 {
+    let requests = simulation.view().tallies().map(|(_, tally)| tally.total().sent);
+    simulation.events() + requests.sum::<u64>()
+}
+
 /// A run in progress, executed in slices.
 pub(crate) struct ScenarioRun<'a> {
     progress: Progress<'a>,

@@ -2,6 +2,7 @@
 mod many_runs;
 mod serving;
 mod setup;
+mod ties;
 
 use std::ffi::OsString;
 use std::fmt::Display;
@@ -17,6 +18,7 @@ use sim_core::kernel::random::seed_range;
 pub(crate) use self::many_runs::{CompareArguments, SizeArguments, SurviveArguments, SweepArguments};
 pub(crate) use self::serving::{ControlArguments, ServeArguments, TlsArguments};
 pub(crate) use self::setup::{CompletionsArguments, ManArguments};
+pub(crate) use self::ties::TiesArgument;
 
 /// A deterministic simulator of Docker Swarm clusters
 #[derive(Debug, Parser)]
@@ -98,6 +100,8 @@ pub(crate) struct Selection {
     /// Change a parameter of the scenario, or a setting such as settings.heartbeat; may be repeated
     #[arg(long = "set", value_name = "NAME=VALUE", value_parser = parameter)]
     pub(crate) sets: Vec<(String, String)>,
+    #[command(flatten)]
+    pub(crate) ties: TiesArgument,
 }
 
 #[derive(Args, Debug)]
@@ -161,11 +165,13 @@ pub(crate) struct TestArguments {
     /// Run each scenario with these seeds instead of its own; 0..50 means fifty seeds, 0 to 49
     #[arg(long, value_name = "A..B", value_parser = limited_seeds)]
     pub(crate) seeds: Option<Range<u64>>,
+    #[command(flatten)]
+    pub(crate) ties: TiesArgument,
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
     /// Pin the trace hashes of the runs that pass in `hashes.txt` next to the scenarios
-    #[arg(long, conflicts_with = "seeds")]
+    #[arg(long, conflicts_with_all = ["seeds", "ties"])]
     pub(crate) update: bool,
     /// Check all invariants of the simulator after every event
     #[arg(long)]
@@ -218,6 +224,8 @@ pub(crate) struct PlanArguments {
     /// Requests to the published ports of a service, such as web=200/s; may be repeated [default: 100/s]
     #[arg(long, value_name = "SERVICE=N/s", value_parser = load)]
     pub(crate) load: Vec<(String, u64)>,
+    #[command(flatten)]
+    pub(crate) ties: TiesArgument,
     /// Add the story of a run, and what happens if something else goes wrong
     #[arg(long)]
     pub(crate) details: bool,
@@ -279,6 +287,8 @@ pub(crate) struct OpenArguments {
     /// Read the file as a stack file, even if it is not recognized as one
     #[arg(long, requires = "file")]
     pub(crate) stack: bool,
+    #[command(flatten)]
+    pub(crate) ties: TiesArgument,
     /// Port on localhost [default: a free port]
     #[arg(long, value_name = "N", value_parser = whole_number(1, u16::MAX))]
     pub(crate) port: Option<u16>,

@@ -51,9 +51,19 @@ fn check_duration(scenario: &Scenario) -> Result<(), CliError> {
 
 /// Reads and resolves a scenario.
 fn load(selection: &Selection) -> Result<(ScenarioSource, Scenario), CliError> {
-    let Selection { file, stack, seed, until, sets } = selection;
+    let Selection { file, stack, seed, until, sets, ties } = selection;
     let source = ScenarioSource::find_with(file, &StackOptions::from_flag(*stack))?;
-    let options = ScenarioOptions { seed: *seed, sets: sets.clone(), until: *until };
+    let mut sets = sets.clone();
+    if let Some((name, rule)) = ties.setting() {
+        if let Some((_, other)) =
+            sets.iter().find(|(other_name, other)| *other_name == name && *other != rule)
+        {
+            let problem = format!("`--ties {rule}` contradicts `--set {name}={other}`");
+            return Err(CliError::refused(problem, "leave one of them out"));
+        }
+        sets.push((name, rule));
+    }
+    let options = ScenarioOptions { seed: *seed, sets, until: *until };
     let scenario = source.parse(&options).map_err(|errors| CliError::Scenarios(vec![errors]))?;
     Ok((source, scenario))
 }

@@ -12,6 +12,7 @@ mod output;
 mod parallel;
 mod progress;
 mod source;
+mod ties;
 
 use std::process::ExitCode;
 

@@ -10,12 +10,13 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, library, suggest};
+use sim_core::model::setup::Ties;
 use stacks::Client;
 
 pub(crate) use self::input::Input;
 pub(crate) use self::stack::{Nodes, StackOptions, deployment_of_files};
 use crate::failure::CliError;
-use crate::files;
+use crate::{files, ties};
 
 /// The name of standard input as a scenario, and of standard output as a file.
 pub(crate) const STANDARD: &str = "-";
@@ -54,6 +55,15 @@ impl ScenarioSource {
 
     pub(crate) fn parse(&self, options: &ScenarioOptions) -> Result<Scenario, ScenarioErrors> {
         Scenario::parse_bytes_beside(&self.bytes, &self.label, options, &self.client())
+    }
+
+    /// The same scenario with a rule for ties written into its text, for commands that show or save the text.
+    pub(crate) fn with_ties(self, rule: Option<Ties>) -> Result<Self, CliError> {
+        let Some(rule) = rule else { return Ok(self) };
+        let invalid = |errors| CliError::Scenarios(vec![errors]);
+        self.parse(&ScenarioOptions::default()).map_err(invalid)?;
+        let text = ties::written_into(&self.text().map_err(invalid)?, &self.label, rule)?;
+        Ok(ScenarioSource { bytes: text.into_bytes(), ..self })
     }
 
     /// The text of the scenario.

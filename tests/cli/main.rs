@@ -20,4 +20,5 @@ mod storm;
 mod story;
 mod sweep;
 mod test;
+mod ties;
 mod why;

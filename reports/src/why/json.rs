@@ -9,6 +9,12 @@ impl Answer<'_> {
     /// The answer as JSON. Facts have the same form as in traces; causes come nearest first.
     #[must_use]
     pub fn json(&self) -> String {
+        format!("{:#}\n", self.json_value())
+    }
+
+    /// The object that [`json`](Self::json) formats, for callers that add keys.
+    #[must_use]
+    pub fn json_value(&self) -> Value {
         let objects = &self.recording().census;
         let object = |record: &FactRecord| trace_object(record, objects);
         let reason = |reason: &super::Reason<'_>| {
@@ -17,7 +23,7 @@ impl Answer<'_> {
         };
         let last = self.facts.last();
         let causes = last.map(|last| self.recording().causes(last.id).map(object).collect::<Vec<Value>>());
-        let answer = json!({
+        json!({
             "schema": "swarm-sim/why/1",
             "scenario": self.run.scenario.name,
             "seed": self.run.scenario.seed,
@@ -27,9 +33,6 @@ impl Answer<'_> {
             "now": self.now,
             "facts": self.facts.iter().map(|record| object(record)).collect::<Vec<_>>(),
             "causes": causes.unwrap_or_default(),
-        });
-        let mut text = serde_json::to_string_pretty(&answer).expect("keys are texts and numbers are finite");
-        text.push('\n');
-        text
+        })
     }
 }

@@ -4,15 +4,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use sim_core::Recording;
 use sim_core::model::{Fact, Failure, ObjectId, ServiceSpec, TaskSpec, TrafficId, UpdateState};
 use sim_core::record::{Existence, Keep};
-use sim_core::{Recording, Simulation};
 
 use super::change::{Change, Syntax};
 use super::draft::Draft;
 use super::rules::RULES;
 use crate::Scenario;
-use crate::runner::{NoRunObserver, RunOptions, RunOutcome, ScenarioRun};
+use crate::runner::{NoRunObserver, RunOptions, RunOutcome, ScenarioRun, work};
 
 /// Maximum number of trials after a run.
 const TRIALS_MAX: u64 = 100;
@@ -274,10 +274,4 @@ fn describe(changes: &[(Syntax, Change)], service: &str, names_service: bool) ->
     let mut texts: Vec<String> = texts.collect();
     let last = texts.pop().unwrap_or_default();
     if texts.is_empty() { last } else { format!("{} and {last}", texts.join(", ")) }
-}
-
-/// The number of events and requests so far.
-fn work(simulation: &Simulation) -> u64 {
-    let requests = simulation.view().tallies().map(|(_, tally)| tally.total().sent);
-    simulation.events() + requests.sum::<u64>()
 }

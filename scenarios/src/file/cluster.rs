@@ -119,6 +119,8 @@ tables! {
         slow_follower_entries: Option<YamlText>,
         /// How ties are broken: `by-id` (the default) or `seeded` (at random).
         ties: Option<YamlText>,
+        /// With `ties: seeded`, another number breaks ties differently and changes nothing else. Default: 0.
+        tie_seed: Option<YamlText>,
         /// How nodes are ranked: `swarmkit` (the default), `classic-spread`, `classic-binpack` or `classic-random`.
         scheduler: Option<YamlText>,
         /// The one-way latency inside a zone. Default: `0.2ms`.

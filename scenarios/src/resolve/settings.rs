@@ -14,6 +14,7 @@ use crate::source::SourceText;
 pub(super) struct ResolvedSettings {
     pub(super) settings: Settings,
     pub(super) image: ImageProfile,
+    pub(super) tie_seed: u64,
 }
 
 /// What the name of a setting begins with on the command line: `--set settings.heartbeat=2s`.
@@ -61,7 +62,7 @@ pub(super) fn taken_for_parameter(name: &str) -> Option<String> {
 
 fn apply(resolved: &mut ResolvedSettings, reader: &mut Reader<'_>, file: &SettingsFile) {
     let pointer = Pointer::default().key("cluster").key("settings");
-    let ResolvedSettings { settings, image } = resolved;
+    let ResolvedSettings { settings, image, tie_seed } = resolved;
     let mut positive = |text, key, target: &mut SimDuration| {
         set(target, reader.given(text, &pointer.key(key), Reader::positive_duration));
     };
@@ -96,6 +97,10 @@ fn apply(resolved: &mut ResolvedSettings, reader: &mut Reader<'_>, file: &Settin
         reader.word(text, at, "tie rule", &[("by-id", Ties::ById), ("seeded", Ties::Seeded)])
     });
     set(&mut settings.ties, ties);
+    let number = reader.given(file.tie_seed.as_ref(), &pointer.key("tie_seed"), |reader, text, at| {
+        reader.number(text, at, "seed", u64::MAX)
+    });
+    set(tie_seed, number);
     let store = reader.given(file.image_store.as_ref(), &pointer.key("image_store"), |reader, text, at| {
         let words = [("containerd", ImageStoreKind::Containerd), ("classic", ImageStoreKind::Classic)];
         reader.word(text, at, "image store", &words)

@@ -6,7 +6,7 @@
 use std::collections::VecDeque;
 
 use super::{Engine, EngineAnswer, EngineState, own_networks};
-use crate::client::{Ask, ClientError, CommandRun};
+use crate::client::{Ask, ClientError, CommandRun, in_deploy_order};
 use crate::kernel::queue::TimerId;
 use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest};
 use crate::model::details::CommandDetails;
@@ -156,7 +156,8 @@ impl DockerClients {
         effects.set_cause(FactId::START);
         let line = command.line.clone();
         let fact = effects.fact(Fact::Command { command: command.id, host: effects.host(), line });
-        let run = CommandRun::new(command.command.clone(), self.seed, engine_state);
+        let ordered = in_deploy_order(&command.command, &engine_state.setup, self.seed);
+        let run = CommandRun::new(ordered, self.seed, engine_state);
         Client { command, run, then, started: effects.now(), fact, blame: None }
     }
 

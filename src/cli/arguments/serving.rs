@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueHint};
 
-use super::whole_number;
+use super::{TiesArgument, whole_number};
 
 #[derive(Args, Debug)]
 pub(crate) struct ServeArguments {
@@ -17,6 +17,8 @@ pub(crate) struct ServeArguments {
     /// Number of workers
     #[arg(long, value_name = "N", default_value_t = 5, value_parser = whole_number(0, 10_000_u16))]
     pub(crate) workers: u16,
+    #[command(flatten)]
+    pub(crate) ties: TiesArgument,
     /// Simulated seconds per real second; 0 stops time
     #[arg(long, value_name = "N", default_value_t = 1.0, value_parser = speed)]
     pub(crate) speed: f64,

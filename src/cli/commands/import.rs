@@ -3,12 +3,13 @@ use std::io::IsTerminal;
 
 use scenarios::dump::{Dump, DumpError, DumpFile, Values};
 use scenarios::limits::{self, Budget};
+use sim_core::model::setup::Ties;
 
 use crate::arguments::ImportArguments;
 use crate::failure::CliError;
 use crate::files::read_input;
 use crate::source::{STANDARD, label};
-use crate::{ExitStatus, output};
+use crate::{ExitStatus, output, ties};
 
 /// How to make a dump, for people who have none yet.
 const HOW_TO: &str = "on a manager, run `docker node inspect $(docker node ls -q) > nodes.json`, \
@@ -17,7 +18,7 @@ const HOW_TO: &str = "on a manager, run `docker node inspect $(docker node ls -q
 pub(crate) fn run(arguments: &ImportArguments) -> Result<ExitStatus, CliError> {
     let values = if arguments.values { Values::Keep } else { Values::Remove };
     let imported = read_dump(&arguments.files)?.to_scenario(values);
-    output::print_plain(&imported.text)?;
+    output::print_plain(&ties::written_into(&imported.text, "the scenario", Ties::Seeded)?)?;
     for remark in &imported.remarks {
         output::print_remark(remark);
     }

@@ -1,10 +1,11 @@
 //! `swarm-sim new`: prints a scenario to begin with.
 use scenarios::library;
+use sim_core::model::setup::Ties;
 
 use crate::arguments::NewArguments;
 use crate::failure::CliError;
 use crate::source::{Nodes, deployment_of_files, similar_scenario};
-use crate::{ExitStatus, output};
+use crate::{ExitStatus, output, ties};
 
 /// A short scenario with comments.
 const TEMPLATE: &str = include_str!("new/template.yaml");
@@ -19,7 +20,10 @@ pub(crate) fn run(arguments: &NewArguments) -> Result<ExitStatus, CliError> {
     let text = match from {
         Some(name) => library::text(name).ok_or_else(|| not_in_library(name))?.to_owned(),
         None if stack_files.is_empty() => TEMPLATE.to_owned(),
-        None => deployment_of_files(stack_files, Nodes { managers: *managers, workers: *workers })?,
+        None => {
+            let text = deployment_of_files(stack_files, Nodes { managers: *managers, workers: *workers })?;
+            ties::written_into(&text, "the scenario", Ties::Seeded)?
+        }
     };
     output::print_plain(&text)?;
     Ok(ExitStatus::Passed)

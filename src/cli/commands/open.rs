@@ -33,9 +33,10 @@ struct Served {
 }
 
 pub(crate) fn run(arguments: &OpenArguments) -> Result<ExitStatus, CliError> {
-    let OpenArguments { file, stack, port, no_browser } = arguments;
+    let OpenArguments { file, stack, ties, port, no_browser } = arguments;
     let source =
-        ScenarioSource::find_with(file.as_deref().unwrap_or(FIRST), &StackOptions::from_flag(*stack))?;
+        ScenarioSource::find_with(file.as_deref().unwrap_or(FIRST), &StackOptions::from_flag(*stack))?
+            .with_ties(ties.rule())?;
     let refused = |errors| CliError::Scenarios(vec![errors]);
     let text = source.text().map_err(refused)?;
     let first = RunSource { text: &text, label: &source.label, seed: None };

@@ -8,7 +8,7 @@ use indicatif::ProgressBar;
 use plans::{Level, Plan, PlanError, Question, Target, Verdict};
 use scenarios::limits::{self, Budget};
 use scenarios::{Scenario, ScenarioError, ScenarioOptions, edit};
-use sim_core::model::setup::Images;
+use sim_core::model::setup::{Images, Ties};
 use stacks::{Client, StackFile};
 
 use super::import::read_dump;
@@ -48,7 +48,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         now: Some(SystemTime::now()),
     };
     let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
-    let plan = simulate(&question, &bar)?;
+    let plan = simulate(&question, arguments.ties.rule().unwrap_or(Ties::Seeded), &bar)?;
     match arguments.format {
         PlanFormat::Text => output::print(&plan.to_text(arguments.details))?,
         PlanFormat::Markdown => output::print_plain(&plan.to_markdown())?,
@@ -57,8 +57,8 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     Ok(if fails(&plan, arguments.fail_on) { ExitStatus::Failed } else { ExitStatus::Passed })
 }
 
-fn simulate(question: &Question<'_>, bar: &ProgressBar) -> Result<Plan, CliError> {
-    let plan = || plans::plan(question, &|| bar.inc(1));
+fn simulate(question: &Question<'_>, ties: Ties, bar: &ProgressBar) -> Result<Plan, CliError> {
+    let plan = || plans::plan_with_ties(question, ties, &|| bar.inc(1));
     let result = catch_unwind(AssertUnwindSafe(plan));
     bar.finish_and_clear();
     let bug = || CliError::Bug { run: "please report this with the files of the plan".to_owned() };

@@ -3,11 +3,12 @@ use std::path::{Path, PathBuf};
 
 use reports::{
     CHARTS, PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo, metrics_csv,
-    metrics_json, open_metrics, page_json, perfetto_json, report_with, run_json_with, trace_header,
+    metrics_json, open_metrics, page_json, perfetto_json, report_with_caveat, run_json_value, trace_header,
     trace_line,
 };
 use scenarios::reporting::finished_run;
 use scenarios::runner::{self, RunObserver, RunOptions, RunOutcome};
+use scenarios::ties::{Scope, TieEffects};
 use scenarios::{NoSuchTask, Scenario};
 use sim_core::View;
 use sim_core::kernel::SimTime;
@@ -20,7 +21,7 @@ use crate::arguments::{Format, RunArguments};
 use crate::failure::CliError;
 use crate::files::{self, NewFile, check_distinct, check_report, check_trace, is_standard_output, write};
 use crate::progress::{self, RunBar};
-use crate::{ExitStatus, advice, output};
+use crate::{ExitStatus, advice, output, ties};
 
 const METRICS_JSON: &str = "metrics.json";
 const METRICS_CSV: &str = "metrics.csv";
@@ -63,7 +64,8 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let (raft, page) = observer.finish()?;
     let raft = raft.map(|raft| raft.finish(simulation.now(), simulation.view()));
     let remedies = if arguments.no_advice { Vec::new() } else { advice::remedies(&scenario, &outcome) };
-    publish(arguments, &info, &outcome, raft.as_ref(), page.as_ref(), &remedies)?;
+    let ties = ties::effects(&scenario, &outcome, Scope::Run);
+    publish(arguments, &info, &outcome, raft.as_ref(), page.as_ref(), &remedies, &ties)?;
     if arguments.format == Format::Text {
         for error in outcome.command_errors.iter().take(COMMAND_ERRORS_MAX) {
             output::print_remark(&format!("a docker command failed: {error}"));
@@ -100,6 +102,7 @@ fn publish(
     raft: Option<&RaftHistory>,
     page: Option<&PageView>,
     remedies: &[Remedy],
+    ties: &TieEffects,
 ) -> Result<(), CliError> {
     let expectations = expectations(outcome);
     let run = Run {
@@ -109,6 +112,11 @@ fn publish(
             .map(|task| PlacementExplanation { task, decisions: outcome.simulation.explanations() }),
         raft,
         ..finished_run(info, outcome, &expectations)
+    };
+    let json = || {
+        let mut object = run_json_value(&run, remedies);
+        object["ties"] = ties.json();
+        format!("{object:#}\n")
     };
     if let (Some(folder), Some(page)) = (&arguments.report, page) {
         progress::during("writing the report", || {
@@ -120,17 +128,18 @@ fn publish(
         write(path, &perfetto_json(run.recording))?;
     }
     if let Some(path) = &arguments.json {
-        write(path, &run_json_with(&run, remedies))?;
+        write(path, &json())?;
     }
     // Programs that read a file from standard output expect nothing else there.
     let outputs = [&arguments.trace, &arguments.perfetto, &arguments.json];
     let is_stdout_taken = outputs.into_iter().flatten().any(|path| is_standard_output(path));
-    let story = || progress::during("writing the story", || report_with(&run, remedies));
+    let story =
+        || progress::during("writing the story", || report_with_caveat(&run, remedies, ties.line("")));
     match arguments.format {
         Format::Text if is_stdout_taken => output::print_aside(&story()),
-        Format::Json if is_stdout_taken => output::print_remark(&run_json_with(&run, remedies)),
+        Format::Json if is_stdout_taken => output::print_remark(&json()),
         Format::Text => return output::print(&story()),
-        Format::Json => return output::print_plain(&run_json_with(&run, remedies)),
+        Format::Json => return output::print_plain(&json()),
     }
     Ok(())
 }

@@ -14,7 +14,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use daemon::Session;
+use scenarios::edit::ties_name;
 use sim_core::kernel::SimDuration;
+use sim_core::model::setup::Ties;
 
 use self::clock::Clock;
 use crate::arguments::ServeArguments;
@@ -73,18 +75,20 @@ impl Served {
 }
 
 pub(crate) fn run(arguments: &ServeArguments) -> Result<ExitStatus, CliError> {
-    let ServeArguments { file, managers, workers, speed, .. } = arguments;
+    let ServeArguments { file, managers, workers, ties, speed, .. } = arguments;
     let session = match file {
         Some(file) => {
             // `ctl save` can write the session to any folder.
             let options = StackOptions { has_absolute_path: true, ..StackOptions::default() };
-            let source = ScenarioSource::find_with(file, &options)?;
+            let source = ScenarioSource::find_with(file, &options)?.with_ties(ties.rule())?;
             source
                 .text()
                 .and_then(|text| Session::with_files(&text, &source.label, real_time(), &source.client()))
         }
         None => {
-            let text = format!("name: session\ncluster: {{ managers: {managers}, workers: {workers} }}\n");
+            let ties = ties_name(ties.rule().unwrap_or(Ties::Seeded));
+            let cluster = format!("managers: {managers}, workers: {workers}, settings: {{ ties: {ties} }}");
+            let text = format!("name: session\ncluster: {{ {cluster} }}\n");
             Session::new(&text, "session.yaml", real_time())
         }
     };

@@ -5,13 +5,15 @@ use std::path::{Path, PathBuf};
 use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
 use reports::{Text, Tone, expectation_lines};
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
-use scenarios::{Scenario, ScenarioOptions};
+use scenarios::ties::{Scope, TieCheck};
+use scenarios::{Scenario, ScenarioOptions, shell};
+use sim_core::model::setup::Ties;
 
-use super::{expectations, simulate};
+use super::{check_duration, expectations, simulate};
 use crate::arguments::TestArguments;
 use crate::failure::CliError;
 use crate::source::ScenarioSource;
-use crate::{ExitStatus, output, parallel, progress};
+use crate::{ExitStatus, output, parallel, progress, ties};
 
 mod hashes;
 
@@ -23,6 +25,8 @@ struct Job {
     label: String,
     /// The folder with the pinned hashes of the run.
     folder: Option<PathBuf>,
+    /// The argument of `swarm-sim run` for its scenario, if this run is to find out what ties decide.
+    checks_ties: Option<String>,
 }
 
 /// The result of a run.
@@ -71,6 +75,13 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
         Some(seeds) => seeds.clone().map(Some).collect(),
         None => vec![None],
     };
+    let options = ScenarioOptions {
+        sets: arguments.ties.setting().into_iter().collect(),
+        ..ScenarioOptions::default()
+    };
+    // Many seeds look like all outcomes, but they do not vary ties that are broken by id. The last run says so.
+    let last_seed =
+        arguments.seeds.as_ref().map(|seeds| seeds.end - 1).filter(|_| arguments.ties.rule().is_none());
     let (mut jobs, mut mistakes) = (Vec::new(), Vec::new());
     for source in &sources {
         if source.is_stack && arguments.update {
@@ -80,14 +91,21 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
         // The run of a stack file depends on environment variables, and may share its name with a scenario.
         let file = source.file.as_deref().filter(|_| !source.is_stack);
         let folder = file.map(|file| file.parent().unwrap_or(Path::new("")).to_owned());
-        match source.parse(&ScenarioOptions::default()) {
+        match source.parse(&options) {
             Err(errors) => mistakes.push(errors),
             Ok(scenario) => jobs.extend(seeds.iter().map(|seed| Job {
                 scenario: with_seed(&scenario, *seed),
                 label: source.label.clone(),
                 folder: folder.clone(),
+                checks_ties:
+                    (seed.is_some() && *seed == last_seed && scenario.setup.settings.ties == Ties::ById).then(
+                        || shell::quote(if source.file.is_some() { &source.label } else { &scenario.name }),
+                    ),
             })),
         }
+    }
+    if arguments.check {
+        jobs.iter().try_for_each(|job| check_duration(&job.scenario))?;
     }
     if mistakes.is_empty() { Ok(jobs) } else { Err(CliError::Scenarios(mistakes)) }
 }
@@ -142,6 +160,14 @@ fn run_one(job: &Job, arguments: &TestArguments, pins: &BTreeMap<PathBuf, Pins>)
         if let Some(hint) = pinned.version_hint() {
             text.plain(format!("  {hint}"));
             text.end_line();
+        }
+    }
+    if let Some(file) = &job.checks_ties {
+        let effects = ties::run_draws(TieCheck::new(&job.scenario, &outcome, Scope::Expectations));
+        let line = effects.line(&format!("swarm-sim run {file} --seed {}", job.scenario.seed));
+        if !line.is_empty() {
+            text.plain("  ");
+            text.append(line);
         }
     }
     Finished { passed, text, trace_hash: Some(trace_hash) }

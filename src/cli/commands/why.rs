@@ -3,13 +3,14 @@ use reports::{PlacementExplanation, Run, task_name, why};
 use scenarios::reporting::finished_run;
 use scenarios::runner::{self, RunOptions};
 use scenarios::suggest;
+use scenarios::ties::Scope;
 use sim_core::record::Keep;
 
 use super::{describe, load, simulate};
 use crate::arguments::{Format, WhyArguments};
 use crate::failure::CliError;
 use crate::progress::RunBar;
-use crate::{ExitStatus, advice, output};
+use crate::{ExitStatus, advice, output, ties};
 
 /// The run ends at the time in question, so that the answer is about its end.
 pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
@@ -49,9 +50,21 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
         Format::Text | Format::Json => Vec::new(),
     };
     let answer = answer.with_remedies(&remedies);
+    let ties = ties::effects(&scenario, &outcome, Scope::Subject(answer.subject()));
     match arguments.format {
-        Format::Text => output::print(&answer.text())?,
-        Format::Json => output::print_plain(&answer.json())?,
+        Format::Text => {
+            let (mut text, line) = (answer.text(), ties.line(""));
+            if !line.is_empty() {
+                text.end_line();
+                text.append(line);
+            }
+            output::print(&text)?;
+        }
+        Format::Json => {
+            let mut object = answer.json_value();
+            object["ties"] = ties.json();
+            output::print_plain(&format!("{object:#}\n"))?;
+        }
     }
     Ok(ExitStatus::Passed)
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::setup::image_name;
+use sim_core::model::setup::{Ties, image_name};
 use sim_core::model::{NetworkId, ServiceMode, ServiceSpec};
 
 use crate::fields::{Field, differences};
@@ -213,12 +213,25 @@ fn run_all(trials: Vec<Trial<'_>>, tick: &(dyn Fn() + Sync)) -> Vec<Outcome> {
 /// # Errors
 /// If docker refuses the files, or the cluster cannot be simulated.
 pub fn plan(question: &Question<'_>, tick: &(dyn Fn() + Sync)) -> Result<Plan, PlanError> {
+    plan_with_ties(question, Ties::Seeded, tick)
+}
+
+/// Like [`plan`], which breaks ties at random, with a rule of your choice.
+///
+/// # Errors
+/// As for [`plan`].
+pub fn plan_with_ties(
+    question: &Question<'_>,
+    ties: Ties,
+    tick: &(dyn Fn() + Sync),
+) -> Result<Plan, PlanError> {
     let mut prepared = question.prepare().map_err(|mut error| {
         if let PlanError::Stack(error) = &mut error {
             hidden::in_error(error, question.files.iter().chain(question.was));
         }
         error
     })?;
+    Arc::make_mut(&mut prepared.setup).settings.ties = ties;
     let masks = Masks::of(&prepared);
     let first = Trial { keeps_story: true, ..trial(&prepared, 1) }.run();
     tick();

@@ -102,13 +102,10 @@ impl Trial<'_> {
         outcome
     }
 
-    /// Runs `docker stack deploy`. The client creates services in random order.
+    /// Runs `docker stack deploy`.
     fn deploy(&self, cluster: &mut Cluster, deploy: &StackDeploy) -> Result<(), Refusal> {
-        let mut deploy = deploy.clone();
-        let seed = self.seed;
-        deploy.services.sort_by_cached_key(|create| shuffle_key(seed, &create.spec.annotations.name));
         let line = format!("stack deploy {}", deploy.stack);
-        let command = DockerCommand::Stack(StackCommand::Deploy(Box::new(deploy)));
+        let command = DockerCommand::Stack(StackCommand::Deploy(Box::new(deploy.clone())));
         match cluster.run_command(None, &line, command) {
             Ok(_) => Ok(()),
             Err(CommandFailure::Failed(_)) => Err(Refusal::of(cluster.last_command_details())),
@@ -187,13 +184,6 @@ impl Trial<'_> {
         let ends = profiles.filter_map(|profile| Some(profile.exit?.after + secs(2)));
         ends.max().unwrap_or_default()
     }
-}
-
-/// A sort key that orders names differently for each seed, and equally on all machines: FNV-1a with a seeded offset.
-fn shuffle_key(seed: u64, name: &str) -> u64 {
-    let step = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3);
-    let hash = name.bytes().fold(0xcbf2_9ce4_8422_2325 ^ seed.wrapping_mul(0x9e37_79b9_7f4a_7c15), step);
-    hash ^ (hash >> 29)
 }
 
 /// The story from the deployment on.

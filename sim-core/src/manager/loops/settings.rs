@@ -23,7 +23,7 @@ pub struct LoopSettings {
     pub seeded_ties: bool,
     /// How the scheduler ranks nodes.
     pub strategy: PlacementStrategy,
-    /// Name of the manager's host, which is part of the names of its random streams.
+    /// Part of the names of the manager's random streams: the name of its host, and the `tie_seed` if there is one.
     pub manager: String,
     /// The number of this manager's leadership, from zero. Each leadership has random streams of its own.
     pub leadership: u32,
@@ -45,7 +45,10 @@ impl LoopSettings {
             seed,
             seeded_ties: setup.settings.ties == Ties::Seeded,
             strategy: setup.settings.scheduler,
-            manager: manager.to_owned(),
+            manager: match setup.extensions().tie_seed {
+                0 => manager.to_owned(),
+                tie_seed => format!("{manager}/tie-seed-{tie_seed}"),
+            },
             leadership: 0,
             without_ports: false,
             sabotage: setup.sabotage,

@@ -12,10 +12,13 @@ pub struct Extensions {
     /// The commands at which a list of commands moves to another host, each with that host; `None` is the default host.
     /// The first command of a list runs on the host of its entry.
     pub host_changes: BTreeMap<CommandId, Option<HostId>>,
+    /// Selects other random choices for seeded ties and the scheduler `classic-random`, while all other random numbers
+    /// of the run stay the same. Default: 0.
+    pub tie_seed: u64,
 }
 
 /// The extensions of a set-up that has none.
-static NONE: Extensions = Extensions { host_changes: BTreeMap::new() };
+static NONE: Extensions = Extensions { host_changes: BTreeMap::new(), tie_seed: 0 };
 
 impl Setup {
     /// Its extensions. Clones and struct updates keep them, unless they replace `zones`, which is where they are stored.

@@ -9,10 +9,10 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use scenarios::Scenario;
+use scenarios::{Scenario, limits};
 
 use crate::failure::CliError;
-use crate::files::write;
+use crate::files::{read_regular, write};
 
 const FILE: &str = "hashes.txt";
 const VERSION_PREFIX: &str = "#pinned-by-";
@@ -38,8 +38,8 @@ pub(super) struct Pin {
 /// Reads the pinned hashes of a folder. Without a file there are none.
 pub(super) fn pins_beside(folder: &Path) -> Result<Pins, CliError> {
     let path = folder.join(FILE);
-    let text = match std::fs::read_to_string(&path) {
-        Ok(text) => text,
+    let text = match read_regular(&path, &limits::TEXT_FILE) {
+        Ok(bytes) => String::from_utf8_lossy(&bytes).into_owned(),
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => String::new(),
         Err(error) => return Err(CliError::file(&path, "read", error)),
     };

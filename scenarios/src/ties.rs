@@ -1,0 +1,177 @@
+//! Finds out whether a tie decided the outcome of a run.
+//!
+//! Nearly every run has ties, and most are harmless. So the run is repeated with other random choices among equals (a
+//! *draw*: `ties: seeded` with another `tie_seed`) and everything else unchanged, and the outcomes are compared. The work
+//! is limited by simulated events and requests, not by the clock, so equal runs get equal answers.
+mod outcome;
+
+use std::collections::BTreeMap;
+
+use reports::{Text, Tone};
+use serde_json::{Value, json};
+use sim_core::model::explanation::{PlacementOutcome, WonBy};
+use sim_core::model::setup::Ties;
+use sim_core::model::{Subject, TaskId};
+use sim_core::record::Keep;
+
+use self::outcome::{Aspect, Outcome};
+use crate::Scenario;
+use crate::runner::{NoRunObserver, RunOptions, RunOutcome, ScenarioRun, work};
+
+/// Maximum number of draws. They miss an outcome that has a probability of 20 % in one of 200 cases.
+const DRAWS_MAX: u64 = 24;
+/// Fewer draws would miss too much to be worth their time.
+const DRAWS_MIN: u64 = 3;
+/// Maximum work of all draws together, if each takes as much as the first run.
+const WORK_MAX: u64 = 150_000;
+/// A draw is abandoned if it takes more work than this.
+const DRAW_WORK_MAX: u64 = WORK_MAX;
+
+/// The part of the outcome that is compared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Scope {
+    /// Verdicts, lost requests, and what happens to services.
+    Run,
+    /// Only the verdicts of expectations. The first run need not have kept its facts.
+    Expectations,
+    /// What concerns one subject of the first run; for a task, also its node.
+    Subject(Subject),
+}
+
+/// The draws that are to be compared with a run.
+#[derive(Debug)]
+pub struct TieCheck<'a> {
+    scenario: &'a Scenario,
+    first: Outcome,
+    tie_seeds: Vec<u64>,
+    /// What the scheduler has recorded about a tie, for runs that are too large to repeat.
+    recorded: Option<String>,
+}
+
+/// How one draw differs from the first run.
+#[derive(Debug)]
+pub struct Draw {
+    tie_seed: u64,
+    differences: BTreeMap<Aspect, String>,
+}
+
+/// What the ties of a run have decided.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct TieEffects {
+    /// The number of draws that were compared.
+    draws: usize,
+    /// The most important one first.
+    effects: Vec<Effect>,
+}
+
+/// One part of the outcome that differs in some draws.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Effect {
+    kind: &'static str,
+    /// What happens instead in the first of these draws, as a clause.
+    instead: String,
+    tie_seeds: Vec<u64>,
+}
+
+impl<'a> TieCheck<'a> {
+    /// Plans the draws for a finished run, which must have kept its facts. There are none if it had no tasks or was large.
+    #[must_use]
+    pub fn new(scenario: &'a Scenario, run: &RunOutcome, scope: Scope) -> Self {
+        let affordable = DRAWS_MAX.min(WORK_MAX / work(&run.simulation).max(1));
+        let has_tasks = run.recording.census.tasks().next().is_some();
+        let first = match has_tasks && affordable >= DRAWS_MIN {
+            true => Outcome::within(scope, scenario, run),
+            false => Outcome::default(),
+        };
+        let count = if first.is_empty() { 0 } else { affordable };
+        let own = scenario.setup.extensions().tie_seed;
+        let tie_seeds = (1..).filter(|tie_seed| *tie_seed != own).take(count as usize).collect();
+        let recorded =
+            if let Scope::Subject(Subject::Task(task)) = scope { recorded_tie(run, task) } else { None };
+        TieCheck { scenario, first, tie_seeds, recorded }
+    }
+
+    /// The values of `tie_seed` to call [`draw`](Self::draw) with.
+    #[must_use]
+    pub fn tie_seeds(&self) -> &[u64] {
+        &self.tie_seeds
+    }
+
+    /// Repeats the run with other ties. None if that takes too much work.
+    #[must_use]
+    pub fn draw(&self, tie_seed: u64) -> Option<Draw> {
+        let mut scenario = self.scenario.clone();
+        scenario.setup.settings.ties = Ties::Seeded;
+        scenario.setup.extensions_mut().tie_seed = tie_seed;
+        let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
+        let mut observer = NoRunObserver;
+        let mut run = ScenarioRun::new(&scenario, options, &mut observer).for_story();
+        while run.next_slice() {
+            if work(run.simulation()) > DRAW_WORK_MAX {
+                return None;
+            }
+        }
+        Some(Draw { tie_seed, differences: self.first.differences(&scenario, &run.finish()) })
+    }
+
+    /// Sums up the draws.
+    #[must_use]
+    pub fn effects(self, draws: Vec<Draw>) -> TieEffects {
+        let count = draws.len();
+        let mut effects = BTreeMap::new();
+        for Draw { tie_seed, differences } in draws {
+            for (aspect, instead) in differences {
+                let effect = Effect { kind: aspect.kind(), instead, tie_seeds: Vec::new() };
+                effects.entry(aspect).or_insert(effect).tie_seeds.push(tie_seed);
+            }
+        }
+        let has_node = effects.keys().any(|aspect| matches!(aspect, Aspect::Node { .. }));
+        let recorded = self.recorded.filter(|_| !has_node);
+        let recorded = recorded.map(|instead| Effect { kind: "node", instead, tie_seeds: Vec::new() });
+        TieEffects { draws: count, effects: recorded.into_iter().chain(effects.into_values()).collect() }
+    }
+}
+
+/// The node that was as good as the chosen one, as a clause, if the run has explained the placement of the task.
+fn recorded_tie(run: &RunOutcome, task: TaskId) -> Option<String> {
+    let decision = run.simulation.explanations().iter().rfind(|decision| decision.task == task)?;
+    let PlacementOutcome::Placed { node, won_by: WonBy::Tie(other) } = decision.outcome else { return None };
+    let census = &run.recording.census;
+    let (task, node, other) = (census.task_name(task), census.node_name(node), census.node_name(other));
+    Some(format!("{task} could as well be on {other} instead of {node}"))
+}
+
+impl TieEffects {
+    /// One line with the most important effect and the way to see it, or nothing if no tie has decided anything.
+    /// `command` is what the flags are added to, or empty for the command that the user has typed.
+    #[must_use]
+    pub fn line(&self, command: &str) -> Text {
+        let mut text = Text::new();
+        let Some(Effect { instead, tie_seeds, .. }) = self.effects.first() else { return text };
+        text.push(Tone::Fault, "A tie decided this: ");
+        let command = if command.is_empty() { String::new() } else { format!("{command} ") };
+        text.plain(match tie_seeds.first() {
+            Some(tie_seed) => format!(
+                "it differs in {} of {} runs with random tie-breaking. With `{command}--ties seeded --set settings.tie_seed={tie_seed}`, {instead}.",
+                tie_seeds.len(),
+                self.draws
+            ),
+            None => format!("{instead}. `{command}--ties seeded --seed N` shows other outcomes."),
+        });
+        text.end_line();
+        text
+    }
+
+    /// The value of the key `ties` in JSON. `decided` is null if the run was not compared with any draw.
+    #[must_use]
+    pub fn json(&self) -> Value {
+        let effect = |Effect { kind, instead, tie_seeds }: &Effect| json!({ "kind": kind, "instead": instead, "tie_seeds": tie_seeds });
+        let is_decided = !self.effects.is_empty();
+        json!({
+            "decided": (is_decided || self.draws > 0).then_some(is_decided),
+            "draws": self.draws,
+            "differences": self.effects.iter().map(effect).collect::<Vec<_>>(),
+        })
+    }
+}
