@@ -10,6 +10,7 @@ mod changes;
 mod charts;
 mod compat;
 mod csv;
+mod failure_details;
 mod fault_groups;
 mod json;
 mod losses;

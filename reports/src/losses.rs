@@ -13,7 +13,8 @@ use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::Origin;
 use sim_core::model::{
-    Fact, FactId, FactRecord, Failure, HostId, ObjectId, RequestsFailed, ServiceId, TaskId, TrafficId,
+    Fact, FactId, FactRecord, Failure, FailureDetail, HostId, ObjectId, RequestsFailed, ServiceId, TaskId,
+    TrafficId,
 };
 
 pub use self::data::WritableMount;
@@ -23,6 +24,7 @@ use self::scene::LossContext;
 pub(crate) use self::scene::has_check;
 use crate::backends::{Known, StaleBackends, stale};
 use crate::changes::{changes_access_at, changes_ports_at};
+use crate::failure_details::failure_detail;
 use crate::fault_groups::{FaultGroup, fault_groups};
 use crate::table::Table;
 use crate::text::{Text, Tone};
@@ -36,6 +38,7 @@ struct Key {
     reason: Reason,
     traffic: TrafficId,
     failure: Failure,
+    detail: Option<FailureDetail>,
     via: Option<TrafficId>,
 }
 
@@ -53,7 +56,13 @@ impl Key {
             ),
             reason @ (Reason::Update(_) | Reason::Start) => reason,
         };
-        Key { reason, traffic: failed.traffic, failure: failed.failure, via: failed.via }
+        Key {
+            reason,
+            traffic: failed.traffic,
+            failure: failed.failure,
+            detail: failed.detail(),
+            via: failed.via,
+        }
     }
 
     /// The source whose request failed. It can be a call made to answer the lost requests.
@@ -133,6 +142,7 @@ pub(crate) fn losses_json(run: &Run<'_>, remedies: &[Remedy]) -> Vec<Value> {
             "because": losses.reason(key.reason),
             "cause": key.failure.cause().name(),
             "failure": key.failure.name(),
+            "detail": key.detail.map(FailureDetail::name),
             "via": key.via.map(|via| objects.names().traffic(via)),
             "requests": loss.count,
             "first_sent_ns": loss.first_sent.as_nanos(),
@@ -243,6 +253,9 @@ impl<'a> Losses<'a> {
         } else {
             ("has", "does not answer", "engine", "is not running")
         };
+        if let Some(detail) = key.detail {
+            return failure_detail(detail, &nodes, &tasks);
+        }
         match key.failure {
             Failure::PortClosed if LossContext::new(key, loss, self.run).lacks_port() => {
                 format!("nothing listens there: {} does not publish this port", self.service(key))
@@ -414,7 +427,8 @@ pub(crate) fn is_misconfigured(record: &FactRecord, run: &Run<'_>) -> bool {
     let source = &run.view.setup().traffic[failed.via.unwrap_or(failed.traffic).index()];
     let is_apart = || scene::without_common_network(source, failed.first_sent, run).is_some();
     let lacks_port = || scene::lacks_port(source, failed.first_sent, run);
-    failed.failure == Failure::NoName && is_apart() || failed.failure == Failure::PortClosed && lacks_port()
+    failed.failure == Failure::NoName && is_apart()
+        || failed.failure == Failure::PortClosed && failed.detail().is_none() && lacks_port()
 }
 
 /// The group of a fault, if the fact is a fault.

@@ -5,6 +5,7 @@
 //! reason of a line is the nearest earlier group that explains it. A story names a reason once: it is left out if it
 //! stands just above, or if an earlier line about the same things has it.
 mod groups;
+mod late;
 mod lines;
 mod loops;
 mod narrator;

@@ -10,13 +10,17 @@ use crate::table::Table;
 use crate::text::Text;
 use crate::words::cause_name;
 
-/// One line per source: requests sent, requests in flight at the end of the run, failures by cause, latencies, and the
+/// One line per source: requests sent, answered and answered late, requests in flight at the end of the run, failures by cause, latencies, and the
 /// worst second.
 pub(crate) fn traffic_table(recording: &Recording) -> Text {
     let failed_by = |cause| recording.tallies.iter().any(|tally| tally.total().failed_by(cause) > 0);
     let causes: Vec<FailureCause> = FailureCause::ALL.into_iter().filter(|cause| failed_by(*cause)).collect();
     let has_in_flight = recording.tallies.iter().any(|tally| tally.total().under_way() > 0);
+    let has_late = recording.tallies.iter().any(|tally| tally.total().late() > 0);
     let mut head: Vec<String> = ["source", "sent", "ok", "failed"].map(str::to_owned).into();
+    if has_late {
+        head.insert(3, "of them late".to_owned());
+    }
     head.extend(has_in_flight.then(|| "in flight".to_owned()));
     head.extend(causes.iter().map(|cause| cause_name(*cause).to_owned()));
     head.extend(["p50", "p90", "p99", "max", "worst second"].map(str::to_owned));
@@ -24,7 +28,11 @@ pub(crate) fn traffic_table(recording: &Recording) -> Text {
     let mut table = Table::with_header(head).indent(2).align_right(1..columns);
     for (index, tally) in recording.tallies.iter().enumerate() {
         let name = recording.census.names().traffic(TrafficId::from_index(index));
-        table.row(row(name, tally, has_in_flight, &causes));
+        let mut cells = row(name, tally, has_in_flight, &causes);
+        if has_late {
+            cells.insert(3, tally.total().late().to_string());
+        }
+        table.row(cells);
     }
     table.to_text()
 }
@@ -97,8 +105,7 @@ fn counts_json(counts: &Counts) -> Value {
         .filter(|cause| counts.failed_by(*cause) > 0)
         .map(|cause| (cause.name().to_owned(), counts.failed_by(cause).into()))
         .collect();
-    let mut object =
-        json!({ "sent": counts.sent, "ok": counts.answered, "failed": counts.failed(), "causes": causes });
+    let mut object = json!({ "sent": counts.sent, "ok": counts.answered, "late": counts.late(), "failed": counts.failed(), "causes": causes });
     if counts.under_way() > 0 {
         object["under_way"] = counts.under_way().into();
     }

@@ -18,7 +18,7 @@ until: 62s
 expect:
   - { at: 9s, node: worker-97, running: 1 }
   - { over: [ 5s, 10s ], traffic: users, failed: 0 }
-  - { over: [ 10s, 18s ], traffic: users, black_hole: { min: 20 }, because: "With ten nodes, this would end after 5 to 8 s." }
+  - { over: [ 10s, 18s ], traffic: users, black_hole: { min: 10 }, because: "With ten nodes, this would end after 5 to 8 s." }
   - { over: [ 25s, 50s ], traffic: users, failed: 0, because: "After a probe and a suspicion of about 8 s, the node is dropped 10 to 13 s after the crash." }
   - { between: [ 19s, 26.7s ], node: worker-7, status: Down, because: "Heartbeats do not depend on the number of nodes." }
   - { over: [ 50s, 52s ], traffic: users, failed: { max: 10 }, because: "Its own node tells the others within a second." }

@@ -26,7 +26,7 @@ expect:
   - { between: [ 94s, 155s ], node: m1, status: Down, because: "This happens 27 to 33 s after the election. A worker would be Down 9 to 16.6 s after its crash." }
   # Requests are only lost at the dead backend, until gossip drops it. The managers do not matter for requests.
   - { over: [ 50s, 59s ], traffic: users, failed: 0 }
-  - { over: [ 60s, 69s ], traffic: users, black_hole: { min: 40, max: 90 } }
+  - { over: [ 60s, 69s ], traffic: users, black_hole: { min: 15, max: 60 } }
   - { over: [ 70s, 95s ], traffic: users, failed: 0 }
   - { command: late, prints: "m1         Down      Active         Unreachable" }
   - { by: 175s, service: web, running: { min: 6, max: 7 } }

@@ -29,7 +29,7 @@ expect:
   - { at: 29s, traffic: by-tasks, failed: 0, tasks: 3 }
   - { over: [ 35s, 50s ], traffic: by-name, failed: 0 }
   - { over: [ 35s, 50s ], traffic: by-address, failed: { min: 150 }, because: "Two of its three cached addresses belong to tasks that are gone." }
-  - { over: [ 51s, 53s ], traffic: by-name, refused: { min: 10 }, because: "The only task is stopping: the name still resolves, but there is no backend behind the address." }
+  - { over: [ 51s, 53s ], traffic: by-name, refused: { min: 6 }, because: "The only task is stopping: the name still resolves, but there is no backend behind the address." }
   - { over: [ 51s, 53s ], traffic: by-tasks, unresolved: { min: 10 } }
   - { over: [ 56s, 70s ], traffic: by-name, failed: 0, because: "The new task is reached through the same virtual address." }
   - { over: [ 56s, 70s ], traffic: by-tasks, failed: 0 }

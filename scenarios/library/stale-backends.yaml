@@ -16,9 +16,9 @@ timeline:
 until: 330s
 expect:
   - { over: [ 20s, 60s ], traffic: users, failed: 0, because: "A stopped task leaves the load balancers first." }
-  - { over: [ 60s, 66s ], traffic: users, black_hole: { min: 1, max: 20 }, refused: 0, reset: 0, because: "One of nine requests fails until all nodes know about the end, after some tenths of a second." }
+  - { over: [ 60s, 66s ], traffic: users, failed: { min: 1, max: 20 }, reset: 0, because: "One of nine requests fails until all nodes know about the end, after some tenths of a second. The first are refused." }
   - { over: [ 66s, 120s ], traffic: users, failed: 0 }
-  - { over: [ 120s, 129s ], traffic: users, black_hole: { min: 100, max: 190 }, because: "One of nine requests fails until the node is considered dead, after 5 to 8 seconds." }
+  - { over: [ 120s, 129s ], traffic: users, black_hole: { min: 90, max: 190 }, because: "One of nine requests fails until the node is considered dead, after 5 to 8 seconds." }
   - { over: [ 129s, 245s ], traffic: users, failed: 0 }
   - { over: [ 245s, 277s ], traffic: users, black_hole: { min: 1, max: 740 }, because: "Without datagrams, the news has to wait up to 30 s for the next full exchange." }
   - { over: [ 277s, 300s ], traffic: users, failed: 0 }

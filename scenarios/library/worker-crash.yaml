@@ -23,8 +23,8 @@ expect:
   - { by: 82.2s, service: web, running: 6, because: "The replacements start after the restart delay of 5 s." }
   - over: [ 60s, 69s ]
     traffic: users
-    black_hole: { min: 40, max: 85 }
-    because: "A third of the connections fail until gossip drops the node, long before the manager does."
+    black_hole: { min: 15, max: 55 }
+    because: "A third of the connections hang until gossip drops the node, long before the manager does. Those of the last 3 s are answered late."
   - { over: [ 69s, 100s ], traffic: users, failed: 0 }
   - { over: [ 60s, 100s ], traffic: neighbours, ok: 0, because: "Clients that only know this address get no answer." }
   - { at: 600s, service: web, replicas: 8/6, because: "The lost tasks still count as running." }

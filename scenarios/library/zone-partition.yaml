@@ -31,9 +31,9 @@ expect:
   # Each side soon only sends to its own tasks. Dropping two of the four lost ones takes longer, because few nodes are
   # left to confirm a suspicion.
   - { over: [ 50s, 59s ], traffic: az1-users, failed: 0 }
-  - { over: [ 60s, 67s ], traffic: az1-users, black_hole: { min: 100 } }
+  - { over: [ 60s, 67s ], traffic: az1-users, black_hole: { min: 50 } }
   - { over: [ 110s, 180s ], traffic: az1-users, failed: 0 }
-  - { over: [ 60s, 65s ], traffic: other-users, black_hole: { min: 20 } }
+  - { over: [ 60s, 65s ], traffic: other-users, black_hole: { min: 10 } }
   - { over: [ 70s, 180s ], traffic: other-users, failed: 0 }
   - { between: [ 67s, 125s ], cluster: { leader: [ m2, m3 ] } }
   - { never: [ 60s, 93s ], node: w1, status: Down }

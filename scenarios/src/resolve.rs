@@ -4,6 +4,7 @@
 //! Errors are collected, so that an author sees all of them at once. An invalid part is replaced by its default and the
 //! work continues; the result is only used if there were no errors.
 mod addresses;
+mod client_network;
 mod cluster;
 mod existing;
 mod expectations;
@@ -81,6 +82,7 @@ pub(crate) fn resolve(
         until: options.until.unwrap_or(until),
         sabotage: sim_core::model::Sabotage::default(),
     };
+    *setup.extensions_mut() = std::mem::take(&mut reader.extensions);
     setup.extensions_mut().host_changes = timeline.host_changes;
     setup.extensions_mut().tie_seed = settings.tie_seed;
     let file_seed = seed.unwrap_or(0);

@@ -27,6 +27,9 @@ fn report(outcome: &RunOutcome) -> String {
     for (id, tally) in outcome.simulation.view().tallies() {
         let total = tally.total();
         write!(text, "{}: sent {}, ok {}", names.traffic(id), total.sent, total.answered).unwrap();
+        if total.late() > 0 {
+            write!(text, ", of them late {}", total.late()).unwrap();
+        }
         for cause in FailureCause::ALL.into_iter().filter(|cause| total.failed_by(*cause) > 0) {
             write!(text, ", {} {}", cause.name(), total.failed_by(cause)).unwrap();
         }

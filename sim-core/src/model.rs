@@ -42,7 +42,7 @@ pub use fact::{
     CommandId, ContainerEvent, Fact, FactId, FactRecord, FactValue, Loss, ManagerEvent, NoEffect, RaftRole,
     RequestsFailed, SessionEvent, Subject,
 };
-pub use failure::{Failure, FailureCause};
+pub use failure::{Failure, FailureCause, FailureDetail};
 pub(crate) use fault::Heading;
 pub use fault::{ContainerAction, EndSignal, Fault, Place, RegistryState, SwarmPort};
 pub use file::{File, FileKind, FileReference, FileSpec, FileTarget};

@@ -11,6 +11,7 @@
 //!
 //! Deliberately not modelled: bandwidth, packets and their sizes, SCTP, and clients that hang up when their own task
 //! ends. Their requests are counted separately, but the servers finish them.
+mod call_trees;
 mod client;
 mod cluster_view;
 mod datagram;
@@ -18,12 +19,15 @@ mod departures;
 mod ending;
 mod entries;
 mod frozen_hosts;
+mod icmp;
 mod knowledge;
 mod losses;
 mod request;
+mod retransmission;
 mod sending;
 mod server;
 mod serving;
+mod sockets;
 mod source;
 mod tally;
 
@@ -32,14 +36,16 @@ mod tests;
 
 use std::sync::Arc;
 
+pub use self::call_trees::CALLS_MAX;
 pub(crate) use self::cluster_view::{ClusterView, failure_of};
 use self::departures::Departure;
 use self::frozen_hosts::FrozenHost;
+use self::icmp::IcmpLimiter;
 use self::losses::Losses;
-use self::request::{FailedAttempt, Kind, Phase, RequestId, Requests};
+use self::request::{FailedAttempt, Kind, List, Phase, RequestId, Requests};
 use self::server::{AnnouncedState, End, Server, Servers};
 use self::source::RequestSource;
-pub use self::tally::{Counts, Tally};
+pub use self::tally::{Counts, LATE_AFTER, Tally};
 use crate::kernel::{
     EventQueue, Shared, SimDuration, SimTime, SortedMap, SortedSet, StateDigest, Stream, Streams,
 };
@@ -49,6 +55,9 @@ use crate::model::{
     TrafficId, TransportProtocol,
 };
 use crate::protocol::{NetworkOrder, Program};
+
+/// How long a node marks the packets of a port for a new load balancer that has no backend yet (spec networking 7.1).
+const PORT_HANDOVER: SimDuration = SimDuration::from_millis(30);
 
 /// The next action of a client or a server.
 #[derive(Clone, Copy, Debug)]
@@ -61,9 +70,9 @@ enum Step {
     Check(TrafficId),
     /// The first request of a source may have reached its timeout.
     Deadline(TrafficId),
-    /// A request is sent again to its entry node.
-    Enters(RequestId),
-    /// A request arrives at its backend, or is sent there again.
+    /// A dropped packet of a request is sent again.
+    Retransmits(RequestId),
+    /// A request arrives at its backend.
     Reaches(RequestId),
     /// A program has finished its own part of a request.
     Served(RequestId),
@@ -100,6 +109,10 @@ pub(crate) struct TrafficEngine {
     /// The frozen machines.
     #[digest(items = frozen.values())]
     frozen: SortedMap<HostId, FrozenHost>,
+    icmp: IcmpLimiter,
+    /// Until when a port of a machine refuses because it moves to a new load balancer, and the fact that caused it.
+    #[digest(items = handovers.values().map(|(until, _)| until))]
+    handovers: SortedMap<(HostId, (TransportProtocol, u16)), (SimTime, FactId)>,
     losses: Losses,
     #[digest(value = queue.len())]
     queue: EventQueue<Step>,
@@ -113,7 +126,9 @@ impl TrafficEngine {
             sources: setup
                 .traffic
                 .iter()
-                .map(|plan| RequestSource::new(plan, streams.stream(&RequestSource::stream_name(plan))))
+                .map(|plan| {
+                    RequestSource::new(plan, setup, streams.stream(&RequestSource::stream_name(plan)))
+                })
                 .collect(),
             is_open: setup.expects_traffic,
             setup: Arc::clone(setup),
@@ -122,6 +137,8 @@ impl TrafficEngine {
             forgot_networks: SortedMap::new(),
             ports_at_end: SortedMap::new(),
             frozen: SortedMap::new(),
+            icmp: IcmpLimiter::default(),
+            handovers: SortedMap::new(),
             losses: Losses::default(),
             queue: EventQueue::new(),
             now: SimTime::ZERO,
@@ -146,7 +163,7 @@ impl TrafficEngine {
     /// Adds a source that has not begun.
     pub(crate) fn add_source(&mut self, plan: &Plan, seed: u64) -> TrafficId {
         let stream = Stream::named(seed, &RequestSource::stream_name(plan));
-        self.sources.push(RequestSource::new(plan, stream));
+        self.sources.push(RequestSource::new(plan, &self.setup, stream));
         TrafficId::from_index(self.sources.len() - 1)
     }
 
@@ -218,6 +235,11 @@ impl TrafficEngine {
             }
             NetworkOrder::Enable { task, records } => self.servers.gain_backend(*task, records, because),
             NetworkOrder::Disable { task } => self.servers.lose_backend(*task, because),
+            NetworkOrder::Signal { task, on_stop } => {
+                if let Some(lists) = self.servers.close_port(*task, *on_stop, because) {
+                    self.break_requests(now, lists, End::Ended(because));
+                }
+            }
             NetworkOrder::Remove { task } => self.end_server(now, *task, End::Ended(because)),
             NetworkOrder::Configure(_) | NetworkOrder::Attach { .. } | NetworkOrder::Detach { .. } => {}
             NetworkOrder::LeaveSwarm => self.forget_networks(now, host, because),
@@ -240,6 +262,17 @@ impl TrafficEngine {
                 }
             }
         }
+    }
+
+    /// A published port of a machine moves to a new load balancer, because the ports of its service have changed.
+    pub(crate) fn hand_over_port(
+        &mut self,
+        now: SimTime,
+        host: HostId,
+        port: (TransportProtocol, u16),
+        because: FactId,
+    ) {
+        self.handovers.insert((host, port), (now + PORT_HANDOVER, because));
     }
 
     /// Remembers the ports that were open when the engine of a machine ended.
@@ -275,7 +308,7 @@ impl TrafficEngine {
             Step::User(source, user) => self.user_acts(source, user, cluster),
             Step::Check(source) => self.check_entries(source, cluster),
             Step::Deadline(source) => self.deadline(source, cluster),
-            Step::Enters(request) => self.enters(request, cluster),
+            Step::Retransmits(request) => self.retransmits(request, cluster),
             Step::Reaches(request) => self.reaches(request, cluster),
             Step::Served(request) => self.served(request, cluster),
             Step::Resumes(request) => self.resumes(request, cluster),
@@ -310,7 +343,9 @@ impl TrafficEngine {
             behaviour: Arc::new(profile.server.clone()),
             started: now,
             started_by: because,
+            closed: None,
             end: None,
+            refuses_until: now,
             own_ports: host_ports.iter().map(|port| (port.protocol, port.published_port)).collect(),
             paths: Vec::new(),
             announced: AnnouncedState::Nothing,
@@ -324,7 +359,13 @@ impl TrafficEngine {
 
     /// Ends a process. Its clients receive a reset, unless the process vanished together with its machine.
     fn end_server(&mut self, now: SimTime, task: TaskId, end: End) {
-        let Some(lists) = self.servers.end(task, end) else { return };
+        if let Some(lists) = self.servers.end(now, task, end) {
+            self.break_requests(now, lists, end);
+        }
+    }
+
+    /// Drops the requests that a process was working on or that were waiting for it.
+    fn break_requests(&mut self, now: SimTime, lists: [List; 2], end: End) {
         for mut list in lists {
             while let Some(id) = self.requests.pop(&mut list, Kind::Server) {
                 let request = self.requests.get_mut(id).expect("lists only hold open requests");

@@ -53,9 +53,15 @@ pub(super) fn print(
         let group = &story_groups.groups()[*index];
         (group.first, group.kind != FactKind::NodeRemoved)
     });
+    let is_shown = |(at, _): &(SimTime, String)| excerpt.as_ref().is_none_or(|times| times.contains(at));
+    let mut late = super::late::lines(recording).into_iter().filter(is_shown).peekable();
     for index in order {
+        while let Some(line) = late.next_if(|(at, _)| *at < story_groups.groups()[index].first) {
+            printer.remark(line);
+        }
         printer.group(index);
     }
+    late.for_each(|line| printer.remark(line));
     printer.text
 }
 
@@ -82,6 +88,13 @@ struct LastLine {
 }
 
 impl Printer<'_> {
+    /// Prints a line that stands for no fact.
+    fn remark(&mut self, (at, sentence): (SimTime, String)) {
+        self.text.push(Tone::Faint, format!("{:>TIME_WIDTH$}", time::seconds(at)));
+        self.text.plain(format!("    {sentence}"));
+        self.text.end_line();
+    }
+
     fn group(&mut self, index: usize) {
         let group = &self.story_groups.groups()[index];
         let indent = if group.kind.weight() == Weight::Headline { "" } else { "  " };

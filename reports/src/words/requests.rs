@@ -55,6 +55,8 @@ pub(super) fn requests_failed(failed: &RequestsFailed, objects: &ObjectIndex) ->
         Failure::NoEntry => "the load balancer considers no node healthy".to_owned(),
         Failure::NoName => format!("the name does not resolve on {entry}"),
     };
+    let what =
+        failed.detail().map_or(what, |detail| crate::failure_details::failure_detail(detail, entry, &task));
     let cause = cause_name(failed.failure.cause());
     match failed.via {
         Some(call) => format!("{cause} in the call \"{}\", {what}", objects.names().traffic(call)),

@@ -7,7 +7,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::command::{
     DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand, StackDeploy,
 };
-use sim_core::model::setup::{ImageProfile, ImageSetup, Setup, Stimulus, Traffic, image_name};
+use sim_core::model::setup::{ImageProfile, ImageSetup, OnStop, Setup, Stimulus, Traffic, image_name};
 use sim_core::model::spec::ContainerSpec;
 use sim_core::model::{HostId, ObjectId, PublishMode, ServiceMode, ServiceSpec, TrafficId, UpdateOrder};
 
@@ -246,14 +246,30 @@ impl Draft {
         }
     }
 
-    /// Edits the behaviour of all images of the service.
-    pub(super) fn edit_programs(&mut self, edit: impl Fn(&mut ImageProfile)) {
+    /// What the program of the service's first image does after the stop signal.
+    pub(super) fn on_stop(&self) -> Option<OnStop> {
+        Some(self.setup.extensions().on_stop_of(&self.container()?.image))
+    }
+
+    /// Sets what the programs of all images of the service do after the stop signal.
+    pub(super) fn set_on_stop(&mut self, on_stop: OnStop) {
+        for reference in self.image_references() {
+            self.setup.extensions_mut().on_stop.insert(reference, on_stop);
+        }
+    }
+
+    fn image_references(&self) -> Vec<String> {
         let defined = self.specs().map(|spec| spec.task.container.image.clone());
         let updated = self.updates().flatten().filter_map(|change| {
             let SpecChange::Image(image) = change else { return None };
             Some(image.clone())
         });
-        let references: Vec<String> = defined.chain(updated).collect();
+        defined.chain(updated).collect()
+    }
+
+    /// Edits the behaviour of all images of the service.
+    pub(super) fn edit_programs(&mut self, edit: impl Fn(&mut ImageProfile)) {
+        let references = self.image_references();
         let images = &mut self.setup.images;
         for reference in references {
             let listed = images.listed.get(&reference).or_else(|| images.listed.get(image_name(&reference)));

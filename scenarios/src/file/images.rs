@@ -30,6 +30,9 @@ tables! {
         stop_code: Option<YamlText>,
         /// `true`: the process ends only when it is killed.
         ignores_stop: Option<YamlText>,
+        /// After the stop signal, the program drops its connections (`die`), answers open requests first (`finish`), or
+        /// goes on until it is killed (`ignore`). Default: it serves for the time `stop`.
+        on_stop: Option<YamlText>,
         /// The process ends by itself. Default: never.
         exit: Option<ExitFile>,
         /// The health check of the image, and when it passes.
@@ -118,6 +121,8 @@ tables! {
         timeout: Option<YamlText>,
         /// How long it waits for a TCP connection. Default: `5s`.
         connect_timeout: Option<YamlText>,
+        /// When an unanswered connection attempt is repeated: as by `linux-6.1` (the default) or `linux-6.12`.
+        retransmission: Option<YamlText>,
         /// Further attempts after a failed one. Default: 0.
         retries: Option<YamlText>,
     }

@@ -108,6 +108,10 @@ tables! {
         think: Option<DurationOrSpread>,
         /// From outside, with `rate`: the number of clients. Default: 1.
         clients: Option<YamlText>,
+        /// From outside: the number of source addresses that the nodes see, such as 1 behind a proxy. Default: many.
+        addresses: Option<YamlText>,
+        /// From outside, over TCP: the number of source ports that each address uses in turn. Default: none is reused.
+        source_ports: Option<YamlText>,
         /// `true`: each client keeps its connection for further requests.
         keep_alive: Option<YamlText>,
         /// From inside: `each` request looks the name up (the default), or addresses are `cached`.
@@ -116,6 +120,8 @@ tables! {
         timeout: Option<YamlText>,
         /// How long a client waits for a TCP connection. Default: `5s`.
         connect_timeout: Option<YamlText>,
+        /// When an unanswered connection attempt is repeated: as by `linux-6.1` (the default) or `linux-6.12`.
+        retransmission: Option<YamlText>,
         /// Further attempts after a failed one. Default: 0.
         retries: Option<YamlText>,
         /// How long the source sends.

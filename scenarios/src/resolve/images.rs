@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use sim_core::kernel::SimDuration;
 use sim_core::model::HostId;
-use sim_core::model::setup::{Exit, HealthBehaviour, ImageLogs, ImageProfile, ImageSetup, Images};
+use sim_core::model::setup::{Exit, HealthBehaviour, ImageLogs, ImageProfile, ImageSetup, Images, OnStop};
 use sim_core::model::spec::HealthConfig;
 
 use super::cluster::read_platform;
@@ -37,6 +37,7 @@ pub(super) fn resolve(
         let image = image(reader, &name.value, &file.value, unlisted, names, calls, &pointer);
         images.listed.insert(name.value.clone(), image);
     }
+    server::complete_on_stop(reader, &images);
     images
 }
 
@@ -51,6 +52,7 @@ fn image(
 ) -> ImageSetup {
     let mut profile = unlisted.clone();
     change(reader, &mut profile, file, Some(name), calls, pointer);
+    let on_stop = server::on_stop(reader, name, file, &mut profile, pointer);
     let mut image = ImageSetup { profile, on: BTreeMap::new() };
     match &file.cached {
         None => {
@@ -66,8 +68,9 @@ fn image(
     for (host, there) in &file.on.0 {
         let pointer = pointer.key("on").key(&host.value);
         let host = reader.given(Some(host), &pointer, |reader, text, at| reader.host(names, text, at));
+        let ImageFile { cached, on_stop, on, .. } = &there.value;
         for (key, is_given) in
-            [("cached", there.value.cached.is_some()), ("on", !there.value.on.0.is_empty())]
+            [("cached", cached.is_some()), ("on_stop", on_stop.is_some()), ("on", !on.0.is_empty())]
         {
             if is_given {
                 let reason = "this entry is already for a single host";
@@ -83,6 +86,9 @@ fn image(
         let profile = host.map_or(&mut unused, |host| image.on.entry(host).or_insert(usual));
         change(reader, profile, &there.value, None, calls, &pointer);
         profile.cached = is_listed || profile.cached && !has_to_come(&there.value, profile);
+    }
+    if on_stop == OnStop::Finish {
+        image.on.values_mut().chain([&mut image.profile]).for_each(ImageProfile::outlast_requests);
     }
     image
 }
@@ -127,6 +133,7 @@ fn change(
         stop,
         stop_code,
         ignores_stop,
+        on_stop: _,
         exit,
         health,
         server,

@@ -3,6 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::setup::Extensions;
 
 use super::parameters;
 use crate::error::{Location, NameKind, Problem, ScenarioError};
@@ -36,6 +37,8 @@ pub(super) struct Reader<'a> {
     /// The parameters that were changed on the command line.
     pub(super) sets: Vec<(String, String)>,
     pub(super) errors: Vec<ScenarioError>,
+    /// The values read so far that have no field in the released types.
+    pub(super) extensions: Extensions,
     /// Names that a wrong entry would have defined. Whatever refers to them is not reported as well.
     undefined: BTreeSet<String>,
     /// True if a wrong entry may have created services of any name.
@@ -49,6 +52,7 @@ impl<'a> Reader<'a> {
             parameters: BTreeMap::new(),
             sets: Vec::new(),
             errors: Vec::new(),
+            extensions: Extensions::default(),
             undefined: BTreeSet::new(),
             hides_services: false,
         }

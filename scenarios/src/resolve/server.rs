@@ -1,11 +1,11 @@
-//! `server`: how the program of an image handles requests.
-use sim_core::model::setup::{ServerBehaviour, SlowStart, Traffic};
+//! `server` and `on_stop`: how the program of an image handles requests.
+use sim_core::model::setup::{ImageProfile, Images, OnStop, ServerBehaviour, SlowStart, Traffic};
 use sim_core::model::{ObjectId, TrafficId, TransportProtocol};
 
 use super::reader::{Pointer, Reader};
 use super::traffic::{self, TrafficTarget};
 use crate::error::Problem;
-use crate::file::{ServerFile, SlowStartFile, YamlText};
+use crate::file::{ImageFile, ServerFile, SlowStartFile, YamlText};
 use crate::yaml::Spanned;
 
 /// Maximum number of parallel or queued requests of a program.
@@ -71,6 +71,39 @@ pub(super) fn change(
             server.calls.push(TrafficId::from_index(calls.traffic.len()));
             calls.traffic.push(plan);
             calls.targets.push(target);
+        }
+    }
+}
+
+/// Reads `on_stop` of an image into its profile and the extensions. `ignore` is another way to write `ignores_stop`.
+pub(super) fn on_stop(
+    reader: &mut Reader<'_>,
+    image: &str,
+    file: &ImageFile,
+    profile: &mut ImageProfile,
+    pointer: &Pointer,
+) -> OnStop {
+    let words = [("die", OnStop::Die), ("finish", OnStop::Finish), ("ignore", OnStop::KeepServing)];
+    let on_stop = reader.given(file.on_stop.as_ref(), &pointer.key("on_stop"), |reader, text, at| {
+        if file.ignores_stop.is_some() {
+            let problem =
+                Problem::Contradiction("`on_stop` and `ignores_stop` both say what the stop signal does");
+            reader.fail(at.clone(), problem, "remove `ignores_stop`; `on_stop: ignore` means the same");
+        }
+        reader.word(text, at, "reaction to the stop signal", &words)
+    });
+    let Some(on_stop) = on_stop else { return OnStop::KeepServing };
+    profile.ignores_stop = on_stop == OnStop::KeepServing;
+    reader.extensions.on_stop.insert(image.to_owned(), on_stop);
+    on_stop
+}
+
+/// Keeps the entry of a tag from inheriting `on_stop` from the entry of its image, like all other keys.
+pub(super) fn complete_on_stop(reader: &mut Reader<'_>, images: &Images) {
+    let on_stop = &mut reader.extensions.on_stop;
+    if !on_stop.is_empty() {
+        for image in images.listed.keys() {
+            on_stop.entry(image.clone()).or_default();
         }
     }
 }

@@ -3,6 +3,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::TransportProtocol;
 use sim_core::model::setup::{ClientBehaviour, EntryCheck, Load, Origin, Spread, Traffic};
 
+use super::client_network;
 use super::names::PlaceNames;
 use super::reader::{Pointer, Reader};
 use crate::error::{Location, Problem};
@@ -50,6 +51,7 @@ pub(super) fn source(
     let client = client(reader, ClientFile::of_source(file), protocol, pointer);
     check_keys(reader, file, protocol, pointer);
     let client = ClientBehaviour { kept_connections: clients(reader, file, &client, pointer), ..client };
+    client_network::of_source(reader, name.as_deref().unwrap_or_default(), file, protocol, pointer);
     let (target, origin) = (target?, origin?);
     let TrafficTarget { address, service, port, .. } = &target;
     let (address, service, port) = (address.clone(), service.clone(), *port);
@@ -74,8 +76,12 @@ pub(super) fn call(
     let client = client(reader, keys, target.protocol, pointer);
     let TrafficTarget { address, service, port, .. } = &target;
     let again = if number > 1 { format!("#{number}") } else { String::new() };
+    let name = format!("{image}->{service}{again}");
+    if let TextOrTable::Table(call) = file {
+        client_network::of_call(reader, &name, &call.value, target.protocol, pointer);
+    }
     let traffic = Traffic {
-        name: format!("{image}->{service}{again}"),
+        name,
         address: address.clone(),
         service: service.clone(),
         port: *port,
@@ -339,7 +345,7 @@ impl<'a> ClientFile<'a> {
     }
 
     fn of_call(file: &'a CallFile) -> Self {
-        let CallFile { to: _, keep_alive, dns, timeout, connect_timeout, retries } = file;
+        let CallFile { to: _, retransmission: _, keep_alive, dns, timeout, connect_timeout, retries } = file;
         Self::of(keep_alive, dns, timeout, connect_timeout, retries)
     }
 

@@ -9,5 +9,5 @@ timeline:
 expect:
   - { over: [20s, 40s], traffic: at-n2, black_hole: { min: 580, max: 620 } }
   - { over: [90s, 120s], traffic: at-n2, failed: 0, sent: 1200 }
-  - { over: [20s, 25s], traffic: at-n3, black_hole: { min: 48, max: 52 } }
+  - { over: [20s, 25s], traffic: at-n3, black_hole: { min: 34, max: 38 } }
   - { over: [33s, 120s], traffic: at-n3, failed: 0 }

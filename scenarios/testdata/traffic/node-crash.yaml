@@ -10,7 +10,7 @@ timeline:
   - { at: 20s, fault: { crash: n5 } }
 expect:
   - { over: [10s, 20s], traffic: users, failed: 0 }
-  - { over: [20s, 25s], traffic: users, black_hole: { min: 45, max: 55 }, entry_down: 0 }
+  - { over: [20s, 25s], traffic: users, black_hole: { min: 18, max: 24 }, entry_down: 0 }
   - { over: [33s, 60s], traffic: users, failed: 0 }
   - { over: [20s, 60s], traffic: there, entry_down: 400 }
   - { over: [10s, 60s], traffic: retrying, failed: { max: 8 } }

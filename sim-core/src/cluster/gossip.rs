@@ -168,7 +168,7 @@ impl SimulatedCluster {
                 *next == host && self.cause_of(*next, change, effects) == cause
             });
             if !is_continued {
-                self.update_traffic(host, cause, &told);
+                self.update_traffic(host, cause, &told, effects.now());
                 networks::record_backends(host, cause, &told, effects);
                 told.clear();
             }

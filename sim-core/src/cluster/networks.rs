@@ -15,7 +15,7 @@ impl SimulatedCluster {
             let mesh = &mut *self.host_mut(id).mesh;
             carry_out(mesh, id, order);
             let (changes, backends) = (mesh.take_changes(), mesh.take_backend_changes());
-            self.update_traffic(id, because, &backends);
+            self.update_traffic(id, because, &backends, effects.now());
             let cause = record_backends(id, because, &backends, effects);
             self.record_changes.extend(changes.into_iter().map(|change| (id, cause, change)));
         }
@@ -55,6 +55,7 @@ fn carry_out(mesh: &mut Mesh, host: HostId, order: NetworkOrder) {
         NetworkOrder::Start { task, host_ports, .. } => mesh.start(task, host, host_ports),
         NetworkOrder::Enable { task, records } => mesh.enable(task, records),
         NetworkOrder::Disable { task } => mesh.disable(task),
+        NetworkOrder::Signal { .. } => {}
         NetworkOrder::Remove { task } => mesh.remove(task),
         NetworkOrder::Detach { task } => mesh.detach(task),
         NetworkOrder::LeaveSwarm => mesh.leave_swarm(),

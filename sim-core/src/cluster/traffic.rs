@@ -7,8 +7,8 @@ use super::{Power, SimulatedCluster};
 use crate::kernel::{SimDuration, SimTime};
 use crate::mesh::{Refusal, Target};
 use crate::model::{
-    BackendChange, Fact, FactId, Failure, Heading, HostId, NetworkId, SwarmPort, TaskId, TrafficId,
-    TransportProtocol,
+    BackendChange, BackendEvent, Fact, FactId, Failure, Heading, HostId, NetworkId, SwarmPort, TaskId,
+    TrafficId, TransportProtocol,
 };
 use crate::net::{Link, Net};
 use crate::protocol::{Effects, Event, NetworkOrder};
@@ -95,9 +95,23 @@ impl SimulatedCluster {
     }
 
     /// Passes changes of the backends that a host knows on to traffic.
-    pub(super) fn update_traffic(&mut self, host: HostId, because: FactId, changes: &[BackendChange]) {
-        if self.traffic.is_planned() {
-            self.traffic.backends_change(host, because, changes);
+    pub(super) fn update_traffic(
+        &mut self,
+        host: HostId,
+        because: FactId,
+        changes: &[BackendChange],
+        now: SimTime,
+    ) {
+        let SimulatedCluster { hosts, traffic, .. } = self;
+        if !traffic.is_planned() {
+            return;
+        }
+        traffic.backends_change(host, because, changes);
+        let mesh = &hosts.get(host).expect("hosts come from the set-up").mesh;
+        for change in changes.iter().filter(|change| change.event == BackendEvent::Added) {
+            for port in mesh.ports_taken_over(change) {
+                traffic.hand_over_port(now, host, port, because);
+            }
         }
     }
 
@@ -179,6 +193,10 @@ impl ClusterView for TrafficView<'_> {
 
     fn knows_backend(&self, host: HostId, task: TaskId) -> bool {
         self.host(host).mesh.knows_backend(task)
+    }
+
+    fn has_enabled_backend(&self, host: HostId, task: TaskId) -> bool {
+        self.host(host).mesh.has_enabled_backend(task)
     }
 
     fn knows_backend_on(&self, host: HostId, network: NetworkId, task: TaskId) -> bool {

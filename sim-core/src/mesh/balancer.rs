@@ -163,6 +163,20 @@ impl LoadBalancer {
         }
     }
 
+    /// True if the task is a backend whose address gets new connections.
+    pub(super) fn is_enabled(&self, task: TaskId) -> bool {
+        self.knows(task)
+            && self
+                .destinations
+                .iter()
+                .any(|destination| destination.weighted && destination.record.id.task == task)
+    }
+
+    /// True if the task was its first backend, and still is one.
+    pub(super) fn began_with(&self, task: TaskId) -> bool {
+        self.destinations.first().is_some_and(|first| first.number == 0 && first.record.id.task == task)
+    }
+
     /// Removes a backend. False if it was none.
     pub(super) fn remove(&mut self, task: TaskId) -> bool {
         let Some(place) = self.place_of(task) else { return false };

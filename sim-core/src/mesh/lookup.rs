@@ -2,7 +2,7 @@
 use std::net::Ipv4Addr;
 
 use super::{Mesh, Target, resolver};
-use crate::model::{NetworkId, TaskId};
+use crate::model::{BackendChange, NetworkId, TaskId, TransportProtocol};
 
 impl Mesh {
     /// Resolves a name for a container of this node. Returns the network on which the name was found, and its
@@ -32,6 +32,19 @@ impl Mesh {
     #[must_use]
     pub(crate) fn knows_backend(&self, task: TaskId) -> bool {
         self.networks.values().any(|network| network.knows_backend(task))
+    }
+
+    /// True if any load balancer of this node sends new connections to the address of the task.
+    #[must_use]
+    pub(crate) fn has_enabled_backend(&self, task: TaskId) -> bool {
+        self.networks.values().any(|network| network.has_enabled_backend(task))
+    }
+
+    /// The published ports that have moved to a new load balancer of a service with the addition of this backend.
+    #[must_use]
+    pub(crate) fn ports_taken_over(&self, added: &BackendChange) -> Vec<(TransportProtocol, u16)> {
+        let ingress = self.networks.get(&added.network).filter(|network| network.ingress);
+        ingress.map_or_else(Vec::new, |network| network.ports_taken_over(added.service, added.task))
     }
 
     /// Like [`Mesh::knows_backend`], but for one network.

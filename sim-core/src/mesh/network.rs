@@ -120,6 +120,21 @@ impl MeshNetwork {
         self.balancers.values().any(|balancer| balancer.knows(task))
     }
 
+    /// True if any load balancer sends new connections to the address of the task.
+    pub(super) fn has_enabled_backend(&self, task: TaskId) -> bool {
+        self.balancers.values().any(|balancer| balancer.is_enabled(task))
+    }
+
+    /// The ports that the newest load balancer of a service has taken from an older one, if the task is the backend for
+    /// which it was created.
+    pub(super) fn ports_taken_over(&self, service: ServiceId, task: TaskId) -> Vec<(TransportProtocol, u16)> {
+        let newest = self.of_service.get(&service).filter(|marks| marks.len() > 1).and_then(SortedSet::last);
+        let created = newest.map(|mark| &self.balancers[mark]).filter(|balancer| balancer.began_with(task));
+        let ports = created.into_iter().flat_map(|balancer| balancer.ports.iter());
+        let ports = ports.map(|port| (port.protocol, port.published_port));
+        ports.filter(|port| self.by_port.get(port).is_some_and(|marks| marks.len() > 1)).collect()
+    }
+
     fn mark_of(&self, service: &ServiceRecord) -> Option<FirewallMark> {
         let ports = &service.ingress_ports;
         let has_ports = |known: &Arc<_>| Arc::ptr_eq(known, ports) || known == ports;

@@ -93,6 +93,44 @@ pub enum Failure {
     NoName,
 }
 
+/// A special case of a [`Failure`], which has the same cause but another explanation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum FailureDetail {
+    /// [`Failure::Unreachable`] without a task: the node had no backend that accepts connections, and its ICMP rate limit
+    /// kept it from refusing.
+    RefusalSuppressed,
+    /// [`Failure::PortClosed`] with a task: its program was stopping or had just ended.
+    StoppedListening,
+    /// [`Failure::TooSlow`] without a task: the request had reached the limit of calls.
+    TooManyCalls,
+}
+
+impl FailureDetail {
+    /// Its name in JSON.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            FailureDetail::RefusalSuppressed => "refusal-suppressed",
+            FailureDetail::StoppedListening => "stopped-listening",
+            FailureDetail::TooManyCalls => "too-many-calls",
+        }
+    }
+}
+
+impl super::RequestsFailed {
+    /// The special case of its failure, if it is one.
+    #[must_use]
+    pub fn detail(&self) -> Option<FailureDetail> {
+        match (self.failure, self.task) {
+            (Failure::Unreachable, None) => Some(FailureDetail::RefusalSuppressed),
+            (Failure::PortClosed, Some(_)) => Some(FailureDetail::StoppedListening),
+            (Failure::TooSlow, None) => Some(FailureDetail::TooManyCalls),
+            _ => None,
+        }
+    }
+}
+
 impl Failure {
     /// The cause under which it is counted.
     #[must_use]

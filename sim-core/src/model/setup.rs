@@ -22,7 +22,10 @@ pub use initial::{HeartbeatPhase, Initial, InitialService};
 pub(crate) use registry::{PullRefusal, Registries, RegistryAnswer};
 pub(crate) use small_programs::end_of_check;
 pub use timeline::{ClientCommand, Stimulus, TimelineEntry};
-pub use traffic::{ClientBehaviour, EntryCheck, Load, Origin, ServerBehaviour, SlowStart, Spread, Traffic};
+pub use traffic::{
+    ClientBehaviour, ClientNetwork, EntryCheck, Load, OnStop, Origin, ServerBehaviour, SlowStart, Spread,
+    SynRetransmission, Traffic,
+};
 
 use super::{ClusterSpec, HostId, IdMap, Sabotage, ZoneId};
 use crate::kernel::{SimDuration, SimTime};

@@ -1,5 +1,6 @@
 //! Orders that the agent of a host gives to the network of the same host (spec networking 6.2). They are carried out
 //! at once, before any message is sent: a task accepts connections before it is reported RUNNING.
+use crate::model::setup::OnStop;
 use crate::model::{AttachedNetwork, EndpointRecord, PortConfig, TaskId};
 
 /// An order to the network of a host.
@@ -15,6 +16,8 @@ pub(crate) enum NetworkOrder {
     Enable { task: TaskId, records: Vec<EndpointRecord> },
     /// Stops new connections to a container.
     Disable { task: TaskId },
+    /// The process of a container gets the stop signal, and closes its port.
+    Signal { task: TaskId, on_stop: OnStop },
     /// The process of a container has ended.
     Remove { task: TaskId },
     /// The container was removed.

@@ -53,6 +53,9 @@ pub(crate) trait ClusterView {
     /// True if any load balancer of a machine still has the task as a backend.
     fn knows_backend(&self, host: HostId, task: TaskId) -> bool;
 
+    /// True if any load balancer of a machine sends new connections to the task.
+    fn has_enabled_backend(&self, host: HostId, task: TaskId) -> bool;
+
     /// Like `knows_backend`, but for the load balancers on one network.
     fn knows_backend_on(&self, host: HostId, network: NetworkId, task: TaskId) -> bool;
 
@@ -127,9 +130,7 @@ pub(super) fn delay(link: Link, rng: &mut Stream) -> SimDuration {
     delay
 }
 
-/// The delay before the `tries`-th retransmission. It starts at one second while a connection is being opened and
-/// lower on an open one, and doubles each time.
-pub(super) fn pause(established: bool, tries: u8) -> SimDuration {
-    let first = if established { RETRANSMISSION } else { SimDuration::from_secs(1) };
-    first.times(1 << tries.min(10))
+/// The delay before the next retransmission on an established connection, after `earlier` ones.
+pub(super) fn data_pause(earlier: u8) -> SimDuration {
+    RETRANSMISSION.times(1 << earlier.min(10))
 }

@@ -2,6 +2,7 @@
 use super::cluster_view::{self, ClusterView};
 use super::request::{FailedAttempt, Kind, Phase, RequestId, TrafficRequest};
 use super::server::End;
+use super::tally::LATE_AFTER;
 use super::{Step, TrafficEngine};
 use crate::kernel::SimTime;
 use crate::mesh::Target;
@@ -17,7 +18,11 @@ impl TrafficEngine {
         let (entry, target) =
             (request.entry.expect("it has an entry"), request.target.expect("it has a target"));
         let tally = &mut self.source(request.source).tally;
-        tally.answered(request.first_sent, at.since(request.first_sent), target.task, entry);
+        let took = at.since(request.first_sent);
+        tally.answered(request.first_sent, took, target.task, entry);
+        if took.saturating_sub(request.work) >= LATE_AFTER {
+            tally.was_late(request.first_sent, entry);
+        }
         self.follow_up(&request, at, None);
     }
 
@@ -31,8 +36,10 @@ impl TrafficEngine {
         let gone = self.client_gone(id);
         let request = self.close_attempt(id);
         let now = self.now;
-        let source = self.source(request.source);
-        let tries_again = gone.is_none() && request.retries < source.behaviour().retries;
+        let source = &mut self.sources[request.source.index()];
+        let tries_again = gone.is_none()
+            && request.retries < source.behaviour().retries
+            && request.parent.and(request.tree).is_none_or(|tree| self.requests.admits_call(tree));
         // A failure breaks a connection, but not the port that a client sends datagrams from. A retry uses a new port
         // in any case.
         if source.behaviour().kept_connections > 0 && (tries_again || !source.plan.sends_datagrams()) {
@@ -173,13 +180,14 @@ impl TrafficEngine {
     /// Lets the sender continue: a user thinks, and a program resumes the request that needed this answer.
     fn follow_up(&mut self, request: &TrafficRequest, at: SimTime, failed_attempt: Option<FailedAttempt>) {
         let Some(parent) = request.parent else {
-            return self.user_thinks(request.source, request.client.number, at);
+            return self.user_thinks(request, at, failed_attempt.is_some());
         };
         if let Some(waiting) = self.requests.get_mut(parent) {
             let via = |failed_attempt: FailedAttempt| FailedAttempt {
                 via: failed_attempt.via.or(Some(request.source)),
                 ..failed_attempt
             };
+            waiting.work = waiting.work + request.work;
             waiting.upstream = failed_attempt.map(via);
             self.later(at, Step::Resumes(parent));
         }
@@ -193,6 +201,7 @@ impl TrafficRequest {
             first_sent: self.first_sent,
             retries: self.retries + 1,
             entry: self.entry,
+            tree: self.tree,
             ..TrafficRequest::new(self.source, self.client, self.parent, now)
         }
     }

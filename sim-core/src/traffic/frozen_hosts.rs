@@ -1,8 +1,9 @@
 //! Tasks on frozen machines: neither their work nor their timeouts make progress.
 //!
 //! Whatever reaches such a machine waits until it resumes. A program then continues with the rest of its work, and a
-//! client reads the answers that have arrived before it checks its timeouts: they are late, not lost. Clients on
-//! other machines still time out as usual.
+//! client reads the answers that have arrived before it checks its timeouts: they are late, not lost. A frozen
+//! machine acknowledges nothing, though, so an answer is lost if its server ends in the meantime. Clients on other
+//! machines still time out as usual.
 //!
 //! Deliberately not modelled: connections whose handshake was interrupted by the freeze. They continue with the next
 //! retransmission.
@@ -106,9 +107,12 @@ impl TrafficEngine {
         client.is_some_and(|client| cluster.outage(client).is_some()) && cluster.outage(from).is_none()
     }
 
-    /// Lets a client read an answer that has waited for it, unless the path is cut.
+    /// Lets a client read an answer that has waited for it, unless the path is cut or the server has ended.
     fn read(&mut self, id: RequestId, cluster: &mut impl ClusterView) {
-        let Some(request) = self.requests.get_mut(id) else { return };
+        if self.requests.get_mut(id).is_none() || self.loses_answer(id) {
+            return;
+        }
+        let request = self.requests.get_mut(id).expect("the request is open");
         let (entry, target) =
             (request.entry.expect("it has an entry"), request.target.expect("it has a target"));
         match (cluster.way(target.host, entry), request.upstream) {

@@ -1,8 +1,11 @@
 //! The requests in flight. They live in reusable slots and are linked into lists.
+use std::net::Ipv4Addr;
+
+use super::call_trees::{CallTreeId, CallTrees};
 use super::client::{ClientKey, Connection};
-use crate::kernel::{Digest, SimTime, StateDigest};
+use crate::kernel::{Digest, SimDuration, SimTime, StateDigest};
 use crate::mesh::Target;
-use crate::model::{FactId, Failure, HostId, TrafficId};
+use crate::model::{FactId, Failure, HostId, NetworkId, TrafficId};
 
 /// Identifies one attempt of a request. The generation tells it apart from later ones in the same slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,6 +21,8 @@ pub(super) struct TrafficRequest {
     pub(super) client: ClientKey,
     /// The request whose program made this call and waits for the answer.
     pub(super) parent: Option<RequestId>,
+    /// The calls that it is one of, or that it has led to.
+    pub(super) tree: Option<CallTreeId>,
     /// When the first attempt was sent.
     pub(super) first_sent: SimTime,
     /// When this attempt was sent.
@@ -26,6 +31,12 @@ pub(super) struct TrafficRequest {
     pub(super) retries: u8,
     /// The machine whose load balancer handles it. Until that is decided, the entry node of the previous attempt.
     pub(super) entry: Option<HostId>,
+    /// The socket of an external client, among those of its source.
+    pub(super) socket: u32,
+    /// The virtual IP that a client in a task connects to. Retransmissions go there without another look-up.
+    pub(super) virtual_ip: Option<(NetworkId, Ipv4Addr)>,
+    /// True if the entry node has a connection tracking entry that leads its packets into the routing mesh.
+    pub(super) is_translated: bool,
     /// The existing connection that it uses, if any.
     pub(super) kept: Option<Connection>,
     /// The backend. `None` until the entry node has routed the request.
@@ -41,6 +52,8 @@ pub(super) struct TrafficRequest {
     pub(super) tries: u8,
     /// The number of calls that the program has completed for it.
     pub(super) calls_done: u32,
+    /// The time that programs need for it and for its calls, without any waiting.
+    pub(super) work: SimDuration,
     /// The current obstacle, which becomes the failure if the attempt times out.
     pub(super) trouble: Option<FailedAttempt>,
     /// Set if a service behind the program failed, so that the answer will be an error.
@@ -58,6 +71,11 @@ impl TrafficRequest {
             sent: now,
             retries: 0,
             entry: None,
+            tree: None,
+            socket: 0,
+            virtual_ip: None,
+            is_translated: false,
+            work: SimDuration::ZERO,
             kept: None,
             target: None,
             balanced: false,
@@ -142,10 +160,14 @@ struct RequestSlot {
 pub(super) struct Requests {
     places: Vec<RequestSlot>,
     free: Vec<u32>,
+    trees: CallTrees,
 }
 
 impl Requests {
     pub(super) fn insert(&mut self, request: TrafficRequest) -> RequestId {
+        if let Some(tree) = request.tree {
+            self.trees.join(tree);
+        }
         let index = self.free.pop().unwrap_or_else(|| {
             self.places.push(RequestSlot { generation: 0, links: [ListLinks::default(); 2], request: None });
             u32::try_from(self.places.len() - 1).expect("fewer than four billion requests at a time")
@@ -167,7 +189,22 @@ impl Requests {
         assert_eq!(place.generation, id.generation, "the attempt is still open");
         place.generation = place.generation.wrapping_add(1);
         self.free.push(id.index);
-        place.request.take().expect("the slot holds a request")
+        let request = place.request.take().expect("the slot holds a request");
+        if let Some(tree) = request.tree {
+            self.trees.leave(tree);
+        }
+        request
+    }
+
+    /// The call tree of an open request. It is started with the first call.
+    pub(super) fn tree_of(&mut self, id: RequestId) -> CallTreeId {
+        let request = self.places[id.index as usize].request.as_mut().expect("the request is open");
+        *request.tree.get_or_insert_with(|| self.trees.start())
+    }
+
+    /// Counts a call, or the retry of one. False if its tree has reached the limit.
+    pub(super) fn admits_call(&mut self, tree: CallTreeId) -> bool {
+        self.trees.admits_call(tree)
     }
 
     /// The number of attempts in flight, including abandoned ones.
@@ -226,7 +263,8 @@ impl Requests {
 
 impl StateDigest for Requests {
     fn digest(&self, digest: &mut Digest) {
-        let Self { places, free } = self;
+        // The trees only count calls, which the tallies do as well.
+        let Self { places, free, trees: _ } = self;
         digest.u64(free.len() as u64);
         for request in places.iter().filter_map(|place| place.request.as_ref()) {
             digest.u32(request.source.0);

@@ -1,17 +1,23 @@
 //! Sends requests: chooses the client, the entry node and the backend.
+use std::net::Ipv4Addr;
+
 use super::client::{Addresses, ClientKey, Connection, IDLE_MAX};
 use super::cluster_view::{self, ClusterView};
 use super::request::{FailedAttempt, Kind, Phase, RequestId, TrafficRequest};
-use super::server::End;
+use super::server::{End, Server};
 use super::source::RequestSource;
 use super::{Step, TrafficEngine};
 use crate::kernel::{SimDuration, SimTime};
 use crate::mesh::{RECORD_TTL, Target};
-use crate::model::setup::Origin;
-use crate::model::{FactId, Failure, HostId, ObjectId, TaskId, TrafficId, TransportProtocol};
+use crate::model::setup::{Load, Origin};
+use crate::model::{FactId, Failure, HostId, NetworkId, ObjectId, TaskId, TrafficId, TransportProtocol};
 
 /// How long a user waits if there is no running task to send from.
 const NO_TASK_PAUSE: SimDuration = SimDuration::from_secs(1);
+/// The shortest time from a request to the next one of the same user, after a failure and after an answer. Without
+/// them, time would stand still for a user who does not think and is refused at once.
+const FAILURE_CYCLE_MIN: SimDuration = SimDuration::from_millis(1);
+const ANSWER_CYCLE_MIN: SimDuration = SimDuration::from_micros(100);
 
 impl TrafficEngine {
     /// Sends the next request of a source with a fixed rate, whatever happened to earlier ones.
@@ -79,7 +85,8 @@ impl TrafficEngine {
     ) {
         let now = self.now;
         self.source(source).tally.sent(now);
-        self.attempt(TrafficRequest::new(source, client, parent, now), cluster);
+        let tree = parent.map(|parent| self.requests.tree_of(parent));
+        self.attempt(TrafficRequest { tree, ..TrafficRequest::new(source, client, parent, now) }, cluster);
     }
 
     /// Sends an attempt of a request, which may be a retry.
@@ -105,7 +112,9 @@ impl TrafficEngine {
         let request = self.requests.get_mut(id).expect("the request is open");
         (request.entry, request.kept) = (entry, kept);
         request.connected = kept.is_some() && !sends_datagrams;
-        if entry.is_some() {
+        if let Some(entry) = entry {
+            let source = &mut self.sources[source_id.index()];
+            request.socket = source.sockets.open(entry, source.network);
             return self.enters(id, cluster);
         }
         let RequestSource { entries, begun, .. } = self.source(source_id);
@@ -126,7 +135,7 @@ impl TrafficEngine {
             return self.open_flow(flow);
         }
         let connection = source.client(client).connection.take()?;
-        let is_closed = matches!(self.servers.end_of(connection.target.task), Some(End::Ended(_)));
+        let is_closed = self.servers.get(connection.target.task).is_some_and(Server::has_closed_connections);
         (!is_closed).then_some(connection)
     }
 
@@ -176,43 +185,100 @@ impl TrafficEngine {
             let because = self.begun(id);
             return self.hang(id, Failure::FlowTooOld, because);
         }
-        match cluster.connect_port(entry, protocol, port) {
-            // A host-mode port has no load balancer.
-            Ok(target) => self.connect(id, target, !target.address.is_unspecified(), cluster),
+        let handover = self.handovers.get(&(entry, (protocol, port))).filter(|(until, _)| self.now < *until);
+        if let Some((_, because)) = handover {
+            let (failure, because, entry) = (Failure::NoBackend, *because, Some(entry));
+            return self.fail(
+                id,
+                FailedAttempt { failure, because, entry, target: None, via: None },
+                cluster,
+            );
+        }
+        let route = self.route_socket(id, entry, cluster);
+        let request = self.requests.get_mut(id).expect("the request is open");
+        match route {
+            Ok(target) => {
+                // A host-mode port has no load balancer.
+                let balanced = !target.address.is_unspecified();
+                request.is_translated |= balanced;
+                self.connect(id, target, balanced, cluster);
+            }
+            Err(Failure::NoBackend) => {
+                request.is_translated = true;
+                self.finds_no_backend(id, entry, cluster);
+            }
+            // The retransmission is still translated, but the firewall rule that let it pass went with the port.
+            Err(_) if request.is_translated => {
+                let trouble = self.ignored(id, Failure::Unreachable, cluster);
+                self.drop_packet(id, trouble);
+            }
             Err(failure) => {
-                if failure == Failure::PortClosed {
-                    self.begin_untranslated(id, entry);
-                }
+                self.begin_untranslated(id, entry);
                 self.refuse(id, failure, cluster);
             }
         }
+    }
+
+    /// Chooses the backend for an external client. A reused source port stays with its backend while that is enabled.
+    fn route_socket(
+        &mut self,
+        id: RequestId,
+        entry: HostId,
+        cluster: &mut impl ClusterView,
+    ) -> Result<Target, Failure> {
+        let request = self.requests.get_mut(id).expect("the request is open");
+        let RequestSource { plan, network, sockets, .. } = &mut self.sources[request.source.index()];
+        if network.addresses.and(network.source_ports).is_none() {
+            return cluster.connect_port(entry, plan.protocol, plan.port);
+        }
+        let remembered = sockets.backend(entry, request.socket, self.now);
+        let target = match remembered.filter(|target| cluster.has_enabled_backend(entry, target.task)) {
+            Some(target) => target,
+            None => cluster.connect_port(entry, plan.protocol, plan.port)?,
+        };
+        if !target.address.is_unspecified() {
+            sockets.remember(entry, request.socket, target, self.now);
+        }
+        Ok(target)
     }
 
     /// Resolves the service name for a client in a task, and connects to one of the addresses.
     fn look_up(&mut self, id: RequestId, task: TaskId, host: HostId, cluster: &mut impl ClusterView) {
         let request = self.requests.get_mut(id).expect("the request is open");
         let (source, client) = (request.source, request.client);
-        match self.address(source, client, task, host, cluster) {
-            Some(Ok((target, balanced))) => self.connect(id, target, balanced, cluster),
-            Some(Err(Failure::NoAddress)) => {
-                let because = self.why_no_backend(source, Some(task), Some(host), cluster);
-                self.hang(id, Failure::NoAddress, because);
+        let earlier = request.virtual_ip.map(|(network, address)| (network, address, None));
+        let Some((network, address, endpoint)) =
+            earlier.or_else(|| self.address(source, client, task, host, cluster))
+        else {
+            return self.refuse(id, Failure::NoName, cluster);
+        };
+        if endpoint.is_none() {
+            self.requests.get_mut(id).expect("the request is open").virtual_ip = Some((network, address));
+        }
+        match (cluster.connect_address(host, network, address), endpoint) {
+            (Ok(target), _) => self.connect(id, target, endpoint.is_none(), cluster),
+            // The address is no longer known, but packets still go to the machine that had it.
+            (Err(Failure::NoAddress), Some(target)) => self.connect(id, target, false, cluster),
+            // Retransmissions fail too, even if the virtual IP comes back (spec networking 7.1).
+            (Err(Failure::NoAddress), None) => {
+                let trouble = self.ignored(id, Failure::NoAddress, cluster);
+                self.hang_with(id, trouble);
             }
-            Some(Err(failure)) => self.refuse(id, failure, cluster),
-            None => self.refuse(id, Failure::NoName, cluster),
+            (Err(Failure::NoBackend), _) => self.finds_no_backend(id, host, cluster),
+            (Err(failure), _) => self.refuse(id, failure, cluster),
         }
     }
 
-    /// The target behind the next address of the client, and whether a load balancer is in between. `None` if the
-    /// name is unknown.
+    /// The next address of a client with its network, and with its endpoint unless it is a virtual IP. `None` if the name
+    /// is unknown.
     fn address(
         &mut self,
         source: TrafficId,
         client: ClientKey,
         task: TaskId,
         host: HostId,
-        cluster: &mut impl ClusterView,
-    ) -> Option<Result<(Target, bool), Failure>> {
+        cluster: &impl ClusterView,
+    ) -> Option<(NetworkId, Ipv4Addr, Option<Target>)> {
         let (now, version) = (self.now, cluster.version());
         let source = &mut self.sources[source.index()];
         let keeps = source.plan.client.keeps_addresses;
@@ -239,12 +305,7 @@ impl TrafficEngine {
         };
         let (network, (address, endpoint)) = (known.network, known.list[known.turn]);
         source.client(client).addresses = Some(known);
-        let route = cluster.connect_address(host, network, address);
-        Some(match (route, endpoint) {
-            // The address is no longer known, but packets still go to the machine that had it.
-            (Err(Failure::NoAddress), Some(target)) => Ok((target, false)),
-            (route, endpoint) => route.map(|target| (target, endpoint.is_none())),
-        })
+        Some((network, address, endpoint))
     }
 
     /// Continues with the backend that the load balancer, or the address itself, has determined.
@@ -283,50 +344,8 @@ impl TrafficEngine {
         }
     }
 
-    /// Handles a blocked path. A datagram is lost; packets of a connection are sent again.
-    pub(super) fn stop(&mut self, id: RequestId, failure: Failure, fault: FactId) {
-        let source = self.requests.get_mut(id).expect("the request is open").source;
-        if self.sends_datagrams(source) {
-            self.hang(id, failure, fault);
-        } else {
-            self.send_again(id, failure, fault);
-        }
-    }
-
-    /// Schedules the next retransmission, with growing delays.
-    fn send_again(&mut self, id: RequestId, failure: Failure, fault: FactId) {
-        let now = self.now;
-        let request = self.requests.get_mut(id).expect("the request is open");
-        let pause = cluster_view::pause(request.connected, request.tries);
-        let first = request.trouble.is_none() && !request.connected;
-        request.tries = request.tries.saturating_add(1);
-        let (entry, target) = (request.entry, request.target);
-        request.trouble = Some(FailedAttempt { failure, because: fault, entry, target, via: None });
-        let (source, sent) = (request.source, request.sent);
-        let limit = self.source(source).behaviour().connect_timeout;
-        if first {
-            self.later((sent + limit).max(now), Step::GivesUp(id));
-        }
-        let step = if target.is_some() { Step::Reaches(id) } else { Step::Enters(id) };
-        self.later(now + pause, step);
-    }
-
-    /// Leaves a request without an answer until its client times out.
-    pub(super) fn hang(&mut self, id: RequestId, failure: Failure, because: FactId) {
-        let request = self.requests.get_mut(id).expect("the request is open");
-        let (entry, target) = (request.entry, request.target);
-        request.phase = Phase::Hanging;
-        request.trouble = Some(FailedAttempt { failure, because, entry, target, via: None });
-        let (source, sent, connected) = (request.source, request.sent, request.connected);
-        if connected || self.sends_datagrams(source) {
-            return;
-        }
-        let limit = self.source(source).behaviour().connect_timeout;
-        self.later((sent + limit).max(self.now), Step::GivesUp(id));
-    }
-
     /// Refuses a request at once.
-    fn refuse(&mut self, id: RequestId, failure: Failure, cluster: &mut impl ClusterView) {
+    pub(super) fn refuse(&mut self, id: RequestId, failure: Failure, cluster: &mut impl ClusterView) {
         let request = self.requests.get_mut(id).expect("the request is open");
         let (source, client, entry) = (request.source, request.client.task, request.entry);
         let closed = entry.filter(|_| failure == Failure::PortClosed);
@@ -344,7 +363,7 @@ impl TrafficEngine {
     }
 
     /// Why a client finds no backend at its entry node: the node does not know the existing ones, or there are none.
-    fn why_no_backend(
+    pub(super) fn why_no_backend(
         &self,
         source: TrafficId,
         client: Option<TaskId>,
@@ -405,8 +424,8 @@ impl TrafficEngine {
             closed.flatten().unwrap_or_else(|| self.why_no_backend(source, None, Some(host), cluster))
         })?;
         let server = self.servers.get(target.task).expect("a container has a process");
-        match server.end {
-            Some(end) => return Err(end.fact()),
+        match server.end.map(End::fact).or(server.closed.map(|(_, because)| because)) {
+            Some(because) => return Err(because),
             None if !server.listens(self.now) || !self.finds_port(source, target, cluster) => {
                 return Err(server.started_by);
             }
@@ -415,10 +434,13 @@ impl TrafficEngine {
         cluster.way(host, target.host).map(|_| ())
     }
 
-    /// Schedules the next request of a user, after a think time.
-    pub(super) fn user_thinks(&mut self, id: TrafficId, user: u32, since: SimTime) {
-        if let Some(pause) = self.source(id).think() {
-            self.later(since + pause, Step::User(id, user));
-        }
+    /// Schedules the next request of a user, a think time after the last one has ended.
+    pub(super) fn user_thinks(&mut self, last: &TrafficRequest, ended: SimTime, has_failed: bool) {
+        let source = self.source(last.source);
+        let Load::Users { think, .. } = source.plan.load else { return };
+        let cycle_min = if has_failed { FAILURE_CYCLE_MIN } else { ANSWER_CYCLE_MIN };
+        let earliest = last.first_sent + cycle_min.saturating_sub(think.mean());
+        let next = ended.max(earliest) + think.draw(&mut source.rng);
+        self.later(next, Step::User(last.source, last.client.number));
     }
 }

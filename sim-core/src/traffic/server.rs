@@ -5,8 +5,11 @@ use std::sync::Arc;
 use super::departures::{BackendPath, Departure, Departures};
 use super::request::List;
 use crate::kernel::{Digest, SimDuration, SimTime, SortedMap, StateDigest, Stream};
-use crate::model::setup::ServerBehaviour;
+use crate::model::setup::{OnStop, ServerBehaviour};
 use crate::model::{EndpointRecord, FactId, HostId, IdMap, NetworkId, TaskId, TransportProtocol};
+
+/// How long the address of a container outlives its process, and refuses connections (spec networking 7.1).
+const ADDRESS_LINGERS: SimDuration = SimDuration::from_millis(100);
 
 /// The process of one container.
 #[derive(Clone, Debug)]
@@ -16,7 +19,11 @@ pub(super) struct Server {
     pub(super) behaviour: Arc<ServerBehaviour>,
     pub(super) started: SimTime,
     pub(super) started_by: FactId,
+    /// Set once it has closed its port after the stop signal: how it did, and the fact of the signal.
+    pub(super) closed: Option<(OnStop, FactId)>,
     pub(super) end: Option<End>,
+    /// After its end: until when its address still exists.
+    pub(super) refuses_until: SimTime,
     /// Its host-mode ports.
     pub(super) own_ports: Vec<(TransportProtocol, u16)>,
     /// The paths on which it has been a backend, each with its network.
@@ -87,6 +94,17 @@ impl Server {
     /// True if it can start on another request.
     pub(super) fn has_time(&self) -> bool {
         self.behaviour.at_once.is_none_or(|most| self.working_count < most)
+    }
+
+    /// True if it has closed its idle connections.
+    pub(super) fn has_closed_connections(&self) -> bool {
+        self.closed.is_some() || matches!(self.end, Some(End::Ended(_)))
+    }
+
+    /// Takes the requests that it is working on and those that wait.
+    fn take_requests(&mut self) -> [List; 2] {
+        (self.working_count, self.waiting_count) = (0, 0);
+        [std::mem::take(&mut self.working), std::mem::take(&mut self.waiting)]
     }
 
     /// True if its queue has room.
@@ -212,16 +230,25 @@ impl Servers {
         departures.forget(node, |task| by_task.get(task).is_some_and(|server| server.host == node));
     }
 
+    /// Closes the port of a process at the stop signal. Returns the lists of requests that it drops, if it dies.
+    pub(super) fn close_port(&mut self, task: TaskId, on_stop: OnStop, because: FactId) -> Option<[List; 2]> {
+        let server = self.by_task.get_mut(task).filter(|server| server.end.is_none())?;
+        server.closed.get_or_insert((on_stop, because));
+        (on_stop == OnStop::Die).then(|| server.take_requests())
+    }
+
     /// Ends a process. Returns the lists of requests that it was working on and that were waiting, or `None` if it
     /// had already ended.
-    pub(super) fn end(&mut self, task: TaskId, end: End) -> Option<[List; 2]> {
+    pub(super) fn end(&mut self, now: SimTime, task: TaskId, end: End) -> Option<[List; 2]> {
         let server = self.by_task.get_mut(task).filter(|server| server.end.is_none())?;
         server.end = Some(end);
-        (server.working_count, server.waiting_count) = (0, 0);
+        if matches!(end, End::Ended(_)) {
+            server.refuses_until = now + ADDRESS_LINGERS;
+        }
         if let Some(running) = self.running.get_mut(&server.service) {
             running.retain(|known| *known != task);
         }
-        let lists = [std::mem::take(&mut server.working), std::mem::take(&mut server.waiting)];
+        let lists = server.take_requests();
         let (host, departure) = (server.host, Departure { task, because: end.fact() });
         for (protocol, port) in &server.own_ports {
             let path = BackendPath::Port(*protocol, *port);
@@ -244,6 +271,9 @@ impl StateDigest for Servers {
             digest.u32(server.working_count);
             digest.u32(server.waiting_count);
             digest.u64(server.end.map_or(0, |end| end.fact().0 + 1));
+            if let Some((_, because)) = server.closed {
+                digest.u64(because.0);
+            }
         }
         departures.digest(digest);
     }

@@ -5,8 +5,8 @@ use super::request::{FailedAttempt, Kind, Phase, RequestId};
 use super::server::End;
 use super::{Step, TrafficEngine};
 use crate::mesh::Target;
-use crate::model::setup::Origin;
-use crate::model::{Defect, Failure, ObjectId, TrafficId};
+use crate::model::setup::{OnStop, Origin};
+use crate::model::{Defect, FactId, Failure, ObjectId, TrafficId};
 
 impl TrafficEngine {
     /// Delivers a request to its backend, if the path is still open.
@@ -39,6 +39,11 @@ impl TrafficEngine {
         request.target = Some(Target { task, ..target });
         let (source, connected, entry) = (request.source, request.connected, request.entry);
         let server = self.servers.get(task).expect("a container has a process");
+        // A program that finishes its requests also takes one that was already on its way over a kept connection.
+        if let Some((_, because)) = server.closed.filter(|(on_stop, _)| !connected || *on_stop == OnStop::Die)
+        {
+            return self.reset_by_container(id, because, cluster);
+        }
         let failure = if !server.listens(now) {
             Some(Failure::NotListening)
         } else if !self.finds_port(source, Target { task, ..target }, cluster) {
@@ -72,14 +77,35 @@ impl TrafficEngine {
 
     /// Handles a request to a container that no longer exists. The same happens on an open connection whose end the
     /// client did not receive.
-    fn gone(&mut self, id: RequestId, target: Target, end: End, cluster: &impl ClusterView) {
+    fn gone(&mut self, id: RequestId, target: Target, end: End, cluster: &mut impl ClusterView) {
         let request = self.requests.get_mut(id).expect("the request is open").clone();
+        let lingers = self.servers.get(target.task).is_some_and(|server| self.now < server.refuses_until);
+        if lingers && !self.sends_datagrams(request.source) {
+            return self.reset_by_container(id, end.fact(), cluster);
+        }
         let failure = match end {
             End::Ended(_) => Failure::Gone,
             End::Lost(_) => request.lost_with_host(),
         };
-        let stale = self.stale_since(&request, target, end, cluster);
-        self.hang(id, failure, stale.unwrap_or(end.fact()));
+        let earlier =
+            request.trouble.filter(|earlier| (earlier.failure, earlier.target) == (failure, Some(target)));
+        let because = earlier.map(|earlier| earlier.because);
+        let because =
+            because.or_else(|| self.stale_since(&request, target, end, cluster)).unwrap_or(end.fact());
+        // Only a load balancer can send a retransmission elsewhere.
+        if request.balanced {
+            self.stop(id, failure, because);
+        } else {
+            self.hang(id, failure, because);
+        }
+    }
+
+    /// Handles a request to a container whose program no longer listens: its kernel refuses or resets the connection.
+    fn reset_by_container(&mut self, id: RequestId, because: FactId, cluster: &mut impl ClusterView) {
+        let request = self.requests.get_mut(id).expect("the request is open");
+        let failure = if request.connected { Failure::Ended } else { Failure::PortClosed };
+        let (entry, target) = (request.entry, request.target);
+        self.fail(id, FailedAttempt { failure, because, entry, target, via: None }, cluster);
     }
 
     /// Accepts the connection. The program starts on the request at once, or queues it.
@@ -130,6 +156,7 @@ impl TrafficEngine {
         let server = servers.get_mut(target.task).expect("the target has a server");
         request.phase = Phase::Serving;
         let takes = server.service_time(now, &mut sources[request.source.index()].rng);
+        request.work = takes;
         server.working_count += 1;
         requests.push(&mut server.working, Kind::Server, id);
         self.later(now + takes, Step::Served(id));
@@ -147,13 +174,18 @@ impl TrafficEngine {
         if server.hangs(self.now) {
             return;
         }
-        match server.behaviour.calls.get(done).filter(|_| phase == Phase::Serving) {
-            Some(call) => {
-                let client = ClientKey { task: Some(task), number: 0 };
-                self.send(*call, client, Some(id), cluster);
-            }
-            None => self.done(id, cluster),
+        let Some(call) = server.behaviour.calls.get(done).copied().filter(|_| phase == Phase::Serving) else {
+            return self.done(id, cluster);
+        };
+        let entry = Some(server.host);
+        let tree = self.requests.tree_of(id);
+        if self.requests.admits_call(tree) {
+            return self.send(call, ClientKey { task: Some(task), number: 0 }, Some(id), cluster);
         }
+        let (failure, because) = (Failure::TooSlow, self.source(call).begun);
+        self.requests.get_mut(id).expect("the request is open").upstream =
+            Some(FailedAttempt { failure, because, entry, target: None, via: Some(call) });
+        self.done(id, cluster);
     }
 
     /// Continues a request after a call to another service was answered or has failed.
@@ -186,19 +218,33 @@ impl TrafficEngine {
         }
     }
 
+    /// Drops an answer that has not reached its client if the server has ended: retransmissions end with the container.
+    /// True if so.
+    pub(super) fn loses_answer(&mut self, id: RequestId) -> bool {
+        let request = self.requests.get_mut(id).expect("the request is open");
+        let task = request.target.expect("it has a target").task;
+        let (failure, because) = match (self.servers.end_of(task), request.trouble) {
+            (None, _) => return false,
+            (Some(_), _) if self.setup.sabotage.is(Defect::AnswerWhenDead) => return false,
+            (Some(End::Lost(because)), _) => (request.lost_with_host(), because),
+            (Some(End::Ended(_)), Some(delayed)) => (delayed.failure, delayed.because),
+            (Some(End::Ended(because)), None) => (Failure::Unanswered, because),
+        };
+        self.hang(id, failure, because);
+        true
+    }
+
     /// Sends the answer back the way that the request came.
     pub(super) fn answer(&mut self, id: RequestId, cluster: &mut impl ClusterView) {
         let Some(request) = self.requests.get_mut(id) else { return };
         let (entry, target) =
             (request.entry.expect("it has an entry"), request.target.expect("it has a target"));
         let (source, sent, upstream) = (request.source, request.sent, request.upstream);
+        if self.loses_answer(id) {
+            return;
+        }
         if self.sends_datagrams(source) {
             return self.fly_back(id, cluster);
-        }
-        if let Some(End::Lost(because)) = self.servers.end_of(target.task) {
-            // Retransmissions end with the machine.
-            let failure = self.requests.get_mut(id).expect("the request is open").lost_with_host();
-            return self.hang(id, failure, because);
         }
         match cluster.way(target.host, entry) {
             Ok(link) => {
@@ -217,7 +263,7 @@ impl TrafficEngine {
             Err(_) if self.is_kept_for_reader(id, target.host, cluster) => {}
             Err(because) => {
                 let request = self.requests.get_mut(id).expect("the request is open");
-                let pause = cluster_view::pause(true, request.tries);
+                let pause = cluster_view::data_pause(request.tries);
                 request.tries = request.tries.saturating_add(1);
                 let (sent_to, entry, target) = (entry, request.entry, request.target);
                 let failure = cluster_view::no_way(sent_to, cluster);

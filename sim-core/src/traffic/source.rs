@@ -4,9 +4,10 @@ use super::client::{Client, ClientKey};
 use super::departures::BackendPath;
 use super::entries::EntryNodes;
 use super::request::List;
+use super::sockets::Sockets;
 use super::tally::Tally;
 use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest, Stream};
-use crate::model::setup::{ClientBehaviour, Load, Origin, Traffic as Plan};
+use crate::model::setup::{ClientBehaviour, ClientNetwork, Load, Origin, Setup, Traffic as Plan};
 use crate::model::{FactId, HostId};
 
 /// A source and its state.
@@ -14,6 +15,8 @@ use crate::model::{FactId, HostId};
 pub(super) struct RequestSource {
     #[digest(skip = "never changes")]
     pub(super) plan: Plan,
+    #[digest(skip = "never changes")]
+    pub(super) network: ClientNetwork,
     #[digest(skip = "follows from the plan")]
     pub(super) path: BackendPath,
     pub(super) rng: Stream,
@@ -23,6 +26,7 @@ pub(super) struct RequestSource {
     /// The number of turns so far.
     turn: u64,
     pub(super) entries: EntryNodes,
+    pub(super) sockets: Sockets,
     #[digest(items)]
     clients: SortedMap<ClientKey, Client>,
     /// The requests in flight, sorted by deadline.
@@ -39,7 +43,7 @@ impl RequestSource {
         format!("traffic/{}", plan.name)
     }
 
-    pub(super) fn new(plan: &Plan, rng: Stream) -> Self {
+    pub(super) fn new(plan: &Plan, setup: &Setup, rng: Stream) -> Self {
         let entries = match &plan.origin {
             Origin::Outside { through, check } => EntryNodes::new(through, *check),
             Origin::Tasks { .. } | Origin::Calls { .. } => EntryNodes::default(),
@@ -47,6 +51,8 @@ impl RequestSource {
         RequestSource {
             rng,
             plan: plan.clone(),
+            network: setup.extensions().clients.get(&plan.name).copied().unwrap_or_default(),
+            sockets: Sockets::default(),
             path: BackendPath::of(plan),
             begun: FactId(0),
             ends: SimTime::ZERO,
@@ -94,6 +100,7 @@ impl RequestSource {
 
     /// Forgets the flows that a machine without power no longer remembers.
     pub(super) fn forget_flows(&mut self, host: HostId) {
+        self.sockets.forget(host);
         for client in self.clients.values_mut() {
             client.untranslated = client.untranslated.filter(|(entry, _)| *entry != host);
         }

@@ -6,6 +6,9 @@ use hdrhistogram::Histogram;
 use crate::kernel::{SimDuration, SimTime, StateDigest};
 use crate::model::{FailureCause, HostId, IdMap, TaskId};
 
+/// An answer is late if it takes at least this much longer than the programs work on the request. That is just under the
+/// first retransmission of a SYN.
+pub const LATE_AFTER: SimDuration = SimDuration::from_millis(900);
 /// Longer latencies are recorded as this one.
 const LATENCY_MAX_MICROS: u64 = 3_600_000_000;
 /// Significant digits of a recorded latency.
@@ -21,9 +24,18 @@ pub struct Counts {
     pub answered: u64,
     #[digest(items)]
     failed: [u64; CAUSES],
+    #[digest(skip = "it only classifies answers")]
+    late: u64,
 }
 
 impl Counts {
+    /// Those of the answered that were late by [`LATE_AFTER`] or more, because of retransmissions, retries, slow links,
+    /// queues or frozen hosts.
+    #[must_use]
+    pub fn late(&self) -> u64 {
+        self.late
+    }
+
     /// Those that failed, for whatever cause.
     #[must_use]
     pub fn failed(&self) -> u64 {
@@ -46,6 +58,7 @@ impl Counts {
     pub fn add(&mut self, other: &Counts) {
         self.sent += other.sent;
         self.answered += other.answered;
+        self.late += other.late;
         for (sum, more) in self.failed.iter_mut().zip(other.failed) {
             *sum += more;
         }
@@ -159,6 +172,13 @@ impl Tally {
         through.sent += 1;
         through.answered += 1;
         self.latencies.saturating_record((took.as_nanos() / 1_000).max(1));
+    }
+
+    /// Marks an answer that has been counted as late.
+    pub(super) fn was_late(&mut self, sent: SimTime, entry: HostId) {
+        self.total.late += 1;
+        self.second(sent).late += 1;
+        self.through.get_or_insert_with(entry, Counts::default).late += 1;
     }
 
     pub(super) fn failed(&mut self, sent: SimTime, cause: FailureCause, entry: Option<HostId>) {

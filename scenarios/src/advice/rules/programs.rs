@@ -2,7 +2,7 @@
 use sim_core::kernel::SimDuration;
 use sim_core::model::Failure;
 use sim_core::model::command::SpecChange;
-use sim_core::model::setup::Spread;
+use sim_core::model::setup::OnStop;
 
 use super::{DataRisk, Rule, Symptom};
 use crate::advice::change::{Change, ServiceOption, Setting, SettingValue};
@@ -85,7 +85,7 @@ fn stop_grace_period(draft: &mut Draft) -> Option<Change> {
 
 pub(super) const GRACEFUL_SHUTDOWN: Rule = Rule {
     name: "graceful shutdown",
-    explanation: "The program finishes its open requests after the stop signal, with a longer grace period if necessary.",
+    explanation: "After the stop signal, the program finishes its open requests and closes its connections (`on_stop: finish`), with a longer grace period if necessary.",
     options: &[ServiceOption::StopGracePeriod],
     prevents: ENDED,
     ..Rule::new(DataRisk::None, graceful_shutdown)
@@ -93,14 +93,17 @@ pub(super) const GRACEFUL_SHUTDOWN: Rule = Rule {
 
 fn graceful_shutdown(draft: &mut Draft) -> Option<Change> {
     let program = draft.program()?;
-    let longest_request = match program.server.takes {
-        Spread::Constant(duration) | Spread::Uniform(_, duration) => duration,
-        // The 99.9th percentile.
-        Spread::Exponential(mean) => mean.times(7),
-    };
-    let seconds = whole_seconds(longest_request) + 1;
+    let seconds = whole_seconds(program.server.takes.longest()) + 1;
     let shutdown = SimDuration::from_secs(seconds);
-    if program.stop >= shutdown && !program.ignores_stop {
+    // A program that merely lives long enough still takes new requests on kept connections.
+    let has_kept_connections =
+        draft.traffic().any(|source| source.client.kept_connections > 0 && !source.sends_datagrams());
+    let is_graceful = match draft.on_stop()? {
+        OnStop::Finish => true,
+        OnStop::KeepServing => program.stop >= shutdown && !has_kept_connections,
+        _ => false,
+    };
+    if is_graceful && !program.ignores_stop {
         return None;
     }
     let is_killed = grace_period(draft)? <= shutdown;
@@ -108,6 +111,7 @@ fn graceful_shutdown(draft: &mut Draft) -> Option<Change> {
         program.stop = shutdown.max(program.stop);
         program.ignores_stop = false;
     });
+    draft.set_on_stop(OnStop::Finish);
     Some(Change::GracefulShutdown(is_killed.then(|| set_grace_period(draft, seconds + 1))))
 }
 

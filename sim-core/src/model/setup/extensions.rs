@@ -2,7 +2,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::Setup;
+use super::{ClientNetwork, OnStop, Setup, image_name};
 use crate::model::{CommandId, HostId};
 
 /// Settings, and properties of hosts, images and traffic sources, that [`Setup`] has no field for.
@@ -15,10 +15,30 @@ pub struct Extensions {
     /// Selects other random choices for seeded ties and the scheduler `classic-random`, while all other random numbers
     /// of the run stay the same. Default: 0.
     pub tie_seed: u64,
+    /// The network of the clients of a traffic source, by the name of the source.
+    pub clients: BTreeMap<String, ClientNetwork>,
+    /// What programs do after the stop signal, by full image reference or by image name. How long they live on is
+    /// [`ImageProfile::stop`](super::ImageProfile::stop).
+    pub on_stop: BTreeMap<String, OnStop>,
+}
+
+impl Extensions {
+    /// What the program of an image does after the stop signal. An entry for the full reference takes precedence over one
+    /// for the name.
+    #[must_use]
+    pub fn on_stop_of(&self, reference: &str) -> OnStop {
+        let entry = self.on_stop.get(reference).or_else(|| self.on_stop.get(image_name(reference)));
+        entry.copied().unwrap_or_default()
+    }
 }
 
 /// The extensions of a set-up that has none.
-static NONE: Extensions = Extensions { host_changes: BTreeMap::new(), tie_seed: 0 };
+static NONE: Extensions = Extensions {
+    host_changes: BTreeMap::new(),
+    tie_seed: 0,
+    clients: BTreeMap::new(),
+    on_stop: BTreeMap::new(),
+};
 
 impl Setup {
     /// Its extensions. Clones and struct updates keep them, unless they replace `zones`, which is where they are stored.

@@ -134,6 +134,14 @@ impl Default for ImageProfile {
     }
 }
 
+impl ImageProfile {
+    /// Prolongs `stop` to the longest request and the default of `stop`, as a program needs that finishes its requests.
+    /// Calls to other services and waiting in the queue are not included.
+    pub fn outlast_requests(&mut self) {
+        self.stop = self.stop.max(self.server.takes.longest() + ImageProfile::default().stop);
+    }
+}
+
 impl Images {
     /// Shifts the numbers of calls by programs, because the list of all sources begins with those of the timeline.
     pub fn put_calls_behind(&mut self, sources: usize) {

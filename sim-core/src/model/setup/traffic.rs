@@ -1,4 +1,6 @@
 //! Sources of requests: their clients, targets and rates; and how programs serve the requests.
+use std::num::{NonZeroU16, NonZeroU32};
+
 use crate::kernel::{SimDuration, Stream};
 use crate::model::{HostId, TrafficId, TransportProtocol};
 
@@ -112,6 +114,55 @@ impl Default for ClientBehaviour {
     }
 }
 
+/// The addresses, ports and kernel of the clients of a source.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ClientNetwork {
+    /// Number of source addresses of external clients, as the nodes see them: 1 behind a proxy. Default: so many that
+    /// the ICMP rate limit never applies. Clients inside the swarm always have the address of their task.
+    pub addresses: Option<NonZeroU32>,
+    /// Number of source ports that each of these addresses uses in turn. It has no effect without `addresses`. Default:
+    /// no port is reused.
+    pub source_ports: Option<NonZeroU16>,
+    /// When an unanswered SYN is sent again.
+    pub retransmission: SynRetransmission,
+}
+
+/// When the kernel of a client retransmits the first packet of a TCP connection.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum SynRetransmission {
+    /// After 1, 3, 7, 15 seconds and so on, as Linux 6.1 does.
+    #[default]
+    Exponential,
+    /// After 1, 2, 3, 4, 5, 7, 11 seconds and so on, as Linux 6.12 does (`net.ipv4.tcp_syn_linear_timeouts`).
+    Linear,
+}
+
+impl SynRetransmission {
+    /// The delay before the next retransmission, after `earlier` ones.
+    pub(crate) fn pause(self, earlier: u8) -> SimDuration {
+        let doublings = match self {
+            SynRetransmission::Exponential => earlier,
+            SynRetransmission::Linear => earlier.saturating_sub(4),
+        };
+        SimDuration::from_secs(1 << doublings.min(10))
+    }
+}
+
+/// What a program does with its connections between the stop signal and its end.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum OnStop {
+    /// It serves as before.
+    #[default]
+    KeepServing,
+    /// It closes its port and all connections at once.
+    Die,
+    /// It closes its port and idle connections, and the other connections after their answer.
+    Finish,
+}
+
 /// How the program of an image serves requests.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerBehaviour {
@@ -175,6 +226,15 @@ impl Spread {
             Spread::Constant(span) => span,
             Spread::Uniform(shortest, longest) => rng.span(shortest, longest),
             Spread::Exponential(mean) => rng.exponential(mean),
+        }
+    }
+
+    /// The longest span. For an exponential distribution, its 99.9th percentile.
+    #[must_use]
+    pub fn longest(self) -> SimDuration {
+        match self {
+            Spread::Constant(span) | Spread::Uniform(_, span) => span,
+            Spread::Exponential(mean) => mean.times(7),
         }
     }
 

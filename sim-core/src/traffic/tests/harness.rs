@@ -314,6 +314,10 @@ impl ClusterView for TestWorld {
         self.meshes[host.0 as usize].knows_backend(task)
     }
 
+    fn has_enabled_backend(&self, host: HostId, task: TaskId) -> bool {
+        self.meshes[host.0 as usize].has_enabled_backend(task)
+    }
+
     fn knows_backend_on(&self, host: HostId, network: NetworkId, task: TaskId) -> bool {
         self.meshes[host.0 as usize].knows_backend_on(network, task)
     }

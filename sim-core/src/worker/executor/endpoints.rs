@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::container::{Health, Owner};
 use super::ports::HostPorts;
 use crate::kernel::Digest;
+use crate::model::setup::OnStop;
 use crate::model::{
     AttachedNetwork, EndpointId, EndpointRecord, NetworkAttachment, PortConfig, PublishMode, ServiceRecord,
     Task,
@@ -95,6 +96,14 @@ impl Owner<'_> {
     /// Removes the container from load balancing, so that it gets no new connections.
     pub(super) fn disable(&self, effects: &mut Effects) {
         effects.order(NetworkOrder::Disable { task: self.task.id });
+    }
+
+    /// Announces that the program closes its port, if it does so at the stop signal.
+    pub(super) fn close_port(&self, effects: &mut Effects) {
+        let on_stop = self.site.setup.extensions().on_stop_of(&self.task.spec.container.image);
+        if on_stop != OnStop::KeepServing && !self.profile().ignores_stop {
+            effects.order(NetworkOrder::Signal { task: self.task.id, on_stop });
+        }
     }
 
     /// Disconnects the container after its process has ended.

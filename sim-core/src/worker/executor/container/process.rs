@@ -188,7 +188,7 @@ impl Process {
     /// Asks the program to end, without killing it later.
     pub(super) fn signal(&mut self, owner: Owner<'_>, effects: &mut Effects) {
         if owner.profile().ignores_stop {
-            owner.record_event(ContainerEvent::StopSignal, effects);
+            owner.send_stop_signal(effects);
         } else {
             self.stop_within(owner.profile().stop, owner, effects);
         }
@@ -212,7 +212,7 @@ impl Process {
 
     fn stop_within(&mut self, grace: SimDuration, owner: Owner<'_>, effects: &mut Effects) {
         if !std::mem::replace(&mut self.signalled, true) {
-            owner.record_event(ContainerEvent::StopSignal, effects);
+            owner.send_stop_signal(effects);
         }
         let (takes, end) = owner.end_of_stop(grace);
         let at = effects.now() + takes;
@@ -232,7 +232,7 @@ impl Process {
     /// Sends the stop signal and returns how the process ends, without waiting for it.
     pub(super) fn stop_at_once(&mut self, owner: Owner<'_>, effects: &mut Effects) -> ProcessEnd {
         if !self.signalled {
-            owner.record_event(ContainerEvent::StopSignal, effects);
+            owner.send_stop_signal(effects);
         }
         owner.end_of_stop(owner.stop_grace()).1
     }
@@ -305,6 +305,11 @@ impl Process {
 }
 
 impl Owner<'_> {
+    fn send_stop_signal(&self, effects: &mut Effects) {
+        self.record_event(ContainerEvent::StopSignal, effects);
+        self.close_port(effects);
+    }
+
     fn exit_at(&self, at: SimTime, effects: &mut Effects) -> ScheduledMoment {
         self.moment(at, AgentTimer::Exit(self.task.id), effects)
     }

@@ -1,0 +1,39 @@
+//! The lines of the story about requests that were answered late. No fact records them, so they come from the counts per
+//! second.
+use sim_core::Recording;
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::{ObjectId, TrafficId};
+
+use crate::plural::{counted, plural};
+use crate::time;
+
+const SECOND: SimDuration = SimDuration::from_secs(1);
+/// Late requests of a source are one line unless there is a longer pause between them.
+const PAUSE_MIN: SimDuration = SimDuration::from_secs(5);
+/// The pause grows with the run, so that a source has at most this many lines.
+const LINES_MAX: u64 = 20;
+
+/// Each line with its time, the end of the first second concerned, in order of time.
+pub(super) fn lines(recording: &Recording) -> Vec<(SimTime, String)> {
+    let pause = PAUSE_MIN.max(SimDuration::from_nanos(recording.ended.as_nanos() / LINES_MAX));
+    let mut lines = Vec::new();
+    for (index, tally) in recording.tallies.iter().enumerate() {
+        let mut periods: Vec<(SimTime, SimTime, u64)> = Vec::new();
+        for (start, counts) in tally.seconds().filter(|(_, counts)| counts.late() > 0) {
+            match periods.last_mut().filter(|(_, end, _)| start.since(*end) <= pause) {
+                Some((_, end, count)) => (*end, *count) = (start + SECOND, *count + counts.late()),
+                None => periods.push((start, start + SECOND, counts.late())),
+            }
+        }
+        let source = recording.census.names().traffic(TrafficId::from_index(index));
+        for (start, end, count) in periods {
+            let (requests, are) = (counted(count, "request"), plural(count, "is", "are"));
+            let (from, to) = (time::short(start), time::short(end));
+            let sentence =
+                format!("{requests} from \"{source}\", sent between {from} and {to}, {are} answered late");
+            lines.push((start + SECOND, sentence));
+        }
+    }
+    lines.sort_by_key(|(at, _)| *at);
+    lines
+}
