@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{CommandFactory, Parser, ValueEnum};
-use conformance::{engines, gossip, orchestration, scheduler, timelines};
+use conformance::{engines, gossip, mesh, orchestration, scheduler, timelines};
 use sim_core::kernel::random::seed_range;
 
 /// Compare the simulation with recordings of the real system.
@@ -37,6 +37,8 @@ enum RecordingSet {
     Gossip,
     /// What real engines do when hosts, engines and containers fail.
     Engines,
+    /// Requests through the routing mesh of real engines.
+    Mesh,
     /// What the docker client makes of stack files.
     Stacks,
 }
@@ -87,6 +89,12 @@ fn compare(Arguments { set, paths, seeds }: Arguments) -> Result<(String, bool),
             let standard = engines::EngineOptions::default();
             let options = seeds.map_or(standard, |seeds| engines::EngineOptions { seeds });
             let report = engines::run(&paths, &options)?;
+            (report.text(), report.passed())
+        }
+        RecordingSet::Mesh => {
+            let mut options = mesh::MeshOptions::default();
+            options.seeds = seeds.unwrap_or(options.seeds);
+            let report = mesh::run(&paths, &options)?;
             (report.text(), report.passed())
         }
         RecordingSet::Stacks => {

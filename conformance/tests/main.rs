@@ -3,6 +3,7 @@ mod cases;
 mod emptiness;
 mod engine_outputs;
 mod engines;
+mod mesh;
 mod orchestration;
 mod refusals;
 mod scheduler;
