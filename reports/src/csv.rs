@@ -28,7 +28,7 @@ fn prefix(measurement: &Measurement, recording: &Recording) -> String {
         [const { String::new() }; 7];
     for label in &measurement.labels {
         match label {
-            Label::Service(id) => service = recording.census.service_name(*id),
+            Label::Service(id) => service = recording.census.unique_service_name(*id),
             Label::Node(id) => node = recording.census.node_name(*id),
             Label::Host(id) => host = recording.census.names().host(*id).to_owned(),
             Label::Fault(id) => {

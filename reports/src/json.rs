@@ -183,6 +183,7 @@ fn nodes(run: &Run<'_>) -> Vec<Value> {
                 "role": node.role.name(),
                 "manager": manager_status(run, id),
                 "running": node.running,
+                "alive": objects.alive_on_host(node.host),
             })
         })
         .collect()
@@ -215,6 +216,7 @@ fn services(run: &Run<'_>) -> Vec<Value> {
                 "replicas": replicas,
                 "desired": service.desired(),
                 "running": service.counts.running,
+                "alive": objects.alive_of_service(id),
                 "pending": service.counts.pending,
                 "tasks": service.counts.tasks,
                 "update": service.update.map(|state| state.name()),
@@ -261,7 +263,7 @@ fn metric(measurement: &Measurement, recording: &Recording) -> Value {
     let mut labels = Map::new();
     for label in &measurement.labels {
         let (key, value) = match label {
-            Label::Service(service) => ("service", recording.census.service_name(*service).into()),
+            Label::Service(service) => ("service", recording.census.unique_service_name(*service).into()),
             Label::Node(node) => ("node", recording.census.node_name(*node).into()),
             Label::Host(host) => ("host", recording.census.names().host(*host).into()),
             Label::Traffic(traffic) => ("traffic", recording.census.names().traffic(*traffic).into()),

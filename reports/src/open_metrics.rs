@@ -55,7 +55,7 @@ fn labels(measurement: &Measurement, recording: &Recording) -> String {
     let names = recording.census.names();
     let label = |label: &Label| {
         let (key, value) = match label {
-            Label::Service(id) => ("service", recording.census.service_name(*id)),
+            Label::Service(id) => ("service", recording.census.unique_service_name(*id)),
             Label::Node(id) => ("node", recording.census.node_name(*id)),
             Label::Host(id) => ("host", names.host(*id).to_owned()),
             Label::Fault(id) => ("fact", id.0.to_string()),

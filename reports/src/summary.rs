@@ -1,20 +1,19 @@
 //! The report of a run as text: its story, final tables, metrics, expectations and hashes.
+mod metrics;
+
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
-use sim_core::metrics::{Label, Measurement};
 use sim_core::model::FactRecord;
 use sim_core::model::setup::{Setup, SwarmPart};
 
-use crate::fault_groups::FaultIndex;
+pub use self::metrics::metrics_table;
 use crate::json::hash;
 use crate::losses::{Remedy, losses_text};
 use crate::placement::placement_text;
 use crate::plural::counted;
 use crate::story::Narrator;
-use crate::table::Table;
 use crate::text::{Text, Tone};
 use crate::traffic::traffic_table;
-use crate::words::cause_name;
 use crate::{ExpectationResult, ExpectationStatus, Run, story, time};
 
 /// Maximum number of lines per table. JSON has all.
@@ -159,58 +158,6 @@ fn table(command: &str, output: &str, left_out: usize, text: &mut Text) {
         text.end_line();
     }
     text.end_line();
-}
-
-/// One line per value: name, labels, value.
-#[must_use]
-pub fn metrics_table(recording: &Recording) -> Text {
-    let faults = FaultIndex::of(recording);
-    // Requests have their own table.
-    let is_of_traffic = |measurement: &&Measurement| {
-        measurement.labels.iter().any(|label| matches!(label, Label::Traffic(_)))
-    };
-    let mut rows: Vec<(&Measurement, String)> = Vec::new();
-    for measurement in recording.measurements.iter().filter(|measurement| !is_of_traffic(measurement)) {
-        let labels: Vec<String> =
-            measurement.labels.iter().map(|part| label(*part, &faults, recording)).collect();
-        let labels = labels.join(", ");
-        // Each link of a cut can have a value of its own. The cut as a whole has the longest.
-        let is_of_fault = measurement.labels.iter().any(|label| matches!(label, Label::Fault(_)));
-        let mut same_metric =
-            rows.iter_mut().rev().take_while(|(known, _)| is_of_fault && known.metric == measurement.metric);
-        match same_metric.find(|(_, known)| *known == labels) {
-            Some((known, _)) if known.value.unwrap_or(u64::MAX) < measurement.value.unwrap_or(u64::MAX) => {
-                *known = measurement
-            }
-            Some(_) => {}
-            None => rows.push((measurement, labels)),
-        }
-    }
-    let mut table = Table::new().indent(2);
-    for (measurement, labels) in rows {
-        let value = match measurement.value {
-            None => "not before the end".to_owned(),
-            Some(value) if measurement.kind().is_time() => time::nanos(value),
-            Some(value) => value.to_string(),
-        };
-        table.row([measurement.kind().label.to_owned(), labels, value]);
-    }
-    table.to_text()
-}
-
-fn label(label: Label, faults: &FaultIndex, recording: &Recording) -> String {
-    let objects = &recording.census;
-    match label {
-        Label::Service(service) => objects.service_name(service),
-        Label::Node(node) => objects.node_name(node),
-        Label::Host(host) => objects.names().host(host).to_owned(),
-        Label::Traffic(traffic) => objects.names().traffic(traffic).to_owned(),
-        Label::Cause(cause) => cause_name(cause).to_owned(),
-        Label::Fault(fact) => {
-            let fault = faults.group(fact);
-            format!("{} at {}", fault.words(), time::short(fault.time))
-        }
-    }
 }
 
 /// Each expectation with its result, the observed state, and the explanation of its author.

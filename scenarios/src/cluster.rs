@@ -95,6 +95,14 @@ pub(crate) trait Watcher {
 
     /// Nothing more happens at this instant. `client_ended` is true if a waiting docker client has finished.
     fn instant_over(&mut self, time: SimTime, client_ended: bool, recorder: &Recorder, view: View<'_>);
+
+    /// See [`Observer::silent_instant_over`].
+    fn silent_instant_over(&mut self, _time: SimTime, _recorder: &Recorder, _view: View<'_>) {}
+
+    /// See [`Observer::needs_every_instant`].
+    fn needs_every_instant(&self) -> bool {
+        false
+    }
 }
 
 /// Ignores everything.
@@ -122,6 +130,15 @@ impl Observer for Watched<'_> {
         let client_ended = self.recorder.clients_look(time, view);
         self.watcher.instant_over(time, client_ended, self.recorder, view);
         self.recorder.instant_over(time, view);
+    }
+
+    fn silent_instant_over(&mut self, time: SimTime, view: View<'_>) {
+        self.watcher.silent_instant_over(time, self.recorder, view);
+        self.recorder.silent_instant_over(time, view);
+    }
+
+    fn needs_every_instant(&self) -> bool {
+        self.watcher.needs_every_instant()
     }
 }
 
@@ -176,17 +193,17 @@ impl Cluster {
         limit: SimDuration,
     ) -> Result<SimDuration, NotReached> {
         let (start, end) = (self.now(), self.now() + limit);
-        let mut facts = None;
+        let mut changes = None;
         loop {
-            let count = Some(self.simulation.fact_count());
+            let count = Some(self.simulation.change_count());
             let is_over = self.now() >= end;
-            if (facts != count || is_over) && holds(self) {
+            if (changes != count || is_over) && holds(self) {
                 return Ok(self.now().since(start));
             }
             if is_over {
                 return Err(NotReached { limit, now: self.now() });
             }
-            facts = count;
+            changes = count;
             self.next_instant(end);
         }
     }

@@ -45,6 +45,8 @@ pub struct Location {
     pub width: usize,
     /// The marked bytes of the file: the first, and the one after the last.
     pub(crate) bytes: (usize, usize),
+    /// Only set in the location of an `Expectation`, whose own fields are all public: its newer conditions.
+    pub(crate) conditions: Box<[crate::ExtendedCondition]>,
 }
 
 /// Kinds of objects that have names in a scenario.
@@ -250,7 +252,7 @@ impl ScenarioErrors {
 
 impl ScenarioError {
     fn to_text(&self) -> Text {
-        let Location { file, line, column, pointer, excerpt, mark, width, bytes: _ } = &self.at;
+        let Location { file, line, column, pointer, excerpt, mark, width, .. } = &self.at;
         // A value can contain line breaks, after which the message would look like a second one.
         let problem = self.problem.to_string().replace("\n`", "`").replace('\n', " ");
         let position = if *line == 0 { String::new() } else { format!(":{line}:{column}") };
@@ -297,7 +299,7 @@ impl fmt::Display for Problem {
         match self {
             Problem::Empty => write!(f, "the file is empty"),
             // Of a large file, only the beginning is read, so the number of bytes can be too small.
-            Problem::TooLarge { bytes: _ } => write!(f, "the file is too large"),
+            Problem::TooLarge { .. } => write!(f, "the file is too large"),
             Problem::NotText => write!(f, "the file is not UTF-8 text"),
             Problem::Syntax(message) => write!(f, "invalid YAML: {message}"),
             Problem::TooComplex(message) => write!(f, "the file is too complex: {message}"),

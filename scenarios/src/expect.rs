@@ -24,6 +24,23 @@ pub struct Expectation {
     pub at: Location,
 }
 
+impl Expectation {
+    /// Further conditions that must hold, beside those in `subject`. They are stored in `at`, so clones and struct updates
+    /// keep them unless they replace it.
+    #[must_use]
+    pub fn extended_conditions(&self) -> &[ExtendedCondition] {
+        &self.at.conditions
+    }
+}
+
+/// A condition that the released enums, such as [`ServiceCondition`], have no variant for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ExtendedCondition {
+    /// For a service or a node: the containers whose processes really run, whatever the managers know.
+    Alive(Bounds),
+}
+
 /// The instants at which the conditions must hold. Bounds are included, unless stated otherwise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum When {

@@ -2,7 +2,8 @@
 //!
 //! The runner only observes: apart from the timeline, it adds nothing to the simulation. So expectations, recordings
 //! and output never change the hashes of a run. Conditions are checked when something that they concern has changed,
-//! and at the times that the expectations name.
+//! and at the times that the expectations name. Those that can change without a fact are checked at every instant of their
+//! span.
 mod alike;
 mod condition;
 mod judge;
@@ -286,5 +287,13 @@ impl Watcher for Judged<'_, '_> {
         }
         self.judge.instant_over(time, recorder, view);
         self.observer.instant_over(time, view);
+    }
+
+    fn silent_instant_over(&mut self, time: SimTime, recorder: &Recorder, view: View<'_>) {
+        self.judge.instant_over(time, recorder, view);
+    }
+
+    fn needs_every_instant(&self) -> bool {
+        self.judge.needs_every_instant()
     }
 }

@@ -124,6 +124,7 @@ impl<'a> SourceText<'a> {
             mark: left.len() + before.chars().count(),
             width: width.max(1),
             bytes: (start, end),
+            conditions: Box::default(),
         }
     }
 }

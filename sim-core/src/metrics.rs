@@ -1,53 +1,55 @@
 //! Metrics of a run: numbers derived from facts, or read from the cluster at the end.
 //!
 //! Metrics only observe: nothing in the simulation reads them. To add one, write `metrics/<name>.rs` and add
-//! a line to [`METRICS`]. All values are integers; the name ends with the unit.
+//! a line at the end of [`METRICS`]. All values are integers; the name ends with the unit.
 //!
 //! A cluster can split into several swarms. Metrics follow the one that is shown at the time ([`View::store`]).
 //!
 //! [`View::store`]: crate::View::store
+mod availability;
+pub mod keys;
 mod leader_changes;
-mod messages;
+mod listed_as_healed;
 mod names;
 mod object_index;
 mod origins;
-mod raft_entries;
 mod replica_time_lost;
 mod requests;
 mod series;
+mod task_counts;
 mod task_failures;
 mod task_starts;
-mod tasks_desired;
-mod tasks_running;
 mod time_to_detect;
 mod time_to_heal;
 mod time_to_lead;
+mod totals;
 
 #[cfg(test)]
 mod tests;
 
+use self::availability::AvailabilityTracker;
 pub use self::names::Names;
 pub use self::object_index::{NodeEntry, ObjectIndex, ServiceEntry, TaskCounts, TaskEntry};
 pub use self::origins::{FaultRecord, Origins};
 pub use crate::compat::metrics::*;
-use crate::kernel::SimTime;
-use crate::model::{Fact, FactId, FactRecord, FailureCause, HostId, NodeId, ServiceId, TrafficId};
+use crate::kernel::{SimDuration, SimTime};
+use crate::model::{Fact, FactId, FactRecord, FailureCause, HostId, IdMap, NodeId, ServiceId, TrafficId};
 use crate::store::Store;
 use crate::traffic::Tally;
 
-/// All metrics, in the order in which reports list them.
+/// All metrics, in the order in which JSON and CSV list them. A metric keeps its index from one version to the next.
 pub const METRICS: &[MetricKind] = &[
     time_to_detect::KIND,
     time_to_heal::KIND,
     time_to_lead::KIND,
-    tasks_desired::KIND,
-    tasks_running::KIND,
+    task_counts::DESIRED,
+    task_counts::ALIVE,
     task_starts::KIND,
     task_failures::KIND,
     replica_time_lost::KIND,
     leader_changes::KIND,
-    raft_entries::KIND,
-    messages::KIND,
+    totals::RAFT_ENTRIES,
+    totals::MESSAGES,
     requests::SENT,
     requests::ANSWERED,
     requests::FAILED,
@@ -57,6 +59,13 @@ pub const METRICS: &[MetricKind] = &[
     requests::LATENCY_P90,
     requests::LATENCY_P99,
     requests::LATENCY_MAX,
+    listed_as_healed::KIND,
+    task_counts::LISTED_AS_RUNNING,
+    task_counts::SERVING,
+    task_counts::LOST,
+    task_failures::LISTED,
+    replica_time_lost::DOWNTIME,
+    replica_time_lost::LISTED_AS_MISSING,
 ];
 
 /// The definition of a metric.
@@ -68,7 +77,16 @@ pub struct MetricKind {
     pub label: &'static str,
     /// What it measures, in one sentence.
     pub meaning: &'static str,
-    make: fn() -> Box<dyn Metric>,
+    source: Source,
+}
+
+/// How a metric gets its values.
+#[derive(Debug)]
+enum Source {
+    /// It follows the facts of the run.
+    Facts(fn() -> Box<dyn Metric>),
+    /// It reads what is known at the end.
+    End(fn(&RunEnd<'_>) -> Vec<Reading>),
 }
 
 impl MetricKind {
@@ -84,7 +102,7 @@ impl MetricKind {
 pub enum Label {
     /// The service whose tasks are measured.
     Service(ServiceId),
-    /// The node that was lost.
+    /// The node that was lost or drained.
     Node(NodeId),
     /// The host that took over the leadership, or the one that requests went through.
     Host(HostId),
@@ -128,6 +146,18 @@ pub struct Totals<'a> {
     pub tallies: &'a [Tally],
 }
 
+/// A change of the MANAGER STATUS that the leader shows for another manager.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ReachabilityChange {
+    /// When it changed.
+    pub time: SimTime,
+    /// The node of the manager.
+    pub node: NodeId,
+    /// True for `Reachable`, false for `Unreachable`.
+    pub is_reachable: bool,
+}
+
 /// The shared state that a metric can read.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct MetricContext<'a> {
@@ -135,6 +165,25 @@ pub(crate) struct MetricContext<'a> {
     pub(crate) objects: &'a ObjectIndex,
     /// The fault that each fact leads back to.
     pub(crate) origins: &'a Origins,
+}
+
+/// What a metric can read at the end of a run.
+pub(crate) struct RunEnd<'a> {
+    time: SimTime,
+    /// The cluster's counts since its start.
+    totals: Totals<'a>,
+    context: MetricContext<'a>,
+    availability: &'a AvailabilityTracker,
+    /// The fact with which the swarm lost its leader, if it has none.
+    leaderless_since: Option<FactId>,
+}
+
+impl RunEnd<'_> {
+    /// A count for every service; 0 for those that have none.
+    fn per_service(&self, counts: &IdMap<ServiceId, u64>) -> Vec<Reading> {
+        let reading = |id| Reading::new(vec![Label::Service(id)], counts.get(id).copied().unwrap_or(0));
+        self.availability.services().map(|(id, _)| reading(id)).collect()
+    }
 }
 
 /// A value without its metric.
@@ -156,13 +205,13 @@ crate::kernel::clone_boxed!(pub(crate) CloneMetric for Metric);
 /// Computes one metric during a run.
 pub(crate) trait Metric: std::fmt::Debug + Send + Sync + CloneMetric {
     /// Called for each fact.
-    fn fact(&mut self, _record: &FactRecord, _scene: MetricContext<'_>) {}
+    fn fact(&mut self, _record: &FactRecord, _context: MetricContext<'_>) {}
 
     /// Called at the end of each instant in which services changed.
-    fn instant_over(&mut self, _time: SimTime, _scene: MetricContext<'_>) {}
+    fn instant_over(&mut self, _time: SimTime, _context: MetricContext<'_>) {}
 
-    /// The values at the end of the run. `gained` holds the cluster's counts since its start.
-    fn read(&self, end: SimTime, gained: Totals<'_>) -> Vec<Reading>;
+    /// The values at the end of the run.
+    fn read(&self, end: &RunEnd<'_>) -> Vec<Reading>;
 }
 
 /// All metrics of a run, and the index they share.
@@ -170,15 +219,29 @@ pub(crate) trait Metric: std::fmt::Debug + Send + Sync + CloneMetric {
 pub struct Metrics {
     objects: ObjectIndex,
     origins: Origins,
+    availability: AvailabilityTracker,
+    /// The metrics that follow the facts, in the order of [`METRICS`].
     metrics: Vec<Box<dyn Metric>>,
+    has_leader: bool,
+    leaderless_since: Option<FactId>,
 }
 
 impl Metrics {
     /// Starts with nothing counted.
     #[must_use]
     pub fn new(objects: ObjectIndex) -> Self {
-        let metrics = METRICS.iter().map(|kind| (kind.make)()).collect();
-        Metrics { objects, origins: Origins::default(), metrics }
+        let make = |kind: &MetricKind| match kind.source {
+            Source::Facts(make) => Some(make()),
+            Source::End(_) => None,
+        };
+        Metrics {
+            objects,
+            origins: Origins::default(),
+            availability: AvailabilityTracker::default(),
+            metrics: METRICS.iter().filter_map(make).collect(),
+            has_leader: false,
+            leaderless_since: None,
+        }
     }
 
     pub(crate) fn names_mut(&mut self) -> &mut Names {
@@ -199,7 +262,28 @@ impl Metrics {
 
     /// Follows the swarm with this log from now on.
     pub fn show(&mut self, log: u32, store: &Store) {
+        let is_another = self.objects.log().is_some_and(|before| before != log);
         self.objects.show(log, store);
+        if is_another {
+            self.availability.review_all(&self.objects);
+        }
+    }
+
+    /// Catches up with what programs did before a time without a fact.
+    pub(crate) fn advance(&mut self, before: SimTime) {
+        self.availability.advance(before, &self.objects);
+    }
+
+    /// Notes whether the swarm has a leader after a fact.
+    pub(crate) fn set_leader(&mut self, has_leader: bool, fact: FactId) {
+        if std::mem::replace(&mut self.has_leader, has_leader) != has_leader {
+            self.leaderless_since = (!has_leader).then_some(fact);
+        }
+    }
+
+    /// Notes whether a host is frozen after a fault.
+    pub(crate) fn set_frozen(&mut self, host: HostId, is_frozen: bool, fault: &FactRecord) {
+        self.availability.set_frozen(host, is_frozen, fault, &self.objects);
     }
 
     /// Processes a fact that no metric is about.
@@ -209,26 +293,30 @@ impl Metrics {
 
     /// Processes a fact. `store` returns the store that contains its object.
     pub fn fact<'a>(&mut self, record: &FactRecord, store: impl Fn() -> Option<&'a Store>) {
-        self.objects.learn(record, store);
+        self.advance(record.time);
+        self.objects.learn(record, &store);
         self.origins.learn(record);
+        let context = MetricContext { objects: &self.objects, origins: &self.origins };
+        self.availability.fact(record, context, store);
         // No metric is about load balancers.
         if self.objects.is_elsewhere(record) || matches!(record.fact, Fact::Backends { .. }) {
             return;
         }
-        let scene = MetricContext { objects: &self.objects, origins: &self.origins };
         for metric in &mut self.metrics {
-            metric.fact(record, scene);
+            metric.fact(record, context);
         }
     }
 
     /// Ends an instant: no more facts follow at this time.
     pub fn instant_over(&mut self, time: SimTime) {
+        self.advance(time);
+        self.availability.instant_over(time, &self.objects);
         if self.objects.touched().next().is_none() {
             return self.objects.instant_over();
         }
-        let scene = MetricContext { objects: &self.objects, origins: &self.origins };
+        let context = MetricContext { objects: &self.objects, origins: &self.origins };
         for metric in &mut self.metrics {
-            metric.instant_over(time, scene);
+            metric.instant_over(time, context);
         }
         self.objects.instant_over();
     }
@@ -236,9 +324,26 @@ impl Metrics {
     /// All values at the end of the run, in the order of [`METRICS`].
     #[must_use]
     pub fn read(&self, end: SimTime, gained: Totals<'_>) -> Vec<Measurement> {
-        let mut measurements = Vec::new();
-        for (index, metric) in self.metrics.iter().enumerate() {
-            for Reading { labels, value, history } in metric.read(end, gained) {
+        let caught_up = self.availability.is_behind(end + SimDuration::from_nanos(1)).then(|| {
+            let mut availability = self.availability.clone();
+            availability.advance(end, &self.objects);
+            availability.instant_over(end, &self.objects);
+            availability
+        });
+        let end = RunEnd {
+            time: end,
+            totals: gained,
+            context: MetricContext { objects: &self.objects, origins: &self.origins },
+            availability: caught_up.as_ref().unwrap_or(&self.availability),
+            leaderless_since: self.leaderless_since,
+        };
+        let (mut measurements, mut followers) = (Vec::new(), self.metrics.iter());
+        for (index, kind) in METRICS.iter().enumerate() {
+            let readings = match kind.source {
+                Source::Facts(_) => followers.next().expect("each was made at the start").read(&end),
+                Source::End(read) => read(&end),
+            };
+            for Reading { labels, value, history } in readings {
                 measurements.push(Measurement { metric: index, labels, value, history });
             }
         }

@@ -2,15 +2,17 @@
 //!
 //! A run with ten thousand tasks has a million facts, and most tests need none of them. Reports that print
 //! facts or follow causes must request them before the run.
+mod reachability;
 mod specs;
 
 pub use specs::{Existence, SpecHistory};
 
+use self::reachability::ReachabilityHistory;
 use crate::cluster::View;
 use crate::kernel::{BitSet, SimTime};
-use crate::metrics::{Measurement, Metrics, ObjectIndex, Origins, Totals};
+use crate::metrics::{Label, Measurement, Metrics, ObjectIndex, Origins, ReachabilityChange, Totals};
 use crate::model::details::CommandDetails;
-use crate::model::{BackendEvent, CommandId, Fact, FactId, FactRecord};
+use crate::model::{BackendEvent, CommandId, Fact, FactId, FactRecord, ServiceId};
 use crate::progress::{Clients, ServiceProgress};
 use crate::run::{Observer, Simulation};
 use crate::traffic::Tally;
@@ -38,6 +40,8 @@ pub struct Recorder {
     /// The kept facts about backends, if those that follow from them are left out.
     backends: Option<BitSet>,
     specs: SpecHistory,
+    /// Empty unless facts are kept.
+    reachability: ReachabilityHistory,
     /// Waiting clients, if facts are kept or [`Recorder::follow_clients`] was called.
     clients: Option<Clients>,
     /// Messages that were delivered before the first fact.
@@ -78,6 +82,7 @@ impl Recorder {
             facts: Vec::new(),
             backends: None,
             specs: SpecHistory::default(),
+            reachability: ReachabilityHistory::default(),
             clients,
             at_start: None,
         }
@@ -113,11 +118,13 @@ impl Recorder {
 
     /// Follows the shown swarm from now on if it has a leader. Managers without a leader may still be reading
     /// their state from disk.
-    fn look_for_swarm(&mut self, now: SimTime, view: View<'_>) {
+    fn look_for_swarm(&mut self, record: &FactRecord, view: View<'_>) {
         let shown = view.log().zip(view.store()).filter(|_| view.leader().is_some());
+        self.metrics.advance(record.time);
+        self.metrics.set_leader(shown.is_some(), record.id);
         let Some((log, store)) = shown else { return };
         if self.objects().log().is_some_and(|before| before != log) {
-            self.specs.follow(now, store);
+            self.specs.follow(record.time, store);
         }
         self.metrics.show(log, store);
     }
@@ -161,6 +168,7 @@ impl Recorder {
         let measurements = self.metrics.read(ended, gained);
         let (mut objects, origins) = self.metrics.into_parts();
         objects.command_details = view.all_command_details().clone();
+        objects.reachability = self.reachability.changes;
         Recording {
             facts: self.facts,
             specs: self.specs,
@@ -185,6 +193,19 @@ impl Recording {
     #[must_use]
     pub fn command_details(&self, command: CommandId) -> &CommandDetails {
         self.census.command_details.get(command)
+    }
+
+    /// The value of a metric of a service that has no other label. [`keys`](crate::metrics::keys) has the names.
+    #[must_use]
+    pub fn measurement(&self, metric: &str, service: ServiceId) -> Option<&Measurement> {
+        let mut measurements = self.measurements.iter();
+        measurements.find(|found| found.labels == [Label::Service(service)] && found.kind().name == metric)
+    }
+
+    /// When managers turned `Unreachable` and `Reachable` again, in order. Empty if no facts were kept.
+    #[must_use]
+    pub fn reachability_changes(&self) -> &[ReachabilityChange] {
+        &self.census.reachability
     }
 
     /// The index of a fact among those that were kept.
@@ -230,7 +251,7 @@ impl Observer for Recorder {
             return;
         }
         if may_change_swarm(&record.fact) {
-            self.look_for_swarm(record.time, view);
+            self.look_for_swarm(record, view);
         }
         // The set-up lists what was added during the run; names from the start are known.
         if let Fact::Command { command, .. } = record.fact
@@ -242,6 +263,11 @@ impl Observer for Recorder {
         }
         let store = || record.commit.map_or_else(|| view.store(), |place| view.store_of(place.log));
         self.metrics.fact(record, store);
+        if let Fact::Fault { fault } = &record.fact {
+            for host in fault.hosts() {
+                self.metrics.set_frozen(*host, view.is_frozen(*host), record);
+            }
+        }
         if let Some(clients) = &mut self.clients {
             clients.fact(record, view);
         }
@@ -256,6 +282,13 @@ impl Observer for Recorder {
     fn instant_over(&mut self, time: SimTime, view: View<'_>) {
         self.metrics.instant_over(time);
         self.clients_look(time, view);
+        self.silent_instant_over(time, view);
+    }
+
+    fn silent_instant_over(&mut self, time: SimTime, view: View<'_>) {
+        if self.keep != Keep::Nothing {
+            self.reachability.sample(time, view);
+        }
     }
 }
 

@@ -20,6 +20,16 @@ pub trait Observer {
 
     /// Called at the end of each instant in which facts were recorded.
     fn instant_over(&mut self, time: SimTime, view: View<'_>);
+
+    /// Called at the end of an instant without facts in which a manager lost or regained its connection to another one,
+    /// and of all other instants without facts if [`Observer::needs_every_instant`] says so.
+    fn silent_instant_over(&mut self, _time: SimTime, _view: View<'_>) {}
+
+    /// True if it has to see every instant at which anything happens, even to a single request, which makes the run
+    /// slower. Asked once for each call that continues the run.
+    fn needs_every_instant(&self) -> bool {
+        false
+    }
 }
 
 /// Ignores everything.
@@ -40,6 +50,9 @@ pub struct Simulation {
     facts: Vec<FactRecord>,
     events: u64,
     eventful: bool,
+    /// The number of changes without a fact that the observer has seen.
+    silent_changes_seen: u64,
+    shows_every_instant: bool,
     checks: Option<Checks>,
     next_sweep: SimTime,
 }
@@ -68,6 +81,8 @@ impl Simulation {
             facts: Vec::new(),
             events: 0,
             eventful: false,
+            silent_changes_seen: 0,
+            shows_every_instant: false,
             checks: None,
             next_sweep: SimTime::ZERO,
         }
@@ -163,6 +178,12 @@ impl Simulation {
         self.effects.history.trace().count()
     }
 
+    /// Number of facts so far, and of changes in the reachability of managers, which no fact records.
+    #[must_use]
+    pub fn change_count(&self) -> u64 {
+        self.fact_count() + self.effects.history.silent_changes
+    }
+
     /// Entries that managers have committed to their Raft logs since the start.
     #[must_use]
     pub fn committed_entries(&self) -> u64 {
@@ -201,11 +222,17 @@ impl Simulation {
 
     // The observer is a trait object, so that the loop is compiled and optimized in this crate, not in the caller's.
     fn run(&mut self, before: SimTime, end: SimTime, observer: &mut dyn Observer) {
-        self.show(observer);
+        self.resume(observer);
         while self.step(before, observer) {}
         self.end_instant(before, observer);
         self.effects.advance_to(end);
         self.cluster.serve_until(before, self.events, &self.effects);
+    }
+
+    /// Prepares an observer for further events.
+    fn resume(&mut self, observer: &mut dyn Observer) {
+        self.shows_every_instant = observer.needs_every_instant();
+        self.show(observer);
     }
 
     /// Handles the next instant at which anything happens, and moves the clock just behind it. If nothing happens before
@@ -316,7 +343,23 @@ impl Simulation {
         if std::mem::take(&mut self.eventful) {
             let after = self.effects.now() + SimDuration::from_nanos(1);
             self.cluster.serve_until(after.min(before), self.events, &self.effects);
+            self.silent_changes_seen = self.effects.history.silent_changes;
             observer.instant_over(self.effects.now(), View::new(&self.cluster));
+        }
+        if self.shows_every_instant || self.silent_changes_seen != self.effects.history.silent_changes {
+            self.end_silent_instants(before, observer);
+        }
+    }
+
+    /// Lets the observer look at the current instant and, if it needs every one, at those of traffic before `before`.
+    #[cold]
+    fn end_silent_instants(&mut self, before: SimTime, observer: &mut dyn Observer) {
+        let mut next = Some(self.effects.now());
+        while let Some(time) = next.filter(|time| *time < before) {
+            self.silent_changes_seen = self.effects.history.silent_changes;
+            self.cluster.serve_until(time + SimDuration::from_nanos(1), self.events, &self.effects);
+            observer.silent_instant_over(time, View::new(&self.cluster));
+            next = self.cluster.traffic.next_event_time().filter(|_| self.shows_every_instant);
         }
     }
 }

@@ -197,6 +197,11 @@ impl TrafficEngine {
         self.servers.get(task).map(Server::listens_from)
     }
 
+    /// The time of its next event, if there is one.
+    pub(crate) fn next_event_time(&mut self) -> Option<SimTime> {
+        self.queue.peek_time()
+    }
+
     /// The time up to which traffic has been simulated.
     pub(crate) fn now(&self) -> SimTime {
         self.now

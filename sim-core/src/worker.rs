@@ -19,5 +19,5 @@ mod tests;
 
 pub(crate) use agent::{Agent, AgentAtStart, AgentConfig};
 pub(crate) use description::describe;
-pub(crate) use executor::expanded;
+pub(crate) use executor::{expanded, has_health_check};
 pub(crate) use session::AgentStreams;

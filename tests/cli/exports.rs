@@ -31,7 +31,7 @@ fn prometheus_gets_metrics_with_virtual_times() {
     assert_eq!(run(&folder, &["run", "worker-failure", "--report", "out"]).code, 0);
     let text = fs::read_to_string(folder.join("out/metrics.txt")).expect("it was written");
     assert!(text.contains("# TYPE swarm_sim_tasks_running gauge\n") && text.ends_with("# EOF\n"), "{text}");
-    assert!(text.contains("swarm_sim_tasks_running{service=\"web\"} 6 0.7"), "{text}");
+    assert!(text.contains("swarm_sim_tasks_running{service=\"web\"} 6 0.6"), "{text}");
 }
 
 #[test]

@@ -514,5 +514,5 @@ fn a_crash_during_an_update_has_a_time_to_heal() {
     fs::write(folder.join("heal.yaml"), text).expect("the file can be written");
     let ran = run(&folder, &["run", "heal.yaml"]);
     let line = ran.stdout.lines().find(|line| line.trim_start().starts_with("time to heal"));
-    assert_eq!(line, Some("  time to heal                    crash of worker-2 at 29 s, web       18.704 s"));
+    assert_eq!(line, Some("  time to heal                    crash of worker-2 at 29 s, web       18.699 s"));
 }

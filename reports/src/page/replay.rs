@@ -3,7 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
-use sim_core::metrics::Label;
+use sim_core::metrics::keys;
 use sim_core::model::setup::{Start, SwarmPart};
 use sim_core::model::{
     Fact, FactRecord, Fault, HostId, ManagerEvent, NodeId, NodeState, ObjectId, Place, RaftRole, ServiceId,
@@ -17,7 +17,7 @@ use super::hosts::{Engine, HostTrack, leader};
 use super::steps::Steps;
 use super::summary::{shortage, summary};
 use super::tasks::{PHASES, Phase, TaskTrack};
-use super::{Indices, PageView};
+use super::{Indices, PageView, micros};
 use crate::Run;
 use crate::changes::changes;
 
@@ -137,14 +137,15 @@ impl<'a> Replay<'a> {
         if let Some(leader) = view.opening.leader {
             self.host(leader).leads = true;
         }
-        let wanted = |service: ServiceId| {
-            let of_service = |series: &&sim_core::metrics::Measurement| {
-                series.kind().name == "tasks_desired" && series.labels == [Label::Service(service)]
-            };
-            self.run.recording.measurements.iter().find(of_service).map_or(&[][..], |series| &series.history)
-        };
         let track = |(id, entry): (ServiceId, &'a sim_core::metrics::ServiceEntry)| {
-            (id, ServiceTrack { name: &entry.name, changes: wanted(id), ..ServiceTrack::default() })
+            (
+                id,
+                ServiceTrack {
+                    name: &entry.name,
+                    changes: self.history(keys::TASKS_DESIRED, id),
+                    ..ServiceTrack::default()
+                },
+            )
         };
         self.services = self.run.recording.census.services().map(track).collect();
         let services: Vec<ServiceId> = self.services.keys().copied().collect();
@@ -155,6 +156,11 @@ impl<'a> Replay<'a> {
             let track = TaskTrack::existing(task, task.node.and_then(host_of));
             self.add_task(task.id, track, task.service, SimTime::ZERO);
         }
+    }
+
+    /// The changes of a sampled metric of a service.
+    fn history(&self, metric: &str, service: ServiceId) -> &'a [(SimTime, u64)] {
+        self.run.recording.measurement(metric, service).map_or(&[], |series| &series.history)
     }
 
     fn host(&mut self, host: HostId) -> &mut HostTrack {
@@ -378,9 +384,8 @@ impl<'a> Replay<'a> {
 
     /// What the run cost the users of its services.
     pub(super) fn summary(&self) -> Vec<String> {
-        let services = self.services.values().filter(|service| service.job.is_none());
-        let shortages =
-            services.map(|service| (service.name, shortage(&service.steps, self.run.recording.ended)));
+        let services = self.services.iter().filter(|(_, service)| service.job.is_none());
+        let shortages = services.map(|(id, service)| (service.name, shortage(*id, self.run.recording)));
         let totals =
             self.run.recording.tallies.iter().map(|tally| (tally.total().sent, tally.total().failed()));
         summary(
@@ -424,9 +429,17 @@ impl<'a> Replay<'a> {
 
     /// Name, and its numbers over time: tasks wanted, and tasks in each phase but the last.
     pub(super) fn services(&self) -> Vec<Value> {
-        let services = self.services.values().map(
-            |service| json!({ "name": service.name, "steps": service.steps.json(|counts| json!(counts)) }),
-        );
+        let services = self.services.iter().map(|(id, service)| {
+            let series = |metric: &str| -> Vec<[u64; 2]> {
+                self.history(metric, *id).iter().map(|(time, count)| [micros(*time), *count]).collect()
+            };
+            json!({
+                "name": service.name,
+                "steps": service.steps.json(|counts| json!(counts)),
+                "alive": series(keys::TASKS_ALIVE),
+                "listed": series(keys::TASKS_LISTED_AS_RUNNING),
+            })
+        });
         services.collect()
     }
 

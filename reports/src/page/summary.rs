@@ -1,39 +1,30 @@
 //! What a run cost the users of its services, in a few sentences.
+use sim_core::Recording;
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::metrics::keys;
+use sim_core::model::ServiceId;
 
-use super::steps::Steps;
-use super::tasks::Phase;
 use crate::plural::counted;
 use crate::time;
 
 /// The services that are named. The others are counted.
 const SERVICES_MAX: usize = 3;
 
-/// How long a service had fewer tasks than it had already converged to, and how long it had none. Tasks that are
-/// starting for the first time, after a deployment or a scale-up, are not missing.
+/// How long a service had lost replicas, and how long it had none that served. First starts do not count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Shortage {
     pub(super) short: SimDuration,
     pub(super) down: SimDuration,
 }
 
-/// The shortage of a service. `steps` has the tasks wanted and then those in each phase.
-pub(super) fn shortage(steps: &Steps<Vec<u64>>, end: SimTime) -> Shortage {
-    let (mut shortage, mut converged) = (Shortage::default(), 0);
-    let steps: Vec<&(SimTime, Vec<u64>)> = steps.iter().collect();
-    let ends = steps.iter().skip(1).map(|(time, _)| *time).chain([end]);
-    for ((start, counts), end) in steps.iter().zip(ends) {
-        let (wanted, running) =
-            (counts[0], counts[1 + Phase::Runs as usize] + counts[1 + Phase::Leaves as usize]);
-        converged = if running >= wanted { wanted } else { converged.min(wanted) };
-        if running < converged {
-            shortage.short = shortage.short + end.since(*start);
-            if running == 0 {
-                shortage.down = shortage.down + end.since(*start);
-            }
-        }
-    }
-    shortage
+/// The shortage of a service, from its metrics.
+pub(super) fn shortage(service: ServiceId, recording: &Recording) -> Shortage {
+    let lost = recording.measurement(keys::REPLICAS_LOST, service).map_or(&[][..], |lost| &lost.history);
+    let ends = lost.iter().skip(1).map(|(time, _)| *time).chain([recording.ended]);
+    let outages = lost.iter().zip(ends).filter(|((_, count), _)| *count > 0);
+    let short = outages.map(|((start, _), end)| end.since(*start).as_nanos()).sum();
+    let down = recording.measurement(keys::DOWNTIME, service).and_then(|downtime| downtime.value);
+    Shortage { short: SimDuration::from_nanos(short), down: SimDuration::from_nanos(down.unwrap_or(0)) }
 }
 
 /// `Service web had too few tasks for 15.9 s.`
@@ -75,17 +66,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_deployment_and_a_scale_up_are_no_shortage() {
-        let mut steps = Steps::default();
-        for (second, wanted, running) in
-            [(0, 2, 0), (1, 2, 2), (30, 2, 1), (35, 2, 0), (40, 2, 2), (42, 5, 2), (45, 5, 5), (50, 0, 0)]
-        {
-            let mut counts = vec![0; 9];
-            (counts[0], counts[1 + Phase::Runs as usize]) = (wanted, running);
-            steps.set(SimTime::from_secs(second), counts);
-        }
-        let short = shortage(&steps, SimTime::from_secs(60));
-        assert_eq!(short, Shortage { short: SimDuration::from_secs(10), down: SimDuration::from_secs(5) });
+    fn services_that_were_down_come_first() {
+        let short = Shortage { short: SimDuration::from_secs(10), down: SimDuration::from_secs(5) };
         let down = Shortage { short: SimDuration::from_secs(7), down: SimDuration::from_secs(7) };
         let said = summary(vec![("web", short), ("db", down), ("ok", Shortage::default())], (100, 7));
         let expected = [

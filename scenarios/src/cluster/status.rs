@@ -2,7 +2,7 @@
 use sim_core::metrics::TaskEntry;
 use sim_core::model::{Availability, NodeRole, NodeState, TaskId, TaskState, UpdateState};
 
-use super::Cluster;
+use super::{Cluster, QueryError};
 use crate::ManagerCondition;
 
 /// A service at one moment. One that does not exist has no tasks and wants none.
@@ -10,6 +10,7 @@ use crate::ManagerCondition;
 pub struct ServiceStatus {
     exists: bool,
     running: u64,
+    alive: u64,
     reported: u64,
     wanted: u64,
     update: Option<UpdateState>,
@@ -59,6 +60,13 @@ impl ServiceStatus {
         self.running
     }
 
+    /// The number of its containers whose processes really run, as for the expectation `alive`. Unlike
+    /// [`running`](Self::running), it includes those that the managers do not list yet, or no longer.
+    #[must_use]
+    pub fn alive(&self) -> u64 {
+        self.alive
+    }
+
     /// The number of tasks that run as desired as far as the managers know.
     #[must_use]
     pub fn reported(&self) -> u64 {
@@ -106,6 +114,7 @@ impl Cluster {
         service.map_or_else(ServiceStatus::default, |(id, service)| ServiceStatus {
             exists: true,
             running: count(id),
+            alive: objects.alive_of_service(id),
             reported: service.counts.running,
             wanted: service.desired(),
             update: service.update,
@@ -173,6 +182,14 @@ impl Cluster {
     pub fn backends(&self, host: &str, port: u16) -> Vec<String> {
         let tasks = self.simulation().view().backends_of_port(self.host(host), port);
         tasks.into_iter().map(|task| self.objects().task_name(task)).collect()
+    }
+
+    /// The number of containers whose processes really run on a host, whatever the managers know.
+    ///
+    /// # Errors
+    /// If the cluster has no such host.
+    pub fn alive_on(&self, host: &str) -> Result<u64, QueryError> {
+        Ok(self.objects().alive_on_host(self.find_host(host)?))
     }
 
     /// The state of a host's node; none if the host is not in the swarm or no manager runs.

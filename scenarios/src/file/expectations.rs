@@ -32,6 +32,8 @@ tables! {
         cluster: Option<Spanned<ClusterStateFile>>,
         /// Service or node: the number of tasks that the managers list as running.
         running: Option<NumberOrBounds>,
+        /// Service or node: the number of containers that really run, whatever the managers know.
+        alive: Option<NumberOrBounds>,
         /// Service: the column of `docker service ls`, such as `6/6`.
         replicas: Option<YamlText>,
         /// Job: the number of completed tasks.

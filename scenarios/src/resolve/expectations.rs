@@ -14,7 +14,7 @@ use super::names::PlaceNames;
 use super::reader::{Pointer, Reader};
 use super::timeline::ResolvedTimeline;
 use crate::error::{Location, Problem};
-use crate::expect::{Bounds, Expectation, ExpectationSubject, When};
+use crate::expect::{Bounds, Expectation, ExpectationSubject, ExtendedCondition, When};
 use crate::file::{self, ExpectationFile, NumberOrBounds, TextOrTable, YamlText};
 use crate::yaml::Spanned;
 
@@ -56,12 +56,14 @@ impl<'s> ExpectationReader<'_, 's> {
         let errors = self.reader.errors.len();
         let when = self.when();
         let subject = self.subject(when);
+        let alive = self.bounds("alive", self.file.alive.as_ref()).map(ExtendedCondition::Alive);
         let because =
             self.reader.given(self.file.because.as_ref(), &self.pointer.key("because"), Reader::text);
         if self.reader.errors.len() > errors {
             return None;
         }
-        Some(Expectation { when: when?, subject: subject?, because, at: self.at.clone() })
+        let at = Location { conditions: alive.into_iter().collect(), ..self.at.clone() };
+        Some(Expectation { when: when?, subject: subject?, because, at })
     }
 
     fn fail<T>(&mut self, problem: Problem, help: &str) -> Option<T> {

@@ -13,12 +13,15 @@ use super::judge::Answered;
 use super::text;
 use crate::expect::latency_key;
 use crate::{
-    Bounds, ClusterCondition, CommandOutcome, ExpectationSubject, ManagerCondition, NodeCondition, Replica,
-    RequestCount, ServiceCondition, TaskCondition, TaskName, TrafficCondition,
+    Bounds, ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ExtendedCondition,
+    ManagerCondition, NodeCondition, Replica, RequestCount, ServiceCondition, TaskCondition, TaskName,
+    TrafficCondition,
 };
 
-/// Conditions count what the managers believe, as `docker service ls` does.
+/// `running` counts what the managers believe, as `docker service ls` does.
 const RUNNING_TASKS: [&str; 2] = ["task listed as running", "tasks listed as running"];
+
+const LIVE_TASKS: [&str; 2] = ["task alive", "tasks alive"];
 
 /// The state that conditions can refer to.
 pub(super) struct ConditionContext<'a> {
@@ -80,8 +83,6 @@ impl Check {
 /// The subjects of the facts at one instant, in addition to those in the index.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Changes {
-    /// There was at least one fact.
-    pub(super) any: bool,
     /// A fact about Raft, or about something that can make a leader unreachable.
     pub(super) leaders: bool,
     /// A command was answered, or its client stopped waiting.
@@ -96,12 +97,9 @@ impl Changes {
         match subject {
             ExpectationSubject::Service { name, .. } => touched_service(name, objects),
             ExpectationSubject::Task { task, .. } => touched_service(&task.service, objects),
-            ExpectationSubject::Node { conditions, host, .. } => {
-                // No fact records whether managers can reach each other.
-                let of_raft =
-                    conditions.iter().any(|condition| matches!(condition, NodeCondition::Manager(_)));
+            ExpectationSubject::Node { host, .. } => {
                 let touched = |node| objects.node(node).is_some_and(|entry| entry.host == *host);
-                self.any && of_raft || objects.touched_nodes().any(touched)
+                changes_silently(subject) || objects.touched_nodes().any(touched)
             }
             ExpectationSubject::Cluster { .. } => self.leaders || objects.touched_nodes().next().is_some(),
             ExpectationSubject::Command { .. } => self.answers,
@@ -110,29 +108,62 @@ impl Changes {
     }
 }
 
+/// True if a condition reads the state of a manager or of the traffic, and not only the index, which follows the facts.
+/// Requests are answered, connections break and followers catch up without any fact.
+pub(super) fn changes_silently(subject: &ExpectationSubject) -> bool {
+    match subject {
+        ExpectationSubject::Service { conditions, .. } => conditions.iter().any(|condition| {
+            matches!(condition, ServiceCondition::Completed(_) | ServiceCondition::Replicas { .. })
+        }),
+        ExpectationSubject::Node { conditions, .. } => {
+            conditions.iter().any(|condition| matches!(condition, NodeCondition::Manager(_)))
+        }
+        ExpectationSubject::Cluster { conditions } => {
+            conditions.iter().any(|condition| matches!(condition, ClusterCondition::Leader(_)))
+        }
+        ExpectationSubject::Task { .. } | ExpectationSubject::Traffic { .. } => true,
+        // A client ends without a fact too, but only once, so the end of the span sees it.
+        ExpectationSubject::Command { .. } => false,
+    }
+}
+
 fn touched_service(name: &str, objects: &ObjectIndex) -> bool {
     objects.touched().any(|id| objects.service(id).is_some_and(|service| service.name == name))
 }
 
-/// Checks all conditions on a subject.
-pub(super) fn observe(subject: &ExpectationSubject, context: &ConditionContext<'_>) -> Observation {
-    match subject {
-        ExpectationSubject::Service { name, conditions } => match service(name, context.objects) {
-            None => absent(format!("there is no service {name}")),
-            Some((id, entry)) => {
-                all(conditions, |condition| service_condition(condition, id, entry, context))
+/// Checks all conditions of an expectation.
+pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>) -> Observation {
+    let (objects, extended) = (context.objects, expectation.extended_conditions());
+    let alive = |count: u64| {
+        extended.iter().map(move |condition| match condition {
+            ExtendedCondition::Alive(bounds) => Check::count(*bounds, LIVE_TASKS, count),
+        })
+    };
+    match &expectation.subject {
+        ExpectationSubject::Service { name, conditions } => {
+            // Containers outlive their service, and the name may have been given to another one since.
+            let namesakes = objects.services().filter(|(_, service)| service.name == *name);
+            let alive = alive(namesakes.map(|(id, _)| objects.alive_of_service(id)).sum());
+            match service(name, objects) {
+                None if conditions.is_empty() && !extended.is_empty() => all(alive),
+                None => absent(format!("there is no service {name}")),
+                Some((id, entry)) => {
+                    let check = |condition| service_condition(condition, id, entry, context);
+                    all(conditions.iter().map(check).chain(alive))
+                }
             }
-        },
+        }
         ExpectationSubject::Node { host, number, conditions } => {
-            let node = node(*host, *number, context.objects);
-            all(conditions, |condition| node_condition(condition, node, context))
+            let node = node(*host, *number, objects);
+            let checks = conditions.iter().map(|condition| node_condition(condition, node, context));
+            all(checks.chain(alive(objects.alive_on_host(*host))))
         }
         ExpectationSubject::Task { task, conditions } => match newest_task(task, context) {
             None => absent("there is no such task".to_owned()),
-            Some(task) => all(conditions, |condition| task_condition(condition, &task, context)),
+            Some(task) => all(conditions.iter().map(|condition| task_condition(condition, &task, context))),
         },
         ExpectationSubject::Cluster { conditions } => {
-            all(conditions, |condition| cluster_condition(condition, context))
+            all(conditions.iter().map(|condition| cluster_condition(condition, context)))
         }
         ExpectationSubject::Command { commands, outcome, .. } => command(commands, outcome, context),
         ExpectationSubject::Traffic { traffic, over, conditions, .. } => {
@@ -142,7 +173,7 @@ pub(super) fn observe(subject: &ExpectationSubject, context: &ConditionContext<'
                 .find(|(id, _)| id == traffic)
                 .expect("traffic has a tally from the start");
             let counts = over.map_or(*tally.total(), |(from, to)| tally.between(from, to));
-            all(conditions, |condition| traffic_condition(condition, &counts, tally))
+            all(conditions.iter().map(|condition| traffic_condition(condition, &counts, tally)))
         }
     }
 }
@@ -152,9 +183,9 @@ fn absent(seen: String) -> Observation {
 }
 
 /// Combines conditions: all must hold, and the observed value of each is shown.
-fn all<C>(conditions: &[C], check: impl Fn(&C) -> Check) -> Observation {
+fn all(checks: impl Iterator<Item = Check>) -> Observation {
     let (mut seen, mut unmet) = (Vec::new(), Vec::new());
-    for check in conditions.iter().map(check) {
+    for check in checks {
         seen.push(check.seen);
         unmet.extend(check.mismatch);
     }

@@ -71,9 +71,8 @@ impl<'a> Judge<'a> {
     }
 
     /// A fact was recorded.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "all other facts are covered by `any`")]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the index knows what other facts change")]
     pub(super) fn fact(&mut self, record: &FactRecord) {
-        self.changes.any = true;
         match &record.fact {
             Fact::Answer { command, exit, stdout, stderr, .. } => {
                 let output = format!("{stdout}{stderr}");
@@ -94,7 +93,7 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// Nothing more happens at this instant: checks the expectations that its facts concern.
+    /// Nothing more happens at this instant: checks the expectations that it may concern.
     pub(super) fn instant_over(&mut self, time: SimTime, recorder: &Recorder, view: View<'_>) {
         let changes = std::mem::take(&mut self.changes);
         let objects = recorder.objects();
@@ -102,10 +101,18 @@ impl<'a> Judge<'a> {
         self.watching.retain(|index| self.trackers[*index].is_open());
         for index in &self.watching {
             let tracker = &mut self.trackers[*index];
-            if tracker.is_new() || changes.concern(tracker.subject(), objects) {
+            if tracker.is_new()
+                || tracker.needs_every_instant()
+                || changes.concern(tracker.subject(), objects)
+            {
                 tracker.look(time, &scene);
             }
         }
+    }
+
+    /// True while an expectation has to see instants without facts too.
+    pub(super) fn needs_every_instant(&self) -> bool {
+        self.watching.iter().any(|index| self.trackers[*index].needs_every_instant())
     }
 
     /// The run pauses at a time that expectations can name: checks all of them.

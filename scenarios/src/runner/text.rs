@@ -8,13 +8,16 @@ use sim_core::model::{FailureCause, HostId, NodeState, UpdateState};
 
 use crate::expect::latency_key;
 use crate::{
-    Bounds, ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ManagerCondition,
-    NodeCondition, Replica, ServiceCondition, TaskCondition, TrafficCondition,
+    Bounds, ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ExtendedCondition,
+    ManagerCondition, NodeCondition, Replica, ServiceCondition, TaskCondition, TrafficCondition,
 };
 
 /// `at 29s, service web: running 6`
 pub(super) fn expectation(expectation: &Expectation, names: &Names) -> String {
-    let (subject, conditions) = subject(&expectation.subject, names);
+    let (subject, mut conditions) = subject(&expectation.subject, names);
+    conditions.extend(expectation.extended_conditions().iter().map(|condition| match condition {
+        ExtendedCondition::Alive(bounds) => format!("alive {bounds}"),
+    }));
     format!("{}, {subject}: {}", expectation.when, conditions.join(", "))
 }
 

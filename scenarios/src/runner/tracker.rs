@@ -1,7 +1,7 @@
 //! Follows one expectation during the run until it is decided.
 use sim_core::kernel::SimTime;
 
-use super::condition::{ConditionContext, Observation, observe};
+use super::condition::{ConditionContext, Observation, changes_silently, observe};
 use super::judge::Verdict;
 use crate::{Expectation, ExpectationSubject, When};
 
@@ -10,6 +10,8 @@ use crate::{Expectation, ExpectationSubject, When};
 pub(super) struct Tracker<'a> {
     expectation: &'a Expectation,
     last: Option<Look>,
+    /// True once its span has begun, if it has one.
+    has_begun: bool,
     decided: Option<(Verdict, String)>,
 }
 
@@ -25,7 +27,7 @@ struct Look {
 
 impl<'a> Tracker<'a> {
     pub(super) fn new(expectation: &'a Expectation) -> Self {
-        Tracker { expectation, last: None, decided: None }
+        Tracker { expectation, last: None, has_begun: false, decided: None }
     }
 
     pub(super) fn expectation(&self) -> &'a Expectation {
@@ -45,6 +47,11 @@ impl<'a> Tracker<'a> {
         self.decided.is_none()
     }
 
+    /// True during the span of an expectation whose result can change without a fact about its subject.
+    pub(super) fn needs_every_instant(&self) -> bool {
+        self.has_begun && self.is_open() && changes_silently(self.subject())
+    }
+
     /// True if the expectation itself names this time.
     pub(super) fn names(&self, time: SimTime) -> bool {
         super::named_times(self.expectation.when).contains(&time)
@@ -52,7 +59,7 @@ impl<'a> Tracker<'a> {
 
     /// Checks the cluster after all events of this instant.
     pub(super) fn look(&mut self, time: SimTime, scene: &ConditionContext<'_>) {
-        let observation = observe(self.subject(), scene);
+        let observation = observe(self.expectation, scene);
         let holds = observation.holds;
         let before = self.last.take();
         let since = before.as_ref().filter(|look| look.observation.holds == holds).map(|look| look.since);
@@ -87,6 +94,7 @@ impl<'a> Tracker<'a> {
 
     /// Decides the expectation, if its time form requires that at this time.
     pub(super) fn decide(&mut self, time: SimTime) {
+        self.has_begun = true;
         let Some(Look { observation: Observation { holds, .. }, since, seen_since }) = self.last else {
             return;
         };
@@ -124,7 +132,7 @@ impl<'a> Tracker<'a> {
         if !self.is_open() {
             return;
         }
-        let observation = observe(self.subject(), scene);
+        let observation = observe(self.expectation, scene);
         let mismatch = observation.mismatch().to_owned();
         match (self.expectation.when, observation) {
             (When::AtEnd, Observation { undecided: true, seen, .. }) if is_cut_short => {

@@ -150,6 +150,11 @@ impl<'a> View<'a> {
         host.and_then(|host| host.node.agent.as_ref()).is_some_and(|agent| agent.runs_task(task))
     }
 
+    /// True while a host is frozen, with its engine and its programs.
+    pub(crate) fn is_frozen(&self, host: HostId) -> bool {
+        self.cluster.hosts.get(host).is_some_and(|host| host.frozen.is_some())
+    }
+
     /// A text of a task's spec, such as a variable, as its container on a host gets it.
     #[must_use]
     pub fn expanded(&self, host: HostId, task: &Task, text: &str) -> String {

@@ -183,7 +183,7 @@ impl Transport {
             return Handover::NoMember;
         };
         if peer.disconnected.is_some() || peer.queue.len() >= QUEUE_MAX {
-            peer.active = false;
+            peer.set_active(false, effects);
             return Handover::Unreachable(failed(id, carries(&message)));
         }
         peer.queue.push_back((message, effects.cause()));
@@ -211,7 +211,7 @@ impl Transport {
             }
             return Some(Vec::new());
         }
-        peer.active = delivered && peer.removed.is_none();
+        peer.set_active(delivered && peer.removed.is_none(), effects);
         let gives_up = !delivered && under_way.to_removed;
         if peer.removed.is_some_and(|until| gives_up || until <= effects.now()) {
             peer.queue.clear();
@@ -293,6 +293,11 @@ pub(super) fn call_manager(
 impl Peer {
     fn new(host: HostId, active: bool) -> Self {
         Peer { host, queue: VecDeque::new(), under_way: None, active, disconnected: None, removed: None }
+    }
+
+    fn set_active(&mut self, active: bool, effects: &mut Effects) {
+        effects.history.silent_changes += u64::from(self.active != active);
+        self.active = active;
     }
 
     /// Schedules the next attempt to reconnect. The delay grows by 60 % each time, up to a limit. Every delay

@@ -276,6 +276,19 @@ impl ObjectIndex {
         self.service(service).map_or_else(|| service.text(self.names().seed()), |entry| entry.name.clone())
     }
 
+    /// The name of a service in metrics. If several services had the same name, the last one keeps it, and earlier ones are
+    /// numbered: `web#1`.
+    #[must_use]
+    pub fn unique_service_name(&self, service: ServiceId) -> String {
+        let name = self.service_name(service);
+        let namesakes = self.services().filter(|(_, other)| other.name == name);
+        let namesakes: Vec<ServiceId> = namesakes.map(|(id, _)| id).collect();
+        match namesakes.iter().position(|id| *id == service) {
+            Some(index) if index + 1 < namesakes.len() => format!("{name}#{}", index + 1),
+            Some(_) | None => name,
+        }
+    }
+
     /// The name of a task: `web.2`, or `web.w1` for a global service.
     #[must_use]
     pub fn task_name(&self, task: TaskId) -> String {

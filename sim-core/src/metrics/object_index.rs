@@ -6,13 +6,18 @@
 //!
 //! If there are several swarms, the index follows the one that is shown. Objects that only another swarm has
 //! are kept by name and count as removed. Objects that both have are in the state of the shown swarm.
+mod containers;
 mod entries;
 
+use std::sync::Arc;
+
+use self::containers::LiveContainers;
 pub use self::entries::{NodeEntry, ServiceEntry, TaskCounts, TaskEntry};
+use super::ReachabilityChange;
 use super::names::Names;
 use crate::kernel::SortedSet;
 use crate::model::details::DetailsByCommand;
-use crate::model::setup::Setup;
+use crate::model::setup::{Images, Setup};
 use crate::model::{
     ContainerEvent, Fact, FactRecord, HostId, IdMap, NetworkId, NodeId, ServiceId, ServiceMode, Subject,
     TaskId, TaskState,
@@ -32,6 +37,8 @@ pub struct ObjectIndex {
     services: IdMap<ServiceId, ServiceEntry>,
     tasks: IdMap<TaskId, TaskEntry>,
     networks: IdMap<NetworkId, String>,
+    containers: LiveContainers,
+    images: Arc<Images>,
     /// Number of nodes that are READY.
     ready: u64,
     /// Services whose counts or spec changed at this instant.
@@ -40,6 +47,8 @@ pub struct ObjectIndex {
     touched_nodes: SortedSet<NodeId>,
     /// The details of commands. They are filled in when the recording ends.
     pub(crate) command_details: DetailsByCommand,
+    /// The changes of the reachability of managers, likewise.
+    pub(crate) reachability: Vec<ReachabilityChange>,
 }
 
 impl ObjectIndex {
@@ -55,10 +64,13 @@ impl ObjectIndex {
             services: IdMap::new(),
             tasks: IdMap::new(),
             networks: IdMap::new(),
+            containers: LiveContainers::default(),
+            images: Arc::new(setup.images.clone()),
             ready: 0,
             touched: SortedSet::new(),
             touched_nodes: SortedSet::new(),
             command_details: DetailsByCommand::default(),
+            reachability: Vec::new(),
         }
     }
 
@@ -103,6 +115,37 @@ impl ObjectIndex {
     /// All tasks that ever existed, in id order.
     pub fn tasks(&self) -> impl Iterator<Item = (TaskId, &TaskEntry)> {
         self.tasks.iter()
+    }
+
+    /// Number of containers of a service whose processes really run, including those that are not healthy yet, are being
+    /// stopped, or that the managers have given up.
+    #[must_use]
+    pub fn alive_of_service(&self, service: ServiceId) -> u64 {
+        self.containers.of_service(service)
+    }
+
+    /// The same for the containers of all services on a host.
+    #[must_use]
+    pub fn alive_on_host(&self, host: HostId) -> u64 {
+        self.containers.on_host(host)
+    }
+
+    /// The host on which the container of a task really runs, if it does.
+    #[must_use]
+    pub fn host_of_container(&self, task: TaskId) -> Option<HostId> {
+        self.containers.host_of(task)
+    }
+
+    /// True if the managers mean a task to run, now or later: see [`TaskCounts::wanted`].
+    pub(super) fn is_wanted(&self, task: TaskId) -> bool {
+        self.task(task).is_some_and(|task| {
+            let service = task.service.and_then(|service| self.service(service));
+            service.is_some_and(|service| !service.removed && is_wanted(task, goal(service.mode)))
+        })
+    }
+
+    pub(super) fn images(&self) -> &Images {
+        &self.images
     }
 
     /// The name of a network.
@@ -182,7 +225,11 @@ impl ObjectIndex {
             return;
         }
         match &record.fact {
-            Fact::Start | Fact::Leadership { active: true, .. } => self.adopt(store()),
+            Fact::Start => {
+                self.adopt(store());
+                self.adopt_containers();
+            }
+            Fact::Leadership { active: true, .. } => self.adopt(store()),
             Fact::NodeCreated { node, host } => self.node_created(*node, *host, elsewhere, store()),
             Fact::NodeStatus { node, to, .. } => self.change_node(*node, |entry| entry.state = *to),
             Fact::NodeAvailability { node, to, .. } => {
@@ -218,8 +265,17 @@ impl ObjectIndex {
                 entry.has_run |= *to == TaskState::Running;
                 entry.ended = entry.ended.or(to.is_terminal().then_some(record.id));
             }),
-            Fact::Container { task, event: ContainerEvent::Started, .. } => {
+            Fact::Container { task, host, event: ContainerEvent::Started } => {
                 self.change_task(*task, |entry| entry.has_run = true);
+                if let Some(service) = self.tasks.get(*task).and_then(|entry| entry.service) {
+                    self.containers.insert(*task, service, *host);
+                }
+            }
+            Fact::Container { task, event: ContainerEvent::Exited { .. } | ContainerEvent::Lost, .. } => {
+                self.containers.remove(*task);
+                if let Some(entry) = self.tasks.get(*task).copied() {
+                    self.touch(&entry);
+                }
             }
             Fact::TaskDesired { task, to, .. } => self.change_task(*task, |entry| entry.desired = *to),
             Fact::TaskRemoved { task } => self.change_task(*task, |entry| entry.removed = true),
@@ -260,6 +316,15 @@ impl ObjectIndex {
         for task in store.tasks() {
             if !self.tasks.contains(task.id) {
                 self.task_created(task.id, TaskEntry::of(task));
+            }
+        }
+    }
+
+    /// Adds the containers that run from the start.
+    fn adopt_containers(&mut self) {
+        for (id, task) in self.tasks.iter().filter(|(_, task)| task.state == TaskState::Running) {
+            if let Some((service, node)) = task.service.zip(task.node.and_then(|node| self.nodes.get(node))) {
+                self.containers.insert(id, service, node.host);
             }
         }
     }
@@ -364,13 +429,17 @@ impl ObjectIndex {
         add(&mut counts.running, running);
         add(&mut counts.observed_running, stored && task.state == TaskState::Running);
         add(&mut counts.pending, stored && task.state <= TaskState::Pending && task.desired <= goal);
-        let over = goal == TaskState::Complete && task.state > TaskState::Running;
-        add(&mut counts.wanted, stored && task.desired <= goal && !over);
+        add(&mut counts.wanted, is_wanted(task, goal));
         add(&mut counts.wanted_running, stored && task.desired == TaskState::Running);
         if let Some(node) = task.node.and_then(|node| self.nodes.get_mut(node)) {
             add(&mut node.running, running);
         }
     }
+}
+
+fn is_wanted(task: &TaskEntry, goal: TaskState) -> bool {
+    let is_over = goal == TaskState::Complete && task.state > TaskState::Running;
+    !task.removed && task.desired <= goal && !is_over
 }
 
 /// The desired state of a task that is meant to run.

@@ -1,47 +1,38 @@
-//! Replica time that a service lost because tasks were missing.
-use super::{Label, Metric, MetricContext, MetricKind, Reading, Totals};
+//! The time for which a service lacked replicas: in reality, and as far as the managers knew.
+use super::availability::ServiceReplicas;
+use super::series::ServiceSeries;
+use super::{Label, MetricKind, Reading, RunEnd, Source, keys};
 use crate::kernel::SimTime;
-use crate::model::{IdMap, ServiceId};
 
 pub(super) const KIND: MetricKind = MetricKind {
-    name: "replica_time_lost_ns",
-    label: "replica time listed as missing",
-    meaning: "Missing tasks times the time they were missing, from the creation of the service on.",
-    make: || Box::new(ReplicaTimeLost::default()),
+    name: keys::REPLICA_TIME_LOST,
+    label: "replica time lost",
+    meaning: "From the end of each container until its replacement serves, added up. First starts do not count.",
+    source: Source::End(|end| {
+        per_service(end, |replicas, end| replicas.lost.integral(SimTime::ZERO, end, |lost| lost))
+    }),
 };
 
-#[derive(Clone, Debug, Default)]
-struct ReplicaTimeLost(IdMap<ServiceId, Gap>);
+pub(super) const DOWNTIME: MetricKind = MetricKind {
+    name: keys::DOWNTIME,
+    label: "downtime",
+    meaning: "Time in which the service had lost replicas and none served.",
+    source: Source::End(|end| per_service(end, downtime)),
+};
 
-/// The missing tasks of one service.
-#[derive(Clone, Debug)]
-struct Gap {
-    since: SimTime,
-    missing: u64,
-    lost_ns: u64,
+pub(super) const LISTED_AS_MISSING: MetricKind = MetricKind {
+    name: keys::REPLICA_TIME_LISTED_AS_MISSING,
+    label: "replica time listed as missing",
+    meaning: "Tasks that the managers list as missing times the time they did, from the creation of the service on.",
+    source: Source::Facts(|| ServiceSeries::integral(|_, service, _| service.missing())),
+};
+
+fn per_service(end: &RunEnd<'_>, value: fn(&ServiceReplicas, SimTime) -> u64) -> Vec<Reading> {
+    let services = end.availability.services();
+    services.map(|(id, replicas)| Reading::new(vec![Label::Service(id)], value(replicas, end.time))).collect()
 }
 
-impl Gap {
-    /// The time lost until `now`.
-    fn lost_at(&self, now: SimTime) -> u64 {
-        let span = now.since(self.since).as_nanos();
-        self.lost_ns.saturating_add(span.saturating_mul(self.missing))
-    }
-}
-
-impl Metric for ReplicaTimeLost {
-    fn instant_over(&mut self, time: SimTime, scene: MetricContext<'_>) {
-        for id in scene.objects.touched() {
-            let Some(service) = scene.objects.service(id) else { continue };
-            let unborn = || Gap { since: time, missing: 0, lost_ns: 0 };
-            let gap = self.0.get_or_insert_with(id, unborn);
-            *gap = Gap { since: time, missing: service.missing(), lost_ns: gap.lost_at(time) };
-        }
-    }
-
-    fn read(&self, end: SimTime, _gained: Totals<'_>) -> Vec<Reading> {
-        let reading =
-            |(service, gap): (ServiceId, &Gap)| Reading::new(vec![Label::Service(service)], gap.lost_at(end));
-        self.0.iter().map(reading).collect()
-    }
+fn downtime(replicas: &ServiceReplicas, end: SimTime) -> u64 {
+    let without_any = replicas.serving.steps(end).filter(|(.., serving)| *serving == 0);
+    without_any.map(|(from, to, _)| replicas.lost.integral(from, to, |lost| lost.min(1))).sum()
 }

@@ -1,6 +1,5 @@
 //! Requests as users experience them: counts by source and cause, and latencies.
-use super::{Label, Metric, MetricKind, Reading, Totals};
-use crate::kernel::SimTime;
+use super::{Label, MetricKind, Reading, RunEnd, Source};
 use crate::model::{FailureCause, ObjectId, TrafficId};
 use crate::traffic::Tally;
 
@@ -8,80 +7,75 @@ pub(super) const SENT: MetricKind = MetricKind {
     name: "requests_sent_total",
     label: "requests sent",
     meaning: "Requests that clients sent, each counted once however often it was tried.",
-    make: || Box::new(Requests(|tally, label| vec![Reading::new(vec![label], tally.total().sent)])),
+    source: Source::End(|end| {
+        per_source(end, |tally, label| vec![Reading::new(vec![label], tally.total().sent)])
+    }),
 };
 
 pub(super) const ANSWERED: MetricKind = MetricKind {
     name: "requests_answered_total",
     label: "requests answered",
     meaning: "Requests that were answered.",
-    make: || Box::new(Requests(|tally, label| vec![Reading::new(vec![label], tally.total().answered)])),
+    source: Source::End(|end| {
+        per_source(end, |tally, label| vec![Reading::new(vec![label], tally.total().answered)])
+    }),
 };
 
 pub(super) const FAILED: MetricKind = MetricKind {
     name: "requests_failed_total",
     label: "requests failed",
     meaning: "Requests that failed, by cause.",
-    make: || Box::new(Requests(failed)),
+    source: Source::End(|end| per_source(end, failed)),
 };
 
 pub(super) const FAILED_THROUGH: MetricKind = MetricKind {
     name: "requests_failed_through_total",
     label: "requests failed by node",
     meaning: "Requests that failed, by the node that they were sent to or, inside the swarm, from.",
-    make: || Box::new(Requests(failed_through)),
+    source: Source::End(|end| per_source(end, failed_through)),
 };
 
 pub(super) const RETRIED: MetricKind = MetricKind {
     name: "requests_retried_total",
     label: "requests retried",
     meaning: "Attempts that clients made after a failed one.",
-    make: || Box::new(Requests(|tally, label| vec![Reading::new(vec![label], tally.retries())])),
+    source: Source::End(|end| {
+        per_source(end, |tally, label| vec![Reading::new(vec![label], tally.retries())])
+    }),
 };
 
 pub(super) const LATENCY_P50: MetricKind = MetricKind {
     name: "request_latency_p50_ns",
     label: "request latency p50",
     meaning: "Time from sending to the answer that half of the answered requests did not exceed.",
-    make: || Box::new(Requests(|tally, label| latency(tally, label, 50))),
+    source: Source::End(|end| per_source(end, |tally, label| latency(tally, label, 50))),
 };
 
 pub(super) const LATENCY_P90: MetricKind = MetricKind {
     name: "request_latency_p90_ns",
     label: "request latency p90",
     meaning: "Time from sending to the answer that 90 % of the answered requests did not exceed.",
-    make: || Box::new(Requests(|tally, label| latency(tally, label, 90))),
+    source: Source::End(|end| per_source(end, |tally, label| latency(tally, label, 90))),
 };
 
 pub(super) const LATENCY_P99: MetricKind = MetricKind {
     name: "request_latency_p99_ns",
     label: "request latency p99",
     meaning: "Time from sending to the answer that 99 % of the answered requests did not exceed.",
-    make: || Box::new(Requests(|tally, label| latency(tally, label, 99))),
+    source: Source::End(|end| per_source(end, |tally, label| latency(tally, label, 99))),
 };
 
 pub(super) const LATENCY_MAX: MetricKind = MetricKind {
     name: "request_latency_max_ns",
     label: "request latency max",
     meaning: "Longest time from sending to the answer.",
-    make: || Box::new(Requests(|tally, label| latency(tally, label, 100))),
+    source: Source::End(|end| per_source(end, |tally, label| latency(tally, label, 100))),
 };
 
 /// Reads values from the tally of each source.
-#[derive(Clone)]
-struct Requests(fn(&Tally, Label) -> Vec<Reading>);
-
-impl std::fmt::Debug for Requests {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Requests")
-    }
-}
-
-impl Metric for Requests {
-    fn read(&self, _end: SimTime, gained: Totals<'_>) -> Vec<Reading> {
-        let of_source = |(place, tally)| self.0(tally, Label::Traffic(TrafficId::from_index(place)));
-        gained.tallies.iter().enumerate().flat_map(of_source).collect()
-    }
+fn per_source(end: &RunEnd<'_>, read: fn(&Tally, Label) -> Vec<Reading>) -> Vec<Reading> {
+    let of_source = |(index, tally)| read(tally, Label::Traffic(TrafficId::from_index(index)));
+    end.totals.tallies.iter().enumerate().flat_map(of_source).collect()
 }
 
 fn failed(tally: &Tally, label: Label) -> Vec<Reading> {

@@ -1,32 +1,62 @@
-//! Number of tasks of a service that failed.
-use super::{Label, Metric, MetricContext, MetricKind, Reading, Totals};
-use crate::kernel::SimTime;
-use crate::model::{Fact, FactRecord, IdMap, ServiceId, TaskState};
+//! Number of tasks of a service that failed: in reality, and as far as the managers know.
+use super::{Metric, MetricContext, MetricKind, Reading, RunEnd, Source, keys};
+use crate::kernel::BitSet;
+use crate::model::{ContainerEvent, Fact, FactRecord, IdMap, ObjectId, ServiceId, TaskId, TaskState};
 
 pub(super) const KIND: MetricKind = MetricKind {
-    name: "task_failures_total",
+    name: keys::TASK_FAILURES,
     label: "task failures",
-    meaning: "Tasks of the service that ended FAILED or REJECTED.",
-    make: || Box::new(TaskFailures::default()),
+    meaning: "Tasks of the service that were rejected, failed, turned unhealthy or were lost with their host.",
+    source: Source::Facts(|| Box::new(TaskFailures { sees_containers: true, ..TaskFailures::default() })),
+};
+
+pub(super) const LISTED: MetricKind = MetricKind {
+    name: keys::TASK_FAILURES_LISTED,
+    label: "tasks listed as failed",
+    meaning: "Tasks of the service that the managers have listed as FAILED or REJECTED.",
+    source: Source::Facts(|| Box::new(TaskFailures::default())),
 };
 
 #[derive(Clone, Debug, Default)]
-struct TaskFailures(IdMap<ServiceId, u64>);
+struct TaskFailures {
+    /// True if a failure counts before the managers hear of it.
+    sees_containers: bool,
+    /// Tasks whose containers have received the stop signal.
+    signalled: BitSet,
+    failed: BitSet,
+    counts: IdMap<ServiceId, u64>,
+}
 
 impl Metric for TaskFailures {
-    fn fact(&mut self, record: &FactRecord, scene: MetricContext<'_>) {
-        if let Fact::ServiceCreated { service } = record.fact {
-            self.0.insert(service, 0);
-        }
-        let Fact::TaskState { task, from, to, .. } = record.fact else { return };
-        let failed = |state| matches!(state, TaskState::Failed | TaskState::Rejected);
-        let service = scene.objects.task(task).and_then(|task| task.service);
-        if let (Some(service), false, true) = (service, failed(from), failed(to)) {
-            *self.0.get_or_insert_with(service, || 0) += 1;
+    fn fact(&mut self, record: &FactRecord, context: MetricContext<'_>) {
+        if let Fact::TaskState { task, to: TaskState::Failed | TaskState::Rejected, .. } = record.fact {
+            self.count(task, context);
+        } else if let Fact::Container { task, event, .. } = record.fact
+            && self.sees_containers
+        {
+            // The exit code of a task that the managers stop says nothing.
+            let is_stopped = || self.signalled.contains(task.index()) && !context.objects.is_wanted(task);
+            if matches!(event, ContainerEvent::Lost | ContainerEvent::Unhealthy)
+                || matches!(event, ContainerEvent::Exited { code } if code != 0 && !is_stopped())
+            {
+                self.count(task, context);
+            } else if event == ContainerEvent::StopSignal {
+                self.signalled.insert(task.index());
+            }
         }
     }
 
-    fn read(&self, _end: SimTime, _gained: Totals<'_>) -> Vec<Reading> {
-        self.0.iter().map(|(service, count)| Reading::new(vec![Label::Service(service)], *count)).collect()
+    fn read(&self, end: &RunEnd<'_>) -> Vec<Reading> {
+        end.per_service(&self.counts)
+    }
+}
+
+impl TaskFailures {
+    fn count(&mut self, task: TaskId, context: MetricContext<'_>) {
+        let service = context.objects.task(task).and_then(|task| task.service);
+        if let Some(service) = service.filter(|_| !self.failed.contains(task.index())) {
+            self.failed.insert(task.index());
+            *self.counts.get_or_insert_with(service, || 0) += 1;
+        }
     }
 }

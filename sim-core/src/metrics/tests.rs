@@ -1,4 +1,6 @@
 //! Metrics of short hand-written traces. Each line is a fact: `<milliseconds> <cause> <fact>`.
+//!
+//! They have only what the managers know. The metrics of real containers are tested with whole runs, in `scenarios`.
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
@@ -12,6 +14,15 @@ use crate::model::{
 };
 use crate::store::{Ids, Transaction};
 use crate::text_test::{self, Command};
+
+const OF_CONTAINERS: [&str; 6] = [
+    keys::TASKS_ALIVE,
+    keys::REPLICAS_SERVING,
+    keys::REPLICAS_LOST,
+    keys::TASK_FAILURES,
+    keys::REPLICA_TIME_LOST,
+    keys::DOWNTIME,
+];
 
 fn check(file: &str) {
     text_test::check(file, |command| {
@@ -156,6 +167,9 @@ impl Script {
         let objects = self.metrics.objects();
         let mut text = String::new();
         for measurement in self.metrics.read(end, Totals { entries: 7, messages: 30, tallies: &[] }) {
+            if OF_CONTAINERS.contains(&measurement.kind().name) {
+                continue;
+            }
             text.push_str(measurement.kind().name);
             for label in &measurement.labels {
                 text.push_str(&match label {

@@ -1,28 +1,28 @@
 //! Time until the managers noticed that a node was lost.
 
-use super::{Label, Metric, MetricContext, MetricKind, Reading, Totals};
-use crate::kernel::{SimDuration, SimTime, SortedMap};
+use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
+use crate::kernel::{SimDuration, SortedMap};
 use crate::model::{Fact, FactId, FactRecord, NodeId, NodeState};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "time_to_detect_ns",
     label: "time to detect",
     meaning: "From the fault to the node's status DOWN.",
-    make: || Box::new(TimeToDetect::default()),
+    source: Source::Facts(|| Box::new(TimeToDetect::default())),
 };
 
 #[derive(Clone, Debug, Default)]
 struct TimeToDetect(SortedMap<(FactId, NodeId), SimDuration>);
 
 impl Metric for TimeToDetect {
-    fn fact(&mut self, record: &FactRecord, scene: MetricContext<'_>) {
+    fn fact(&mut self, record: &FactRecord, context: MetricContext<'_>) {
         let Fact::NodeStatus { node, to: NodeState::Down, .. } = record.fact else { return };
-        if let Some(fault_record) = scene.origins.fault_record(record.id) {
+        if let Some(fault_record) = context.origins.fault_record(record.id) {
             self.0.entry((fault_record.id, node)).or_insert(record.time.since(fault_record.time));
         }
     }
 
-    fn read(&self, _end: SimTime, _gained: Totals<'_>) -> Vec<Reading> {
+    fn read(&self, _end: &RunEnd<'_>) -> Vec<Reading> {
         let reading = |((fault, node), time): (&(FactId, NodeId), &SimDuration)| {
             Reading::new(vec![Label::Fault(*fault), Label::Node(*node)], time.as_nanos())
         };

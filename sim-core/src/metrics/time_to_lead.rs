@@ -1,14 +1,14 @@
-//! Time for which the swarm had no working leader because of a fault.
+//! Time for which the swarm had no working leader because of a fault. `None` if it has none at the end.
 
-use super::{FaultRecord, Label, Metric, MetricContext, MetricKind, Reading, Totals};
-use crate::kernel::{SimDuration, SimTime, SortedMap};
+use super::{FaultRecord, Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
+use crate::kernel::{SimDuration, SortedMap};
 use crate::model::{Fact, FactId, FactRecord, HostId};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "time_to_lead_ns",
     label: "time without a leader",
     meaning: "From the fault to the start of the control loops on the next leader.",
-    make: || Box::new(TimeToLead::default()),
+    source: Source::Facts(|| Box::new(TimeToLead::default())),
 };
 
 #[derive(Clone, Debug, Default)]
@@ -21,9 +21,9 @@ struct TimeToLead {
 }
 
 impl Metric for TimeToLead {
-    fn fact(&mut self, record: &FactRecord, scene: MetricContext<'_>) {
+    fn fact(&mut self, record: &FactRecord, context: MetricContext<'_>) {
         let Fact::Leadership { host, active } = record.fact else { return };
-        let origin = scene.origins.fault_record(record.id);
+        let origin = context.origins.fault_record(record.id);
         if !active {
             // A leader that is cut off may step down after its successor has taken over.
             if self.leader.is_none_or(|(leader, _)| leader == host) {
@@ -37,7 +37,7 @@ impl Metric for TimeToLead {
         // that leads to an election counts for the fault that it repairs.
         let fault = match &ousted_by {
             Some(ousted_by) if ousted_by.id >= origin.id => ousted_by,
-            _ => scene.origins.damage(origin).unwrap_or(origin),
+            _ => context.origins.damage(origin).unwrap_or(origin),
         };
         // If a leader has taken over since the fault, the time since then was not without one.
         if previous.is_none_or(|(_, took_over)| took_over < fault.id) {
@@ -45,10 +45,12 @@ impl Metric for TimeToLead {
         }
     }
 
-    fn read(&self, _end: SimTime, _gained: Totals<'_>) -> Vec<Reading> {
+    fn read(&self, end: &RunEnd<'_>) -> Vec<Reading> {
         let reading = |(fault, (host, time)): (&FactId, &(HostId, SimDuration))| {
             Reading::new(vec![Label::Fault(*fault), Label::Host(*host)], time.as_nanos())
         };
-        self.times.iter().map(reading).collect()
+        let origin = end.leaderless_since.and_then(|fact| end.context.origins.fault_record(fact));
+        let unfinished = origin.map(|fault| Reading::new(vec![Label::Fault(fault.id)], None));
+        self.times.iter().map(reading).chain(unfinished).collect()
     }
 }

@@ -22,6 +22,8 @@ pub(crate) struct History {
     recorded: SortedMap<LogId, u64>,
     /// Number of entries that were committed since the start, in all histories.
     committed: u64,
+    /// Number of times that a manager has lost or regained its connection to another one, which no fact records.
+    pub(crate) silent_changes: u64,
     /// Lists of one task. Every node of a cluster has facts with the same ones.
     lists_of_one: IdMap<TaskId, Arc<[TaskId]>>,
 }

@@ -10,14 +10,14 @@ impl Simulation {
     /// Handles the next event of [`Simulation::run_before`]. False if there is none left.
     pub fn step_before(&mut self, end: SimTime, observer: &mut dyn Observer) -> bool {
         self.cluster.open_from = end;
-        self.show(observer);
+        self.resume(observer);
         self.step(end, observer)
     }
 
     /// Handles the next event of [`Simulation::run_towards`]. False if there is none left.
     pub fn step_towards(&mut self, end: SimTime, pause: SimTime, observer: &mut dyn Observer) -> bool {
         self.cluster.open_from = end + NANOSECOND;
-        self.show(observer);
+        self.resume(observer);
         self.step(pause + NANOSECOND, observer)
     }
 

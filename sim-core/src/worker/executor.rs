@@ -21,6 +21,7 @@ mod transition;
 
 use std::sync::Arc;
 
+pub(crate) use self::health::has_health_check;
 use self::images::ImageStore;
 use self::networks::LeftoverNetworks;
 use self::ports::HostPorts;

@@ -6,7 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use scenarios::runner::RunOutcome;
-use sim_core::metrics::{Label, METRICS, MetricKind};
+use sim_core::metrics::{Label, METRICS, MetricKind, TaskEntry, keys};
+use sim_core::model::TaskState;
 
 use crate::format::{self, Unit};
 
@@ -17,16 +18,23 @@ pub(crate) const REQUESTS_FAILED_THROUGH: &str = "requests_failed_through_total"
 pub(crate) const REPLICA_TIME_LOST: &str = "replica_time_lost_seconds";
 pub(crate) const TIME_TO_DETECT: &str = "time_to_detect_seconds";
 pub(crate) const TIME_TO_HEAL: &str = "time_to_heal_seconds";
+const DOWNTIME: &str = "downtime_seconds";
+const TIME_LISTED_AS_MISSING: &str = "replica_time_listed_as_missing_seconds";
+const TIME_UNTIL_LISTED_AS_HEALED: &str = "time_until_listed_as_healed_seconds";
 const TIME_TO_LEAD: &str = "time_to_lead_seconds";
 /// The faults from which a service had not recovered at the end of the run.
 pub(crate) const UNHEALED: &str = "unhealed_total";
+/// The replicas that have not served by the end of the run. They have no time lost, because first starts do not count.
+const NOT_STARTED: &str = "replicas_not_started";
 /// The docker commands that fail without being expected to. Runs without them lack this metric.
 pub(crate) const FAILED_COMMANDS: &str = "commands_failed_total";
 
 /// The metrics of impact on the users of a cluster, the most important first. Less is better.
-pub(crate) const IMPACTS: [&str; 7] = [
+pub(crate) const IMPACTS: [&str; 9] = [
     "requests_failed_total",
     UNHEALED,
+    NOT_STARTED,
+    DOWNTIME,
     TIME_TO_HEAL,
     REPLICA_TIME_LOST,
     "task_failures_total",
@@ -46,8 +54,11 @@ static DEFINITIONS: LazyLock<BTreeMap<String, Definition>> = LazyLock::new(|| {
         let label = kind.label.to_owned();
         (stored_name(kind), Definition { label, unit })
     });
-    let derived = [(UNHEALED, "unhealed"), (FAILED_COMMANDS, "commands failed")]
-        .map(|(name, label)| (name.to_owned(), Definition { label: label.to_owned(), unit: Unit::Count }));
+    let derived =
+        [(UNHEALED, "unhealed"), (NOT_STARTED, "replicas not started"), (FAILED_COMMANDS, "commands failed")]
+            .map(|(name, label)| {
+                (name.to_owned(), Definition { label: label.to_owned(), unit: Unit::Count })
+            });
     of_engine.chain(derived).collect()
 });
 
@@ -130,12 +141,12 @@ impl<'a> Metric<'a> {
 
     /// True if it is the time until an event. A run lacks it if the event does not occur.
     pub(crate) fn is_time_to_event(self) -> bool {
-        [TIME_TO_DETECT, TIME_TO_HEAL, TIME_TO_LEAD].contains(&self.name)
+        [TIME_TO_DETECT, TIME_TO_HEAL, TIME_UNTIL_LISTED_AS_HEALED, TIME_TO_LEAD].contains(&self.name)
     }
 }
 
 /// The metrics of a run. Of values that differ only in their fault, node or cause, counts are added, and the longest time
-/// is kept. A time that was not over at the end of the run is left out.
+/// is kept. Services with the same name count as one. A time that was not over at the end of the run is left out.
 pub(crate) fn measure(outcome: &RunOutcome) -> Metrics {
     let objects = &outcome.recording.census;
     let mut metrics = Metrics::new();
@@ -161,6 +172,11 @@ pub(crate) fn measure(outcome: &RunOutcome) -> Metrics {
         let key = Metric { name: &name, subject }.key();
         #[expect(clippy::cast_precision_loss, reason = "values are far below 2^53 in their units")]
         match (measurement.value.map(|value| value as f64), measurement.kind().is_time()) {
+            (Some(nanoseconds), true)
+                if [REPLICA_TIME_LOST, DOWNTIME, TIME_LISTED_AS_MISSING].contains(&name.as_str()) =>
+            {
+                *metrics.entry(key).or_default() += nanoseconds / 1e9;
+            }
             (Some(nanoseconds), true) => {
                 let longest = metrics.entry(key).or_default();
                 *longest = longest.max(nanoseconds / 1e9);
@@ -173,6 +189,17 @@ pub(crate) fn measure(outcome: &RunOutcome) -> Metrics {
         }
     }
     metrics.retain(|key, _| !unfinished.contains(key));
+    for (id, service) in objects.services() {
+        let count =
+            |metric| outcome.recording.measurement(metric, id).and_then(|count| count.value).unwrap_or(0);
+        // A one-shot service still desires the replicas that have done their work.
+        let is_done = |task: &TaskEntry| task.service == Some(id) && task.state == TaskState::Complete;
+        let done = objects.tasks().filter(|(_, task)| is_done(task)).count() as u64;
+        let done = done.min(service.desired().saturating_sub(service.counts.wanted));
+        let started = count(keys::REPLICAS_SERVING) + count(keys::REPLICAS_LOST) + done;
+        let metric = Metric { name: NOT_STARTED, subject: Some(Subject::Service(&service.name)) };
+        *metrics.entry(metric.key()).or_default() += service.desired().saturating_sub(started) as f64;
+    }
     if !outcome.command_errors.is_empty() {
         metrics.insert(FAILED_COMMANDS.to_owned(), outcome.command_errors.len() as f64);
     }
@@ -185,7 +212,12 @@ mod tests {
 
     #[test]
     fn the_metrics_that_sweeps_name_are_defined() {
-        for name in IMPACTS.into_iter().chain([REQUESTS_FAILED_THROUGH, FAILED_COMMANDS]) {
+        for name in IMPACTS.into_iter().chain([
+            REQUESTS_FAILED_THROUGH,
+            FAILED_COMMANDS,
+            TIME_LISTED_AS_MISSING,
+            TIME_UNTIL_LISTED_AS_HEALED,
+        ]) {
             assert!(DEFINITIONS.contains_key(name), "{name}");
         }
     }

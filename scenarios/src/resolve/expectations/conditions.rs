@@ -33,7 +33,7 @@ impl ExpectationReader<'_, '_> {
 }
 
 /// All conditions.
-fn keys(file: &ExpectationFile) -> [Key; 33] {
+fn keys(file: &ExpectationFile) -> [Key; 34] {
     let number = |number: &Option<NumberOrBounds>| {
         number.as_ref().map(|number| match number {
             TextOrTable::Text(text) => text.at,
@@ -44,6 +44,7 @@ fn keys(file: &ExpectationFile) -> [Key; 33] {
     let state = file.cluster.as_ref().map(|cluster| &cluster.value);
     [
         ("running", number(&file.running), &["service", "node"]),
+        ("alive", number(&file.alive), &["service", "node"]),
         ("replicas", text(&file.replicas), &["service"]),
         ("completed", number(&file.completed), &["service"]),
         ("pending", number(&file.pending), &["service"]),

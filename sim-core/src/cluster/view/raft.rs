@@ -2,6 +2,7 @@
 use super::View;
 use crate::manager::Manager;
 use crate::model::{HostId, RaftRole};
+use crate::protocol::MemberList;
 use crate::raft::{RaftId, Role};
 
 /// The number of log entries to show.
@@ -39,6 +40,11 @@ impl View<'_> {
     #[must_use]
     pub fn raft_members(&self) -> Vec<RaftMember> {
         self.cluster.managers().map(|(host, manager)| member(host, manager)).collect()
+    }
+
+    /// The members with their status, as the leader sees them. `None` without a leader.
+    pub(crate) fn members_of_leader(&self) -> Option<MemberList> {
+        Some(self.cluster.hosts.get(self.leader()?)?.node.manager.as_ref()?.member_list())
     }
 }
 

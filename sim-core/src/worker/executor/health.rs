@@ -5,8 +5,8 @@
 //! takes no time. A failing one takes none either, or its full timeout if the program hangs. The next interval begins
 //! when a check is over.
 use crate::kernel::SimDuration;
-use crate::model::setup::{HealthBehaviour, end_of_check};
-use crate::model::spec::HealthConfig;
+use crate::model::setup::{HealthBehaviour, ImageProfile, end_of_check};
+use crate::model::spec::{ContainerSpec, HealthConfig};
 
 const INTERVAL_DEFAULT: SimDuration = SimDuration::from_secs(30);
 const START_INTERVAL_DEFAULT: SimDuration = SimDuration::from_secs(5);
@@ -30,6 +30,11 @@ pub(super) struct HealthCheck {
     retries: u32,
     /// True if its command fails whatever the program of the container does, such as `exit 1`.
     always_fails: bool,
+}
+
+/// True if a container of this image is checked.
+pub(crate) fn has_health_check(container: &ContainerSpec, image: &ImageProfile) -> bool {
+    HealthCheck::of(container.health.as_ref(), image.health.check.as_ref()).is_some()
 }
 
 impl HealthCheck {

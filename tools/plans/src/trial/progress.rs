@@ -5,7 +5,7 @@ use std::sync::Arc;
 use scenarios::Cluster;
 use sim_core::Store;
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::metrics::{Label, METRICS};
+use sim_core::metrics::{Label, METRICS, keys};
 use sim_core::model::{
     Availability, Node, NodeState, Service, ServiceId, ServiceMode, Task, TaskId, TaskState, UpdateState,
     constraint,
@@ -145,7 +145,7 @@ pub(super) struct RunningCounts(BTreeMap<ServiceId, Vec<(SimTime, u64)>>);
 
 impl RunningCounts {
     pub(super) fn of(cluster: &Cluster) -> Self {
-        let running = METRICS.iter().position(|metric| metric.name == "tasks_running");
+        let running = METRICS.iter().position(|metric| metric.name == keys::TASKS_LISTED_AS_RUNNING);
         let mut counts = BTreeMap::new();
         for measurement in cluster.metrics() {
             if let [Label::Service(service)] = measurement.labels[..]

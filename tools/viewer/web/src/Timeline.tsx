@@ -1,5 +1,6 @@
 /** The time axis with its buttons, and below it the tracks: everything that lies on one vertical belongs together. */
 import { useComputed } from '@preact/signals';
+import { Fragment } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { Chart, type Series } from './Chart';
 import { LOOKS } from './Cluster';
@@ -11,6 +12,8 @@ import { Icon, Sign } from './symbols';
 const UNITS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21600, 86400];
 /** Services with more replicas than this are one area. */
 const LANES_MAX = 24;
+/** Microseconds for which the managers' list may differ from reality, as it does while a report is on its way. */
+const REPORT_DELAY = 1e6;
 
 function Buttons({ run }: { run: Run }) {
   const isZoomed = range.value[1] - range.value[0] < run.end;
@@ -201,7 +204,7 @@ function Service({ run, service }: { run: Run; service: number }) {
   if (!data) return null;
   const [, wanted = 0, , , runs = 0, leaves = 0, , , lost = 0] = data.steps[step] ?? [0];
   const up = runs + leaves;
-  const note = `${wanted} desired${lost ? `, ${up + lost} listed as running` : ''}`;
+  const note = `${wanted} desired`;
   const common = { name: data.name, subject: `s${service}`, value: `${up} running`, note, isBad: lost > 0 };
   if (lanes.length > LANES_MAX) {
     return (
@@ -227,6 +230,32 @@ function Service({ run, service }: { run: Run; service: number }) {
           }),
         ),
       )}
+    </Track>
+  );
+}
+
+const countAt = (steps: Steps<[number]>, time: number): number => steps[stepAt(steps, time)]?.[1] ?? 0;
+
+/** The containers of a service that are alive, under the line of what the managers list. Only shown if the two differ. */
+function Listed({ run, service }: { run: Run; service: number }) {
+  const { name = '', alive = [], listed = [] } = run.data.services[service] ?? {};
+  const chart = useMemo(() => {
+    const times = [...new Set([...alive, ...listed].map(([time]) => time)).add(run.end)].sort((left, right) => left - right);
+    const differs = times.some(
+      (time, index) => countAt(alive, time) !== countAt(listed, time) && (times[index + 1] ?? time) - time >= REPORT_DELAY,
+    );
+    const series: Series[] = [
+      { color: 'old', values: times.map((time) => countAt(alive, time)) },
+      { color: 'run', values: times.map((time) => countAt(alive, time)), isLine: true },
+      { color: 'harm', values: times.map((time) => countAt(listed, time)), isLine: true },
+    ];
+    return differs ? { times, series } : undefined;
+  }, [run, service]);
+  if (!chart) return null;
+  const [aliveNow, listedNow] = [countAt(alive, now.value), countAt(listed, now.value)];
+  return (
+    <Track name={name} value={`${aliveNow} alive`} note={`${listedNow} listed as running`} isBad height={40}>
+      <Chart height={40} times={chart.times} series={chart.series} />
     </Track>
   );
 }
@@ -304,7 +333,10 @@ export function Tracks({ run }: { run: Run }) {
       <div>
         {hosts.filter((host) => host.manager).length > 1 && <Leader run={run} />}
         {order.map((service) => (
-          <Service key={service} run={run} service={service} />
+          <Fragment key={service}>
+            <Service run={run} service={service} />
+            <Listed run={run} service={service} />
+          </Fragment>
         ))}
         {traffic.map((_, source) => (
           <Requests key={source} run={run} source={source} />

@@ -29,7 +29,8 @@ export interface RunData {
   zones: { name: string; notes: Steps<[string]> }[];
   hosts: HostData[];
   /** Tasks wanted, then tasks in each phase but the last. */
-  services: { name: string; steps: Steps<number[]> }[];
+  /** `alive` counts the containers that really run, and `listed` the tasks that the managers list as running. */
+  services: { name: string; steps: Steps<number[]>; alive: Steps<[number]>; listed: Steps<[number]> }[];
   /** Name, number of the service, and phase and host over time. */
   tasks: [string, number | null, Steps<[Phase, number]> | null][];
   /** What the run cost the users of its services. */

@@ -1,0 +1,102 @@
+//! The table of metrics in the report of a run.
+use std::collections::BTreeMap;
+
+use sim_core::Recording;
+use sim_core::metrics::{Label, METRICS, Measurement, keys};
+
+use crate::fault_groups::FaultIndex;
+use crate::table::Table;
+use crate::text::Text;
+use crate::time;
+use crate::words::cause_name;
+
+/// Metrics that are listed right after another one, in this order, wherever they stand in [`METRICS`].
+const COMPANIONS: [(&str, &str); 7] = [
+    (keys::TIME_UNTIL_LISTED_AS_HEALED, keys::TIME_TO_HEAL),
+    (keys::TASKS_LISTED_AS_RUNNING, keys::TASKS_ALIVE),
+    (keys::REPLICAS_SERVING, keys::TASKS_ALIVE),
+    (keys::REPLICAS_LOST, keys::TASKS_ALIVE),
+    (keys::TASK_FAILURES_LISTED, keys::TASK_FAILURES),
+    (keys::DOWNTIME, keys::REPLICA_TIME_LOST),
+    (keys::REPLICA_TIME_LISTED_AS_MISSING, keys::REPLICA_TIME_LOST),
+];
+
+/// The values of a run by the name of their metric and their labels.
+type Values<'a> = BTreeMap<(&'a str, &'a [Label]), Option<u64>>;
+
+/// One line per value: name, labels, value. Values that add nothing to another line are left out.
+#[must_use]
+pub fn metrics_table(recording: &Recording) -> Text {
+    let faults = FaultIndex::of(recording);
+    let all = recording.measurements.iter();
+    let values: Values<'_> =
+        all.clone().map(|found| ((found.kind().name, found.labels.as_slice()), found.value)).collect();
+    let mut shown: Vec<&Measurement> = all.filter(|measurement| is_shown(measurement, &values)).collect();
+    shown.sort_by_cached_key(|measurement| position(measurement));
+    let mut rows: Vec<(&Measurement, String)> = Vec::new();
+    for measurement in shown {
+        let labels = measurement.labels.iter().map(|part| label(*part, measurement, &faults, recording));
+        let labels = labels.collect::<Vec<_>>().join(", ");
+        // Each link of a cut can have a value of its own. The cut as a whole has the longest.
+        let is_of_fault = measurement.labels.iter().any(|label| matches!(label, Label::Fault(_)));
+        let mut same_metric =
+            rows.iter_mut().rev().take_while(|(known, _)| is_of_fault && known.metric == measurement.metric);
+        match same_metric.find(|(_, known)| *known == labels) {
+            Some((known, _)) if known.value.unwrap_or(u64::MAX) < measurement.value.unwrap_or(u64::MAX) => {
+                *known = measurement
+            }
+            Some(_) => {}
+            None => rows.push((measurement, labels)),
+        }
+    }
+    let mut table = Table::new().indent(2);
+    for (measurement, labels) in rows {
+        let value = match measurement.value {
+            None => "not before the end".to_owned(),
+            Some(value) if measurement.kind().is_time() => time::nanos(value),
+            Some(value) => value.to_string(),
+        };
+        table.row([measurement.kind().label.to_owned(), labels, value]);
+    }
+    table.to_text()
+}
+
+fn is_shown(measurement: &Measurement, values: &Values<'_>) -> bool {
+    let value_of = |metric| values.get(&(metric, measurement.labels.as_slice())).copied();
+    match measurement.kind().name {
+        keys::TIME_UNTIL_LISTED_AS_HEALED => value_of(keys::TIME_TO_HEAL).is_none(),
+        keys::REPLICAS_SERVING => value_of(keys::TASKS_ALIVE) != Some(measurement.value),
+        keys::TASK_FAILURES_LISTED => value_of(keys::TASK_FAILURES) != Some(measurement.value),
+        keys::REPLICAS_LOST | keys::DOWNTIME => measurement.value != Some(0),
+        // Requests have their own table.
+        _ => !measurement.labels.iter().any(|label| matches!(label, Label::Traffic(_))),
+    }
+}
+
+/// The sort key of a value.
+fn position(measurement: &Measurement) -> (usize, usize) {
+    let companion = COMPANIONS.iter().enumerate().find(|(_, (name, _))| *name == measurement.kind().name);
+    companion.map_or((measurement.metric, 0), |(index, (_, after))| {
+        (METRICS.iter().position(|kind| kind.name == *after).expect("keys name metrics"), index + 1)
+    })
+}
+
+fn label(label: Label, measurement: &Measurement, faults: &FaultIndex, recording: &Recording) -> String {
+    let objects = &recording.census;
+    let is_time_to_heal = measurement.kind().name == keys::TIME_TO_HEAL;
+    match label {
+        Label::Service(service) if is_time_to_heal && measurement.labels.len() == 1 => {
+            format!("longest without a fault, {}", objects.unique_service_name(service))
+        }
+        Label::Service(service) => objects.unique_service_name(service),
+        Label::Node(node) if is_time_to_heal => format!("drain of {}", objects.node_name(node)),
+        Label::Node(node) => objects.node_name(node),
+        Label::Host(host) => objects.names().host(host).to_owned(),
+        Label::Traffic(traffic) => objects.names().traffic(traffic).to_owned(),
+        Label::Cause(cause) => cause_name(cause).to_owned(),
+        Label::Fault(fact) => {
+            let fault = faults.group(fact);
+            format!("{} at {}", fault.words(), time::short(fault.time))
+        }
+    }
+}

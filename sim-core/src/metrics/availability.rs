@@ -1,0 +1,298 @@
+//! Follows the real containers, to find out when each replica serves.
+//!
+//! A container serves while its process runs and listens, has passed its first health check if it has one, does not hang,
+//! and its host is not frozen. What the managers believe plays no part. A program begins to listen, or to hang, without a
+//! fact, so these moments are scheduled here.
+mod replicas;
+
+use std::sync::Arc;
+
+pub(super) use self::replicas::{OutageCause, OutageEnd, ServiceReplicas};
+use super::{MetricContext, ObjectIndex};
+use crate::kernel::{SimTime, SortedSet};
+use crate::model::spec::RestartCondition;
+use crate::model::{
+    Availability, ContainerEvent, Fact, FactId, FactRecord, HostId, IdMap, NodeId, NodeState, ServiceId,
+    TaskId, TaskSpec, TaskState,
+};
+use crate::store::Store;
+use crate::worker::has_health_check;
+
+/// The containers of all tasks, and the replicas of all services.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct AvailabilityTracker {
+    tasks: IdMap<TaskId, TrackedTask>,
+    services: IdMap<ServiceId, ServiceReplicas>,
+    frozen: SortedSet<HostId>,
+    /// When each node was last drained.
+    drained: IdMap<NodeId, SimTime>,
+    /// The times at which programs begin to listen or to hang.
+    scheduled: SortedSet<(SimTime, TaskId)>,
+    /// Services that changed at this instant.
+    changed: SortedSet<ServiceId>,
+}
+
+#[derive(Clone, Debug)]
+struct TrackedTask {
+    service: ServiceId,
+    /// Its slot or, in a global service, the number of its host.
+    replica: u32,
+    spec: Arc<TaskSpec>,
+    /// Why the managers stop it, if they do so on purpose.
+    retirement: Option<OutageCause>,
+    container: Option<Container>,
+}
+
+/// A container whose process runs.
+#[derive(Clone, Copy, Debug)]
+struct Container {
+    host: HostId,
+    started: FactId,
+    listens_at: SimTime,
+    hangs_at: SimTime,
+    awaits_health_check: bool,
+    is_signalled: bool,
+    is_serving: bool,
+}
+
+impl AvailabilityTracker {
+    /// The replicas of each service.
+    pub(super) fn services(&self) -> impl Iterator<Item = (ServiceId, &ServiceReplicas)> {
+        self.services.iter()
+    }
+
+    /// True if [`Self::advance`] or [`Self::instant_over`] has something to do before this time.
+    pub(super) fn is_behind(&self, time: SimTime) -> bool {
+        !self.changed.is_empty() || self.scheduled.first().is_some_and(|(due, _)| *due < time)
+    }
+
+    /// Handles the scheduled moments before a time. The index must not know any later fact yet.
+    pub(super) fn advance(&mut self, before: SimTime, objects: &ObjectIndex) {
+        while let Some((due, _)) = self.scheduled.first().copied().filter(|(due, _)| *due < before) {
+            self.instant_over(due, objects);
+        }
+    }
+
+    /// Ends an instant.
+    pub(super) fn instant_over(&mut self, now: SimTime, objects: &ObjectIndex) {
+        while let Some((_, task)) = self.scheduled.first().copied().filter(|(due, _)| *due <= now) {
+            self.scheduled.pop_first();
+            self.refresh(task, now, OutageCause::Other, objects);
+        }
+        while let Some(id) = self.changed.pop_first() {
+            self.services.get_or_insert_with(id, ServiceReplicas::default).instant_over(now, id, objects);
+        }
+    }
+
+    /// Processes a fact that the index knows already. `store` returns the store that contains its object.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no replica")]
+    pub(super) fn fact<'a>(
+        &mut self,
+        record: &FactRecord,
+        context: MetricContext<'_>,
+        store: impl Fn() -> Option<&'a Store>,
+    ) {
+        let objects = context.objects;
+        match &record.fact {
+            Fact::Start => self.adopt(record, objects, store()),
+            Fact::Container { task, host, event } => {
+                if *event == ContainerEvent::Started && !self.tasks.contains(*task) {
+                    self.track(*task, objects, store());
+                }
+                self.container_event(record, *task, *host, *event, context);
+            }
+            Fact::TaskCreated { task, .. } => {
+                self.track(*task, objects, store());
+                self.review_task(*task);
+            }
+            _ if objects.is_elsewhere(record) => {}
+            Fact::TaskDesired { task, to, .. } if *to > TaskState::Complete => {
+                self.retire(*task, objects);
+                self.review_task(*task);
+            }
+            Fact::TaskState { task, to, .. } if to.is_terminal() => self.review_task(*task),
+            Fact::TaskRemoved { task } => self.review_task(*task),
+            Fact::ServiceCreated { service }
+            | Fact::ServiceUpdated { service }
+            | Fact::ServiceRemoved { service } => self.review(*service),
+            Fact::NodeAvailability { node, to: Availability::Drain, .. } => {
+                self.drained.insert(*node, record.time);
+                self.review_all(objects);
+            }
+            Fact::NodeRemoved { .. } => self.review_all(objects),
+            _ => {}
+        }
+    }
+
+    /// Freezes or resumes the programs of a host.
+    pub(super) fn set_frozen(
+        &mut self,
+        host: HostId,
+        is_frozen: bool,
+        fault: &FactRecord,
+        objects: &ObjectIndex,
+    ) {
+        let is_change = if is_frozen { self.frozen.insert(host) } else { self.frozen.remove(&host) };
+        if !is_change {
+            return;
+        }
+        let is_here = |task: &TrackedTask| task.container.is_some_and(|container| container.host == host);
+        let tasks: Vec<TaskId> =
+            self.tasks.iter().filter(|(_, task)| is_here(task)).map(|(id, _)| id).collect();
+        for task in tasks {
+            self.refresh(task, fault.time, OutageCause::Fault(fault.id), objects);
+        }
+    }
+
+    /// Has every service check at the end of the instant whether it still wants its lost replicas.
+    pub(super) fn review_all(&mut self, objects: &ObjectIndex) {
+        for (service, _) in objects.services() {
+            self.review(service);
+        }
+    }
+
+    fn review(&mut self, service: ServiceId) {
+        self.service(service).needs_review = true;
+    }
+
+    fn review_task(&mut self, task: TaskId) {
+        if let Some(service) = self.tasks.get(task).map(|task| task.service) {
+            self.review(service);
+        }
+    }
+
+    /// The replicas of a service that is about to change.
+    fn service(&mut self, service: ServiceId) -> &mut ServiceReplicas {
+        self.changed.insert(service);
+        self.services.get_or_insert_with(service, ServiceReplicas::default)
+    }
+
+    /// Adds the tasks that a cluster has from the start. Those that run are healthy and listen.
+    fn adopt(&mut self, start: &FactRecord, objects: &ObjectIndex, store: Option<&Store>) {
+        self.review_all(objects);
+        for (task, _) in objects.tasks() {
+            self.track(task, objects, store);
+            if let Some(host) = objects.host_of_container(task) {
+                self.start_container(start, task, host, objects);
+            }
+        }
+    }
+
+    fn track(&mut self, id: TaskId, objects: &ObjectIndex, store: Option<&Store>) {
+        let Some(task) = store.and_then(|store| store.task(id)) else { return };
+        let Some(service) = task.service.filter(|_| !self.tasks.contains(id)) else { return };
+        let is_global = objects.service(service).is_some_and(replicas::is_global);
+        let node = task.node.filter(|_| is_global).and_then(|node| objects.node(node));
+        let replica = node.map_or(task.slot.0, |node| node.host.0);
+        let spec = Arc::clone(&task.spec);
+        self.tasks.insert(id, TrackedTask { service, replica, spec, retirement: None, container: None });
+        self.service(service).add_task(replica, id, objects);
+    }
+
+    /// Notes why the managers no longer want a task. That they give up one on a lost node is not on purpose.
+    fn retire(&mut self, id: TaskId, objects: &ObjectIndex) {
+        let node = objects.task(id).and_then(|task| task.node).and_then(|id| Some((id, objects.node(id)?)));
+        let (Some(task), Some((node, entry))) = (self.tasks.get_mut(id), node) else { return };
+        let drained = self.drained.get(node).filter(|_| entry.availability == Availability::Drain);
+        let retirement = match drained {
+            _ if entry.removed || entry.state == NodeState::Down => None,
+            Some(time) => Some(OutageCause::Drain(node, *time)),
+            None => Some(OutageCause::Planned),
+        };
+        task.retirement = task.retirement.or(retirement);
+    }
+
+    fn container_event(
+        &mut self,
+        record: &FactRecord,
+        id: TaskId,
+        host: HostId,
+        event: ContainerEvent,
+        context: MetricContext<'_>,
+    ) {
+        let container = self.tasks.get_mut(id).and_then(|task| task.container.as_mut());
+        match (event, container) {
+            (ContainerEvent::Started, None) => self.start_container(record, id, host, context.objects),
+            (ContainerEvent::Healthy, Some(container)) => {
+                container.awaits_health_check = false;
+                self.refresh(id, record.time, OutageCause::Other, context.objects);
+            }
+            (ContainerEvent::StopSignal, Some(container)) => container.is_signalled = true,
+            (ContainerEvent::Exited { .. } | ContainerEvent::Lost, Some(_)) => {
+                self.end_container(record, id, event, context);
+            }
+            _ => {}
+        }
+    }
+
+    fn start_container(&mut self, record: &FactRecord, id: TaskId, host: HostId, objects: &ObjectIndex) {
+        let Some(task) = self.tasks.get_mut(id) else { return };
+        let (now, is_new) = (record.time, record.fact != Fact::Start);
+        let profile = objects.images().profile(&task.spec.container.image, host);
+        let container = Container {
+            host,
+            started: record.id,
+            listens_at: if is_new { now + profile.server.listens_after } else { now },
+            hangs_at: profile.server.hangs_after.map_or(SimTime::FAR_FUTURE, |age| now + age),
+            awaits_health_check: is_new && has_health_check(&task.spec.container, profile),
+            is_signalled: false,
+            is_serving: false,
+        };
+        task.container = Some(container);
+        for time in [container.listens_at, container.hangs_at] {
+            if now < time && time < SimTime::FAR_FUTURE {
+                self.scheduled.insert((time, id));
+            }
+        }
+        self.refresh(id, now, OutageCause::Other, objects);
+    }
+
+    fn end_container(
+        &mut self,
+        record: &FactRecord,
+        id: TaskId,
+        event: ContainerEvent,
+        context: MetricContext<'_>,
+    ) {
+        let Some(task) = self.tasks.get_mut(id) else { return };
+        let Some(container) = task.container.take() else { return };
+        let (service, replica) = (task.service, task.replica);
+        let is_job = context.objects.service(service).is_some_and(|service| service.mode.is_job());
+        let runs_once =
+            is_job || task.spec.restart.is_some_and(|policy| policy.condition != RestartCondition::Any);
+        let has_finished =
+            runs_once && !container.is_signalled && event == ContainerEvent::Exited { code: 0 };
+        // The chain of causes also leads to the fault that made this container necessary, which did not end it.
+        let origin = context.origins.fault_record(record.id).filter(|fault| fault.id > container.started);
+        let fault = origin.and_then(|origin| context.origins.damage(origin));
+        let retirement = task.retirement.filter(|_| container.is_signalled && event != ContainerEvent::Lost);
+        let cause =
+            retirement.or(fault.map(|fault| OutageCause::Fault(fault.id))).unwrap_or(OutageCause::Other);
+        let replicas = self.service(service);
+        if container.is_serving {
+            replicas.stop_serving(replica, id, record.time, cause, context.objects);
+        }
+        if has_finished {
+            replicas.heal(replica, record.time);
+        }
+    }
+
+    /// Checks whether a container serves now. `cause` is the reason if it no longer does.
+    fn refresh(&mut self, id: TaskId, now: SimTime, cause: OutageCause, objects: &ObjectIndex) {
+        let Some(TrackedTask { service, replica, container: Some(container), .. }) = self.tasks.get_mut(id)
+        else {
+            return;
+        };
+        let is_serving = (container.listens_at..container.hangs_at).contains(&now)
+            && !container.awaits_health_check
+            && !self.frozen.contains(&container.host);
+        if std::mem::replace(&mut container.is_serving, is_serving) == is_serving {
+            return;
+        }
+        let (service, replica) = (*service, *replica);
+        match is_serving {
+            true => self.service(service).start_serving(replica, now),
+            false => self.service(service).stop_serving(replica, id, now, cause, objects),
+        }
+    }
+}

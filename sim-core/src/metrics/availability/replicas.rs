@@ -1,0 +1,171 @@
+//! The replicas of one service, and their outages.
+//!
+//! A replica is a slot or, in a global service, a host. An outage begins when its last serving container stops serving, so
+//! a first start is none. It ends when a container of the replica serves again, or the service no longer wants the replica.
+use crate::kernel::{SimTime, SortedMap};
+use crate::metrics::series::Series;
+use crate::metrics::{ObjectIndex, ServiceEntry, TaskEntry};
+use crate::model::{Availability, FactId, HostId, NodeId, ServiceId, ServiceMode, TaskId, TaskState};
+
+/// The replicas of one service.
+#[derive(Clone, Debug, Default)]
+pub(in crate::metrics) struct ServiceReplicas {
+    replicas: SortedMap<u32, Replica>,
+    /// Number of replicas with a serving container.
+    serving_now: u64,
+    /// The outages that go on, by replica, each with the task that served last.
+    open: SortedMap<u32, (Outage, TaskId)>,
+    closed: Vec<Outage>,
+    /// True if the service may no longer want one of its lost replicas.
+    pub(super) needs_review: bool,
+    /// Number of replicas that serve.
+    pub(in crate::metrics) serving: Series,
+    /// Number of replicas in an outage.
+    pub(in crate::metrics) lost: Series,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Replica {
+    /// Number of its containers that serve.
+    serving: u32,
+    /// Its newest task, last, and earlier ones that may still be wanted.
+    tasks: Vec<TaskId>,
+}
+
+/// A time in which a replica did not serve.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::metrics) struct Outage {
+    pub(in crate::metrics) cause: OutageCause,
+    pub(in crate::metrics) since: SimTime,
+    pub(in crate::metrics) end: OutageEnd,
+}
+
+/// Why a replica stopped serving.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::metrics) enum OutageCause {
+    /// A fault, given by its fact.
+    Fault(FactId),
+    /// The drain of a node at a time.
+    Drain(NodeId, SimTime),
+    /// Anything else that nobody asked of the service: its program exits or hangs, or its node leaves.
+    Other,
+    /// An update, a scale-down, or a constraint that no longer holds.
+    Planned,
+}
+
+/// How an outage ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::metrics) enum OutageEnd {
+    /// It goes on.
+    Open,
+    /// The replica serves again.
+    Healed(SimTime),
+    /// The service no longer wants the replica.
+    Dropped,
+}
+
+impl ServiceReplicas {
+    /// All outages, including those that go on.
+    pub(in crate::metrics) fn outages(&self) -> impl Iterator<Item = &Outage> {
+        self.closed.iter().chain(self.open.values().map(|(outage, _)| outage))
+    }
+
+    pub(super) fn add_task(&mut self, replica: u32, task: TaskId, objects: &ObjectIndex) {
+        let tasks = &mut self.replicas.entry(replica).or_default().tasks;
+        tasks.retain(|earlier| objects.is_wanted(*earlier));
+        tasks.push(task);
+    }
+
+    pub(super) fn start_serving(&mut self, replica: u32, now: SimTime) {
+        let serving = &mut self.replicas.entry(replica).or_default().serving;
+        *serving += 1;
+        self.serving_now += u64::from(*serving == 1);
+        self.heal(replica, now);
+    }
+
+    pub(super) fn stop_serving(
+        &mut self,
+        number: u32,
+        task: TaskId,
+        now: SimTime,
+        cause: OutageCause,
+        objects: &ObjectIndex,
+    ) {
+        let replica = self.replicas.entry(number).or_default();
+        replica.serving -= 1;
+        if replica.serving == 0 {
+            self.serving_now -= 1;
+            self.needs_review |= !replica.has_wanted_task(objects);
+            self.open.insert(number, (Outage { cause, since: now, end: OutageEnd::Open }, task));
+        }
+    }
+
+    /// Ends the outage of a replica, if it has one.
+    pub(super) fn heal(&mut self, replica: u32, now: SimTime) {
+        self.close(replica, now, OutageEnd::Healed(now));
+    }
+
+    fn close(&mut self, replica: u32, now: SimTime, end: OutageEnd) {
+        if let Some((outage, _)) = self.open.remove(&replica).filter(|(outage, _)| outage.since < now) {
+            self.closed.push(Outage { end, ..outage });
+        }
+    }
+
+    pub(super) fn instant_over(&mut self, now: SimTime, id: ServiceId, objects: &ObjectIndex) {
+        if std::mem::take(&mut self.needs_review)
+            && let Some(service) = objects.service(id)
+        {
+            for replica in self.unwanted(service, objects) {
+                self.close(replica, now, OutageEnd::Dropped);
+            }
+        }
+        self.serving.set(now, self.serving_now);
+        self.lost.set(now, self.open.len() as u64);
+    }
+
+    /// The lost replicas that the service no longer wants. That the managers have no task for a replica is not enough:
+    /// its node may be down or paused, or its restart policy may have given up.
+    fn unwanted(&self, service: &ServiceEntry, objects: &ObjectIndex) -> Vec<u32> {
+        let mut vacancies = service.desired().saturating_sub(service.counts.wanted);
+        let mut is_unwanted = |number: u32, outage: &Outage, last_served: TaskId| {
+            let Some(replica) = self.replicas.get(&number).filter(|_| !service.removed) else { return true };
+            if replica.has_wanted_task(objects) {
+                return false;
+            }
+            let newest = replica.tasks.last().copied();
+            let is_complete = |task: &TaskEntry| task.state == TaskState::Complete;
+            if outage.cause == OutageCause::Planned && newest == Some(last_served)
+                || service.mode.is_job()
+                    && newest.and_then(|task| objects.task(task)).is_some_and(is_complete)
+            {
+                return true;
+            }
+            match service.mode {
+                ServiceMode::Replicated { .. } => {
+                    let is_surplus = vacancies == 0;
+                    vacancies = vacancies.saturating_sub(1);
+                    is_surplus
+                }
+                ServiceMode::ReplicatedJob { .. } => false,
+                ServiceMode::Global | ServiceMode::GlobalJob => {
+                    let node = objects.node_of_host(HostId(number)).and_then(|node| objects.node(node));
+                    node.is_none_or(|node| node.removed || node.availability == Availability::Drain)
+                }
+            }
+        };
+        let lost = self.open.iter();
+        let unwanted = lost.filter(|(number, (outage, task))| is_unwanted(**number, outage, *task));
+        unwanted.map(|(number, _)| *number).collect()
+    }
+}
+
+impl Replica {
+    fn has_wanted_task(&self, objects: &ObjectIndex) -> bool {
+        self.tasks.iter().any(|task| objects.is_wanted(*task))
+    }
+}
+
+/// True if the service has one replica per node.
+pub(super) fn is_global(service: &ServiceEntry) -> bool {
+    matches!(service.mode, ServiceMode::Global | ServiceMode::GlobalJob)
+}
