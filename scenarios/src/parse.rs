@@ -3,11 +3,12 @@ use std::borrow::Cow;
 
 use crate::error::{self, Problem, ScenarioError, ScenarioErrors};
 use crate::file::{FaultFile, FromNode, Mistakes, ScenarioFile, SettingsFile};
+use crate::limits;
 use crate::source::SourceText;
 use crate::yaml::{self, Spanned, YamlError, YamlErrorKind, YamlNode, YamlPosition, YamlValue};
 
 /// Maximum size of a file.
-pub const BYTES_MAX: usize = 4 << 20;
+pub const BYTES_MAX: usize = limits::SCENARIO_FILE.max as usize;
 /// The hint for a file that is not text.
 const NOT_TEXT: &str = "a scenario is a YAML or JSON file in UTF-8 or UTF-16";
 
@@ -17,7 +18,7 @@ pub(crate) fn decoded<'a>(bytes: &'a [u8], file_name: &str) -> Result<Cow<'a, st
         // Only a part of the file may have been read, which need not end with a whole character.
         return Err(too_large(bytes.len(), file_name));
     }
-    any_size(bytes).ok_or_else(|| not_text(file_name))
+    any_size(bytes).ok_or_else(|| not_text(bytes, file_name))
 }
 
 /// The text of a file as it is read: without a byte order mark, and with line feeds instead of bare carriage returns.
@@ -54,14 +55,30 @@ pub(crate) fn with_line_feeds(text: &str) -> Cow<'_, str> {
 
 fn too_large(bytes: usize, file_name: &str) -> ScenarioErrors {
     let at = SourceText::new(file_name, "").whole();
-    let help = "the maximum size is 4 MiB".to_owned();
+    let help = format!("the maximum size is {}", limits::SCENARIO_FILE.max_text());
     ScenarioError { at, problem: Problem::TooLarge { bytes }, help }.into()
 }
 
-/// The error for a file that is not text.
-fn not_text(file_name: &str) -> ScenarioErrors {
-    let at = SourceText::new(file_name, "").whole();
-    ScenarioError { at, problem: Problem::NotText, help: NOT_TEXT.to_owned() }.into()
+/// The error for a file that is neither UTF-8 nor UTF-16. In a text of another encoding, it marks the first wrong byte.
+fn not_text(bytes: &[u8], file_name: &str) -> ScenarioErrors {
+    let is_binary = bytes.iter().any(|byte| byte.is_ascii_control() && !byte.is_ascii_whitespace());
+    let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
+    let wrong =
+        bytes.utf8_chunks().next().and_then(|chunk| Some((chunk.valid().len(), *chunk.invalid().first()?)));
+    let Some((start, byte)) = wrong.filter(|_| !is_binary) else {
+        let at = SourceText::new(file_name, "").whole();
+        return ScenarioError { at, problem: Problem::NotText, help: NOT_TEXT.to_owned() }.into();
+    };
+    let text = String::from_utf8_lossy(bytes);
+    let text = with_line_feeds(&text);
+    let line = text[..start].matches('\n').count() + 1;
+    let column = text[..start].chars().rev().take_while(|c| *c != '\n').count() + 1;
+    let at = SourceText::new(file_name, &text)
+        .location(YamlPosition { line, column, ..YamlPosition::default() }, "");
+    let help = format!(
+        "the byte 0x{byte:02X} is from another encoding, such as Windows-1252: save the file as UTF-8"
+    );
+    ScenarioError { at, problem: Problem::NotText, help }.into()
 }
 
 pub(crate) fn parse(text: &str, source: &SourceText<'_>) -> Result<ScenarioFile, ScenarioErrors> {
@@ -179,10 +196,7 @@ fn described(mistake: YamlError, source: &SourceText<'_>) -> ScenarioError {
             (Problem::DuplicateKey(key), "begin each entry of the list with a dash: `- at:`")
         }
         YamlErrorKind::DuplicateKey(key) => (Problem::DuplicateKey(key), "remove one of them"),
-        YamlErrorKind::TooComplex(what) => {
-            let help = "use fewer aliases or less nesting";
-            (Problem::TooComplex(what.to_owned()), help)
-        }
+        YamlErrorKind::TooComplex(what) => (Problem::TooComplex(what), "use fewer aliases or less nesting"),
     };
     ScenarioError { at, problem, help: help.to_owned() }
 }

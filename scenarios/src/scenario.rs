@@ -69,7 +69,7 @@ impl Scenario {
         let text = parse::with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(text));
         let source = SourceText::new(file_name, &text);
         let file = parse::parse(&text, &source)?;
-        resolve::resolve(&file, &source, options, client)
+        client.with_file_budget(|client| resolve::resolve(&file, &source, options, client))
     }
 
     /// Reads a scenario from the bytes of a file.

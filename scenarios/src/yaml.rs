@@ -8,10 +8,10 @@ use std::collections::BTreeMap;
 
 use granit_parser::{Event, Parser, ScalarStyle, ScanError, Span, Tag};
 
+use crate::limits::{self, Budget, Exceeded};
+
 /// Maximum depth of nesting, with aliases expanded.
-const DEPTH_MAX: usize = 255;
-/// Maximum number of values that aliases can expand to, in total.
-const ALIASED_MAX: usize = 100_000;
+const DEPTH_MAX: usize = limits::YAML_DEPTH.max as usize;
 
 /// The place of a value. Lines and columns start at 1, bytes at 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -62,13 +62,19 @@ pub(crate) enum YamlErrorKind {
     SecondDocument,
     /// A duplicate key in a table.
     DuplicateKey(String),
-    /// Aliases that expand to too many values, or too much nesting.
-    TooComplex(&'static str),
+    /// Aliases that expand to too much, or too much nesting.
+    TooComplex(String),
 }
 
 /// Reads the only document of a text. A text without a value is [`YamlValue::Empty`].
 pub(crate) fn load(text: &str) -> Result<YamlNode, YamlError> {
-    let mut builder = Builder::default();
+    let mut builder = Builder {
+        open: Vec::new(),
+        anchors: BTreeMap::new(),
+        anchored: Budget::new(&limits::YAML_VALUES),
+        aliased: Budget::new(&limits::ALIASED_VALUES),
+        copied_text: Budget::new(&limits::EXPANDED_TEXT),
+    };
     let mut root = None;
     for event in Parser::new_from_str(text) {
         let (event, span) = event.map_err(|error| syntax_error(&error))?;
@@ -107,11 +113,24 @@ fn position(span: &Span) -> YamlPosition {
 struct Open {
     at: YamlPosition,
     anchor: usize,
+    size: Size,
+    kind: OpenKind,
+}
+
+/// The size of a value with its aliases expanded.
+#[derive(Clone, Copy, Debug)]
+struct Size {
     /// The depth of its deepest value, including itself.
     depth: usize,
     /// The number of its values, including itself.
-    size: usize,
-    kind: OpenKind,
+    values: usize,
+    /// The length of its scalars.
+    bytes: usize,
+}
+
+impl Size {
+    /// A value without content.
+    const EMPTY: Size = Size { depth: 1, values: 1, bytes: 0 };
 }
 
 #[derive(Debug)]
@@ -129,16 +148,17 @@ enum OpenKind {
 #[derive(Debug)]
 struct Anchored {
     node: YamlNode,
-    depth: usize,
-    size: usize,
+    size: Size,
 }
 
-#[derive(Debug, Default)]
+#[derive(Debug)]
 struct Builder {
     open: Vec<Open>,
     anchors: BTreeMap<usize, Anchored>,
-    /// The number of values that aliases have expanded to so far.
-    aliased: usize,
+    /// The values that were copied for anchors and for aliases, and the bytes of both.
+    anchored: Budget,
+    aliased: Budget,
+    copied_text: Budget,
 }
 
 impl Builder {
@@ -159,8 +179,9 @@ impl Builder {
                 if text.find('\n') == text.len().checked_sub(1) {
                     text.pop();
                 }
+                let size = Size { bytes: text.len(), ..Size::EMPTY };
                 let value = if is_empty { YamlValue::Empty } else { YamlValue::Text(text) };
-                self.complete(Spanned { value, at }, anchor, 1, 1)
+                self.complete(Spanned { value, at }, anchor, size)
             }
             Event::SequenceStart(_, anchor, tag) => {
                 check_tag(tag.as_deref(), at)?;
@@ -176,20 +197,20 @@ impl Builder {
                     OpenKind::List(list) => YamlValue::List(list),
                     OpenKind::Table { entries, merged, .. } => YamlValue::Table(merge(entries, merged)?),
                 };
-                self.complete(Spanned { value, at: open.at }, open.anchor, open.depth, open.size)
+                self.complete(Spanned { value, at: open.at }, open.anchor, open.size)
             }
             Event::Alias(id) => {
                 let Some(anchored) = self.anchors.get(&id) else {
                     return Err(too_complex(at, "an alias refers to a value that contains it"));
                 };
-                self.aliased += anchored.size;
-                if self.aliased > ALIASED_MAX {
-                    return Err(too_complex(at, "aliases expand to more than 100000 values"));
-                }
+                let size = anchored.size;
+                self.aliased.spend(size.values).map_err(|Exceeded { limit, .. }| {
+                    too_complex(at, format!("aliases expand to more than {} values", limit.max))
+                })?;
+                self.copied_text.spend(size.bytes).map_err(|exceeded| too_complex(at, exceeded))?;
                 let at = YamlPosition { is_block: anchored.node.at.is_block, ..at };
                 let node = Spanned { value: anchored.node.value.clone(), at };
-                let (depth, size) = (anchored.depth, anchored.size);
-                self.complete(node, 0, depth, size)
+                self.complete(node, 0, size)
             }
             _ => Ok(None),
         }
@@ -201,30 +222,27 @@ impl Builder {
         anchor: usize,
         kind: OpenKind,
     ) -> Result<Option<YamlNode>, YamlError> {
-        self.open.push(Open { at, anchor, depth: 1, size: 1, kind });
+        self.open.push(Open { at, anchor, size: Size::EMPTY, kind });
         if self.open.len() > DEPTH_MAX {
-            return Err(too_complex(at, "values are nested more than 255 levels deep"));
+            return Err(too_deep(at));
         }
         Ok(None)
     }
 
     /// Adds a complete value to its parent.
-    fn complete(
-        &mut self,
-        node: YamlNode,
-        anchor: usize,
-        depth: usize,
-        size: usize,
-    ) -> Result<Option<YamlNode>, YamlError> {
+    fn complete(&mut self, node: YamlNode, anchor: usize, size: Size) -> Result<Option<YamlNode>, YamlError> {
         if anchor > 0 {
-            self.anchors.insert(anchor, Anchored { node: node.clone(), depth, size });
+            let spent = self.anchored.spend(size.values).and(self.copied_text.spend(size.bytes));
+            spent.map_err(|exceeded| too_complex(node.at, exceeded))?;
+            self.anchors.insert(anchor, Anchored { node: node.clone(), size });
         }
-        if self.open.len() + depth > DEPTH_MAX {
-            return Err(too_complex(node.at, "values are nested more than 255 levels deep"));
+        if self.open.len() + size.depth > DEPTH_MAX {
+            return Err(too_deep(node.at));
         }
         let Some(outer) = self.open.last_mut() else { return Ok(Some(node)) };
-        outer.depth = outer.depth.max(depth + 1);
-        outer.size += size;
+        outer.size.depth = outer.size.depth.max(size.depth + 1);
+        outer.size.values += size.values;
+        outer.size.bytes += size.bytes;
         match &mut outer.kind {
             OpenKind::List(list) => list.push(node),
             OpenKind::Table { entries, key, merged } => match key.take() {
@@ -260,8 +278,12 @@ fn key_of(node: YamlNode) -> Result<Spanned<String>, YamlError> {
     Ok(Spanned { value, at: node.at })
 }
 
-fn too_complex(at: YamlPosition, what: &'static str) -> YamlError {
-    YamlError { at, kind: YamlErrorKind::TooComplex(what) }
+fn too_complex(at: YamlPosition, what: impl ToString) -> YamlError {
+    YamlError { at, kind: YamlErrorKind::TooComplex(what.to_string()) }
+}
+
+fn too_deep(at: YamlPosition) -> YamlError {
+    too_complex(at, format!("values are nested more than {DEPTH_MAX} levels deep"))
 }
 
 /// The entries of a table, merged with those of its `<<`. Its own entries take precedence, then those of the first

@@ -5,13 +5,19 @@ use docker_api::{FromJson, ReadError};
 use sim_core::model::DockerCommand;
 use sim_core::model::command::{FileCommand, NetworkCommand, ServiceCommand};
 
+use crate::ReplicaCount;
+
 /// Parses a request. `request` has the words that scenario files write after `api`: `service create web`,
 /// `service update web`, `network create back`, `secret create key` or `config create site`. `body` is its JSON.
 ///
 /// # Errors
 /// The message with which an engine rejects the request.
 pub fn command(request: &str, body: &str) -> Result<DockerCommand, String> {
-    let service = || convert::service(&read(body)?).map(Box::new);
+    let service = || -> Result<_, String> {
+        let create = convert::service(&read(body)?)?;
+        ReplicaCount::new(1).insert(&create.spec).map_err(|exceeded| exceeded.to_string())?;
+        Ok(Box::new(create))
+    };
     let file = |spec| DockerCommand::File(FileCommand::Create(Box::new(spec)));
     let mut words = request.split(' ');
     Ok(match (words.next(), words.next()) {

@@ -14,6 +14,7 @@
 pub mod api;
 mod error;
 mod line;
+mod replicas;
 pub mod shell;
 pub mod suggest;
 pub mod units;
@@ -23,3 +24,4 @@ pub use line::{
     FindHost, PastedCommand, PastedText, Surroundings, check_shell, ignored_flags, no_command, nth_node,
     parse_simulated, stack_deploy, typed_key,
 };
+pub use replicas::ReplicaCount;

@@ -1,9 +1,12 @@
 //! The files and environment variables of a docker client.
+use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::fs::File;
 use std::io::ErrorKind;
 use std::path::Path;
 
 use crate::go;
+use crate::limits::{self, Budget};
 
 /// The files and environment variables of a docker client.
 #[derive(Clone)]
@@ -55,6 +58,20 @@ impl Client<'_> {
         go::absolute(&self.folder, path)
     }
 
+    /// Does work with a copy of the client that reads at most [`limits::REFERENCED_FILES`] in total.
+    pub fn with_file_budget<R>(&self, work: impl FnOnce(&Client<'_>) -> R) -> R {
+        let budget = RefCell::new(Budget::new(&limits::REFERENCED_FILES));
+        let spend =
+            |bytes| budget.borrow_mut().spend(bytes).map_err(|error| FileError::Other(error.to_string()));
+        let files = |path: &str| {
+            // Once the budget is used up, nothing more is read.
+            spend(0)?;
+            let contents = self.read(path)?;
+            spend(contents.len()).map(|()| contents)
+        };
+        work(&Client { folder: self.folder.clone(), variables: self.variables.clone(), files: &files })
+    }
+
     pub(crate) fn variable(&self, name: &str) -> Option<String> {
         self.variables.get(name).cloned()
     }
@@ -80,7 +97,7 @@ fn read_from_disk(path: &str) -> Result<Vec<u8>, FileError> {
     if Path::new(path).is_dir() {
         return Err(FileError::IsFolder);
     }
-    std::fs::read(path).map_err(|error| {
+    File::open(path).and_then(|file| limits::STACK_FILE.read(file)).map_err(|error| {
         let is = |kind| error.kind() == kind;
         if is(ErrorKind::NotFound) {
             FileError::NotFound

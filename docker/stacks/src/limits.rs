@@ -81,6 +81,10 @@ limits! {
         "end the run earlier, or leave out `--check`";
     RUNS: Count(1_000_000), "number of runs of `test`, or seeds of `compare`, `survive` or `storm`",
         "use a shorter range of seeds, or `swarm-sim sweep`";
+    SWEEP_RUNS: Count(10_000_000), "number of runs of a sweep, or orders of `survive`",
+        "use fewer seeds, values or orders";
+    COMBINATIONS: Count(100_000), "number of combinations of `--vary`", "vary fewer parameters, or use fewer values";
+    RANGE_VALUES: Count(10_000), "number of values in a range of `--vary`", "use a larger step";
     JOBS: Count(1_024), "number of parallel jobs", "leave out `--jobs` to use all CPUs";
 }
 
@@ -209,7 +213,7 @@ mod tests {
     #[test]
     fn reading_stops_right_above_the_limit() {
         let read = |size| API_REQUEST.read(io::repeat(7).take(size));
-        assert_eq!(read(0).expect("it fits"), []);
+        assert!(read(0).expect("it fits").is_empty());
         assert_eq!(read(API_REQUEST.max).expect("it fits").len(), 4 << 20);
         for size in [API_REQUEST.max + 1, u64::MAX] {
             let error = read(size).expect_err("it is too large");

@@ -1,4 +1,5 @@
 //! Reads the files of a stack in the order of the docker client, so that the first error is the same.
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::client::Client;
@@ -7,6 +8,7 @@ use crate::compose::{
 };
 use crate::env_file;
 use crate::error::{ErrorKind, StackError};
+use crate::limits::{self, Budget};
 use crate::source::{Fault, Source};
 use crate::value::{Node, Path};
 use crate::{StackFile, go, interpolate, schema, yaml};
@@ -39,6 +41,12 @@ pub(crate) fn load(
 }
 
 fn parse(file: &StackFile) -> Result<(Source, Node), StackError> {
+    limits::STACK_FILE.check(file.contents.len() as u64).map_err(|exceeded| StackError {
+        kind: ErrorKind::File,
+        message: format!("{}: {exceeded}", file.name),
+        at: None,
+        help: exceeded.help().to_owned(),
+    })?;
     let source = Source::new(&file.name, &file.contents)?;
     let root = yaml::parse(&source.text).map_err(|fault| source.error(fault))?;
     if root.is_map() && root.odd_key().is_none() {
@@ -101,7 +109,7 @@ impl Loader<'_> {
         }
         check_forbidden(file)?;
         let mut file = file.clone();
-        interpolate::interpolate(&mut file, &Path::Root, &|name| self.client.variable(name))?;
+        self.interpolate(&mut file)?;
         let Some(minor) = self.minor else {
             let message = format!("unsupported Compose file version: {}", self.version);
             return Err(version_fault(message, "remove the line, or write a version from '3.0' to '3.13'"));
@@ -119,6 +127,18 @@ impl Loader<'_> {
         compose.configs = self.file_objects(&file, "config", &mut reader)?;
         compose.extensions = Extensions::read(&file, &Path::Root, &mut reader);
         Ok(compose)
+    }
+
+    fn interpolate(&self, file: &mut Node) -> Result<(), Fault> {
+        let budget = RefCell::new(Budget::new(&limits::EXPANDED_TEXT));
+        let variable = |name: &str| {
+            let value = self.client.variables.get(name)?;
+            budget.borrow_mut().spend(value.len()).ok().map(|()| value.clone())
+        };
+        let result = interpolate::interpolate(file, &Path::Root, &variable);
+        // Beyond the budget, variables look unset, so any other error may be a consequence.
+        let spent = budget.borrow_mut().spend(0);
+        spent.map_err(|exceeded| Fault::of_limit(ErrorKind::Interpolation, exceeded, file.at)).and(result)
     }
 
     fn service(&self, node: &Node, reader: &mut Reader<'_>) -> Result<Service, Fault> {

@@ -1,5 +1,6 @@
 //! The text of a stack file, and the positions that errors point at.
 use crate::error::{ErrorKind, Location, StackError};
+use crate::limits::Exceeded;
 
 /// The maximum number of characters of a line that an error shows.
 const EXCERPT_MAX: usize = 110;
@@ -25,6 +26,12 @@ pub(crate) struct Fault {
     pub(crate) help: String,
 }
 
+impl Fault {
+    pub(crate) fn of_limit(kind: ErrorKind, exceeded: Exceeded, at: Position) -> Self {
+        Fault { kind, message: exceeded.to_string(), at, help: exceeded.help().to_owned() }
+    }
+}
+
 /// A file as text, without a byte order mark.
 #[derive(Clone, Debug)]
 pub(crate) struct Source {
@@ -45,11 +52,12 @@ impl Source {
             false => Ok(text),
         });
         let source = |text| Source { name: name.to_owned(), text };
-        text.map(source).map_err(|problem| StackError {
-            kind: ErrorKind::Yaml,
-            message: format!("yaml: {problem}"),
-            at: None,
-            help: format!("{name} is not a text file; save it as UTF-8"),
+        text.map(source).map_err(|problem| {
+            let (at, help) = match first_unreadable(name, bytes) {
+                Some((at, help)) => (Some(Box::new(at)), help),
+                None => (None, format!("{name} is not a text file; save it as UTF-8")),
+            };
+            StackError { kind: ErrorKind::Yaml, message: format!("yaml: {problem}"), at, help }
         })
     }
 
@@ -60,8 +68,23 @@ impl Source {
         if let Some(found) = at.as_ref().and_then(|at| suspicious(&at.excerpt)) {
             let separator = if help.is_empty() { "" } else { "; " };
             help.push_str(&format!("{separator}this line contains {found}: type it again"));
+        } else if let Some(hint) = self.special_space_after_key().filter(|_| at.is_some())
+            && matches!(kind, ErrorKind::Yaml | ErrorKind::Schema)
+        {
+            help = if help.is_empty() { hint } else { format!("{hint}; otherwise {help}") };
         }
         StackError { kind, message, at, help }
+    }
+
+    /// A hint at the first key whose colon is followed by something that only looks like a space. Such a line is not
+    /// an entry, which the parser notices some lines later.
+    fn special_space_after_key(&self) -> Option<String> {
+        self.text.lines().zip(1..).find_map(|(line, number)| {
+            let (key, rest) = line.split_once(':')?;
+            let next = rest.chars().next().filter(|c| c.is_whitespace() && !key.contains('#'))?;
+            let found = suspicious(&next.to_string())?;
+            Some(format!("line {number} has {found} after its key: type it again"))
+        })
     }
 
     pub(crate) fn location(&self, at: Position) -> Location {
@@ -81,6 +104,32 @@ impl Source {
             width: width.clamp(1, EXCERPT_MAX),
         }
     }
+}
+
+/// The first byte that is not UTF-8 or is a forbidden character, with a hint. None for UTF-16 and binary files.
+fn first_unreadable(name: &str, bytes: &[u8]) -> Option<(Location, String)> {
+    if bytes.contains(&0) {
+        return None;
+    }
+    let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
+    let valid = bytes.utf8_chunks().next()?;
+    let (start, help) = match valid.invalid().first() {
+        Some(byte) => (
+            valid.valid().len(),
+            format!(
+                "the byte 0x{byte:02X} is from another encoding, such as Windows-1252: save the file as UTF-8"
+            ),
+        ),
+        None => {
+            let (start, c) = valid.valid().char_indices().find(|(_, c)| is_forbidden(*c))?;
+            (start, format!("remove the character U+{:04X}", u32::from(c)))
+        }
+    };
+    let before = &valid.valid()[..start];
+    let column = before.chars().rev().take_while(|c| *c != '\n').count() + 1;
+    let at = Position { line: before.matches('\n').count() + 1, column, bytes: (start, start) };
+    let source = Source { name: name.to_owned(), text: String::from_utf8_lossy(bytes).into_owned() };
+    Some((source.location(at), help))
 }
 
 fn utf8(bytes: &[u8]) -> Result<String, &'static str> {

@@ -50,7 +50,8 @@ impl Stack {
     /// If the client refuses a file.
     pub fn read(files: &[StackFile], client: &Client<'_>) -> Result<Self, StackError> {
         let mut warnings = Vec::new();
-        let (compose, sources) = load::load(files, client, &mut warnings)?;
+        let (compose, sources) =
+            client.with_file_budget(|client| load::load(files, client, &mut warnings))?;
         Ok(Stack { compose, sources, warnings })
     }
 
@@ -105,6 +106,17 @@ impl Stack {
     /// If the client refuses the stack, at the latest when it has created a part of it.
     pub fn objects(&self, name: &str, client: &Client<'_>) -> Result<Objects, StackError> {
         self.check_images()?;
+        client.with_file_budget(|client| self.convert(name, client))
+    }
+
+    /// An error that points at a value of the files, such as `["services", "web", "image"]`, or at the nearest value
+    /// above it that exists.
+    #[must_use]
+    pub fn error_at(&self, keys: &[&str], message: String, help: &str) -> StackError {
+        self.error(Problem::new(ErrorKind::Decode, message, keys).with_help(help))
+    }
+
+    fn convert(&self, name: &str, client: &Client<'_>) -> Result<Objects, StackError> {
         let converter = Converter { compose: &self.compose, client, stack: name };
         let error = |problem| self.error(problem);
         let networks = converter.networks();

@@ -8,18 +8,21 @@ mod scanner;
 mod text;
 mod wording;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use self::parser::{Content, Written};
 use crate::error::ErrorKind;
 use crate::go;
+use crate::limits::{self, Budget, Exceeded};
 use crate::source::{Fault, Position};
 use crate::value::{Entries, Key, Node, Value};
 
 pub(crate) use self::scalar::is_text;
 
 /// The deepest nesting, with aliases expanded.
-const DEPTH_MAX: usize = 255;
+const DEPTH_MAX: usize = limits::YAML_DEPTH.max as usize;
+/// The number of duplicate keys that an error lists.
+const DUPLICATES_SHOWN: usize = 100;
 
 /// The limits of go-yaml against alias bombs ("billion laughs"). They apply above both of these counts.
 const ALIASED_VALUES_UNCHECKED: usize = 100;
@@ -37,7 +40,15 @@ pub(crate) fn parse(text: &str) -> Result<Node, Fault> {
     if written.is_empty() {
         return Ok(Node::default());
     }
-    let mut resolver = Resolver { written: &written, ..Resolver::default() };
+    let mut resolver = Resolver {
+        written: &written,
+        depth: 0,
+        aliases: BTreeSet::new(),
+        values: 0,
+        aliased: 0,
+        expansion: Budget::new(&limits::EXPANDED_TEXT),
+        duplicates: Vec::new(),
+    };
     let root = resolver.read(0)?;
     let Some((at, _)) = resolver.duplicates.first() else { return Ok(root) };
     let lines: Vec<&str> = resolver.duplicates.iter().map(|(_, line)| line.as_str()).collect();
@@ -52,8 +63,11 @@ fn too_deep(at: Position) -> Fault {
     fault(at, &format!("exceeded max depth of {DEPTH_MAX}"), "use less nesting")
 }
 
+fn too_large(at: Position, exceeded: Exceeded) -> Fault {
+    Fault::of_limit(ErrorKind::Yaml, exceeded, at)
+}
+
 /// Resolves the syntax tree into values.
-#[derive(Default)]
 struct Resolver<'a> {
     written: &'a [Written],
     depth: usize,
@@ -62,6 +76,8 @@ struct Resolver<'a> {
     /// The number of values read so far, and how many of them come from aliases.
     values: usize,
     aliased: usize,
+    /// The bytes of the scalars that come from aliases.
+    expansion: Budget,
     /// The positions of duplicate keys, and what the client says.
     duplicates: Vec<(Position, String)>,
 }
@@ -72,6 +88,10 @@ impl<'a> Resolver<'a> {
         self.enter(at)?;
         let value = match content {
             Content::Scalar { text, is_plain, tag } => {
+                if let Some(alias) = self.aliases.last() {
+                    let at = self.written[*alias].at;
+                    self.expansion.spend(text.len()).map_err(|exceeded| too_large(at, exceeded))?;
+                }
                 scalar::value(text, *is_plain, tag.as_deref()).map_err(|problem| fault(at, &problem, ""))?
             }
             Content::Alias { name, target } => {
@@ -119,7 +139,7 @@ impl<'a> Resolver<'a> {
         if is_checked && self.aliased as f64 > values * ratio {
             return Err(fault(at, "document contains excessive aliasing", "use fewer aliases"));
         }
-        Ok(())
+        limits::YAML_VALUES.check(self.values as u64).map(drop).map_err(|exceeded| too_large(at, exceeded))
     }
 
     /// Adds the entries of a map, then those that it inherits through `<<`. Inherited ones replace none.
@@ -205,22 +225,29 @@ impl<'a> Resolver<'a> {
     /// Records duplicate keys. The client does not look into such a map any further.
     fn has_duplicates(&mut self, entries: &[(usize, usize)]) -> bool {
         let before = self.duplicates.len();
+        if before == DUPLICATES_SHOWN {
+            return true;
+        }
         let name = |key: usize| match &self.written[key].content {
             Content::Scalar { text, .. } => (0, text.as_str()),
             Content::Alias { name, .. } => (1, name.as_str()),
             Content::List(_) => (2, ""),
             Content::Map(_) => (3, ""),
         };
-        for (index, (first, _)) in entries.iter().enumerate() {
-            let (kind, text) = name(*first);
-            for (second, _) in entries[index + 1..].iter().filter(|(second, _)| name(*second) == (kind, text))
-            {
-                let (first, second) = (self.written[*first].at, self.written[*second].at);
-                let (key, line) = (go::quoted(text), first.line);
-                let message =
-                    format!("line {}: mapping key {key} already defined at line {line}", second.line);
-                self.duplicates.push((second, message));
-            }
+        let mut occurrences: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+        for (key, _) in entries {
+            occurrences.entry(name(*key)).or_default().push(*key);
+        }
+        let pairs = entries.iter().flat_map(|(first, _)| {
+            let later = occurrences[&name(*first)].iter().filter(move |second| *second > first);
+            later.map(move |second| (*first, *second))
+        });
+        for (first, second) in pairs.take(DUPLICATES_SHOWN - before) {
+            let key = go::quoted(name(first).1);
+            let (first, second) = (self.written[first].at, self.written[second].at);
+            let message =
+                format!("line {}: mapping key {key} already defined at line {}", second.line, first.line);
+            self.duplicates.push((second, message));
         }
         self.duplicates.len() > before
     }

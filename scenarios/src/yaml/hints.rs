@@ -5,7 +5,9 @@
 pub(crate) fn of_syntax(message: &str, line: &str, above: &str) -> String {
     let has = |parts: &[&str]| parts.iter().any(|part| message.contains(part));
     let line = line.trim();
-    let hint = if is_foreign_comment(line) {
+    let hint = if line.starts_with("```") {
+        "this is a Markdown code fence: remove it, and the other one"
+    } else if is_foreign_comment(line) {
         "comments begin with `#`"
     } else if has(&["tabs disallowed", "found a tab"]) {
         "YAML does not allow tabs here: indent with spaces"

@@ -101,5 +101,15 @@ fn deployment(files: &[Input], paths: &[String], options: &StackOptions<'_>) -> 
         prune: false,
         now: None,
     };
-    progress::during("trying the deployment", || first_scenario(&question, paths)).map_err(refusal)
+    let paths: Vec<String> = paths.iter().map(|path| csv_field(path)).collect();
+    progress::during("trying the deployment", || first_scenario(&question, &paths)).map_err(refusal)
+}
+
+/// A path as a value of docker's `--compose-file`, which is a line of CSV.
+fn csv_field(path: &str) -> String {
+    if path.contains([',', '"', '\n']) {
+        format!("\"{}\"", path.replace('"', "\"\""))
+    } else {
+        path.to_owned()
+    }
 }

@@ -11,6 +11,9 @@ use crate::suggest;
 
 const FLAG: &str = "--format";
 
+// The engine enforces this limit, but cannot refer to the list of limits.
+const _: () = assert!(stacks::limits::TEMPLATE_DEPTH.max == Template::DEPTH_MAX as u64);
+
 /// The format of a list; none: the usual table.
 pub(super) fn of_list(text: Option<&str>) -> Result<Option<ListFormat>, CommandError> {
     text.map_or(Ok(None), |text| ListFormat::parse(text).map_err(refusal))

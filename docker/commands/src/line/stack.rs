@@ -4,7 +4,8 @@ use sim_core::model::command::{ClientWait, Listing, ResolveImage, ServiceCreate,
 use stacks::{Client, Stack, StackError, StackFile, api};
 
 use super::listing::{ListFlags, TaskFlags};
-use super::{CommandError, STANDARD_INPUT, Surroundings, format};
+use super::{CommandError, STANDARD_INPUT, Surroundings, csv, format};
+use crate::ReplicaCount;
 use crate::api::convert;
 use crate::error::CommandProblem;
 
@@ -15,7 +16,7 @@ const IN_BACKGROUND: &str = "Since --detach=false was not specified, tasks will 
 pub(super) enum StackArgs {
     #[command(alias = "up")]
     Deploy {
-        #[arg(short, long, value_delimiter = ',')]
+        #[arg(short, long)]
         compose_file: Vec<String>,
         #[arg(long)]
         with_registry_auth: bool,
@@ -52,7 +53,7 @@ pub(super) enum StackArgs {
         stack: String,
     },
     Config {
-        #[arg(short, long, value_delimiter = ',')]
+        #[arg(short, long)]
         compose_file: Vec<String>,
         #[arg(long)]
         skip_interpolation: bool,
@@ -115,9 +116,15 @@ impl StackArgs {
 
 /// The files of a stack, and the client that looks for their own files beside the first one.
 fn read<'a>(
-    names: &[String],
+    lists: &[String],
     surroundings: &Surroundings<'a>,
 ) -> Result<(Vec<StackFile>, Client<'a>), CommandError> {
+    // Each value is a line of CSV, so a name with a comma stands in double quotes.
+    let mut names = Vec::new();
+    for list in lists {
+        let fields = csv::fields(list);
+        names.extend(fields.map_err(|refused| CommandError::value("--compose-file", list, &refused.0))?);
+    }
     let Some(first) = names.first() else {
         let error = CommandError::usage("specify a Compose file (with --compose-file)");
         return Err(error.with_help("add `-c FILE`, or `-c -` and the file as `input`"));
@@ -153,7 +160,7 @@ pub fn stack_deploy(
         create.map_err(|error| StackError::plain(format!("failed to create network {}: {error}", spec.name)))
     };
     let secrets = objects.secrets.iter().map(convert::secret);
-    Ok(StackDeploy {
+    let deploy = StackDeploy {
         stack: stack.to_owned(),
         networks: objects.networks.iter().map(network).collect::<Result<_, _>>()?,
         external_networks: objects.external_networks,
@@ -163,7 +170,17 @@ pub fn stack_deploy(
         resolve_image: ResolveImage::default(),
         wait: ClientWait::Detach,
         warnings: read.warnings().iter().map(|warning| format!("{warning}\n\n")).collect(),
-    })
+    };
+    let mut replicas = ReplicaCount::new(1);
+    for ServiceCreate { spec, .. } in &deploy.services {
+        replicas.insert(spec).map_err(|exceeded| {
+            let name = &spec.annotations.name;
+            let key = name.strip_prefix(&format!("{stack}_")).unwrap_or(name);
+            let message = format!("service {key}: {exceeded}");
+            read.error_at(&["services", key, "deploy", "replicas"], message, exceeded.help())
+        })?;
+    }
+    Ok(deploy)
 }
 
 fn resolve(text: &str) -> Result<ResolveImage, CommandError> {

@@ -1,7 +1,7 @@
 //! The environment of a docker client: hosts, files, environment variables and standard input.
 use std::cell::Cell;
 
-use stacks::Client;
+use stacks::{Client, FileError};
 
 use super::{CommandError, FindHost};
 
@@ -54,7 +54,12 @@ impl<'a> Surroundings<'a> {
         let path = self.client.path_of(name);
         (self.client.files)(&path).map_err(|error| {
             let problem = CommandError::usage(&error.message(name));
-            let help = "paths are relative to the folder of the scenario";
+            let help = match error {
+                FileError::NotFound | FileError::IsFolder => {
+                    "paths are relative to the folder of the scenario"
+                }
+                FileError::Other(_) => "check that the path names the right file",
+            };
             CommandError { part: name.to_owned(), ..problem.with_help(help) }
         })
     }

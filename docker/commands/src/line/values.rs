@@ -9,9 +9,6 @@ use stacks::units::{ParseError, ParseErrorKind};
 
 use crate::units::{self, Quantity, UnitError, UnitFault};
 
-/// Maximum number of replicas for which the simulation is accurate.
-pub(super) const REPLICAS_MAX: u64 = 1_000_000;
-
 /// The reason why a value is rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Refused(pub(super) String);
@@ -154,7 +151,8 @@ pub(super) fn decimal_replicas(text: &str) -> Result<u64, Refused> {
 }
 
 fn at_most_replicas_max(replicas: u64) -> Result<u64, Refused> {
-    if replicas > REPLICAS_MAX { refused(format!("the maximum is {REPLICAS_MAX}")) } else { Ok(replicas) }
+    let limit = &stacks::limits::REPLICAS;
+    limit.check(replicas).or_else(|_| refused(format!("the maximum is {}", limit.max)))
 }
 
 /// A whole number that may be negative.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::cursor::Mark;
 use super::scanner::{Placed, Scanner, Token};
 use super::{DEPTH_MAX, wording};
+use crate::limits::{self, Budget};
 use crate::source::{Fault, Position};
 
 /// A node of the syntax tree. Others refer to it by its index.
@@ -34,7 +35,14 @@ enum Place {
 pub(super) fn parse(text: &str) -> Result<Vec<Written>, Fault> {
     let prefixes = BTreeMap::from([("!!".to_owned(), "tag:yaml.org,2002:".to_owned())]);
     let scanner = Scanner::new(text);
-    let mut parser = Parser { scanner, written: Vec::new(), anchors: BTreeMap::new(), prefixes, depth: 0 };
+    let mut parser = Parser {
+        scanner,
+        written: Vec::new(),
+        anchors: BTreeMap::new(),
+        prefixes,
+        depth: 0,
+        tags: Budget::new(&limits::EXPANDED_TEXT),
+    };
     parser.document()?;
     Ok(parser.written)
 }
@@ -46,6 +54,8 @@ struct Parser<'a> {
     /// The prefixes of tag handles.
     prefixes: BTreeMap<String, String>,
     depth: usize,
+    /// The bytes of all tags, whose handles can stand for long prefixes.
+    tags: Budget,
 }
 
 impl Parser<'_> {
@@ -131,6 +141,9 @@ impl Parser<'_> {
             None => None,
         };
         let index = self.empty(start);
+        let counted = limits::YAML_VALUES.check(index as u64);
+        let counted = counted.and(self.tags.spend(tag.as_ref().map_or(0, String::len)));
+        counted.map_err(|exceeded| super::too_large(self.written[index].at, exceeded))?;
         if let Some(anchor) = anchor {
             self.anchors.insert(anchor, index);
         }

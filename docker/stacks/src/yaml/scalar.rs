@@ -16,8 +16,10 @@ pub(super) fn value(text: &str, is_plain: bool, tag: Option<&str>) -> Result<Val
         _ => return Ok(text.into()),
     };
     if wanted == "binary" {
-        let bytes =
-            BASE64_STANDARD.decode(text).map_err(|_| "!!binary value contains invalid base64 data")?;
+        // Go's decoder skips line breaks.
+        let bytes = BASE64_STANDARD
+            .decode(text.replace(['\r', '\n'], ""))
+            .map_err(|_| "!!binary value contains invalid base64 data")?;
         return Ok(Value::Text(String::from_utf8_lossy(&bytes).into_owned()));
     }
     match (wanted, plain(text)) {

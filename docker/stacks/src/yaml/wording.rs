@@ -33,6 +33,9 @@ fn help(problem: &str, text: &str, at: Position) -> &'static str {
     let line = text.lines().nth(at.line - 1).unwrap_or_default();
     let indentation = &line[..line.len() - line.trim_start().len()];
     match problem {
+        _ if line.trim_start().starts_with("```") => {
+            "this is a Markdown code fence: remove it, and the other one"
+        }
         _ if indentation.contains('\t') => "indent with spaces, not with tabs",
         "did not find expected key" | "did not find expected '-' indicator" => {
             "indent this line like the others of its list or map"

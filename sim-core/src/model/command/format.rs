@@ -88,6 +88,9 @@ impl ListFormat {
 }
 
 impl Template {
+    /// The maximum nesting depth of `range`.
+    pub const DEPTH_MAX: usize = 100;
+
     /// Parses a template, or the word `json`, which stands for the whole object.
     pub fn or_json(text: &str) -> Result<Self, TemplateError> {
         Template::parse(if text == "json" { "{{json .}}" } else { text })
@@ -95,7 +98,7 @@ impl Template {
 
     /// Parses a template.
     pub fn parse(text: &str) -> Result<Self, TemplateError> {
-        let mut reader = Reader { text, at: 0 };
+        let mut reader = Reader { text, at: 0, depth: 0 };
         let (template, is_ended) = reader.parts()?;
         if is_ended {
             Err(error("{{end}}", "there is no `range` that it could end", ""))
@@ -118,6 +121,8 @@ impl Template {
 struct Reader<'a> {
     text: &'a str,
     at: usize,
+    /// The number of `range` actions that have not ended.
+    depth: usize,
 }
 
 impl Reader<'_> {
@@ -173,10 +178,18 @@ impl Reader<'_> {
         match (word, path(argument.trim(), argument_at)) {
             ("json", Some(path)) => Ok(TemplatePart::Json(path)),
             ("println", Some(path)) => Ok(TemplatePart::Line(path)),
-            ("range", Some(list)) => match self.parts()? {
-                (body, true) => Ok(TemplatePart::Each { list, body }),
-                (_, false) => Err(error(whole, "its `{{end}}` is missing", "")),
-            },
+            ("range", Some(_)) if self.depth == Template::DEPTH_MAX => {
+                let instead = format!("use at most {} levels", Template::DEPTH_MAX);
+                Err(error(whole, "`range` is nested too deeply", &instead))
+            }
+            ("range", Some(list)) => {
+                self.depth += 1;
+                let (body, true) = self.parts()? else {
+                    return Err(error(whole, "its `{{end}}` is missing", ""));
+                };
+                self.depth -= 1;
+                Ok(TemplatePart::Each { list, body })
+            }
             _ => Err(unsupported(whole, word, action)),
         }
     }
