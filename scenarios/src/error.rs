@@ -157,7 +157,7 @@ pub enum Problem {
     EmptyInterval,
     /// A combination that makes no sense, although each part is valid.
     Contradiction(&'static str),
-    /// What an engine would refuse, in its own words.
+    /// What an engine would refuse, in its own words, or input above one of the [`limits`](crate::limits).
     Refused(String),
     /// An invalid docker command line.
     Command(CommandProblem),

@@ -10,6 +10,7 @@ mod existing;
 mod expectations;
 mod faults;
 mod images;
+mod load;
 mod names;
 mod parameters;
 mod reader;
@@ -64,6 +65,7 @@ pub(crate) fn resolve(
     let last = last.unwrap_or(SimTime::ZERO).max(timeline.last);
     let until = end_of_run(&mut reader, file, last);
     check_times(&mut reader, until, &timeline.times, &expectations);
+    load::check(&mut reader, &timeline, options.until.unwrap_or(until));
     if !reader.errors.is_empty() {
         return Err(ScenarioErrors::new(reader.errors));
     }

@@ -6,6 +6,7 @@ mod exports;
 mod files;
 mod help;
 mod library;
+mod limits;
 mod list;
 mod losses;
 mod new;

@@ -12,7 +12,7 @@ use sim_core::record::Recorder;
 use stacks::Client;
 
 use super::{Cluster, Watcher, secs};
-use crate::docker::{self, CommandError, PastedText, Surroundings};
+use crate::docker::{self, CommandError, PastedText, ReplicaCount, Surroundings};
 use crate::prompt::{ClientHost, client_host};
 
 /// How long a client waits for its engine. A real one has no timeout.
@@ -171,7 +171,14 @@ impl Cluster {
         };
         let input_is_read = Cell::new(false);
         let surroundings = Surroundings::new(&find_host, client, input, &input_is_read);
-        Ok(docker::parse_simulated(line, &surroundings)?)
+        let command = docker::parse_simulated(line, &surroundings)?;
+        if matches!(command, DockerCommand::Service(_) | DockerCommand::Stack(_)) {
+            let services = self.simulation.view().store().into_iter().flat_map(|store| store.services());
+            let mut replicas =
+                ReplicaCount::with_services(setup.hosts.len(), services.map(|service| &*service.spec));
+            replicas.apply(&command).map_err(CommandError::from)?;
+        }
+        Ok(command)
     }
 
     /// Lets a client send a command now, without waiting for its answer.

@@ -12,11 +12,10 @@ use crate::error::{Location, NameKind, Problem};
 use crate::file::{
     ClusterFile, HostFile, LinkFile, NameList, NamedTable, PluginsFile, TextOrList, TextOrTable, YamlText,
 };
-use crate::units;
 use crate::yaml::Spanned;
+use crate::{limits, units};
 
-/// Maximum number of hosts: the addresses of one /16.
-const HOSTS_MAX: u64 = 65_534;
+const HOSTS_MAX: u64 = limits::HOSTS.max;
 /// Zone of hosts without a `zone`.
 const ZONE: &str = "default";
 
@@ -30,6 +29,7 @@ pub(super) struct ResolvedCluster {
     pub(super) names: PlaceNames,
     /// How often each name stands in a list of names.
     listed: BTreeMap<String, usize>,
+    has_too_many_hosts: bool,
 }
 
 pub(super) fn resolve(
@@ -249,7 +249,7 @@ impl ResolvedCluster {
         let id = HostId::from_index(self.hosts.len());
         let name = host.name.clone();
         if self.hosts.len() as u64 >= HOSTS_MAX {
-            if self.hosts.len() as u64 == HOSTS_MAX {
+            if !std::mem::replace(&mut self.has_too_many_hosts, true) {
                 let (what, text) = ("number of hosts", (HOSTS_MAX + 1).to_string());
                 reader.fail(at.clone(), Problem::OutOfRange { what, text, max: HOSTS_MAX }, "");
             }
@@ -298,16 +298,18 @@ impl ResolvedCluster {
         }
     }
 
-    /// Reports a swarm without a manager.
+    /// Reports a swarm without a manager, or with too many.
     fn check_managers(&self, reader: &mut Reader<'_>, at: Location) {
-        let has_manager = self.hosts.values().any(|host| host.part == SwarmPart::Manager);
-        if self.start == Start::Empty && self.hosts.is_empty() {
+        let managers = self.hosts.values().filter(|host| host.part == SwarmPart::Manager).count();
+        if let Err(exceeded) = limits::MANAGERS.check(managers as u64) {
+            reader.exceed(at, exceeded);
+        } else if self.start == Start::Empty && self.hosts.is_empty() {
             reader.fail(
                 at,
                 Problem::Contradiction("the cluster has no hosts"),
                 "add hosts, such as `managers: 3`",
             );
-        } else if self.start != Start::Empty && !has_manager {
+        } else if self.start != Start::Empty && managers == 0 {
             let help = "add one, such as `managers: 1`, or use `start: empty` for hosts without a swarm";
             reader.fail(at, Problem::Contradiction("the cluster has no manager"), help);
         }

@@ -7,6 +7,7 @@ use sim_core::model::{FileKind, FileSpec, ServiceMode, Slot, TaskState, UpdateSt
 use super::names::PlaceNames;
 use super::reader::{Pointer, Reader};
 use crate::api::convert;
+use crate::docker::ReplicaCount;
 use crate::error::Problem;
 use crate::file::{ClusterFile, ServiceFile, TaskFile, TextOrTable, YamlText};
 use crate::yaml::{YamlNode, YamlValue};
@@ -33,9 +34,17 @@ pub(super) fn resolve(reader: &mut Reader<'_>, file: &ClusterFile, names: &Place
             existing.files.extend(read_file(reader, kind, file, &pointer));
         }
     }
+    let mut replicas = ReplicaCount::new(names.all().count());
     for (index, service) in file.services.iter().enumerate() {
         let pointer = pointer.key("services").index(index);
-        existing.services.extend(read_service(reader, &service.value, names, &pointer));
+        let Some(resolved) = read_service(reader, &service.value, names, &pointer) else { continue };
+        // A rollback makes the previous spec the current one.
+        let counted =
+            resolved.previous.iter().try_for_each(|previous| ReplicaCount::new(1).insert(&previous.spec));
+        if let Err(exceeded) = counted.and_then(|()| replicas.insert(&resolved.create.spec)) {
+            reader.exceed(reader.place(service.value.spec.at, &pointer.key("spec")), exceeded);
+        }
+        existing.services.push(resolved);
     }
     existing
 }

@@ -397,6 +397,10 @@ fn pairs(
             return Vec::new();
         }
     };
+    if let Err(exceeded) = crate::limits::FAULTS.check(from.len() as u64 * to.len() as u64) {
+        reader.exceed(reader.place(sides.at, pointer), exceeded);
+        return Vec::new();
+    }
     let mut pairs = Vec::new();
     for one in &from {
         for other in &to {

@@ -5,12 +5,8 @@ use super::reader::{Pointer, Reader};
 use super::settings;
 use crate::error::{Location, NameKind, Problem};
 use crate::file::{NamedTable, YamlText};
+use crate::limits::{self, Budget, Exceeded};
 use crate::suggest;
-
-/// Maximum number of parameters that refer to each other in a row.
-const DEPTH_MAX: usize = 32;
-/// Maximum length of a value with other parameters in it, in bytes.
-const LENGTH_MAX: usize = 100_000;
 
 /// An error in a substitution.
 #[derive(Debug)]
@@ -19,6 +15,13 @@ pub(super) struct FillError {
     /// The wrong part of the text.
     pub(super) part: String,
     pub(super) help: String,
+}
+
+impl From<Exceeded> for FillError {
+    fn from(exceeded: Exceeded) -> Self {
+        let (problem, help) = (Problem::Refused(exceeded.to_string()), exceeded.help().to_owned());
+        FillError { problem, part: String::new(), help }
+    }
 }
 
 /// The parameters of the file, with the values from `--set`.
@@ -57,7 +60,7 @@ pub(super) fn resolve(
     let mut filled = sets.iter().cloned().collect::<BTreeMap<_, _>>();
     for (name, value) in &params.0 {
         let at = reader.place(value.at, &pointer.key(&name.value));
-        if let Err(error) = fill_parameter(&name.value, &parameters, &mut filled, 0) {
+        if let Err(error) = fill_parameter(&name.value, &parameters, &mut filled, &mut reader.expansion, 0) {
             reader.fail(reader.narrowed(&at, &error.part), error.problem, error.help);
             // Whatever refers to it is not wrong as well.
             filled.insert(name.value.clone(), value.value.clone());
@@ -73,6 +76,7 @@ fn fill_parameter(
     name: &str,
     written: &BTreeMap<String, String>,
     filled: &mut BTreeMap<String, String>,
+    expansion: &mut Budget,
     depth: usize,
 ) -> Result<(), FillError> {
     let Some(value) = written.get(name).filter(|_| !filled.contains_key(name)) else { return Ok(()) };
@@ -80,7 +84,7 @@ fn fill_parameter(
         let help = "write the value out".to_owned();
         FillError { problem: Problem::Contradiction(problem), part: String::new(), help }
     };
-    if depth > DEPTH_MAX {
+    if depth as u64 > limits::PARAMETER_DEPTH.max {
         return Err(too_long("this parameter refers to itself, or to too many others in a row"));
     }
     let mut text = String::new();
@@ -92,18 +96,21 @@ fn fill_parameter(
             rest = behind;
         } else if let Some((inner, behind)) = behind.strip_prefix('{').and_then(|inner| inner.split_once('}'))
         {
-            fill_parameter(inner, written, filled, depth + 1)?;
+            fill_parameter(inner, written, filled, expansion, depth + 1)?;
             match filled.get(inner).filter(|_| written.contains_key(inner)) {
-                Some(value) => text.push_str(value),
+                Some(value) => {
+                    expansion.spend(value.len())?;
+                    text.push_str(value);
+                }
                 // There is no such parameter, which is an error with all names.
-                None => text.push_str(&fill(&format!("${{{inner}}}"), written)?),
+                None => text.push_str(&fill(&format!("${{{inner}}}"), written, expansion)?),
             }
             rest = behind;
         } else {
             text.push('$');
             rest = behind;
         }
-        if text.len() > LENGTH_MAX {
+        if text.len() as u64 > limits::PARAMETER_LENGTH.max {
             return Err(too_long("the value of this parameter is too long"));
         }
     }
@@ -117,7 +124,11 @@ fn is_name(text: &str) -> bool {
 }
 
 /// Replaces `${name}` with the value of the parameter and `$$` with a dollar sign. Values are inserted unchanged.
-pub(super) fn fill(text: &str, parameters: &BTreeMap<String, String>) -> Result<String, FillError> {
+pub(super) fn fill(
+    text: &str,
+    parameters: &BTreeMap<String, String>,
+    expansion: &mut Budget,
+) -> Result<String, FillError> {
     let mut filled = String::new();
     let mut rest = text;
     while let Some((before, behind)) = rest.split_once('$') {
@@ -136,6 +147,7 @@ pub(super) fn fill(text: &str, parameters: &BTreeMap<String, String>) -> Result<
             let problem = Problem::UnknownName { kind: NameKind::Parameter, name: name.to_owned() };
             return Err(FillError { problem, part: format!("${{{name}}}"), help });
         };
+        expansion.spend(value.len())?;
         filled.push_str(value);
         rest = behind;
     }
@@ -168,7 +180,7 @@ mod tests {
     fn filled(text: &str) -> Result<String, Problem> {
         let parameters =
             BTreeMap::from([("v".to_owned(), "1.${v}$".to_owned()), ("n".to_owned(), "3".to_owned())]);
-        fill(text, &parameters).map_err(|error| error.problem)
+        fill(text, &parameters, &mut Budget::new(&limits::EXPANDED_TEXT)).map_err(|error| error.problem)
     }
 
     #[test]

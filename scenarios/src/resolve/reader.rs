@@ -8,6 +8,7 @@ use sim_core::model::setup::Extensions;
 use super::parameters;
 use crate::error::{Location, NameKind, Problem, ScenarioError};
 use crate::file::YamlText;
+use crate::limits::{self, Budget, Exceeded};
 use crate::source::SourceText;
 use crate::suggest;
 use crate::units::{self, UnitError, UnitFault};
@@ -34,6 +35,8 @@ impl Pointer {
 pub(super) struct Reader<'a> {
     source: &'a SourceText<'a>,
     pub(super) parameters: BTreeMap<String, String>,
+    /// The bytes that parameters have expanded to.
+    pub(super) expansion: Budget,
     /// The parameters that were changed on the command line.
     pub(super) sets: Vec<(String, String)>,
     pub(super) errors: Vec<ScenarioError>,
@@ -50,6 +53,7 @@ impl<'a> Reader<'a> {
         Reader {
             source,
             parameters: BTreeMap::new(),
+            expansion: Budget::new(&limits::EXPANDED_TEXT),
             sets: Vec::new(),
             errors: Vec::new(),
             extensions: Extensions::default(),
@@ -66,6 +70,11 @@ impl<'a> Reader<'a> {
             return;
         }
         self.errors.push(ScenarioError { at, problem, help: help.into() });
+    }
+
+    /// Adds the error for input above a limit.
+    pub(super) fn exceed(&mut self, at: Location, exceeded: Exceeded) {
+        self.fail(at, Problem::Refused(exceeded.to_string()), exceeded.help());
     }
 
     /// Remembers a name whose definition is wrong, which has been reported.
@@ -125,7 +134,7 @@ impl<'a> Reader<'a> {
 
     /// The text with its parameters substituted.
     pub(super) fn filled(&mut self, text: &str, at: &Location) -> Option<String> {
-        match parameters::fill(text, &self.parameters) {
+        match parameters::fill(text, &self.parameters, &mut self.expansion) {
             Ok(text) => Some(text),
             Err(error) => {
                 let at = self.narrowed(at, &error.part);
@@ -136,9 +145,16 @@ impl<'a> Reader<'a> {
     }
 
     /// The text with the parameters of the scenario substituted. Other variables, such as those of a stack file, stay.
-    pub(super) fn with_known_parameters(&self, text: &str) -> String {
-        let parameters = self.parameters.iter();
-        parameters.fold(text.to_owned(), |text, (name, value)| text.replace(&format!("${{{name}}}"), value))
+    pub(super) fn with_known_parameters(&mut self, text: &YamlText, pointer: &Pointer) -> String {
+        let filled = self.parameters.iter().try_fold(text.value.clone(), |text, (name, value)| {
+            let placeholder = format!("${{{name}}}");
+            self.expansion.spend(text.matches(&placeholder).count().saturating_mul(value.len()))?;
+            Ok(text.replace(&placeholder, value))
+        });
+        filled.unwrap_or_else(|exceeded| {
+            self.exceed(self.place(text.at, pointer), exceeded);
+            text.value.clone()
+        })
     }
 
     /// Any text.

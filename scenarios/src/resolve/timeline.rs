@@ -19,8 +19,10 @@ use super::names::PlaceNames;
 use super::reader::{Pointer, Reader};
 use super::server::Calls;
 use super::traffic::{self, TrafficTarget};
+use crate::docker::ReplicaCount;
 use crate::error::{Location, NameKind, Problem};
 use crate::file::{EntryFile, TrafficFile, YamlText};
+use crate::limits::{self, Budget};
 use crate::suggest;
 use crate::yaml::Spanned;
 
@@ -35,6 +37,8 @@ pub(super) struct ResolvedTimeline {
     pub(super) services: BTreeSet<String>,
     /// All traffic sources: those of the timeline first, then the calls of programs.
     pub(super) traffic: Vec<Traffic>,
+    /// When each traffic source of the timeline starts, and its place.
+    pub(super) traffic_starts: Vec<(SimTime, Location)>,
     /// The time and place of each entry.
     pub(super) times: Vec<(SimTime, Location)>,
     /// The end of the last fault and the last traffic.
@@ -70,6 +74,9 @@ struct Timeline<'a> {
     /// Host names of tasks, each with its service. A `*` stands for what differs from task to task.
     task_names: Vec<(String, String)>,
     traffic: Vec<Traffic>,
+    traffic_starts: Vec<(SimTime, Location)>,
+    replicas: ReplicaCount,
+    faults: Budget,
     /// The targets of requests.
     targets: Vec<TrafficTarget>,
     times: Vec<(SimTime, Location)>,
@@ -104,6 +111,12 @@ pub(super) fn resolve(
         networks: BTreeMap::new(),
         task_names: Vec::new(),
         traffic: Vec::new(),
+        traffic_starts: Vec::new(),
+        replicas: ReplicaCount::with_services(
+            cluster.hosts.len(),
+            existing.services.iter().map(|service| &service.create.spec),
+        ),
+        faults: Budget::new(&limits::FAULTS),
         targets: calls.targets,
         times: Vec::new(),
         fixed: SimTime::ZERO,
@@ -132,19 +145,26 @@ pub(super) fn resolve(
     }
     let mut traffic = std::mem::take(&mut timeline.traffic);
     traffic.extend(calls.traffic);
+    if let (Err(exceeded), Some(last)) =
+        (limits::TRAFFIC_SOURCES.check(traffic.len() as u64), timeline.targets.last())
+    {
+        reader.exceed(last.at.clone(), exceeded);
+    }
     for source in traffic.iter_mut().filter(|source| !timeline.services.contains(&source.service)) {
         let of_alias = timeline.owner_of_alias(&source.service, &source.origin);
         if let Some(owner) = of_alias.or_else(|| timeline.owner_of_task(&source.service)) {
             owner.clone_into(&mut source.service);
         }
     }
-    let Timeline { drafts, command_names, host_changes, services, times, last, .. } = timeline;
+    let Timeline { drafts, command_names, host_changes, services, traffic_starts, times, last, .. } =
+        timeline;
     ResolvedTimeline {
         entries: in_order(drafts),
         command_names,
         host_changes,
         services,
         traffic,
+        traffic_starts,
         times,
         last,
     }
@@ -258,7 +278,13 @@ impl Timeline<'_> {
         file: &Spanned<faults::FaultFile>,
         pointer: &Pointer,
     ) {
+        if self.faults.is_exceeded() {
+            return;
+        }
         let Some(resolved) = faults::resolve(reader, file, self.names, pointer) else { return };
+        if let Err(exceeded) = self.faults.spend(resolved.faults.len()) {
+            return reader.exceed(reader.place(file.at, pointer), exceeded);
+        }
         for fault in resolved.faults {
             if let (Fault::Readdress { host, address }, Some(text)) = (&fault, &file.value.ip) {
                 self.addresses.change(time, *host, *address, reader.place(text.at, &pointer.key("ip")));
@@ -290,7 +316,10 @@ impl Timeline<'_> {
         pointer: &Pointer,
     ) {
         let at = reader.place(file.value.name.at, &pointer.key("name"));
-        let Some((traffic, target)) = traffic::source(reader, file, self.names, pointer) else {
+        // One source above the limit is enough to report it.
+        let has_room = self.traffic.len() as u64 <= limits::TRAFFIC_SOURCES.max;
+        let source = has_room.then(|| traffic::source(reader, file, self.names, pointer));
+        let Some((traffic, target)) = source.flatten() else {
             reader.leave_undefined(&file.value.name.value);
             return;
         };
@@ -307,6 +336,7 @@ impl Timeline<'_> {
         self.last = self.last.max(time + traffic.lasts);
         let id = TrafficId::from_index(self.traffic.len());
         self.traffic.push(traffic);
+        self.traffic_starts.push((time, reader.place(file.at, pointer)));
         self.push(time, None, Stimulus::Traffic(id));
     }
 

@@ -89,7 +89,7 @@ impl Timeline<'_> {
         let GivenToClient { id, on, input } = *given;
         let host = reader.given(on, &pointer.key("on"), |reader, text, at| reader.host(self.names, text, at));
         let mut placed = Vec::new();
-        let typed = input.map(|text| reader.with_known_parameters(&text.value));
+        let typed = input.map(|text| reader.with_known_parameters(text, &pointer.key("input")));
         let typed = Input { text: typed, is_read: Cell::new(false) };
         for text in lines.texts() {
             placed.extend(self.commands(reader, time, text, host, &typed, &pointer.key("docker")));
@@ -215,6 +215,7 @@ impl Timeline<'_> {
         let surroundings = Surroundings::new(&find_host, self.client, input.text.as_deref(), &input.is_read);
         let command = docker::parse_simulated(&line, &surroundings)?;
         created(&command).iter().for_each(|create| self.add_service(create));
+        self.replicas.apply(&command)?;
         if let DockerCommand::Service(ServiceCommand::Update { service, changes, .. }) = &command {
             for change in changes {
                 if let SpecChange::Hostname(hostname) = change {

@@ -1,0 +1,44 @@
+//! The limits of all traffic sources together: their clients, their rates, and the requests of the whole run.
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::setup::{Load, Traffic};
+
+use super::reader::Reader;
+use super::timeline::ResolvedTimeline;
+use crate::limits;
+
+/// Reports the first source with which the total exceeds a limit. Requests after `until` are never sent.
+pub(super) fn check(reader: &mut Reader<'_>, timeline: &ResolvedTimeline, until: SimTime) {
+    let (mut clients, mut requests) = (0_u64, 0_u64);
+    // The sources that send at the moment: when each ends, and its requests in one second.
+    let mut sending: Vec<(SimTime, u64)> = Vec::new();
+    for (source, (start, at)) in timeline.traffic.iter().zip(&timeline.traffic_starts) {
+        let end = (*start + source.lasts).min(until).max(*start);
+        let lasts = end.since(*start);
+        sending.retain(|(end, _)| end > start);
+        sending.push((end, requests_in(source, lasts.min(SimDuration::from_secs(1)))));
+        clients += clients_of(source);
+        requests = requests.saturating_add(requests_in(source, lasts));
+        let checked = limits::REQUESTS_PER_SECOND
+            .check(sending.iter().map(|(_, requests)| requests).sum())
+            .and(limits::REQUESTS.check(requests))
+            .and(limits::ALL_CLIENTS.check(clients));
+        if let Err(exceeded) = checked {
+            return reader.exceed(at.clone(), exceeded);
+        }
+    }
+}
+
+/// The requests that a source with a rate sends in a time.
+fn requests_in(source: &Traffic, time: SimDuration) -> u64 {
+    match source.load {
+        Load::Constant(interval) | Load::Poisson(interval) => time.as_nanos() / interval.as_nanos().max(1),
+        Load::Users { .. } | Load::OnDemand => 0,
+    }
+}
+
+fn clients_of(source: &Traffic) -> u64 {
+    match source.load {
+        Load::Users { users, .. } => users.into(),
+        Load::Constant(_) | Load::Poisson(_) | Load::OnDemand => source.client.kept_connections.into(),
+    }
+}
