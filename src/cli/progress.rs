@@ -69,6 +69,17 @@ impl Drop for RunBar {
     }
 }
 
+/// Shows the virtual time of one of several runs as the `{msg}` of their bar.
+pub(crate) struct VirtualTime<'a>(pub(crate) &'a ProgressBar);
+
+impl RunObserver for VirtualTime<'_> {
+    fn reached(&mut self, time: SimTime) {
+        if !self.0.is_hidden() {
+            self.0.set_message(format!("(a run is at {} virtual seconds)", seconds(time)));
+        }
+    }
+}
+
 fn seconds(time: SimTime) -> u64 {
     time.as_nanos() / 1_000_000_000
 }

@@ -151,3 +151,12 @@ fn a_failed_command_is_reported_with_its_errors() {
          Error response from daemon: service b not found\n"
     );
 }
+
+#[test]
+fn control_characters_of_input_are_escaped() {
+    let folder = folder("control-characters");
+    fs::write(folder.join("s.yaml"), r#"{name: s, about: "a\rb\e[2J", cluster: {managers: 1}}"#)
+        .expect("written");
+    let ran = run(&folder, &["run", "s.yaml"]);
+    assert!(ran.stdout.starts_with(r"s: a\u000db\u001b[2J"), "{ran:?}");
+}

@@ -74,7 +74,7 @@ limits! {
     ALL_CLIENTS: Count(2_000_000), "number of users and clients of all traffic sources",
         "use a `rate` without `clients`";
     REQUESTS_PER_SECOND: Count(5_000_000), "number of requests in one second",
-        "lower `rate`: the share of failed requests rarely depends on it";
+        "lower `rate`";
     REQUESTS: Count(10_000_000_000), "number of requests in a run", "lower `rate`, or shorten `for`";
     RETRIES: Count(20), "number of retries", "use fewer retries";
     CHECKED_DAYS: Count(100), "number of virtual days of a run with `--check`",

@@ -1,17 +1,20 @@
 //! `swarm-sim test`: runs many scenarios and checks their expectations.
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
+use indicatif::ProgressBar;
 use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
 use reports::{Text, Tone, expectation_lines};
-use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
+use scenarios::runner::{self, RunOptions, RunOutcome};
 use scenarios::ties::{Scope, TieCheck};
-use scenarios::{Scenario, ScenarioOptions, shell};
+use scenarios::{Scenario, ScenarioOptions, limits, shell};
 use sim_core::model::setup::Ties;
 
 use super::{check_duration, expectations, simulate};
 use crate::arguments::TestArguments;
 use crate::failure::CliError;
+use crate::progress::VirtualTime;
 use crate::source::ScenarioSource;
 use crate::{ExitStatus, output, parallel, progress, ties};
 
@@ -21,7 +24,10 @@ use hashes::{Pins, pins_beside};
 
 /// A planned run.
 struct Job {
-    scenario: Scenario,
+    /// Shared by the runs of all seeds.
+    scenario: Arc<Scenario>,
+    /// None for the seed of the scenario.
+    seed: Option<u64>,
     label: String,
     /// The folder with the pinned hashes of the run.
     folder: Option<PathBuf>,
@@ -75,6 +81,7 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
         Some(seeds) => seeds.clone().map(Some).collect(),
         None => vec![None],
     };
+    limits::RUNS.check(sources.len() as u64 * seeds.len() as u64)?;
     let options = ScenarioOptions {
         sets: arguments.ties.setting().into_iter().collect(),
         ..ScenarioOptions::default()
@@ -91,10 +98,11 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
         // The run of a stack file depends on environment variables, and may share its name with a scenario.
         let file = source.file.as_deref().filter(|_| !source.is_stack);
         let folder = file.map(|file| file.parent().unwrap_or(Path::new("")).to_owned());
-        match source.parse(&options) {
+        match source.parse(&options).map(Arc::new) {
             Err(errors) => mistakes.push(errors),
             Ok(scenario) => jobs.extend(seeds.iter().map(|seed| Job {
-                scenario: with_seed(&scenario, *seed),
+                scenario: Arc::clone(&scenario),
+                seed: *seed,
                 label: source.label.clone(),
                 folder: folder.clone(),
                 checks_ties:
@@ -118,32 +126,38 @@ fn with_seed(scenario: &Scenario, seed: Option<u64>) -> Scenario {
 
 /// Executes all runs in parallel. The results are in the order of the jobs.
 fn run_all(jobs: &[Job], arguments: &TestArguments, pins: &BTreeMap<PathBuf, Pins>) -> Vec<Finished> {
-    let bar = progress::bar(jobs.len() as u64, "{bar:40} {pos} of {len} runs");
+    let bar = progress::bar(jobs.len() as u64, "{bar:30} {pos} of {len} runs, {elapsed} {msg}");
     let run = |job: &Job| {
-        let finished = run_one(job, arguments, pins);
+        let finished = run_one(job, arguments, pins, &bar);
         bar.inc(1);
         finished
     };
     parallel::run(arguments.jobs, &bar, || jobs.par_iter().with_max_len(1).map(run).collect())
 }
 
-fn run_one(job: &Job, arguments: &TestArguments, pins: &BTreeMap<PathBuf, Pins>) -> Finished {
+fn run_one(
+    job: &Job,
+    arguments: &TestArguments,
+    pins: &BTreeMap<PathBuf, Pins>,
+    bar: &ProgressBar,
+) -> Finished {
+    let scenario = &with_seed(&job.scenario, job.seed);
     let TestArguments { check, .. } = *arguments;
     let options = RunOptions { check, hash_every_second: check, ..RunOptions::default() };
     let Ok(outcome) =
-        simulate(&job.scenario, &job.label, || runner::run(&job.scenario, options, &mut NoRunObserver))
+        simulate(scenario, &job.label, || runner::run(scenario, options, &mut VirtualTime(bar)))
     else {
-        let mut text = heading(job, false);
+        let mut text = heading(scenario, false);
         text.push(Tone::Bad, "  internal error: an assertion in the simulator failed");
         text.end_line();
         return Finished { passed: false, text, trace_hash: None };
     };
     let trace_hash = outcome.simulation.trace_hash();
     let pins = job.folder.as_ref().and_then(|folder| pins.get(folder));
-    let pinned = pins.and_then(|pins| pins.get(&job.scenario)).filter(|_| !arguments.update);
+    let pinned = pins.and_then(|pins| pins.get(scenario)).filter(|_| !arguments.update);
     let moved = pinned.filter(|pinned| pinned.hash != trace_hash);
     let passed = outcome.passed() && moved.is_none();
-    let mut text = heading(job, passed);
+    let mut text = heading(scenario, passed);
     if !passed {
         text.append(failures(&outcome));
     }
@@ -163,8 +177,8 @@ fn run_one(job: &Job, arguments: &TestArguments, pins: &BTreeMap<PathBuf, Pins>)
         }
     }
     if let Some(file) = &job.checks_ties {
-        let effects = ties::run_draws(TieCheck::new(&job.scenario, &outcome, Scope::Expectations));
-        let line = effects.line(&format!("swarm-sim run {file} --seed {}", job.scenario.seed));
+        let effects = ties::run_draws(TieCheck::new(scenario, &outcome, Scope::Expectations));
+        let line = effects.line(&format!("swarm-sim run {file} --seed {}", scenario.seed));
         if !line.is_empty() {
             text.plain("  ");
             text.append(line);
@@ -173,14 +187,14 @@ fn run_one(job: &Job, arguments: &TestArguments, pins: &BTreeMap<PathBuf, Pins>)
     Finished { passed, text, trace_hash: Some(trace_hash) }
 }
 
-fn heading(job: &Job, passed: bool) -> Text {
+fn heading(scenario: &Scenario, passed: bool) -> Text {
     let mut text = Text::new();
     match passed {
         true => text.push(Tone::Good, "PASS"),
         false => text.push(Tone::Bad, "FAIL"),
     }
-    text.plain(format!(" {}", job.scenario.name));
-    text.push(Tone::Faint, format!(" (seed {})", job.scenario.seed));
+    text.plain(format!(" {}", scenario.name));
+    text.push(Tone::Faint, format!(" (seed {})", scenario.seed));
     text.end_line();
     text
 }
