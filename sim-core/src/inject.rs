@@ -265,10 +265,18 @@ fn find_container(cluster: &SimulatedCluster, name: &str) -> Option<(TaskId, Hos
     let (service, _) = name.rsplit_once('.')?;
     let service = store.service_by_name(service)?;
     // The container of a task that is still Starting may run as well: it has not passed its health check yet.
-    let task = [TaskState::Running, TaskState::Starting].into_iter().find_map(|state| {
-        store
-            .tasks_of_service(service.id)
-            .find(|task| task.status.state == state && view.task_name(task.id).as_deref() == Some(name))
-    })?;
-    Some((task.id, store.node(task.node?)?.host))
+    let mut containers = Vec::new();
+    for state in [TaskState::Running, TaskState::Starting] {
+        for task in store.tasks_of_service(service.id).filter(|task| task.status.state == state) {
+            if view.task_name(task.id).as_deref() == Some(name)
+                && let Some(node) = task.node.and_then(|node| store.node(node))
+            {
+                containers.push((task.id, node.host));
+            }
+        }
+    }
+    // A task that was lost with its host stays Running in the store, beside its replacement.
+    let has_power =
+        |(_, host): &&(TaskId, HostId)| cluster.hosts.get(*host).is_some_and(|host| host.power == Power::On);
+    containers.iter().find(has_power).or(containers.first()).copied()
 }
