@@ -19,7 +19,9 @@ timeline:
   - { at: 60s, traffic: { name: late-at-worker2, to: "late:8081", through: [ worker2 ], rate: 10/s, for: 60s } }
   - { at: 60s, docker: "node ls" }
   - { at: 120s, fault: { gossip_loss: [ worker2, all ], rate: 100%, for: 80s } }
+  # At least one of the two is on another node than worker2.
   - { at: 140s, fault: { kill_task: web.1 } }
+  - { at: 140s, fault: { kill_task: web.2 } }
   - { at: 230s, fault: { block: [ worker2, all ], port: 4789, for: 60s } }
 until: 320s
 expect:
@@ -34,7 +36,7 @@ expect:
   - { over: [ 100s, 119s ], traffic: late-at-worker2, failed: 0, because: "It learns about the service some seconds after the port is open again." }
   # Only datagrams are lost: nodes still know each other, and news arrives with the next full exchange of state.
   - { over: [ 120s, 139s ], traffic: at-worker2, failed: 0 }
-  - { over: [ 140s, 171s ], traffic: at-worker2, black_hole: { min: 1, max: 330 }, because: "For up to 30 s, a third of the requests goes to the dead task." }
+  - { over: [ 140s, 171s ], traffic: at-worker2, black_hole: { min: 1, max: 930 }, because: "For up to 30 s, requests go to dead tasks on other nodes." }
   - { over: [ 172s, 200s ], traffic: at-worker2, failed: 0 }
   # 4789 blocked: the load balancers are correct, but packets between containers do not arrive.
   - { over: [ 231s, 289s ], traffic: at-master, black_hole: { min: 560, max: 600 }, because: "A third of the backends is known but unreachable until the port is open again." }

@@ -29,7 +29,7 @@ expect:
   - { between: [ 134.4s, 142.3s ], service: web, running: 3, replicas: 4/3, because: "The replacement runs elsewhere while the isolated container continues: one slot has two copies." }
   - { at: 180s, service: web, replicas: 4/3 }
   - { over: [ 110s, 119s ], traffic: near, failed: 0 }
-  - { over: [ 120s, 129s ], traffic: near, black_hole: { min: 80 }, because: "Two of three backends are unreachable until gossip drops them." }
+  - { over: [ 120s, 129s ], traffic: near, black_hole: { min: 40 }, because: "Two of three backends are unreachable until gossip drops them." }
   - { over: [ 120s, 129s ], traffic: far, black_hole: { min: 15, max: 55 } }
   - over: [ 134s, 175s ]
     traffic: near

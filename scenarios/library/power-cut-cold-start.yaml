@@ -31,7 +31,7 @@ expect:
   - { by: 220s, cluster: { leader: [ m1, m2, m3 ], ready: 6 } }
   - { over: [ 61s, 134s ], traffic: users, ok: 0, because: "No container has survived. Nothing runs before the earliest election, 10 s after the boot, and the restart delay of 5 s." }
   - { sometimes: [ 130s, 200s ], service: web, running: 0, because: "The agents report their lost containers as soon as they have a session." }
-  - { over: [ 220s, 250s ], traffic: users, failed: 0 }
+  - { over: [ 240s, 250s ], traffic: users, failed: 0, because: "A node can take more than a minute to learn the backends again." }
   - { by: 250s, service: db, running: 3 }
   - { by: 250s, service: api, running: 3 }
   - { by: 250s, service: cache, running: 3 }

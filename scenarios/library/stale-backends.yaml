@@ -5,6 +5,8 @@ seed: 35
 cluster:
   managers: [ { name: n1 } ]
   workers: [ { name: n2 }, { name: n3 }, { name: n4 }, { name: n5 }, { name: n6 }, { name: n7 }, { name: n8 }, { name: n9 }, { name: n10 } ]
+  # Ties decide what the faults hit. With other ties, n5 can be empty, or a killed task can be on n1, which knows at once.
+  settings: { ties: by-id }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas 10 --publish 8080:80 nginx" }
   - { at: 20s, traffic: { name: users, to: "web:8080", through: [ n1 ], rate: 200/s, timeout: 1s, for: 280s } }

@@ -6,6 +6,8 @@ seed: 38
 cluster:
   managers: [ { name: master } ]
   workers: [ { name: worker1 }, { name: worker2 }, { name: worker3 } ]
+  # This scenario is about a tie: the first task goes to any worker, so the crash takes all of a flow or nothing of it.
+  settings: { ties: by-id }
 images:
   resolver: { server: { ports: [ 53/udp ], takes: 2ms } }
 timeline:

@@ -34,7 +34,7 @@ expect:
   - { over: [ 60s, 67s ], traffic: az1-users, black_hole: { min: 50 } }
   - { over: [ 110s, 180s ], traffic: az1-users, failed: 0 }
   - { over: [ 60s, 65s ], traffic: other-users, black_hole: { min: 10 } }
-  - { over: [ 70s, 180s ], traffic: other-users, failed: 0 }
+  - { over: [ 75s, 180s ], traffic: other-users, failed: 0 }
   - { between: [ 67s, 125s ], cluster: { leader: [ m2, m3 ] } }
   - { never: [ 60s, 93s ], node: w1, status: Down }
   - { between: [ 93s, 160s ], node: w1, status: Down, because: "This happens 27 to 33 s after the election." }

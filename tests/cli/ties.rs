@@ -3,6 +3,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use scenarios::library;
 use serde_json::Value;
 
 use crate::common::{folder, run};
@@ -180,4 +181,22 @@ fn new_scenarios_have_seeded_ties() {
         let file = scenarios::edit::value(&ran.stdout).expect("it prints YAML");
         assert_eq!(file["cluster"]["settings"]["ties"], "seeded", "{arguments:?}: {}", ran.stderr);
     }
+}
+
+/// `SEEDS=0..20` tries more seeds.
+#[test]
+fn the_library_holds_with_seeded_ties_unless_a_scenario_is_about_a_tie() {
+    let seeds = std::env::var("SEEDS").unwrap_or_else(|_| "0..3".to_owned());
+    let is_about_a_tie = |name: &&str| {
+        let file = library::text(name).and_then(scenarios::edit::value).expect("it is YAML");
+        file["cluster"]["settings"]["ties"] == "by-id"
+    };
+    let (exceptions, others): (Vec<&str>, Vec<&str>) = library::names().partition(is_about_a_tie);
+    assert_eq!(exceptions, ["stale-backends", "udp-sticks", "update-stalls"]);
+    let ran = run(
+        &folder("ties-library"),
+        &[&["test", "--ties", "seeded", "--seeds", &seeds], &others[..]].concat(),
+    );
+    let failures: Vec<&str> = ran.stdout.lines().filter(|line| !line.starts_with("PASS")).collect();
+    assert_eq!(ran.code, 0, "{}{}", failures.join("\n"), ran.stderr);
 }
