@@ -25,7 +25,7 @@ impl LeftoverNetworks {
         overlays(task).any(|attachment| is_blocked(&attachment.network))
     }
 
-    /// True if a network of the task cannot be created because of its name. That is no error: the agent tries to start
+    /// True if a network of the task cannot be created because of its name. The task does not fail: the agent tries to start
     /// the container again and again.
     pub(super) fn have_a_name_of(&self, task: &Task) -> bool {
         !self.0.is_empty() && overlays(task).any(|attachment| self.have_the_name_of(&attachment.network))
