@@ -10,7 +10,7 @@ use crate::error::Problem;
 use crate::file::{CallFile, TrafficFile, YamlText};
 
 /// Maximum number of source addresses. More behave like the default.
-const ADDRESSES_MAX: u64 = 100_000;
+const ADDRESSES_MAX: u64 = crate::limits::CLIENTS.max;
 const KERNELS: &[(&str, SynRetransmission)] =
     &[("linux-6.1", SynRetransmission::Exponential), ("linux-6.12", SynRetransmission::Linear)];
 const ONLY_TCP: &str = "it requires TCP";

@@ -11,10 +11,8 @@ use crate::file::{self, CallFile, CheckFile, TextOrTable, TrafficFile, YamlText}
 use crate::units;
 use crate::yaml::Spanned;
 
-/// Maximum number of users or clients of one source.
-const CLIENTS_MAX: u64 = 100_000;
-/// Maximum number of retries.
-const RETRIES_MAX: u64 = 20;
+const CLIENTS_MAX: u64 = crate::limits::CLIENTS.max;
+const RETRIES_MAX: u64 = crate::limits::RETRIES.max;
 const PROTOCOLS: &[(&str, TransportProtocol)] =
     &[("tcp", TransportProtocol::Tcp), ("udp", TransportProtocol::Udp), ("sctp", TransportProtocol::Sctp)];
 /// The prefix for the addresses of all tasks of a service.
