@@ -3,7 +3,7 @@ use std::sync::Arc;
 
 use sim_core::kernel::SimTime;
 use sim_core::model::Setup;
-use sim_core::model::setup::{Stimulus, TimelineEntry};
+use sim_core::model::setup::TimelineEntry;
 
 use super::{Judged, NoRunObserver, Progress, RunOptions, RunOutcome};
 use crate::Scenario;
@@ -69,55 +69,53 @@ impl Alike<'_> {
         let past = Progress::new(first, Arc::new(setup), seed, RunOptions::default());
         match self.scenarios[..] {
             [(index, _)] => end(past, &[index], finished),
-            _ => branch(past, &self.scenarios, 0, finished),
+            _ => branch(past, self.scenarios.clone(), 0, finished),
         }
     }
 }
 
-/// Continues scenarios that were the same up to an entry of their timelines, and forks the run where they differ.
+/// Continues scenarios that were the same up to an entry of their timelines, and forks the run where they differ. The
+/// largest group goes on in the loop, so the depth of the recursion is logarithmic in the number of scenarios.
 fn branch(
     mut past: Progress<'_>,
-    scenarios: &[Indexed<'_>],
+    mut scenarios: Vec<Indexed<'_>>,
     mut entry: usize,
     finished: &mut dyn FnMut(usize, &RunOutcome),
 ) {
     loop {
-        let next = |scenario: &Scenario| scenario.setup.timeline.get(entry).cloned();
-        let times = scenarios.iter().filter_map(|(_, scenario)| Some(next(scenario)?.at));
+        let times = scenarios.iter().filter_map(|(_, scenario)| Some(scenario.setup.timeline.get(entry)?.at));
         let Some(time) = times.min() else {
             let indices: Vec<usize> = scenarios.iter().map(|(index, _)| *index).collect();
             return end(past, &indices, finished);
         };
         reach(&mut past, time);
         // The scenarios grouped by their entry at this time; None for those that have none.
-        let mut groups: Vec<(Option<TimelineEntry>, Vec<Indexed<'_>>)> = Vec::new();
+        let mut groups: Vec<(Option<&TimelineEntry>, Vec<Indexed<'_>>)> = Vec::new();
         for (index, scenario) in scenarios {
-            let now = next(scenario).filter(|entry| entry.at == time);
+            let now = scenario.setup.timeline.get(entry).filter(|entry| entry.at == time);
             match groups.iter_mut().find(|(known, _)| *known == now) {
-                Some((_, group)) => group.push((*index, scenario)),
-                None => groups.push((now, vec![(*index, scenario)])),
+                Some((_, group)) => group.push((index, scenario)),
+                None => groups.push((now, vec![(index, scenario)])),
             }
         }
-        if let [(Some(now), _)] = &groups[..] {
-            enter(&mut past, now.stimulus.clone());
-            entry += 1;
-            continue;
-        }
+        let largest = (0..groups.len()).max_by_key(|index| groups[*index].1.len()).unwrap_or(0);
+        let (next_of_largest, largest) = groups.swap_remove(largest);
         for (now, group) in groups {
-            let mut past = past.clone();
-            let entered = usize::from(now.is_some());
-            if let Some(now) = now {
-                enter(&mut past, now.stimulus);
-            }
-            branch(past, &group, entry + entered, finished);
+            let mut fork = past.clone();
+            let entered = enter(&mut fork, now);
+            branch(fork, group, entry + entered, finished);
         }
-        return;
+        entry += enter(&mut past, next_of_largest);
+        scenarios = largest;
     }
 }
 
-fn enter(past: &mut Progress<'_>, stimulus: Stimulus) {
+/// Applies an entry of the timeline, if there is one. Returns the number of applied entries.
+fn enter(past: &mut Progress<'_>, entry: Option<&TimelineEntry>) -> usize {
+    let Some(entry) = entry else { return 0 };
     let Progress { cluster, judge, .. } = past;
-    cluster.enter(stimulus, &mut Judged { judge, observer: &mut NoRunObserver });
+    cluster.enter(entry.stimulus.clone(), &mut Judged { judge, observer: &mut NoRunObserver });
+    1
 }
 
 /// Handles everything before a time.
