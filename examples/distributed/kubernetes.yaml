@@ -1,5 +1,6 @@
 # Runs the shards of a sweep as an indexed job. `swarm-sim sweep SCENARIO --plan FOLDER` has written ten shards to the volume
-# `sweep`, and the image contains `swarm-sim`. Kubernetes starts the shards of a lost node again.
+# `sweep`, and the image contains `swarm-sim`. Kubernetes starts the shards of a lost node again. Shards with a stack or other
+# files are readable only by their owner: give the pods that user with `securityContext.runAsUser`.
 apiVersion: batch/v1
 kind: Job
 metadata: { name: sweep }

@@ -15,23 +15,26 @@ import ray
 
 
 @ray.remote(max_retries=5)
-def run(shard: str) -> str:
+def run(shard: bytes) -> bytes:
     """The results of a shard, as JSON Lines."""
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder) / "shard.json"
-        file.write_text(shard)
+        file.write_bytes(shard)
         subprocess.run(["swarm-sim", "sweep", "--jobs", "1", "--shard", str(file)], check=True)
-        return file.with_suffix(".jsonl").read_text()
+        return file.with_suffix(".jsonl").read_bytes()
 
 
 def main(folder: Path) -> None:
     shards = [shard for shard in sorted(folder.glob("shard-*.json")) if not shard.with_suffix(".jsonl").exists()]
     ray.init()
-    waiting = {run.remote(shard.read_text()): shard for shard in shards}
+    waiting = {run.remote(shard.read_bytes()): shard for shard in shards}
     while waiting:
         [done], _ = ray.wait(list(waiting))
         shard = waiting.pop(done)
-        shard.with_suffix(".jsonl").write_text(ray.get(done))
+        # Renamed when it is complete, because a result that exists is not run again.
+        partial = shard.with_suffix(".partial")
+        partial.write_bytes(ray.get(done))
+        partial.replace(shard.with_suffix(".jsonl"))
         print(f"{shard.name} is done, {len(waiting)} left", flush=True)
 
 

@@ -36,7 +36,7 @@ fn its_library_passes_with_its_pinned_hashes_except_for_the_listed_corrections()
 }
 
 #[test]
-fn a_sweep_that_it_planned_and_began_ends_with_its_results() {
+fn a_sweep_that_it_planned_and_began_ends_with_the_results_of_this_version() {
     let folder = folder("released-sweep");
     for name in files(&released("sweep")) {
         fs::copy(released("sweep").join(&name), folder.join(name)).expect("it can be copied");
@@ -46,6 +46,21 @@ fn a_sweep_that_it_planned_and_began_ends_with_its_results() {
     // With the shorter heartbeat, the node is Down earlier than the scenario expects.
     let merged = run(&folder, &["sweep", "--merge", "."]);
     assert_eq!(merged.code, 1, "{}", merged.stderr);
+    let notice = "1 shard has runs of another version of this program (0.1.0)";
+    assert!(merged.stderr.contains(notice), "{}", merged.stderr);
+    let scenario = released("library/worker-failure.yaml");
+    let arguments = ["--seeds", "0..6", "--vary", "settings.heartbeat=2s,5s", "--out", "new"];
+    run(&folder, &[&["sweep", scenario.to_str().expect("the path is text")], &arguments[..]].concat());
     let read = |file: PathBuf| fs::read_to_string(file).expect("it is there");
-    assert_eq!(read(folder.join("runs.csv")), read(released("sweep-runs.csv")));
+    let (runs, old) = (read(folder.join("runs.csv")), read(released("sweep-runs.csv")));
+    assert_eq!(runs, read(folder.join("new/runs.csv")));
+    // Metrics have been corrected and added since, but no column is gone, and the runs are the same.
+    let columns = |csv: &str| -> BTreeSet<String> {
+        csv.lines().take(1).flat_map(|header| header.split(',')).map(str::to_owned).collect()
+    };
+    assert!(columns(&runs).is_superset(&columns(&old)), "{runs}");
+    let hashes = |csv: &str| -> Vec<String> {
+        csv.lines().filter_map(|line| Some(line.rsplit_once(',')?.1.to_owned())).collect()
+    };
+    assert_eq!(hashes(&runs), hashes(&old));
 }

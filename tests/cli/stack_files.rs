@@ -43,7 +43,7 @@ fn a_stack_file_is_tested_if_it_is_named_and_has_no_pinned_hash() {
 #[test]
 fn a_stack_file_is_compared_with_a_scenario_under_its_own_name() {
     let folder = with_stack("stack-compared");
-    let scenario = run(&folder, &["new", "shop/stack.yml"]).stdout.replace("seeded", "by-id");
+    let scenario = run(&folder, &["new", "shop/stack.yml"]).stdout;
     fs::write(folder.join("shop.yaml"), scenario).expect("written");
     let compare = |first, second| run(&folder, &["compare", first, second, "--seeds", "0..6"]);
     let same = compare("shop.yaml", "shop.yaml").stdout.replace("shop.yaml", "");

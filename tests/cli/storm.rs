@@ -26,15 +26,20 @@ fn storms_say_the_same_by_themselves_in_a_sweep_and_in_parts() {
     assert_eq!(typed("sweep --merge parts").stdout, alone);
     assert_eq!(file("parts/runs.csv"), file("sweep-storms/runs.csv"));
 
-    // A part in which a storm has failed.
-    let failed = file("parts/shard-0001.jsonl").replacen(
+    // A shard in which the second storm has failed, with the checksum that such a row has.
+    let rows = file("parts/shard-0001.jsonl");
+    let row = rows.lines().nth(1).expect("the shard has ten storms");
+    let (start, _) = row.rsplit_once(",\"checksum\"").expect("a row ends with its checksum");
+    let start = start.replace(
         r#""passed":true,"expectations":{}"#,
         r#""passed":false,"expectations":{"two leaders":false}"#,
-        1,
     );
+    let mut checksum = sim_core::kernel::Digest::new();
+    checksum.bytes(start.as_bytes());
+    let failed = rows.replace(row, &format!("{start},\"checksum\":\"{:016x}\"}}", checksum.finish()));
     fs::write(folder.join("parts/shard-0001.jsonl"), failed).expect("the folder is there");
     let joined = typed("sweep --merge parts");
-    let told = "FAIL storm-6180: two leaders\n  swarm-sim storm --seeds 6180..6181 --minutes 10\n19 storms passed, 1 failed\n";
+    let told = "FAIL storm-6181: two leaders\n  swarm-sim storm --seeds 6181..6182 --minutes 10\n19 storms passed, 1 failed\n";
     assert!(joined.code == 1 && joined.stdout.starts_with(told), "{}", joined.stdout);
 }
 

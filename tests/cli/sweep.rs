@@ -1,4 +1,7 @@
 //! `swarm-sim sweep` and its relatives from outside.
+mod certainty;
+mod results;
+
 use std::fs;
 use std::path::Path;
 
@@ -97,22 +100,9 @@ fn a_folder_keeps_what_it_has() {
     assert!(file(&folder, "runs/runs.jsonl").starts_with(&two));
     assert_eq!(sweep(&["0..3", "--out", "three"]).stdout, more.stdout);
 
-    // Another version of the program has other hashes.
-    let runs = file(&folder, "runs/runs.jsonl");
-    let (_, hash) = runs.split_once("\"hash\":\"").expect("a run has a hash");
-    let other = runs.replace(&hash[..16], "0123456789abcdef");
-    fs::write(folder.join("runs/runs.jsonl"), &other).expect("the folder is there");
-    refused(&["0..3", "--out", "runs"], "runs has runs of another version of this program");
-    assert_eq!(sweep(&["0..3", "--out", "runs", "--force"]).code, 0);
-    assert_eq!(file(&folder, "runs/runs.jsonl"), runs);
-
-    // New parts do not get the results of old ones.
+    // New shards do not get the results of old ones.
     assert_eq!(sweep(&["0..2", "--plan", "parts", "--shards", "1"]).code, 0);
     assert_eq!(run(&folder, &["sweep", "--shard", "parts/shard-0000.json"]).code, 0);
-    let results = file(&folder, "parts/shard-0000.jsonl").replace(&hash[..16], "0123456789abcdef");
-    fs::write(folder.join("parts/shard-0000.jsonl"), results).expect("the folder is there");
-    let joined = run(&folder, &["sweep", "--merge", "parts"]);
-    assert!(joined.stderr.contains("another version of this program"), "{}", joined.stderr);
     refused(&["0..2", "--plan", "parts"], "parts has the shards of this sweep already");
     assert_eq!(sweep(&["2..4", "--plan", "parts", "--shards", "1", "--force"]).code, 0);
     let joined = run(&folder, &["sweep", "--merge", "parts"]);
@@ -120,21 +110,22 @@ fn a_folder_keeps_what_it_has() {
 }
 
 #[test]
-fn a_sweep_of_a_stack_keeps_only_the_variables_that_it_names() {
+fn a_shard_of_a_stack_keeps_only_the_variables_that_it_names() {
     let folder = folder("sweep-stack");
     fs::write(folder.join("stack.yaml"), "services: { web: { image: \"app:${TAG}\" } }\n")
         .expect("the folder is there");
-    let sweep = |token: &str| {
+    let sweep = |token: &str, target: &str, folder_name: &str| {
         let mut command =
-            command(&folder, &["sweep", "--stack", "stack.yaml", "--seeds", "0..2", "--out", "runs"]);
+            command(&folder, &["sweep", "--stack", "stack.yaml", "--seeds", "0..2", target, folder_name]);
         command.env("TAG", "tag-7").env("TOKEN", token);
         finish(command)
     };
-    let ran = sweep("secret-1");
+    let ran = sweep("secret-1", "--out", "runs");
     assert!(ran.stdout.contains("swarm-sim run --stack stack.yaml --seed"), "{}{}", ran.stdout, ran.stderr);
-    let planned = file(&folder, "runs/sweep.json");
+    sweep("secret-1", "--plan", "parts");
+    let planned = file(&folder, "parts/shard-0000.json");
     assert!(planned.contains("tag-7") && !planned.contains("secret-1"), "{planned}");
-    assert_eq!(sweep("secret-2").stdout, ran.stdout);
+    assert_eq!(sweep("secret-2", "--out", "runs").stdout, ran.stdout);
 }
 
 #[test]
@@ -154,8 +145,9 @@ until: 39s
         .expect("the folder is there");
     let ran = run(&folder, &["sweep", "one.yaml", "--vary", "workers=1,2", "--seeds", "0..10"]);
     assert!(ran.stdout.contains("Best:  workers=2"), "{}{}", ran.stdout, ran.stderr);
-    assert!(ran.stdout.contains(" of 10 runs"), "{}", ran.stdout);
+    assert!(ran.stdout.contains("Worst: workers=1: unhealed (web) 1 on average"), "{}", ran.stdout);
     let ran = run(&folder, &["compare", "one.yaml", "two.yaml", "--seeds", "0..10"]);
+    assert!(ran.stdout.contains("With one.yaml, service web never heals in 10 of 10 runs"), "{}", ran.stdout);
     let healed = ran.stdout.lines().find_map(|line| line.strip_prefix("runs with time to heal (web)"));
     assert!(
         healed.is_some_and(|cells| cells.trim_start().starts_with("0 %")),
@@ -169,6 +161,8 @@ until: 39s
 fn combinations_that_do_not_differ_have_no_best_one() {
     let folder = folder("sweep-equal");
     let text = UPDATE.replace("app:2", "app:${tag}").replace("{ order:", "{ tag: 2, order:");
+    // Without the crash, which hits a task only with one of the orders.
+    let text = text.replace("fault: { crash: worker-1 }", "note: nothing");
     fs::write(folder.join("update.yaml"), text).expect("the folder is there");
     let sweep = ["sweep", "update.yaml", "--seeds", "0..6", "--vary"];
     let said = |vary| run(&folder, &[&sweep, &[vary, "--out", vary][..]].concat()).stdout;
@@ -405,7 +399,7 @@ until: 2m
         &folder,
         &["sweep", "pay.yaml", "--vary", "replicas=1,2,4,7", "--vary", "lost=20s..60s/20s", "--out", "runs"],
     );
-    assert!(ran.stdout.contains("the runs are too few"), "{}{}", ran.stdout, ran.stderr);
+    assert!(ran.stdout.contains("\nWorst: replicas=1, "), "{}{}", ran.stdout, ran.stderr);
     let map = fs::read_to_string(folder.join("runs/heat-map.svg")).expect("two parameters are varied");
     assert!(
         map.contains("requests failed (buyers) on average") && !map.lines().any(|line| line == "0"),

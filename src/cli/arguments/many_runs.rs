@@ -7,7 +7,7 @@ use scenarios::units;
 use sim_core::kernel::random::seed_range;
 use sweeps::Varied;
 
-use super::{job_count, limited_seeds, whole_number};
+use super::{TiesArgument, job_count, limited_seeds, whole_number};
 
 #[derive(Args, Debug)]
 pub(crate) struct SweepArguments {
@@ -18,7 +18,7 @@ pub(crate) struct SweepArguments {
     #[arg(long)]
     pub(crate) stack: bool,
     /// Run the storm of each seed instead of a scenario, as `swarm-sim storm` does
-    #[arg(long, conflicts_with_all = ["file", "stack", "vary", "shard", "merge"])]
+    #[arg(long, conflicts_with_all = ["file", "stack", "vary", "ties", "shard", "merge"])]
     pub(crate) storms: bool,
     /// Virtual minutes of faults per storm
     #[arg(long, value_name = "N", default_value_t = 60, value_parser = whole_number(1, 10_000_u32))]
@@ -40,11 +40,13 @@ pub(crate) struct SweepArguments {
     #[arg(long, value_name = "N", default_value_t = 10, value_parser = whole_number(1, 9_999_u64), requires = "plan")]
     pub(crate) shards: u64,
     /// Run one shard that --plan has written
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", conflicts_with = "ties")]
     pub(crate) shard: Option<PathBuf>,
     /// Merge the results of all shards in this folder
-    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with = "shard")]
+    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with_all = ["shard", "ties"])]
     pub(crate) merge: Option<PathBuf>,
+    #[command(flatten)]
+    pub(crate) ties: TiesArgument,
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
@@ -67,6 +69,8 @@ pub(crate) struct CompareArguments {
     /// Run both with these seeds
     #[arg(long, value_name = "A..B", value_parser = limited_seeds, default_value = "0..100")]
     pub(crate) seeds: Range<u64>,
+    #[command(flatten)]
+    pub(crate) ties: TiesArgument,
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
@@ -92,6 +96,8 @@ pub(crate) struct SurviveArguments {
     /// Write the worst case to this file, as a scenario
     #[arg(long, value_name = "FILE")]
     pub(crate) out: Option<PathBuf>,
+    #[command(flatten)]
+    pub(crate) ties: TiesArgument,
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
@@ -123,6 +129,8 @@ pub(crate) struct SizeArguments {
     /// Mean time between failures of a host, in days
     #[arg(long, value_name = "DAYS", default_value_t = 30.0, value_parser = days)]
     pub(crate) days: f64,
+    #[command(flatten)]
+    pub(crate) ties: TiesArgument,
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,

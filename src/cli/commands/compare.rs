@@ -1,9 +1,11 @@
 //! `swarm-sim compare`: what is different in another scenario, or with other settings.
 use std::path::Path;
 
-use sweeps::{MIN_SAMPLES, Varied, compare};
+use scenarios::ScenarioOptions;
+use sim_core::model::setup::Ties;
+use sweeps::{MIN_SAMPLES, Runner, Varied, assumed_labels, compare_results};
 
-use super::sweep::{new_sweep, rows};
+use super::sweep::{new_sweep, run_seeds};
 use crate::arguments::CompareArguments;
 use crate::failure::CliError;
 use crate::source::{Input, StackOptions};
@@ -16,7 +18,7 @@ struct Side<'a> {
 }
 
 pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> {
-    let CompareArguments { file, stack, seeds, jobs, .. } = arguments;
+    let CompareArguments { file, stack, seeds, jobs, ties, .. } = arguments;
     if seeds.end - seeds.start < MIN_SAMPLES as u64 {
         let problem = "there are too few seeds for a significance test";
         return Err(CliError::refused(
@@ -31,19 +33,38 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
     let stack = first.is_stack && second.is_stack;
     // Two stacks are compared service by service, so both get the same name.
     let options = StackOptions { name: stack.then_some("stack"), ..StackOptions::default() };
-    let run = |side: &Side<'_>, input: &Input| {
-        let changes = side.changes.map_or(Ok(Vec::new()), parse_changes)?;
-        rows(&new_sweep(&input.to_scenario(&options)?, side.file, changes, seeds.clone())?, *jobs)
+    // A stack file has no rule for ties, so it gets that of the scenario on the other side.
+    let rule = match (first.is_stack, second.is_stack) {
+        (false, true) => Some(rule_for_ties(&first)?),
+        (true, false) => Some(rule_for_ties(&second)?),
+        _ => None,
     };
-    let both = [run(&sides[0], &first)?, run(&sides[1], &second)?];
+    let runner = |side: &Side<'_>, input: &Input| {
+        let changes = side.changes.map_or(Ok(Vec::new()), parse_changes)?;
+        let source = input.to_scenario(&options)?.with_ties(rule.filter(|_| input.is_stack))?;
+        let sweep = new_sweep(&source, side.file, changes, *ties, seeds.clone())?;
+        Ok::<_, CliError>(Runner::new(sweep)?)
+    };
+    let runners = [runner(&sides[0], &first)?, runner(&sides[1], &second)?];
+    let run = |runner| run_seeds(runner, seeds.clone(), *jobs, &mut |_| Ok(()));
     let names = sides.each_ref().map(|side| side.changes.unwrap_or(side.file));
-    output::print_plain(&compare(names, [&both[0], &both[1]]))?;
+    output::print_plain(&compare_results(names, [&run(&runners[0])?, &run(&runners[1])?]))?;
+    let stacks = runners.iter().filter(|runner| runner.sweep().is_stack);
+    let mut assumptions: Vec<String> =
+        stacks.filter_map(|runner| assumed_labels(runner.first_scenario()?)).collect();
+    assumptions.dedup();
+    assumptions.iter().try_for_each(|assumption| output::print_plain(&format!("{assumption}\n")))?;
     if stack {
         output::print_remark(
             "Only first deployments were compared. `plan -c NEW --was OLD` runs the update from one to the other.",
         );
     }
     Ok(ExitStatus::Passed)
+}
+
+fn rule_for_ties(input: &Input) -> Result<Ties, CliError> {
+    let scenario = input.to_scenario(&StackOptions::default())?.parse(&ScenarioOptions::default());
+    Ok(scenario.map_err(|errors| CliError::Scenarios(vec![errors]))?.setup.settings.ties)
 }
 
 fn sides<'a>(file: &'a str, others: &'a [String]) -> Result<[Side<'a>; 2], CliError> {

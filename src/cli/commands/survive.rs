@@ -1,7 +1,9 @@
 //! `swarm-sim survive`: how many hosts or zones can be lost until a service has no task.
-use scenarios::{ScenarioOptions, edit};
-use sweeps::{Survival, Unit};
+use scenarios::{ScenarioOptions, edit, limits};
+use sim_core::model::setup::Ties;
+use sweeps::{Survival, Unit, assumed_labels};
 
+use super::sweep::quoted;
 use crate::arguments::SurviveArguments;
 use crate::failure::CliError;
 use crate::files::{check_trace, is_in_same_folder, write};
@@ -9,7 +11,8 @@ use crate::source::{ScenarioSource, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> {
-    let SurviveArguments { file, stack, zones, seeds, orders, out, jobs, force } = arguments;
+    let SurviveArguments { file, stack, zones, seeds, orders, out, jobs, force, ties } = arguments;
+    limits::SWEEP_RUNS.check((seeds.end - seeds.start).saturating_mul(*orders as u64))?;
     if let Some(out) = out {
         check_trace(out, file, *force)?;
     }
@@ -20,10 +23,11 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     )?;
     let invalid = |errors| CliError::Scenarios(vec![errors]);
     let text = source.text().map_err(invalid)?;
-    // Each seed has another placement, unless the scenario says how ties are broken.
+    // Each seed has another placement, unless the flag or the scenario says how ties are broken.
     let sets_ties = edit::value(&text).is_some_and(|file| !file["cluster"]["settings"]["ties"].is_null());
-    let ties = (!sets_ties).then(|| ("settings.ties".to_owned(), "seeded".to_owned()));
-    let options = ScenarioOptions { sets: ties.into_iter().collect(), ..ScenarioOptions::default() };
+    let ties = ties.rule().or((!sets_ties).then_some(Ties::Seeded));
+    let setting = ties.map(|ties| ("settings.ties".to_owned(), edit::ties_name(ties).to_owned()));
+    let options = ScenarioOptions { sets: setting.into_iter().collect(), ..ScenarioOptions::default() };
     let scenario = source.parse(&options).map_err(invalid)?;
     let mut used = scenario.setup.hosts.values().map(|host| host.zone);
     let first = used.next();
@@ -35,14 +39,19 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     let work = || Survival::new(&scenario, unit, seeds.clone(), *orders);
     let survival = parallel::run(*jobs, &progress::spinner("losing hosts"), work);
     output::print_plain(&survival.text())?;
+    if let Some(assumption) = assumed_labels(&scenario).filter(|_| source.is_stack) {
+        output::print_plain(&format!("{assumption}\n"))?;
+    }
     let fatal = survival.fatal_scenario(&text, &scenario).map_err(invalid)?;
     if let (Some(out), Some(fatal)) = (out, fatal) {
+        // Not every style of YAML can be edited in place.
+        let (fatal, flag) = match ties.map(|ties| (edit::with_ties(&fatal, ties), ties)) {
+            Some((Some(edited), _)) => (edited, String::new()),
+            Some((None, ties)) => (fatal, format!(" --ties {}", edit::ties_name(ties))),
+            None => (fatal, String::new()),
+        };
         write(out, &fatal)?;
-        let ties = if sets_ties { "" } else { " --set settings.ties=seeded" };
-        output::print_remark(&format!(
-            "`swarm-sim run {}{ties}` shows the most dangerous loss",
-            out.display()
-        ));
+        output::print_remark(&format!("`swarm-sim run {}{flag}` shows the most dangerous loss", quoted(out)));
     }
     Ok(ExitStatus::Passed)
 }

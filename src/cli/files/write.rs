@@ -19,7 +19,7 @@ pub(super) const TEMPORARY_SUFFIX: &str = ".partial";
 pub(crate) struct NewFile {
     path: PathBuf,
     temporary: Option<PathBuf>,
-    writer: Box<dyn Write>,
+    writer: Box<dyn Write + Send>,
     /// The first failed write. Later ones are skipped.
     error: Option<io::Error>,
 }
@@ -27,6 +27,15 @@ pub(crate) struct NewFile {
 impl NewFile {
     /// Fails if the file is an input of the command.
     pub(crate) fn create(path: &Path) -> Result<Self, CliError> {
+        Self::with_mode(path, 0o666)
+    }
+
+    /// The same for a file that, on Unix, only its owner may read.
+    pub(crate) fn create_private(path: &Path) -> Result<Self, CliError> {
+        Self::with_mode(path, 0o600)
+    }
+
+    fn with_mode(path: &Path, mode: u32) -> Result<Self, CliError> {
         if is_standard_output(path) {
             let writer = Box::new(BufWriter::new(io::stdout()));
             return Ok(NewFile { path: path.to_owned(), temporary: None, writer, error: None });
@@ -35,16 +44,26 @@ impl NewFile {
         let path = target(path);
         let opened = match is_special(&path) {
             true => File::options().write(true).open(&path).map(|file| (file, None)),
-            false => create_temporary(&path).map(|(file, temporary)| (file, Some(temporary))),
+            false => create_temporary(&path, mode).map(|(file, temporary)| (file, Some(temporary))),
         };
         let (file, temporary) = opened.map_err(|error| CliError::file(&path, "write", error))?;
         Ok(NewFile { path, temporary, writer: Box::new(BufWriter::new(file)), error: None })
     }
 
     pub(crate) fn write(&mut self, text: &str) {
+        self.write_bytes(text.as_bytes());
+    }
+
+    pub(crate) fn write_bytes(&mut self, bytes: &[u8]) {
         if self.error.is_none() {
-            self.error = self.writer.write_all(text.as_bytes()).err();
+            self.error = self.writer.write_all(bytes).err();
         }
+    }
+
+    /// Fails if a write has failed, so that long work can stop early.
+    pub(crate) fn check(&self) -> Result<(), CliError> {
+        let Some(error) = &self.error else { return Ok(()) };
+        Err(CliError::file(&self.path, "write", io::Error::new(error.kind(), error.to_string())))
     }
 
     /// Completes the file.
@@ -69,12 +88,18 @@ impl Drop for NewFile {
 }
 
 /// Creates a file in the folder of `path`, under a name that is not in use.
-fn create_temporary(path: &Path) -> io::Result<(File, PathBuf)> {
+fn create_temporary(path: &Path, mode: u32) -> io::Result<(File, PathBuf)> {
+    let mut options = File::options();
+    options.write(true).create_new(true);
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, mode);
+    #[cfg(not(unix))]
+    let _ = mode;
     let (process, mut number) = (std::process::id(), 0_u64);
     loop {
         let temporary =
             path.with_file_name(format!("{TEMPORARY_PREFIX}{process}-{number}{TEMPORARY_SUFFIX}"));
-        match File::create_new(&temporary) {
+        match options.open(&temporary) {
             Err(error) if error.kind() == io::ErrorKind::AlreadyExists => number += 1,
             file => return Ok((file?, temporary)),
         }

@@ -3,7 +3,7 @@ use std::cmp::Ordering;
 
 use reports::counted;
 
-use crate::format::percent;
+use crate::format::{percent, printable};
 use crate::metrics::Metric;
 use crate::statistics::{MIN_SAMPLES, Mean};
 use crate::summary::{Cell, Summary};
@@ -22,6 +22,8 @@ pub(crate) struct Answer {
     pub(crate) text: String,
     /// True if it counts combinations without a significant difference.
     pub(crate) counts_others: bool,
+    /// The name of the best combination, if there is one.
+    pub(crate) best: Option<String>,
 }
 
 /// Compares combinations, by pass rate and then by the metrics of impact that all their runs have. These count by their
@@ -32,14 +34,14 @@ struct Ranking<'a> {
 }
 
 impl Summary {
-    pub(crate) fn answer(&self) -> Answer {
-        let plain = |text: String| Answer { text, counts_others: false };
+    /// The answer, whose first line is the verdict that is given.
+    pub(crate) fn answer(&self, verdict: String) -> Answer {
+        let plain = |text: String| Answer { text, counts_others: false, best: None };
         let ranking = Ranking::new(self);
         let (Some(best), Some(worst)) = (ranking.first(Ordering::Greater), ranking.first(Ordering::Less))
         else {
             return plain("There are no runs.".to_owned());
         };
-        let verdict = self.verdict();
         if self.cells.len() == 1 {
             return plain(verdict);
         }
@@ -73,7 +75,11 @@ impl Summary {
             let share = format!("{} of the runs meet them", percent(cell.passed.part));
             let impact = key.map(|name| {
                 let metric = Metric::from_key(name);
-                format!("{} {} on average", metric.title(), metric.format(ranking.mean(cell, name).value))
+                format!(
+                    "{} {} on average",
+                    printable(&metric.title()),
+                    metric.format(ranking.mean(cell, name).value)
+                )
             });
             some_pass.then_some(share).into_iter().chain(impact).collect::<Vec<_>>().join(", ")
         };
@@ -90,15 +96,15 @@ impl Summary {
             text += &format!(
                 "\nLeast harm: {}: {} {less} instead of {more} on average, but {} of the runs meet the expectations",
                 cell.name(),
-                metric.title(),
+                printable(&metric.title()),
                 percent(cell.passed.part)
             );
         }
-        Answer { text, counts_others: ties != [0, 0] }
+        Answer { text, counts_others: ties != [0, 0], best: Some(best.name()) }
     }
 
     /// How many runs or combinations meet all expectations.
-    fn verdict(&self) -> String {
+    pub(crate) fn verdict(&self) -> String {
         let runs: usize = self.cells.iter().map(|cell| cell.runs).sum();
         let expects = self.cells.iter().any(|cell| !cell.expectations.is_empty());
         let all = self.cells.len();
@@ -295,7 +301,7 @@ mod tests {
             .flat_map(|seed| (0..values).map(move |x| (seed, x)))
             .map(|(seed, x)| row(seed, x))
             .collect();
-        Summary::new(&sweep, &rows).answer().text
+        Summary::new(&sweep, &rows).answer_with_ties().text
     }
 
     #[test]

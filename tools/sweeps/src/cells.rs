@@ -2,7 +2,7 @@
 use std::collections::BTreeSet;
 
 use scenarios::cluster::SimDuration;
-use scenarios::units;
+use scenarios::{limits, units};
 
 use crate::sweep::Varied;
 
@@ -46,10 +46,9 @@ fn steps(first: u64, last: u64, step: u64) -> Result<impl Iterator<Item = u64>, 
     if last < first {
         return Err("a range begins with its smaller end".to_owned());
     }
-    if (last - first) / step >= 10_000 {
-        return Err("a range has at most 10000 steps".to_owned());
-    }
-    Ok((0..=(last - first) / step).map(move |number| first + number * step))
+    let count = ((last - first) / step).saturating_add(1);
+    limits::RANGE_VALUES.check(count).map_err(|exceeded| exceeded.to_string())?;
+    Ok((0..count).map(move |number| first + number * step))
 }
 
 /// The Cartesian product. The last parameter varies fastest.

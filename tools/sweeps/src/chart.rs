@@ -1,7 +1,7 @@
 //! Charts of a sweep as SVG.
 use plotters::prelude::*;
 
-use crate::format::{Unit, percent};
+use crate::format::{Unit, percent, printable};
 use crate::metrics::Metric;
 use crate::summary::{Cell, Summary};
 
@@ -45,7 +45,7 @@ pub fn distribution(summary: &Summary) -> Option<String> {
         area.fill(&WHITE)?;
         let mut builder = ChartBuilder::on(&area);
         builder
-            .caption(title, ("sans-serif", 18))
+            .caption(printable(&title), ("sans-serif", 18))
             .margin(12)
             .x_label_area_size(40)
             .y_label_area_size(names + 20);
@@ -111,7 +111,7 @@ pub fn heat_map(summary: &Summary) -> Option<String> {
             (Some(_), None) => (0.0, "-".to_owned()),
             (None, _) => (cell.passed.part, percent(cell.passed.part)),
         };
-        let width = |text: &str| 8 * size(text.chars().count()) + 6;
+        let width = |text: &str| 8 * size(printable(text).chars().count()) + 6;
         let texts = summary.cells.iter().map(|cell| shade_and_text(cell).1);
         let widest = texts.chain(columns.iter().map(|value| (*value).to_owned())).map(|text| width(&text));
         // Very many columns get no texts.
@@ -125,14 +125,14 @@ pub fn heat_map(summary: &Summary) -> Option<String> {
         let all = all.max(WIDTH).max(40 + 9 * u32::try_from(title.chars().count())?);
         let area = SVGBackend::with_string(svg, (all, height)).into_drawing_area();
         area.fill(&WHITE)?;
-        area.draw(&Text::new(title, (20, 14), ("sans-serif", 18)))?;
+        area.draw(&Text::new(printable(&title), (20, 14), ("sans-serif", 18)))?;
         let longest = columns.iter().map(|value| width(value)).max().unwrap_or(0);
         let each = usize::try_from((longest + step - 1) / step).unwrap_or(1).max(1);
         for (column, value) in columns.iter().enumerate().step_by(each) {
-            area.draw(&Text::new((*value).to_owned(), (114 + step * size(column), 46), FONT))?;
+            area.draw(&Text::new(printable(value), (114 + step * size(column), 46), FONT))?;
         }
         for (row, value) in rows.iter().enumerate() {
-            area.draw(&Text::new((*value).to_owned(), (20, 76 + 34 * size(row)), FONT))?;
+            area.draw(&Text::new(printable(value), (20, 76 + 34 * size(row)), FONT))?;
         }
         for cell in &summary.cells {
             let column = index_of(&columns, &cell.values[0].1).unwrap_or(0);

@@ -3,13 +3,17 @@ use std::collections::BTreeSet;
 
 use reports::{Table, counted, plural};
 
-use crate::format::{COLUMN_GAP, percent};
-use crate::metrics::{IMPACTS, Metric, REQUESTS_FAILED_THROUGH, TIME_TO_HEAL, UNHEALED};
+use crate::format::{COLUMN_GAP, list, percent, printable};
+use crate::metrics::{IMPACTS, Metric, REQUESTS_FAILED_THROUGH, TIME_TO_DETECT, TIME_TO_HEAL, UNHEALED};
+use crate::results::Results;
 use crate::rows::Row;
 use crate::statistics::{MIN_SAMPLES, difference_among, float, share_difference_among};
+use crate::ties::{AT_RANDOM, SETTING, TieEffect};
 
 /// How many of the most important metrics are named although they do not differ significantly.
 const NAMED_MAX: usize = 3;
+
+const PASSED: &str = "passed";
 
 /// The rows of both sides, in the order of their seeds.
 type Sides<'a> = [&'a [Row]; 2];
@@ -25,13 +29,64 @@ struct Paired<'a> {
 /// The significant differences between two sweeps with the same seeds, as text. `names` head their columns.
 #[must_use]
 pub fn compare(names: [&str; 2], rows: [&[Row]; 2]) -> String {
+    comparison(names, rows, None)
+}
+
+/// The same, with a first line about the runs that break ties at random, if their figures are different.
+#[must_use]
+pub fn compare_results(names: [&str; 2], results: [&Results; 2]) -> String {
+    let count = results.iter().map(|side| side.seeded_ties.len()).max().unwrap_or(0);
+    // A side without such runs breaks ties at random already, or has none.
+    let seeded = results.map(|side| match side.seeded_ties.is_empty() {
+        true => &side.rows[..count.min(side.rows.len())],
+        false => &side.seeded_ties[..],
+    });
+    let effects = results.map(|side| TieEffect::new(&side.rows, &side.seeded_ties));
+    let mut first_rows = results.iter().filter_map(|side| side.rows.first());
+    let is_about_ties = first_rows.any(|row| row.parameters.contains_key(SETTING));
+    let remark = TieRemark::new(seeded, &effects).filter(|_| !is_about_ties);
+    comparison(names, results.map(|side| &side.rows[..]), remark)
+}
+
+/// The figures that differ if ties are broken at random.
+struct TieRemark {
+    sentence: String,
+    /// True if the sides then differ significantly.
+    has_differences: bool,
+}
+
+impl TieRemark {
+    fn new(seeded: Sides<'_>, effects: &[TieEffect; 2]) -> Option<Self> {
+        let (all, _) = pair_up(seeded);
+        let is_changed = |paired: &&Paired<'_>| match paired.metric {
+            Some(metric) => {
+                effects.iter().flat_map(|effect| &effect.metric).any(|change| change.key == metric.key())
+            }
+            None => paired.title == PASSED && effects.iter().any(|effect| effect.changes_pass_rate),
+        };
+        let figure = |paired: &Paired<'_>| format!("{} {}", paired.title, paired.means().join(" and "));
+        let figures: Vec<String> = all.iter().filter(is_changed).map(figure).collect();
+        let tests = all.iter().filter(|paired| paired.differs()).count();
+        (!figures.is_empty()).then(|| TieRemark {
+            sentence: format!(
+                "{AT_RANDOM}: {} ({} seeds). Add `--ties seeded` to compare those runs.",
+                printable(&figures.join("; ")),
+                seeded[0].len()
+            ),
+            has_differences: all.iter().any(|paired| paired.significant_row(tests).is_some()),
+        })
+    }
+}
+
+fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> String {
+    let names = names.map(printable);
     let runs = rows[0].len();
     if runs < MIN_SAMPLES {
         return format!("Too few seeds: a significance test needs at least {MIN_SAMPLES}.\n");
     }
     let (all, one_sided) = pair_up(rows);
     let tests = all.iter().filter(|paired| paired.differs()).count();
-    let header = ["", names[0], names[1], "difference", "95 % confidence interval"];
+    let header = ["", &names[0], &names[1], "difference", "95 % confidence interval"];
     let mut table = Table::with_header(header).gap(COLUMN_GAP);
     let mut insignificant = Vec::new();
     for paired in &all {
@@ -40,13 +95,56 @@ pub fn compare(names: [&str; 2], rows: [&[Row]; 2]) -> String {
             None => insignificant.push(paired),
         }
     }
-    let mut text =
-        if table.is_empty() { "No significant differences.\n".to_owned() } else { table.to_string() };
+    let mut text = match (ties, table.is_empty()) {
+        (None, true) => "No significant differences.\n".to_owned(),
+        (None, false) => table.to_string(),
+        (Some(TieRemark { sentence, has_differences: false }), true) => {
+            format!("No significant differences. {sentence}\n")
+        }
+        (Some(TieRemark { sentence, .. }), true) => {
+            format!("{sentence}\nWith ties broken by ID, there are no significant differences.\n")
+        }
+        (Some(TieRemark { sentence, .. }), false) => format!("{sentence}\n\n{table}"),
+    };
+    text += &describe_unhealed(&names, rows);
     for (name, only) in names.iter().zip(&one_sided).filter(|(_, only)| !only.is_empty()) {
-        text += &format!("Only {name} has: {}.\n", only.join(", "));
+        text += &format!("Only {name} has: {}.\n", printable(&only.join(", ")));
     }
-    let others = describe_insignificant(&insignificant, table.is_empty());
+    let others = printable(&describe_insignificant(&insignificant, table.is_empty()));
     text + &format!("\n{runs} runs of each with the same seeds. {others}\n")
+}
+
+/// A warning for each side whose runs end before a service has healed, or before a loss is noticed that the other side
+/// notices. Its times are missing or cut off, and would look better than they are.
+fn describe_unhealed(names: &[String; 2], sides: Sides<'_>) -> String {
+    fn unhealed(row: &Row) -> impl Iterator<Item = Metric<'_>> {
+        let metrics =
+            row.figures.iter().filter(|(_, count)| **count > 0.0).map(|(key, _)| Metric::from_key(key));
+        metrics.filter(|metric| metric.name == UNHEALED)
+    }
+    let detects = sides.map(|rows| rows.iter().any(|row| row.figures.contains_key(TIME_TO_DETECT)));
+    let mut text = String::new();
+    for (side, (name, rows)) in names.iter().zip(sides).enumerate() {
+        let runs = rows.iter().filter(|row| unhealed(row).next().is_some()).count();
+        if runs == 0 {
+            continue;
+        }
+        let subjects: BTreeSet<String> =
+            rows.iter().flat_map(unhealed).filter_map(|metric| Some(metric.subject?.phrase())).collect();
+        let subjects: Vec<String> = subjects.into_iter().collect();
+        let is_unnoticed = !detects[side] && detects[1 - side];
+        text += &format!(
+            "With {name}, {} never {} in {runs} of {} runs{}.\n",
+            list(&subjects, "and"),
+            plural(subjects.len() as u64, "heals", "heal"),
+            rows.len(),
+            if is_unnoticed { ", and the loss of a node is not noticed before the end" } else { "" }
+        );
+    }
+    if !text.is_empty() {
+        text += "The sides cannot be ranked by their times: such runs have no time to heal, and their losses go on after the end.\n";
+    }
+    text
 }
 
 /// The values that both sides have, the most important first, and for each side what only it has.
@@ -55,7 +153,7 @@ fn pair_up(sides: Sides<'_>) -> (Vec<Paired<'_>>, [Vec<String>; 2]) {
     let keys: BTreeSet<&String> = all_rows().flat_map(|row| row.figures.keys()).collect();
     let mut keys: Vec<&String> = keys.into_iter().collect();
     keys.sort_by_key(|key| Metric::from_key(key).impact_rank().unwrap_or(IMPACTS.len()));
-    let mut all = vec![Paired::proportion("passed".to_owned(), sides, &|row| row.passed)];
+    let mut all = vec![Paired::proportion(PASSED.to_owned(), sides, &|row| row.passed)];
     let mut one_sided = [Vec::new(), Vec::new()];
     for key in keys {
         let metric = Metric::from_key(key);
@@ -166,7 +264,7 @@ impl Paired<'_> {
         let signed =
             |value: f64| format!("{}{}", if value > 0.0 { '+' } else { '-' }, self.format(value.abs()));
         Some([
-            self.title.clone(),
+            printable(&self.title),
             left,
             right,
             signed(difference),

@@ -1,4 +1,5 @@
-//! Formats the values of metrics and percentages.
+//! Formats the values of metrics, percentages, and text that users have written.
+use scenarios::shell::quote;
 
 /// The spaces between the columns of a table.
 pub(crate) const COLUMN_GAP: usize = 3;
@@ -44,6 +45,21 @@ pub(crate) fn list(items: &[String], conjunction: &str) -> String {
         [first @ .., last] if !first.is_empty() => format!("{} {conjunction} {last}", first.join(", ")),
         _ => items.concat(),
     }
+}
+
+/// A text with escape sequences for the characters that a terminal would act on or that XML forbids.
+pub(crate) fn printable(text: &str) -> String {
+    text.chars().map(|c| if is_unprintable(c) { c.escape_default().to_string() } else { c.into() }).collect()
+}
+
+fn is_unprintable(c: char) -> bool {
+    c.is_control() || matches!(c, '\u{fffe}' | '\u{ffff}')
+}
+
+/// A word of a command that can be pasted into a shell. One with control characters is written as `$'...'`.
+#[must_use]
+pub fn shell_word(word: &str) -> String {
+    if word.contains(is_unprintable) { format!("$'{}'", word.as_bytes().escape_ascii()) } else { quote(word) }
 }
 
 #[cfg(test)]

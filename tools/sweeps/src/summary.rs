@@ -3,14 +3,16 @@ use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
 use reports::{Table, counted, csv_cell};
-use scenarios::shell::quote;
 
 use crate::answer::Answer;
-use crate::format::{COLUMN_GAP, list, percent};
-use crate::metrics::{FAILED_COMMANDS, IMPACTS, Metric, REPLICA_TIME_LOST, TIME_TO_DETECT};
+use crate::assumptions::assumed_labels;
+use crate::format::{COLUMN_GAP, list, percent, printable, shell_word};
+use crate::metrics::{FAILED_COMMANDS, IMPACTS, Metric, TIME_TO_DETECT};
+use crate::results::Results;
 use crate::rows::Row;
 use crate::statistics::{Mean, Share, Spread};
 use crate::sweep::Sweep;
+use crate::ties::{RandomTies, TieEffect};
 use crate::trouble::expects_trouble;
 
 /// The maximum number of metrics in the table.
@@ -44,6 +46,10 @@ pub struct Summary {
     is_stack: bool,
     /// True if tasks go to the same nodes with every seed.
     has_fixed_placement: bool,
+    /// The same runs with ties broken at random, if there are any.
+    pub(crate) random_ties: Option<Box<RandomTies>>,
+    /// What was assumed about the nodes for a stack.
+    assumption: Option<String>,
     /// True if the scenario expects something to go wrong.
     pub(crate) expects_trouble: bool,
     /// The varied parameters whose values make no difference in any run.
@@ -72,8 +78,9 @@ impl Summary {
         };
         let cells = sweep.cells().into_iter().filter_map(cell).collect();
         let scenario = sweep.first_scenario();
-        let has_fixed_placement =
-            scenario.as_ref().is_some_and(|scenario| sweep.has_fixed_placement(scenario));
+        let has_fixed_placement = sweep.seeds().nth(1).is_some()
+            && scenario.as_ref().is_some_and(|scenario| sweep.has_fixed_ties(scenario));
+        let assumption = scenario.as_ref().filter(|_| sweep.is_stack).and_then(assumed_labels);
         let expects_trouble =
             scenario.is_some_and(|scenario| scenario.expectations.iter().any(expects_trouble));
         let varied = sweep.vary.iter().filter(|varied| varied.values.len() > 1);
@@ -83,11 +90,27 @@ impl Summary {
             label: sweep.label.clone(),
             is_stack: sweep.is_stack,
             has_fixed_placement,
+            random_ties: None,
+            assumption,
             expects_trouble,
             without_effect,
             means,
             cells,
         }
+    }
+
+    /// Sums up the results of a sweep, and compares them with the runs that break ties at random.
+    #[must_use]
+    pub fn of_results(sweep: &Sweep, results: &Results) -> Self {
+        // Shards of version 0.1.0 do not know the first seed of their sweep, so they repeat more.
+        let count = results.seeded_ties.partition_point(|row| row.seed < sweep.tie_seeds().end);
+        let seeded = &results.seeded_ties[..count];
+        let random_ties = (!seeded.is_empty()).then(|| RandomTies {
+            summary: Summary::new(sweep, seeded),
+            effect: TieEffect::new(&results.rows, seeded),
+            is_sample: seeded.len() < results.rows.len(),
+        });
+        Summary { random_ties: random_ties.map(Box::new), ..Summary::new(sweep, &results.rows) }
     }
 
     /// The mean of a metric in a combination. None if no run has the metric.
@@ -98,7 +121,7 @@ impl Summary {
     /// The answer in one sentence, a table of the cells, and how to repeat the worst runs.
     #[must_use]
     pub fn text(&self) -> String {
-        let Answer { text, counts_others } = self.answer();
+        let Answer { text, counts_others, .. } = self.answer_with_ties();
         let mut text = text + "\n\n";
         let columns = self.impact_columns();
         text += &self.table(&columns).to_string();
@@ -111,16 +134,17 @@ impl Summary {
             text += "Combinations that do not differ significantly are counted together.\n";
         }
         let undetected = self.undetected();
-        if !undetected.is_empty() && columns.iter().any(|key| Metric::from_key(key).name == REPLICA_TIME_LOST)
-        {
-            text += &format!(
-                "Replica time counts what the managers know. With {}, the lost node goes unnoticed.\n",
-                alternatives(&undetected)
-            );
+        if !undetected.is_empty() {
+            text += &format!("With {}, the lost node goes unnoticed.\n", alternatives(&undetected));
         }
         if self.has_fixed_placement {
-            text += "All runs place tasks alike. Real swarms choose among equal nodes at random: add `--vary settings.ties=seeded`.\n";
+            text += "All runs place tasks alike. Real swarms choose among equal nodes at random: add `--ties seeded`.\n";
         }
+        if let Some(random) = self.random_ties.as_ref().filter(|random| random.is_sample) {
+            let seeds = random.summary.cells.first().map_or(0, |cell| cell.runs);
+            text += &format!("Only the first {seeds} seeds were also run with random ties.\n");
+        }
+        text.extend(self.assumption.iter().map(|assumption| format!("{assumption}\n")));
         for name in &self.without_effect {
             text += &format!("{name} makes no difference: the runs are the same with all its values.\n");
         }
@@ -133,15 +157,17 @@ impl Summary {
     /// A row for each cell, with its pass rate and the metrics of these keys.
     fn table(&self, columns: &[String]) -> Table {
         let parameters =
-            self.cells.iter().take(1).flat_map(|cell| &cell.values).map(|(name, _)| name.clone());
-        let titles = columns.iter().map(|key| Metric::from_key(key).title());
-        let mut table =
-            Table::with_header(parameters.chain(["passed".to_owned()]).chain(titles)).gap(COLUMN_GAP);
-        for cell in &self.cells {
-            let values = cell.values.iter().map(|(_, value)| value.clone());
-            let [rate, low, high] = [cell.passed.part, cell.passed.low, cell.passed.high].map(percent);
-            let distributions = columns.iter().map(|key| cell.distribution(key));
-            table.row(values.chain([format!("{rate} ({low} to {high})")]).chain(distributions));
+            self.cells.iter().take(1).flat_map(|cell| &cell.values).map(|(name, _)| printable(name));
+        let random = self.random_ties.as_ref().filter(|random| random.effect.changes_pass_rate);
+        let rates = [Some("passed"), random.map(|_| "passed with random ties")];
+        let titles = columns.iter().map(|key| printable(&Metric::from_key(key).title()));
+        let header = parameters.chain(rates.into_iter().flatten().map(str::to_owned)).chain(titles);
+        let mut table = Table::with_header(header).gap(COLUMN_GAP);
+        for (index, cell) in self.cells.iter().enumerate() {
+            let values = cell.values.iter().map(|(_, value)| printable(value));
+            let seeded = random.and_then(|random| random.summary.cells.get(index));
+            let rates = [Some(cell), seeded].into_iter().flatten().map(Cell::pass_rate);
+            table.row(values.chain(rates).chain(columns.iter().map(|key| cell.distribution(key))));
         }
         table
     }
@@ -196,7 +222,7 @@ impl Summary {
         failures.sort_by(|(rate, ..), (other_rate, ..)| rate.total_cmp(other_rate));
         let mut table = Table::with_header(["pass rate", "settings", "expectation"]).gap(COLUMN_GAP);
         for (rate, cell, expectation) in failures.iter().take(LINES_MAX) {
-            table.row([percent(*rate), cell.name(), (*expectation).clone()]);
+            table.row([percent(*rate), cell.name(), printable(expectation)]);
         }
         if failures.len() > LINES_MAX {
             table.line(format!("and {} more in summary.csv", failures.len() - LINES_MAX));
@@ -205,17 +231,19 @@ impl Summary {
     }
 
     fn worst_runs(&self) -> String {
+        let is_piped = self.label == "-";
         let command = |cell: &Cell| {
             let sets = cell
                 .values
                 .iter()
-                .map(|(name, value)| format!(" --set {}", quote(&format!("{name}={value}"))));
+                .map(|(name, value)| format!(" --set {}", shell_word(&format!("{name}={value}"))));
             format!(
-                "  swarm-sim run {}{} --seed {}{}\n",
+                "  swarm-sim run {}{} --seed {}{}{}\n",
                 if self.is_stack { "--stack " } else { "" },
-                quote(&self.label),
+                shell_word(&self.label),
                 cell.worst,
-                sets.collect::<String>()
+                sets.collect::<String>(),
+                if is_piped { " < FILE" } else { "" }
             )
         };
         let few = self.cells.iter().take(LINES_MAX).map(command).collect::<String>();
@@ -226,7 +254,12 @@ impl Summary {
             expects.into_iter().chain(self.main_metric().map(|key| Metric::from_key(&key).title())).collect();
         let order =
             if order.is_empty() { String::new() } else { format!(", by {}", order.join(", then by ")) };
-        format!("\nThe worst run of each{order}:\n{few}{more}")
+        let pipe = if is_piped {
+            "The input came from a pipe: save it, and put its path in place of FILE.\n"
+        } else {
+            ""
+        };
+        format!("\nThe worst run of each{}:\n{few}{more}{pipe}", printable(&order))
     }
 
     /// Every expectation and metric of every cell, with its distribution and confidence intervals.
@@ -236,7 +269,7 @@ impl Summary {
         let names: String = varied.iter().map(|(name, _)| csv_cell(name) + ",").collect();
         let mut csv =
             format!("{names}measure,runs,median_or_share,low,high,p5,p95,min,max,worst_seed,largest_seed\n");
-        for cell in &self.cells {
+        for (index, cell) in self.cells.iter().enumerate() {
             let values: String = cell.values.iter().map(|(_, value)| csv_cell(value) + ",").collect();
             let passed = ("passed".to_owned(), cell.passed);
             let holds = cell.expectations.iter().map(|(name, share)| (format!("holds: {name}"), *share));
@@ -246,6 +279,14 @@ impl Summary {
                     csv_cell(&name),
                     cell.runs,
                     cell.worst
+                );
+            }
+            if let Some(seeded) = self.random_ties.as_ref().and_then(|random| random.summary.cells.get(index))
+            {
+                let (Share { part, low, high }, runs) = (seeded.passed, seeded.runs);
+                csv += &format!(
+                    "{values}passed with seeded ties,{runs},{part},{low},{high},,,,,{},\n",
+                    seeded.worst
                 );
             }
             for (name, Spread { count, median, interval, p5, p95, min, max }) in &cell.figures {
@@ -313,6 +354,12 @@ impl Cell {
         }
     }
 
+    /// The pass rate with its confidence interval: `100 % (96.3 % to 100 %)`.
+    pub(crate) fn pass_rate(&self) -> String {
+        let [rate, low, high] = [self.passed.part, self.passed.low, self.passed.high].map(percent);
+        format!("{rate} ({low} to {high})")
+    }
+
     /// The median of a metric and the middle 90 % of its values: `19.4 s (18.1 s to 21.0 s) in 44 of 100 runs`.
     fn distribution(&self, key: &str) -> String {
         let Some(spread) = self.figures.get(key) else { return "-".to_owned() };
@@ -330,7 +377,7 @@ impl Cell {
     #[must_use]
     pub fn name(&self) -> String {
         let values: Vec<String> = self.values.iter().map(|(name, value)| format!("{name}={value}")).collect();
-        if values.is_empty() { "the scenario as it is".to_owned() } else { values.join(", ") }
+        if values.is_empty() { "the scenario as it is".to_owned() } else { printable(&values.join(", ")) }
     }
 
     /// The same with a number of other combinations: `lost_at=10s, and 2 others`.
@@ -367,7 +414,7 @@ fn alternatives(cells: &[&Cell]) -> String {
     let Some((first, others)) = cells.split_first() else { return String::new() };
     match &first.values[..] {
         [(name, _)] if cells.len() <= LISTED_MAX => {
-            let values: Vec<String> = cells.iter().map(|cell| cell.values[0].1.clone()).collect();
+            let values: Vec<String> = cells.iter().map(|cell| printable(&cell.values[0].1)).collect();
             format!("{name}={}", list(&values, "or"))
         }
         _ if others.is_empty() => first.name(),

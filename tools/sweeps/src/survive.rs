@@ -13,6 +13,7 @@ use sim_core::model::setup::Stimulus;
 use sim_core::record::Keep;
 
 use crate::format::{COLUMN_GAP, list};
+use crate::shortfall::Shortfall;
 
 /// How long the cluster has to replace what was lost.
 const RECOVERY_TIME: SimDuration = SimDuration::from_secs(120);
@@ -53,7 +54,7 @@ pub struct Survival {
     domains: usize,
     services: Vec<Service>,
     /// Services that have no running task to lose.
-    idle: BTreeSet<String>,
+    idle: BTreeMap<String, Shortfall>,
     seeds: usize,
     orders: Orders,
 }
@@ -63,8 +64,17 @@ pub struct Survival {
 enum Orders {
     /// All permutations.
     Exhaustive,
-    /// So many random ones, and an adversarial one for each service.
+    /// So many random ones, and two adversarial ones for each service.
     Sampled(usize),
+}
+
+/// What an adversarial order takes first.
+#[derive(Clone, Copy, Debug)]
+enum Target {
+    /// Managers until the quorum is lost, so that nothing is replaced any more.
+    Managers,
+    /// The hosts with tasks of a service, until no suitable node is left.
+    Tasks,
 }
 
 /// Fatal losses by service.
@@ -73,10 +83,10 @@ type FatalLosses = BTreeMap<String, FatalLoss>;
 /// What one seed has shown.
 struct SeedResult {
     at_once: FatalLosses,
-    /// One for each order.
-    in_turn: Vec<FatalLosses>,
+    /// The shortest ones of all orders.
+    in_turn: FatalLosses,
     /// The services that should have tasks, but have none.
-    idle: Vec<String>,
+    idle: Vec<Shortfall>,
 }
 
 /// A cluster at the end of its scenario.
@@ -98,8 +108,10 @@ impl Survival {
             seeds.into_par_iter().map(|seed| Experiment::new(scenario, unit, seed).run(orders)).collect();
         let names: BTreeSet<&String> = results.iter().flat_map(|result| result.at_once.keys()).collect();
         let services = names.iter().filter_map(|name| Service::worst_case(name, &results)).collect();
-        let idle = results.iter().flat_map(|result| &result.idle).filter(|name| !names.contains(name));
-        Survival { unit, domains, services, idle: idle.cloned().collect(), seeds: results.len(), orders }
+        let idle =
+            results.iter().flat_map(|result| &result.idle).filter(|idle| !names.contains(&idle.service));
+        let idle = idle.map(|idle| (idle.service.clone(), idle.clone())).collect();
+        Survival { unit, domains, services, idle, seeds: results.len(), orders }
     }
 
     /// The answer, and a table of all services.
@@ -109,8 +121,9 @@ impl Survival {
             Unit::Host => counted(count as u64, "host"),
             Unit::Zone => counted(count as u64, "zone"),
         };
+        let idle: String = self.idle.values().map(|shortfall| format!("{shortfall}\n")).collect();
         let Some(weakest) = self.weakest() else {
-            return "No service has a running task at the end of the scenario.\n".to_owned();
+            return format!("No service has a running task at the end of the scenario.\n{idle}");
         };
         let FatalLoss { domains: fatal, seed } = &weakest.at_once;
         let mut text = match &fatal[..] {
@@ -123,7 +136,7 @@ impl Survival {
             ),
         };
         let mut table =
-            Table::with_header(["service", "survives at once", "one after the other", "fatal order"])
+            Table::with_header(["service", "survives at once", "one after the other", "worst order tried"])
                 .gap(COLUMN_GAP);
         for Service { name, at_once, in_turn } in &self.services {
             let (in_turn, order) = match in_turn {
@@ -134,22 +147,25 @@ impl Survival {
             };
             table.row([name.clone(), domains(at_once.domains.len() - 1), in_turn, order]);
         }
-        for name in &self.idle {
+        for name in self.idle.keys() {
             table.row([name.as_str(), "no task runs", "-", "-"]);
         }
         text += &table.to_string();
+        text += &format!("\n{idle}");
+        let seeds = counted(self.seeds as u64, "seed");
         text += &match self.orders {
             Orders::Exhaustive => {
-                format!("\nAll orders were tried with {}.", counted(self.seeds as u64, "seed"))
+                format!("All orders were tried with {seeds}. Other seeds may place tasks less favourably.")
             }
             Orders::Sampled(orders) => {
-                let samples = orders * self.seeds;
+                let samples = (orders * self.seeds) as u64;
                 format!(
-                    "\n{} {} tried, and for each service one that takes the managers first.\nWith 95 % confidence, at most \
-                     {:.2} % of all orders are worse.",
-                    counted(samples as u64, "random order"),
-                    plural(samples as u64, "was", "were"),
-                    worse_at_most(samples)
+                    "The figures are upper bounds: other orders and seeds may be fatal sooner.\n{} {} tried with {seeds}, \
+                     and for each service one that takes the managers first and one that takes its tasks first.\nWith 95 % \
+                     confidence, at most {:.2} % of all orders are worse.",
+                    counted(samples, "random order"),
+                    plural(samples, "was", "were"),
+                    worse_at_most(orders * self.seeds)
                 )
             }
         };
@@ -188,8 +204,7 @@ impl Service {
             losses.min_by_key(|&loss| (loss.domains.len(), loss.seed, &loss.domains)).cloned()
         }
         let at_once = smallest(results.iter().filter_map(|result| result.at_once.get(name)))?;
-        let in_turn =
-            smallest(results.iter().flat_map(|result| &result.in_turn).filter_map(|losses| losses.get(name)));
+        let in_turn = smallest(results.iter().filter_map(|result| result.in_turn.get(name)));
         Some(Service { name: name.to_owned(), at_once, in_turn })
     }
 }
@@ -202,25 +217,36 @@ impl Experiment {
     fn run(&self, orders: Orders) -> SeedResult {
         let at_once = self.lose_at_once();
         let names: Vec<&String> = self.domains.keys().collect();
-        let mut in_turn = Vec::new();
+        let mut in_turn = FatalLosses::new();
+        let mut keep_shortest = |losses: FatalLosses| {
+            for (service, loss) in losses {
+                let known = in_turn.entry(service).or_insert_with(|| loss.clone());
+                if (loss.domains.len(), &loss.domains) < (known.domains.len(), &known.domains) {
+                    *known = loss;
+                }
+            }
+        };
         match orders {
             Orders::Exhaustive => {
                 for number in 0..(1..=names.len() as u64).product() {
-                    in_turn.push(self.lose_in_order(nth_permutation(names.clone(), number)));
+                    keep_shortest(self.lose_in_order(nth_permutation(names.clone(), number)));
                 }
             }
             Orders::Sampled(count) => {
                 for number in 0..count as u64 {
-                    in_turn.push(self.lose_in_order(shuffle(names.clone(), splitmix64(self.seed, number))));
+                    keep_shortest(self.lose_in_order(shuffle(names.clone(), splitmix64(self.seed, number))));
                 }
                 for service in at_once.keys() {
-                    in_turn
-                        .push(self.lose_in_turn(|cluster, lost| self.most_dangerous(cluster, service, lost)));
+                    for target in [Target::Managers, Target::Tasks] {
+                        keep_shortest(self.lose_in_turn(|cluster, lost| {
+                            self.most_dangerous(cluster, service, lost, target)
+                        }));
+                    }
                 }
             }
         }
-        let is_idle = |name: &&str| !at_once.contains_key(*name) && self.cluster.service(name).wanted() > 0;
-        let idle = self.cluster.services().filter(is_idle).map(str::to_owned).collect();
+        let idle =
+            Shortfall::all(&self.cluster).filter(|idle| !at_once.contains_key(&idle.service)).collect();
         SeedResult { at_once, in_turn, idle }
     }
 
@@ -241,14 +267,23 @@ impl Experiment {
         self.cluster.services().filter_map(fatal_loss).collect()
     }
 
-    /// The loss that threatens a service the most: managers until the quorum is lost, so that nothing is replaced any
-    /// more, and then the hosts with its tasks.
-    fn most_dangerous(&self, cluster: &Cluster, service: &str, lost: &[String]) -> Option<String> {
+    /// The next loss of an adversarial order for a service.
+    fn most_dangerous(
+        &self,
+        cluster: &Cluster,
+        service: &str,
+        lost: &[String],
+        target: Target,
+    ) -> Option<String> {
         let (managers, running) = (cluster.managers(), running_on(cluster, service));
         let has_leader = cluster.leader().is_some();
         let danger = |members: &[String]| {
             let manages = has_leader && members.iter().any(|host| managers.contains(&host.as_str()));
-            (manages, members.iter().any(|host| running.contains(host)))
+            let has_task = members.iter().any(|host| running.contains(host));
+            match target {
+                Target::Managers => (manages, has_task),
+                Target::Tasks => (has_task, manages),
+            }
         };
         let left = self.domains.iter().filter(|(name, _)| !lost.contains(name));
         left.max_by_key(|(_, members)| danger(members)).map(|(name, _)| name.clone())

@@ -6,21 +6,20 @@ use std::ops::Range;
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use rayon::iter::{ParallelBridge, ParallelIterator};
-use scenarios::runner::families;
-use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, storm};
+use ring::digest::{Context, SHA256};
+use scenarios::limits::{self, Exceeded};
+use scenarios::{Scenario, ScenarioErrors, ScenarioOptions};
 use serde::{Deserialize, Serialize};
-use sim_core::model::Sabotage;
 use sim_core::model::setup::Ties;
 use stacks::{Client, FileError};
 
 use crate::cells::{combinations, values};
-use crate::rows::Row;
+use crate::format::printable;
+use crate::results::PROGRAM;
+use crate::ties;
 
 /// The version of the format of sweeps.
 const FORMAT: u32 = 1;
-/// More combinations than this are a mistake.
-const CELLS_MAX: usize = 100_000;
 
 /// A parameter and the values that it gets.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,6 +66,15 @@ pub struct Sweep {
     /// The minutes of faults, if each seed has its own storm instead of the scenario.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     storm_minutes: Option<u32>,
+    /// In a shard other than the first: the first seed of the whole sweep.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    first_seed: Option<u64>,
+    /// In a manifest: the digest that replaces the scenario, its files and its environment variables.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    digest: Option<String>,
+    /// In a manifest: the version of the program that wrote it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    program: Option<String>,
 }
 
 /// Why a sweep cannot run.
@@ -89,6 +97,12 @@ impl fmt::Display for SweepError {
 
 impl std::error::Error for SweepError {}
 
+impl From<Exceeded> for SweepError {
+    fn from(exceeded: Exceeded) -> Self {
+        SweepError::Refused(exceeded.to_string(), exceeded.help().to_owned())
+    }
+}
+
 impl Sweep {
     /// Reads the files that the scenario refers to, and checks it with every combination of values.
     ///
@@ -101,19 +115,6 @@ impl Sweep {
         vary: Vec<Varied>,
         seeds: Range<u64>,
     ) -> Result<Self, SweepError> {
-        let refused = |problem: String, help: &str| Err(SweepError::Refused(problem, help.to_owned()));
-        check_seeds(&seeds)?;
-        let count = vary.iter().try_fold(1_usize, |count, varied| count.checked_mul(varied.values.len()));
-        if count.is_none_or(|count| count > CELLS_MAX) {
-            return refused(format!("there are more than {CELLS_MAX} combinations"), "vary fewer values");
-        }
-        if let Some(twice) = vary
-            .iter()
-            .enumerate()
-            .find(|(index, varied)| vary[..*index].iter().any(|earlier| earlier.name == varied.name))
-        {
-            return refused(format!("{} is varied twice", twice.1.name), "give all its values at once");
-        }
         let read = RefCell::new(BTreeMap::new());
         let files = |path: &str| {
             let content = (client.files)(path)?;
@@ -123,18 +124,13 @@ impl Sweep {
         let recording_client =
             Client { folder: client.folder.clone(), variables: client.variables.clone(), files: &files };
         let sweep = Sweep {
-            format: FORMAT,
-            label: label.to_owned(),
-            is_stack: false,
             scenario: text.to_owned(),
             folder: client.folder.clone(),
-            files: BTreeMap::new(),
-            variables: BTreeMap::new(),
             vary,
-            seeds: (seeds.start, seeds.end),
-            storm_minutes: None,
+            ..Sweep::empty(label, seeds)
         };
-        sweep.parse(&recording_client)?;
+        sweep.check_size()?;
+        sweep.parse(&recording_client, &[])?;
         let read = read.into_inner();
         let texts = read.values().map(Vec::as_slice).chain([text.as_bytes()]);
         let variables = referenced_variables(&client.variables, texts);
@@ -145,12 +141,16 @@ impl Sweep {
     /// The storms of these seeds, each with this many virtual minutes of faults. See [`Row::of_storm`] for their rows.
     ///
     /// # Errors
-    /// If there are no seeds.
+    /// If there are no seeds, or too many.
     pub fn of_storms(minutes: u32, seeds: Range<u64>) -> Result<Self, SweepError> {
-        check_seeds(&seeds)?;
-        Ok(Sweep {
+        let sweep = Sweep { storm_minutes: Some(minutes), ..Sweep::empty("storms", seeds) };
+        sweep.check_size().map(|()| sweep)
+    }
+
+    fn empty(label: &str, seeds: Range<u64>) -> Self {
+        Sweep {
             format: FORMAT,
-            label: "storms".to_owned(),
+            label: label.to_owned(),
             is_stack: false,
             scenario: String::new(),
             folder: String::new(),
@@ -158,8 +158,43 @@ impl Sweep {
             variables: BTreeMap::new(),
             vary: Vec::new(),
             seeds: (seeds.start, seeds.end),
-            storm_minutes: Some(minutes),
-        })
+            storm_minutes: None,
+            first_seed: None,
+            digest: None,
+            program: None,
+        }
+    }
+
+    /// Checks that there is at least one run, that each has its own values, and that they are within the limits.
+    fn check_size(&self) -> Result<(), SweepError> {
+        let refused = |problem: String, help: &str| Err(SweepError::Refused(problem, help.to_owned()));
+        if self.seeds().is_empty() {
+            return refused(
+                "there are no seeds".into(),
+                "write a range that excludes its end: 0..100 is 0 to 99",
+            );
+        }
+        if self.storm_minutes.is_some() && !self.vary.is_empty() {
+            return refused(
+                "storms have no parameters to vary".into(),
+                "write the sweep with `sweep --plan`",
+            );
+        }
+        let (mut names, mut cells) = (BTreeSet::new(), 1_u64);
+        for Varied { name, values } in &self.vary {
+            if !names.insert(name) {
+                return refused(
+                    format!("{} is varied twice", printable(name)),
+                    "give all its values at once",
+                );
+            }
+            if values.is_empty() {
+                return refused(format!("{} has no values", printable(name)), "give it at least one");
+            }
+            cells = limits::COMBINATIONS.check(cells.saturating_mul(values.len() as u64))?;
+        }
+        limits::SWEEP_RUNS.check(cells.saturating_mul(self.seeds.1 - self.seeds.0))?;
+        Ok(())
     }
 
     /// The minutes of faults, if this is a sweep of storms.
@@ -180,11 +215,10 @@ impl Sweep {
         if sweep.format != FORMAT {
             return Err(refused(format!("format {} of sweeps is not known", sweep.format)));
         }
-        check_seeds(&sweep.seeds())?;
-        Ok(sweep)
+        sweep.check_size().map(|()| sweep)
     }
 
-    /// The sweep as JSON.
+    /// The sweep as JSON, with its files and environment variables, which may be secret.
     #[must_use]
     pub fn json(&self) -> String {
         serde_json::to_string(self).expect("a sweep is data") + "\n"
@@ -205,7 +239,7 @@ impl Sweep {
     /// The same with other seeds.
     #[must_use]
     pub fn with_seeds(&self, seeds: Range<u64>) -> Self {
-        Sweep { seeds: (seeds.start, seeds.end), ..self.clone() }
+        Sweep { seeds: (seeds.start, seeds.end), first_seed: None, ..self.clone() }
     }
 
     /// Shards with about equally many seeds, at most one for each seed.
@@ -218,20 +252,88 @@ impl Sweep {
                 + u64::try_from(u128::from(end - first) * u128::from(shard) / u128::from(count))
                     .unwrap_or(end)
         };
-        (0..count).map(|shard| self.with_seeds(boundary(shard)..boundary(shard + 1))).collect()
+        let shard = |shard| Sweep {
+            first_seed: self.first_seed.or((shard > 0).then_some(first)),
+            ..self.with_seeds(boundary(shard)..boundary(shard + 1))
+        };
+        (0..count).map(shard).collect()
+    }
+
+    /// True if its JSON has more than the text of a scenario: a stack, other files or environment variables.
+    #[must_use]
+    pub fn may_contain_secrets(&self) -> bool {
+        self.is_stack || !self.files.is_empty() || !self.variables.is_empty()
+    }
+
+    /// The same with a digest instead of everything that may be secret or depend on the machine.
+    pub(crate) fn without_inputs(&self, digest: &str) -> Self {
+        Sweep {
+            is_stack: self.is_stack,
+            vary: self.vary.clone(),
+            storm_minutes: self.storm_minutes,
+            digest: Some(digest.to_owned()),
+            program: Some(PROGRAM.to_owned()),
+            ..Sweep::empty(&self.label, self.seeds())
+        }
+    }
+
+    pub(crate) fn stored_digest(&self) -> Option<&str> {
+        self.digest.as_deref()
     }
 
     /// The scenario of each cell.
     ///
     /// # Errors
-    /// If one of them is wrong, which [`Sweep::new`] has excluded, or if this is a sweep of storms.
+    /// If one of them is wrong, which [`Sweep::new`] has excluded, if this is a sweep of storms, or if it was read from
+    /// a `sweep.json`, which has only a digest of the scenario.
     pub fn scenarios(&self) -> Result<Vec<Scenario>, SweepError> {
+        self.scenarios_with(&[], &mut |_| {})
+    }
+
+    /// The same with further settings. `on_read` gets the contents of each file when it is first read.
+    pub(crate) fn scenarios_with(
+        &self,
+        settings: &[(String, String)],
+        on_read: &mut dyn FnMut(&[u8]),
+    ) -> Result<Vec<Scenario>, SweepError> {
+        if self.digest.is_some() {
+            let help = "use a shard that `sweep --plan` has written".to_owned();
+            return Err(SweepError::Refused("this file has only a digest of its scenario".to_owned(), help));
+        }
+        let read = RefCell::new((BTreeSet::new(), on_read));
         let files = |path: &str| {
-            let content = self.files.get(path).ok_or(FileError::NotFound)?;
-            BASE64_STANDARD.decode(content).map_err(|error| FileError::Other(error.to_string()))
+            let encoded = self.files.get(path).ok_or(FileError::NotFound)?;
+            let content =
+                BASE64_STANDARD.decode(encoded).map_err(|error| FileError::Other(error.to_string()))?;
+            let (paths, on_read) = &mut *read.borrow_mut();
+            if paths.insert(path.to_owned()) {
+                on_read(&content);
+            }
+            Ok(content)
         };
         let client = Client { folder: self.folder.clone(), variables: self.variables.clone(), files: &files };
-        self.parse(&client)
+        self.parse(&client, settings)
+    }
+
+    /// The scenario of each cell (none for storms), and a SHA-256 digest of all that the runs of a seed depend on. Files
+    /// count by their contents, in the order in which they are read, so the digest stays when they move.
+    pub(crate) fn scenarios_and_digest(&self) -> Result<(Vec<Scenario>, String), SweepError> {
+        let (mut digest, mut may_use_home) = (Context::new(&SHA256), false);
+        let mut add = |bytes: &[u8]| {
+            digest.update(&(bytes.len() as u64).to_le_bytes());
+            digest.update(bytes);
+            may_use_home |= bytes.contains(&b'~') || words(bytes).any(|word| word == b"HOME");
+        };
+        add(self.scenario.as_bytes());
+        add(serde_json::json!([self.vary, self.storm_minutes]).to_string().as_bytes());
+        let scenarios =
+            if self.storm_minutes.is_some() { Vec::new() } else { self.scenarios_with(&[], &mut add)? };
+        for (name, value) in self.variables.iter().filter(|(name, _)| may_use_home || *name != "HOME") {
+            digest.update(serde_json::json!([name, value]).to_string().as_bytes());
+        }
+        // Each row has the digest, and half of it is enough.
+        let digest = digest.finish();
+        Ok((scenarios, digest.as_ref()[..16].iter().map(|byte| format!("{byte:02x}")).collect()))
     }
 
     /// The scenario of the first cell.
@@ -242,15 +344,21 @@ impl Sweep {
         one_cell.scenarios().ok()?.pop()
     }
 
-    /// True if the tasks of a scenario go to the same nodes with every seed, and there are several.
-    pub(crate) fn has_fixed_placement(&self, scenario: &Scenario) -> bool {
-        let is_varied = self.vary.iter().any(|varied| varied.name == "settings.ties");
-        let is_alike = scenario.setup.settings.ties == Ties::ById && !scenario.setup.timeline.is_empty();
-        !is_varied && self.seeds().count() > 1 && is_alike
+    /// True if a scenario breaks ties the same way with every seed, although the command line does not ask for that.
+    pub(crate) fn has_fixed_ties(&self, scenario: &Scenario) -> bool {
+        let is_varied = self.vary.iter().any(|varied| varied.name == ties::SETTING);
+        !is_varied && scenario.setup.settings.ties == Ties::ById && !scenario.setup.timeline.is_empty()
     }
 
-    fn parse(&self, client: &Client<'_>) -> Result<Vec<Scenario>, SweepError> {
-        let scenario = |sets: Vec<(String, String)>| {
+    /// The seeds that are run a second time if ties are fixed: the first ones of the whole sweep.
+    pub(crate) fn tie_seeds(&self) -> Range<u64> {
+        let first = self.first_seed.unwrap_or(self.seeds.0);
+        first..first.saturating_add(ties::SEEDS_MAX)
+    }
+
+    fn parse(&self, client: &Client<'_>, settings: &[(String, String)]) -> Result<Vec<Scenario>, SweepError> {
+        let scenario = |mut sets: Vec<(String, String)>| {
+            sets.extend_from_slice(settings);
             let options = ScenarioOptions { sets, ..ScenarioOptions::default() };
             let with = |options: &ScenarioOptions| {
                 Scenario::parse_beside(&self.scenario, &self.label, options, client)
@@ -263,56 +371,12 @@ impl Sweep {
         };
         self.cells().into_iter().map(scenario).collect()
     }
-
-    /// Runs all cells with all seeds on the threads of the current pool, in the order of the seeds. `done` gets the rows
-    /// of each seed as soon as those of all earlier seeds are done.
-    ///
-    /// # Errors
-    /// If the scenario of a cell is wrong.
-    pub fn run(&self, done: &mut (dyn FnMut(Vec<Row>) + Send)) -> Result<(), SweepError> {
-        if let Some(minutes) = self.storm_minutes {
-            self.run_seeds(done, |seed| {
-                vec![Row::of_storm(seed, &storm::report(seed, minutes, Sabotage::default()))]
-            });
-            return Ok(());
-        }
-        let scenarios = self.scenarios()?;
-        let families = families(&scenarios);
-        let cells = self.cells();
-        self.run_seeds(done, |seed| {
-            let mut rows: Vec<Option<Row>> = cells.iter().map(|_| None).collect();
-            for family in &families {
-                family.run(seed, &mut |index, outcome| {
-                    rows[index] = Some(Row::new(seed, &cells[index], outcome));
-                });
-            }
-            rows.into_iter().flatten().collect()
-        });
-        Ok(())
-    }
-
-    /// Runs all seeds in parallel, and passes their rows on in order.
-    fn run_seeds(&self, done: &mut (dyn FnMut(Vec<Row>) + Send), run: impl Fn(u64) -> Vec<Row> + Sync) {
-        let waiting = std::sync::Mutex::new((self.seeds.0, BTreeMap::new(), done));
-        self.seeds().par_bridge().for_each(|seed| {
-            let rows = run(seed);
-            let mut waiting = waiting.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
-            let (next, early, done) = &mut *waiting;
-            early.insert(seed, rows);
-            while let Some(rows) = early.remove(next) {
-                done(rows);
-                *next += 1;
-            }
-        });
-    }
 }
 
-fn check_seeds(seeds: &Range<u64>) -> Result<(), SweepError> {
-    if seeds.is_empty() {
-        let help = "write a range that excludes its end: 0..100 is 0 to 99";
-        return Err(SweepError::Refused("there are no seeds".to_owned(), help.to_owned()));
-    }
-    Ok(())
+/// The parts of a text that could be names of environment variables.
+fn words(text: &[u8]) -> impl Iterator<Item = &[u8]> {
+    let is_part = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_' || !byte.is_ascii();
+    text.split(move |byte| !is_part(byte)).filter(|word| !word.is_empty())
 }
 
 /// The environment variables that these texts name, and HOME, which paths may need. The others stay here: they may be secret.
@@ -320,10 +384,6 @@ fn referenced_variables<'a>(
     variables: &BTreeMap<String, String>,
     texts: impl Iterator<Item = &'a [u8]>,
 ) -> BTreeMap<String, String> {
-    fn words(text: &[u8]) -> impl Iterator<Item = &[u8]> {
-        let is_part = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_' || !byte.is_ascii();
-        text.split(move |byte| !is_part(byte)).filter(|word| !word.is_empty())
-    }
     let known: BTreeSet<&[u8]> = texts.flat_map(words).chain([b"HOME".as_slice()]).collect();
     let is_named = |name: &str| words(name.as_bytes()).all(|word| known.contains(word));
     let named = variables.iter().filter(|(name, _)| is_named(name));

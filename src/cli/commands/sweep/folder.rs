@@ -1,0 +1,193 @@
+//! The folder of a sweep: its lock, its manifest, and its tables and charts.
+use std::fs::{self, File, TryLockError};
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use scenarios::limits;
+use sweeps::{Results, Runner, Summary, Sweep, SweepError, arrow, csv, distribution, heat_map, parquet};
+
+use super::{quoted, shards};
+use crate::commands::storm;
+use crate::failure::CliError;
+use crate::files::{NewFile, is_temporary, read_regular, remove, remove_chart, write};
+use crate::{ExitStatus, output};
+
+pub(super) const MANIFEST: &str = "sweep.json";
+/// An empty file. It stays, because removing it would let two processes lock different files.
+const LOCK: &str = ".lock";
+const RUNS: &str = "runs.jsonl";
+const CSV: &str = "runs.csv";
+const PARQUET: &str = "runs.parquet";
+const ARROW: &str = "runs.arrow";
+const SUMMARY: &str = "summary.csv";
+const DISTRIBUTION: &str = "distribution.svg";
+const HEAT_MAP: &str = "heat-map.svg";
+
+/// A folder that no other process uses while this value lives.
+pub(super) struct Folder {
+    path: PathBuf,
+    /// The sweep that it had before, if any.
+    previous: Option<Sweep>,
+    _lock: File,
+}
+
+/// What a folder is claimed for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Purpose {
+    /// Running a sweep here. It may have more seeds than the one in the folder.
+    Run,
+    /// Writing shards.
+    Plan,
+}
+
+impl Folder {
+    /// Locks a folder that exists.
+    pub(super) fn lock(path: &Path) -> Result<Self, CliError> {
+        let name = path.join(LOCK);
+        let lock = File::options().read(true).write(true).create(true).truncate(false).open(&name);
+        let lock = lock.map_err(|error| CliError::file(&name, "write", error))?;
+        match lock.try_lock() {
+            Ok(()) => {}
+            Err(TryLockError::WouldBlock) => {
+                let problem = format!("{} is in use by another sweep", quoted(path));
+                return Err(CliError::refused(problem, "wait until it has ended, or choose another folder"));
+            }
+            // Some network file systems have no locks.
+            Err(TryLockError::Error(error)) => output::print_remark(&format!(
+                "warning: cannot lock {}: {error}. Do not start a second sweep there",
+                quoted(path)
+            )),
+        }
+        Ok(Folder { path: path.to_owned(), previous: read_sweep(&path.join(MANIFEST)).ok(), _lock: lock })
+    }
+
+    /// Makes and locks the folder of a sweep, and writes its manifest. Other contents are an error without `force`.
+    pub(super) fn claim(
+        path: &Path,
+        runner: &Runner,
+        purpose: Purpose,
+        force: bool,
+    ) -> Result<Self, CliError> {
+        let refuse = |conflict: String| {
+            let problem = format!("{} has {conflict}", quoted(path));
+            Err(CliError::refused(problem, "choose another folder, or add --force"))
+        };
+        // A folder that is not ours does not even get a lock.
+        if !force && !path.join(LOCK).exists() && !path.join(MANIFEST).exists() && has_files(path) {
+            return refuse(FOREIGN_FILES.to_owned());
+        }
+        fs::create_dir_all(path).map_err(|error| CliError::file(path, "make", error))?;
+        let folder = Folder::lock(path)?;
+        if let Some(conflict) = folder.conflict(runner, purpose)? {
+            if !force {
+                return refuse(conflict);
+            }
+            folder.remove_tables()?;
+            remove(&folder.runs())?;
+        }
+        write(&path.join(MANIFEST), &runner.manifest())?;
+        Ok(folder)
+    }
+
+    /// What the folder has that the sweep would replace or be mixed with.
+    fn conflict(&self, runner: &Runner, purpose: Purpose) -> Result<Option<String>, CliError> {
+        let Some(previous) = &self.previous else {
+            let what = match self.path.join(MANIFEST).exists() {
+                true => "a sweep.json that this program cannot read",
+                false => FOREIGN_FILES,
+            };
+            return Ok(has_files(&self.path).then(|| what.to_owned()));
+        };
+        if !runner.has_inputs_of(previous) {
+            let cause = match previous.is_stack && runner.sweep().is_stack {
+                true => {
+                    " (files, environment variables and values count, and the folder that names the stack)"
+                }
+                false => "",
+            };
+            return Ok(Some(format!("the runs of another sweep{cause}")));
+        }
+        let (old, new) = (previous.seeds(), runner.sweep().seeds());
+        let adds_seeds = purpose == Purpose::Run
+            && old.start == new.start
+            && old.end < new.end
+            && shards::files_in(&self.path, "json")?.is_empty();
+        Ok((old != new && !adds_seeds).then(|| format!("the runs with the seeds {}..{}", old.start, old.end)))
+    }
+
+    /// The path of the rows as JSON Lines.
+    pub(super) fn runs(&self) -> PathBuf {
+        self.path.join(RUNS)
+    }
+
+    /// Removes the tables and charts of the previous sweep, so that they are not taken for those of the new runs.
+    pub(super) fn remove_tables(&self) -> Result<(), CliError> {
+        let Some(previous) = &self.previous else { return Ok(()) };
+        let summary = previous.storm_minutes().is_none().then_some(SUMMARY);
+        [CSV, PARQUET, ARROW]
+            .into_iter()
+            .chain(summary)
+            .try_for_each(|name| remove(&self.path.join(name)))?;
+        [DISTRIBUTION, HEAT_MAP].iter().try_for_each(|name| remove_chart(&self.path.join(name)))
+    }
+
+    /// Writes the tables and charts, and prints what they say.
+    pub(super) fn publish(&self, sweep: &Sweep, results: &Results) -> Result<ExitStatus, CliError> {
+        let rows = &results.rows;
+        write(&self.path.join(CSV), &csv(rows))?;
+        for (name, table) in [(PARQUET, parquet(rows)), (ARROW, arrow(rows))] {
+            let mut file = NewFile::create(&self.path.join(name))?;
+            file.write_bytes(&table);
+            file.finish()?;
+        }
+        if let Some(minutes) = sweep.storm_minutes() {
+            let status = storm::publish(rows, |seed| {
+                format!("swarm-sim storm --seeds {seed}..{} --minutes {minutes}", seed + 1)
+            })?;
+            output::print_remark(&format!("All runs are in {}", quoted(&self.path)));
+            return Ok(status);
+        }
+        let summary = Summary::of_results(sweep, results);
+        write(&self.path.join(SUMMARY), &summary.csv())?;
+        for (name, chart) in [(DISTRIBUTION, distribution(&summary)), (HEAT_MAP, heat_map(&summary))] {
+            match chart {
+                Some(svg) => write(&self.path.join(name), &svg)?,
+                None => remove_chart(&self.path.join(name))?,
+            }
+        }
+        output::print_plain(&summary.text())?;
+        output::print_remark(&format!("All runs, tables and charts are in {}", quoted(&self.path)));
+        Ok(if rows.iter().all(|row| row.passed) { ExitStatus::Passed } else { ExitStatus::Failed })
+    }
+}
+
+const FOREIGN_FILES: &str = "files that are not from a sweep";
+
+/// True if a folder has more than what a sweep leaves that is killed at its start.
+fn has_files(folder: &Path) -> bool {
+    let mut names = fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.file_name());
+    names.any(|name| name != LOCK && !is_temporary(&name))
+}
+
+/// Reads a shard or a manifest.
+pub(super) fn read_sweep(path: &Path) -> Result<Sweep, CliError> {
+    let bytes =
+        read_regular(path, &limits::SWEEP_FILE).map_err(|error| CliError::file(path, "read", error))?;
+    Sweep::read(&String::from_utf8_lossy(&bytes)).map_err(|error| in_file(path, error))
+}
+
+/// An error that names the file it is about.
+pub(super) fn in_file(path: &Path, error: SweepError) -> CliError {
+    match error {
+        SweepError::Refused(problem, help) => CliError::refused(format!("{}: {problem}", quoted(path)), help),
+        SweepError::Scenario(errors) => CliError::Scenarios(vec![errors]),
+    }
+}
+
+/// The contents of a file of results; empty if it does not exist.
+pub(super) fn read_results(path: &Path) -> Result<Vec<u8>, CliError> {
+    match read_regular(path, &limits::SWEEP_RESULTS) {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(Vec::new()),
+        bytes => bytes.map_err(|error| CliError::file(path, "read", error)),
+    }
+}

@@ -1,0 +1,190 @@
+//! A sweep on several machines: `--plan`, `--shard` and `--merge`.
+use std::fs;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+
+use rayon::iter::{IntoParallelRefIterator, ParallelIterator};
+use reports::{counted, plural};
+use sweeps::{CheckedResults, Results, Runner};
+
+use super::folder::{Folder, MANIFEST, Purpose, in_file, read_results, read_sweep};
+use super::{NOT_REPRODUCED, other_version, quoted, run_seeds};
+use crate::failure::CliError;
+use crate::files::{NewFile, remove, write};
+use crate::{ExitStatus, output, parallel, progress};
+
+/// The file of a shard, and its seeds.
+struct Shard {
+    path: PathBuf,
+    seeds: Range<u64>,
+}
+
+/// Writes the shards of a sweep.
+pub(super) fn plan(runner: &Runner, path: &Path, count: u64, force: bool) -> Result<ExitStatus, CliError> {
+    let _folder = Folder::claim(path, runner, Purpose::Plan, force)?;
+    let old = files_in(path, "json")?;
+    if !force && !old.is_empty() {
+        let problem = format!("{} has the shards of this sweep already", quoted(path));
+        return Err(CliError::refused(problem, "run and merge them, or add --force to write them again"));
+    }
+    old.iter().chain(&files_in(path, "jsonl")?).try_for_each(|file| remove(file))?;
+    let (shards, is_private) = (runner.sweep().shards(count), runner.sweep().may_contain_secrets());
+    let create = if is_private { NewFile::create_private } else { NewFile::create };
+    for (number, shard) in shards.iter().enumerate() {
+        let mut file = create(&shard_file(path, number))?;
+        file.write(&shard.json());
+        file.finish()?;
+    }
+    output::print_plain(&format!(
+        "{}. On any machine, in any order:\n  swarm-sim sweep --shard {}\nThen here:\n  swarm-sim sweep --merge {}\n",
+        counted(shards.len() as u64, "shard"),
+        quoted(&shard_file(path, 0)),
+        quoted(path)
+    ))?;
+    if is_private {
+        let access = if cfg!(unix) { " Only you can read them (mode 600)." } else { "" };
+        output::print_remark(&format!("warning: {SECRETS}.{access}"));
+    }
+    Ok(ExitStatus::Passed)
+}
+
+const SECRETS: &str =
+    "the files shard-*.json contain the input files and environment variables, including any secrets";
+
+/// Runs one shard.
+pub(super) fn run(path: &Path, jobs: Option<u16>) -> Result<ExitStatus, CliError> {
+    let runner = Runner::new(read_sweep(path)?).map_err(|error| in_file(path, error))?;
+    Shard { path: path.to_owned(), seeds: runner.sweep().seeds() }.run(&runner, jobs)?;
+    Ok(ExitStatus::Passed)
+}
+
+/// Checks and merges the results of all shards.
+pub(super) fn merge(path: &Path, jobs: Option<u16>) -> Result<ExitStatus, CliError> {
+    // A folder that is not ours does not get a lock.
+    read_sweep(&path.join(MANIFEST))?;
+    let folder = Folder::lock(path)?;
+    let (runner, shards) = read_shards(path)?;
+    let checked = read_all_results(&runner, &shards)?;
+    let why_outdated = |checked: &CheckedResults| match &checked.other_version {
+        Some(version) => Some(format!("of {}", other_version(version))),
+        None => (!runner.reproduces(&checked.usable)).then(|| NOT_REPRODUCED.to_owned()),
+    };
+    let outdated: Vec<Option<String>> = parallel::run(jobs, &progress::spinner("checking shards"), || {
+        checked.par_iter().map(why_outdated).collect()
+    });
+    if let Some(reason) = outdated.iter().flatten().next() {
+        let count = outdated.iter().flatten().count() as u64;
+        output::print_remark(&format!(
+            "{} {} runs {reason}: running them again here.\n\
+             To use other machines, press Ctrl-C and run the shards there with this version.",
+            counted(count, "shard"),
+            plural(count, "has", "have")
+        ));
+        folder.remove_tables()?;
+    }
+    let mut results = Results::default();
+    for ((shard, checked), outdated) in shards.iter().zip(checked).zip(outdated) {
+        results.append(if outdated.is_some() { shard.run(&runner, jobs)? } else { checked.usable });
+    }
+    write(&folder.runs(), &results.text)?;
+    let status = folder.publish(runner.sweep(), &results)?;
+    if runner.sweep().may_contain_secrets() {
+        output::print_remark(&format!("warning: {SECRETS}. Remove them before you share the folder."));
+    }
+    Ok(status)
+}
+
+/// The whole sweep of a folder, and its shards, which must cover its seeds.
+fn read_shards(folder: &Path) -> Result<(Runner, Vec<Shard>), CliError> {
+    let manifest = read_sweep(&folder.join(MANIFEST))?;
+    let foreign = |path: &Path| {
+        let problem = format!("{} belongs to another sweep", quoted(path));
+        CliError::refused(problem, "write the shards again with --plan")
+    };
+    let (mut whole, mut shards, mut next) = (None::<Runner>, Vec::new(), manifest.seeds().start);
+    loop {
+        let path = shard_file(folder, shards.len());
+        if !path.exists() {
+            let problem = format!("{} is missing", quoted(&path));
+            return Err(CliError::refused(problem, "copy it here, or write all shards again with --plan"));
+        }
+        let shard = read_sweep(&path)?;
+        let (seeds, sweep) = (shard.seeds(), shard.with_seeds(manifest.seeds()));
+        let runner = match whole {
+            Some(runner) => Some(runner).filter(|runner| *runner.sweep() == sweep),
+            None => Some(Runner::new(sweep).map_err(|error| in_file(&path, error))?)
+                .filter(|runner| runner.has_inputs_of(&manifest)),
+        };
+        let fits = seeds.start == next && seeds.end <= manifest.seeds().end;
+        let runner = runner.filter(|_| fits).ok_or_else(|| foreign(&path))?;
+        next = seeds.end;
+        shards.push(Shard { path, seeds });
+        if next == manifest.seeds().end {
+            let surplus = files_in(folder, "json")?.into_iter().nth(shards.len());
+            return surplus.map_or(Ok((runner, shards)), |path| Err(foreign(&path)));
+        }
+        whole = Some(runner);
+    }
+}
+
+/// The results of each shard. It is an error if some are incomplete or belong elsewhere.
+fn read_all_results(runner: &Runner, shards: &[Shard]) -> Result<Vec<CheckedResults>, CliError> {
+    let (mut all, mut defects, mut commands) = (Vec::new(), String::new(), Vec::new());
+    for shard in shards {
+        let path = shard.results();
+        let checked = runner.read(&read_results(&path)?, shard.seeds.clone());
+        match checked.defect {
+            Some(defect) => defects += &format!("\n  {}: {defect}", quoted(&path)),
+            None if !checked.is_complete && path.exists() => {
+                defects += &format!("\n  {} is incomplete", quoted(&path));
+            }
+            None => {}
+        }
+        if checked.defect.is_some() || !checked.is_complete {
+            commands.push(format!("swarm-sim sweep --shard {}", quoted(&shard.path)));
+        }
+        all.push(checked);
+    }
+    if commands.is_empty() {
+        return Ok(all);
+    }
+    let count = commands.len() as u64;
+    let problem = format!("{} {} not done{defects}", counted(count, "shard"), plural(count, "is", "are"));
+    Err(CliError::refused(problem, commands.join("\n")))
+}
+
+impl Shard {
+    fn results(&self) -> PathBuf {
+        self.path.with_extension("jsonl")
+    }
+
+    /// Its file of results appears only when it is complete, so that a shard is either done or not started.
+    fn run(&self, runner: &Runner, jobs: Option<u16>) -> Result<Results, CliError> {
+        let mut file = NewFile::create(&self.results())?;
+        let results = run_seeds(runner, self.seeds.clone(), jobs, &mut |lines| {
+            file.write(lines);
+            file.check()
+        })?;
+        file.finish().map(|()| results)
+    }
+}
+
+fn shard_file(folder: &Path, number: usize) -> PathBuf {
+    folder.join(format!("shard-{number:04}.json"))
+}
+
+/// The shards in a folder (`json`) or their results (`jsonl`), in order.
+pub(super) fn files_in(folder: &Path, extension: &str) -> Result<Vec<PathBuf>, CliError> {
+    let failure = |error| CliError::file(folder, "read", error);
+    let entries = fs::read_dir(folder).map_err(failure)?;
+    let paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>, _>>().map_err(failure)?;
+    let is_shard = |path: &PathBuf| {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        let number =
+            name.strip_prefix("shard-").and_then(|name| name.strip_suffix(extension)?.strip_suffix('.'));
+        number.is_some_and(|number| number.len() == 4 && number.bytes().all(|byte| byte.is_ascii_digit()))
+    };
+    let mut shards: Vec<PathBuf> = paths.into_iter().filter(is_shard).collect();
+    shards.sort();
+    Ok(shards)
+}

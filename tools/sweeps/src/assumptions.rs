@@ -1,0 +1,27 @@
+//! What the cluster that was generated for a stack takes for granted.
+use std::collections::BTreeMap;
+
+use scenarios::Scenario;
+
+use crate::format::{list, printable};
+
+/// A sentence with the labels and hostnames that the nodes were given to meet the constraints of a stack. None if there
+/// are none.
+#[must_use]
+pub fn assumed_labels(scenario: &Scenario) -> Option<String> {
+    let mut hosts: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for host in scenario.setup.hosts.values() {
+        let labels = host.labels.iter().map(|(name, value)| format!("{name}={value}"));
+        for label in labels.chain(host.hostname.iter().map(|name| format!("hostname {name}"))) {
+            hosts.entry(label).or_default().push(host.name.clone());
+        }
+    }
+    let describe = |(label, hosts): (&String, &Vec<String>)| match hosts.len() {
+        ..=3 => format!("{label} on {}", list(hosts, "and")),
+        count => format!("{label} on {count} nodes"),
+    };
+    let labels = printable(&hosts.iter().map(describe).collect::<Vec<_>>().join("; "));
+    (!hosts.is_empty()).then(|| {
+        format!("The cluster is assumed to have the node labels which the stack asks for: {labels}.")
+    })
+}

@@ -1,0 +1,56 @@
+//! Services that do not get all their tasks, and why.
+use std::fmt;
+
+use scenarios::Scenario;
+use scenarios::cluster::{Cluster, TaskState};
+
+use crate::format::printable;
+use crate::survive::run_to_end;
+
+/// A service that runs fewer tasks than it should. Prints as `db runs 0 of 1 task: no suitable node (...)`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Shortfall {
+    /// Its name.
+    pub service: String,
+    /// The number of its tasks that run.
+    pub running: u64,
+    /// The number that should.
+    pub desired: u64,
+    /// The error that `docker service ps` shows for a task that does not run, if there is one.
+    pub error: Option<String>,
+}
+
+/// The services that lack tasks at the end of a scenario, in the order of their creation.
+#[must_use]
+pub fn shortfalls(scenario: &Scenario) -> Vec<Shortfall> {
+    Shortfall::all(&run_to_end(scenario, scenario.seed)).collect()
+}
+
+impl Shortfall {
+    pub(crate) fn all(cluster: &Cluster) -> impl Iterator<Item = Shortfall> {
+        cluster.services().filter_map(|name| {
+            let status = cluster.service(name);
+            if status.is_complete() {
+                return None;
+            }
+            // A task that waits says more about the present than one that has ended.
+            let failed = cluster.tasks(name).into_iter().filter(|task| !task.error.is_empty());
+            let error = failed.max_by_key(|task| task.state == TaskState::Pending).map(|task| task.error);
+            Some(Shortfall {
+                service: name.to_owned(),
+                running: status.running(),
+                desired: status.wanted(),
+                error,
+            })
+        })
+    }
+}
+
+impl fmt::Display for Shortfall {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Shortfall { service, running, desired, error } = self;
+        write!(f, "{service} runs {running} of {}", reports::counted(*desired, "task"))?;
+        error.as_ref().map_or(Ok(()), |error| write!(f, ": {}", printable(error)))
+    }
+}

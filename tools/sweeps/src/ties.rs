@@ -1,0 +1,149 @@
+//! What changes if ties are broken at random, as in a real swarm, instead of by ID.
+use std::collections::{BTreeMap, BTreeSet};
+
+use reports::counted;
+use scenarios::edit::ties_name;
+use sim_core::model::setup::Ties;
+
+use crate::answer::Answer;
+use crate::format::{percent, printable};
+use crate::metrics::Metric;
+use crate::rows::Row;
+use crate::statistics::{difference_among, float};
+use crate::summary::Summary;
+
+/// The setting that says how ties are broken.
+pub(crate) const SETTING: &str = "settings.ties";
+/// At most this many seeds of a sweep are run a second time, so that large sweeps hardly take longer.
+pub(crate) const SEEDS_MAX: u64 = 200;
+/// Introduces the figures of the second runs.
+pub(crate) const AT_RANDOM: &str = "With ties broken at random, as in a real swarm";
+/// Means that differ by less than this fraction of the larger one are not worth a mention.
+const MEAN_TOLERANCE: f64 = 0.1;
+
+/// The name and value that break ties at random.
+pub(crate) fn seeded_setting() -> (String, String) {
+    (SETTING.to_owned(), ties_name(Ties::Seeded).to_owned())
+}
+
+/// The runs of a sweep that break ties at random.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct RandomTies {
+    pub(crate) summary: Summary,
+    pub(crate) effect: TieEffect,
+    /// True if they have only some of the seeds.
+    pub(crate) is_sample: bool,
+}
+
+/// How runs with random ties differ from those with the same seeds and ties by ID.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct TieEffect {
+    /// True if some combination passes more or less often.
+    pub(crate) changes_pass_rate: bool,
+    /// The most important metric of impact that changes.
+    pub(crate) metric: Option<MetricChange>,
+}
+
+/// The means of a metric in one combination.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct MetricChange {
+    pub(crate) key: String,
+    parameters: BTreeMap<String, String>,
+    by_id: f64,
+    seeded: f64,
+}
+
+impl TieEffect {
+    /// Compares the runs that both have. Both are in the order of their seeds and combinations.
+    pub(crate) fn new(by_id: &[Row], seeded: &[Row]) -> Self {
+        let seeds: BTreeSet<u64> = seeded.iter().map(|row| row.seed).collect();
+        let mut passes: BTreeMap<_, i64> = BTreeMap::new();
+        let mut samples: BTreeMap<_, Vec<(f64, f64)>> = BTreeMap::new();
+        for (by_id, seeded) in by_id.iter().filter(|row| seeds.contains(&row.seed)).zip(seeded) {
+            *passes.entry(&by_id.parameters).or_default() +=
+                i64::from(seeded.passed) - i64::from(by_id.passed);
+            for (key, value) in &by_id.figures {
+                if let (Some(rank), Some(other)) =
+                    (Metric::from_key(key).impact_rank(), seeded.figures.get(key))
+                {
+                    samples.entry((rank, key, &by_id.parameters)).or_default().push((*value, *other));
+                }
+            }
+        }
+        let changes = samples.iter().filter_map(|((rank, key, parameters), pairs)| {
+            let (by_id, seeded) = changed_means(Metric::from_key(key), pairs, samples.len())?;
+            Some((
+                *rank,
+                MetricChange { key: (*key).clone(), parameters: (*parameters).clone(), by_id, seeded },
+            ))
+        });
+        let size = |change: &MetricChange| (change.seeded - change.by_id).abs();
+        let most_important = changes.min_by(|(rank, change), (other_rank, other)| {
+            rank.cmp(other_rank).then(size(other).total_cmp(&size(change)))
+        });
+        TieEffect {
+            changes_pass_rate: passes.values().any(|difference| *difference != 0),
+            metric: most_important.map(|(_, change)| change),
+        }
+    }
+}
+
+/// The means of paired values, if they differ significantly as one of so many tests, or if only random ties ever do harm.
+fn changed_means(metric: Metric<'_>, pairs: &[(f64, f64)], tests: usize) -> Option<(f64, f64)> {
+    let by_id = pairs.iter().map(|pair| pair.0).sum::<f64>() / float(pairs.len());
+    let seeded = pairs.iter().map(|pair| pair.1).sum::<f64>() / float(pairs.len());
+    let is_significant = difference_among(pairs, tests).is_some_and(|(_, low, high)| low > 0.0 || high < 0.0);
+    let is_large = (seeded - by_id).abs() > MEAN_TOLERANCE * by_id.max(seeded)
+        && metric.format(by_id) != metric.format(seeded);
+    (is_large && (is_significant || by_id <= 0.0)).then_some((by_id, seeded))
+}
+
+impl Summary {
+    /// The answer, whose first line has the figure with random ties if that is different.
+    pub(crate) fn answer_with_ties(&self) -> Answer {
+        let Some(random) = &self.random_ties else { return self.answer(self.verdict()) };
+        let mut answer = self.answer(random.first_line(self));
+        let best = random.summary.answer(String::new()).best;
+        let has_effect = random.effect.changes_pass_rate || random.effect.metric.is_some();
+        if has_effect && best != answer.best {
+            answer.text += &match best {
+                Some(best) => format!("\nWith random ties, the best is {best}."),
+                None => "\nWith random ties, no combination is clearly the best.".to_owned(),
+            };
+        }
+        answer
+    }
+
+    /// The number of runs, and the proportion of them that passes.
+    fn total(&self) -> (usize, f64) {
+        let runs: usize = self.cells.iter().map(|cell| cell.runs).sum();
+        let passed: f64 = self.cells.iter().map(|cell| cell.passed.part * float(cell.runs)).sum();
+        (runs, passed.round() / float(runs.max(1)))
+    }
+}
+
+impl RandomTies {
+    fn first_line(&self, by_id: &Summary) -> String {
+        if self.effect.changes_pass_rate {
+            let (runs, rate) = self.summary.total();
+            let rate = match &self.summary.cells[..] {
+                [only] => only.pass_rate(),
+                _ => percent(rate),
+            };
+            let runs = counted(runs as u64, "run");
+            let by_id = percent(by_id.total().1);
+            return format!(
+                "{AT_RANDOM}, {rate} of {runs} meet all expectations; with ties broken by ID, {by_id}."
+            );
+        }
+        let Some(MetricChange { key, parameters, by_id: before, seeded }) = &self.effect.metric else {
+            return by_id.verdict();
+        };
+        let metric = Metric::from_key(key);
+        let values: Vec<String> = parameters.iter().map(|(name, value)| format!("{name}={value}")).collect();
+        let cell = if values.is_empty() { String::new() } else { format!(" with {}", values.join(", ")) };
+        let [seeded, before] = [seeded, before].map(|mean| metric.format(*mean));
+        let change = printable(&format!("{} {seeded} instead of {before} on average{cell}", metric.title()));
+        format!("{} {AT_RANDOM}: {change}.", by_id.verdict())
+    }
+}
