@@ -120,7 +120,7 @@ pub(crate) struct SizeArguments {
     /// Try at most this many workers
     #[arg(long, value_name = "N", default_value_t = 50, value_parser = whole_number(1, 1_000_u16))]
     pub(crate) most: u16,
-    /// CPUs of each host [default: 4]
+    /// CPUs of each host [default: 4, or the largest CPU limit of the stack]
     #[arg(long, value_name = "N", value_parser = |text: &str| units::cpus(text).map_err(|error| error.to_string()))]
     pub(crate) cpus: Option<i64>,
     /// Memory of each host, such as 8g [default: 8g]
