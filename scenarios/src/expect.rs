@@ -39,6 +39,8 @@ impl Expectation {
 pub enum ExtendedCondition {
     /// For a service or a node: the containers whose processes really run, whatever the managers know.
     Alive(Bounds),
+    /// For a traffic source: the requests that were answered late.
+    Late(Bounds),
 }
 
 /// The instants at which the conditions must hold. Bounds are included, unless stated otherwise.

@@ -64,6 +64,16 @@ fn all_metrics_of_the_library_follow_from_their_traces() {
 }
 
 #[test]
+fn the_story_says_when_a_manager_is_unreachable() {
+    let text = "name: gone\ncluster: { managers: [m1, m2, m3] }\nuntil: 120s\n\
+                timeline: [{ at: 30s, fault: { crash: m3, for: 20s } }]";
+    let story = reports::story(&run(&parse(text, "gone")).recording).to_string();
+    let lines = ["crash of m3", "m3 is Unreachable", "m3 is Down", "m3 is Reachable again"];
+    let positions = lines.map(|line| story.find(line).unwrap_or_else(|| panic!("no `{line}` in\n{story}")));
+    assert!(positions.is_sorted(), "{story}");
+}
+
+#[test]
 fn a_program_sees_containers_die_and_managers_turn_unreachable() {
     let mut cluster = Cluster::builder().managers(3).start();
     cluster.docker("service create --name web --replicas 3 nginx").expect("it is valid");

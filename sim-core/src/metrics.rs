@@ -66,6 +66,7 @@ pub const METRICS: &[MetricKind] = &[
     task_failures::LISTED,
     replica_time_lost::DOWNTIME,
     replica_time_lost::LISTED_AS_MISSING,
+    requests::LATE,
 ];
 
 /// The definition of a metric.

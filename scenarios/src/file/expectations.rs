@@ -70,6 +70,8 @@ tables! {
         sent: Option<NumberOrBounds>,
         /// Traffic: the number of answered requests.
         ok: Option<NumberOrBounds>,
+        /// Traffic: the number of requests that were answered late. They count as `ok` too.
+        late: Option<NumberOrBounds>,
         /// Traffic: the number of failed requests.
         failed: Option<NumberOrBounds>,
         /// Traffic: requests that were refused.

@@ -57,12 +57,13 @@ impl<'s> ExpectationReader<'_, 's> {
         let when = self.when();
         let subject = self.subject(when);
         let alive = self.bounds("alive", self.file.alive.as_ref()).map(ExtendedCondition::Alive);
+        let late = self.bounds("late", self.file.late.as_ref()).map(ExtendedCondition::Late);
         let because =
             self.reader.given(self.file.because.as_ref(), &self.pointer.key("because"), Reader::text);
         if self.reader.errors.len() > errors {
             return None;
         }
-        let at = Location { conditions: alive.into_iter().collect(), ..self.at.clone() };
+        let at = Location { conditions: alive.into_iter().chain(late).collect(), ..self.at.clone() };
         Some(Expectation { when: when?, subject: subject?, because, at })
     }
 

@@ -134,16 +134,20 @@ fn touched_service(name: &str, objects: &ObjectIndex) -> bool {
 /// Checks all conditions of an expectation.
 pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>) -> Observation {
     let (objects, extended) = (context.objects, expectation.extended_conditions());
-    let alive = |count: u64| {
+    // A subject has at most one kind of extended condition, and gives its count.
+    let counted = |count: u64| {
         extended.iter().map(move |condition| match condition {
             ExtendedCondition::Alive(bounds) => Check::count(*bounds, LIVE_TASKS, count),
+            ExtendedCondition::Late(bounds) => {
+                Check::count(*bounds, ["late request", "late requests"], count)
+            }
         })
     };
     match &expectation.subject {
         ExpectationSubject::Service { name, conditions } => {
             // Containers outlive their service, and the name may have been given to another one since.
             let namesakes = objects.services().filter(|(_, service)| service.name == *name);
-            let alive = alive(namesakes.map(|(id, _)| objects.alive_of_service(id)).sum());
+            let alive = counted(namesakes.map(|(id, _)| objects.alive_of_service(id)).sum());
             match service(name, objects) {
                 None if conditions.is_empty() && !extended.is_empty() => all(alive),
                 None => absent(format!("there is no service {name}")),
@@ -156,7 +160,7 @@ pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>)
         ExpectationSubject::Node { host, number, conditions } => {
             let node = node(*host, *number, objects);
             let checks = conditions.iter().map(|condition| node_condition(condition, node, context));
-            all(checks.chain(alive(objects.alive_on_host(*host))))
+            all(checks.chain(counted(objects.alive_on_host(*host))))
         }
         ExpectationSubject::Task { task, conditions } => match newest_task(task, context) {
             None => absent("there is no such task".to_owned()),
@@ -173,7 +177,8 @@ pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>)
                 .find(|(id, _)| id == traffic)
                 .expect("traffic has a tally from the start");
             let counts = over.map_or(*tally.total(), |(from, to)| tally.between(from, to));
-            all(conditions.iter().map(|condition| traffic_condition(condition, &counts, tally)))
+            let checks = conditions.iter().map(|condition| traffic_condition(condition, &counts, tally));
+            all(checks.chain(counted(counts.late())))
         }
     }
 }

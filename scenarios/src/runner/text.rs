@@ -17,6 +17,7 @@ pub(super) fn expectation(expectation: &Expectation, names: &Names) -> String {
     let (subject, mut conditions) = subject(&expectation.subject, names);
     conditions.extend(expectation.extended_conditions().iter().map(|condition| match condition {
         ExtendedCondition::Alive(bounds) => format!("alive {bounds}"),
+        ExtendedCondition::Late(bounds) => format!("late {bounds}"),
     }));
     format!("{}, {subject}: {}", expectation.when, conditions.join(", "))
 }

@@ -352,6 +352,7 @@ fn check_requests(found: &Measurement, trace: &Trace<'_>, context: &str) {
             let most = least + of_calls.iter().map(|failed| failed.count).sum::<u64>();
             found.value.map(|value| value.clamp(least, most))
         }
+        ("requests_late_total", None) => Some(seconds().map(|counts| counts.late()).sum()),
         ("requests_retried_total", None) => Some(tally.retries()),
         (metric, None) if metric.starts_with("request_latency_") => {
             let percent = metric.split('_').nth(2).and_then(|word| word.strip_prefix('p')?.parse().ok());

@@ -291,7 +291,7 @@ impl AvailabilityTracker {
         }
         let (service, replica) = (*service, *replica);
         match is_serving {
-            true => self.service(service).start_serving(replica, now),
+            true => self.service(service).start_serving(replica),
             false => self.service(service).stop_serving(replica, id, now, cause, objects),
         }
     }

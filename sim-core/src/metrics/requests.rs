@@ -21,6 +21,15 @@ pub(super) const ANSWERED: MetricKind = MetricKind {
     }),
 };
 
+pub(super) const LATE: MetricKind = MetricKind {
+    name: "requests_late_total",
+    label: "requests answered late",
+    meaning: "Answered requests that took much longer than the programs worked on them.",
+    source: Source::End(|end| {
+        per_source(end, |tally, label| vec![Reading::new(vec![label], tally.total().late())])
+    }),
+};
+
 pub(super) const FAILED: MetricKind = MetricKind {
     name: "requests_failed_total",
     label: "requests failed",

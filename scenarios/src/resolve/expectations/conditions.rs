@@ -33,7 +33,7 @@ impl ExpectationReader<'_, '_> {
 }
 
 /// All conditions.
-fn keys(file: &ExpectationFile) -> [Key; 34] {
+fn keys(file: &ExpectationFile) -> [Key; 35] {
     let number = |number: &Option<NumberOrBounds>| {
         number.as_ref().map(|number| match number {
             TextOrTable::Text(text) => text.at,
@@ -65,6 +65,7 @@ fn keys(file: &ExpectationFile) -> [Key; 34] {
         ("waits", text(&file.waits), &["command"]),
         ("sent", number(&file.sent), &["traffic"]),
         ("ok", number(&file.ok), &["traffic"]),
+        ("late", number(&file.late), &["traffic"]),
         ("failed", number(&file.failed), &["traffic"]),
         ("refused", number(&file.refused), &["traffic"]),
         ("black_hole", number(&file.black_hole), &["traffic"]),

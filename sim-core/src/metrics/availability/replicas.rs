@@ -16,6 +16,9 @@ pub(in crate::metrics) struct ServiceReplicas {
     /// The outages that go on, by replica, each with the task that served last.
     open: SortedMap<u32, (Outage, TaskId)>,
     closed: Vec<Outage>,
+    /// Replicas that began to serve at this instant. They heal if they still do at its end: a frozen host that loses power
+    /// is no longer frozen, and then its containers are lost.
+    starting: Vec<u32>,
     /// True if the service may no longer want one of its lost replicas.
     pub(super) needs_review: bool,
     /// Number of replicas that serve.
@@ -76,11 +79,11 @@ impl ServiceReplicas {
         tasks.push(task);
     }
 
-    pub(super) fn start_serving(&mut self, replica: u32, now: SimTime) {
+    pub(super) fn start_serving(&mut self, replica: u32) {
         let serving = &mut self.replicas.entry(replica).or_default().serving;
         *serving += 1;
         self.serving_now += u64::from(*serving == 1);
-        self.heal(replica, now);
+        self.starting.push(replica);
     }
 
     pub(super) fn stop_serving(
@@ -96,7 +99,7 @@ impl ServiceReplicas {
         if replica.serving == 0 {
             self.serving_now -= 1;
             self.needs_review |= !replica.has_wanted_task(objects);
-            self.open.insert(number, (Outage { cause, since: now, end: OutageEnd::Open }, task));
+            self.open.entry(number).or_insert((Outage { cause, since: now, end: OutageEnd::Open }, task));
         }
     }
 
@@ -112,6 +115,11 @@ impl ServiceReplicas {
     }
 
     pub(super) fn instant_over(&mut self, now: SimTime, id: ServiceId, objects: &ObjectIndex) {
+        while let Some(number) = self.starting.pop() {
+            if self.replicas.get(&number).is_some_and(|replica| replica.serving > 0) {
+                self.heal(number, now);
+            }
+        }
         if std::mem::take(&mut self.needs_review)
             && let Some(service) = objects.service(id)
         {

@@ -1,0 +1,46 @@
+//! The lines of the story that say when a manager turns Unreachable, and Reachable again. No fact records this.
+use std::collections::BTreeMap;
+
+use sim_core::Recording;
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::NodeId;
+
+use crate::plural::counted;
+use crate::time;
+
+/// Shorter interruptions are left out, such as those of an election.
+const INTERRUPTION_MIN: SimDuration = SimDuration::from_secs(1);
+/// Maximum number of interruptions that are told for one manager. A lossy link can cause hundreds.
+const INTERRUPTIONS_MAX: usize = 3;
+
+/// Each line with its time, manager by manager.
+pub(super) fn lines(recording: &Recording) -> Vec<(SimTime, String)> {
+    let mut interruptions: BTreeMap<NodeId, Vec<(SimTime, Option<SimTime>)>> = BTreeMap::new();
+    for change in recording.reachability_changes() {
+        let of_node = interruptions.entry(change.node).or_default();
+        if !change.is_reachable {
+            of_node.push((change.time, None));
+        } else if let Some((start, _)) =
+            of_node.pop().filter(|(start, _)| *start + INTERRUPTION_MIN <= change.time)
+        {
+            of_node.push((start, Some(change.time)));
+        }
+    }
+    let mut lines = Vec::new();
+    for (node, interruptions) in interruptions {
+        let name = recording.census.node_name(node);
+        let (told, untold) = interruptions.split_at(interruptions.len().min(INTERRUPTIONS_MAX));
+        for (index, (start, end)) in told.iter().enumerate() {
+            let mut sentence =
+                format!("{name} is Unreachable: the leader has lost its connection to this manager");
+            if let Some((last, _)) = untold.last().filter(|_| index + 1 == told.len()) {
+                let times = counted(untold.len() as u64, "more time");
+                sentence.push_str(&format!(" ({times}, the last at {})", time::seconds(*last)));
+            }
+            lines.push((*start, sentence));
+            let sentence = format!("{name} is Reachable again");
+            lines.extend(end.map(|time| (time, sentence)));
+        }
+    }
+    lines
+}
