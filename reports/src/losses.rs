@@ -29,7 +29,7 @@ use crate::fault_groups::{FaultGroup, fault_groups};
 use crate::table::Table;
 use crate::text::{Text, Tone};
 use crate::updates::{ServiceUpdate, origin_of, updates};
-use crate::words::{Enumeration, enumerate, lost_requests, reason_of_command, reason_of_fault};
+use crate::words::{Enumeration, TaskNames, enumerate, lost_requests, reason_of_command, reason_of_fault};
 use crate::{Run, time};
 
 /// The properties that lost requests of one entry share.
@@ -241,7 +241,7 @@ impl<'a> Losses<'a> {
     fn failure_text(&self, key: &Key, loss: &LostRequests) -> String {
         let objects = &self.run.recording.census;
         let Enumeration { text: tasks, distinct, .. } =
-            enumerate(loss.tasks.iter().map(|task| objects.task_name(*task)));
+            TaskNames::new(objects).list(loss.tasks.iter().copied());
         let (are_not, listen, were, hang) = match distinct {
             0 | 1 => ("is not", "listens", "was", "hangs"),
             _ => ("are not", "listen", "were", "hang"),

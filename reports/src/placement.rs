@@ -6,6 +6,7 @@ use sim_core::model::{Explanation, NodeId, Subject, TaskId, TaskState};
 
 use crate::text::{Text, Tone};
 use crate::why::waits;
+use crate::words::TaskNames;
 use crate::{Run, time};
 
 /// Maximum number of nodes in a table. JSON has all.
@@ -62,14 +63,14 @@ impl<'a> PlacementExplanation<'a> {
 pub(crate) fn placement_text(placement: &PlacementExplanation<'_>, run: &Run<'_>) -> Text {
     let mut text = Text::new();
     let objects = &run.recording.census;
-    let decisions = placement.decisions(objects);
+    let (decisions, names) = (placement.decisions(objects), TaskNames::new(objects));
     if decisions.is_empty() {
         text.plain(format!("  {}", without_decision(placement.task, objects)));
         text.end_line();
     }
     for (decision, again) in decisions {
         text.push(Tone::Faint, format!("  {}", time::seconds(decision.time)));
-        text.plain(format!("  {}", placement.task));
+        text.plain(format!("  {}", names.name(decision.task)));
         text.append(block(decision, objects));
         if !again.is_empty() {
             text.push(Tone::Faint, format!("    same decision at {}", again.join(", ")));
@@ -84,7 +85,7 @@ pub(crate) fn placement_text(placement: &PlacementExplanation<'_>, run: &Run<'_>
     }
     if let Some(now) = placement.now(run) {
         text.push(Tone::Faint, format!("  {}", time::seconds(now.time)));
-        text.plain(format!("  If placed at the end of the run, {}", placement.task));
+        text.plain(format!("  If placed at the end of the run, {}", names.name(now.task)));
         text.append(block(&now, objects));
     }
     text

@@ -28,7 +28,7 @@ use crate::plural::counted;
 use crate::story::{Narrator, Sentence};
 use crate::text::{Text, Tone};
 use crate::time;
-use crate::words::{Weight, describe, subject_name};
+use crate::words::{Weight, describe, namesakes, subject_name};
 
 /// Maximum number of lines in the history. The last ones are shown.
 const LINES_MAX: usize = 40;
@@ -55,8 +55,9 @@ pub struct Answer<'a> {
 /// Explains the state of a task, node, host, service, command or traffic source at the end of the run. The run must
 /// have kept its facts.
 ///
-/// A task is named `web.2`, which means the newest task of that name, or by the start of its id. A command is named by
-/// its `id` in the scenario. Names from traces, such as `service/web`, are unambiguous.
+/// A task is named `web.2`, which means the newest task of that name, `web.2#1` for the first one, `the old web.2` for
+/// the one before the newest, or by the start of its id. A command is named by its `id` in the scenario.
+/// Names from traces, such as `service/web`, are unambiguous.
 ///
 /// # Errors
 /// If nothing has this name.
@@ -75,7 +76,7 @@ pub fn why<'a>(run: &'a Run<'a>, name: &str) -> Result<Answer<'a>, UnknownSubjec
         (run.recording.told_after_parting(), run.recording.census.is_present(subject));
     let facts = run.recording.facts.iter().filter(|record| !(is_shown && elsewhere(record)));
     let facts: Vec<&FactRecord> = facts.filter(concerns).collect();
-    let narrator = Narrator::about(subject, run.recording);
+    let narrator = Narrator::numbering_tasks(run.recording);
     let reasons = reasons(subject, &facts, run, &narrator);
     Ok(Answer { run, subject, narrator, reasons, now: waits::now(subject, run), facts, remedies: &[] })
 }
@@ -166,7 +167,7 @@ impl<'a> Answer<'a> {
         let at = time::short(self.run.recording.ended);
         text.push(Tone::Heading, format!("{} at {at}", self.heading()));
         text.end_line();
-        if let Some(others) = self.other_commands() {
+        if let Some(others) = self.other_commands().or_else(|| self.other_tasks()) {
             text.push(Tone::Faint, others);
             text.end_line();
         }
@@ -217,7 +218,7 @@ impl<'a> Answer<'a> {
     }
 
     fn heading(&self) -> String {
-        let name = subject_name(self.subject, &self.recording().census);
+        let name = self.narrator.name(self.subject);
         match self.subject {
             Subject::Task(task) => {
                 format!("{name}, task {}", task.text(self.recording().census.names().seed()))
@@ -240,6 +241,22 @@ impl<'a> Answer<'a> {
         let others: Vec<String> = others.map(|(id, _)| format!("command/{}", id.0)).collect();
         (!others.is_empty()).then(|| {
             format!("one of {} commands in its list; see also {}", others.len() + 1, others.join(", "))
+        })
+    }
+
+    /// If other tasks have had the name of this one: how to ask for them.
+    fn other_tasks(&self) -> Option<String> {
+        let Subject::Task(task) = self.subject else { return None };
+        let objects = &self.recording().census;
+        let others =
+            self.narrator.tasks.list(namesakes(task, objects).into_iter().filter(|other| *other != task));
+        (others.total > 0).then(|| {
+            format!(
+                "one of {} tasks named {}; see also {}",
+                others.total + 1,
+                objects.task_name(task),
+                others.text
+            )
         })
     }
 

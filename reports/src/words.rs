@@ -7,12 +7,14 @@ mod enumerate;
 mod facts;
 mod kinds;
 mod requests;
+mod tasks;
 
 pub(crate) use because::{reason_of_command, reason_of_fault};
 pub(crate) use enumerate::{Enumeration, bracketed, conjoin, enumerate, enumerate_split};
-pub(crate) use facts::{Age, Wording, describe, docker_message, is_mere_step, task_end};
+pub(crate) use facts::{Age, Wording, describe, describe_naming, docker_message, is_mere_step, task_end};
 pub(crate) use kinds::{FactKind, Weight};
 pub(crate) use requests::{cause_name, lost_requests};
+pub(crate) use tasks::{Replica, TaskNames, first_of_name, namesakes, replica};
 
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Availability, Subject};

@@ -31,12 +31,13 @@ fn a_task_that_never_ran_did_not_stop() {
     let ran = run(&folder("why-never-ran"), &["why", file, "sjqxz67w88j6"]);
     let (why, _) = ran.stdout.split_once("\n\nRight now").expect("it is kept as history");
     expect_test::expect![[r#"
-        web.1, task sjqxz67w88j6vswvhzl594u88 at 60 s
+        web.1#1, task sjqxz67w88j6vswvhzl594u88 at 60 s
+        one of 2 tasks named web.1; see also web.1#2
 
         Why
-          web.1 was created at 0.001 s, because of the command `docker service create --detach --name web --constraint node.labels.x==1 app` on manager-1 at 0 s
-          web.1 was told to stop at 30.002 s, because of the command `docker service update --detach --force web` on manager-1 at 30 s
-          web.1 ended without ever running at 30.053 s, because of the command `docker service update --detach --force web` on manager-1 at 30 s
+          web.1#1 was created at 0.001 s, because of the command `docker service create --detach --name web --constraint node.labels.x==1 app` on manager-1 at 0 s
+          web.1#1 was told to stop at 30.002 s, because of the command `docker service update --detach --force web` on manager-1 at 30 s
+          web.1#1 ended without ever running at 30.053 s, because of the command `docker service update --detach --force web` on manager-1 at 30 s
           `swarm-sim run` with `--explain web.1` shows how the scheduler rated each node"#]]
     .assert_eq(why);
 }
@@ -76,7 +77,7 @@ fn a_full_network_explains_tasks_without_a_node_and_tasks_on_a_node() {
     assert_eq!(now("wiki.2", "20s"), "wiki.2 has waited since 10.003 s for a free address on small");
     assert_eq!(
         now("shop.1", "50s"),
-        "shop.1 waits until m1 has an address on small, and is rejected after 30 s without one"
+        "shop.1#2 waits until m1 has an address on small, and is rejected after 30 s without one"
     );
 }
 
@@ -166,6 +167,24 @@ fn names_of_traces_and_beginnings_of_ids_are_understood() {
     let text = answer(folder, &["web.2"]);
     let id = text.split_whitespace().nth(2).expect("the heading has the id");
     assert_eq!(answer(folder, &[&id[..6]]), text);
+}
+
+#[test]
+fn each_printed_name_of_a_task_is_a_question() {
+    let heading = |name: &str| {
+        let text = answer("why-printed-names", &[name]);
+        text.split_once(" at ").expect("the heading has a time").0.to_owned()
+    };
+    let (newest, first) = (heading("web.2"), heading("web.2#1"));
+    let (name, id) = newest.split_once(", task ").expect("the heading has the id");
+    assert_eq!((name, &first[..7]), ("web.2#3", "web.2#1"));
+    for question in [name, "the new web.2", &format!("web.2.{id}")] {
+        assert_eq!(heading(question), newest, "{question}");
+    }
+    assert_eq!(heading("the old web.2"), heading("web.2#2"));
+    assert_eq!(heading("the old web.2#1"), first);
+    assert_eq!(ask("why-printed-names", &["web.2#4"]).code, 2);
+    assert_eq!(ask("why-printed-names", &["the old web.2", "--at", "10s"]).code, 2);
 }
 
 #[test]
@@ -300,8 +319,8 @@ fn dedent(section: &str) -> String {
 #[test]
 fn a_task_says_why_it_got_its_node() {
     expect_test::expect![[r#"
-        web.5 was created at 40.533 s, because worker-2 went Down at 40.53 s: its heartbeats stopped because of the crash of worker-2 at 30 s
-        web.5 went to manager-1 at 40.587 s: tied with manager-2
+        web.5#2 was created at 40.533 s, because worker-2 went Down at 40.53 s: its heartbeats stopped because of the crash of worker-2 at 30 s
+        web.5#2 went to manager-1 at 40.587 s: tied with manager-2
         `swarm-sim run` with `--explain web.5` shows how the scheduler rated each node"#]].assert_eq(&dedent(&library_section("Why", &["worker-failure", "web.5"])));
 }
 
@@ -309,7 +328,7 @@ fn a_task_says_why_it_got_its_node() {
 fn traffic_without_failures_gives_its_result() {
     expect_test::expect![[r#"
         6 requests were sent to web-alb: 6 answered, 0 failed
-        the answers came from web-alb.1 and web-alb.2"#]]
+        the answers came from web-alb.1 and web-alb.2#1"#]]
     .assert_eq(&dedent(&library_section("Right now", &["routing-mesh-any-node", "at-master"])));
 }
 

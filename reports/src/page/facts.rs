@@ -70,8 +70,8 @@ impl FactTable {
             let reason = reason.map_or("", |cause| spent(cause, record));
             let subject = subject(record.fact.subject(), run, indices);
             let sentence = sentence(record, &narrator);
-            // The page puts the name back, so that many facts share a phrase.
-            let is_named = !sentence.names.is_empty() && !subject.is_empty();
+            // The page puts the name back, so that many facts share a phrase. It does not know the numbers of tasks.
+            let is_named = !sentence.names.is_empty() && !subject.is_empty() && sentence.age != Age::Older;
             let (article, words) =
                 if is_named { (sentence.age.article(), sentence.rest) } else { ("", sentence.to_string()) };
             let next = phrases.len();

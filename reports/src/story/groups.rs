@@ -300,6 +300,13 @@ impl Group {
         if let [member] = &self.members[..] { Some(member.fact) } else { None }
     }
 
+    /// The tasks that it is about.
+    pub(super) fn tasks(&self) -> impl Iterator<Item = TaskId> {
+        let task =
+            |member: &GroupMember| if let Subject::Task(task) = member.subject { Some(task) } else { None };
+        self.members.iter().filter_map(task)
+    }
+
     /// Adds a fact.
     pub(crate) fn add(&mut self, record: &FactRecord) {
         self.last = record.time;

@@ -114,10 +114,9 @@ impl Printer<'_> {
         self.text.push(group.kind.told().tone, sentence);
         self.text.push(Tone::Faint, extent);
         if !group.kind.is_fault() {
-            let is_headline = group.kind.weight() == Weight::Headline;
             let unclear = group.reason.as_ref().filter(|reason| !self.is_clear(group, reason));
             if let Some(reason) = unclear {
-                let words = self.reason(reason, is_headline);
+                let words = self.reason(reason, group);
                 self.text.push(Tone::Faint, format!(", {words}"));
                 self.known_reason = Some(reason.group);
             }
@@ -162,16 +161,18 @@ impl Printer<'_> {
     }
 
     /// The reason of a line. What follows the end of a task is introduced by "after", unless it is a headline.
-    fn reason(&self, reason: &Reason, of_headline: bool) -> String {
-        let group = self.story_groups.groups()[reason.group].only(&reason.facts);
-        let end = group.kind.end_of_task().filter(|_| !of_headline);
+    fn reason(&self, reason: &Reason, line: &Group) -> String {
+        let cause = self.story_groups.groups()[reason.group].only(&reason.facts);
+        let group = self.narrator.seen_from(cause, line.members[0].fact);
+        let end = group.kind.end_of_task().filter(|_| line.kind.weight() != Weight::Headline);
         match (&group.command, end) {
             (Some(command), _) => {
                 reason_of_command(&command.line, command.id, self.objects.names(), group.first)
             }
             (None, Some(end)) => {
                 format!(
-                    "after the {end} of {} at {}",
+                    "after the {end} of {}{} at {}",
+                    group.age.article(),
                     self.narrator.names(&group).text,
                     time::short(group.first)
                 )

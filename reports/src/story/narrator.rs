@@ -6,7 +6,7 @@ use sim_core::Recording;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
-    Fact, FactId, FactRecord, NoEffect, NodeId, ServiceId, ServiceMode, Slot, Subject, TaskId,
+    Fact, FactId, FactRecord, Failure, NoEffect, NodeId, ServiceId, ServiceMode, Slot, Subject, TaskId,
 };
 
 use super::groups::{Group, GroupMember};
@@ -15,8 +15,8 @@ use crate::changes::changes_at;
 use crate::fault_groups::{FaultGroup, FaultIndex, Links};
 use crate::time;
 use crate::words::{
-    Age, Enumeration, FactKind, Wording, conjoin, describe, enumerate, enumerate_split, lost_requests,
-    subject_name,
+    Age, Enumeration, FactKind, TaskNames, Wording, conjoin, describe_naming, enumerate, enumerate_split,
+    lost_requests, subject_name,
 };
 
 /// Maximum number of tasks whose nodes are listed one by one.
@@ -73,29 +73,44 @@ pub(crate) struct Narrator<'a> {
     pub(crate) recording: &'a Recording,
     pub(super) replacements: Replacements,
     faults: FaultIndex,
-    /// The task that the text is about. Others of its name are old or new relative to it.
-    focus: Option<TaskId>,
+    /// The exact names of tasks.
+    pub(crate) tasks: TaskNames<'a>,
+    /// True if tasks are called by their numbers. Otherwise they are old or new at the time of each fact.
+    numbers_tasks: bool,
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "most kinds are told by their phrase alone")]
 impl<'a> Narrator<'a> {
     pub(crate) fn new(recording: &'a Recording) -> Self {
-        Self::about(Subject::Run, recording)
-    }
-
-    /// A narrator for a text about one subject.
-    pub(crate) fn about(subject: Subject, recording: &'a Recording) -> Self {
-        let focus = if let Subject::Task(task) = subject { Some(task) } else { None };
         Narrator {
             recording,
             replacements: Replacements::of(recording),
             faults: FaultIndex::of(recording),
-            focus,
+            tasks: TaskNames::new(&recording.census),
+            numbers_tasks: false,
+        }
+    }
+
+    /// A narrator for sentences that span several times, in which `old` and `new` would be ambiguous.
+    pub(crate) fn numbering_tasks(recording: &'a Recording) -> Self {
+        Narrator { numbers_tasks: true, ..Narrator::new(recording) }
+    }
+
+    /// The name of a subject, without an article.
+    pub(crate) fn name(&self, subject: Subject) -> String {
+        match subject {
+            Subject::Task(task) if self.numbers_tasks => self.tasks.name(task),
+            _ => subject_name(subject, self.objects()),
         }
     }
 
     fn objects(&self) -> &'a ObjectIndex {
         &self.recording.census
+    }
+
+    /// The task that this one replaced.
+    pub(crate) fn predecessor(&self, task: TaskId) -> Option<TaskId> {
+        self.replacements.predecessor(task)
     }
 
     /// The group of a fault, which has its names.
@@ -105,7 +120,7 @@ impl<'a> Narrator<'a> {
 
     /// A fact in words, with what only other facts can tell.
     pub(crate) fn describe(&self, record: &FactRecord) -> Wording {
-        let mut wording = describe(record, self.objects());
+        let mut wording = describe_naming(record, self.objects(), &|tasks| self.task_list(tasks, record));
         match (wording.kind, wording.subject) {
             (FactKind::Fault | FactKind::Repair, _) => {
                 wording.detail.clone_from(&self.fault(record.id).headline)
@@ -115,24 +130,47 @@ impl<'a> Narrator<'a> {
             }
             (kind, Subject::Task(task)) => {
                 let age = self.replacements.age(task, record.id, self.objects());
-                if kind == FactKind::TaskExited && age == Age::Old {
+                if kind == FactKind::TaskExited && matches!(age, Age::Old | Age::Older) {
                     wording.kind = FactKind::TaskExitReported;
                 }
-                wording.age = self.age_beside_focus(task).unwrap_or(age);
+                wording.age = if self.numbers_tasks { Age::Current } else { age };
             }
             _ => {}
         }
         wording
     }
 
-    fn age_beside_focus(&self, task: TaskId) -> Option<Age> {
-        let name = |task| self.objects().task_name(task);
-        let focus = self.focus.filter(|focus| name(*focus) == name(task))?;
-        Some(match task.cmp(&focus) {
-            std::cmp::Ordering::Less => Age::Old,
-            std::cmp::Ordering::Equal => Age::Current,
-            std::cmp::Ordering::Greater => Age::New,
-        })
+    /// The tasks that a fact about something else mentions: `the old web.1`.
+    fn task_list(&self, tasks: &[TaskId], record: &FactRecord) -> String {
+        if self.numbers_tasks {
+            return self.tasks.list(tasks.iter().copied()).text;
+        }
+        // A task that does not listen yet is still new to its clients.
+        let is_starting =
+            matches!(&record.fact, Fact::RequestsFailed(failed) if failed.failure == Failure::NotListening);
+        let mut by_age = BTreeMap::<Age, Vec<TaskId>>::new();
+        for task in tasks {
+            let age = match self.replacements.age(*task, record.id, self.objects()) {
+                Age::Current if is_starting && self.replacements.is_successor(*task) => Age::New,
+                age => age,
+            };
+            by_age.entry(age).or_default().push(*task);
+        }
+        let list = |(age, tasks): (Age, Vec<TaskId>)| {
+            let names = match age {
+                Age::Older => self.tasks.list(tasks),
+                _ => enumerate(tasks.into_iter().map(|task| self.objects().task_name(task))),
+            };
+            format!("{}{}", age.article(), names.text)
+        };
+        conjoin(&by_age.into_iter().map(list).collect::<Vec<_>>())
+    }
+
+    /// The group as seen from a later fact, by which its tasks may have become old.
+    pub(super) fn seen_from(&self, group: Group, later: FactId) -> Group {
+        let ages = group.tasks().map(|task| self.replacements.age(task, later, self.objects()));
+        let age = only(ages).filter(|age| matches!(age, Age::Old | Age::Older)).unwrap_or(group.age);
+        Group { age, ..group }
     }
 
     /// A single fact as a sentence. A command or a fault is a noun phrase: `crash of w1`.
@@ -203,7 +241,15 @@ impl<'a> Narrator<'a> {
         (times.len() >= REPEATS_MIN && seconds > 0).then(|| format!("about every {seconds} s"))
     }
 
+    /// The subjects of a group. What happened to one task of a slot after the other is said of the slot.
     pub(crate) fn names(&self, group: &Group) -> Enumeration {
+        let names = self.names_without_numbers(group);
+        let is_numbered = (self.numbers_tasks || group.age == Age::Older) && group.tasks().next().is_some();
+        let numbered = is_numbered.then(|| self.tasks.list(group.tasks()));
+        numbered.filter(|numbered| numbered.distinct == names.distinct).unwrap_or(names)
+    }
+
+    fn names_without_numbers(&self, group: &Group) -> Enumeration {
         if let Some((service, mut slots)) = self.replicas(group) {
             let prefix = format!("{}.", self.objects().service_name(service));
             slots.sort_unstable();
@@ -301,7 +347,7 @@ impl<'a> Narrator<'a> {
         let mut tasks_of_node = BTreeMap::<NodeId, Vec<String>>::new();
         for member in &group.members {
             if let Some(node) = member.node {
-                tasks_of_node.entry(node).or_default().push(subject_name(member.subject, self.objects()));
+                tasks_of_node.entry(node).or_default().push(self.name(member.subject));
             }
         }
         let mut assignments =

@@ -4,22 +4,23 @@ use std::collections::BTreeMap;
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{Fact, FactId, FactRecord, NodeId, ServiceId, ServiceMode, Slot, TaskId, TaskState};
+use sim_core::model::{Fact, FactId, FactRecord, ServiceId, TaskId, TaskState};
 
-use crate::words::Age;
-
-/// A replica: a slot of a service, or a node for a global service.
-type ReplicaKey = (ServiceId, Slot, Option<NodeId>);
+use crate::words::{Age, Replica, first_of_name, replica};
 
 /// The replacements among all tasks of a run.
 #[derive(Debug, Default)]
 pub(super) struct Replacements {
     /// The latest task of every desired replica.
-    latest: BTreeMap<ReplicaKey, TaskId>,
+    latest: BTreeMap<Replica, TaskId>,
+    /// The latest task of every replica that the user has removed, under the first service of its name.
+    removed: BTreeMap<Replica, TaskId>,
+    /// Tasks of a replica that came back while its removed task was still running, with that task.
+    overlapped: BTreeMap<TaskId, TaskId>,
     /// The task that each successor replaced.
     predecessors: BTreeMap<TaskId, TaskId>,
-    /// Replaced tasks, with the creation of their successor and its time.
-    replaced: BTreeMap<TaskId, (FactId, SimTime)>,
+    /// Replaced tasks, with the next task of their name, its creation and the time of that.
+    replaced: BTreeMap<TaskId, (TaskId, FactId, SimTime)>,
     /// The fact with which each successor reached `Running`.
     started: BTreeMap<TaskId, FactId>,
 }
@@ -27,8 +28,15 @@ pub(super) struct Replacements {
 impl Replacements {
     pub(super) fn of(recording: &Recording) -> Self {
         let mut replacements = Replacements::default();
+        let (objects, first) = (&recording.census, first_of_name(&recording.census));
+        // No fact creates the tasks that a cluster has from the start. They have the lowest ids.
+        let created = recording.facts.iter().find_map(|record| {
+            if let Fact::TaskCreated { task, .. } = record.fact { Some(task) } else { None }
+        });
+        let initial = objects.tasks().take_while(|(task, _)| created.is_some_and(|created| *task < created));
+        replacements.latest.extend(initial.filter_map(|(task, _)| Some((replica(task, objects)?, task))));
         for record in &recording.facts {
-            replacements.note(record, &recording.census);
+            replacements.note(record, objects, &first);
         }
         replacements
     }
@@ -50,46 +58,56 @@ impl Replacements {
 
     /// True if another task replaced this one at exactly this time.
     pub(super) fn is_replaced_at(&self, task: TaskId, time: SimTime) -> bool {
-        self.replaced.get(&task).is_some_and(|(_, at)| *at == time)
+        self.replaced.get(&task).is_some_and(|(.., at)| *at == time)
     }
 
     /// What a task is at a fact: old once it has a successor, and new until it runs and its predecessor has ended.
     pub(super) fn age(&self, task: TaskId, at: FactId, objects: &ObjectIndex) -> Age {
-        if self.replaced.get(&task).is_some_and(|(replaced, _)| *replaced < at) {
-            return Age::Old;
+        let successor =
+            |task| self.replaced.get(&task).filter(|(_, created, _)| *created < at).map(|(next, ..)| *next);
+        if let Some(next) = successor(task) {
+            return if successor(next).is_some() { Age::Older } else { Age::Old };
         }
-        let Some(predecessor) = self.predecessor(task) else { return Age::Current };
+        let Some(predecessor) = self.before(task) else { return Age::Current };
         let has_started = self.started.get(&task).is_some_and(|started| *started < at);
         let is_alone =
             objects.task(predecessor).and_then(|entry| entry.ended).is_some_and(|ended| ended < at);
         if has_started && is_alone { Age::Current } else { Age::New }
     }
 
-    fn note(&mut self, record: &FactRecord, objects: &ObjectIndex) {
+    /// The task that had the name of this one, if they can be confused.
+    fn before(&self, task: TaskId) -> Option<TaskId> {
+        self.predecessor(task).or_else(|| self.overlapped.get(&task).copied())
+    }
+
+    /// `first` has the first service with the name of each one.
+    fn note(&mut self, record: &FactRecord, objects: &ObjectIndex, first: &BTreeMap<ServiceId, ServiceId>) {
+        let by_name = |(service, slot, node): Replica| (first[&service], slot, node);
         if let Fact::TaskCreated { task, .. } = record.fact
             && let Some(replica) = replica(task, objects)
-            && let Some(before) = self.latest.insert(replica, task)
         {
-            self.predecessors.insert(task, before);
-            self.replaced.insert(before, (record.id, record.time));
+            if let Some(before) = self.latest.insert(replica, task) {
+                self.predecessors.insert(task, before);
+                self.replaced.insert(before, (task, record.id, record.time));
+            } else if let Some(before) = self.removed.remove(&by_name(replica)) {
+                self.replaced.insert(before, (task, record.id, record.time));
+                let entry = objects.task(before);
+                if entry.is_some_and(|entry| entry.has_run && entry.ended.is_none_or(|end| end > record.id)) {
+                    self.overlapped.insert(task, before);
+                }
+            }
         }
         if let Fact::TaskState { task, to: TaskState::Running, .. } = record.fact
-            && self.is_successor(task)
+            && self.before(task).is_some()
         {
             self.started.entry(task).or_insert(record.id);
         }
-        // A replica that the user removed counts as new when it comes back.
+        // A replica that the user removed is created, not replaced, when it comes back.
         if let Fact::TaskDesired { task, to: TaskState::Remove, .. } = record.fact
             && let Some(replica) = replica(task, objects)
+            && let Some(last) = self.latest.remove(&replica)
         {
-            self.latest.remove(&replica);
+            self.removed.insert(by_name(replica), last);
         }
     }
-}
-
-fn replica(task: TaskId, objects: &ObjectIndex) -> Option<ReplicaKey> {
-    let entry = objects.task(task)?;
-    let service = entry.service?;
-    let global = matches!(objects.service(service)?.mode, ServiceMode::Global | ServiceMode::GlobalJob);
-    Some((service, entry.slot, entry.node.filter(|_| global)))
 }

@@ -4,7 +4,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::{Fact, FactRecord, ServiceId, TaskState};
 
 use crate::story::{Group, Narrator, merge_window};
-use crate::words::{Age, FactKind, Weight, docker_message};
+use crate::words::{FactKind, Weight, docker_message};
 
 /// Maximum distance between events in one line.
 const WINDOW: SimDuration = SimDuration::from_secs(1);
@@ -35,17 +35,12 @@ pub(super) fn history<'a>(facts: &[&'a FactRecord], narrator: &Narrator<'_>) -> 
         let is_repeated = |entry: &&mut Entry<'_>| {
             let Entry { group, message: earlier } = &**entry;
             let is_same = group.kind == kind && group.detail == wording.detail && *earlier == message;
-            is_same && (is_failure || group.age == wording.age) && record.time.since(group.last) <= window
+            is_same && record.time.since(group.last) <= window
         };
         // Events from the timeline and headlines get a line each.
         let merges = kind.weight() == Weight::Line && kind != FactKind::WithoutEffect;
         match entries.iter_mut().rev().take_while(|_| merges).find(is_repeated) {
-            Some(Entry { group, .. }) => {
-                if group.age != wording.age {
-                    group.age = Age::Current;
-                }
-                group.add(record);
-            }
+            Some(Entry { group, .. }) => group.add(record),
             None => entries.push(Entry { group: Group::alone(wording, record), message }),
         }
     }

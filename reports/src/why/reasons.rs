@@ -18,7 +18,7 @@ use crate::changes::changes_nothing;
 use crate::losses::{Incident, incidents, is_misconfigured};
 use crate::plural::plural;
 use crate::story::Narrator;
-use crate::words::{Age, Enumeration, Wording, describe, enumerate, subject_name, typed};
+use crate::words::{Enumeration, Wording, describe, typed};
 use crate::{Run, time};
 
 /// Maximum number of sentences about replaced tasks of a service.
@@ -100,13 +100,15 @@ struct Replaced<'a> {
     /// The creation of the last new task.
     fact: &'a FactRecord,
     links: Vec<&'a FactRecord>,
-    names: Vec<String>,
+    /// The old tasks.
+    tasks: Vec<TaskId>,
 }
 
 impl Replaced<'_> {
     /// True if a task of this name was replaced because it failed by itself.
-    fn is_crash_of(&self, name: &str) -> bool {
-        self.names == [name] && self.links.last().is_some_and(|origin| is_crash(origin))
+    fn is_crash_of(&self, name: &str, objects: &ObjectIndex) -> bool {
+        matches!(self.tasks[..], [task] if objects.task_name(task) == name)
+            && self.links.last().is_some_and(|origin| is_crash(origin))
     }
 }
 
@@ -122,14 +124,11 @@ fn replacements<'a>(
 ) -> Vec<Reason<'a>> {
     let objects = &recording.census;
     let mut found: Vec<Replaced<'_>> = Vec::new();
-    // The first task of a slot, or of a node, replaces none: a job creates it when others have completed.
-    let own = objects.tasks().filter(|(_, entry)| entry.service == Some(service));
-    let mut replicas = BTreeSet::new();
-    let replacing: BTreeSet<TaskId> =
-        own.map(|(task, _)| task).filter(|task| !replicas.insert(objects.task_name(*task))).collect();
     for fact in recording.facts.iter().rev() {
-        let Fact::TaskCreated { task, .. } = fact.fact else { continue };
-        let links = if replacing.contains(&task) { links(fact, recording) } else { Vec::new() };
+        let Fact::TaskCreated { task, service: of, .. } = fact.fact else { continue };
+        // The first task of a slot, or of a node, replaces none: a job creates it when others have completed.
+        let Some(old) = narrator.predecessor(task).filter(|_| of == Some(service)) else { continue };
+        let links = links(fact, recording);
         let Some((first, last)) = links.first().zip(links.last()).filter(|(first, _)| is_loss(&first.fact))
         else {
             continue;
@@ -138,21 +137,21 @@ fn replacements<'a>(
         let is_same = |known: &&mut Replaced<'_>| known.links.last().is_some_and(|other| other.id == last.id);
         let is_full = found.len() == REPLACEMENTS_MAX;
         // Of a crash loop, the last replacement is enough.
-        let repeats = is_crash(last) && found.iter().any(|known| known.is_crash_of(&name));
+        let repeats = is_crash(last) && found.iter().any(|known| known.is_crash_of(&name, objects));
         match found.iter_mut().find(is_same) {
             Some(same) => {
-                same.names.push(name);
+                same.tasks.push(old);
                 // What only one of the tasks went through does not explain the others.
                 if same.links.first().is_some_and(|other| other.id != first.id) {
                     same.links = vec![last];
                 }
             }
             None if is_full || repeats => {}
-            None => found.push(Replaced { fact, links, names: vec![name] }),
+            None => found.push(Replaced { fact, links, tasks: vec![old] }),
         }
     }
-    let reason = |Replaced { fact, links, names }| {
-        let Enumeration { text, distinct, .. } = enumerate(names);
+    let reason = |Replaced { fact, links, tasks }| {
+        let Enumeration { text, distinct, .. } = narrator.tasks.list(tasks);
         let were = plural(distinct as u64, "was", "were");
         let mut sentence = format!("{text} {were} replaced at {}", time::short(fact.time));
         append_chain(fact, &links, narrator, &mut sentence);
@@ -189,8 +188,7 @@ fn explain<'a>(
 ) -> Reason<'a> {
     let recording = run.recording;
     let links = links(fact, recording);
-    let mut sentence =
-        told.or_else(|| answer(fact, run, narrator)).unwrap_or_else(|| clause(fact, None, narrator));
+    let mut sentence = told.or_else(|| answer(fact, run, narrator)).unwrap_or_else(|| clause(fact, narrator));
     if let Fact::TaskAssigned { task, .. } = fact.fact {
         sentence.extend(placement(task, run).map(|reason| format!(": {reason}")));
         return Reason { fact, links: Vec::new(), sentence };
@@ -311,21 +309,15 @@ fn end_of_predecessor<'a>(fact: &FactRecord, recording: &'a Recording) -> Option
 
 fn append_chain(fact: &FactRecord, links: &[&FactRecord], narrator: &Narrator<'_>, sentence: &mut String) {
     let told = if links.len() > LINKS_MAX { LINKS_MAX - 1 } else { links.len() };
-    // Tasks with the same name are described relative to the first one.
-    let first_task = [&fact]
-        .into_iter()
-        .chain(links)
-        .find_map(|record| if let Subject::Task(task) = record.fact.subject() { Some(task) } else { None });
     let mut before = fact;
     for link in &links[..told] {
         let is_outage = is_silence(before) && matches!(link.fact, Fact::Fault { .. });
         let joint = if is_outage { ": its heartbeats stopped" } else { "," };
-        sentence.push_str(&format!("{joint} because {}", as_cause(link, first_task, narrator)));
+        sentence.push_str(&format!("{joint} because {}", as_cause(link, narrator)));
         before = link;
     }
     if let Some(last) = links.last().filter(|_| links.len() > told) {
-        sentence
-            .push_str(&format!(", and so on, ultimately because {}", as_cause(last, first_task, narrator)));
+        sentence.push_str(&format!(", and so on, ultimately because {}", as_cause(last, narrator)));
     }
 }
 
@@ -351,15 +343,15 @@ pub(super) fn explains(fact: &Fact) -> bool {
 }
 
 /// The clause after "because".
-fn as_cause(record: &FactRecord, beside: Option<TaskId>, narrator: &Narrator<'_>) -> String {
+fn as_cause(record: &FactRecord, narrator: &Narrator<'_>) -> String {
     if matches!(record.fact, Fact::Command { .. } | Fact::Fault { .. }) {
         return format!("of the {} at {}", narrator.fact(record), time::short(record.time));
     }
-    clause(record, beside, narrator)
+    clause(record, narrator)
 }
 
-/// The fact in the past tense, with its time. Another task with the name of `beside` is "the old" or "the new" one.
-fn clause(record: &FactRecord, beside: Option<TaskId>, narrator: &Narrator<'_>) -> String {
+/// The fact in the past tense, with its time.
+fn clause(record: &FactRecord, narrator: &Narrator<'_>) -> String {
     let (objects, at) = (&narrator.recording.census, time::short(record.time));
     if let Fact::Command { line, host, .. } = &record.fact {
         return format!("`{}` was run on {} at {at}", typed(line), objects.names().host(*host));
@@ -368,14 +360,7 @@ fn clause(record: &FactRecord, beside: Option<TaskId>, narrator: &Narrator<'_>) 
         return format!("{} at {at}", narrator.fault(record.id).past);
     }
     let Wording { kind, subject, detail, .. } = narrator.describe(record);
-    let name = subject_name(subject, objects);
-    let age = match (subject, beside) {
-        (Subject::Task(task), Some(other)) if task != other && name == objects.task_name(other) => {
-            if task < other { Age::Old } else { Age::New }
-        }
-        _ => Age::Current,
-    };
-    let name = format!("{}{name}", age.article());
+    let name = narrator.name(subject);
     if matches!(record.fact, Fact::TaskDesired { to: TaskState::Remove, .. }) {
         return format!("{name} was marked for removal at {at}");
     }

@@ -115,7 +115,7 @@ impl FinalState<'_> {
     /// A task that should have ended is still listed as running.
     fn leftover(&self, task: &Task) -> String {
         let (name, node) = (self.name(task.id), task.node.and_then(|node| self.store.node(node)));
-        let Some(node) = node else { return format!("an old {name} is still listed as running") };
+        let Some(node) = node else { return format!("the old {name} is still listed as running") };
         let on = self.objects.node_name(node.id);
         match node.status.state {
             NodeState::Down => format!(
@@ -132,10 +132,10 @@ impl FinalState<'_> {
         let each = |task: &&Arc<Task>| {
             let on =
                 task.node.map_or_else(String::new, |node| format!(" on {}", self.objects.node_name(node)));
-            format!("{}{on}", task.spec.container.image)
+            format!("{} with {}{on}", self.name(task.id), task.spec.container.image)
         };
         let images = conjoin(&tasks.iter().map(each).collect::<Vec<_>>());
-        let name = self.name(tasks[0].id);
+        let name = self.objects.task_name(tasks[0].id);
         let state = service.update_status.as_ref().map(|status| status.state);
         let why = match state {
             _ if self.view.update_waits(service.id).is_some() => "the update has not removed the old one yet",

@@ -2,9 +2,11 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use sim_core::model::{Fact, ObjectId, Subject, TrafficId};
+use sim_core::metrics::ObjectIndex;
+use sim_core::model::{Fact, ObjectId, Subject, TaskId, TrafficId};
 
 use crate::Run;
+use crate::words::{Age, TaskNames, namesakes};
 
 /// Minimum length of the start of a task id.
 const ID_LENGTH_MIN: usize = 4;
@@ -43,7 +45,7 @@ pub(super) fn find(run: &Run<'_>, name: &str) -> Result<Subject, UnknownSubject>
     if let Some(subject) = command.or_else(others) {
         return Ok(subject);
     }
-    task_by_id(run, name).ok_or_else(|| {
+    exact_task(&run.recording.census, name).map(Subject::Task).ok_or_else(|| {
         let mut seen = BTreeSet::new();
         let known = kinds.into_iter().flatten().map(|(_, name)| name);
         UnknownSubject {
@@ -79,10 +81,34 @@ fn subjects(run: &Run<'_>) -> [Vec<(Subject, String)>; 6] {
     ]
 }
 
-/// The task whose id starts with this text.
-fn task_by_id(run: &Run<'_>, prefix: &str) -> Option<Subject> {
-    let objects = &run.recording.census;
-    let is_meant = |text: String| prefix.len() >= ID_LENGTH_MIN && text.starts_with(prefix);
-    let mut tasks = objects.tasks().filter(|(id, _)| is_meant(id.text(objects.names().seed())));
-    tasks.next().map(|(id, _)| Subject::Task(id))
+/// A task as sentences call it, `web.2#1` or `the old web.2`, or by the start of its id.
+fn exact_task(objects: &ObjectIndex, name: &str) -> Option<TaskId> {
+    let without = |age: Age| {
+        let article = age.article();
+        name.strip_prefix(article).or_else(|| name.strip_prefix(article.strip_prefix("the ")?))
+    };
+    let name = without(Age::Old).or_else(|| without(Age::New)).unwrap_or(name);
+    let named = |name: &str| {
+        let first = objects.tasks().find(|(task, _)| objects.task_name(*task) == name);
+        first.map_or_else(Vec::new, |(task, _)| namesakes(task, objects))
+    };
+    let names = TaskNames::new(objects);
+    let numbered = || objects.tasks().map(|(task, _)| task).find(|task| names.name(*task) == name);
+    // The only task of a slot is printed without its number.
+    let first = || named(name.strip_suffix("#1")?).first().copied();
+    match named(name)[..] {
+        [] => numbered().or_else(first).or_else(|| task_by_id(objects, name)),
+        [.., old, _] if without(Age::Old).is_some() => Some(old),
+        [.., newest] => Some(newest).filter(|_| without(Age::Old).is_none()),
+    }
+}
+
+/// The task whose id starts with this text. Its name may stand in front, as in the name of its container.
+fn task_by_id(objects: &ObjectIndex, text: &str) -> Option<TaskId> {
+    let (name, prefix) = text.rsplit_once('.').map_or((None, text), |(name, prefix)| (Some(name), prefix));
+    let is_meant = |task: &TaskId| {
+        task.text(objects.names().seed()).starts_with(prefix)
+            && name.is_none_or(|name| objects.task_name(*task) == name)
+    };
+    objects.tasks().map(|(task, _)| task).find(is_meant).filter(|_| prefix.len() >= ID_LENGTH_MIN)
 }

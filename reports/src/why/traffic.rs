@@ -6,21 +6,20 @@ use sim_core::record::Existence;
 use crate::Run;
 use crate::backends::StaleBackends;
 use crate::plural::{counted, plural};
-use crate::words::enumerate;
+use crate::words::TaskNames;
 
 /// What became of the requests of a source, and the dead backends to which nodes still send.
 pub(super) fn result(traffic: TrafficId, run: &Run<'_>) -> Vec<String> {
     let objects = &run.recording.census;
     let mut sentences = vec![nothing_sent(traffic, run).unwrap_or_else(|| totals(traffic, run))];
-    let tasks = enumerate(
-        run.recording.tallies[traffic.index()].answered_by().map(|(task, _)| objects.task_name(task)),
-    );
+    let names = TaskNames::new(objects);
+    let tasks = names.list(run.recording.tallies[traffic.index()].answered_by().map(|(task, _)| task));
     if tasks.distinct > 0 {
         sentences.push(format!("the answers came from {}", tasks.text));
     }
     let stale = StaleBackends::of(run.recording, Some(traffic));
     sentences.extend(stale.that_remain().map(|(host, task)| {
-        format!("{} still sends connections to {}", objects.names().host(host), objects.task_name(task))
+        format!("{} still sends connections to {}", objects.names().host(host), names.name(task))
     }));
     sentences
 }

@@ -19,6 +19,7 @@ use crate::Run;
 use crate::losses::has_check;
 use crate::plural::{counted, plural};
 use crate::time;
+use crate::words::TaskNames;
 
 /// Maximum number of slots of a service that are described one by one.
 const SLOTS_MAX: usize = 8;
@@ -30,7 +31,7 @@ pub(crate) fn now(subject: Subject, run: &Run<'_>) -> Vec<String> {
     }
     let Some(store) = run.view.store() else { return Vec::new() };
     let (objects, containers) = (&run.recording.census, Containers::of(run.recording));
-    let state = FinalState { view: run.view, store, objects, containers };
+    let state = FinalState { view: run.view, store, objects, names: TaskNames::new(objects), containers };
     let mut sentences = match subject {
         Subject::Service(service) => {
             store.service(service).map(|service| state.service(service, run.recording))
@@ -51,7 +52,7 @@ pub(super) struct FinalState<'a> {
     pub(super) view: View<'a>,
     pub(super) store: &'a Store,
     pub(super) objects: &'a ObjectIndex,
-    /// The containers and their state.
+    names: TaskNames<'a>,
     containers: Containers,
 }
 
@@ -409,7 +410,7 @@ impl FinalState<'_> {
     }
 
     pub(super) fn name(&self, task: TaskId) -> String {
-        self.objects.task_name(task)
+        self.names.name(task)
     }
 }
 

@@ -1,4 +1,5 @@
 //! Lists of names in natural language: `web.1, web.4 to web.9 and 3 more`.
+use std::collections::BTreeMap;
 
 /// Maximum number of parts that are written out. The rest is counted.
 const PARTS_MAX: usize = 4;
@@ -21,22 +22,39 @@ pub(crate) fn enumerate(names: impl IntoIterator<Item = String>) -> Enumeration 
 /// The same for names that are split into their prefix and the number at their end.
 pub(crate) fn enumerate_split<P: AsRef<str> + Ord>(mut names: Vec<(P, Option<u64>)>) -> Enumeration {
     let total = names.len();
-    let text = conjoin(&parts(&mut names));
+    let text = conjoin(&parts(&ranges(&mut names, "")));
     Enumeration { text, distinct: names.len(), total }
+}
+
+/// The same for tasks, each with its name and its number among the tasks of that name. Ranges run over slots,
+/// `web.1#2 to web.4#2`, or over the tasks of each slot, `web.1#1 to web.1#9`, whichever is shorter.
+pub(super) fn enumerate_tasks(tasks: Vec<(String, Option<usize>)>) -> Enumeration {
+    let total = tasks.len();
+    let mut by_number = BTreeMap::<Option<usize>, Vec<(String, Option<u64>)>>::new();
+    let mut by_slot = Vec::new();
+    for (name, number) in tasks {
+        let prefix = if number.is_some() { format!("{name}#") } else { name.clone() };
+        by_slot.push((prefix, number.map(|number| number as u64)));
+        by_number.entry(number).or_default().push(split_number(name));
+    }
+    let suffix = |number: &Option<usize>| number.map_or_else(String::new, |number| format!("#{number}"));
+    let suffixes: Vec<String> = by_number.keys().map(suffix).collect();
+    let over_slots: Vec<Range<'_>> =
+        by_number.values_mut().zip(&suffixes).flat_map(|(names, suffix)| ranges(names, suffix)).collect();
+    let over_tasks = ranges(&mut by_slot, "");
+    let text = conjoin(&parts(if over_tasks.len() < over_slots.len() { &over_tasks } else { &over_slots }));
+    Enumeration { text, distinct: by_slot.len(), total }
 }
 
 /// One name, or several as a YAML list: `[az2, az3]`.
 pub(crate) fn bracketed(names: impl IntoIterator<Item = String>) -> String {
     let mut names: Vec<_> = names.into_iter().map(split_number).collect();
-    let list = parts(&mut names).join(", ");
+    let list = parts(&ranges(&mut names, "")).join(", ");
     if names.len() > 1 { format!("[{list}]") } else { list }
 }
 
-/// Sorts and deduplicates names, and returns the first of their ranges and the count of the rest.
-fn parts<P: AsRef<str> + Ord>(names: &mut Vec<(P, Option<u64>)>) -> Vec<String> {
-    names.sort_unstable();
-    names.dedup();
-    let ranges = ranges(names);
+/// The first ranges, and the number of names in the others.
+fn parts(ranges: &[Range<'_>]) -> Vec<String> {
     let shown = if ranges.len() > PARTS_MAX { PARTS_MAX - 1 } else { ranges.len() };
     let mut texts: Vec<String> = ranges[..shown].iter().map(Range::text).collect();
     let hidden: u64 = ranges[shown..].iter().map(|range| range.count).sum();
@@ -50,7 +68,7 @@ fn parts<P: AsRef<str> + Ord>(names: &mut Vec<(P, Option<u64>)>) -> Vec<String> 
 pub(crate) fn conjoin(parts: &[String]) -> String {
     match parts {
         [] => String::new(),
-        [one] => one.clone(),
+        [only] => only.clone(),
         [first @ .., last] => format!("{} and {last}", first.join(", ")),
     }
 }
@@ -59,16 +77,17 @@ pub(crate) fn conjoin(parts: &[String]) -> String {
 struct Range<'a> {
     prefix: &'a str,
     numbers: Option<(u64, u64)>,
+    suffix: &'a str,
     count: u64,
 }
 
 impl Range<'_> {
     fn text(&self) -> String {
-        let prefix = self.prefix;
+        let Range { prefix, suffix, .. } = self;
         match self.numbers {
-            None => prefix.to_owned(),
-            Some((first, last)) if first == last => format!("{prefix}{first}"),
-            Some((first, last)) => format!("{prefix}{first} to {prefix}{last}"),
+            None => format!("{prefix}{suffix}"),
+            Some((first, last)) if first == last => format!("{prefix}{first}{suffix}"),
+            Some((first, last)) => format!("{prefix}{first}{suffix} to {prefix}{last}{suffix}"),
         }
     }
 }
@@ -77,17 +96,20 @@ impl<'a> Range<'a> {
     /// Splits a range of two, because two names are shorter.
     fn without_pair(self) -> Vec<Self> {
         match self.numbers {
-            Some((first, last)) if first + 1 == last => [first, last]
-                .map(|number| Range { prefix: self.prefix, numbers: Some((number, number)), count: 1 })
-                .into(),
+            Some((first, last)) if first + 1 == last => {
+                [first, last].map(|number| Range { numbers: Some((number, number)), count: 1, ..self }).into()
+            }
             _ => vec![self],
         }
     }
 }
 
-fn ranges<P: AsRef<str>>(names: &[(P, Option<u64>)]) -> Vec<Range<'_>> {
+/// Sorts and deduplicates names, and joins them into ranges. The suffix follows each name.
+fn ranges<'a, P: AsRef<str> + Ord>(names: &'a mut Vec<(P, Option<u64>)>, suffix: &'a str) -> Vec<Range<'a>> {
+    names.sort_unstable();
+    names.dedup();
     let mut ranges: Vec<Range<'_>> = Vec::new();
-    for (prefix, number) in names {
+    for (prefix, number) in &*names {
         let prefix = prefix.as_ref();
         let previous = ranges.last_mut().filter(|range| range.prefix == prefix);
         match (previous, number) {
@@ -95,7 +117,12 @@ fn ranges<P: AsRef<str>>(names: &[(P, Option<u64>)]) -> Vec<Range<'_>> {
                 *last = *number;
                 *count += 1;
             }
-            _ => ranges.push(Range { prefix, numbers: number.map(|number| (number, number)), count: 1 }),
+            _ => ranges.push(Range {
+                prefix,
+                numbers: number.map(|number| (number, number)),
+                suffix,
+                count: 1,
+            }),
         }
     }
     ranges.into_iter().flat_map(Range::without_pair).collect()
@@ -143,6 +170,18 @@ mod tests {
     fn what_happened_to_one_thing_several_times_is_counted() {
         let names = ["a.1", "a.1", "a.2"].map(str::to_owned);
         assert_eq!(enumerate(names), Enumeration { text: "a.1 and a.2".to_owned(), distinct: 2, total: 3 });
+    }
+
+    #[test]
+    fn ranges_of_tasks_run_over_slots_or_over_the_tasks_of_a_slot() {
+        let list = |tasks: &[(u32, usize)]| {
+            let task = |(slot, number): &(u32, usize)| {
+                (format!("web.{slot}"), Some(*number).filter(|number| *number > 0))
+            };
+            enumerate_tasks(tasks.iter().map(task).collect()).text
+        };
+        assert_eq!(list(&[(1, 2), (2, 2), (3, 2), (4, 0)]), "web.4 and web.1#2 to web.3#2");
+        assert_eq!(list(&[(1, 1), (1, 2), (1, 3), (1, 4)]), "web.1#1 to web.1#4");
     }
 
     #[test]

@@ -10,7 +10,7 @@ use sim_core::model::{
 
 use super::kinds::FactKind;
 use super::requests::requests_failed;
-use super::{availability, enumerate, typed};
+use super::{availability, conjoin, enumerate, typed};
 use crate::time;
 
 /// No detail.
@@ -21,7 +21,10 @@ const PLAIN: String = String::new();
 pub(crate) enum Age {
     /// The name is unambiguous, or not that of a task.
     Current,
+    /// It has a successor.
     Old,
+    /// Its successor has one too. It is called by its number.
+    Older,
     New,
 }
 
@@ -30,7 +33,7 @@ impl Age {
     pub(crate) fn article(self) -> &'static str {
         match self {
             Age::Current => "",
-            Age::Old => "the old ",
+            Age::Old | Age::Older => "the old ",
             Age::New => "the new ",
         }
     }
@@ -47,8 +50,19 @@ pub(crate) struct Wording {
 
 /// A fact in words, as far as they do not depend on other facts. The narrator adds the rest: the names of faults, the
 /// age of tasks, and what a new spec changes.
-#[expect(clippy::wildcard_enum_match_arm, reason = "`CallFailure` is not exhaustive")]
 pub(crate) fn describe(record: &FactRecord, objects: &ObjectIndex) -> Wording {
+    describe_naming(record, objects, &|tasks| {
+        enumerate(tasks.iter().map(|task| objects.task_name(*task))).text
+    })
+}
+
+/// The same, with a function that lists the tasks in its detail.
+#[expect(clippy::wildcard_enum_match_arm, reason = "`CallFailure` is not exhaustive")]
+pub(crate) fn describe_naming(
+    record: &FactRecord,
+    objects: &ObjectIndex,
+    list: &dyn Fn(&[TaskId]) -> String,
+) -> Wording {
     let fact = &record.fact;
     let host = |host| objects.names().host(host).to_owned();
     let (kind, detail) = match fact {
@@ -89,9 +103,9 @@ pub(crate) fn describe(record: &FactRecord, objects: &ObjectIndex) -> Wording {
         },
         Fact::Lost { loss: Loss::Log, .. } => (FactKind::LogLost, PLAIN),
         Fact::Lost { loss: Loss::Reports { nodes, tasks }, .. } => {
-            let nodes = nodes.iter().map(|node| objects.node_name(*node));
-            let tasks = tasks.iter().map(|task| objects.task_name(*task));
-            (FactKind::ReportsLost, enumerate(nodes.chain(tasks)).text)
+            let lists = [enumerate(nodes.iter().map(|node| objects.node_name(*node))).text, list(tasks)];
+            let lists: Vec<String> = lists.into_iter().filter(|list| !list.is_empty()).collect();
+            (FactKind::ReportsLost, conjoin(&lists))
         }
         Fact::Session { event: SessionEvent::Registered, .. } => (FactKind::SessionOpen, PLAIN),
         Fact::Session { event: SessionEvent::Overtaken, .. } => (FactKind::SessionOvertaken, PLAIN),
@@ -133,10 +147,8 @@ pub(crate) fn describe(record: &FactRecord, objects: &ObjectIndex) -> Wording {
         Fact::TaskRemoved { .. } => (FactKind::TaskRemoved, PLAIN),
         Fact::Container { event, host: on, .. } => container(*event, &host(*on)),
         Fact::Traffic { .. } => (FactKind::TrafficStarts, PLAIN),
-        Fact::RequestsFailed(failed) => (FactKind::RequestsFailed, requests_failed(failed, objects)),
-        Fact::Backends { event, tasks, .. } => {
-            backends(*event, enumerate(tasks.iter().map(|task| objects.task_name(*task))).text)
-        }
+        Fact::RequestsFailed(failed) => (FactKind::RequestsFailed, requests_failed(failed, objects, list)),
+        Fact::Backends { event, tasks, .. } => backends(*event, list(tasks)),
     };
     Wording { kind, subject: fact.subject(), age: Age::Current, detail }
 }

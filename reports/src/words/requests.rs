@@ -1,6 +1,6 @@
 //! Failed requests in words.
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{Failure, FailureCause, HostId, RequestsFailed};
+use sim_core::model::{Failure, FailureCause, HostId, RequestsFailed, TaskId};
 
 use crate::plural::{counted, plural};
 
@@ -22,10 +22,14 @@ pub(crate) fn cause_name(cause: FailureCause) -> &'static str {
 }
 
 /// The failure of requests, and the tasks and nodes involved.
-pub(super) fn requests_failed(failed: &RequestsFailed, objects: &ObjectIndex) -> String {
+pub(super) fn requests_failed(
+    failed: &RequestsFailed,
+    objects: &ObjectIndex,
+    list: &dyn Fn(&[TaskId]) -> String,
+) -> String {
     let host = |host: Option<HostId>| host.map_or("a node", |host| objects.names().host(host));
     let entry = host(failed.entry);
-    let task = failed.task.map_or_else(|| "its backend".to_owned(), |task| objects.task_name(task));
+    let task = failed.task.map_or_else(|| "its backend".to_owned(), |task| list(&[task]));
     let address = failed.address.filter(|address| !address.is_unspecified());
     let at = address.map_or_else(String::new, |address| format!(" at {address}"));
     let what = match failed.failure {

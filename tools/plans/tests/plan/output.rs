@@ -142,12 +142,11 @@ fn an_update_that_loses_requests() {
                        | Updating service shop_db (id: gqse7egpw7rjgoh2ujd7h06sy)
                        | Updating service shop_web (id: prg71a9jxtzigvx01kpirgu1p)
            10.005 s  shop_api is being updated (new image)
-           10.010 s    shop_api.1 is created
-           10.010 s    shop_api.1 is told to stop
-           10.066 s    shop_api.1 goes to w2
-           10.166 s    shop_api.1 pulls its image
-           13.365 s    shop_api.1 has stopped
-           22.669 s    shop_api.1 is running
+           10.010 s    shop_api.1 is replaced
+           10.066 s    the new shop_api.1 goes to w2
+           10.166 s    the new shop_api.1 pulls its image
+           13.365 s    the old shop_api.1 has stopped
+           22.669 s    the new shop_api.1 is running
            27.671 s  shop_api has completed its update
         ```
 
