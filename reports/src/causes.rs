@@ -1,9 +1,15 @@
-//! Events that a task causes itself, although its chain of causes continues.
+//! Where the chain of causes misleads: first of all at events that a task causes itself.
 //!
 //! A chain of causes records what made an event possible: a program can only fail because a command started it. A
 //! reader who asks why it failed wants to know what made it fail, not who started it.
+mod links;
+mod standing;
+
 use sim_core::Recording;
 use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord, NodeState, Subject, TaskState};
+
+pub(crate) use self::links::LinkFaults;
+pub(crate) use self::standing::{StandingCause, standing_causes};
 
 /// True if a program ended or became unhealthy by itself, or if requests were lost because of that: nothing since its
 /// start explains it. Also true if a node became Ready although the explanation is a fault. `explanation` is the nearest

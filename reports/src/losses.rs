@@ -23,6 +23,7 @@ pub use self::remedy::{LossCounts, Remedy};
 use self::scene::LossContext;
 pub(crate) use self::scene::has_check;
 use crate::backends::{Known, StaleBackends, stale};
+use crate::causes::{StandingCause, standing_causes};
 use crate::changes::{changes_access_at, changes_ports_at};
 use crate::failure_details::failure_detail;
 use crate::fault_groups::{FaultGroup, fault_groups};
@@ -46,11 +47,12 @@ impl Key {
     fn of(
         record: &FactRecord,
         failed: &RequestsFailed,
+        standing: Option<StandingCause>,
         updates: &[ServiceUpdate],
         fault_groups: &[FaultGroup],
         run: &Run<'_>,
     ) -> Self {
-        let reason = match reason(record, failed, updates, run) {
+        let reason = match reason(record, failed, standing, updates, run) {
             Reason::Origin(id) => Reason::Origin(
                 fault_group_of(id, fault_groups).map_or(id, |fault_group| fault_group.facts[0]),
             ),
@@ -176,6 +178,29 @@ pub(crate) fn incidents(run: &Run<'_>, of: TrafficId) -> Vec<Incident> {
     losses.by_key.iter().filter(|(key, _)| key.traffic == of).map(incident).collect()
 }
 
+/// The reason that cost a source the most requests.
+pub(crate) struct MainLoss {
+    pub(crate) count: u64,
+    /// The end of a sentence, with the most common failure: ` because of the crash of w1 at 30 s: w1 does not answer`.
+    pub(crate) reason: String,
+}
+
+/// None if the source has lost nothing.
+pub(crate) fn main_loss(run: &Run<'_>, of: TrafficId) -> Option<MainLoss> {
+    let mut losses = Losses::collect(run);
+    losses.by_key.retain(|(key, _)| key.traffic == of);
+    let of_reason = |reason: Reason| losses.by_key.iter().filter(move |(key, _)| key.reason == reason);
+    let count = |reason: Reason| of_reason(reason).map(|(_, loss)| loss.count).sum::<u64>();
+    let reason = losses.reasons().into_iter().max_by_key(|reason| count(*reason))?;
+    let (key, loss) = of_reason(reason).max_by_key(|(_, loss)| loss.count)?;
+    let because = losses.reason(reason).map_or_else(String::new, |words| format!(" {words}"));
+    let share = if loss.count < count(reason) { "; most often" } else { "" };
+    Some(MainLoss {
+        count: count(reason),
+        reason: format!("{because}{share}: {}", losses.description(key, loss)),
+    })
+}
+
 impl<'a> Losses<'a> {
     fn collect(run: &'a Run<'a>) -> Self {
         if run.recording.tallies.iter().all(|tally| tally.total().failed() == 0) {
@@ -183,10 +208,12 @@ impl<'a> Losses<'a> {
             return Losses { run, updates, stale: StaleBackends::default(), fault_groups, by_key };
         }
         let (updates, fault_groups) = (updates(run.recording), fault_groups(run.recording));
+        let standing = standing_causes(run.recording, Some(run.view.setup()));
         let mut by_key = BTreeMap::<Key, LostRequests>::new();
         for record in &run.recording.facts {
             let Fact::RequestsFailed(failed) = &record.fact else { continue };
-            let key = Key::of(record, failed, &updates, &fault_groups, run);
+            let key =
+                Key::of(record, failed, standing.get(&record.id).copied(), &updates, &fault_groups, run);
             by_key.entry(key).or_insert_with(|| LostRequests::new(record, failed)).add(record, failed);
         }
         let mut by_key: Vec<(Key, LostRequests)> = by_key.into_iter().collect();
@@ -399,7 +426,13 @@ impl LostRequests {
     }
 }
 
-fn reason(record: &FactRecord, failed: &RequestsFailed, updates: &[ServiceUpdate], run: &Run<'_>) -> Reason {
+fn reason(
+    record: &FactRecord,
+    failed: &RequestsFailed,
+    standing: Option<StandingCause>,
+    updates: &[ServiceUpdate],
+    run: &Run<'_>,
+) -> Reason {
     let service = service_of(failed.via.unwrap_or(failed.traffic), run);
     let is_fault = |id| run.recording.fact(id).is_some_and(|cause| matches!(cause.fact, Fact::Fault { .. }));
     let leaves_access_alone = |id| {
@@ -407,12 +440,15 @@ fn reason(record: &FactRecord, failed: &RequestsFailed, updates: &[ServiceUpdate
         own.any(|update| !changes_access_at(update.service, update.began, run.recording))
     };
     let is_innocent = |id| is_fault(id) || leaves_access_alone(id);
-    let origin =
-        origin_of(run.recording, record.id).filter(|id| !(is_innocent(*id) && is_misconfigured(record, run)));
+    let standing = standing.filter(|_| !is_misconfigured(record, run));
+    let origin = standing.map(|cause| cause.origin).or_else(|| origin_of(run.recording, record.id));
+    let origin = origin.filter(|id| !(is_innocent(*id) && is_misconfigured(record, run)));
     // The remaining tasks have more to do during an update.
     let is_overload = matches!(failed.failure, Failure::TooSlow | Failure::QueueFull);
+    let overloads =
+        |update: &ServiceUpdate| is_overload && standing.is_none_or(|cause| cause.since >= update.began);
     let is_to_blame =
-        |update: &ServiceUpdate| is_overload || origin.is_some_and(|origin| update.is_of(origin));
+        |update: &ServiceUpdate| overloads(update) || origin.is_some_and(|origin| update.is_of(origin));
     let concerns = |update: &ServiceUpdate| update.concerns(service, failed) && is_to_blame(update);
     match updates.iter().position(concerns) {
         Some(index) => Reason::Update(index),

@@ -1,21 +1,31 @@
-//! Explains the state of something: reasons from the chains of causes, what it is waiting for, and its facts.
+//! Explains the state of something: conclusions, reasons from the chains of causes, what it is waiting for, and its facts.
 //!
 //! The run ends at the time in question, so "right now" is the end of the run. All answers come from facts and the view
 //! of the cluster: the control loops report their next steps, nothing is guessed.
+mod aliases;
+mod chains;
+mod commands;
 mod crash_loops;
 mod history;
 mod joins;
 mod json;
+mod obstacles;
+mod overlaps;
+mod quorum;
 mod reasons;
 mod slots;
 mod subject;
+mod summary;
 mod traffic;
+mod updates;
 pub(crate) mod waits;
+
+use std::ops::RangeInclusive;
 
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{CommandId, Fact, FactRecord, HostId, NodeId, Subject, TaskState};
+use sim_core::model::{CommandId, ExplainRequest, Fact, FactRecord, HostId, NodeId, Subject, TaskState};
 
 use self::history::{Entry, history, task_failures};
 pub(crate) use self::reasons::late_effect;
@@ -44,6 +54,8 @@ pub struct Answer<'a> {
     run: &'a Run<'a>,
     subject: Subject,
     narrator: Narrator<'a>,
+    /// The conclusions, in sentences.
+    summary: Vec<String>,
     reasons: Vec<Reason<'a>>,
     /// What the subject is waiting for, in sentences.
     now: Vec<String>,
@@ -57,7 +69,8 @@ pub struct Answer<'a> {
 ///
 /// A task is named `web.2`, which means the newest task of that name, `web.2#1` for the first one, `the old web.2` for
 /// the one before the newest, or by the start of its id. A command is named by its `id` in the scenario.
-/// Names from traces, such as `service/web`, are unambiguous.
+/// Names from traces, such as `service/web`, are unambiguous. `leader`, `quorum` and `managers` ask about the
+/// managers as a whole.
 ///
 /// # Errors
 /// If nothing has this name.
@@ -76,9 +89,19 @@ pub fn why<'a>(run: &'a Run<'a>, name: &str) -> Result<Answer<'a>, UnknownSubjec
         (run.recording.told_after_parting(), run.recording.census.is_present(subject));
     let facts = run.recording.facts.iter().filter(|record| !(is_shown && elsewhere(record)));
     let facts: Vec<&FactRecord> = facts.filter(concerns).collect();
-    let narrator = Narrator::numbering_tasks(run.recording);
+    let narrator = Narrator::numbering_tasks(run.recording, run.view.setup());
+    let summary = summary::summary(subject, run, &narrator);
     let reasons = reasons(subject, &facts, run, &narrator);
-    Ok(Answer { run, subject, narrator, reasons, now: waits::now(subject, run), facts, remedies: &[] })
+    Ok(Answer {
+        run,
+        subject,
+        narrator,
+        summary,
+        reasons,
+        now: waits::now(subject, run),
+        facts,
+        remedies: &[],
+    })
 }
 
 /// The name of the task that [`why`] would explain: `web.2` for the start of its id. None for other subjects.
@@ -92,7 +115,7 @@ pub fn task_name(run: &Run<'_>, name: &str) -> Option<String> {
 #[must_use]
 pub fn chain_of_causes(run: &Run<'_>, fact: &FactRecord) -> Text {
     let mut text = Text::new();
-    chain(fact, run, &Narrator::new(run.recording), &mut text);
+    chains::whole(fact, run, &Narrator::new(run.recording), &mut text);
     text
 }
 
@@ -100,7 +123,7 @@ pub fn chain_of_causes(run: &Run<'_>, fact: &FactRecord) -> Text {
 /// that were assigned to it or ended there. The history of a command includes everything up to the next fact that
 /// counts as a reason.
 fn concerns(record: &FactRecord, subject: Subject, recording: &Recording) -> bool {
-    if record.fact.subject() == subject {
+    if record.fact.subject() == subject && subject != Subject::Run {
         return true;
     }
     match subject {
@@ -118,9 +141,8 @@ fn concerns(record: &FactRecord, subject: Subject, recording: &Recording) -> boo
             let is_told = describe(record, &recording.census).kind.weight() != Weight::Step;
             is_told && reason.is_some_and(|reason| reason.fact.subject() == subject)
         }
-        Subject::Run | Subject::Service(_) | Subject::Task(_) | Subject::Network(_) | Subject::Traffic(_) => {
-            false
-        }
+        Subject::Run => quorum::concerns(record, recording),
+        Subject::Service(_) | Subject::Task(_) | Subject::Network(_) | Subject::Traffic(_) => false,
     }
 }
 
@@ -171,6 +193,7 @@ impl<'a> Answer<'a> {
             text.push(Tone::Faint, others);
             text.end_line();
         }
+        paragraph("In short", self.summary.iter().map(String::as_str), &mut text);
         let hidden = self.reasons.len().saturating_sub(REASONS_MAX);
         let are = if hidden == 1 { "is" } else { "are" };
         let left_out = format!("{} {are} not shown", counted(hidden as u64, "earlier reason"));
@@ -193,9 +216,23 @@ impl<'a> Answer<'a> {
             self.facts.last().filter(|last| has_cause(last) && !is_misconfigured(last, self.run))
         {
             text.section("Causes of the last event");
-            chain(last, self.run, &self.narrator, &mut text);
+            chains::shortened(last, self.run, &self.narrator, &mut text);
         }
         text
+    }
+
+    /// For a task that has got a node: which decisions of the scheduler the run has to record for the answer to
+    /// say why, and the time from its creation to its assignment.
+    #[must_use]
+    pub fn placement_request(&self) -> Option<(ExplainRequest, RangeInclusive<SimTime>)> {
+        let Subject::Task(task) = self.subject else { return None };
+        let objects = &self.recording().census;
+        let entry = objects.task(task)?;
+        let assigned = self.facts.iter().find(|record| matches!(record.fact, Fact::TaskAssigned { .. }))?;
+        Some((
+            ExplainRequest { service: objects.service_name(entry.service?), slot: Some(entry.slot) },
+            self.facts.first()?.time..=assigned.time,
+        ))
     }
 
     /// For a task that the scheduler has considered, where to see how it ranked the nodes.
@@ -228,7 +265,8 @@ impl<'a> Answer<'a> {
             Subject::Host(_) => format!("host {name}"),
             Subject::Command(command) => command_name(command, self.run),
             Subject::Traffic(_) => format!("traffic {name}"),
-            Subject::Run | Subject::Network(_) => name,
+            Subject::Run => "the managers".to_owned(),
+            Subject::Network(_) => name,
         }
     }
 
@@ -303,17 +341,6 @@ fn answer(record: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>) -> Option
         Some(end) => format!("{name} is answered after {}; {end}", time::nanos(took.as_nanos())),
         None => Sentence { names: name, ..narrator.fact(record) }.to_string(),
     })
-}
-
-/// A fact and its causes, nearest first.
-fn chain(last: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
-    let words = |record| answer(record, run, narrator).unwrap_or_else(|| narrator.fact(record).to_string());
-    line(last.time, &words(last), text);
-    for cause in run.recording.causes(last.id) {
-        let is_noun = matches!(cause.fact, Fact::Command { .. } | Fact::Fault { .. });
-        let because = if is_noun { "because of the" } else { "because" };
-        line(cause.time, &format!("  {because} {}", words(cause)), text);
-    }
 }
 
 fn paragraph<'a>(title: &str, sentences: impl Iterator<Item = &'a str>, text: &mut Text) {

@@ -14,7 +14,7 @@ pub(crate) use enumerate::{Enumeration, bracketed, conjoin, enumerate, enumerate
 pub(crate) use facts::{Age, Wording, describe, describe_naming, docker_message, is_mere_step, task_end};
 pub(crate) use kinds::{FactKind, Weight};
 pub(crate) use requests::{cause_name, lost_requests};
-pub(crate) use tasks::{Replica, TaskNames, first_of_name, namesakes, replica};
+pub(crate) use tasks::{Replica, TaskNames, first_of_name, initial_tasks, namesakes, replica};
 
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Availability, Subject};

@@ -1,4 +1,6 @@
 //! `swarm-sim why` from outside.
+mod conclusions;
+
 use std::fs;
 use std::path::Path;
 

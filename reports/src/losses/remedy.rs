@@ -1,11 +1,14 @@
 //! What would have prevented lost requests, measured in further runs of the scenario.
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde_json::{Value, json};
+use sim_core::Recording;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Load;
-use sim_core::model::{CommandId, Fact, FactRecord, FailureCause, Fault, ObjectId, TrafficId};
+use sim_core::model::{
+    CommandId, ContainerEvent, Fact, FactRecord, FailureCause, Fault, ObjectId, TrafficId,
+};
 
 use super::{Key, Losses, Reason, WritableMount, fault_group_of};
 use crate::Run;
@@ -39,7 +42,13 @@ struct Advice<'r> {
 
 /// Numbers of lost requests by what led to them. They can be compared between runs of one scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LossCounts(Vec<LossCount>);
+pub struct LossCounts {
+    counts: Vec<LossCount>,
+    /// The number of faults that close a port.
+    blocks: usize,
+    /// The times of faults of hosts, each with the services that had a container there.
+    struck: BTreeSet<(SimTime, String)>,
+}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct LossCount {
@@ -57,6 +66,32 @@ enum Occasion {
     /// A group of faults: their time, and the first of them.
     Fault(SimTime, Arc<Fault>),
     Start,
+}
+
+impl Occasion {
+    fn is_closed_port(&self) -> bool {
+        matches!(self, Occasion::Fault(_, fault) if matches!(**fault, Fault::Block { .. }))
+    }
+}
+
+/// The times of faults of hosts, each with the services that had a container there.
+fn struck_services(recording: &Recording) -> BTreeSet<(SimTime, String)> {
+    let objects = &recording.census;
+    let (mut containers, mut struck) = (BTreeMap::new(), BTreeSet::new());
+    for record in &recording.facts {
+        if let Fact::Container { task, host, event } = record.fact {
+            if event == ContainerEvent::Started {
+                containers.insert(task, host);
+            } else if matches!(event, ContainerEvent::Exited { .. } | ContainerEvent::Lost) {
+                containers.remove(&task);
+            }
+        } else if let Fact::Fault { fault } = &record.fact {
+            let tasks = containers.iter().filter(|(_, host)| fault.hosts().contains(*host));
+            let services = tasks.filter_map(|(task, _)| objects.task(*task)?.service);
+            struck.extend(services.map(|service| (record.time, objects.service_name(service))));
+        }
+    }
+    struck
 }
 
 /// The requests that one reason cost without and with a change.
@@ -96,19 +131,32 @@ impl LossCounts {
             traffic: key.traffic,
             count: loss.count,
         });
-        LossCounts(counts.collect())
+        let faults = run.recording.origins.fault_records().iter();
+        let blocks = faults.filter(|record| matches!(*record.fault, Fault::Block { .. })).count();
+        LossCounts { counts: counts.collect(), blocks, struck: struck_services(run.recording) }
     }
 
     /// True if nothing was lost.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.counts.is_empty()
     }
 
     /// The number of all lost requests.
     #[must_use]
     pub fn total(&self) -> u64 {
-        self.0.iter().map(|entry| entry.count).sum()
+        self.counts.iter().map(|entry| entry.count).sum()
+    }
+
+    /// True if a change avoids the losses of a fault only because its tasks happen to be elsewhere: it leaves closed ports
+    /// closed, or the hosts that fail no longer have a task of the service.
+    fn is_accidental(&self, remedy: &Remedy, occasion: &Occasion) -> bool {
+        let Occasion::Fault(time, _) = occasion else { return false };
+        let struck = (*time, remedy.service.clone());
+        occasion.is_closed_port() && remedy.losses.blocks == self.blocks
+            || !occasion.is_closed_port()
+                && self.struck.contains(&struck)
+                && !remedy.losses.struck.contains(&struck)
     }
 
     /// What a change saves of the losses on one occasion, of all sources or one.
@@ -121,7 +169,7 @@ impl LossCounts {
     /// The losses on one occasion, and on all others.
     fn count(&self, wanted: &Occasion, of: Option<TrafficId>) -> (u64, u64) {
         let (mut here, mut elsewhere) = (0, 0);
-        for LossCount { occasion, traffic, count } in &self.0 {
+        for LossCount { occasion, traffic, count } in &self.counts {
             if of.is_none_or(|of| of == *traffic) {
                 *if occasion == wanted { &mut here } else { &mut elsewhere } += count;
             }
@@ -181,7 +229,8 @@ impl Losses<'_> {
     ) -> Vec<Advice<'r>> {
         let occasion = self.occasion(reason);
         let saving = |remedy: &'r Remedy| (remedy, counts.saving(&remedy.losses, &occasion, source));
-        let all: Vec<(&Remedy, Saving)> = remedies.iter().map(saving).collect();
+        let all: Vec<(&Remedy, Saving)> =
+            remedies.iter().filter(|remedy| !counts.is_accidental(remedy, &occasion)).map(saving).collect();
         let is_needed = |(remedy, saving): &&(&Remedy, Saving)| {
             let mut smaller = all.iter().filter(|(other, _)| other.changes < remedy.changes);
             saving.is_worthwhile() && !smaller.any(|(_, other)| saving.is_matched_by(*other))
@@ -192,6 +241,10 @@ impl Losses<'_> {
             // What saves only a part is still worth a line if it is simpler.
             let most = best.changes;
             found.retain(|(remedy, saving)| saving.with == 0 || remedy.changes < most);
+        }
+        if occasion.is_closed_port() {
+            // Opening the ports comes before whatever else is then worth doing.
+            found.sort_by_key(|(remedy, _)| remedy.changes);
         }
         let setup = self.run.view.setup();
         let is_of_service = |remedy: &Remedy| {

@@ -108,6 +108,9 @@ impl StoryGroups {
             {
                 explanation = recording.place(end).and_then(|place| story_groups.explanations[place]);
             }
+            if let Some(cause) = narrator.standing_cause(record.id) {
+                explanation = recording.place(cause.id).and_then(|place| story_groups.explanations[place]);
+            }
             let own = explanation.filter(|found| !is_own_doing(record, found.fact, recording));
             let task = if let Subject::Task(task) = record.fact.subject() { Some(task) } else { None };
             let group = match task.and_then(|task| loops.first(task)) {

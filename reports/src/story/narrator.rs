@@ -1,16 +1,20 @@
 //! Turns a fact or a group of facts into a sentence: the subjects, what happened to them, how often and until when.
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
+use std::sync::OnceLock;
 
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
-    Fact, FactId, FactRecord, Failure, NoEffect, NodeId, ServiceId, ServiceMode, Slot, Subject, TaskId,
+    Fact, FactId, FactRecord, Failure, FileKind, NoEffect, NodeId, ServiceId, ServiceMode, ServiceSpec,
+    Setup, Slot, Subject, TaskId,
 };
+use sim_core::record::Existence;
 
 use super::groups::{Group, GroupMember};
 use super::replacements::Replacements;
+use crate::causes::{StandingCause, standing_causes};
 use crate::changes::changes_at;
 use crate::fault_groups::{FaultGroup, FaultIndex, Links};
 use crate::time;
@@ -77,23 +81,63 @@ pub(crate) struct Narrator<'a> {
     pub(crate) tasks: TaskNames<'a>,
     /// True if tasks are called by their numbers. Otherwise they are old or new at the time of each fact.
     numbers_tasks: bool,
+    standing_causes: BTreeMap<FactId, StandingCause>,
+    /// When each task was created.
+    creations: OnceLock<BTreeMap<TaskId, SimTime>>,
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "most kinds are told by their phrase alone")]
 impl<'a> Narrator<'a> {
     pub(crate) fn new(recording: &'a Recording) -> Self {
+        Self::with_setup(recording, None)
+    }
+
+    /// A narrator for sentences that span several times, in which `old` and `new` would be ambiguous.
+    pub(crate) fn numbering_tasks(recording: &'a Recording, setup: &Setup) -> Self {
+        Narrator { numbers_tasks: true, ..Self::with_setup(recording, Some(setup)) }
+    }
+
+    fn with_setup(recording: &'a Recording, setup: Option<&Setup>) -> Self {
         Narrator {
             recording,
             replacements: Replacements::of(recording),
             faults: FaultIndex::of(recording),
             tasks: TaskNames::new(&recording.census),
             numbers_tasks: false,
+            standing_causes: standing_causes(recording, setup),
+            creations: OnceLock::new(),
         }
     }
 
-    /// A narrator for sentences that span several times, in which `old` and `new` would be ambiguous.
-    pub(crate) fn numbering_tasks(recording: &'a Recording) -> Self {
-        Narrator { numbers_tasks: true, ..Narrator::new(recording) }
+    /// The command or fault to blame for failed requests instead of their chain of causes, if there is one.
+    pub(crate) fn standing_cause(&self, fact: FactId) -> Option<&'a FactRecord> {
+        self.recording.fact(self.standing_causes.get(&fact)?.origin)
+    }
+
+    /// The spec that the service of a task had when the task was created.
+    pub(crate) fn spec_of(&self, task: TaskId) -> Option<&'a ServiceSpec> {
+        let creations = self.creations.get_or_init(|| {
+            let creation = |record: &FactRecord| match record.fact {
+                Fact::TaskCreated { task, .. } => Some((task, record.time)),
+                _ => None,
+            };
+            self.recording.facts.iter().filter_map(creation).collect()
+        });
+        let service = self.objects().service(self.objects().task(task)?.service?)?;
+        match self.recording.specs.at(&service.name, creations.get(&task).copied().unwrap_or_default()) {
+            Existence::Present(spec) => Some(spec),
+            Existence::NotYet | Existence::Removed => None,
+        }
+    }
+
+    /// ` (the secret key_v1)`, for an error that has only the id of a secret or config of the task.
+    fn file_name(&self, task: TaskId, error: &str) -> Option<String> {
+        let (container, seed) = (&self.spec_of(task)?.task.container, self.objects().names().seed());
+        FileKind::ALL.into_iter().find_map(|kind| {
+            let mut files = container.files(kind).iter();
+            let file = files.find(|file| file.file.is_some_and(|id| error.contains(&id.text(seed))))?;
+            Some(format!(" (the {} {})", kind.name(), file.name))
+        })
     }
 
     /// The name of a subject, without an article.
@@ -132,6 +176,13 @@ impl<'a> Narrator<'a> {
                 let age = self.replacements.age(task, record.id, self.objects());
                 if kind == FactKind::TaskExited && matches!(age, Age::Old | Age::Older) {
                     wording.kind = FactKind::TaskExitReported;
+                }
+                if kind == FactKind::TaskToldToStart && self.replacements.is_timeout(record.id) {
+                    wording.kind = FactKind::TaskStartsAnyway;
+                }
+                if kind == FactKind::TaskFailed {
+                    let name = self.file_name(task, &wording.detail);
+                    wording.detail.extend(name);
                 }
                 wording.age = if self.numbers_tasks { Age::Current } else { age };
             }

@@ -1,12 +1,16 @@
 //! Finds out which tasks replace others.
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{Fact, FactId, FactRecord, ServiceId, TaskId, TaskState};
+use sim_core::model::{Fact, FactId, FactRecord, NodeId, NodeState, ServiceId, TaskId, TaskState};
 
-use crate::words::{Age, Replica, first_of_name, replica};
+use crate::words::{Age, Replica, first_of_name, initial_tasks, replica};
+
+/// A new task that has waited this long for the old one has reached Swarm's limit of 60 s. The wait begins before the
+/// commit that creates it.
+const LONGEST_WAIT: SimDuration = SimDuration::from_secs(59);
 
 /// The replacements among all tasks of a run.
 #[derive(Debug, Default)]
@@ -23,20 +27,22 @@ pub(super) struct Replacements {
     replaced: BTreeMap<TaskId, (TaskId, FactId, SimTime)>,
     /// The fact with which each successor reached `Running`.
     started: BTreeMap<TaskId, FactId>,
+    /// The facts that told a task to start because its predecessor took too long to stop.
+    timeouts: BTreeSet<FactId>,
+    /// The nodes that are Down or removed. Nothing waits for their tasks.
+    lost_nodes: BTreeSet<NodeId>,
 }
 
 impl Replacements {
     pub(super) fn of(recording: &Recording) -> Self {
         let mut replacements = Replacements::default();
         let (objects, first) = (&recording.census, first_of_name(&recording.census));
-        // No fact creates the tasks that a cluster has from the start. They have the lowest ids.
-        let created = recording.facts.iter().find_map(|record| {
-            if let Fact::TaskCreated { task, .. } = record.fact { Some(task) } else { None }
-        });
-        let initial = objects.tasks().take_while(|(task, _)| created.is_some_and(|created| *task < created));
-        replacements.latest.extend(initial.filter_map(|(task, _)| Some((replica(task, objects)?, task))));
+        replacements
+            .latest
+            .extend(initial_tasks(recording).filter_map(|task| Some((replica(task, objects)?, task))));
         for record in &recording.facts {
             replacements.note(record, objects, &first);
+            replacements.note_timeout(record, objects);
         }
         replacements
     }
@@ -61,6 +67,11 @@ impl Replacements {
         self.replaced.get(&task).is_some_and(|(.., at)| *at == time)
     }
 
+    /// True if this fact tells a task to start because its predecessor took too long to stop.
+    pub(super) fn is_timeout(&self, fact: FactId) -> bool {
+        self.timeouts.contains(&fact)
+    }
+
     /// What a task is at a fact: old once it has a successor, and new until it runs and its predecessor has ended.
     pub(super) fn age(&self, task: TaskId, at: FactId, objects: &ObjectIndex) -> Age {
         let successor =
@@ -78,6 +89,22 @@ impl Replacements {
     /// The task that had the name of this one, if they can be confused.
     fn before(&self, task: TaskId) -> Option<TaskId> {
         self.predecessor(task).or_else(|| self.overlapped.get(&task).copied())
+    }
+
+    fn note_timeout(&mut self, record: &FactRecord, objects: &ObjectIndex) {
+        if let Fact::NodeStatus { node, to: NodeState::Down, .. } | Fact::NodeRemoved { node } = record.fact {
+            self.lost_nodes.insert(node);
+        } else if let Fact::NodeStatus { node, to: NodeState::Ready, .. } = record.fact {
+            self.lost_nodes.remove(&node);
+        } else if let Fact::TaskDesired { task, to: TaskState::Running, .. } = record.fact
+            && let Some(before) = self.predecessor(task)
+            && self.replaced.get(&before).is_some_and(|(.., since)| record.time.since(*since) >= LONGEST_WAIT)
+            && let Some(old) = objects.task(before)
+            && old.ended.is_none_or(|end| end > record.id)
+            && old.node.is_some_and(|node| !self.lost_nodes.contains(&node))
+        {
+            self.timeouts.insert(record.id);
+        }
     }
 
     /// `first` has the first service with the name of each one.

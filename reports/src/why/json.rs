@@ -29,6 +29,7 @@ impl Answer<'_> {
             "seed": self.run.scenario.seed,
             "at_ns": self.recording().ended.as_nanos(),
             "subject": objects.subject(self.subject),
+            "summary": self.summary,
             "reasons": self.reasons.iter().map(reason).collect::<Vec<_>>(),
             "now": self.now,
             "facts": self.facts.iter().map(|record| object(record)).collect::<Vec<_>>(),

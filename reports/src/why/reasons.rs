@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::explanation::PlacementOutcome;
+use sim_core::model::explanation::{PlacementOutcome, WonBy};
 use sim_core::model::node::NodeMessage;
 use sim_core::model::{
     CommandId, ContainerEvent, Fact, FactId, FactRecord, NodeState, ServiceId, Subject, TaskId, TaskState,
@@ -12,7 +12,7 @@ use sim_core::model::{
 };
 use sim_core::progress::{ProgressEnd, ServiceProgress};
 
-use super::joins;
+use super::{joins, obstacles};
 use crate::causes::is_own_doing;
 use crate::changes::changes_nothing;
 use crate::losses::{Incident, incidents, is_misconfigured};
@@ -40,7 +40,7 @@ pub(super) fn reasons<'a>(
     subject: Subject,
     facts: &[&'a FactRecord],
     run: &'a Run<'a>,
-    narrator: &Narrator<'_>,
+    narrator: &Narrator<'a>,
 ) -> Vec<Reason<'a>> {
     let mut decisive: Vec<&FactRecord> = Vec::new();
     // Of the effects of a command, only the end of an update tells how it went. Tasks do not explain the state of their
@@ -114,6 +114,7 @@ impl Replaced<'_> {
 
 fn is_crash(origin: &FactRecord) -> bool {
     super::history::is_failure(&origin.fact)
+        || matches!(origin.fact, Fact::Container { event: ContainerEvent::Unhealthy, .. })
 }
 
 /// Why tasks of a service were replaced other than by an update, the most recent reason first.
@@ -134,6 +135,9 @@ fn replacements<'a>(
             continue;
         };
         let name = objects.task_name(task);
+        // A slot can have several tasks at once.
+        let ended = if let Subject::Task(ended) = first.fact.subject() { Some(ended) } else { None };
+        let old = ended.filter(|ended| objects.task_name(*ended) == name).unwrap_or(old);
         let is_same = |known: &&mut Replaced<'_>| known.links.last().is_some_and(|other| other.id == last.id);
         let is_full = found.len() == REPLACEMENTS_MAX;
         // Of a crash loop, the last replacement is enough.
@@ -184,10 +188,10 @@ fn explain<'a>(
     told: Option<String>,
     asked: Subject,
     run: &'a Run<'a>,
-    narrator: &Narrator<'_>,
+    narrator: &Narrator<'a>,
 ) -> Reason<'a> {
     let recording = run.recording;
-    let links = links(fact, recording);
+    let links = narrator.standing_cause(fact.id).map_or_else(|| links(fact, recording), |cause| vec![cause]);
     let mut sentence = told.or_else(|| answer(fact, run, narrator)).unwrap_or_else(|| clause(fact, narrator));
     if let Fact::TaskAssigned { task, .. } = fact.fact {
         sentence.extend(placement(task, run).map(|reason| format!(": {reason}")));
@@ -224,12 +228,14 @@ fn explain<'a>(
 fn placement(task: TaskId, run: &Run<'_>) -> Option<String> {
     let decision = run.placement?.decisions.iter().rfind(|decision| decision.task == task)?;
     let PlacementOutcome::Placed { won_by, .. } = decision.outcome else { return None };
-    Some(won_by.text(|node| run.recording.census.node_name(node)))
+    let reason = won_by.text(|node| run.recording.census.node_name(node));
+    let rejected = obstacles::rejections(decision, None, run.recording).filter(|_| won_by == WonBy::OnlyNode);
+    Some(rejected.map_or_else(|| reason.clone(), |rejected| format!("{reason}; {rejected}")))
 }
 
 /// The answer of a command, in the past tense. None for other facts.
 fn answer(record: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
-    let Fact::Answer { exit, stderr, took, .. } = &record.fact else { return None };
+    let Fact::Answer { command, exit, took, .. } = &record.fact else { return None };
     let (at, took) = (time::short(record.time), time::nanos(took.as_nanos()));
     if *exit == 0 {
         return Some(format!("it was answered at {at}, after {took}"));
@@ -237,7 +243,9 @@ fn answer(record: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>) -> Option
     let obstacle = joins::obstacle(record, run).map_or_else(String::new, |fault| {
         format!(", during the {} that began at {}", narrator.fault(fault.id).words(), time::short(fault.time))
     });
-    Some(format!("it failed at {at}, after {took}, with exit code {exit}{obstacle}: {}", stderr.trim_end()))
+    let errors = run.recording.command_details(*command).errors.iter();
+    let errors: Vec<&str> = errors.flat_map(|error| error.printed.lines()).collect();
+    Some(format!("it failed at {at}, after {took}, with exit code {exit}{obstacle}: {}", errors.join("; ")))
 }
 
 /// The end of a client that waited for the tasks after its command was answered. If it waited for several services, the
@@ -283,13 +291,21 @@ fn links<'a>(fact: &'a FactRecord, recording: &'a Recording) -> Vec<&'a FactReco
         last = end;
     }
     for cause in recording.causes(last.id).filter(|cause| explains(&cause.fact)) {
-        if is_own_doing(last, cause.id, recording) {
+        // The error of a task that could not start is its reason, unless a fault is behind it.
+        let is_settled = has_not_started(last, recording) && !matches!(cause.fact, Fact::Fault { .. });
+        if is_settled || is_own_doing(last, cause.id, recording) {
             break;
         }
         links.push(cause);
         last = cause;
     }
     links
+}
+
+/// True if a task was rejected, or failed before its container started.
+fn has_not_started(record: &FactRecord, recording: &Recording) -> bool {
+    let Subject::Task(task) = record.fact.subject() else { return false };
+    super::history::is_failure(&record.fact) && recording.census.task(task).is_some_and(|task| !task.has_run)
 }
 
 /// The end of the task that a new one replaces, if the chain of causes names the end of an earlier task instead: a task
@@ -343,7 +359,7 @@ pub(super) fn explains(fact: &Fact) -> bool {
 }
 
 /// The clause after "because".
-fn as_cause(record: &FactRecord, narrator: &Narrator<'_>) -> String {
+pub(super) fn as_cause(record: &FactRecord, narrator: &Narrator<'_>) -> String {
     if matches!(record.fact, Fact::Command { .. } | Fact::Fault { .. }) {
         return format!("of the {} at {}", narrator.fact(record), time::short(record.time));
     }
@@ -351,7 +367,7 @@ fn as_cause(record: &FactRecord, narrator: &Narrator<'_>) -> String {
 }
 
 /// The fact in the past tense, with its time.
-fn clause(record: &FactRecord, narrator: &Narrator<'_>) -> String {
+pub(super) fn clause(record: &FactRecord, narrator: &Narrator<'_>) -> String {
     let (objects, at) = (&narrator.recording.census, time::short(record.time));
     if let Fact::Command { line, host, .. } = &record.fact {
         return format!("`{}` was run on {} at {at}", typed(line), objects.names().host(*host));

@@ -5,6 +5,7 @@ use std::fmt;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, ObjectId, Subject, TaskId, TrafficId};
 
+use super::{commands, quorum};
 use crate::Run;
 use crate::words::{Age, TaskNames, namesakes};
 
@@ -34,18 +35,21 @@ pub(super) fn find(run: &Run<'_>, name: &str) -> Result<Subject, UnknownSubject>
     let objects = &run.recording.census;
     let kinds = subjects(run);
     let is_meant = |(subject, known): &&(Subject, String)| known == name || objects.subject(*subject) == name;
-    let [commands, others @ ..] = &kinds;
+    let [typed, others @ ..] = &kinds;
     // Of several commands with one `id`, the first counts; of replaced objects with one name, the last.
     let last = |names: &Vec<(Subject, String)>| {
         let meant = || names.iter().rev().filter(is_meant).map(|(subject, _)| *subject);
         meant().find(|subject| objects.is_present(*subject)).or_else(|| meant().next())
     };
     let others = || others.iter().find_map(last);
-    let command = commands.iter().find(is_meant).map(|(subject, _)| *subject);
+    let command = typed.iter().find(is_meant).map(|(subject, _)| *subject);
     if let Some(subject) = command.or_else(others) {
         return Ok(subject);
     }
-    exact_task(&run.recording.census, name).map(Subject::Task).ok_or_else(|| {
+    let managers = || quorum::NAMES.contains(&name).then_some(Subject::Run);
+    // Who asks for a service that could not be created wants to know why not.
+    let creation = || commands::failed_creation(name, run.recording).map(Subject::Command);
+    exact_task(objects, name).map(Subject::Task).or_else(creation).or_else(managers).ok_or_else(|| {
         let mut seen = BTreeSet::new();
         let known = kinds.into_iter().flatten().map(|(_, name)| name);
         UnknownSubject {

@@ -5,6 +5,7 @@ use sim_core::record::Existence;
 
 use crate::Run;
 use crate::backends::StaleBackends;
+use crate::losses::{MainLoss, main_loss};
 use crate::plural::{counted, plural};
 use crate::words::TaskNames;
 
@@ -22,6 +23,15 @@ pub(super) fn result(traffic: TrafficId, run: &Run<'_>) -> Vec<String> {
         format!("{} still sends connections to {}", objects.names().host(host), names.name(task))
     }));
     sentences
+}
+
+/// How many requests of a source failed, and the reason that cost most of them. None if none has failed.
+pub(super) fn causes(traffic: TrafficId, run: &Run<'_>) -> Option<String> {
+    let MainLoss { count, reason } = main_loss(run, traffic)?;
+    let counts = run.recording.tallies[traffic.index()].total();
+    let (failed, sent) = (counts.failed(), counted(counts.sent, "request"));
+    let share = if count < failed { format!(", {count} of them") } else { String::new() };
+    Some(format!("{failed} of {sent} failed{share}{reason}"))
 }
 
 fn totals(traffic: TrafficId, run: &Run<'_>) -> String {

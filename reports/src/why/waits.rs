@@ -41,8 +41,12 @@ pub(crate) fn now(subject: Subject, run: &Run<'_>) -> Vec<String> {
         Subject::Command(command) => Some(state.client(command, run.recording)),
         Subject::Run | Subject::Host(_) | Subject::Network(_) | Subject::Traffic(_) => None,
     };
-    if let Some(sentences) = sentences.as_mut().filter(|_| run.view.leader().is_none()) {
-        sentences.push("there is no leader: nothing changes until one is elected".to_owned());
+    if let Some(sentences) =
+        sentences.as_mut().filter(|sentences| !sentences.is_empty() && run.view.leader().is_none())
+    {
+        sentences.push(
+            "there is no leader, so the managers change nothing and their view may be out of date".to_owned(),
+        );
     }
     sentences.unwrap_or_default()
 }

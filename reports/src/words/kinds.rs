@@ -16,9 +16,9 @@ pub(crate) enum Weight {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Phrase {
     /// What follows one subject.
-    one: &'static str,
+    singular: &'static str,
     /// What follows several subjects.
-    several: &'static str,
+    plural: &'static str,
     /// What follows a subject in a sentence with "because". Empty if that sentence uses the present tense, too.
     pub(crate) past: &'static str,
     pub(crate) weight: Weight,
@@ -40,19 +40,28 @@ enum DetailStyle {
 }
 
 /// A phrase that is only told by `why` and traces.
-const fn step(one: &'static str, several: &'static str) -> Phrase {
+const fn step(singular: &'static str, plural: &'static str) -> Phrase {
     let (weight, tone) = (Weight::Step, Tone::Plain);
-    Phrase { one, several, past: "", weight, tone, detail: DetailStyle::AfterColon, note: None, aspect: None }
+    Phrase {
+        singular,
+        plural,
+        past: "",
+        weight,
+        tone,
+        detail: DetailStyle::AfterColon,
+        note: None,
+        aspect: None,
+    }
 }
 
 /// A phrase that gets an indented line.
-const fn line(one: &'static str, several: &'static str) -> Phrase {
-    Phrase { weight: Weight::Line, ..step(one, several) }
+const fn line(singular: &'static str, plural: &'static str) -> Phrase {
+    Phrase { weight: Weight::Line, ..step(singular, plural) }
 }
 
 /// A phrase that gets a line at the margin.
-const fn headline(one: &'static str, several: &'static str) -> Phrase {
-    Phrase { weight: Weight::Headline, ..step(one, several) }
+const fn headline(singular: &'static str, plural: &'static str) -> Phrase {
+    Phrase { weight: Weight::Headline, ..step(singular, plural) }
 }
 
 impl Phrase {
@@ -72,8 +81,8 @@ impl Phrase {
         Phrase { detail: DetailStyle::Parenthesized, ..self }
     }
 
-    const fn note(self, one: &'static str, several: &'static str) -> Phrase {
-        Phrase { note: Some((one, several)), ..self }
+    const fn note(self, singular: &'static str, plural: &'static str) -> Phrase {
+        Phrase { note: Some((singular, plural)), ..self }
     }
 
     const fn decides(self, aspect: &'static str) -> Phrase {
@@ -216,6 +225,10 @@ kinds! {
         .past("was marked as orphaned").tone(Tone::Bad).decides("end"),
     TaskToldToStop => line("is told to stop", "are told to stop").past("was told to stop").decides("desired state"),
     TaskToldToStart => step("is told to start", "are told to start"),
+    TaskStartsAnyway => line("is told to start", "are told to start").note(
+        "its predecessor has not stopped, but Swarm waits only 60 s for that",
+        "their predecessors have not stopped, but Swarm waits only 60 s for that",
+    ).past("was told to start").decides("start"),
     TaskRetired => step("has ended, and its desired state becomes", "have ended, and their desired states become")
         .continues(),
     TaskRemoved => step("is deleted", "are deleted").past("was removed").decides("removal"),
@@ -244,7 +257,7 @@ kinds! {
 impl FactKind {
     /// The phrase after one subject, or after several.
     pub(crate) fn phrase(self, many: bool) -> &'static str {
-        if many { self.told().several } else { self.told().one }
+        if many { self.told().plural } else { self.told().singular }
     }
 
     pub(crate) fn weight(self) -> Weight {
@@ -320,8 +333,8 @@ impl FactKind {
     /// The note of the phrase, or its detail, with the punctuation in front of it.
     fn explanation(self, detail: &str, many: bool) -> String {
         let phrase = self.told();
-        if let Some((one, several)) = phrase.note {
-            return format!(": {}", if many { several } else { one });
+        if let Some((singular, plural)) = phrase.note {
+            return format!(": {}", if many { plural } else { singular });
         }
         match phrase.detail {
             DetailStyle::AfterColon if !detail.is_empty() => format!(": {detail}"),

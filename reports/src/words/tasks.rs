@@ -2,8 +2,9 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
+use sim_core::Recording;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{NodeId, ServiceId, ServiceMode, Slot, TaskId};
+use sim_core::model::{Fact, NodeId, ServiceId, ServiceMode, Slot, TaskId};
 
 use super::enumerate::{Enumeration, enumerate_tasks};
 
@@ -22,6 +23,16 @@ pub(crate) fn replica(task: TaskId, objects: &ObjectIndex) -> Option<Replica> {
 pub(crate) fn first_of_name(objects: &ObjectIndex) -> BTreeMap<ServiceId, ServiceId> {
     let mut first = BTreeMap::new();
     objects.services().map(|(id, service)| (id, *first.entry(&service.name).or_insert(id))).collect()
+}
+
+/// The tasks that a cluster has from the start. No fact creates them, and they have the lowest ids.
+pub(crate) fn initial_tasks(recording: &Recording) -> impl Iterator<Item = TaskId> {
+    let created = recording
+        .facts
+        .iter()
+        .find_map(|record| if let Fact::TaskCreated { task, .. } = record.fact { Some(task) } else { None });
+    let tasks = recording.census.tasks().map(|(task, _)| task);
+    tasks.take_while(move |task| created.is_none_or(|created| *task < created))
 }
 
 /// All tasks with the name of this one, oldest first.

@@ -135,6 +135,8 @@ pub enum Change {
     Described(&'static str),
     /// The firewall lets a port through between the nodes.
     OpenPort(SwarmPort),
+    /// The same for several ports.
+    OpenPorts(Vec<SwarmPort>),
     /// The clients: `{before}clients{after}`.
     Clients {
         /// The words before `clients`: `one retry by the `.
@@ -173,6 +175,11 @@ impl Change {
             }
             Change::Described(description) => (*description).to_owned(),
             Change::OpenPort(port) => format!("port {} open between the nodes", port.number()),
+            Change::OpenPorts(ports) => {
+                let mut numbers: Vec<String> = ports.iter().map(|port| port.number().to_string()).collect();
+                let last = numbers.pop().unwrap_or_default();
+                format!("ports {} and {last} open between the nodes", numbers.join(", "))
+            }
             Change::Clients { before, after } => {
                 let of = service.map(|service| format!(" of {service}"));
                 format!("{before}clients{}{after}", of.unwrap_or_default())

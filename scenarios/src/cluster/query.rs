@@ -1,10 +1,11 @@
 //! Questions about a named object, for which an unknown name is an error.
 use std::fmt;
+use std::ops::RangeInclusive;
 
-use reports::{Run, ScenarioInfo, Text, why};
+use reports::{PlacementExplanation, Run, ScenarioInfo, Text, UnknownSubject, why};
 use sim_core::model::{HostId, NodeState, TaskId};
 
-use super::{Cluster, ServiceStatus, TaskStatus};
+use super::{Cluster, ServiceStatus, SimTime, TaskStatus};
 use crate::suggest;
 
 /// The kind of a name that can belong to anything.
@@ -62,10 +63,47 @@ impl Cluster {
     /// # Errors
     /// If nothing has this name.
     pub fn try_why(&self, name: &str) -> Result<Text, QueryError> {
-        self.report(|run| why(run, name).map(|answer| answer.text())).map_err(|unknown| {
+        self.try_why_with(name, &self.info(), |_| Vec::new())
+    }
+
+    /// The same with the command names of a scenario. To say why a task got its node, it repeats the time in which the
+    /// task waited for one. `checkpoints` returns copies of this cluster that cover a span of time, oldest first: each must
+    /// get to the time of the next one by itself.
+    ///
+    /// # Errors
+    /// If nothing has this name.
+    #[doc(hidden)]
+    pub fn try_why_with<'a>(
+        &self,
+        name: &str,
+        scenario: &ScenarioInfo,
+        checkpoints: impl FnOnce(RangeInclusive<SimTime>) -> Vec<&'a Cluster>,
+    ) -> Result<Text, QueryError> {
+        let recording = self.recording();
+        let run = Run::new(scenario, &recording, &self.simulation);
+        let unknown = |unknown: UnknownSubject| {
             let help = suggest::help(name, unknown.known.iter().map(String::as_str), "known subjects");
             QueryError::UnknownName { kind: SUBJECT, name: unknown.name, help }
-        })
+        };
+        let request = why(&run, name).map_err(unknown)?.placement_request();
+        let mut decisions = self.simulation.explanations().to_vec();
+        if let Some((request, span)) = request {
+            let end = *span.end();
+            let checkpoints = checkpoints(span);
+            let ends = checkpoints.iter().skip(1).map(|next| next.now()).chain([end]);
+            for (checkpoint, until) in checkpoints.iter().zip(ends) {
+                let mut copy = checkpoint.fork();
+                copy.simulation.explain(request.clone());
+                copy.run_for(until.since(copy.now()));
+                decisions.extend_from_slice(copy.simulation.explanations());
+            }
+        }
+        let run = Run { placement: Some(PlacementExplanation { task: name, decisions: &decisions }), ..run };
+        why(&run, name).map(|answer| answer.text()).map_err(unknown)
+    }
+
+    fn info(&self) -> ScenarioInfo {
+        ScenarioInfo { seed: self.simulation.view().seed(), ..ScenarioInfo::default() }
     }
 
     /// Explains why the newest task of this name (`web.2`, `agent.w1`) got its node or waits for one, with the verdict on
@@ -159,7 +197,7 @@ impl Cluster {
     /// Makes a report of the run so far.
     pub(super) fn report<T>(&self, make: impl FnOnce(&Run<'_>) -> T) -> T {
         let recording = self.recording();
-        let scenario = ScenarioInfo { seed: self.simulation.view().seed(), ..ScenarioInfo::default() };
+        let scenario = self.info();
         make(&Run::new(&scenario, &recording, &self.simulation))
     }
 }

@@ -13,7 +13,7 @@ pause             stops time; `speed N` runs it N times as fast as real time
 crash HOST...     the hosts lose power; `restart HOST...` switches them on
 cut A B           no messages pass between two hosts or zones; `heal A B` repairs it
 fault FAULT       any fault of a scenario file, such as `fault kill_task: web.1`
-why NAME          explains a task, service, node or host
+why NAME          explains a task, service, node, host, command or the `leader`
 save [FILE]       writes the session as a scenario that repeats it
 fork NAME         keeps this moment; `back NAME` returns to it
 back SPAN         returns to an earlier moment, such as `back 30s`
@@ -46,10 +46,7 @@ pub(crate) fn run(state: &mut State, text: &str) -> Result<String, SessionError>
         }
         ("fault", [_, ..]) => state.fault(&arguments.join(" "))?,
         ("back", [target]) => back(state, target)?,
-        ("why", [name]) => {
-            let answer = state.cluster().try_why(name).map_err(|error| SessionError(error.to_string()))?;
-            return Ok(answer.to_string());
-        }
+        ("why", [_, ..]) => return state.why(&arguments.join(" ")),
         ("save", []) => return state.scenario().map_err(|errors| SessionError(errors.to_string())),
         ("fork", [name]) if units::duration(name).is_ok() => {
             return Err(SessionError(format!(

@@ -5,6 +5,7 @@ mod script;
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use reports::{PageView, Run, ScenarioInfo, page_json};
@@ -39,6 +40,8 @@ impl std::error::Error for SessionError {}
 /// A cluster with its past. `Extra` is state outside the simulation that goes back in time with it.
 pub(crate) struct SessionState<Extra> {
     origin: Origin,
+    /// The scenario with which the session began, for reports.
+    info: ScenarioInfo,
     /// The real time at virtual time zero, since the beginning of 2026.
     epoch: SimDuration,
     present: Moment<Extra>,
@@ -74,10 +77,11 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     ) -> Result<Self, ScenarioErrors> {
         let scenario = Scenario::parse_beside(text, label, &ScenarioOptions::default(), client)?;
         let origin = Origin::new(text, label, &scenario);
+        let info = scenarios::reporting::describe(&scenario, label);
         let cluster = Cluster::new(scenario.setup.into(), scenario.seed, Keep::Facts);
         let present = Moment { cluster, script: Vec::new(), page: Arc::default(), extra: Extra::default() };
         let mut state =
-            SessionState { origin, epoch, present, checkpoints: Vec::new(), forks: BTreeMap::new() };
+            SessionState { origin, info, epoch, present, checkpoints: Vec::new(), forks: BTreeMap::new() };
         state.run_for(NANOSECOND);
         state.checkpoint();
         Ok(state)
@@ -255,6 +259,19 @@ impl<Extra: Clone + Default> SessionState<Extra> {
 
     fn restore_last_checkpoint(&mut self) {
         self.present = Moment::clone(self.checkpoints.last().expect("there is always a checkpoint"));
+    }
+
+    /// The answer of `swarm-sim why` for the present moment, without advice.
+    pub(crate) fn why(&self, name: &str) -> Result<String, SessionError> {
+        // There is a checkpoint after everything that a client does, so the run goes on by itself from each to the next.
+        let replay = |span: RangeInclusive<SimTime>| {
+            let times = || self.checkpoints.iter().map(|moment| moment.cluster.now());
+            let first = times().rposition(|time| time <= *span.start()).unwrap_or(0);
+            let moments = self.checkpoints[first..].iter().map(|moment| &moment.cluster);
+            moments.take_while(|cluster| cluster.now() <= *span.end()).collect()
+        };
+        let answer = self.cluster().try_why_with(name, &self.info, replay);
+        answer.map(|text| text.to_string()).map_err(|error| SessionError(error.to_string()))
     }
 
     /// The run so far as JSON for the page.

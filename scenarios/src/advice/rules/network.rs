@@ -47,6 +47,31 @@ pub(super) const OPEN_MANAGEMENT_PORT: Rule = Rule {
     ..Rule::new(DataRisk::None, |draft| open_port(draft, SwarmPort::Management))
 };
 
+pub(super) const OPEN_ALL_PORTS: Rule = Rule {
+    name: "ports of the swarm",
+    explanation: "If the firewall closes several ports of the swarm, it lets all of them through. One alone may not help.",
+    prevents: FIREWALL,
+    weight: 2,
+    ..Rule::new(DataRisk::None, open_all_ports)
+};
+
+fn open_all_ports(draft: &mut Draft) -> Option<Change> {
+    let is_closed = |port: &SwarmPort| {
+        draft.setup.timeline.iter().any(|entry| {
+            let Stimulus::Fault(fault) = &entry.stimulus else { return false };
+            matches!(**fault, Fault::Block { port: closed, .. } if closed == *port)
+        })
+    };
+    let closed: Vec<SwarmPort> = SwarmPort::ALL.into_iter().filter(is_closed).collect();
+    if closed.len() < 2 {
+        return None;
+    }
+    for port in &closed {
+        open_port(draft, *port);
+    }
+    Some(Change::OpenPorts(closed))
+}
+
 /// Opens a port wherever the timeline blocks it.
 fn open_port(draft: &mut Draft, wanted: SwarmPort) -> Option<Change> {
     let mut change = None;

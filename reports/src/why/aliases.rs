@@ -1,0 +1,84 @@
+//! Names that lead to several services, because they share a network and an alias.
+use std::collections::BTreeMap;
+
+use sim_core::Recording;
+use sim_core::kernel::SimTime;
+use sim_core::model::setup::Origin;
+use sim_core::model::{Fact, NetworkId, ObjectId, ServiceId, ServiceSpec, TrafficId};
+use sim_core::record::Existence;
+
+use crate::Run;
+use crate::words::conjoin;
+
+/// The names of a service that other services have too.
+pub(super) fn of_service(service: ServiceId, recording: &Recording) -> Vec<String> {
+    let name = recording.census.service_name(service);
+    let Existence::Present(spec) = recording.specs.at(&name, recording.ended) else { return Vec::new() };
+    let mut sentences = Vec::new();
+    for attachment in &spec.task.networks {
+        let names = [&name].into_iter().chain(attachment.aliases.iter().filter(|alias| **alias != name));
+        sentences
+            .extend(names.filter_map(|name| shared(name, attachment.network, recording.ended, recording)));
+    }
+    sentences
+}
+
+/// The services behind the name that a source looks up, if there were several, and how often each has answered.
+pub(super) fn of_traffic(traffic: TrafficId, run: &Run<'_>) -> Vec<String> {
+    let (recording, objects) = (run.recording, &run.recording.census);
+    let source = &run.view.setup().traffic[traffic.index()];
+    let start = recording.facts.iter().find(|record| record.fact == Fact::Traffic { traffic });
+    let start = start.map_or(recording.ended, |start| start.time);
+    let name = source.address.strip_prefix("tasks.").unwrap_or(&source.address);
+    let is_client = |spec: &&ServiceSpec| match &source.origin {
+        Origin::Outside { .. } => false,
+        Origin::Tasks { service } => spec.annotations.name == *service,
+        Origin::Calls { image } => {
+            let used = &spec.task.container.image;
+            used == image || sim_core::model::setup::image_name(used) == image
+        }
+    };
+    let shared_at = |time: SimTime| {
+        let mut networks =
+            recording.specs.present(time).filter(is_client).flat_map(|spec| &spec.task.networks);
+        networks.find_map(|attachment| shared(name, attachment.network, time, recording))
+    };
+    let last =
+        SimTime::from_nanos(start.as_nanos().saturating_add(source.lasts.as_nanos())).min(recording.ended);
+    let Some(sentence) = shared_at(last).or_else(|| shared_at(start)) else { return Vec::new() };
+    let mut answers = BTreeMap::<String, u64>::new();
+    for (task, count) in recording.tallies[traffic.index()].answered_by() {
+        if let Some(service) = objects.task(task).and_then(|task| task.service) {
+            *answers.entry(objects.service_name(service)).or_default() += count;
+        }
+    }
+    let shares: Vec<String> =
+        answers.iter().map(|(service, count)| format!("{service} answered {count}")).collect();
+    let shares = (!shares.is_empty()).then(|| format!("of these requests, {}", conjoin(&shares)));
+    [sentence].into_iter().chain(shares).collect()
+}
+
+/// The services that have a name on a network at a time, if there are several.
+fn shared(name: &str, network: NetworkId, time: SimTime, recording: &Recording) -> Option<String> {
+    let has_name = |spec: &&ServiceSpec| {
+        let attachment = spec.task.networks.iter().find(|attachment| attachment.network == network);
+        attachment.is_some_and(|attachment| {
+            attachment
+                .aliases
+                .iter()
+                .chain([&spec.annotations.name])
+                .any(|known| known.eq_ignore_ascii_case(name))
+        })
+    };
+    let services: Vec<String> =
+        recording.specs.present(time).filter(has_name).map(|spec| spec.annotations.name.clone()).collect();
+    let network = recording.census.network_name(network)?;
+    (services.len() > 1).then(|| {
+        format!(
+            "on the network {network}, the name {name} belongs to {} services, {}: a client can reach any of them, unless \
+             it uses a name that only one has",
+            services.len(),
+            conjoin(&services)
+        )
+    })
+}

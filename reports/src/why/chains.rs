@@ -1,0 +1,55 @@
+//! The chain of causes of a fact, one cause per line.
+use sim_core::model::{Fact, FactRecord};
+
+use super::{INDENT, answer, line};
+use crate::Run;
+use crate::plural::counted;
+use crate::story::Narrator;
+use crate::text::{Text, Tone};
+use crate::words::Weight;
+
+/// Chains up to this length are shown in full.
+const CAUSES_MAX: usize = 9;
+/// The number of nearest causes that a shortened chain has, and the number of earliest ones.
+const NEAREST: usize = 4;
+const EARLIEST: usize = 3;
+
+/// A fact and all its causes, nearest first.
+pub(super) fn whole(last: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
+    line(last.time, &sentence(last, run, narrator), text);
+    run.recording.causes(last.id).for_each(|cause| cause_line(cause, run, narrator, text));
+}
+
+/// The same without the steps of a long chain, and if it is still long, without its middle.
+pub(super) fn shortened(last: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
+    line(last.time, &sentence(last, run, narrator), text);
+    let mut causes: Vec<&FactRecord> = match narrator.standing_cause(last.id) {
+        Some(cause) => vec![cause],
+        None => run.recording.causes(last.id).collect(),
+    };
+    if causes.len() > CAUSES_MAX {
+        causes.retain(|cause| narrator.describe(cause).kind.weight() != Weight::Step);
+    }
+    let hidden = if causes.len() > CAUSES_MAX { NEAREST..causes.len() - EARLIEST } else { 0..0 };
+    for (index, cause) in causes.into_iter().enumerate() {
+        if !hidden.contains(&index) {
+            cause_line(cause, run, narrator, text);
+        } else if index == hidden.start {
+            text.push(
+                Tone::Faint,
+                format!("{INDENT}  {} not shown", counted(hidden.len() as u64, "more cause")),
+            );
+            text.end_line();
+        }
+    }
+}
+
+fn sentence(record: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>) -> String {
+    answer(record, run, narrator).unwrap_or_else(|| narrator.fact(record).to_string())
+}
+
+fn cause_line(cause: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
+    let is_noun = matches!(cause.fact, Fact::Command { .. } | Fact::Fault { .. });
+    let because = if is_noun { "because of the" } else { "because" };
+    line(cause.time, &format!("  {because} {}", sentence(cause, run, narrator)), text);
+}

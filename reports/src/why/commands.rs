@@ -1,0 +1,139 @@
+//! Why a command failed, beyond what docker's error says.
+use sim_core::Recording;
+use sim_core::model::command::{ServiceCommand, StackCommand};
+use sim_core::model::details::{Action, DockerError, ErrorKind, ErrorReason, ObjectKind};
+use sim_core::model::{CommandId, DockerCommand, Fact, FactId, FactRecord, ServiceId, Subject};
+
+use super::quorum;
+use crate::story::Narrator;
+use crate::words::typed;
+use crate::{Run, time};
+
+/// The commands of a run in order, each with its fact and its line.
+fn commands(recording: &Recording) -> impl DoubleEndedIterator<Item = (CommandId, &FactRecord, &str)> {
+    recording.facts.iter().filter_map(|record| {
+        let Fact::Command { command, line, .. } = &record.fact else { return None };
+        Some((*command, record, &**line))
+    })
+}
+
+/// Why a command has failed or has no answer. Empty if it succeeded, or if its error says it all.
+pub(super) fn failure(command: CommandId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
+    let recording = run.recording;
+    let Some((_, typed, _)) = commands(recording).find(|(other, ..)| *other == command) else {
+        return Vec::new();
+    };
+    let errors = &recording.command_details(command).errors;
+    let mut sentences: Vec<String> =
+        errors.iter().filter_map(|error| explanation(error, typed.id, recording)).collect();
+    let is_answer = |record: &FactRecord| {
+        matches!(record.fact, Fact::Answer { .. }) && record.fact.subject() == Subject::Command(command)
+    };
+    let may_lack_leader = |error: &DockerError| {
+        matches!(error.kind, ErrorKind::Other | ErrorKind::TimedOut | ErrorKind::Unavailable)
+    };
+    let is_waiting = !recording.facts.iter().any(is_answer)
+        || recording.progress.iter().any(|progress| progress.command == command && progress.end.is_none());
+    if errors.iter().any(may_lack_leader) || is_waiting {
+        if run.view.leader().is_none() {
+            sentences.extend(quorum::now(run, narrator));
+        } else if !is_waiting {
+            sentences.extend(quorum::lacking_at(typed.id, run));
+        }
+    }
+    sentences
+}
+
+/// The failure of the last command that should have changed a service, if it failed.
+pub(super) fn last_failure(service: ServiceId, run: &Run<'_>) -> Vec<String> {
+    let (recording, names) = (run.recording, run.recording.census.names());
+    let name = recording.census.service_name(service);
+    let writes = |command: CommandId| {
+        names.services_of(command).contains(&name)
+            && matches!(
+                names.command(command),
+                Some(
+                    DockerCommand::Stack(StackCommand::Deploy(_))
+                        | DockerCommand::Service(
+                            ServiceCommand::Update { .. }
+                                | ServiceCommand::Scale { .. }
+                                | ServiceCommand::Rollback { .. }
+                                | ServiceCommand::Replace(_)
+                        )
+                )
+            )
+    };
+    let Some((command, record, line)) = commands(recording).rfind(|(command, ..)| writes(*command)) else {
+        return Vec::new();
+    };
+    let Some(error) = recording.command_details(command).errors.first() else { return Vec::new() };
+    let at = time::short(record.time);
+    let failed =
+        format!("the last command for {name}, `{}` at {at}, failed: {}", typed(line), error.description);
+    [failed].into_iter().chain(explanation(error, record.id, recording)).collect()
+}
+
+/// The last command that should have created a service of this name, and failed.
+pub(super) fn failed_creation(name: &str, recording: &Recording) -> Option<CommandId> {
+    let names = recording.census.names();
+    commands(recording).map(|(command, ..)| command).rfind(|command| {
+        let creates = matches!(
+            names.command(*command),
+            Some(
+                DockerCommand::Stack(StackCommand::Deploy(_))
+                    | DockerCommand::Service(ServiceCommand::Create(_))
+            )
+        );
+        creates
+            && names.services_of(*command).iter().any(|service| service == name)
+            && !recording.command_details(*command).errors.is_empty()
+    })
+}
+
+/// What an error means. `command` is the fact of its command.
+fn explanation(error: &DockerError, command: FactId, recording: &Recording) -> Option<String> {
+    if let Some(ErrorReason::Missing { kind, name }) = &error.reason {
+        let fate = removal(*kind, |typed| typed == name, Some(command), recording)
+            .or_else(|| later_creation(*kind, name, command, recording))?;
+        return Some(format!("the {kind} {name} {fate}"));
+    }
+    // Managers refuse the update of a secret or config for one reason only.
+    let attempt = error.attempt.as_ref().filter(|attempt| attempt.action == Action::Update)?;
+    let (kind, name) = (attempt.kind, &attempt.name);
+    (matches!(kind, ObjectKind::File(_)) && error.kind == ErrorKind::Invalid).then(|| {
+        format!(
+            "the {kind} {name} exists with other content, and the content of a {kind} cannot change: give it a new name, \
+             such as `name: {name}_v2` in the stack file, and deploy again"
+        )
+    })
+}
+
+/// `was removed by `docker secret rm key` at 40 s`, for the last command that removed an object, before a fact or in the
+/// whole run. `is_meant` gets the name or id that the command has.
+pub(super) fn removal(
+    kind: ObjectKind,
+    is_meant: impl Fn(&str) -> bool,
+    before: Option<FactId>,
+    recording: &Recording,
+) -> Option<String> {
+    let (_, record, line) = commands(recording).rfind(|(command, record, _)| {
+        let mut changes = recording.command_details(*command).changes.iter();
+        before.is_none_or(|before| record.id < before)
+            && changes.any(|change| {
+                change.action == Action::Remove && change.kind == kind && is_meant(&change.name)
+            })
+    })?;
+    Some(format!("was removed by `{}` at {}", typed(line), time::short(record.time)))
+}
+
+/// `did not exist yet: ...`, if a command that started no earlier than another one created an object.
+fn later_creation(kind: ObjectKind, name: &str, after: FactId, recording: &Recording) -> Option<String> {
+    let since = recording.fact(after)?.time;
+    let (_, record, line) = commands(recording).find(|(command, record, _)| {
+        let mut changes = recording.command_details(*command).changes.iter();
+        record.time >= since
+            && changes
+                .any(|change| change.action == Action::Create && change.kind == kind && change.name == name)
+    })?;
+    Some(format!("did not exist yet: `{}` at {} created it", typed(line), time::short(record.time)))
+}

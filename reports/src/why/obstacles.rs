@@ -1,0 +1,217 @@
+//! What keeps tasks from getting a node or from starting: a removed secret, a filter, an image that cannot be pulled.
+use std::collections::BTreeMap;
+
+use sim_core::Recording;
+use sim_core::model::details::ObjectKind;
+use sim_core::model::explanation::PlacementOutcome;
+use sim_core::model::spec::MountKind;
+use sim_core::model::{
+    Explanation, FactRecord, FileKind, NodeId, ServiceId, Task, TaskId, TaskSpec, TaskState,
+};
+
+use super::commands::removal;
+use super::history::is_failure;
+use crate::plural::{counted, plural};
+use crate::story::Narrator;
+use crate::words::{Enumeration, enumerate};
+use crate::{Run, time};
+
+/// Maximum number of different errors that are told.
+const ERRORS_MAX: usize = 2;
+
+/// What is in the way of the present spec of a service. `tasks` are all of its tasks.
+pub(super) fn of_service(
+    service: ServiceId,
+    tasks: &[TaskId],
+    run: &Run<'_>,
+    narrator: &Narrator<'_>,
+) -> Vec<String> {
+    let Some(store) = run.view.store() else { return Vec::new() };
+    let Some(service) = store.service(service) else { return Vec::new() };
+    let mut sentences = missing_files(&format!("new tasks of {}", service.name()), &service.spec.task, run);
+    if sentences.is_empty() {
+        sentences = failed_starts(tasks.iter().copied(), run, narrator);
+    }
+    let pending = store.tasks_of_service(service.id).find(|task| waits_for_node(task));
+    sentences.extend(pending.into_iter().flat_map(|task| without_node(task, run, narrator)));
+    sentences
+}
+
+/// What is or was in the way of a task.
+pub(super) fn of_task(task: TaskId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
+    let stored = run.view.store().and_then(|store| store.task(task));
+    if let Some(pending) = stored.filter(|task| waits_for_node(task)) {
+        return without_node(pending, run, narrator);
+    }
+    let has_run = run.recording.census.task(task).is_some_and(|task| task.has_run);
+    let is_affected = !has_run
+        && (stored.is_some_and(|task| task.is_active()) || failed_start(task, run.recording).is_some());
+    let spec = narrator.spec_of(task).filter(|_| is_affected);
+    let sentences =
+        spec.map_or_else(Vec::new, |spec| missing_files(&narrator.tasks.name(task), &spec.task, run));
+    if sentences.is_empty() {
+        // Why its predecessor did not start also tells why this one is where it is.
+        failed_starts(narrator.predecessor(task).into_iter().chain([task]), run, narrator)
+    } else {
+        sentences
+    }
+}
+
+fn waits_for_node(task: &Task) -> bool {
+    task.status.state == TaskState::Pending && task.is_active()
+}
+
+/// The secrets and configs of a spec that no longer exist.
+fn missing_files(tasks: &str, spec: &TaskSpec, run: &Run<'_>) -> Vec<String> {
+    let Some(store) = run.view.store() else { return Vec::new() };
+    let mut sentences = Vec::new();
+    for kind in FileKind::ALL {
+        for reference in spec.container.files(kind) {
+            let Some(id) = reference.file.filter(|id| store.file(*id).is_none()) else { continue };
+            let (noun, name, id) = (kind.name(), &reference.name, id.text(run.view.seed()));
+            let is_meant = |typed: &str| typed == name || id.starts_with(typed);
+            let fate = removal(ObjectKind::File(kind), is_meant, None, run.recording);
+            let fate = fate.unwrap_or_else(|| "no longer exists".to_owned());
+            sentences.push(format!("{tasks} cannot start: the {noun} {name} (id {id}) {fate}"));
+            let state = if store.file_by_name(kind, name).is_some() { "does" } else { "would" };
+            sentences.push(format!(
+                "the spec refers to that id, so a new {noun} of the same name {state} not help until the service is \
+                 updated with `--{noun}-rm` and `--{noun}-add`"
+            ));
+        }
+    }
+    sentences
+}
+
+/// Why no node takes a task.
+fn without_node(task: &Task, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
+    let name = narrator.tasks.name(task.id);
+    if let Some(mount) = task.spec.container.mounts.iter().find(|mount| mount.kind == MountKind::Cluster) {
+        return vec![
+            format!("{name} gets no node: it mounts the cluster volume {}, which does not exist", mount.source),
+            "a service never creates such a volume: that takes `docker volume create` with a CSI plugin, which is not \
+             simulated"
+                .to_owned(),
+        ];
+    }
+    let decision = run.view.explain_now(task.id, run.recording.ended);
+    // A task of a global service is only considered for its own node.
+    let refusal = decision.filter(|decision| matches!(decision.outcome, PlacementOutcome::Refused { .. }));
+    let filters = refusal.and_then(|decision| rejections(&decision, task.node, run.recording));
+    filters.map(|filters| format!("{name} gets no node: {filters}")).into_iter().collect()
+}
+
+/// The filter that each node fails first, or that `only` fails: `w1 and w2 fail the filter "ready" (w1: the node is Down)`.
+pub(super) fn rejections(
+    decision: &Explanation,
+    only: Option<NodeId>,
+    recording: &Recording,
+) -> Option<String> {
+    let mut by_filter = BTreeMap::<usize, Vec<(String, &str)>>::new();
+    for node in decision.nodes.iter().filter(|node| only.is_none_or(|only| only == node.node)) {
+        if let Some((filter, verdict)) = node.verdicts.iter().enumerate().find(|(_, verdict)| !verdict.passes)
+        {
+            by_filter
+                .entry(filter)
+                .or_default()
+                .push((recording.census.node_name(node.node), &verdict.detail));
+        }
+    }
+    let clause = |(filter, nodes): (usize, Vec<(String, &str)>)| {
+        let (first, detail) = &nodes[0];
+        let is_common = nodes.iter().all(|(_, other)| other == detail);
+        let example = if is_common { String::new() } else { format!("{first}: ") };
+        let Enumeration { text, distinct, .. } = enumerate(nodes.iter().map(|(name, _)| name.clone()));
+        let fail = plural(distinct as u64, "fails", "fail");
+        format!("{text} {fail} the filter \"{}\" ({example}{detail})", decision.filters[filter])
+    };
+    let clauses: Vec<String> = by_filter.into_iter().map(clause).collect();
+    (!clauses.is_empty()).then(|| clauses.join("; "))
+}
+
+/// The fact with which a task was rejected, or failed before its container started.
+fn failed_start(task: TaskId, recording: &Recording) -> Option<&FactRecord> {
+    let entry = recording.census.task(task).filter(|entry| !entry.has_run)?;
+    recording.fact(entry.ended?).filter(|end| is_failure(&end.fact))
+}
+
+/// The latest errors with which these tasks could not start, unless their service has had a new spec since.
+pub(super) fn failed_starts(
+    tasks: impl Iterator<Item = TaskId>,
+    run: &Run<'_>,
+    narrator: &Narrator<'_>,
+) -> Vec<String> {
+    let (recording, objects) = (run.recording, &run.recording.census);
+    let mut by_error = BTreeMap::<(ServiceId, String), Vec<(TaskId, &FactRecord)>>::new();
+    for (task, end) in tasks.filter_map(|task| Some((task, failed_start(task, recording)?))) {
+        if let Some(service) =
+            objects.task(task).and_then(|task| task.service).filter(|_| is_current(task, run, narrator))
+        {
+            by_error.entry((service, narrator.describe(end).detail)).or_default().push((task, end));
+        }
+    }
+    let mut errors: Vec<_> = by_error.into_iter().collect();
+    errors.sort_by_key(|(_, ends)| ends.iter().map(|(_, end)| end.id).max());
+    let mut sentences = Vec::new();
+    for ((service, error), ends) in &errors[errors.len().saturating_sub(ERRORS_MAX)..] {
+        let Some(&(task, last)) = ends.iter().max_by_key(|(_, end)| end.id) else { continue };
+        let failed: Vec<NodeId> = ends.iter().filter_map(|(task, _)| objects.task(*task)?.node).collect();
+        let nodes = enumerate(failed.iter().map(|node| objects.node_name(*node)));
+        let (who, last_one) = match ends.len() as u64 {
+            1 => (narrator.tasks.name(task), ""),
+            count => {
+                (format!("{} of {}", counted(count, "task"), objects.service_name(*service)), ", the last")
+            }
+        };
+        sentences.push(format!(
+            "{who} could not start on {}{last_one} at {}: {error}",
+            nodes.text,
+            time::short(last.time)
+        ));
+        if lacks_image(task, run, narrator) {
+            sentences.extend(image_elsewhere(task, &failed, run, narrator));
+        }
+    }
+    sentences
+}
+
+/// True if a task has the spec that its service has now.
+fn is_current(task: TaskId, run: &Run<'_>, narrator: &Narrator<'_>) -> bool {
+    let service = run.recording.census.task(task).and_then(|task| run.view.store()?.service(task.service?));
+    service.zip(narrator.spec_of(task)).is_some_and(|(service, spec)| service.spec.task == spec.task)
+}
+
+/// True if neither the node of a task nor the registry has its image.
+fn lacks_image(task: TaskId, run: &Run<'_>, narrator: &Narrator<'_>) -> bool {
+    let objects = &run.recording.census;
+    let node = objects.task(task).and_then(|task| objects.node(task.node?));
+    node.zip(narrator.spec_of(task)).is_some_and(|(node, spec)| {
+        let profile = run.view.setup().images.profile(&spec.task.container.image, node.host);
+        profile.missing && !profile.cached
+    })
+}
+
+/// The nodes on which the image that others could not pull did start.
+fn image_elsewhere(
+    task: TaskId,
+    failed: &[NodeId],
+    run: &Run<'_>,
+    narrator: &Narrator<'_>,
+) -> Option<String> {
+    let objects = &run.recording.census;
+    let (service, image) = (objects.task(task)?.service, &narrator.spec_of(task)?.task.container.image);
+    let ran = objects.tasks().filter(|(other, entry)| {
+        entry.service == service && entry.has_run && is_current(*other, run, narrator)
+    });
+    let nodes = ran.filter_map(|(_, entry)| entry.node).filter(|node| !failed.contains(node));
+    let having = enumerate(nodes.map(|node| objects.node_name(node)));
+    let lacking = enumerate(failed.iter().map(|node| objects.node_name(*node)));
+    (having.total > 0).then(|| {
+        format!(
+            "{} {} the image {image}, but {} could not pull it: nodes do not share images, so push it to a registry",
+            having.text,
+            plural(having.distinct as u64, "has", "have"),
+            lacking.text
+        )
+    })
+}

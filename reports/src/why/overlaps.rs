@@ -1,0 +1,90 @@
+//! Two tasks of one slot whose containers ran at the same time, although the service did not ask for that.
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_core::model::{ContainerEvent, Fact, FactRecord, Fault, NodeId, NodeState, Subject, TaskId};
+
+use super::reasons::as_cause;
+use crate::losses::WritableMount;
+use crate::story::Narrator;
+use crate::updates::origin_of;
+use crate::words::FactKind;
+use crate::{Run, time};
+
+/// The start and the end of a container.
+#[derive(Default)]
+struct Lifetime<'a> {
+    start: Option<&'a FactRecord>,
+    end: Option<&'a FactRecord>,
+}
+
+/// The last time that one of these tasks, oldest first, started beside its predecessor without `start-first`, and why.
+pub(super) fn overlap(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
+    let mut lifetimes = BTreeMap::<TaskId, Lifetime<'_>>::new();
+    // The tasks that started after the longest wait, and the times that each node went Down.
+    let (mut impatient, mut downs) = (BTreeSet::new(), BTreeMap::<NodeId, Vec<&FactRecord>>::new());
+    for record in &run.recording.facts {
+        if let Fact::Container { task, event, .. } = record.fact {
+            let lifetime = lifetimes.entry(task).or_default();
+            if event == ContainerEvent::Started {
+                lifetime.start.get_or_insert(record);
+            } else if matches!(event, ContainerEvent::Exited { .. } | ContainerEvent::Lost) {
+                lifetime.end.get_or_insert(record);
+            }
+        } else if let Fact::TaskDesired { task, .. } = record.fact
+            && narrator.describe(record).kind == FactKind::TaskStartsAnyway
+        {
+            impatient.insert(task);
+        } else if let Fact::NodeStatus { node, to: NodeState::Down, .. } = record.fact {
+            downs.entry(node).or_default().push(record);
+        }
+    }
+    let objects = &run.recording.census;
+    tasks.iter().rev().find_map(|&new| {
+        let old = narrator.predecessor(new)?;
+        let entry = objects.task(old).filter(|entry| entry.has_run)?;
+        let (start, end) =
+            (lifetimes.get(&new)?.start?, lifetimes.get(&old).and_then(|lifetime| lifetime.end));
+        if end.is_some_and(|end| end.id < start.id) {
+            return None;
+        }
+        let (spec, old_name) = (narrator.spec_of(old)?, narrator.tasks.name(old));
+        let reason = if impatient.contains(&new) {
+            let grace = spec.task.container.stop_grace_period;
+            let grace =
+                grace.map_or_else(String::new, |grace| format!(", whatever its stop grace period ({grace})"));
+            format!("Swarm waits only 60 s for an old task to stop{grace}")
+        } else {
+            let down = downs.get(&entry.node?)?.iter().rfind(|down| down.id < start.id)?;
+            // The node must have gone Down before the managers replaced the task.
+            run.recording.causes(start.id).find(|cause| cause.id == down.id)?;
+            down_reason(down, &old_name, run, narrator)?
+        };
+        let ends = end.into_iter().chain(lifetimes.get(&new)?.end);
+        let span = match ends.map(|end| end.time).min() {
+            Some(until) => {
+                format!("ran at the same time from {} to {}", time::short(start.time), time::short(until))
+            }
+            None => format!("have run at the same time since {}", time::short(start.time)),
+        };
+        let data =
+            WritableMount::of(spec).map_or_else(String::new, |mount| format!("; both can write to {mount}"));
+        Some(format!("{old_name} and {} {span}: {reason}{data}", narrator.tasks.name(new)))
+    })
+}
+
+/// That a container outlived the status of its node. None if its host was frozen, so that it did not run.
+fn down_reason(down: &FactRecord, old: &str, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
+    let Subject::Node(node) = down.fact.subject() else { return None };
+    let origin = origin_of(run.recording, down.id).and_then(|origin| run.recording.fact(origin));
+    if origin.is_some_and(
+        |origin| matches!(&origin.fact, Fact::Fault { fault } if matches!(**fault, Fault::Freeze { .. })),
+    ) {
+        return None;
+    }
+    let because =
+        origin.map_or_else(String::new, |origin| format!(" because {}", as_cause(origin, narrator)));
+    let node = run.recording.census.node_name(node);
+    Some(format!(
+        "the managers marked {node} as Down{because} and replaced {old}, but its container kept running"
+    ))
+}

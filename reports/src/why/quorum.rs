@@ -1,0 +1,230 @@
+//! Whether the managers can have a leader: how many are up, how many are needed, and what keeps the others away.
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_core::model::{Fact, FactId, FactRecord, Fault, HostId, ManagerEvent, NodeRole, Subject, SwarmPort};
+use sim_core::{RaftMember, Recording};
+
+use super::reasons::as_cause;
+use crate::Run;
+use crate::causes::LinkFaults;
+use crate::plural::{counted, plural};
+use crate::story::Narrator;
+use crate::updates::origin_of;
+use crate::words::{conjoin, enumerate};
+
+/// Names that ask about the managers as a whole, unless something else has them.
+pub(super) const NAMES: [&str; 3] = ["leader", "quorum", "managers"];
+
+/// The members of the Raft cluster at the end of the run.
+struct Managers {
+    all: Vec<HostId>,
+    /// Those that run and are not frozen.
+    up: Vec<RaftMember>,
+}
+
+impl Managers {
+    fn of(run: &Run<'_>) -> Self {
+        let elsewhere = run.view.managers_of_other_swarms().concat();
+        let mut up = run.view.raft_members();
+        up.retain(|member| !elsewhere.contains(&member.host));
+        let all: Vec<HostId> = match up.iter().max_by_key(|member| member.applied) {
+            Some(member) => member.voters.clone(),
+            None => {
+                let nodes = run.recording.census.nodes().map(|(_, node)| node);
+                nodes
+                    .filter(|node| node.role == NodeRole::Manager && !node.removed)
+                    .map(|node| node.host)
+                    .collect()
+            }
+        };
+        up.retain(|member| all.contains(&member.host) && outage(member.host, None, run.recording).is_none());
+        Managers { all, up }
+    }
+
+    fn needed(&self) -> usize {
+        self.all.len() / 2 + 1
+    }
+
+    fn absent(&self) -> impl Iterator<Item = HostId> {
+        self.all.iter().copied().filter(|host| self.up.iter().all(|member| member.host != *host))
+    }
+
+    /// `3 of 6 managers are up, and a quorum needs 4`
+    fn count(&self) -> String {
+        let (up, all) = (self.up.len() as u64, counted(self.all.len() as u64, "manager"));
+        format!("{up} of {all} {} up, and a quorum needs {}", plural(up, "is", "are"), self.needed())
+    }
+}
+
+/// Who leads at the end of the run, or why nobody does.
+pub(super) fn now(run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
+    let managers = Managers::of(run);
+    if managers.all.is_empty() {
+        return vec!["there is no swarm: no host is a manager".to_owned()];
+    }
+    let (count, has_quorum) = (managers.count(), managers.up.len() >= managers.needed());
+    let leader = run.view.leader().filter(|leader| managers.up.iter().any(|member| member.host == *leader));
+    let mut sentences = vec![match (leader.map(|leader| run.view.host_name(leader)), has_quorum) {
+        (Some(leader), true) => format!("{leader} is the leader: {count}"),
+        (Some(leader), false) => {
+            format!("{leader} still acts as the leader, but cannot commit anything: {count}")
+        }
+        (None, true) => format!("there is no leader yet: {count}"),
+        (None, false) => format!("there is no leader, and none can be elected: {count}"),
+    }];
+    sentences.extend(absences(&managers, run, narrator));
+    sentences.extend(separations(&managers, run, narrator).filter(|_| leader.is_none()));
+    if !has_quorum {
+        sentences.push(recovery(&managers, run));
+    }
+    sentences
+}
+
+/// How many managers were up at an earlier fact, if they were too few and their number has not changed since.
+pub(super) fn lacking_at(fact: FactId, run: &Run<'_>) -> Option<String> {
+    let mut later = run.recording.facts.iter().skip_while(|record| record.id < fact);
+    if later.any(|record| matches!(record.fact, Fact::RaftMember { .. } | Fact::NodeRole { .. })) {
+        return None;
+    }
+    let managers = Managers::of(run);
+    let (all, needed) = (managers.all.len(), managers.needed());
+    let up = managers.all.iter().filter(|host| outage(**host, Some(fact), run.recording).is_none()).count();
+    (all > 0 && up < needed).then(|| {
+        let (all, were) = (counted(all as u64, "manager"), plural(up as u64, "was", "were"));
+        format!("the swarm had no quorum when the command ran: {up} of {all} {were} up, and a quorum needs {needed}")
+    })
+}
+
+/// True if a fact belongs to the history of the managers.
+pub(super) fn concerns(record: &FactRecord, recording: &Recording) -> bool {
+    let is_manager = |host: &HostId| {
+        recording.census.nodes().any(|(_, node)| node.host == *host && node.role == NodeRole::Manager)
+    };
+    matches!(record.fact, Fact::Leadership { .. } | Fact::RaftMember { .. } | Fact::Manager { .. })
+        || matches!(&record.fact, Fact::Fault { fault } if fault.link().is_some() || fault.hosts().iter().any(is_manager))
+}
+
+/// The fault that keeps the engine of a host from working, before a fact or at the end of the run.
+fn outage(host: HostId, before: Option<FactId>, recording: &Recording) -> Option<FactId> {
+    let faults = recording.origins.fault_records().iter();
+    let earlier = faults.take_while(|record| before.is_none_or(|before| record.id < before));
+    let (mut down, mut frozen) = (None, None);
+    for record in earlier.filter(|record| record.fault.hosts().contains(&host)) {
+        let fault: &Fault = &record.fault;
+        if matches!(
+            fault,
+            Fault::Crash { .. } | Fault::LoseDisk { .. } | Fault::Kill { .. } | Fault::Stop { .. }
+        ) {
+            (down, frozen) = (down.or(Some(record.id)), None);
+        } else if matches!(fault, Fault::Freeze { .. }) && down.is_none() {
+            frozen = frozen.or(Some(record.id));
+        } else if matches!(fault, Fault::Restart { .. }) {
+            down = None;
+        } else if matches!(fault, Fault::Thaw { .. }) {
+            frozen = None;
+        }
+    }
+    down.or(frozen)
+}
+
+/// Why the other managers are not up, with those of one reason in one sentence.
+fn absences(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
+    let recording = run.recording;
+    let cluster = run.view.store().and_then(|store| store.cluster());
+    let locks = cluster.is_some_and(|cluster| cluster.spec.auto_lock);
+    let mut by_reason = BTreeMap::<(Option<FactId>, bool), Vec<String>>::new();
+    for host in managers.absent() {
+        let lost_disk = || {
+            let faults = recording.origins.fault_records().iter();
+            faults
+                .rev()
+                .find(|record| matches!(&*record.fault, Fault::LoseDisk { hosts } if hosts.contains(&host)))
+                .map(|record| record.id)
+        };
+        let left = || {
+            let is_own = |record: &&FactRecord| {
+                matches!(record.fact, Fact::Manager { .. }) && record.fact.subject() == Subject::Host(host)
+            };
+            let last = recording.facts.iter().rfind(is_own)?;
+            let origin = recording.fact(origin_of(recording, last.id)?)?;
+            let has_ended = matches!(last.fact, Fact::Manager { event: ManagerEvent::Ended, .. });
+            (has_ended && matches!(origin.fact, Fact::Command { .. })).then_some(origin.id)
+        };
+        let down = outage(host, None, recording);
+        let key = (down.or_else(left).or_else(lost_disk), down.is_some());
+        by_reason.entry(key).or_default().push(run.view.host_name(host).to_owned());
+    }
+    let sentence = |((reason, is_down), hosts): ((Option<FactId>, bool), Vec<String>)| {
+        let hosts = enumerate(hosts);
+        let count = hosts.distinct as u64;
+        let state = match is_down {
+            true => plural(count, "is down", "are down"),
+            false => plural(
+                count,
+                "counts as a member but runs no manager",
+                "count as members but run no managers",
+            ),
+        };
+        let because = match reason.and_then(|reason| recording.fact(reason)) {
+            Some(reason) => format!(", because {}", as_cause(reason, narrator)),
+            None if locks => {
+                ": with autolock, a restarted manager waits for `docker swarm unlock`".to_owned()
+            }
+            None => String::new(),
+        };
+        format!("{} {state}{because}", hosts.text)
+    };
+    by_reason.into_iter().map(sentence).collect()
+}
+
+/// The faults that hinder the messages between managers that are up.
+fn separations(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
+    let links = LinkFaults::of(run.recording, Some(run.view.setup()));
+    let mut faults = BTreeSet::new();
+    for (index, first) in managers.up.iter().enumerate() {
+        for second in &managers.up[..index] {
+            for (record, fault) in links.between([first.host, second.host], run.recording.ended) {
+                if matches!(
+                    fault,
+                    Fault::Cut { .. }
+                        | Fault::Loss { .. }
+                        | Fault::Slow { .. }
+                        | Fault::Block { port: SwarmPort::Management, .. }
+                ) {
+                    faults.insert(narrator.fault(record.id).facts[0]);
+                }
+            }
+        }
+    }
+    let causes: Vec<String> = faults
+        .into_iter()
+        .filter_map(|fault| Some(format!("because {}", as_cause(run.recording.fact(fault)?, narrator))))
+        .collect();
+    (!causes.is_empty()).then(|| {
+        format!(
+            "the managers of a quorum must reach each other, which not all can do reliably {}",
+            conjoin(&causes)
+        )
+    })
+}
+
+/// What restores the quorum.
+fn recovery(managers: &Managers, run: &Run<'_>) -> String {
+    let missing = (managers.needed() - managers.up.len()) as u64;
+    let wait = format!(
+        "nothing can change until {} {}; running containers are not affected",
+        counted(missing, if managers.up.is_empty() { "manager" } else { "more manager" }),
+        plural(missing, "returns", "return")
+    );
+    let Some(best) =
+        managers.up.iter().max_by_key(|member| (member.log_tail.last(), std::cmp::Reverse(member.host)))
+    else {
+        return wait;
+    };
+    let host = run.view.host_name(best.host);
+    format!(
+        "{wait}. Only if the others are lost for good, back up /var/lib/docker/swarm and run `docker swarm init \
+         --force-new-cluster` on {host}: that loses changes which {host} has not received, and splits the swarm if the \
+         others come back"
+    )
+}

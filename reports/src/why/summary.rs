@@ -1,0 +1,130 @@
+//! The conclusions with which an answer begins: what is wrong with the subject, or happened against expectation.
+//!
+//! Each topic has a file. It says nothing unless the run shows its case.
+use std::collections::BTreeMap;
+
+use sim_core::Recording;
+use sim_core::model::{
+    Availability, CommandId, Fact, FactRecord, NodeId, NodeState, ServiceId, ServiceMode, Subject, TaskId,
+};
+
+use super::{aliases, commands, obstacles, overlaps, quorum, traffic, updates};
+use crate::story::Narrator;
+use crate::updates::origin_of;
+use crate::{Run, time};
+
+/// Maximum number of services of one command that get conclusions.
+const SERVICES_MAX: usize = 3;
+
+/// The conclusions about a subject, the most fundamental first.
+pub(super) fn summary(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
+    let objects = &run.recording.census;
+    let lacks_leader = run.view.leader().is_none();
+    let mut sentences = match subject {
+        Subject::Run => quorum::now(run, narrator),
+        Subject::Command(_) | Subject::Traffic(_) | Subject::Network(_) => Vec::new(),
+        Subject::Host(_) | Subject::Node(_) | Subject::Service(_) | Subject::Task(_) => {
+            if lacks_leader {
+                quorum::now(run, narrator)
+            } else {
+                Vec::new()
+            }
+        }
+    };
+    match subject {
+        Subject::Service(service) => {
+            sentences.extend(commands::last_failure(service, run));
+            sentences.extend(of_service(service, run, narrator));
+            sentences.extend(aliases::of_service(service, run.recording));
+        }
+        Subject::Task(task) => sentences.extend(of_task(task, run, narrator)),
+        Subject::Node(node) => {
+            let tasks = objects.tasks().filter(|(_, task)| task.node == Some(node)).map(|(task, _)| task);
+            sentences.extend(obstacles::failed_starts(tasks, run, narrator));
+            sentences.extend(without_tasks(node, run));
+        }
+        Subject::Command(command) => {
+            sentences.extend(commands::failure(command, run, narrator));
+            let services = last_changed_by(command, run.recording).into_iter();
+            let conclusions = services.map(|service| of_service(service, run, narrator));
+            sentences
+                .extend(conclusions.filter(|sentences| !sentences.is_empty()).take(SERVICES_MAX).flatten());
+        }
+        Subject::Traffic(source) => {
+            sentences.extend(aliases::of_traffic(source, run));
+            sentences.extend(traffic::causes(source, run));
+        }
+        Subject::Run | Subject::Host(_) | Subject::Network(_) => {}
+    }
+    sentences
+}
+
+fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
+    let own = run.recording.census.tasks().filter(|(_, task)| task.service == Some(service));
+    let tasks: Vec<TaskId> = own.map(|(task, _)| task).collect();
+    let mut sentences = obstacles::of_service(service, &tasks, run, narrator);
+    sentences.extend(updates::failure_action(service, None, run, narrator));
+    sentences.extend(overlaps::overlap(&tasks, run, narrator));
+    sentences
+}
+
+fn of_task(task: TaskId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
+    let mut sentences = obstacles::of_task(task, run, narrator);
+    let service = run.recording.census.task(task).and_then(|task| task.service);
+    sentences.extend(service.and_then(|service| updates::failure_action(service, Some(task), run, narrator)));
+    let successor =
+        run.recording.census.tasks().find(|(other, _)| narrator.predecessor(*other) == Some(task));
+    let tasks: Vec<TaskId> = [task].into_iter().chain(successor.map(|(successor, _)| successor)).collect();
+    sentences.extend(overlaps::overlap(&tasks, run, narrator));
+    sentences
+}
+
+/// The services whose present spec goes back to a command.
+fn last_changed_by(command: CommandId, recording: &Recording) -> Vec<ServiceId> {
+    let mut changes = BTreeMap::new();
+    for record in &recording.facts {
+        if let Fact::ServiceCreated { service } | Fact::ServiceUpdated { service } = record.fact {
+            changes.insert(service, record.id);
+        }
+    }
+    changes.retain(|_, change| {
+        let origin = origin_of(recording, *change).and_then(|origin| recording.fact(origin));
+        origin.is_some_and(|origin| origin.fact.subject() == Subject::Command(command))
+    });
+    changes.into_keys().collect()
+}
+
+/// Why a node that has become available runs no replica, if no task has been placed since.
+fn without_tasks(node: NodeId, run: &Run<'_>) -> Option<String> {
+    let objects = &run.recording.census;
+    let entry = objects.node(node).filter(|entry| !entry.removed)?;
+    let is_available = entry.state == NodeState::Ready && entry.availability == Availability::Active;
+    let is_replicated = |service: ServiceId| {
+        objects.service(service).is_some_and(|service| matches!(service.mode, ServiceMode::Replicated { .. }))
+    };
+    let replicas: Vec<Option<NodeId>> = run
+        .view
+        .store()?
+        .tasks()
+        .filter(|task| task.is_active() && task.service.is_some_and(is_replicated))
+        .map(|task| task.node)
+        .collect();
+    if !is_available || replicas.is_empty() || replicas.iter().any(|on| on.is_none_or(|on| on == node)) {
+        return None;
+    }
+    let makes_available = |record: &FactRecord| {
+        let is_return = matches!(record.fact, Fact::NodeStatus { from: NodeState::Down, .. })
+            || matches!(record.fact, Fact::NodeCreated { .. } | Fact::NodeAvailability { .. });
+        is_return && record.fact.subject() == Subject::Node(node)
+    };
+    let is_placement = |record: &FactRecord| matches!(record.fact, Fact::TaskAssigned { .. });
+    let last = run.recording.facts.iter().rfind(|record| makes_available(record) || is_placement(record))?;
+    makes_available(last).then(|| {
+        format!(
+            "{} runs no replicas: none has been placed since it became available at {}, and Swarm does not move running \
+             tasks to balance its nodes",
+            objects.node_name(node),
+            time::short(last.time)
+        )
+    })
+}

@@ -1,0 +1,149 @@
+//! What the last update of a service did about tasks that failed, and why it did no more.
+use sim_core::Recording;
+use sim_core::model::spec::DEFAULT_MONITOR;
+use sim_core::model::{
+    ContainerEvent, Fact, FactRecord, FailureAction, ServiceId, Subject, TaskId, TaskState, UpdateConfig,
+    UpdateState,
+};
+use sim_core::record::Existence;
+
+use super::reasons::clause;
+use crate::causes::is_own_doing;
+use crate::story::Narrator;
+use crate::updates::origin_of;
+use crate::{Run, time};
+
+/// The first task of an update that ended by itself.
+struct FailedTask<'a> {
+    task: TaskId,
+    /// Its terminal state.
+    end: &'a FactRecord,
+    /// What went wrong: it became unhealthy, or else its end.
+    symptom: &'a FactRecord,
+    /// The fact with which it became Running.
+    running: Option<&'a FactRecord>,
+}
+
+/// What the last update of a service did when one of its new tasks failed. With `asked`, only if that was a task of the
+/// same slot.
+pub(super) fn failure_action(
+    service: ServiceId,
+    asked: Option<TaskId>,
+    run: &Run<'_>,
+    narrator: &Narrator<'_>,
+) -> Option<String> {
+    let (recording, objects) = (run.recording, &run.recording.census);
+    let status = |record: &FactRecord| {
+        let Fact::ServiceUpdateStatus { service: of, to, .. } = record.fact else { return None };
+        (of == service).then_some(to)
+    };
+    let start =
+        recording.facts.iter().rposition(|record| status(record) == Some(Some(UpdateState::Updating)))?;
+    let facts = &recording.facts[start..];
+    let end = facts[1..].iter().find_map(|record| Some((record, status(record)?)));
+    let failed = first_failure(service, facts, end.map(|(end, _)| end), recording)?;
+    if asked.is_some_and(|asked| objects.task_name(asked) != objects.task_name(failed.task)) {
+        return None;
+    }
+    let name = objects.service_name(service);
+    let Existence::Present(spec) = recording.specs.at(&name, facts[0].time) else { return None };
+    let config = spec.update.unwrap_or_default();
+    let failure = clause(failed.symptom, narrator);
+    let reaction = end.filter(|(end, _)| end.id > failed.end.id);
+    // An update can tolerate the first failures, and a user can roll it back.
+    let trigger = reaction.and_then(|(end, _)| recording.causes(end.id).find(|cause| is_task_end(cause)));
+    let trigger =
+        trigger.map(|end| if end.id == failed.end.id { failure.clone() } else { clause(end, narrator) });
+    match reaction.zip(trigger) {
+        Some(((end, Some(UpdateState::Paused)), trigger)) => Some(format!(
+            "the update of {name} was paused at {}, not rolled back, because its failure action is `pause`: {trigger}",
+            time::short(end.time)
+        )),
+        Some(((end, Some(UpdateState::RollbackStarted)), trigger)) => Some(format!(
+            "the update of {name} began to roll back at {}, after {trigger}",
+            time::short(end.time)
+        )),
+        _ if reaction.is_some_and(|(_, to)| to != Some(UpdateState::Completed)) => None,
+        Some(_) | None => {
+            let completed =
+                end.filter(|(end, to)| *to == Some(UpdateState::Completed) && end.id < failed.end.id);
+            let excuse = tolerance(&failed, config, completed.map(|(end, _)| end))?;
+            let action =
+                if config.failure_action == FailureAction::Rollback { "rolled back" } else { "paused" };
+            Some(format!("the update of {name} was not {action}, although {failure}: {excuse}"))
+        }
+    }
+}
+
+fn is_task_end(record: &FactRecord) -> bool {
+    matches!(
+        record.fact,
+        Fact::TaskState { to: TaskState::Complete | TaskState::Failed | TaskState::Rejected, .. }
+    )
+}
+
+/// Why an update did not react to a failure. `completed` is its end, if that came first.
+fn tolerance(
+    failed: &FailedTask<'_>,
+    config: UpdateConfig,
+    completed: Option<&FactRecord>,
+) -> Option<String> {
+    if config.failure_action == FailureAction::Continue {
+        return Some("its failure action is `continue`".to_owned());
+    }
+    let monitor = config.monitor.unwrap_or(DEFAULT_MONITOR);
+    let age = failed.running.map(|running| failed.end.time.since(running.time));
+    // A long delay between slots extends the monitoring period.
+    let is_late = age.filter(|age| *age > monitor && (config.delay < monitor || completed.is_some()));
+    let completion = completed.map(|end| format!("it had completed at {}", time::short(end.time)));
+    if let Some(age) = is_late {
+        let completion = completion.map_or_else(String::new, |completion| format!(", and {completion}"));
+        return Some(format!(
+            "that task ended after running for {}, but an update monitors each task for only {monitor} \
+             (`--update-monitor`){completion}",
+            time::nanos(age.as_nanos())
+        ));
+    }
+    let percent = f64::from(config.max_failure_ratio_ppb / 100_000) / 100.0;
+    completion.or_else(|| {
+        (config.max_failure_ratio_ppb > 0).then(|| {
+            format!("it tolerates failures in {percent} % of its slots (`--update-max-failure-ratio`)")
+        })
+    })
+}
+
+/// The first task that was created during an update and ended by itself. `facts` begin with the update.
+fn first_failure<'a>(
+    service: ServiceId,
+    facts: &'a [FactRecord],
+    end_of_update: Option<&FactRecord>,
+    recording: &'a Recording,
+) -> Option<FailedTask<'a>> {
+    let during = facts.iter().take_while(|record| end_of_update.is_none_or(|end| record.id < end.id));
+    let ends = during.filter_map(|record| {
+        let Fact::TaskCreated { task, service: of, .. } = record.fact else { return None };
+        let end = recording.fact(recording.census.task(task).filter(|_| of == Some(service))?.ended?)?;
+        let is_by_fault = |origin| {
+            let is_fault =
+                recording.fact(origin).is_some_and(|origin| matches!(origin.fact, Fact::Fault { .. }));
+            is_fault && !is_own_doing(end, origin, recording)
+        };
+        // A fault that strikes after the update has nothing to do with it.
+        let is_later = end_of_update.is_some_and(|update| update.id < end.id);
+        let is_unrelated = is_later && origin_of(recording, end.id).is_some_and(is_by_fault);
+        (is_task_end(end) && !is_unrelated).then_some((task, end))
+    });
+    let (task, end) = ends.min_by_key(|(_, end)| end.id)?;
+    let own = || {
+        facts
+            .iter()
+            .take_while(|record| record.id < end.id)
+            .filter(|record| record.fact.subject() == Subject::Task(task))
+    };
+    let unhealthy =
+        own().find(|record| matches!(record.fact, Fact::Container { event: ContainerEvent::Unhealthy, .. }));
+    let running = own().find(|record| matches!(record.fact, Fact::TaskState { to: TaskState::Running, .. }));
+    let was_stopped =
+        own().any(|record| matches!(record.fact, Fact::TaskDesired { to, .. } if to > TaskState::Complete));
+    (!was_stopped).then_some(FailedTask { task, end, symptom: unhealthy.unwrap_or(end), running })
+}

@@ -1,0 +1,89 @@
+//! The section "In short" of `swarm-sim why`: one scenario for each kind of conclusion.
+use expect_test::expect_file;
+
+use crate::common::{folder, run};
+
+/// The whole answer to a question, `SUBJECT [OPTIONS]`, about a file in `tests/testdata`.
+fn answer(file: &str, question: &str) -> String {
+    let path = format!("{}/tests/testdata/{file}.yaml", env!("CARGO_MANIFEST_DIR"));
+    let arguments: Vec<&str> = ["why", &path, "--no-advice"].into_iter().chain(question.split(' ')).collect();
+    let ran = run(&folder(&format!("conclusions-{}-{question}", file.replace('/', "-"))), &arguments);
+    assert_eq!((ran.code, ran.stderr.as_str()), (0, ""), "{question}");
+    ran.stdout
+}
+
+/// Compares the first section of each answer with `tests/testdata/conclusions/NAME.txt`.
+fn check(file: &str, questions: &[&str]) {
+    let mut text = String::new();
+    for question in questions {
+        let answer = answer(file, question);
+        let conclusions = answer.split("\n\n").nth(1).and_then(|first| first.strip_prefix("In short\n"));
+        text.push_str(&format!("why {question}\n{}\n", conclusions.unwrap_or("  (no conclusion)")));
+    }
+    let (_, name) = file.split_once('/').expect("the file is in a folder");
+    expect_file![format!("../../testdata/conclusions/{name}.txt")].assert_eq(&text);
+}
+
+#[test]
+fn a_removed_secret_is_named_with_the_command_that_removed_it() {
+    check("why/rollback-secret", &["api", "api.1", "api.1#2", "back", "api --at 45s"]);
+}
+
+#[test]
+fn a_long_chain_of_causes_keeps_its_ends() {
+    let answer = answer("why/rollback-secret", "api.1");
+    let chain = answer.split("\n\n").find(|part| part.starts_with("Causes")).expect("the section is there");
+    assert!(chain.lines().count() <= 10, "{chain}");
+    assert!(chain.contains("(the secret key_v1)") && chain.contains("docker service rollback"), "{chain}");
+}
+
+#[test]
+fn a_missing_leader_comes_with_the_number_of_managers_that_are_up_and_needed() {
+    check("why/half-the-managers", &["leader", "web", "list", "leader --at 10s"]);
+}
+
+#[test]
+fn cuts_explain_two_tasks_at_once_an_empty_node_and_a_missing_leader() {
+    check("why/split", &["big --at 9s", "db --at 70s", "w1 --at 70s", "quorum"]);
+}
+
+#[test]
+fn a_name_of_two_services_is_pointed_out() {
+    check("why/shared-alias", &["queries", "shop_db"]);
+}
+
+#[test]
+fn stop_first_waits_for_a_minute_only() {
+    check("story/long-grace", &["db", "db.1", "db.1#1", "up --at 100s", "db --at 80s"]);
+}
+
+#[test]
+fn a_failure_after_the_monitoring_period_causes_no_rollback() {
+    check("why/late-failure", &["app", "app.1", "up", "app --at 60s"]);
+}
+
+#[test]
+fn an_update_says_what_it_made_of_a_failure() {
+    check("why/tolerated", &["pauses", "continues", "tolerates", "late"]);
+}
+
+#[test]
+fn an_image_that_only_one_node_has_explains_where_tasks_run() {
+    check("why/local-image", &["app", "app.2", "app.1", "w1", "make"]);
+}
+
+#[test]
+fn a_cluster_volume_is_not_created_by_its_service() {
+    check("why/cluster-volume", &["db", "db.1"]);
+}
+
+#[test]
+fn a_changed_config_needs_a_new_name() {
+    check("why/changed-config", &["deploy", "shop_web"]);
+}
+
+#[test]
+fn traffic_leads_with_the_reason_of_most_failures() {
+    check("losses/closed-ports-in-update", &["users"]);
+    check("why/crash", &["users"]);
+}
