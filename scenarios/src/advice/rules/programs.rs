@@ -98,11 +98,10 @@ fn graceful_shutdown(draft: &mut Draft) -> Option<Change> {
     // A program that merely lives long enough still takes new requests on kept connections.
     let has_kept_connections =
         draft.traffic().any(|source| source.client.kept_connections > 0 && !source.sends_datagrams());
-    let is_graceful = match draft.on_stop()? {
-        OnStop::Finish => true,
-        OnStop::KeepServing => program.stop >= shutdown && !has_kept_connections,
-        _ => false,
-    };
+    let on_stop = draft.on_stop()?;
+    let outlasts_requests =
+        on_stop == OnStop::KeepServing && program.stop >= shutdown && !has_kept_connections;
+    let is_graceful = on_stop == OnStop::Finish || outlasts_requests;
     if is_graceful && !program.ignores_stop {
         return None;
     }
