@@ -119,14 +119,18 @@ impl<V: Payload> Tables<V> {
         record.owner != self.own && known().is_none_or(|known| known.version < record.version)
     }
 
-    /// Joins a network, and returns the version of this event.
-    pub(super) fn join(&mut self, network: NetworkId, versions: &mut Versions<V>) -> u64 {
+    /// Joins a network, and returns the version of this event. Records from before it last left became tombstones then (spec
+    /// networking 8.1). Only those that another peer still has matter, and are created here.
+    pub(super) fn join(&mut self, now: SimTime, network: NetworkId, versions: &mut Versions<V>) -> u64 {
         self.network_clock += 1;
         let (own, version) = (self.own, self.network_clock);
         self.group_mut(network).join(own, version);
         if !self.joined.contains_key(&network) {
             self.joined.insert(network, Joined::new(false));
             versions.join(own, network);
+            for (key, value) in versions.live_records(own, network) {
+                self.put_own((network, key), value, Some(now + TOMBSTONE_LIFE), versions);
+            }
         }
         version
     }

@@ -169,6 +169,16 @@ impl<V> Versions<V> {
         owned
     }
 
+    /// The records of an owner that any peer has in a version that is not deleted.
+    pub(super) fn live_records(&self, owner: PeerId, network: NetworkId) -> SortedMap<RecordKey, V>
+    where
+        V: Clone,
+    {
+        let owned = self.networks.get(network).and_then(|network| network.of_owner.get(&owner));
+        let owned = owned.into_iter().flatten().map(|id| self.get(network, *id));
+        owned.filter(|record| !record.deleted).map(|record| (record.key, record.value.clone())).collect()
+    }
+
     /// Adds a version to the table of a peer.
     fn put(&mut self, peer: PeerId, record: &Arc<TableRecord<V>>) {
         let NetworkVersions { tables, versions, of_record, of_owner, .. } = self.network(record.network);

@@ -278,7 +278,7 @@ impl<V: Payload> Peer<V> {
     }
 
     fn join_network(&mut self, now: SimTime, network: NetworkId, effects: &mut PeerEffects<V>) {
-        let version = self.tables.join(network, &mut effects.versions);
+        let version = self.tables.join(now, network, &mut effects.versions);
         self.announce_part(network, version, false);
         let own = self.id;
         let partners = self.tables.group(network).iter().copied().filter(|peer| *peer != own).collect();
