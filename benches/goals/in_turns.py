@@ -18,13 +18,16 @@ GOALS = {
     "sweep small.yaml --seeds 0..1000": 11,
     "run idle.yaml": 5,
     "run published.yaml": 3,
-    "storm --seeds 0..100": 3,
+    "storm --seeds 0..100 --basic": 3,
     "run million.yaml": 3,
 }
 
 
 def seconds(program: Path, command: str) -> float:
     words = [Path(__file__).resolve().with_name(word) if word.endswith(".yaml") else word for word in command.split()]
+    if "--basic" in words and b"--basic" not in subprocess.check_output([program, "storm", "--help"]):
+        # Version 0.1.0 has only basic storms.
+        words.remove("--basic")
     # A new folder each time, because a sweep would resume from its earlier results.
     with tempfile.TemporaryDirectory() as folder:
         start = time.perf_counter()

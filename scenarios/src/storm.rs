@@ -5,6 +5,7 @@
 //! healthy again: one leader, every node that kept its disk is Ready, every service runs as desired, and commands work.
 //! A storm that fails is shrunk by delta debugging to the few steps that make it fail. Its result is a
 //! normal scenario file, which the caller writes.
+mod application;
 mod excuse;
 mod fault_generator;
 mod minimise;
@@ -88,13 +89,13 @@ pub struct StormReport {
     pub trace_hash: u64,
 }
 
-/// Generates the storm of a seed and runs it. Returns it if it fails.
+/// Generates the basic storm of a seed and runs it. Returns it if it fails.
 #[must_use]
 pub fn run(seed: u64, minutes: u32, sabotage: Sabotage) -> Option<StormFailure> {
     outcome(seed, minutes, sabotage).failure
 }
 
-/// Generates the storm of a seed and runs it.
+/// Generates the basic storm of a seed and runs it.
 #[must_use]
 pub fn outcome(seed: u64, minutes: u32, sabotage: Sabotage) -> StormOutcome {
     report(seed, minutes, sabotage).outcome
@@ -103,7 +104,12 @@ pub fn outcome(seed: u64, minutes: u32, sabotage: Sabotage) -> StormOutcome {
 /// Like [`outcome`], and says what was checked.
 #[must_use]
 pub fn report(seed: u64, minutes: u32, sabotage: Sabotage) -> StormReport {
-    let plan = StormPlan::drawn(seed, minutes);
+    report_of(StormPlan::drawn(seed, minutes), sabotage)
+}
+
+/// Runs any storm, and says what was checked.
+#[must_use]
+pub fn report_of(plan: StormPlan, sabotage: Sabotage) -> StormReport {
     let Observed { findings, excuses, waivers, trace_hash } = observe(&plan, sabotage, |_| true);
     let failure = findings.into_iter().next().map(|finding| StormFailure { finding, plan });
     StormReport { outcome: StormOutcome { failure, excuses }, waivers, trace_hash }

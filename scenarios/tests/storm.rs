@@ -29,6 +29,23 @@ fn storms_of_an_hour_pass() {
     }
 }
 
+#[test]
+fn storms_with_an_application_pass() {
+    for seed in 0..10 {
+        let plan = StormPlan::with_application(seed, 10);
+        assert_eq!(first_finding(&plan, Sabotage::default()), None, "storm {seed}");
+    }
+}
+
+#[test]
+fn an_application_is_added_to_the_basic_storm() {
+    let (basic, full) = (StormPlan::drawn(3, 60).text(), StormPlan::with_application(3, 60).text());
+    assert!(basic.lines().all(|line| full.lines().any(|other| other == line)));
+    for part in ["stack deploy", "stack rm", "secret rm", "network rm", "job-1", "registry:", "calls:"] {
+        assert!(full.contains(part) && !basic.contains(part), "{part}");
+    }
+}
+
 /// Storms that do not fully recover in time, as in the real system.
 #[test]
 fn storms_are_excused_for_what_the_real_system_does_as_well() {

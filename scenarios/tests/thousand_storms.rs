@@ -1,4 +1,5 @@
-//! A thousand storms of a virtual hour. One of the `cargo long-tests`.
+//! A thousand storms: basic ones of a virtual hour, and shorter ones with an application.
+//! One of the `cargo long-tests`.
 use scenarios::storm::{StormPlan, first_finding};
 use sim_core::model::Sabotage;
 
@@ -6,7 +7,12 @@ const STORMS: u64 = 1_000;
 
 fn pass(seeds: impl Iterator<Item = u64>) {
     for seed in seeds {
-        assert_eq!(first_finding(&StormPlan::drawn(seed, 60), Sabotage::default()), None, "storm {seed}");
+        let plan = if seed < STORMS / 2 {
+            StormPlan::drawn(seed, 60)
+        } else {
+            StormPlan::with_application(seed, 10)
+        };
+        assert_eq!(first_finding(&plan, Sabotage::default()), None, "storm {seed}");
     }
 }
 

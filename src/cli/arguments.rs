@@ -186,6 +186,9 @@ pub(crate) struct StormArguments {
     /// Virtual minutes of faults per storm
     #[arg(long, value_name = "N", default_value_t = 60, value_parser = whole_number(1, 10_000_u32))]
     pub(crate) minutes: u32,
+    /// Leave out the stack, jobs, secrets, networks and registry faults, as version 0.1.0 did
+    #[arg(long)]
+    pub(crate) basic: bool,
     /// Number of parallel storms [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,

@@ -9,18 +9,21 @@ fn storms_say_the_same_by_themselves_in_a_sweep_and_in_parts() {
     let typed = |line: &str| run(&folder, &line.split(' ').collect::<Vec<_>>());
     let file = |name: &str| fs::read_to_string(folder.join(name)).expect("it is there");
 
-    let alone = typed("storm --seeds 6170..6190 --minutes 10").stdout;
-    for part in ["20 storms passed\n", "delayed it (1 storm: 6182)\n", "  recovery, because operators"] {
+    let basic = typed("storm --seeds 6182..6183 --minutes 10 --basic").stdout;
+    assert!(basic.contains("delayed it (1 storm: 6182)\n"), "{basic}");
+
+    let alone = typed("storm --seeds 6170..6190 --minutes 2").stdout;
+    for part in ["20 storms passed\n", "  recovery, because operators"] {
         assert!(alone.contains(part), "{alone}");
     }
 
-    typed("sweep --storms --seeds 6170..6175 --minutes 10");
-    let resumed = typed("sweep --storms --seeds 6170..6190 --minutes 10");
+    typed("sweep --storms --seeds 6170..6175 --minutes 2");
+    let resumed = typed("sweep --storms --seeds 6170..6190 --minutes 2");
     assert!(resumed.stderr.contains("5 runs are done already"), "{}", resumed.stderr);
     assert_eq!((resumed.code, &resumed.stdout), (0, &alone));
     assert_eq!(typed("sweep --storms --seeds 6170..6190 --minutes 5").code, 2, "these are other storms");
 
-    typed("sweep --storms --seeds 6170..6190 --minutes 10 --plan parts --shards 2");
+    typed("sweep --storms --seeds 6170..6190 --minutes 2 --plan parts --shards 2");
     typed("sweep --shard parts/shard-0001.json");
     typed("sweep --shard parts/shard-0000.json --jobs 1");
     assert_eq!(typed("sweep --merge parts").stdout, alone);
@@ -39,7 +42,7 @@ fn storms_say_the_same_by_themselves_in_a_sweep_and_in_parts() {
     let failed = rows.replace(row, &format!("{start},\"checksum\":\"{:016x}\"}}", checksum.finish()));
     fs::write(folder.join("parts/shard-0001.jsonl"), failed).expect("the folder is there");
     let joined = typed("sweep --merge parts");
-    let told = "FAIL storm-6181: two leaders\n  swarm-sim storm --seeds 6181..6182 --minutes 10\n19 storms passed, 1 failed\n";
+    let told = "FAIL storm-6181: two leaders\n  swarm-sim storm --seeds 6181..6182 --minutes 2\n19 storms passed, 1 failed\n";
     assert!(joined.code == 1 && joined.stdout.starts_with(told), "{}", joined.stdout);
 }
 

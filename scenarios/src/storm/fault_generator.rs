@@ -60,17 +60,17 @@ pub(super) fn membership(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
     steps
 }
 
-struct FaultGenerator<'a> {
+pub(super) struct FaultGenerator<'a> {
     plan: &'a StormPlan,
     hosts: Vec<String>,
     /// The number of managers that may still lose their disks: a majority keeps them.
     disks_to_lose: u32,
     lost: Vec<String>,
-    random: &'a mut Stream,
+    pub(super) random: &'a mut Stream,
 }
 
 impl<'a> FaultGenerator<'a> {
-    fn new(plan: &'a StormPlan, random: &'a mut Stream) -> Self {
+    pub(super) fn new(plan: &'a StormPlan, random: &'a mut Stream) -> Self {
         FaultGenerator {
             plan,
             hosts: plan.hosts(),
@@ -81,7 +81,7 @@ impl<'a> FaultGenerator<'a> {
     }
 
     /// The time of the next step, at most `gap` later. `None` if everything is healed soon after it.
-    fn next_time(&mut self, at: SimTime, gap: SimDuration) -> Option<SimTime> {
+    pub(super) fn next_time(&mut self, at: SimTime, gap: SimDuration) -> Option<SimTime> {
         let next = at + self.random.span(SimDuration::from_millis(1), gap);
         (next + SimDuration::from_secs(2) < self.plan.healed).then_some(next)
     }
@@ -164,7 +164,7 @@ impl<'a> FaultGenerator<'a> {
         self.hosts[self.random.below(self.hosts.len() as u64) as usize].clone()
     }
 
-    fn manager(&mut self) -> String {
+    pub(super) fn manager(&mut self) -> String {
         format!("manager-{}", 1 + self.random.below(u64::from(self.plan.managers)))
     }
 
@@ -208,7 +208,7 @@ impl<'a> FaultGenerator<'a> {
     }
 
     /// The duration of a fault, which ends before everything is repaired.
-    fn lasts(&mut self, at: SimTime) -> String {
+    pub(super) fn lasts(&mut self, at: SimTime) -> String {
         let longest = SimDuration::from_secs([5, 30, LONGEST][self.random.below(3) as usize]);
         let longest = longest.min(self.plan.healed.since(at));
         let span = self.random.span(SimDuration::from_millis(1), longest);

@@ -3,7 +3,7 @@ use std::fmt::Write as _;
 
 use sim_core::kernel::{SimDuration, SimTime, Stream};
 
-use super::fault_generator;
+use super::{application, fault_generator};
 
 /// The time within which a repaired cluster must be healthy, if it has a leader after 40 s.
 ///
@@ -67,6 +67,8 @@ pub struct StormPlan {
     /// True if managers may continue alone, leave by force and start new swarms. Several swarms or none can remain, so
     /// only invariants are checked.
     pub(super) falls_apart: bool,
+    /// True if the cluster also runs a stack, jobs and what they need.
+    pub(super) has_application: bool,
     /// How long the repaired cluster is left alone before the final commands.
     pub(super) rest: SimDuration,
     /// The end of a reduced storm, after its failure. It has no expectations.
@@ -84,7 +86,17 @@ pub(super) struct Step {
 }
 
 impl StormPlan {
-    /// The storm of a seed, with this many minutes of faults.
+    /// The storm of a seed, with this many minutes of faults: its [basic storm](Self::drawn), and an application with a
+    /// stack, chains of calls, secrets, configs, jobs, networks that are removed and a registry that fails.
+    #[must_use]
+    pub fn with_application(seed: u64, minutes: u32) -> Self {
+        let mut plan = StormPlan { has_application: true, ..Self::drawn(seed, minutes) };
+        plan.steps.extend(application::steps(&plan, &mut Stream::named(seed, "storm/application")));
+        plan.steps.sort_by_key(|step| step.at);
+        plan
+    }
+
+    /// The basic storm of a seed, with this many minutes of faults: single services on failing hosts and links.
     #[must_use]
     pub fn drawn(seed: u64, minutes: u32) -> Self {
         let mut random = Stream::named(seed, "storm");
@@ -106,6 +118,7 @@ impl StormPlan {
             steps: Vec::new(),
             healed,
             falls_apart: false,
+            has_application: false,
             rest: SimDuration::ZERO,
             cut_short: None,
         };
@@ -160,6 +173,9 @@ impl StormPlan {
         writeln!(text, "images:")?;
         writeln!(text, "  flaky: {{ exit: {{ code: 1, after: 40s }} }}")?;
         writeln!(text, "  stubborn: {{ ignores_stop: true }}")?;
+        if self.has_application {
+            text.push_str(application::IMAGES);
+        }
         writeln!(text, "timeline:")?;
         writeln!(
             text,
@@ -170,6 +186,11 @@ impl StormPlan {
         let users =
             format!("name: users, to: \"web:8080\", through: all, rate: 5/s, retries: 1, for: {lasts}");
         writeln!(text, "  - {{ at: 2s, traffic: {{ {users} }} }}")?;
+        if self.has_application {
+            for entry in application::start(self, &lasts) {
+                writeln!(text, "  - {{ {entry} }}")?;
+            }
+        }
         for Step { at, what, .. } in &self.steps {
             writeln!(text, "  - {{ at: {}, {what} }}", millis(*at))?;
         }

@@ -5,7 +5,7 @@ use indicatif::ProgressBar;
 use rayon::iter::{ParallelBridge, ParallelIterator};
 use reports::{Text, Tone, counted};
 use scenarios::shell::quote;
-use scenarios::storm::{self, StormFailure as FailedStorm};
+use scenarios::storm::{self, StormFailure as FailedStorm, StormPlan};
 use sim_core::model::Sabotage;
 use sweeps::{Row, storm_remarks};
 
@@ -15,10 +15,11 @@ use crate::files::write;
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &StormArguments) -> Result<ExitStatus, CliError> {
-    let StormArguments { seeds, minutes, jobs, out } = arguments;
+    let StormArguments { seeds, minutes, basic, jobs, out } = arguments;
     let bar = progress::bar(seeds.end - seeds.start, "{bar:40} {pos} of {len} storms, {eta} left");
     let run = |seed| {
-        let report = storm::report(seed, *minutes, Sabotage::default());
+        let plan = if *basic { StormPlan::drawn } else { StormPlan::with_application };
+        let report = storm::report_of(plan(seed, *minutes), Sabotage::default());
         let row = Row::of_storm(seed, &report);
         if let Some(failed) = report.outcome.failure {
             follow_up(failed, seed, out, &bar)?;

@@ -143,7 +143,8 @@ impl Sweep {
 /// The row of each cell, and whether any of the runs had a task.
 fn rows_of_seed(sweep: &Sweep, cells: &[Values], families: &[Alike<'_>], seed: u64) -> (Vec<Row>, bool) {
     if let Some(minutes) = sweep.storm_minutes() {
-        return (vec![Row::of_storm(seed, &storm::report(seed, minutes, Sabotage::default()))], true);
+        let report = storm::report_of(storm::StormPlan::with_application(seed, minutes), Sabotage::default());
+        return (vec![Row::of_storm(seed, &report)], true);
     }
     let mut rows: Vec<Option<Row>> = vec![None; cells.len()];
     let mut has_tasks = false;
