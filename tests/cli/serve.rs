@@ -86,7 +86,7 @@ fn a_client_creates_a_service_that_survives_a_crash() {
     let reasons = |answer: String| answer.split("\n\n").nth(1).expect("it has sections").to_owned();
     let live = reasons(served.ctl("why the new web.5").stdout);
     assert_eq!(live, reasons(finish(command(&served.folder, &["why", "session.yaml", "web.5"])).stdout));
-    assert!(live.contains("web.5#2 went to "), "{live}");
+    assert!(live.contains(": tied with manager-1"), "{live}");
 }
 
 #[test]
