@@ -520,7 +520,7 @@ mod tests {
         let (own, network) = (PeerId(1), NetworkId(0));
         let (mut here, mut there) = (Tables::<Nothing>::new(own), Tables::<Nothing>::new(PeerId(2)));
         let mut effects = PeerEffects::new();
-        here.join(network, &mut effects.versions);
+        here.join(SimTime::ZERO, network, &mut effects.versions);
         here.forget(own, &mut effects);
         assert!(!here.takes_part(own, network) && here.group(network).is_empty());
         for part in here.memberships() {
