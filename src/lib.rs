@@ -101,9 +101,9 @@ pub mod scenario {
         Judgement, NoRunObserver, RunObserver, RunOptions, RunOutcome, Verdict, run,
     };
     pub use scenarios::{
-        Bounds, ClusterCondition, CommandOutcome, CommandProblem, Expectation, ExpectationSubject, Location,
-        NameKind, NoSuchTask, NodeCondition, Problem, Replica, RequestCount, ScenarioError, ServiceCondition,
-        TaskCondition, TaskName, TrafficCondition, When, library,
+        Bounds, ClusterCondition, CommandOutcome, CommandProblem, Expectation, ExpectationSubject,
+        ExtendedCondition, Location, NameKind, NoSuchTask, NodeCondition, Problem, Replica, RequestCount,
+        ScenarioError, ServiceCondition, TaskCondition, TaskName, TrafficCondition, When, library,
     };
     /// The files and environment variables that `docker stack deploy` sees, for [`Scenario::parse_beside`](crate::Scenario::parse_beside).
     pub use stacks::Client;
@@ -114,6 +114,7 @@ pub mod engine {
     pub use sim_core::kernel::Ppm;
     pub use sim_core::metrics::{
         Label, METRICS, Measurement, MetricKind, NodeEntry, ObjectIndex, ServiceEntry, TaskCounts, TaskEntry,
+        keys,
     };
     pub use sim_core::traffic::{Counts, Tally};
     pub use sim_core::{
