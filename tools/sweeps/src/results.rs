@@ -91,7 +91,7 @@ fn parse(line: &str) -> Option<(Row, Stamp)> {
 pub struct CheckedResults {
     /// The complete seeds at its start that belong to the sweep and come from this version.
     pub usable: Results,
-    /// The first line that does not belong there. A last line that was cut off is no defect.
+    /// The first line that does not belong there. A last line that was cut off does not count.
     pub defect: Option<Defect>,
     /// The version of the program that wrote some of the rows, if it is not this one.
     pub other_version: Option<String>,
