@@ -122,6 +122,16 @@ pub(crate) fn losses_text(run: &Run<'_>, of: Option<TrafficId>, remedies: &[Reme
         text.append(losses.table(&lost).to_text());
         losses.advice_lines(reason, of, remedies, &mut text);
     }
+    // Failures become facts at the end of their second.
+    let tallies = run.recording.tallies.iter().enumerate();
+    let tallies = tallies.filter(|(index, _)| of.is_none_or(|traffic| traffic.0 as usize == *index));
+    let failed: u64 = tallies.map(|(_, tally)| tally.total().failed()).sum();
+    let unlisted = failed.saturating_sub(losses.by_key.iter().map(|(_, lost)| lost.count).sum());
+    if unlisted > 0 {
+        let requests = crate::counted(unlisted, "more request");
+        text.push(Tone::Faint, format!("  {requests} failed in the last second of the run"));
+        text.end_line();
+    }
     (!losses.by_key.is_empty()).then_some(text)
 }
 

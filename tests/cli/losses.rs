@@ -102,3 +102,14 @@ fn data_is_protected_however_the_service_got_its_mount() {
         assert!(losses.contains("db can write to the volume data"), "{name}: {losses}");
     }
 }
+
+#[test]
+fn a_retry_that_only_puts_failures_off_beyond_the_end_is_not_advised() {
+    let scenario = "name: cut-off\ncluster: { managers: 1 }\nuntil: 30s\ntimeline:\n  \
+                    - { at: 0s, docker: \"service create --name web -p 80:80 nginx\" }\n  \
+                    - { at: 10s, traffic: { name: users, to: \"web:80\", through: all, rate: 5/s, for: 60s } }\n  \
+                    - { at: 20s, fault: { crash: all } }\n";
+    let section = losses("cut-off", scenario);
+    assert!(section.contains("25 of 25") && !section.contains("avoidable"), "{section}");
+    assert!(section.contains("1 more request failed in the last second of the run"), "{section}");
+}

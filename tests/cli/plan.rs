@@ -129,3 +129,21 @@ fn a_dump_that_is_none_says_what_is_wrong() {
         assert!(ran.stderr.contains(name) && ran.stderr.contains("help"), "{}", ran.stderr);
     }
 }
+
+#[test]
+fn a_file_of_images_says_what_the_stop_signal_does() {
+    let folder = folder("plan-on-stop");
+    let stack = "services: { web: { image: 'w:1', ports: ['80:80'], deploy: { replicas: 2 } } }";
+    fs::write(folder.join("old.yml"), stack).expect("it can be written");
+    fs::write(folder.join("new.yml"), stack.replace("w:1", "w:2")).expect("it can be written");
+    let lost = |on_stop: &str| {
+        let images = format!("images: {{ w: {{ {on_stop} stop: 8s, server: {{ takes: 4s }} }} }}");
+        fs::write(folder.join("images.yml"), images).expect("it can be written");
+        let line = "plan -c new.yml --was old.yml --images images.yml --load web=5 --format json";
+        let ran = run(&folder, &line.split(' ').collect::<Vec<_>>());
+        let plan: Value = serde_json::from_str(&ran.stdout).expect("it is JSON");
+        plan["services"][0]["requests_lost"].as_u64().expect("it is a number")
+    };
+    assert_eq!(lost(""), 0);
+    assert!(lost("on_stop: die,") > 0);
+}

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use sim_core::Recording;
+use sim_core::kernel::SimTime;
 use sim_core::model::{Fact, Failure, ObjectId, ServiceSpec, TaskSpec, TrafficId, UpdateState};
 use sim_core::record::{Existence, Keep};
 
@@ -54,6 +55,10 @@ struct Baseline {
     /// The services that had all their tasks and no update under way at its end. A trial only counts if they still do:
     /// an update that never ends would lose no requests either.
     complete: BTreeMap<String, Completed>,
+    /// Its failed requests.
+    failed: u64,
+    /// Its requests that were [`overdue`] at its end.
+    overdue: u64,
     /// Its events and requests.
     work: u64,
     /// All specs of each service to which requests failed.
@@ -130,10 +135,22 @@ impl Baseline {
         };
         Baseline {
             complete: complete_services(recording),
+            failed: failed(recording),
+            overdue: overdue(recording),
             work: work(&outcome.simulation).max(1),
             specs: services.map(specs).collect(),
         }
     }
+}
+
+fn failed(recording: &Recording) -> u64 {
+    recording.tallies.iter().map(|tally| tally.total().failed()).sum()
+}
+
+/// The requests that have waited for more than a second at the end of a run. They may yet fail.
+fn overdue(recording: &Recording) -> u64 {
+    let recent = SimTime::from_secs((recording.ended.as_nanos() / 1_000_000_000).saturating_sub(1));
+    recording.tallies.iter().map(|tally| tally.between(SimTime::ZERO, recent).under_way()).sum()
 }
 
 /// The lost requests by service and failure.
@@ -241,7 +258,7 @@ impl Trial {
     }
 
     /// Runs the changed scenario and keeps the facts that tell its story. None if that takes much more work than the first
-    /// run, or if a service does not get as far as it did there.
+    /// run, if a service does not get as far as it did there, or if failures are only put off beyond the end.
     #[must_use]
     pub fn run(&self) -> Option<RunOutcome> {
         let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
@@ -253,6 +270,10 @@ impl Trial {
             }
         }
         let outcome = run.finish();
+        let saved = self.baseline.failed.saturating_sub(failed(&outcome.recording));
+        if overdue(&outcome.recording) > self.baseline.overdue + saved / 10 {
+            return None;
+        }
         let complete = complete_services(&outcome.recording);
         // An update can be superfluous if the service is right from the beginning.
         let is_reached = |(service, wanted): (&String, &Completed)| {

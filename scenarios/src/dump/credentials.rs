@@ -25,6 +25,8 @@ const SECRET_ENDINGS: [&str; 9] = ["pass", "pwd", "pw", "key", "keys", "jwt", "s
 /// Words that the next word of a sentence or script is a credential: `Bearer X`, `config set requirepass X`.
 const ANNOUNCEMENTS: [&str; 9] =
     ["pass", "password", "passwd", "token", "secret", "auth", "bearer", "basic", "by"];
+/// What may stand between the name of a credential and its value.
+const ASSIGNMENTS: [&str; 9] = ["=", ":", ":=", "=>", "|", "|-", ">", ">-", "-n"];
 /// Short flags that take a password or key in common programs.
 const PASSWORD_FLAGS: [&str; 5] = ["-p", "-P", "-a", "-w", "-k"];
 /// Flags that take `USER:PASSWORD`.
@@ -70,6 +72,7 @@ pub(super) fn in_text(text: &str) -> String {
         return REMOVED.to_owned();
     }
     let (mut redacted, mut rest, mut expect) = (String::new(), text, Expect::Anything);
+    let pipes_password = ["password-stdin", "chpasswd"].iter().any(|reader| text.contains(reader));
     while let Some(start) = rest.find(|c: char| !c.is_whitespace()) {
         redacted.push_str(&rest[..start]);
         rest = &rest[start..];
@@ -84,7 +87,8 @@ pub(super) fn in_text(text: &str) -> String {
             end = end.max(rest.len() - after.len());
         }
         redacted.push_str(&word);
-        (rest, expect) = (&rest[end..], next);
+        let prints_password = pipes_password && matches!(word.as_str(), "echo" | "printf");
+        (rest, expect) = (&rest[end..], if prints_password { Expect::Credential } else { next });
     }
     redacted + rest
 }
@@ -94,7 +98,8 @@ fn in_word(word: &str, expect: Expect) -> (String, Expect) {
     let until = |kept: usize| (format!("{}{REMOVED}", &word[..kept]), Expect::Anything);
     let bare = word.trim_matches(QUOTES);
     let lower = bare.to_lowercase();
-    if matches!(lower.as_str(), "bearer" | "basic") {
+    let is_assignment = expect == Expect::Credential && ASSIGNMENTS.contains(&word);
+    if is_assignment || matches!(lower.as_str(), "bearer" | "basic") {
         return (word.to_owned(), Expect::Credential);
     }
     if is_expected(word, expect) {
@@ -151,9 +156,10 @@ fn is_expected(word: &str, expect: Expect) -> bool {
     }
 }
 
-/// Where the value of the first `NAME=VALUE` or `"NAME":VALUE` with the name of a credential begins.
+/// Where the value of the first `NAME=VALUE`, `"NAME":VALUE`, `'NAME',VALUE` or `<NAME>VALUE` with the name of a credential begins.
 fn named_credential(word: &str) -> Option<usize> {
-    word.match_indices(['=', ':']).map(|(at, _)| at).find_map(|at| {
+    let separates = |(at, sign): &(usize, &str)| *sign != "," || word[..*at].ends_with(QUOTES);
+    word.match_indices(['=', ':', ',', '>']).filter(separates).find_map(|(at, _)| {
         let name = word[..at].trim_end_matches(QUOTES).rsplit(|c| !is_name_character(c)).next()?;
         let value = &word[at + 1..];
         // In `http://auth:8080/`, it is a host.
@@ -179,7 +185,7 @@ fn is_harmless(value: &str) -> bool {
         || value.strip_prefix("/run/secrets/").is_some_and(|name| name.chars().all(is_name_character))
 }
 
-/// True for password hashes, private keys, `USER:PASSWORD@HOST`, `://TOKEN@HOST`, and long random strings.
+/// True for password hashes, private keys, `USER:PASSWORD@HOST`, `://TOKEN@HOST`, webhooks and long random strings.
 fn has_secret_form(word: &str) -> bool {
     let has_login = word.rsplit_once('@').is_some_and(|(login, _)| login.contains(':'));
     let is_key = |run: &str| {
@@ -187,6 +193,7 @@ fn has_secret_form(word: &str) -> bool {
         run.len() >= KEY_LENGTH && digits >= 3 && run.bytes().any(|byte| byte.is_ascii_alphabetic())
     };
     has_login
+        || word.contains("://") && word.contains("hook")
         || HASHES.iter().any(|hash| word.contains(hash))
         || word.contains("-----BEGIN")
         || word.split(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_')).any(is_key)
@@ -212,6 +219,16 @@ mod tests {
             ("curl -H 'X-Api-Key: X' host", "curl -H 'X-Api-Key: (removed) host"),
             ("curl https://host/?a=1&token=X", "curl https://host/?a=1&token=(removed)"),
             (r#"curl -d {"password":"X X"} host"#, r#"curl -d {"password":(removed)} host"#),
+            ("password = X\ntoken: |\n  X", "password = (removed)\ntoken: |\n  (removed)"),
+            (
+                "define('DB_PASSWORD', 'X'); <token>X</token>",
+                "define('DB_PASSWORD', (removed) <token>(removed)",
+            ),
+            (
+                "echo -n X | docker login --password-stdin",
+                "echo -n (removed) | docker login --password-stdin",
+            ),
+            ("curl https://hooks.example.com/services/X", "curl (removed)"),
             ("PGPASSWORD=X psql", "PGPASSWORD=(removed) psql"),
             (
                 "app a:X@tcp(db)/shop https://X@host/ amqp://a:X@host?token=X",

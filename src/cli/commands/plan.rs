@@ -5,10 +5,10 @@ use std::path::Path;
 use std::time::SystemTime;
 
 use indicatif::ProgressBar;
-use plans::{Level, Plan, PlanError, Question, Target, Verdict};
+use plans::{Level, Plan, PlanError, PlanOptions, Question, Target, Verdict};
 use scenarios::limits::{self, Budget};
 use scenarios::{Scenario, ScenarioError, ScenarioOptions, edit};
-use sim_core::model::setup::{Images, Ties};
+use sim_core::model::Setup;
 use stacks::{Client, StackFile};
 
 use super::import::read_dump;
@@ -33,6 +33,10 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         files => files.iter().map(name).collect(),
     };
     let client = client(&arguments.compose_file[0]);
+    let images = arguments.images.as_deref().map(read_images).transpose()?;
+    let mut options = PlanOptions::default();
+    options.ties = arguments.ties.rule().unwrap_or(options.ties);
+    options.on_stop.extend(images.iter().flat_map(|setup| setup.extensions().on_stop.clone()));
     let question = Question {
         files: &files,
         client: &client,
@@ -42,13 +46,13 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
             None => Target::Nodes { managers: arguments.managers, workers: arguments.workers },
         },
         was: &was,
-        images: arguments.images.as_deref().map(read_images).transpose()?,
+        images: images.map(|setup| setup.images),
         load: arguments.load.iter().cloned().collect::<BTreeMap<String, u64>>(),
         prune: arguments.prune,
         now: Some(SystemTime::now()),
     };
     let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
-    let plan = simulate(&question, arguments.ties.rule().unwrap_or(Ties::Seeded), &bar)?;
+    let plan = simulate(&question, &options, &bar)?;
     match arguments.format {
         PlanFormat::Text => output::print(&plan.to_text(arguments.details))?,
         PlanFormat::Markdown => output::print_plain(&plan.to_markdown())?,
@@ -57,8 +61,8 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     Ok(if fails(&plan, arguments.fail_on) { ExitStatus::Failed } else { ExitStatus::Passed })
 }
 
-fn simulate(question: &Question<'_>, ties: Ties, bar: &ProgressBar) -> Result<Plan, CliError> {
-    let plan = || plans::plan_with_ties(question, ties, &|| bar.inc(1));
+fn simulate(question: &Question<'_>, options: &PlanOptions, bar: &ProgressBar) -> Result<Plan, CliError> {
+    let plan = || plans::plan_with(question, options, &|| bar.inc(1));
     let result = catch_unwind(AssertUnwindSafe(plan));
     bar.finish_and_clear();
     let bug = || CliError::Bug { run: "please report this with the files of the plan".to_owned() };
@@ -110,8 +114,8 @@ pub(crate) fn read_files(names: &[String]) -> Result<Vec<StackFile>, CliError> {
     names.iter().map(read).collect()
 }
 
-/// The images of a scenario, or of a file that has nothing but `images`.
-fn read_images(path: &Path) -> Result<Images, CliError> {
+/// The set-up with the images of a scenario, or of a file that has nothing but `images`.
+fn read_images(path: &Path) -> Result<Setup, CliError> {
     let path = path.to_string_lossy();
     let (name, bytes) = (label(&path), read_input(&path, &limits::SCENARIO_FILE)?);
     let mut text = scenarios::text_of(&bytes, name).map_err(|errors| CliError::Scenarios(vec![errors]))?;
@@ -130,7 +134,7 @@ fn read_images(path: &Path) -> Result<Images, CliError> {
     let scenario = Scenario::parse(&text, name, &ScenarioOptions::default());
     let is_call = |error: &ScenarioError| error.at.pointer.contains("/server/calls/");
     match scenario {
-        Ok(scenario) => Ok(scenario.setup.images),
+        Ok(scenario) => Ok(scenario.setup),
         Err(errors) if errors.iter().all(is_call) => {
             let problem = format!("{name}: a plan does not follow the calls between services");
             Err(CliError::refused(problem, "leave out `calls`"))

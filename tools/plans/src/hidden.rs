@@ -82,7 +82,7 @@ pub(crate) fn in_error<'a>(error: &mut StackError, files: impl Iterator<Item = &
     if !files.any(|file| may_be_secret(&String::from_utf8_lossy(&file.contents).replace('\0', ""), at.line)) {
         return;
     }
-    at.excerpt = format!("{HIDDEN}: this line may contain a secret");
+    let line = std::mem::replace(&mut at.excerpt, format!("{HIDDEN}: this line may contain a secret"));
     (at.mark, at.width) = (0, HIDDEN.len());
     if error.kind == ErrorKind::Interpolation
         && let Some((before, rest)) = error.message.split_once('"')
@@ -90,6 +90,24 @@ pub(crate) fn in_error<'a>(error: &mut StackError, files: impl Iterator<Item = &
     {
         error.message = format!("{before}{HIDDEN}{after}");
     }
+    if error.kind == ErrorKind::Yaml {
+        error.message = without_quotations(&error.message, &line);
+        error.help = without_quotations(&error.help, &line);
+    }
+}
+
+/// Hides the words that a text quotes from a line. Of a long line, only the start of such a word may be known.
+fn without_quotations(text: &str, line: &str) -> String {
+    let mut hidden = text.to_owned();
+    for quote in ['\'', '`'] {
+        for quotation in text.split(quote).skip(1).step_by(2) {
+            let start: String = quotation.trim_start_matches('&').chars().take(8).collect();
+            if quotation.contains(char::is_alphanumeric) && line.contains(&start) {
+                hidden = hidden.replace(&format!("{quote}{quotation}{quote}"), HIDDEN);
+            }
+        }
+    }
+    hidden
 }
 
 /// True if a line, counted from 1, or a line that encloses it has one of [`SECRET_KEYS`]. The file may not be valid YAML,

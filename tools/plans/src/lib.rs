@@ -22,7 +22,7 @@ mod words;
 pub use advice::{Advice, Setting};
 pub use fields::{Change, Field};
 pub use findings::{Finding, Level};
-pub use plan::{Action, Plan, ServicePlan, Verdict, plan, plan_with_ties};
+pub use plan::{Action, Plan, PlanOptions, ServicePlan, Verdict, plan, plan_with};
 pub use question::{Basis, PlanError, Question, Target};
 pub use scenario::first_scenario;
 pub use trial::{NodeMemory, NodeReason, RequestLoss};

@@ -1,10 +1,10 @@
 //! The answer: what changes, what causes harm, and what to do about it.
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::setup::{Ties, image_name};
+use sim_core::model::setup::{OnStop, Ties, image_name};
 use sim_core::model::{NetworkId, ServiceMode, ServiceSpec};
 
 use crate::fields::{Field, differences};
@@ -213,16 +213,32 @@ fn run_all(trials: Vec<Trial<'_>>, tick: &(dyn Fn() + Sync)) -> Vec<Outcome> {
 /// # Errors
 /// If docker refuses the files, or the cluster cannot be simulated.
 pub fn plan(question: &Question<'_>, tick: &(dyn Fn() + Sync)) -> Result<Plan, PlanError> {
-    plan_with_ties(question, Ties::Seeded, tick)
+    plan_with(question, &PlanOptions::default(), tick)
 }
 
-/// Like [`plan`], which breaks ties at random, with a rule of your choice.
+/// What a [`Question`] has no field for.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct PlanOptions {
+    /// How ties are broken. Default: at random.
+    pub ties: Ties,
+    /// What programs do after the stop signal, by image. It completes [`Question::images`].
+    pub on_stop: BTreeMap<String, OnStop>,
+}
+
+impl Default for PlanOptions {
+    fn default() -> Self {
+        PlanOptions { ties: Ties::Seeded, on_stop: BTreeMap::new() }
+    }
+}
+
+/// Like [`plan`], with options.
 ///
 /// # Errors
 /// As for [`plan`].
-pub fn plan_with_ties(
+pub fn plan_with(
     question: &Question<'_>,
-    ties: Ties,
+    options: &PlanOptions,
     tick: &(dyn Fn() + Sync),
 ) -> Result<Plan, PlanError> {
     let mut prepared = question.prepare().map_err(|mut error| {
@@ -231,7 +247,9 @@ pub fn plan_with_ties(
         }
         error
     })?;
-    Arc::make_mut(&mut prepared.setup).settings.ties = ties;
+    let setup = Arc::make_mut(&mut prepared.setup);
+    setup.settings.ties = options.ties;
+    setup.extensions_mut().on_stop.clone_from(&options.on_stop);
     let masks = Masks::of(&prepared);
     let first = Trial { keeps_story: true, ..trial(&prepared, 1) }.run();
     tick();

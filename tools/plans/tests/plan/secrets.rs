@@ -70,6 +70,8 @@ fn an_error_shows_its_line_unless_that_may_be_secret() {
     for rest in [
         "    environment:\n      USER: a\n      PASSWORD: pa$ hunter2\n",
         "    environment:\n    - PASSWORD=pa$ hunter2\n",
+        "    environment: {PASSWORD: *hunter2}\n",
+        "    environment: {PASSWORD: !!int hunter2}\n",
         "    command: login 'hunter2\n",
         "x-common: &common\n  PASSWORD: [hunter2\n",
     ] {
