@@ -113,14 +113,25 @@ impl<V: Payload> Tables<V> {
         records.into_iter().filter(|record| !record.deleted).map(|record| (record.key, &record.value))
     }
 
-    /// True if this is another peer's record in a version that is newer than the known one.
+    /// True if this is another peer's record in a version that is newer than the known one, or a revived one.
     pub(super) fn is_news(&self, record: &TableRecord<V>, versions: &Versions<V>) -> bool {
         let known = || versions.find(self.own, record.network, record.key);
-        record.owner != self.own && known().is_none_or(|known| known.version < record.version)
+        match record.owner == self.own {
+            true => self.is_revived(record, versions),
+            false => known().is_none_or(|known| known.version < record.version),
+        }
+    }
+
+    /// True for a record of this peer from before it last left the network, which a late message has brought back.
+    fn is_revived(&self, record: &TableRecord<V>, versions: &Versions<V>) -> bool {
+        record.owner == self.own
+            && !record.deleted
+            && self.takes_part(self.own, record.network)
+            && versions.find(self.own, record.network, record.key).is_none()
     }
 
     /// Joins a network, and returns the version of this event. Records from before it last left became tombstones then (spec
-    /// networking 8.1). Only those that another peer still has matter, and are created here.
+    /// networking 8.1). They are only created when they matter: here, and when such a record comes back.
     pub(super) fn join(&mut self, now: SimTime, network: NetworkId, versions: &mut Versions<V>) -> u64 {
         self.network_clock += 1;
         let (own, version) = (self.own, self.network_clock);
@@ -211,6 +222,10 @@ impl<V: Payload> Tables<V> {
         let TableRecord { network, key, owner, version, deleted, .. } = *event.record;
         let PeerEffects { versions, changes, .. } = effects;
         self.clock = self.clock.max(version);
+        if self.is_revived(&event.record, versions) {
+            let value = event.record.value.clone();
+            return self.put_own((network, key), value, Some(now + TOMBSTONE_LIFE), versions);
+        }
         let Some(joined) = self.joined.get_mut(&network) else { return };
         let known = versions.find(self.own, network, key);
         if known.is_some_and(|known| known.version >= version) {
