@@ -77,9 +77,9 @@ pub fn report_with_caveat(run: &Run<'_>, remedies: &[Remedy], caveat: Text) -> T
 
 fn heading(run: &Run<'_>, text: &mut Text) {
     let scenario = run.scenario;
-    text.push(Tone::Heading, &scenario.name);
+    text.push(Tone::Heading, on_one_line(&scenario.name));
     if !scenario.about.is_empty() {
-        text.plain(format!(": {}", scenario.about));
+        text.plain(format!(": {}", on_one_line(&scenario.about)));
     }
     text.end_line();
     let mut line = parts(run.view.setup());
@@ -87,8 +87,13 @@ fn heading(run: &Run<'_>, text: &mut Text) {
     for (name, value) in &scenario.params {
         line.push_str(&format!(", {name}={value}"));
     }
-    text.push(Tone::Faint, line);
+    text.push(Tone::Faint, on_one_line(&line));
     text.end_line();
+}
+
+/// A text from the scenario with a space for each control character, such as a line feed.
+fn on_one_line(text: &str) -> String {
+    text.trim_end().replace(char::is_control, " ")
 }
 
 /// The hosts at the start of the run: `3 managers, 2 workers`, and hosts that are not in a swarm yet.

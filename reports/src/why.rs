@@ -6,6 +6,7 @@ mod aliases;
 mod chains;
 mod commands;
 mod crash_loops;
+mod hangs;
 mod history;
 mod joins;
 mod json;

@@ -340,7 +340,7 @@ fn a_crash_loop_is_explained_and_keeps_dockers_message() {
         ["Right now", "What happened"].map(|heading| library_section(heading, &["crash-loop", "a"]));
     expect_test::expect![[r#"
         1 of 1 task is listed as running
-        a.1 is in a crash loop: 31 tasks have failed since 1.757 s (exit 1), and the restart policy replaces each after 5s, without a limit of attempts
+        a.1 is in a crash loop: 31 of its tasks have failed since 1.757 s (exit 1), and the restart policy replaces each after 5s, without a limit of attempts
           0.001 s  a is created
           1.757 s  a.1 has failed (exit 1) (31 times, about every 6 s, the last at 193.942 s)
                    | task: non-zero exit (1)"#]].assert_eq(&dedent(&sections.join("\n")));
@@ -351,4 +351,14 @@ fn reasons_are_in_order_of_time() {
     let why = library_section("Why", &["update-stalls", "web"]);
     let position = |event: &str| why.find(event).unwrap_or_else(|| panic!("{event}: {why}"));
     assert!(position("replaced at 51.577 s") < position("got a new spec at 330 s"), "{why}");
+}
+
+#[test]
+fn line_feeds_do_not_break_the_heading_of_a_report() {
+    let folder = folder("heading-line-feeds");
+    let text =
+        "name: a\nabout: \"one\\ntwo\\n\"\nparams: { p: \"x\\ny\" }\ncluster: { managers: 1 }\nuntil: 1s\n";
+    fs::write(folder.join("a.yaml"), text).expect("the folder is writable");
+    let ran = run(&folder, &["run", "a.yaml"]);
+    assert!(ran.stdout.starts_with("a: one two\n1 manager, seed 0, p=x y\n"), "{}{}", ran.stdout, ran.stderr);
 }

@@ -5,7 +5,7 @@ use sim_core::Recording;
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{FactRecord, Service};
 
-use super::history::is_failure;
+use super::history::{is_failure, task_failures};
 use crate::plural::{counted, plural};
 use crate::time;
 use crate::words::{describe, enumerate};
@@ -23,13 +23,23 @@ pub(super) fn crash_loops(service: &Service, recording: &Recording) -> Option<St
     for (id, task) in objects.tasks().filter(|(_, task)| task.service == Some(service.id)) {
         ends.entry(objects.task_name(id)).or_default().push(task.ended.and_then(|end| recording.fact(end)));
     }
-    let loops: Vec<(String, Vec<&FactRecord>)> = ends
-        .into_iter()
-        .filter_map(|(name, ends)| Some((name, ongoing_failures(&ends, recording)?)))
-        .collect();
-    let failures = || loops.iter().flat_map(|(_, failures)| failures);
-    let (first, last) = (failures().min_by_key(|end| end.id)?, failures().max_by_key(|end| end.id)?);
-    let replicas = enumerate(loops.iter().map(|(name, _)| name.clone()));
+    let loops: BTreeMap<&String, Vec<&FactRecord>> =
+        ends.iter().filter_map(|(name, ends)| Some((name, ongoing_failures(ends, recording)?))).collect();
+    let first = loops.values().flatten().min_by_key(|end| end.id)?;
+    // A task that ends in another way interrupts the series of its replica. The failures before it count too.
+    let ends_in_loops = loops.keys().flat_map(|name| ends[*name].iter().flatten().copied());
+    let failures: Vec<&FactRecord> =
+        ends_in_loops.filter(|end| end.id >= first.id && is_failure(&end.fact)).collect();
+    let detail = describe(failures.iter().max_by_key(|end| end.id)?, objects).detail;
+    let is_uniform = failures.iter().all(|end| describe(end, objects).detail == detail);
+    let detail = if is_uniform { detail } else { format!("the last: {detail}") };
+    let total = match task_failures(service.id, recording).count() {
+        total if total == failures.len() => String::new(),
+        total => {
+            format!("; in the whole run, {total} tasks of {} have failed", service.spec.annotations.name)
+        }
+    };
+    let replicas = enumerate(loops.keys().copied().cloned());
     let policy = service.spec.task.restart.unwrap_or_default();
     let limit = match policy.max_attempts {
         0 => "without a limit of attempts".to_owned(),
@@ -40,12 +50,13 @@ pub(super) fn crash_loops(service: &Service, recording: &Recording) -> Option<St
         }
     };
     Some(format!(
-        "{} {} in a crash loop: {} have failed since {} ({}), and the restart policy replaces each after {}, {limit}",
+        "{} {} in a crash loop: {} of {} tasks have failed since {} ({detail}), and the restart policy replaces each \
+         after {}, {limit}{total}",
         replicas.text,
         plural(replicas.distinct as u64, "is", "are"),
-        counted(failures().count() as u64, "task"),
+        failures.len(),
+        plural(replicas.distinct as u64, "its", "their"),
         time::short(first.time),
-        describe(last, objects).detail,
         policy.delay.unwrap_or(DEFAULT_RESTART_DELAY),
     ))
 }

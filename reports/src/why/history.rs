@@ -37,6 +37,15 @@ pub(super) fn history<'a>(facts: &[&'a FactRecord], narrator: &Narrator<'_>) -> 
             let is_same = group.kind == kind && group.detail == wording.detail && *earlier == message;
             is_same && record.time.since(group.last) <= window
         };
+        // A fault of several links or hosts has a fact for each, and each is worded as the whole fault.
+        let is_told = |entry: &Entry<'_>| {
+            entry.group.first == record.time
+                && entry.group.kind == kind
+                && entry.group.detail == wording.detail
+        };
+        if matches!(record.fact, Fact::Fault { .. }) && entries.last().is_some_and(is_told) {
+            continue;
+        }
         // Events from the timeline and headlines get a line each.
         let merges = kind.weight() == Weight::Line && kind != FactKind::WithoutEffect;
         match entries.iter_mut().rev().take_while(|_| merges).find(is_repeated) {

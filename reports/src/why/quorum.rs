@@ -1,6 +1,7 @@
 //! Whether the managers can have a leader: how many are up, how many are needed, and what keeps the others away.
 use std::collections::{BTreeMap, BTreeSet};
 
+use sim_core::kernel::Ppm;
 use sim_core::model::{Fact, FactId, FactRecord, Fault, HostId, ManagerEvent, NodeRole, Subject, SwarmPort};
 use sim_core::{RaftMember, Recording};
 
@@ -49,11 +50,37 @@ impl Managers {
         self.all.iter().copied().filter(|host| self.up.iter().all(|member| member.host != *host))
     }
 
+    /// The managers that are up, but cannot exchange Raft messages with one of them.
+    fn cut_off_from(&self, host: HostId, run: &Run<'_>) -> Vec<HostId> {
+        let links = LinkFaults::of(run.recording, Some(run.view.setup()));
+        // One direction is enough: a message and its answer each travel on a connection that the sender opens.
+        let stops_raft = |fault: &Fault| {
+            matches!(fault, Fault::Cut { .. } | Fault::Block { port: SwarmPort::Management, .. })
+                || matches!(fault, Fault::Loss { rate, .. } if *rate == Ppm(1_000_000))
+        };
+        let is_cut_off = |other: &HostId| {
+            links.between([host, *other], run.recording.ended).iter().any(|(_, fault)| stops_raft(fault))
+        };
+        self.up.iter().map(|member| member.host).filter(is_cut_off).collect()
+    }
+
+    /// The leader, if it is up.
+    fn leader(&self, run: &Run<'_>) -> Option<HostId> {
+        run.view.leader().filter(|leader| self.up.iter().any(|member| member.host == *leader))
+    }
+
     /// `3 of 6 managers are up, and a quorum needs 4`
     fn count(&self) -> String {
         let (up, all) = (self.up.len() as u64, counted(self.all.len() as u64, "manager"));
         format!("{up} of {all} {} up, and a quorum needs {}", plural(up, "is", "are"), self.needed())
     }
+}
+
+/// True if there is a leader at the end of the run, and it reaches a quorum.
+pub(super) fn can_commit(run: &Run<'_>) -> bool {
+    let managers = Managers::of(run);
+    let reached = |leader| managers.up.len() - managers.cut_off_from(leader, run).len();
+    managers.leader(run).is_some_and(|leader| reached(leader) >= managers.needed())
 }
 
 /// Who leads at the end of the run, or why nobody does.
@@ -63,9 +90,19 @@ pub(super) fn now(run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
         return vec!["there is no swarm: no host is a manager".to_owned()];
     }
     let (count, has_quorum) = (managers.count(), managers.up.len() >= managers.needed());
-    let leader = run.view.leader().filter(|leader| managers.up.iter().any(|member| member.host == *leader));
+    let leader = managers.leader(run);
+    let cut_off = leader.map(|leader| managers.cut_off_from(leader, run)).unwrap_or_default();
+    let unreached = enumerate(cut_off.iter().map(|host| run.view.host_name(*host).to_owned())).text;
     let mut sentences = vec![match (leader.map(|leader| run.view.host_name(leader)), has_quorum) {
-        (Some(leader), true) => format!("{leader} is the leader: {count}"),
+        (Some(leader), true) if cut_off.is_empty() => format!("{leader} is the leader: {count}"),
+        (Some(leader), true) if can_commit(run) => {
+            format!(
+                "{leader} is the leader: {count}; it is cut off from {unreached}, but still reaches a quorum"
+            )
+        }
+        (Some(leader), true) => format!(
+            "{leader} still acts as the leader, but cannot commit anything: {count}; it is cut off from {unreached}"
+        ),
         (Some(leader), false) => {
             format!("{leader} still acts as the leader, but cannot commit anything: {count}")
         }
@@ -73,7 +110,7 @@ pub(super) fn now(run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
         (None, false) => format!("there is no leader, and none can be elected: {count}"),
     }];
     sentences.extend(absences(&managers, run, narrator));
-    sentences.extend(separations(&managers, run, narrator).filter(|_| leader.is_none()));
+    sentences.extend(separations(&managers, run, narrator).filter(|_| leader.is_none() || !can_commit(run)));
     if !has_quorum {
         sentences.push(recovery(&managers, run));
     }

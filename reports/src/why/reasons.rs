@@ -99,6 +99,8 @@ pub(super) fn updates_of(command: Subject, recording: &Recording) -> BTreeSet<Fa
 struct Replaced<'a> {
     /// The creation of the last new task.
     fact: &'a FactRecord,
+    /// When the first new task was created.
+    since: SimTime,
     links: Vec<&'a FactRecord>,
     /// The old tasks.
     tasks: Vec<TaskId>,
@@ -145,19 +147,22 @@ fn replacements<'a>(
         match found.iter_mut().find(is_same) {
             Some(same) => {
                 same.tasks.push(old);
+                same.since = fact.time;
                 // What only one of the tasks went through does not explain the others.
                 if same.links.first().is_some_and(|other| other.id != first.id) {
                     same.links = vec![last];
                 }
             }
             None if is_full || repeats => {}
-            None => found.push(Replaced { fact, links, tasks: vec![old] }),
+            None => found.push(Replaced { fact, since: fact.time, links, tasks: vec![old] }),
         }
     }
-    let reason = |Replaced { fact, links, tasks }| {
+    let reason = |Replaced { fact, since, links, tasks }| {
         let Enumeration { text, distinct, .. } = narrator.tasks.list(tasks);
         let were = plural(distinct as u64, "was", "were");
-        let mut sentence = format!("{text} {were} replaced at {}", time::short(fact.time));
+        let (first, last) = (time::short(since), time::short(fact.time));
+        let when = if first == last { format!("at {last}") } else { format!("between {first} and {last}") };
+        let mut sentence = format!("{text} {were} replaced {when}");
         append_chain(fact, &links, narrator, &mut sentence);
         Reason { fact, links, sentence }
     };

@@ -8,7 +8,7 @@ use sim_core::model::{
     Availability, CommandId, Fact, FactRecord, NodeId, NodeState, ServiceId, ServiceMode, Subject, TaskId,
 };
 
-use super::{aliases, commands, obstacles, overlaps, quorum, traffic, updates};
+use super::{aliases, commands, hangs, obstacles, overlaps, quorum, traffic, updates};
 use crate::story::Narrator;
 use crate::updates::origin_of;
 use crate::{Run, time};
@@ -19,16 +19,11 @@ const SERVICES_MAX: usize = 3;
 /// The conclusions about a subject, the most fundamental first.
 pub(super) fn summary(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
     let objects = &run.recording.census;
-    let lacks_leader = run.view.leader().is_none();
     let mut sentences = match subject {
         Subject::Run => quorum::now(run, narrator),
         Subject::Command(_) | Subject::Traffic(_) | Subject::Network(_) => Vec::new(),
         Subject::Host(_) | Subject::Node(_) | Subject::Service(_) | Subject::Task(_) => {
-            if lacks_leader {
-                quorum::now(run, narrator)
-            } else {
-                Vec::new()
-            }
+            if quorum::can_commit(run) { Vec::new() } else { quorum::now(run, narrator) }
         }
     };
     match subject {
@@ -63,6 +58,7 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec
     let own = run.recording.census.tasks().filter(|(_, task)| task.service == Some(service));
     let tasks: Vec<TaskId> = own.map(|(task, _)| task).collect();
     let mut sentences = obstacles::of_service(service, &tasks, run, narrator);
+    sentences.extend(hangs::hangs(&tasks, run, narrator));
     sentences.extend(updates::failure_action(service, None, run, narrator));
     sentences.extend(overlaps::overlap(&tasks, run, narrator));
     sentences
@@ -70,6 +66,7 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec
 
 fn of_task(task: TaskId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
     let mut sentences = obstacles::of_task(task, run, narrator);
+    sentences.extend(hangs::hangs(&[task], run, narrator));
     let service = run.recording.census.task(task).and_then(|task| task.service);
     sentences.extend(service.and_then(|service| updates::failure_action(service, Some(task), run, narrator)));
     let successor =

@@ -1,14 +1,16 @@
 //! What the last update of a service did about tasks that failed, and why it did no more.
-use sim_core::Recording;
 use sim_core::model::spec::DEFAULT_MONITOR;
 use sim_core::model::{
     ContainerEvent, Fact, FactRecord, FailureAction, ServiceId, Subject, TaskId, TaskState, UpdateConfig,
     UpdateState,
 };
 use sim_core::record::Existence;
+use sim_core::{Recording, UpdatePhase, UpdateWaits};
 
+use super::history::task_failures;
 use super::reasons::clause;
 use crate::causes::is_own_doing;
+use crate::plural::{counted, plural};
 use crate::story::Narrator;
 use crate::updates::origin_of;
 use crate::{Run, time};
@@ -73,6 +75,31 @@ pub(super) fn failure_action(
             Some(format!("the update of {name} was not {action}, although {failure}: {excuse}"))
         }
     }
+}
+
+/// Why an update in progress has counted fewer failures than its service has had since it began, if it has.
+pub(super) fn uncounted_failures(
+    waits: &UpdateWaits,
+    config: UpdateConfig,
+    recording: &Recording,
+) -> Option<String> {
+    let start = recording.facts.iter().rfind(|record| {
+        let Fact::ServiceUpdateStatus { service, to, .. } = record.fact else { return false };
+        service == waits.service && matches!(to, Some(UpdateState::Updating | UpdateState::RollbackStarted))
+    })?;
+    let failed = task_failures(waits.service, recording).filter(|end| end.id > start.id).count() as u64;
+    let rule = if config.failure_action == FailureAction::Continue {
+        "with the failure action `continue` it counts none"
+    } else if waits.phase == UpdatePhase::Draining {
+        "it checks for new failures only after the slots in progress are done, and counts only tasks that it created \
+         itself and still monitors"
+    } else {
+        "it counts only tasks that it created itself and still monitors"
+    };
+    (failed > waits.failures).then(|| {
+        let have = plural(failed, "has", "have");
+        format!("{} {have} failed since the update began, but {rule}", counted(failed, "task"))
+    })
 }
 
 fn is_task_end(record: &FactRecord) -> bool {

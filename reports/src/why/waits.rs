@@ -7,14 +7,14 @@ use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
     CommandId, ContainerEvent, Fact, FactRecord, HostId, Network, NetworkId, NodeId, NodeRole, NodeState,
-    Service, Subject, Subnet, Task, TaskId, TaskState, UpdateState,
+    Service, Subject, Subnet, Task, TaskId, TaskState, UpdateConfig, UpdateState,
 };
 use sim_core::progress::ServiceProgress;
 use sim_core::{Recording, SlotWaits, StartWaits, Store, UpdatePhase, UpdateWaits, View};
 
 use super::crash_loops::crash_loops;
 use super::slots::SlotReason;
-use super::traffic;
+use super::{traffic, updates};
 use crate::Run;
 use crate::losses::has_check;
 use crate::plural::{counted, plural};
@@ -144,7 +144,8 @@ impl FinalState<'_> {
         let state = service.update_status.as_ref().map(|status| status.state);
         match (self.view.update_waits(service.id), state) {
             (Some(waits), _) => {
-                sentences.extend(self.update(&waits, parallelism(service)));
+                sentences.extend(self.update(&waits, config(service).parallelism));
+                sentences.extend(updates::uncounted_failures(&waits, config(service), recording));
                 told.extend(waits.workers.iter().filter_map(|worker| match worker {
                     SlotWaits::Start { task, .. } | SlotWaits::Run { task } => Some(*task),
                     SlotWaits::Write | SlotWaits::Delay { .. } => None,
@@ -194,9 +195,9 @@ impl FinalState<'_> {
             }
         };
         let mut sentences = vec![format!(
-            "{doing}: {slots_done} of {} done, {} failed",
+            "{doing}: {slots_done} of {} done, {} counted",
             counted(*slots, "slot"),
-            counted(*failures, "task")
+            counted(*failures, "failure")
         )];
         sentences.extend(workers.iter().map(|worker| format!("the update {}", self.worker(worker))));
         sentences
@@ -429,10 +430,10 @@ fn shortened(slots: Vec<SlotReason>) -> Vec<String> {
     sentences
 }
 
-/// The parallelism of the update or rollback of a service; zero means all slots.
-fn parallelism(service: &Service) -> u64 {
+/// The settings of the update or rollback of a service.
+fn config(service: &Service) -> UpdateConfig {
     let state = service.update_status.as_ref().map(|status| status.state);
     let config =
         if state == Some(UpdateState::RollbackStarted) { service.spec.rollback } else { service.spec.update };
-    config.unwrap_or_default().parallelism
+    config.unwrap_or_default()
 }

@@ -87,3 +87,30 @@ fn traffic_leads_with_the_reason_of_most_failures() {
     check("losses/closed-ports-in-update", &["users"]);
     check("why/crash", &["users"]);
 }
+
+#[test]
+fn a_leader_that_is_cut_off_from_a_quorum_cannot_commit() {
+    check("why/isolated-leader", &["leader --at 11s", "web --at 11s", "leader --at 15s", "leader", "web"]);
+    let answer = answer("why/isolated-leader", "quorum");
+    assert_eq!(answer.matches("20.000 s  fault: cut").count(), 1, "{answer}");
+}
+
+#[test]
+fn a_program_that_hangs_is_named_with_the_time() {
+    check("why/hangs", &["h --at 20s", "h --at 25s", "h", "h.1", "h.2", "h.2#1"]);
+}
+
+#[test]
+fn replacements_for_one_reason_keep_their_times() {
+    let answer = answer("why/staggered", "web");
+    let lines: Vec<&str> = answer.lines().filter(|line| line.contains(" replaced ")).collect();
+    expect_file!["../../testdata/why/staggered.txt"].assert_eq(&(lines.join("\n") + "\n"));
+}
+
+#[test]
+fn numbers_of_failures_agree_or_say_what_they_count() {
+    let answer = answer("why/uncounted", "web");
+    let lines: Vec<&str> =
+        answer.lines().filter(|line| line.contains("have failed") || line.contains("counted")).collect();
+    expect_file!["../../testdata/why/uncounted.txt"].assert_eq(&(lines.join("\n") + "\n"));
+}

@@ -1,0 +1,80 @@
+//! Programs that hang. No fact says so: it follows from the start of a container and `hangs_after` of its image.
+use std::collections::BTreeMap;
+
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::{ContainerEvent, Fact, TaskId, TaskSpec, TaskState};
+
+use crate::losses::has_check;
+use crate::plural::plural;
+use crate::story::Narrator;
+use crate::{Run, time};
+
+/// What the hanging tasks of one sentence have in common.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Kind {
+    /// True if their containers have ended.
+    is_over: bool,
+    image: String,
+    hangs_after: SimDuration,
+    has_check: bool,
+}
+
+/// Which of these tasks hang at the end of the run, and which hung before their containers ended.
+pub(super) fn hangs(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
+    let (objects, setup) = (&run.recording.census, run.view.setup());
+    let (mut starts, mut ends) = (BTreeMap::new(), BTreeMap::new());
+    for record in &run.recording.facts {
+        let Fact::Container { task, event, .. } = record.fact else { continue };
+        if event == ContainerEvent::Started {
+            starts.entry(task).or_insert(record.time);
+        } else if matches!(event, ContainerEvent::Exited { .. } | ContainerEvent::Lost) {
+            ends.entry(task).or_insert(record.time);
+        }
+    }
+    let hang = |task: TaskId| {
+        let (entry, end) = (objects.task(task)?, ends.get(&task).copied());
+        // A container that the run began with has no fact for its start.
+        let is_initial = entry.has_run && (entry.state == TaskState::Running || end.is_some());
+        let start = starts.get(&task).copied().or(is_initial.then_some(SimTime::ZERO))?;
+        let spec: &TaskSpec = match run.view.store().and_then(|store| store.task(task)) {
+            Some(stored) => &stored.spec,
+            None => &narrator.spec_of(task)?.task,
+        };
+        let (image, host) = (&spec.container.image, objects.node(entry.node?)?.host);
+        let hangs_after = setup.images.profile(image, host).server.hangs_after?;
+        let since = start + hangs_after;
+        end.map_or(since <= run.recording.ended, |end| since < end).then(|| {
+            let has_check = has_check(spec, setup);
+            (Kind { is_over: end.is_some(), image: image.clone(), hangs_after, has_check }, since)
+        })
+    };
+    let mut kinds = BTreeMap::<Kind, (SimTime, Vec<TaskId>)>::new();
+    for &task in tasks {
+        let Some((kind, since)) = hang(task) else { continue };
+        let (first, members) = kinds.entry(kind).or_insert((since, Vec::new()));
+        *first = since.min(*first);
+        members.push(task);
+    }
+    kinds.into_iter().map(|(kind, (first, tasks))| sentence(&kind, first, tasks, narrator)).collect()
+}
+
+/// `first` is when the first of the tasks began to hang.
+fn sentence(kind: &Kind, first: SimTime, tasks: Vec<TaskId>, narrator: &Narrator<'_>) -> String {
+    let Kind { is_over, image, hangs_after, has_check } = kind;
+    let (count, first) = (tasks.len() as u64, time::short(first));
+    let names = narrator.tasks.list(tasks).text;
+    let state = match (is_over, count) {
+        (false, 1) => format!("has been hanging since {first}"),
+        (false, _) => format!("are hanging, the first since {first}"),
+        (true, 1) => format!("hung from {first} until its container ended"),
+        (true, _) => format!("hung until their containers ended, the first from {first}"),
+    };
+    let unnoticed = match *is_over || *has_check {
+        true => String::new(),
+        false => format!("; without a health check, Swarm does not replace {}", plural(count, "it", "them")),
+    };
+    format!(
+        "{names} {state}: from {hangs_after} after its start, the program of the image {image} accepts connections but \
+         never answers (`hangs_after`){unnoticed}"
+    )
+}
