@@ -86,7 +86,7 @@ fn label(label: Label, measurement: &Measurement, faults: &FaultIndex, recording
     let is_time_to_heal = measurement.kind().name == keys::TIME_TO_HEAL;
     match label {
         Label::Service(service) if is_time_to_heal && measurement.labels.len() == 1 => {
-            format!("longest without a fault, {}", objects.unique_service_name(service))
+            format!("longest outage not caused by a fault, {}", objects.unique_service_name(service))
         }
         Label::Service(service) => objects.unique_service_name(service),
         Label::Node(node) if is_time_to_heal => format!("drain of {}", objects.node_name(node)),
