@@ -111,7 +111,14 @@ pub fn scalar(text: &str) -> String {
     if text.starts_with(begins) && text.chars().all(is_plain) && !text.ends_with(':') && is_word {
         return text.to_owned();
     }
-    Value::String(text.replace('$', "$$")).to_string()
+    // JSON allows more characters in a string than YAML does.
+    let escape = |c: char| match c {
+        '\u{7f}'..='\u{9f}' | '\u{2028}' | '\u{2029}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}' => {
+            format!("\\u{:04x}", u32::from(c))
+        }
+        _ => c.to_string(),
+    };
+    Value::String(text.replace('$', "$$")).to_string().chars().map(escape).collect()
 }
 
 #[cfg(test)]
@@ -123,6 +130,7 @@ mod tests {
     #[test]
     fn short_values_stay_on_one_line() {
         assert_eq!(inline(&json!({"a": 1, "b": ["x y", "null", ""]})), r#"{ a: 1, b: ["x y", "null", ""] }"#);
+        assert_eq!(scalar("a\u{7f}\u{85}é"), r#""a\u007f\u0085é""#);
         assert_eq!(scalar("nginx:1.27"), "nginx:1.27");
         assert_eq!(scalar("$HOME"), "\"$$HOME\"");
     }
