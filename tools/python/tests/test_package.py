@@ -23,7 +23,7 @@ def test_a_cluster_heals() -> None:
         assert states.count("down") == 1
         crashed, healthy = swarm.why("worker-2"), swarm.why("worker-1")
         assert "heartbeat failure" in crashed and "crash" in crashed
-        assert "heartbeat failure" not in healthy
+        assert "worker-2 is Down" in crashed and "worker-1 is Down" not in healthy
         swarm.back("calm")
         assert "down" not in swarm.docker("node ls").lower()
         with pytest.raises(SwarmSimError, match="no command"):
