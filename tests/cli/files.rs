@@ -155,8 +155,9 @@ fn a_failed_command_is_reported_with_its_errors() {
 #[test]
 fn control_characters_of_input_are_escaped() {
     let folder = folder("control-characters");
-    fs::write(folder.join("s.yaml"), r#"{name: s, about: "a\rb\e[2J", cluster: {managers: 1}}"#)
-        .expect("written");
+    let scenario = r#"{name: s, about: "a\rb\n", cluster: {managers: 1},
+        expect: [{at: 1s, cluster: {ready: 1}, because: "c\e[2J"}]}"#;
+    fs::write(folder.join("s.yaml"), scenario).expect("written");
     let ran = run(&folder, &["run", "s.yaml"]);
-    assert!(ran.stdout.starts_with(r"s: a\u000db\u001b[2J"), "{ran:?}");
+    assert!(ran.stdout.starts_with("s: a b") && ran.stdout.contains(r"c\u001b[2J"), "{ran:?}");
 }
