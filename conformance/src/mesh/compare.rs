@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 
 use sim_core::model::FailureCause;
 
-use super::recording::{MeshRecording, Outcome, Source, Window};
+use super::recording::{Event, MeshRecording, Outcome, Source, Window};
 
 /// Requests that were sent at most this far apart are in one window.
 const GAP_MS: i64 = 1_000;
@@ -77,11 +77,12 @@ impl Losses {
     pub(super) fn recorded(recording: &MeshRecording, source: &Source) -> Losses {
         let requests = &recording.requests[&source.name];
         let is_placeholder = |window: &Window| {
-            let mut removals = recording.backend_removals(&window.entry);
+            let mut removals =
+                recording.times_of(Event::BackendRemoved).filter(|(_, node)| *node == window.entry);
             !source.keep_alive
                 && window.count <= PLACEHOLDER_RESETS_MAX
                 && window.took_ms.1 <= PLACEHOLDER_MS
-                && removals.any(|at| at.abs_diff(window.first_ms) <= u64::from(PLACEHOLDER_MS))
+                && removals.any(|(at, _)| at.abs_diff(window.first_ms) <= u64::from(PLACEHOLDER_MS))
         };
         let spans = requests.windows.iter().filter_map(|window| {
             let kind = match window.outcome {
@@ -206,8 +207,12 @@ impl Tolerance {
         let sick =
             recording.steps.iter().filter(|step| step.sick_task.is_some()).map(|step| (step.at_ms, SICK_MS));
         Tolerance {
-            checks_ms: recording.times_of("healthy").map(|(at, _)| (at, HEALTHY_MS)).chain(sick).collect(),
-            starts_ms: recording.times_of("container started").map(|(at, _)| at).collect(),
+            checks_ms: recording
+                .times_of(Event::Healthy)
+                .map(|(at, _)| (at, HEALTHY_MS))
+                .chain(sick)
+                .collect(),
+            starts_ms: recording.times_of(Event::ContainerStarted).map(|(at, _)| at).collect(),
             reboots_ms: reboots.map(|step| step.at_ms).collect(),
         }
     }

@@ -33,7 +33,30 @@ pub(super) struct MeshRecording {
     /// By the name of the source.
     pub(super) requests: BTreeMap<String, Requests>,
     /// Time, subject and event.
-    timeline: Vec<(i64, String, String)>,
+    timeline: Vec<(i64, String, Event)>,
+}
+
+/// An event of the timeline. Only those that the replay or the comparison needs are told apart.
+#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Eq)]
+#[serde(from = "String")]
+pub(super) enum Event {
+    TaskStarting,
+    ContainerStarted,
+    Healthy,
+    BackendRemoved,
+    Other,
+}
+
+impl From<String> for Event {
+    fn from(event: String) -> Self {
+        match event.split(' ').collect::<Vec<_>>()[..] {
+            ["state", "starting"] => Event::TaskStarting,
+            ["container", "started"] => Event::ContainerStarted,
+            ["healthy"] => Event::Healthy,
+            ["backend", "removed", _, ..] => Event::BackendRemoved,
+            _ => Event::Other,
+        }
+    }
 }
 
 #[derive(Debug, Deserialize)]
@@ -216,15 +239,9 @@ impl MeshRecording {
     }
 
     /// The time at which each subject had an event.
-    pub(super) fn times_of<'a>(&'a self, wanted: &'a str) -> impl Iterator<Item = (i64, &'a str)> {
-        let events = self.timeline.iter().filter(move |(_, _, event)| event == wanted);
+    pub(super) fn times_of(&self, wanted: Event) -> impl Iterator<Item = (i64, &str)> {
+        let events = self.timeline.iter().filter(move |(_, _, event)| *event == wanted);
         events.map(|(at, subject, _)| (*at, subject.as_str()))
-    }
-
-    /// The times at which a node removed a backend.
-    pub(super) fn backend_removals<'a>(&'a self, node: &'a str) -> impl Iterator<Item = i64> {
-        let events = self.timeline.iter().filter(move |(_, subject, _)| subject == node);
-        events.filter(|(_, _, event)| event.starts_with("backend removed ")).map(|(at, ..)| *at)
     }
 
     /// The tasks that existed before the first request, each with its replica: `web.1`.

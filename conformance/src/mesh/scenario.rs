@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Value, json};
 
-use super::recording::{Image, MeshRecording, Source, Step};
+use super::recording::{Event, Image, MeshRecording, Source, Step};
 
 /// The simulated time of the first action.
 pub(super) const ACTION_MS: i64 = 120_000;
@@ -56,9 +56,9 @@ pub(super) fn of(recording: &MeshRecording) -> Result<Scenario, String> {
         "until": millis(ACTION_MS + until),
     });
     Scenario::parse(&file.to_string(), "recorded", &ScenarioOptions::default()).map_err(|errors| {
-        // The other lines point into a file that the user has never seen.
-        let text = errors.to_string();
-        format!("cannot be replayed: {}", text.lines().next().unwrap_or_default())
+        // Their locations are in a file that the user has never seen.
+        let problems: Vec<String> = errors.iter().map(|error| error.problem.to_string()).collect();
+        format!("cannot be replayed: {}", problems.join("; "))
     })
 }
 
@@ -70,8 +70,8 @@ fn millis(value: impl std::fmt::Display) -> String {
 /// how many start at once and on their networks.
 fn start_ms(recording: &MeshRecording) -> i64 {
     let starting: BTreeMap<&str, i64> =
-        recording.times_of("state starting").map(|(at, task)| (task, at)).collect();
-    let started = recording.times_of("container started");
+        recording.times_of(Event::TaskStarting).map(|(at, task)| (task, at)).collect();
+    let started = recording.times_of(Event::ContainerStarted);
     let spans = started.filter_map(|(at, task)| Some((at - starting.get(task)?).max(0)));
     let (sum, count) = spans.fold((0, 0), |(sum, count), span| (sum + span, count + 1));
     if count == 0 { START_MS } else { sum / count }
