@@ -51,6 +51,6 @@ pub use run::{ExpectationResult, ExpectationStatus, Run, ScenarioInfo};
 pub use story::{story, story_between};
 pub use summary::{expectation_lines, metrics_table, report, report_with, report_with_caveat};
 pub use table::Table;
-pub use text::{Text, Tone};
+pub use text::{Text, Tone, on_one_line};
 pub use trace::{trace_header, trace_line};
 pub use why::{Answer, UnknownSubject, chain_of_causes, task_name, why};

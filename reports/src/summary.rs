@@ -12,7 +12,7 @@ use crate::losses::{Remedy, losses_text};
 use crate::placement::placement_text;
 use crate::plural::counted;
 use crate::story::Narrator;
-use crate::text::{Text, Tone};
+use crate::text::{Text, Tone, on_one_line};
 use crate::traffic::traffic_table;
 use crate::{ExpectationResult, ExpectationStatus, Run, story, time};
 
@@ -79,7 +79,7 @@ fn heading(run: &Run<'_>, text: &mut Text) {
     let scenario = run.scenario;
     text.push(Tone::Heading, on_one_line(&scenario.name));
     if !scenario.about.is_empty() {
-        text.plain(format!(": {}", on_one_line(&scenario.about)));
+        text.plain(format!(": {}", on_one_line(scenario.about.trim_end())));
     }
     text.end_line();
     let mut line = parts(run.view.setup());
@@ -89,11 +89,6 @@ fn heading(run: &Run<'_>, text: &mut Text) {
     }
     text.push(Tone::Faint, on_one_line(&line));
     text.end_line();
-}
-
-/// A text from the scenario with a space for each control character, such as a line feed.
-fn on_one_line(text: &str) -> String {
-    text.trim_end().replace(char::is_control, " ")
 }
 
 /// The hosts at the start of the run: `3 managers, 2 workers`, and hosts that are not in a swarm yet.

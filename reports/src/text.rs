@@ -21,6 +21,13 @@ pub enum Tone {
     Bad,
 }
 
+/// What a user has written, with a space for each control character, so that it stays on its line and has no escape
+/// sequences.
+#[must_use]
+pub fn on_one_line(text: &str) -> String {
+    text.replace(char::is_control, " ")
+}
+
 /// A text with a tone for each part. Without colours it prints as plain text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Text {

@@ -92,8 +92,10 @@ fn better_error(error: &clap::Error) -> Option<CliError> {
             || command.ends_with(".yml");
         let is_scenario = is_file || scenarios::library::text(&command).is_some();
         let problem = format!("unknown command `{command}`");
-        let help =
-            format!("to run this scenario, write `swarm-sim run {}`", scenarios::shell::quote(&command));
+        let help = format!(
+            "to run this scenario, write `swarm-sim run {}`",
+            scenarios::shell::quote_for_terminal(&command)
+        );
         return is_scenario.then(|| CliError::refused(problem, help));
     }
     let Some(ContextValue::Strings(arguments)) = error.get(ContextKind::InvalidArg) else { return None };

@@ -22,8 +22,15 @@ pub(crate) fn effects(scenario: &Scenario, outcome: &RunOutcome, scope: Scope) -
 
 /// Runs the draws of a check in the current thread pool.
 pub(crate) fn run_draws(check: TieCheck<'_>) -> TieEffects {
-    // A draw that trips an assertion of the simulator is not counted.
-    let draw = |tie_seed: &u64| catch_unwind(AssertUnwindSafe(|| check.draw(*tie_seed))).ok().flatten();
+    let draw = |tie_seed: &u64| {
+        catch_unwind(AssertUnwindSafe(|| check.draw(*tie_seed))).unwrap_or_else(|_| {
+            crate::output::print_remark(&format!(
+                "warning: with `--ties seeded --set settings.tie_seed={tie_seed}`, this run hits a defect of the simulator, \
+                 so that outcome is not compared; please report it"
+            ));
+            None
+        })
+    };
     let draws: Vec<_> = check.tie_seeds().par_iter().with_max_len(1).map(draw).collect();
     check.effects(draws.into_iter().flatten().collect())
 }

@@ -18,6 +18,17 @@ pub fn quote(word: &str) -> String {
     }
 }
 
+/// Quotes a word of a command that is printed for the user's shell. One with control characters is written as `$'...'`,
+/// which the command lines of scenarios do not have.
+#[must_use]
+pub fn quote_for_terminal(word: &str) -> String {
+    if word.contains(char::is_control) {
+        format!("$'{}'", word.as_bytes().escape_ascii())
+    } else {
+        quote(word)
+    }
+}
+
 /// The words of a line.
 pub(crate) fn split(line: &str) -> Result<Vec<String>, CommandError> {
     let mut words = Vec::new();

@@ -29,15 +29,14 @@ impl<'a> WritableMount<'a> {
 impl fmt::Display for WritableMount<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Mount { kind, source, target, .. } = self.0;
-        let printable = |text: &str| text.replace(char::is_control, " ");
         if source.is_empty() {
-            write!(f, "the volume at {}", printable(target))
+            write!(f, "the volume at {}", crate::on_one_line(target))
         } else {
             write!(
                 f,
                 "the {} {}",
                 if *kind == MountKind::Bind { "bind mount" } else { "volume" },
-                printable(source)
+                crate::on_one_line(source)
             )
         }
     }

@@ -13,11 +13,10 @@ const PAUSE_MIN: SimDuration = SimDuration::from_secs(5);
 /// The pause grows with the run, so that a source has at most this many lines.
 const LINES_MAX: u64 = 20;
 
-/// Each line with its time, the end of the first second concerned, in order of time. Among them are those about
-/// unreachable managers, which have no fact either.
+/// Each line with its time, the end of the first second concerned, source by source.
 pub(super) fn lines(recording: &Recording) -> Vec<(SimTime, String)> {
     let pause = PAUSE_MIN.max(SimDuration::from_nanos(recording.ended.as_nanos() / LINES_MAX));
-    let mut lines = super::reachability::lines(recording);
+    let mut lines = Vec::new();
     for (index, tally) in recording.tallies.iter().enumerate() {
         let mut periods: Vec<(SimTime, SimTime, u64)> = Vec::new();
         for (start, counts) in tally.seconds().filter(|(_, counts)| counts.late() > 0) {
@@ -35,6 +34,5 @@ pub(super) fn lines(recording: &Recording) -> Vec<(SimTime, String)> {
             lines.push((start + SECOND, sentence));
         }
     }
-    lines.sort_by_key(|(at, _)| *at);
     lines
 }

@@ -54,14 +54,16 @@ pub(super) fn print(
         (group.first, group.kind != FactKind::NodeRemoved)
     });
     let is_shown = |(at, _): &(SimTime, String)| excerpt.as_ref().is_none_or(|times| times.contains(at));
-    let mut late = super::late::lines(recording).into_iter().filter(is_shown).peekable();
+    let mut remarks = [super::reachability::lines(recording), super::late::lines(recording)].concat();
+    remarks.sort_by_key(|(at, _)| *at);
+    let mut remarks = remarks.into_iter().filter(is_shown).peekable();
     for index in order {
-        while let Some(line) = late.next_if(|(at, _)| *at < story_groups.groups()[index].first) {
+        while let Some(line) = remarks.next_if(|(at, _)| *at < story_groups.groups()[index].first) {
             printer.remark(line);
         }
         printer.group(index);
     }
-    late.for_each(|line| printer.remark(line));
+    remarks.for_each(|line| printer.remark(line));
     printer.text
 }
 

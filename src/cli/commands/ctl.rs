@@ -3,7 +3,7 @@ use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::Path;
 
-use scenarios::shell::quote;
+use scenarios::shell::quote_for_terminal;
 use tokio_rustls::rustls::pki_types::ServerName;
 use tokio_rustls::rustls::{ClientConnection, StreamOwned};
 
@@ -21,7 +21,7 @@ pub(crate) fn run(arguments: &ControlArguments) -> Result<ExitStatus, CliError> 
         let path = Path::new(file);
         check_trace(path, "", words.len() > 2)?;
         write(path, &ask("save")?)?;
-        output::print_remark(&format!("`swarm-sim run {}` repeats this session", quote(file)));
+        output::print_remark(&format!("`swarm-sim run {}` repeats this session", quote_for_terminal(file)));
         return Ok(ExitStatus::Passed);
     }
     output::print_plain(&ask(&words.join(" "))?)?;

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use indicatif::ProgressBar;
 use rayon::iter::{ParallelBridge, ParallelIterator};
 use reports::{Text, Tone, counted};
-use scenarios::shell::quote;
+use scenarios::shell::quote_for_terminal;
 use scenarios::storm::{self, StormFailure as FailedStorm, StormPlan};
 use sim_core::model::Sabotage;
 use sweeps::{Row, storm_remarks};
@@ -32,7 +32,9 @@ pub(crate) fn run(arguments: &StormArguments) -> Result<ExitStatus, CliError> {
         parallel::run(*jobs, &bar, || seeds.clone().par_bridge().map(run).collect());
     let mut rows: Vec<Row> = rows?;
     rows.sort_by_key(|row| row.seed);
-    publish(&rows, |seed| format!("swarm-sim run {} --check", quote(&file_of(seed, out).to_string_lossy())))
+    publish(&rows, |seed| {
+        format!("swarm-sim run {} --check", quote_for_terminal(&file_of(seed, out).to_string_lossy()))
+    })
 }
 
 /// Prints what storms have shown. `command` repeats the failed storm of a seed.

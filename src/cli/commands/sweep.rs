@@ -8,7 +8,7 @@ use std::ops::{ControlFlow, Range};
 use std::path::{Path, PathBuf};
 
 use reports::{counted, plural};
-use sweeps::{Results, Runner, Sweep, SweepError, Varied, shell_word};
+use sweeps::{Results, Runner, Sweep, SweepError, Varied};
 
 use self::folder::{Folder, Purpose, read_results};
 use crate::arguments::{SweepArguments, TiesArgument};
@@ -169,5 +169,5 @@ fn other_version(version: &str) -> String {
 
 /// A path as a word of a shell command.
 pub(super) fn quoted(path: &Path) -> String {
-    shell_word(&path.to_string_lossy())
+    scenarios::shell::quote_for_terminal(&path.to_string_lossy())
 }

@@ -107,7 +107,13 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
                 folder: folder.clone(),
                 checks_ties:
                     (seed.is_some() && *seed == last_seed && scenario.setup.settings.ties == Ties::ById).then(
-                        || shell::quote(if source.file.is_some() { &source.label } else { &scenario.name }),
+                        || {
+                            shell::quote_for_terminal(if source.file.is_some() {
+                                &source.label
+                            } else {
+                                &scenario.name
+                            })
+                        },
                     ),
             })),
         }

@@ -1,4 +1,5 @@
 //! Formats durations, sizes and lists.
+pub(crate) use reports::on_one_line as plain;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::spec::Labels;
@@ -101,11 +102,6 @@ pub(crate) fn wrap(text: &str, width: usize) -> Vec<String> {
         }
     }
     lines
-}
-
-/// Replaces control characters, so that a text stays on one line and has no escape sequences.
-pub(crate) fn plain(text: &str) -> String {
-    text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
 }
 
 /// The name that a stack file has for an object of the stack: `web` for `shop_web`.

@@ -1,5 +1,4 @@
 //! Formats the values of metrics, percentages, and text that users have written.
-use scenarios::shell::quote;
 
 /// The spaces between the columns of a table.
 pub(crate) const COLUMN_GAP: usize = 3;
@@ -54,12 +53,6 @@ pub(crate) fn printable(text: &str) -> String {
 
 fn is_unprintable(c: char) -> bool {
     c.is_control() || matches!(c, '\u{fffe}' | '\u{ffff}')
-}
-
-/// A word of a command that can be pasted into a shell. One with control characters is written as `$'...'`.
-#[must_use]
-pub fn shell_word(word: &str) -> String {
-    if word.contains(is_unprintable) { format!("$'{}'", word.as_bytes().escape_ascii()) } else { quote(word) }
 }
 
 #[cfg(test)]

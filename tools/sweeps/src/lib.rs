@@ -31,7 +31,6 @@ pub use assumptions::assumed_labels;
 pub use chart::{distribution, heat_map};
 pub use comparison::{compare, compare_results};
 pub use compat::*;
-pub use format::shell_word;
 pub use metrics::Metrics;
 pub use parquet::parquet;
 pub use results::{CheckedResults, Defect, Results};

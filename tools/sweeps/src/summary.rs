@@ -3,10 +3,11 @@ use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
 use reports::{Table, counted, csv_cell};
+use scenarios::shell::quote_for_terminal;
 
 use crate::answer::Answer;
 use crate::assumptions::assumed_labels;
-use crate::format::{COLUMN_GAP, list, percent, printable, shell_word};
+use crate::format::{COLUMN_GAP, list, percent, printable};
 use crate::metrics::{FAILED_COMMANDS, IMPACTS, Metric, TIME_TO_DETECT};
 use crate::results::Results;
 use crate::rows::Row;
@@ -236,11 +237,11 @@ impl Summary {
             let sets = cell
                 .values
                 .iter()
-                .map(|(name, value)| format!(" --set {}", shell_word(&format!("{name}={value}"))));
+                .map(|(name, value)| format!(" --set {}", quote_for_terminal(&format!("{name}={value}"))));
             format!(
                 "  swarm-sim run {}{} --seed {}{}{}\n",
                 if self.is_stack { "--stack " } else { "" },
-                shell_word(&self.label),
+                quote_for_terminal(&self.label),
                 cell.worst,
                 sets.collect::<String>(),
                 if is_piped { " < FILE" } else { "" }
