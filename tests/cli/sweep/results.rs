@@ -214,6 +214,25 @@ fn a_folder_of_the_first_release_is_run_again() {
 }
 
 #[test]
+fn a_released_folder_of_a_built_in_scenario_is_run_again_although_its_text_has_changed() {
+    let folder = folder("sweep-released-built-in");
+    let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/compat/fb6fe456");
+    let manifest = file(&released, "sweep/sweep.json");
+    put(&folder, "old/sweep.json", &manifest.replace("A worker loses power.", "An earlier wording."));
+    assert_ne!(file(&folder, "old/sweep.json"), manifest);
+    put(&folder, "old/runs.jsonl", &file(&released, "sweep/shard-0000.jsonl"));
+    let arguments = "--seeds 0..6 --vary settings.heartbeat=2s,5s --out";
+    for other in [format!("worker-crash {arguments} old"), "worker-failure --seeds 0..6 --out old".to_owned()]
+    {
+        assert_says(&sweep(&folder, &other), 2, "the runs of another sweep");
+    }
+    let resumed = sweep(&folder, &format!("worker-failure {arguments} old"));
+    assert_says(&resumed, 1, "another version of this program (0.1.0)");
+    assert_eq!(resumed.stdout, sweep(&folder, &format!("worker-failure {arguments} new")).stdout);
+    assert_eq!(file(&folder, "old/runs.jsonl"), file(&folder, "new/runs.jsonl"));
+}
+
+#[test]
 fn the_time_of_a_fault_can_have_thousands_of_values() {
     let folder = with_scenario("sweep-deep");
     put(&folder, "s.yaml", &CRASH.replace("until: 60s", "until: 12s").replace("at: 60s", "at: 5s"));

@@ -277,6 +277,16 @@ impl Sweep {
         }
     }
 
+    /// True if this is a sweep of a built-in scenario, and `manifest` is the same sweep as another version of the program
+    /// wrote it. The text of the scenario may differ between the two.
+    #[must_use]
+    pub fn is_built_in_of_other_version(&self, manifest: &Sweep) -> bool {
+        scenarios::library::text(&self.label) == Some(&self.scenario)
+            && manifest.program.as_deref() != Some(PROGRAM)
+            && (&self.label, self.is_stack, &self.vary)
+                == (&manifest.label, manifest.is_stack, &manifest.vary)
+    }
+
     pub(crate) fn stored_digest(&self) -> Option<&str> {
         self.digest.as_deref()
     }

@@ -98,7 +98,10 @@ impl Folder {
             };
             return Ok(has_files(&self.path).then(|| what.to_owned()));
         };
-        if !runner.has_inputs_of(previous) {
+        // Shards keep the scenario that they were planned with.
+        let has_shards = !shards::files_in(&self.path, "json")?.is_empty();
+        let is_upgrade = !has_shards && runner.sweep().is_built_in_of_other_version(previous);
+        if !is_upgrade && !runner.has_inputs_of(previous) {
             let cause = match previous.is_stack && runner.sweep().is_stack {
                 true => {
                     " (files, environment variables and values count, and the folder that names the stack)"
@@ -108,10 +111,8 @@ impl Folder {
             return Ok(Some(format!("the runs of another sweep{cause}")));
         }
         let (old, new) = (previous.seeds(), runner.sweep().seeds());
-        let adds_seeds = purpose == Purpose::Run
-            && old.start == new.start
-            && old.end < new.end
-            && shards::files_in(&self.path, "json")?.is_empty();
+        let adds_seeds =
+            purpose == Purpose::Run && old.start == new.start && old.end < new.end && !has_shards;
         Ok((old != new && !adds_seeds).then(|| format!("the runs with the seeds {}..{}", old.start, old.end)))
     }
 
