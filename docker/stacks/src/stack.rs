@@ -151,11 +151,13 @@ impl Stack {
 
     pub(crate) fn error(&self, problem: Problem) -> StackError {
         let Problem { kind, message, keys, help } = problem;
-        StackError { kind, message, at: self.locate(&keys).map(Box::new), help }
+        StackError { kind, message, at: self.location(&keys).map(Box::new), help }
     }
 
-    /// The location of a key path, or of its longest existing prefix. Later files take precedence.
-    fn locate(&self, keys: &[String]) -> Option<Location> {
+    /// The location of a key path such as `["services", "web", "image"]`, or of its longest existing prefix. Later files
+    /// take precedence. None if no file has its first key.
+    #[must_use]
+    pub fn location(&self, keys: &[String]) -> Option<Location> {
         let mut best: Option<(usize, Location)> = None;
         for (source, root) in self.sources.iter().rev() {
             let mut place = (0, root.at);

@@ -2,11 +2,13 @@
 //! run. What did not help is never advised.
 use std::sync::Arc;
 
+use reports::WritableMount;
 use scenarios::advice::{self, Change, Draft, RULES, Rule, ServiceOption, Symptom};
 use scenarios::edit::yaml::scalar;
 use scenarios::known_images;
 use sim_core::kernel::SimDuration;
 
+use crate::findings::{Finding, ReportedFinding, full_name, kinds};
 use crate::plan::Runs;
 use crate::trial::{End, Outcome, Trial};
 
@@ -122,10 +124,45 @@ impl Fix {
     }
 }
 
+/// Searches for a fix of each finding that one may help against.
+pub(crate) fn add_to(findings: &mut [ReportedFinding], runs: &Runs<'_>) {
+    for finding in findings {
+        let Some(name) = finding.service.clone() else { continue };
+        let service = full_name(runs, &name);
+        if !finding.nodes.is_empty() {
+            let free_memory = runs.of(&service).find_map(|run| run.free_memory);
+            finding.advice = against_unschedulable(runs, &service, free_memory);
+        } else if finding.is_about_requests() {
+            finding.advice.extend(against_outage(runs, &service));
+            explain_missing_advice(finding, runs, &name);
+        }
+    }
+}
+
+/// If no fix saves all requests of a service with data, says why the usual ones are missing.
+fn explain_missing_advice(finding: &mut Finding, runs: &Runs<'_>, name: &str) {
+    let service = full_name(runs, name);
+    let Some(worst) = runs.of(&service).max_by_key(|run| (run.outage(), run.failed_requests())) else {
+        return;
+    };
+    let is_solved = finding.advice.iter().any(|advice| advice.lost == 0 && advice.silence.is_zero());
+    if !is_solved
+        && worst.replaced > 0
+        && let Some(mount) = worst.after.iter().chain(&worst.before).find_map(|spec| WritableMount::of(spec))
+    {
+        finding.reasons.push(format!("{}.", mount.why_advice_is_withheld(name)));
+    }
+    let is_lasting = worst.requests.as_ref().map_or(worst.is_down, |requests| requests.is_lasting);
+    if finding.code == kinds::outage::KIND.code && finding.advice.is_empty() && !is_lasting {
+        let accept = "If the outage is intended, write `x-swarm-sim: {accept: [outage]}` in the service.";
+        finding.reasons.push(accept.to_owned());
+    }
+}
+
 /// The best fix against an outage or failed requests, if one halves them. `service` is a full name.
 ///
 /// The search is greedy: it starts with the best single rule, and adds the best further one as long as that helps.
-pub(crate) fn against_outage(runs: &Runs<'_>, service: &str) -> Option<Advice> {
+fn against_outage(runs: &Runs<'_>, service: &str) -> Option<Advice> {
     let search = Search { runs, service, free_memory: None };
     let before = Impact::worst_of(&runs.outcomes[..search.run_count()], service)?;
     let singles = search.try_each_rule(Symptom::Outage);
@@ -150,7 +187,7 @@ pub(crate) fn against_outage(runs: &Runs<'_>, service: &str) -> Option<Advice> {
 
 /// Each rule with which a service converges whose next task finds no node. `free_memory` is the most that an eligible
 /// node has, in bytes.
-pub(crate) fn against_unschedulable(runs: &Runs<'_>, service: &str, free_memory: Option<i64>) -> Vec<Advice> {
+fn against_unschedulable(runs: &Runs<'_>, service: &str, free_memory: Option<i64>) -> Vec<Advice> {
     let fixes = Search { runs, service, free_memory }.try_each_rule(Symptom::Unschedulable);
     fixes.iter().filter(|fix| !fix.impact.is_stuck).map(|fix| fix.to_advice(Vec::new(), None)).collect()
 }

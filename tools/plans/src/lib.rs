@@ -6,6 +6,7 @@
 //! [`Plan::to_text`], [`Plan::to_markdown`] and [`Plan::to_json`] print the answer. None of them contains values that may be
 //! secret.
 mod advice;
+mod assumed;
 mod fields;
 mod findings;
 mod hidden;
@@ -23,7 +24,7 @@ mod words;
 
 pub use advice::{Advice, Setting};
 pub use fields::{Change, Field};
-pub use findings::{Finding, Level};
+pub use findings::{Finding, Level, ReportedFinding};
 pub use plan::{Action, Plan, PlanOptions, ServicePlan, Verdict, plan, plan_report, plan_with};
 pub use question::{Basis, PlanError, Question, Target};
 pub use report::PlanReport;

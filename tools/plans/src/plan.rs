@@ -8,8 +8,9 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::{OnStop, Ties, image_name};
 use sim_core::model::{NetworkId, ServiceMode, ServiceSpec};
 
+use crate::advice;
 use crate::fields::{Field, differences};
-use crate::findings::{self, Finding, Level};
+use crate::findings::{self, Evidence, Finding, Level};
 use crate::hidden::{self, Masks};
 use crate::question::{Basis, PlanError, Prepared, Question};
 use crate::report::PlanReport;
@@ -295,8 +296,13 @@ pub fn plan_report(
     let names: BTreeSet<&String> = names.collect();
     let services: Vec<ServicePlan> = names.into_iter().map(|name| service(&runs, name)).collect();
     let is_new = services.iter().all(|service| service.action == Action::Create);
-    let mut findings = findings::all(&runs, &services, is_new);
-    findings.iter_mut().for_each(|finding| masks.apply_to_finding(finding));
+    let mut findings = Evidence { runs: &runs, services: &services, is_new }.findings();
+    advice::add_to(&mut findings, &runs);
+    findings::rank(&mut findings, &runs);
+    for finding in &mut findings {
+        masks.apply_to_finding(finding);
+        finding.at = prepared.stack.location(&finding.keys);
+    }
     let mut basis = prepared.basis.clone();
     basis.assumes_pull = services.iter().any(|service| has_unknown_pull_time(&prepared, service));
     let what_if = what_if::all(&runs, &services);
@@ -309,7 +315,7 @@ pub fn plan_report(
             .iter()
             .map(|(service, key)| format!("services.{service}.{key}"))
             .collect(),
-        findings,
+        findings: findings.iter().map(|reported| reported.finding.clone()).collect(),
         what_if,
         story,
         begins: runs.outcomes[0].start,
@@ -319,6 +325,7 @@ pub fn plan_report(
     };
     Ok(PlanReport {
         plan,
+        findings,
         known_images: prepared.known_images.clone(),
         sentence: prepared.known_images_sentence(),
     })

@@ -2,6 +2,7 @@
 use reports::Text;
 use serde_json::Value;
 
+use crate::findings::ReportedFinding;
 use crate::plan::Plan;
 
 /// The answer of [`plan_report`](crate::plan_report).
@@ -10,6 +11,8 @@ use crate::plan::Plan;
 pub struct PlanReport {
     /// What the deployment will do.
     pub plan: Plan,
+    /// The findings of the plan, in the same order.
+    pub findings: Vec<ReportedFinding>,
     /// The images of the stack that were described by [known images](scenarios::known_images).
     pub known_images: Vec<String>,
     /// The line that names them, and says what is assumed.

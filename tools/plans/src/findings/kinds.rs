@@ -1,68 +1,74 @@
-//! The kinds of findings. `docs/plans.md` lists them, and stack files accept them by their codes.
-use super::Level;
+//! The list of all kinds of findings. Each is one file, and the table in `docs/findings.md` is generated from them.
+pub(crate) mod behind_traefik;
+pub(crate) mod content_unknown;
+pub(crate) mod data_damaged;
+pub(crate) mod data_not_checked;
+pub(crate) mod data_unusable;
+pub(crate) mod image_may_have_moved;
+pub(crate) mod key_ignored;
+pub(crate) mod never_converges;
+pub(crate) mod one_node_only;
+pub(crate) mod outage;
+pub(crate) mod paused;
+pub(crate) mod refused;
+pub(crate) mod requests_lost;
+pub(crate) mod rolled_back;
+pub(crate) mod setting_removed;
+pub(crate) mod starts_without_data;
+pub(crate) mod stays_behind;
+pub(crate) mod stops_at_once;
+pub(crate) mod two_on_one_volume;
+pub(crate) mod undoes_manual_change;
+pub(crate) mod volume_left_behind;
+pub(crate) mod volume_options_ignored;
 
-/// A kind of finding.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Kind {
-    pub(crate) code: &'static str,
-    pub(crate) level: Level,
-}
+use super::Kind;
 
-/// Defines a constant for each kind, and the list that the test compares with the docs.
-macro_rules! kinds {
-    ($($name:ident = $code:literal, $level:ident;)*) => {
-        $(pub(crate) const $name: Kind = Kind { code: $code, level: Level::$level };)*
-        #[cfg(test)]
-        const ALL: &[Kind] = &[$($name),*];
-    };
-}
-
-kinds! {
-    REFUSED = "refused", Problem;
-    NEVER_CONVERGES = "never-converges", Problem;
-    PAUSED = "paused", Problem;
-    ROLLED_BACK = "rolled-back", Problem;
-    OUTAGE = "outage", Problem;
-    DATA_UNUSABLE = "data-unusable", Problem;
-    DATA_DAMAGED = "data-damaged", Problem;
-    REQUESTS_LOST = "requests-lost", Warning;
-    STOPS_AT_ONCE = "stops-at-once", Warning;
-    UNDOES_MANUAL_CHANGE = "undoes-manual-change", Warning;
-    SETTING_REMOVED = "setting-removed", Warning;
-    ONE_NODE_ONLY = "one-node-only", Warning;
-    VOLUME_LEFT_BEHIND = "volume-left-behind", Warning;
-    TWO_ON_ONE_VOLUME = "two-on-one-volume", Warning;
-    STARTS_WITHOUT_DATA = "starts-without-data", Warning;
-    DATA_NOT_CHECKED = "data-not-checked", Warning;
-    VOLUME_OPTIONS_IGNORED = "volume-options-ignored", Warning;
-    STAYS_BEHIND = "stays-behind", Warning;
-    KEY_IGNORED = "key-ignored", Warning;
-    IMAGE_MAY_HAVE_MOVED = "image-may-have-moved", Note;
-    BEHIND_TRAEFIK = "behind-traefik", Note;
-    CONTENT_UNKNOWN = "content-unknown", Note;
-}
-
-/// The kinds that are about data.
-pub(crate) const OF_DATA: [Kind; 7] = [
-    DATA_UNUSABLE,
-    DATA_DAMAGED,
-    VOLUME_LEFT_BEHIND,
-    TWO_ON_ONE_VOLUME,
-    STARTS_WITHOUT_DATA,
-    DATA_NOT_CHECKED,
-    VOLUME_OPTIONS_IGNORED,
+/// All kinds, by topic. Findings of one level are printed in this order.
+pub(crate) const KINDS: &[&Kind] = &[
+    &refused::KIND,
+    &data_unusable::KIND,
+    &data_damaged::KIND,
+    &volume_left_behind::KIND,
+    &two_on_one_volume::KIND,
+    &starts_without_data::KIND,
+    &data_not_checked::KIND,
+    &volume_options_ignored::KIND,
+    &never_converges::KIND,
+    &paused::KIND,
+    &rolled_back::KIND,
+    &stops_at_once::KIND,
+    &outage::KIND,
+    &requests_lost::KIND,
+    &behind_traefik::KIND,
+    &undoes_manual_change::KIND,
+    &setting_removed::KIND,
+    &one_node_only::KIND,
+    &stays_behind::KIND,
+    &key_ignored::KIND,
+    &image_may_have_moved::KIND,
+    &content_unknown::KIND,
 ];
 
 #[cfg(test)]
 mod tests {
+    use expect_test::expect_file;
+
     use super::*;
 
     #[test]
-    fn the_docs_list_each_kind_with_its_level() {
-        let docs = include_str!("../../../../docs/plans.md");
-        for Kind { code, level } in ALL {
-            let row = format!("\n| `{code}` | {} | ", level.name());
-            assert!(docs.contains(&row), "docs/plans.md lacks the row{row}");
-        }
+    fn the_docs_list_each_kind() {
+        const HEAD: &str = "| kind | level | meaning |\n|---|---|---|\n";
+        let docs = include_str!("../../../../docs/findings.md");
+        let (before, table) = docs.split_once(HEAD).expect("the page has the table");
+        let after = table.find("\n\n").map_or("", |end| &table[end + 1..]);
+        let row = |kind: &&Kind| format!("| `{}` | {} | {} |\n", kind.code, kind.level.name(), kind.meaning);
+        let rows: String = KINDS.iter().map(row).collect();
+        expect_file!["../../../../docs/findings.md"].assert_eq(&format!("{before}{HEAD}{rows}{after}"));
+    }
+
+    #[test]
+    fn kinds_are_listed_by_topic() {
+        assert!(KINDS.is_sorted_by_key(|kind| kind.topic));
     }
 }

@@ -4,11 +4,19 @@ use std::collections::BTreeMap;
 use sim_core::DataNote;
 use sim_core::model::{DataCertainty, ServiceSpec, Storage};
 
-use super::rules::local_volume;
-use super::{Finding, Level, full_name, how_often, kinds};
+use crate::findings::data::local_volume;
+use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, full_name, how_often};
 use crate::plan::{Action, Runs, ServicePlan, replicas};
 use crate::trial::ServiceOutcome;
 use crate::words::{list, plain};
+
+pub(crate) const KIND: Kind = Kind {
+    code: "volume-left-behind",
+    level: Level::Warning,
+    topic: Topic::Data,
+    meaning: "a task may start on another node than its local volume or its folder of the host. A problem if the deployment moves it and its image declares its data. Accept it if all nodes share the folder",
+    find: find,
+};
 
 /// What a plan cannot know about a folder of a host.
 const MAY_BE_SHARED: &str = "If all nodes share the folder, as over NFS, no data is left behind: then write \
@@ -23,15 +31,14 @@ struct Move {
     remedy: String,
 }
 
-pub(super) fn of_stack(runs: &Runs<'_>, services: &[ServicePlan]) -> Vec<Finding> {
-    let is_open =
-        |service: &&ServicePlan| !runs.prepared.accepts(&service.name, kinds::VOLUME_LEFT_BEHIND.code);
+fn find(&Evidence { runs, services, .. }: &Evidence<'_>) -> Vec<ReportedFinding> {
+    let is_open = |service: &&ServicePlan| !runs.prepared.accepts(&service.name, KIND.code);
     let services: Vec<&ServicePlan> = services.iter().filter(is_open).collect();
     unpinned(runs, &services).into_iter().chain(abandoned(runs, &services)).collect()
 }
 
 /// New services that may lose their data when a node fails.
-fn unpinned(runs: &Runs<'_>, services: &[&ServicePlan]) -> Option<Finding> {
+fn unpinned(runs: &Runs<'_>, services: &[&ServicePlan]) -> Option<ReportedFinding> {
     let (mut names, mut has_folder) = (Vec::new(), false);
     for service in services.iter().filter(|service| service.action == Action::Create && service.eligible > 1)
     {
@@ -55,7 +62,7 @@ fn unpinned(runs: &Runs<'_>, services: &[&ServicePlan]) -> Option<Finding> {
         }
     };
     let text = format!("{text} of one node, but may run on several.");
-    let mut finding = Finding::new(kinds::VOLUME_LEFT_BEHIND, service, text);
+    let mut finding = KIND.finding(service, text);
     finding.reasons.push(format!(
         "After a failure {starts} elsewhere without the data. Pin {it} to one node with a placement constraint: to \
          the node that has the data now, if there is any."
@@ -65,7 +72,7 @@ fn unpinned(runs: &Runs<'_>, services: &[&ServicePlan]) -> Option<Finding> {
 }
 
 /// Services whose new task goes to another node than their data.
-fn abandoned(runs: &Runs<'_>, services: &[&ServicePlan]) -> Vec<Finding> {
+fn abandoned(runs: &Runs<'_>, services: &[&ServicePlan]) -> Vec<ReportedFinding> {
     let mut moves: BTreeMap<Move, Vec<(&str, String)>> = BTreeMap::new();
     for service in services {
         let seen: Vec<&ServiceOutcome> = runs.of(&full_name(runs, &service.name)).collect();
@@ -78,7 +85,7 @@ fn abandoned(runs: &Runs<'_>, services: &[&ServicePlan]) -> Vec<Finding> {
         let surest = moved.iter().flat_map(|run| starts_elsewhere(run)).max_by_key(|note| note.certainty);
         let is_declared = surest.is_some_and(|note| note.certainty == DataCertainty::Declared);
         let how = Move {
-            level: if is_declared { Level::Problem } else { kinds::VOLUME_LEFT_BEHIND.level },
+            level: if is_declared { Level::Problem } else { KIND.level },
             is_folder: surest.is_some_and(|note| note.fact.copy.storage == Storage::HostPath),
             remedy: remedy(runs, service, first),
         };
@@ -93,7 +100,7 @@ fn abandoned(runs: &Runs<'_>, services: &[&ServicePlan]) -> Vec<Finding> {
         };
         let texts: Vec<String> = moving.into_iter().map(|(_, text)| text).collect();
         let text = format!("On another node than {place}: the new task of {}.", list(&texts));
-        let mut finding = Finding::new(kinds::VOLUME_LEFT_BEHIND, service, text);
+        let mut finding = KIND.finding(service, text);
         finding.level = how.level;
         finding.reasons.push(format!("{start} {}", how.remedy));
         finding.reasons.extend(how.is_folder.then(|| MAY_BE_SHARED.to_owned()));

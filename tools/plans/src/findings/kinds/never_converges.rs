@@ -1,0 +1,56 @@
+//! A service never gets all its tasks.
+use reports::{counted, plural};
+
+use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, rollout};
+use crate::plan::{Runs, ServicePlan, replicas};
+use crate::trial::{End, Obstacle, ServiceOutcome};
+
+pub(crate) const KIND: Kind = Kind {
+    code: "never-converges",
+    level: Level::Problem,
+    topic: Topic::Rollout,
+    meaning: "a service never gets all its tasks, or they are in a crash loop",
+    find: |evidence| evidence.each_service(find),
+};
+
+fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+    let (first, often) = rollout::first_failure(seen)?;
+    let (name, is_update) = (&service.name, service.before() > 0);
+    let mut finding = match &first.end {
+        End::Converged | End::Paused | End::RolledBack => return None,
+        End::CrashLoop(error) => {
+            let text = format!("The new tasks of {name} are in a crash loop: they exit again and again.");
+            let mut finding = KIND.finding(Some(name), text);
+            finding.reasons.push(causes::docker_says(error));
+            if is_update {
+                finding.reasons.push("The update is complete by then, so nothing is rolled back.".to_owned());
+            }
+            finding
+        }
+        End::Stuck(obstacle) => {
+            let text = match is_update && service.fields.iter().any(|field| field.replaces_tasks) {
+                true => {
+                    format!("The update of {name} never ends{often}.{}", rollout::survivors(service, first))
+                }
+                false => format!("{name} never gets all its tasks{often}: {}.", running_tasks(first)),
+            };
+            let mut finding = KIND.finding(Some(name), text);
+            finding.reasons.push(causes::of_obstacle(obstacle, first));
+            if let Obstacle::Unschedulable(nodes) = obstacle {
+                finding.nodes.clone_from(nodes);
+            }
+            finding
+        }
+    };
+    finding.reasons.extend(rollout::why_program_exits(runs, service, first));
+    Some(finding)
+}
+
+/// `1 of 3 run`.
+fn running_tasks(seen: &ServiceOutcome) -> String {
+    let running = seen.kept + seen.replaced + seen.new;
+    match seen.after.as_deref().and_then(replicas) {
+        Some(all) => format!("{running} of {all} run"),
+        None => format!("{} {}", counted(running, "task"), plural(running, "runs", "run")),
+    }
+}

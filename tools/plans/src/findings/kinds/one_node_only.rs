@@ -1,0 +1,34 @@
+//! Only one node can run a service.
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::plan::{Action, Runs, ServicePlan};
+use crate::trial::ServiceOutcome;
+use crate::words::{list, plain};
+
+pub(crate) const KIND: Kind = Kind {
+    code: "one-node-only",
+    level: Level::Warning,
+    topic: Topic::Settings,
+    meaning: "a single node can run the service",
+    find: |evidence| evidence.each_deployed(single_node),
+};
+
+fn single_node(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutcome) -> Option<ReportedFinding> {
+    let is_placed_anew = service.action == Action::Create
+        || service.fields.iter().any(|field| field.path == "deploy.placement.constraints");
+    if !is_placed_anew || runs.prepared.basis.cluster.is_none() {
+        return None;
+    }
+    let (name, node) = (&service.name, service.nodes.first()?);
+    if seen.eligible != 1 || service.nodes.len() != 1 {
+        return None;
+    }
+    let constraints =
+        seen.after.iter().flat_map(|spec| &spec.task.placement).flat_map(|placement| &placement.constraints);
+    let constraints: Vec<String> = constraints.map(|constraint| plain(constraint)).collect();
+    let why = match constraints.is_empty() {
+        true => String::new(),
+        false => format!(": no other node has {}", list(&constraints)),
+    };
+    let text = format!("{name} can run on {node} only{why}. If {node} fails, {name} stays down.");
+    Some(KIND.finding(Some(name), text))
+}

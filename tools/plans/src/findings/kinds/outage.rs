@@ -1,0 +1,54 @@
+//! Users of a service get no answer at all, or none of its tasks runs.
+use sim_core::kernel::SimDuration;
+
+use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often};
+use crate::plan::{Action, Runs, ServicePlan, replicas};
+use crate::trial::ServiceOutcome;
+use crate::words::{span, spans};
+
+pub(crate) const KIND: Kind = Kind {
+    code: "outage",
+    level: Level::Problem,
+    topic: Topic::Requests,
+    meaning: "all requests fail for a while, or no task runs",
+    find: |evidence| evidence.each_service(outage),
+};
+
+pub(super) fn outage(
+    runs: &Runs<'_>,
+    service: &ServicePlan,
+    seen: &[&ServiceOutcome],
+) -> Option<ReportedFinding> {
+    if !is_meant_to_answer(service, seen) {
+        return None;
+    }
+    let affected: Vec<&ServiceOutcome> = seen.iter().copied().filter(|run| !run.outage().is_zero()).collect();
+    let worst = affected.iter().max_by_key(|run| run.outage())?;
+    let shortest = affected.iter().map(|run| run.outage()).min()?;
+    let name = &service.name;
+    let often = how_often(affected.len(), seen.len());
+    let (what, is_lasting) = match &worst.requests {
+        Some(requests) => (format!("{name} does not answer"), requests.is_lasting),
+        None => (format!("No task of {name} runs"), worst.is_down),
+    };
+    let from = match (&worst.requests, worst.down) {
+        (_, Some((from, _))) => from,
+        (Some(requests), None) => requests.span.0,
+        (None, None) => SimDuration::ZERO,
+    };
+    let text = match is_lasting {
+        true => format!("{what} from {} on, without end{often}.", span(from)),
+        false => format!("{what} for {}{often}.", spans(shortest, worst.outage())),
+    };
+    let mut finding = KIND.finding(Some(name), text);
+    finding.reasons = causes::of_outage(runs, service, worst);
+    finding.times = Some((from, from + worst.outage()));
+    finding.requests.clone_from(&worst.requests);
+    Some(finding)
+}
+
+/// True if a service has tasks before the deployment, and is meant to keep some.
+pub(super) fn is_meant_to_answer(service: &ServicePlan, seen: &[&ServiceOutcome]) -> bool {
+    let is_scaled_to_zero = seen.iter().any(|run| run.after.as_deref().and_then(replicas) == Some(0));
+    !is_scaled_to_zero && matches!(service.action, Action::Update | Action::None)
+}

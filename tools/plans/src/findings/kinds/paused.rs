@@ -1,0 +1,21 @@
+//! An update fails and pauses.
+use crate::findings::{Kind, Level, ReportedFinding, Topic, rollout};
+use crate::plan::{Runs, ServicePlan};
+use crate::trial::{End, ServiceOutcome};
+
+pub(crate) const KIND: Kind = Kind {
+    code: "paused",
+    level: Level::Problem,
+    topic: Topic::Rollout,
+    meaning: "the update fails and pauses",
+    find: |evidence| evidence.each_service(find),
+};
+
+fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+    let (first, often) = rollout::first_failure(seen).filter(|(first, _)| first.end == End::Paused)?;
+    let (name, survivors) = (&service.name, rollout::survivors(service, first));
+    let text = format!("The update of {name} pauses{often} and waits for you.{survivors}");
+    let mut finding = KIND.finding(Some(name), text);
+    finding.reasons.extend(rollout::why_program_exits(runs, service, first));
+    Some(finding)
+}

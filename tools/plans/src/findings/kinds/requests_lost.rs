@@ -1,0 +1,41 @@
+//! More than a few requests to a service fail.
+use super::outage::{is_meant_to_answer, outage};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often};
+use crate::plan::{Runs, ServicePlan};
+use crate::trial::ServiceOutcome;
+use crate::words::span;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "requests-lost",
+    level: Level::Warning,
+    topic: Topic::Requests,
+    meaning: "some requests fail",
+    find: |evidence| evidence.each_service(failed_requests),
+};
+
+fn failed_requests(
+    runs: &Runs<'_>,
+    service: &ServicePlan,
+    seen: &[&ServiceOutcome],
+) -> Option<ReportedFinding> {
+    if !is_meant_to_answer(service, seen) || outage(runs, service, seen).is_some() {
+        return None;
+    }
+    let is_affected =
+        |run: &&ServiceOutcome| run.requests.as_ref().is_some_and(|requests| !requests.is_small());
+    let affected: Vec<&ServiceOutcome> = seen.iter().copied().filter(is_affected).collect();
+    let worst = affected.iter().max_by_key(|run| run.failed_requests())?;
+    let requests = worst.requests.as_ref()?;
+    let percent = (requests.lost * 100).div_ceil(requests.sent.max(1));
+    let when = match requests.is_lasting {
+        true => format!("from {} on, without end", span(requests.span.0)),
+        false => format!("for {}", span(requests.length())),
+    };
+    let (name, often) = (&service.name, how_often(affected.len(), seen.len()));
+    let text = format!("{percent} % of the requests to {name} fail {when}{often}.");
+    let mut finding = KIND.finding(Some(name), text);
+    finding.reasons = causes::of_loss(worst);
+    finding.times = Some(requests.span);
+    finding.requests = Some(requests.clone());
+    Some(finding)
+}

@@ -1,0 +1,22 @@
+//! An update fails and is undone.
+use crate::findings::{Kind, Level, ReportedFinding, Topic, rollout};
+use crate::plan::{Runs, ServicePlan};
+use crate::trial::{End, ServiceOutcome};
+
+pub(crate) const KIND: Kind = Kind {
+    code: "rolled-back",
+    level: Level::Problem,
+    topic: Topic::Rollout,
+    meaning: "the update fails and is rolled back",
+    find: |evidence| evidence.each_service(find),
+};
+
+fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+    let (first, often) = rollout::first_failure(seen).filter(|(first, _)| first.end == End::RolledBack)?;
+    let name = &service.name;
+    let mut finding =
+        KIND.finding(Some(name), format!("The update of {name} fails{often} and is rolled back."));
+    finding.reasons.push("The command reports success all the same.".to_owned());
+    finding.reasons.extend(rollout::why_program_exits(runs, service, first));
+    Some(finding)
+}

@@ -1,0 +1,48 @@
+//! Settings that protect a service are gone, or environment variables have become empty.
+use reports::plural;
+use sim_core::model::ServiceSpec;
+
+use crate::fields::Change;
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::plan::ServicePlan;
+use crate::trial::ServiceOutcome;
+use crate::words::{list, plain};
+
+pub(crate) const KIND: Kind = Kind {
+    code: "setting-removed",
+    level: Level::Warning,
+    topic: Topic::Settings,
+    meaning: "a limit, reservation, constraint or health check is gone, or an environment variable is empty",
+    find: |evidence| evidence.each_deployed(|_, service, seen| removed_settings(service, seen)),
+};
+
+fn removed_settings(service: &ServicePlan, seen: &ServiceOutcome) -> Option<ReportedFinding> {
+    const PROTECTION: [&str; 3] = ["deploy.resources", "deploy.placement.constraints", "healthcheck.test"];
+    let name = &service.name;
+    let is_protection = |path: &str| PROTECTION.iter().any(|start| path.starts_with(start));
+    let gone =
+        service.fields.iter().filter(|field| field.change == Change::Removed && is_protection(&field.path));
+    let gone: Vec<String> = gone.map(|field| field.path.clone()).collect();
+    let variables = |spec: &ServiceSpec, is_empty: bool| -> Vec<String> {
+        let all = spec.task.container.env.iter().filter_map(|variable| variable.split_once('='));
+        let wanted = all.filter(|(_, value)| value.is_empty() == is_empty);
+        wanted.map(|(name, _)| plain(name)).collect()
+    };
+    let (before, after) = (seen.before.as_ref()?, seen.after.as_ref()?);
+    let had = variables(before, false);
+    let empty: Vec<String> = variables(after, true).into_iter().filter(|name| had.contains(name)).collect();
+    let mut texts = Vec::new();
+    if !gone.is_empty() {
+        texts.push(format!("{name} loses {}: the file does not have it.", list(&gone)));
+    }
+    if !empty.is_empty() {
+        let (is, it) = if empty.len() == 1 { ("is", "it") } else { ("are", "they") };
+        let variable = plural(empty.len() as u64, "variable", "variables");
+        texts.push(format!(
+            "The environment {variable} {} of {name} {is} empty now: {is} {it} set where docker runs?",
+            list(&empty)
+        ));
+    }
+    let text = texts.join(" ");
+    (!text.is_empty()).then(|| KIND.finding(Some(name), text))
+}
