@@ -252,6 +252,8 @@ pub(crate) enum PlanFormat {
     Markdown,
     /// One JSON object
     Json,
+    /// The findings for code scanning
+    Sarif,
 }
 
 /// The lowest level at which a plan fails.
@@ -263,6 +265,8 @@ pub(crate) enum FailOn {
     Warning,
     /// Users are affected
     Problem,
+    /// The change brings about a problem that the old files did not have
+    New,
     /// Exit with code 0 whenever a plan could be made
     Never,
 }

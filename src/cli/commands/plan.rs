@@ -5,7 +5,7 @@ use std::path::Path;
 use std::time::SystemTime;
 
 use indicatif::ProgressBar;
-use plans::{Level, Plan, PlanError, PlanOptions, PlanReport, Question, Target, Verdict};
+use plans::{Level, PlanError, PlanOptions, PlanReport, PlanSet, Question, Target, Verdict};
 use scenarios::ScenarioError;
 use scenarios::known_images::ImagesFile;
 use scenarios::limits::{self, Budget};
@@ -51,13 +51,15 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         now: Some(SystemTime::now()),
     };
     let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
-    let report = simulate(&question, &options, &bar)?;
+    let set = PlanSet::new(vec![simulate(&question, &options, &bar)?]);
     match arguments.format {
-        PlanFormat::Text => output::print(&report.to_text(arguments.details))?,
-        PlanFormat::Markdown => output::print_plain(&report.to_markdown())?,
-        PlanFormat::Json => output::print_plain(&format!("{:#}\n", report.to_json()))?,
+        PlanFormat::Text => output::print(&set.to_text(arguments.details))?,
+        PlanFormat::Markdown => output::print_plain(&set.to_markdown())?,
+        PlanFormat::Json => output::print_plain(&format!("{:#}\n", set.to_json()))?,
+        PlanFormat::Sarif => output::print_plain(&format!("{:#}\n", set.to_sarif()))?,
     }
-    Ok(if fails(&report.plan, arguments.fail_on) { ExitStatus::Failed } else { ExitStatus::Passed })
+    let has_failed = set.reports.iter().any(|report| fails(report, arguments.fail_on));
+    Ok(if has_failed { ExitStatus::Failed } else { ExitStatus::Passed })
 }
 
 fn simulate(
@@ -84,8 +86,10 @@ pub(crate) fn refusal(error: PlanError) -> CliError {
     }
 }
 
-fn fails(plan: &Plan, fail_on: FailOn) -> bool {
+fn fails(report: &PlanReport, fail_on: FailOn) -> bool {
+    let plan = &report.plan;
     match fail_on {
+        FailOn::New => report.has_new_problem(),
         FailOn::Never => false,
         FailOn::Change => plan.changes() || plan.verdict() > Verdict::Fine,
         FailOn::Warning => plan.verdict() >= Verdict::Warning,

@@ -85,6 +85,8 @@ pub struct ReportedFinding {
     pub is_new: bool,
     /// The line of the stack files that it is about.
     pub at: Option<Location>,
+    /// Its first piece of advice as a unified diff of the stack files.
+    pub diff: Option<String>,
     /// The keys that lead to that line, from the top of the file.
     pub(crate) keys: Vec<String>,
     /// What tells it from other findings of its kind and service, such as a port or the name of a volume.
@@ -108,7 +110,7 @@ impl ReportedFinding {
 impl From<Finding> for ReportedFinding {
     fn from(finding: Finding) -> Self {
         let keys = finding.service.iter().flat_map(|name| ["services".to_owned(), name.clone()]).collect();
-        ReportedFinding { finding, is_new: true, at: None, keys, subject: String::new() }
+        ReportedFinding { finding, is_new: true, at: None, diff: None, keys, subject: String::new() }
     }
 }
 

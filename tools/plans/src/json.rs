@@ -3,9 +3,11 @@ use serde_json::{Map, Value, json};
 use sim_core::kernel::SimDuration;
 
 use crate::advice::Advice;
+use crate::assumption::Assumption;
 use crate::fields::Field;
-use crate::findings::Finding;
+use crate::findings::ReportedFinding;
 use crate::plan::{Plan, ServicePlan};
+use crate::report::{PlanReport, PlanSet};
 use crate::trial::RequestLoss;
 use crate::what_if::WhatIf;
 
@@ -13,7 +15,32 @@ impl Plan {
     /// The plan as one JSON object. `docs/plans.md` lists its keys.
     #[must_use]
     pub fn to_json(&self) -> Value {
-        let basis = &self.basis;
+        PlanReport::of(self.clone()).to_json()
+    }
+}
+
+impl PlanSet {
+    /// The plans as one JSON object, which has each under `plans`. For a single plan, it is that plan's object.
+    #[must_use]
+    pub fn to_json(&self) -> Value {
+        if let [only] = self.reports.as_slice() {
+            return only.to_json();
+        }
+        json!({
+            "schema": "swarm-sim/plans/1",
+            "verdict": self.verdict().name(),
+            "changed": self.changes(),
+            "new_problem": self.reports.iter().any(PlanReport::has_new_problem),
+            "plans": self.reports.iter().map(PlanReport::to_json).collect::<Vec<_>>(),
+        })
+    }
+}
+
+impl PlanReport {
+    /// As [`Plan::to_json`], with what is new, the lines of findings, and the assumptions.
+    #[must_use]
+    pub fn to_json(&self) -> Value {
+        let (plan, basis) = (&self.plan, &self.plan.basis);
         let mut assumed = Vec::new();
         if basis.assumes_pull {
             assumed.push("pull");
@@ -21,11 +48,17 @@ impl Plan {
         if basis.cluster.is_none() {
             assumed.push("cluster");
         }
+        for assumption in &self.assumptions {
+            if !assumed.contains(&assumption.code) {
+                assumed.push(assumption.code);
+            }
+        }
         json!({
             "schema": "swarm-sim/plan/1",
-            "stack": self.stack,
-            "verdict": self.verdict().name(),
-            "changed": self.changes(),
+            "stack": plan.stack,
+            "verdict": plan.verdict().name(),
+            "changed": plan.changes(),
+            "new_problem": self.has_new_problem(),
             "based_on": {
                 "cluster": basis.cluster,
                 "taken_at": basis.taken_at.map(|time| humantime::format_rfc3339_seconds(time).to_string()),
@@ -35,14 +68,20 @@ impl Plan {
                 "requests_per_second": basis.load,
                 "versions": basis.versions,
                 "assumed": assumed,
+                "assumptions": self.assumptions.iter().map(assumption).collect::<Vec<_>>(),
+                "known_images": self.known_images,
             },
-            "services": self.services.iter().map(service).collect::<Vec<_>>(),
-            "new_networks": self.new_networks,
-            "ignored_keys": self.ignored_keys,
+            "services": plan.services.iter().map(service).collect::<Vec<_>>(),
+            "new_networks": plan.new_networks,
+            "ignored_keys": plan.ignored_keys,
             "findings": self.findings.iter().map(finding).collect::<Vec<_>>(),
-            "what_if": self.what_if.iter().map(what_if).collect::<Vec<_>>(),
+            "what_if": plan.what_if.iter().map(what_if).collect::<Vec<_>>(),
         })
     }
+}
+
+fn assumption(assumption: &Assumption) -> Value {
+    json!({ "code": assumption.code, "subjects": assumption.subjects, "text": assumption.text })
 }
 
 fn nanos(span: SimDuration) -> u64 {
@@ -80,13 +119,16 @@ fn field(field: &Field) -> Value {
     }
 }
 
-fn finding(finding: &Finding) -> Value {
+fn finding(finding: &ReportedFinding) -> Value {
     let mut object = Map::new();
     let mut set = |key: &str, value: Value| object.insert(key.to_owned(), value);
     set("code", finding.code.into());
     set("level", finding.level.name().into());
     set("service", json!(finding.service));
     set("accepted", finding.is_accepted.into());
+    set("new", finding.is_new.into());
+    set("file", json!(finding.at.as_ref().map(|at| &at.file)));
+    set("line", json!(finding.at.as_ref().map(|at| at.line)));
     set("text", finding.text.clone().into());
     set("reasons", json!(finding.reasons));
     if let Some((from, to)) = finding.times {
@@ -104,6 +146,7 @@ fn finding(finding: &Finding) -> Value {
         set("nodes", nodes.collect());
     }
     set("advice", finding.advice.iter().map(advice).collect());
+    set("diff", json!(finding.diff));
     Value::Object(object)
 }
 

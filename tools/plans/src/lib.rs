@@ -7,6 +7,7 @@
 //! secret.
 mod advice;
 mod assumed;
+mod assumption;
 mod fields;
 mod findings;
 mod hidden;
@@ -15,6 +16,7 @@ mod markdown;
 mod plan;
 mod question;
 mod report;
+mod sarif;
 mod scenario;
 mod text;
 mod trial;
@@ -27,7 +29,7 @@ pub use fields::{Change, Field};
 pub use findings::{Finding, Level, ReportedFinding};
 pub use plan::{Action, Plan, PlanOptions, ServicePlan, Verdict, plan, plan_report, plan_with};
 pub use question::{Basis, PlanError, Question, Target};
-pub use report::PlanReport;
+pub use report::{PlanReport, PlanSet};
 pub use scenario::{FirstScenario, first_scenario, first_scenario_with};
 pub use trial::{NodeMemory, NodeReason, RequestLoss};
 pub use what_if::WhatIf;

@@ -3,6 +3,7 @@ use reports::{Text, counted};
 
 use crate::findings::{Finding, Level};
 use crate::plan::{Action, Plan, ServicePlan, Verdict};
+use crate::report::{PlanReport, PlanSet};
 use crate::text::{FIELDS_MAX, SERVICES_MAX, groups, yaml};
 
 /// The bytes that findings, table and details share, in this order of importance. GitHub refuses comments of more than
@@ -15,18 +16,32 @@ const GROUP_MAX: usize = 50;
 /// The most characters of a value, a title or the last line.
 const PHRASE_MAX: usize = 300;
 
+impl PlanSet {
+    /// The plans as one comment.
+    #[must_use]
+    pub fn to_markdown(&self) -> String {
+        self.reports.iter().map(PlanReport::to_markdown).collect::<Vec<_>>().join("\n")
+    }
+}
+
+impl PlanReport {
+    /// As [`Plan::to_markdown`], with the assumptions.
+    #[must_use]
+    pub fn to_markdown(&self) -> String {
+        self.plan.markdown(&self.last_lines())
+    }
+}
+
 impl Plan {
     /// The plan in Markdown: the answer first, the details folded. It begins with an HTML comment, by which a CI
     /// job finds and replaces its previous one. It fits into a comment on GitHub, and says what it has left out for that.
     #[must_use]
     pub fn to_markdown(&self) -> String {
-        self.markdown(None)
+        PlanReport::of(self.clone()).to_markdown()
     }
 
-    /// The same with a line about known images.
-    pub(crate) fn markdown(&self, known_images: Option<&str>) -> String {
-        let basis = self.basis.sentence(known_images.is_some());
-        let basis = [basis.as_str()].into_iter().chain(known_images).map(|line| escape(&shortened(line)));
+    fn markdown(&self, last_lines: &[String]) -> String {
+        let basis = last_lines.iter().map(|line| escape(&shortened(line)));
         let findings = self.paragraphs(BODY_MAX - TABLE_MIN);
         let table = self.table(BODY_MAX - findings.len());
         let details = self.folded_details(BODY_MAX.saturating_sub(findings.len() + table.len()));

@@ -9,6 +9,7 @@ use sim_core::model::setup::{OnStop, Ties, image_name};
 use sim_core::model::{NetworkId, ServiceMode, ServiceSpec};
 
 use crate::advice;
+use crate::assumption::Assumption;
 use crate::fields::{Field, differences};
 use crate::findings::{self, Evidence, Finding, Level};
 use crate::hidden::{self, Masks};
@@ -323,12 +324,11 @@ pub fn plan_report(
         memory: runs.outcomes[0].memory.clone(),
         basis,
     };
-    Ok(PlanReport {
-        plan,
-        findings,
-        known_images: prepared.known_images.clone(),
-        sentence: prepared.known_images_sentence(),
-    })
+    let known_images = prepared.known_images.clone();
+    let start = |text| Assumption { code: "start", subjects: known_images.clone(), text };
+    let mut assumptions = prepared.assumptions.clone();
+    assumptions.extend(prepared.known_images_sentence().map(start));
+    Ok(PlanReport { findings, known_images, assumptions, ..PlanReport::of(plan) })
 }
 
 /// True if new tasks of a service pull an image, and no file says how long that takes.

@@ -14,6 +14,7 @@ use sim_core::model::{FileSpec, ServiceSpec, Setup};
 use stacks::{Client, Stack, StackError, StackFile};
 
 use crate::assumed::{is_same, provide_prerequisites};
+use crate::assumption::Assumption;
 use crate::words::{belongs, key, list};
 
 /// A deployment that is planned.
@@ -142,6 +143,8 @@ pub(crate) struct Prepared {
     pub(crate) known_images: Vec<String>,
     /// Those of them that neither users nor other programs connect to.
     pub(crate) uncalled_images: Vec<String>,
+    /// What is taken for granted. Each part of a plan adds its own.
+    pub(crate) assumptions: Vec<Assumption>,
     pub(crate) basis: Basis,
 }
 
@@ -256,6 +259,7 @@ impl Question<'_> {
             described_images,
             known_images,
             uncalled_images,
+            assumptions: Vec::new(),
             stack: Arc::new(stack),
             setup: Arc::new(setup),
             deploy,

@@ -1,11 +1,9 @@
-//! A plan together with what [`Plan`] has no field for.
-use reports::Text;
-use serde_json::Value;
+//! A plan together with what [`Plan`] has no field for, and the plans of several stacks.
+use crate::assumption::Assumption;
+use crate::findings::{Level, ReportedFinding};
+use crate::plan::{Plan, Verdict};
 
-use crate::findings::ReportedFinding;
-use crate::plan::Plan;
-
-/// The answer of [`plan_report`](crate::plan_report).
+/// The answer of [`plan_report`](crate::plan_report). All formats are printed from it.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct PlanReport {
@@ -15,32 +13,57 @@ pub struct PlanReport {
     pub findings: Vec<ReportedFinding>,
     /// The images of the stack that were described by [known images](scenarios::known_images).
     pub known_images: Vec<String>,
-    /// The line that names them, and says what is assumed.
-    pub(crate) sentence: Option<String>,
+    /// What it takes for granted, besides what [`Plan::basis`] says.
+    pub(crate) assumptions: Vec<Assumption>,
 }
 
 impl PlanReport {
-    /// As [`Plan::to_text`], with a line about the known images.
-    #[must_use]
-    pub fn to_text(&self, with_details: bool) -> Text {
-        self.plan.text(with_details, self.sentence.as_deref())
-    }
-
-    /// As [`Plan::to_markdown`], with a line about the known images.
-    #[must_use]
-    pub fn to_markdown(&self) -> String {
-        self.plan.markdown(self.sentence.as_deref())
-    }
-
-    /// As [`Plan::to_json`], with the known images under `based_on`.
-    #[must_use]
-    pub fn to_json(&self) -> Value {
-        let mut json = self.plan.to_json();
-        let basis = &mut json["based_on"];
-        basis["known_images"] = self.known_images.clone().into();
-        if let Some(assumed) = basis["assumed"].as_array_mut().filter(|_| !self.known_images.is_empty()) {
-            assumed.push("start".into());
+    /// The report of a plan about which nothing else is known. All its findings are new.
+    pub(crate) fn of(plan: Plan) -> Self {
+        PlanReport {
+            findings: plan.findings.iter().cloned().map(ReportedFinding::from).collect(),
+            known_images: Vec::new(),
+            assumptions: Vec::new(),
+            plan,
         }
-        json
+    }
+
+    /// True if the change brings about a problem that is not accepted.
+    #[must_use]
+    pub fn has_new_problem(&self) -> bool {
+        self.news().any(|finding| finding.level == Level::Problem)
+    }
+
+    /// The findings that the change brings about and that are not accepted, the worst first.
+    pub(crate) fn news(&self) -> impl Iterator<Item = &ReportedFinding> {
+        self.findings.iter().filter(|finding| finding.is_new && !finding.is_accepted)
+    }
+}
+
+/// The plans of several stacks, which are printed together. A single one is printed as it is alone.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct PlanSet {
+    /// A report for each stack.
+    pub reports: Vec<PlanReport>,
+}
+
+impl PlanSet {
+    /// The set of these reports.
+    #[must_use]
+    pub fn new(reports: Vec<PlanReport>) -> Self {
+        PlanSet { reports }
+    }
+
+    /// The worst verdict of its plans.
+    #[must_use]
+    pub fn verdict(&self) -> Verdict {
+        self.reports.iter().map(|report| report.plan.verdict()).max().unwrap_or(Verdict::Unchanged)
+    }
+
+    /// True if any stack changes.
+    #[must_use]
+    pub fn changes(&self) -> bool {
+        self.reports.iter().any(|report| report.plan.changes())
     }
 }

@@ -6,6 +6,7 @@ use crate::fields::{Change, Field};
 use crate::findings::{Finding, Level};
 use crate::plan::{Action, Plan, ServicePlan, Verdict};
 use crate::question::Basis;
+use crate::report::{PlanReport, PlanSet};
 use crate::trial::NodeMemory;
 use crate::what_if::WhatIf;
 use crate::words::{WIDTH, list, plain, span, spans, wrap};
@@ -18,15 +19,43 @@ const FINDINGS_MAX: usize = 15;
 /// How many groups of nodes are listed.
 const NODES_MAX: usize = 6;
 
+impl PlanSet {
+    /// The plans as text.
+    #[must_use]
+    pub fn to_text(&self, with_details: bool) -> Text {
+        let mut text = Text::new();
+        for report in &self.reports {
+            if !text.is_empty() {
+                text.end_line();
+            }
+            text.append(report.to_text(with_details));
+        }
+        text
+    }
+}
+
+impl PlanReport {
+    /// As [`Plan::to_text`], with the assumptions.
+    #[must_use]
+    pub fn to_text(&self, with_details: bool) -> Text {
+        self.plan.text(with_details, &self.last_lines())
+    }
+
+    /// The inputs and the assumptions.
+    pub(crate) fn last_lines(&self) -> Vec<String> {
+        let assumed = self.assumptions.iter().map(|assumption| assumption.text.clone());
+        std::iter::once(self.plan.basis.sentence(!self.known_images.is_empty())).chain(assumed).collect()
+    }
+}
+
 impl Plan {
     /// The plan as text. The details add the story of a run, and what happens if something else goes wrong.
     #[must_use]
     pub fn to_text(&self, with_details: bool) -> Text {
-        self.text(with_details, None)
+        PlanReport::of(self.clone()).to_text(with_details)
     }
 
-    /// The same with a line about known images.
-    pub(crate) fn text(&self, with_details: bool, known_images: Option<&str>) -> Text {
+    fn text(&self, with_details: bool, last_lines: &[String]) -> Text {
         let mut text = Text::new();
         text.push(Tone::Heading, self.heading());
         text.end_line();
@@ -56,8 +85,7 @@ impl Plan {
         if with_details {
             self.details(&mut text);
         }
-        let basis = self.basis.sentence(known_images.is_some());
-        for line in [basis.as_str()].into_iter().chain(known_images).flat_map(|part| wrap(part, WIDTH)) {
+        for line in last_lines.iter().flat_map(|part| wrap(part, WIDTH)) {
             text.push(Tone::Faint, line);
             text.end_line();
         }
