@@ -84,6 +84,12 @@ pub(crate) struct SurviveArguments {
     /// Read the file as a stack file, even if it is not recognized as one
     #[arg(long)]
     pub(crate) stack: bool,
+    /// Number of managers, for a stack file [default: 3]
+    #[arg(long, value_name = "N", value_parser = whole_number(1, 99_u16))]
+    pub(crate) managers: Option<u16>,
+    /// Number of workers, for a stack file [default: 5]
+    #[arg(long, value_name = "N", value_parser = whole_number(0, 1_000_u16))]
+    pub(crate) workers: Option<u16>,
     /// Lose whole zones instead of hosts
     #[arg(long)]
     pub(crate) zones: bool,
@@ -117,6 +123,12 @@ pub(crate) struct SizeArguments {
     /// Number of managers
     #[arg(long, value_name = "N", default_value_t = 3, value_parser = whole_number(1, 99_u16))]
     pub(crate) managers: u16,
+    /// Try only this number of workers
+    #[arg(long, value_name = "N", conflicts_with = "most", value_parser = whole_number(0, 1_000_u16))]
+    pub(crate) workers: Option<u16>,
+    /// Where a service reserves no memory or CPU, reserve its limit
+    #[arg(long)]
+    pub(crate) count_limits: bool,
     /// Try at most this many workers
     #[arg(long, value_name = "N", default_value_t = 50, value_parser = whole_number(1, 1_000_u16))]
     pub(crate) most: u16,

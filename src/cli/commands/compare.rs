@@ -3,13 +3,13 @@ use std::path::Path;
 
 use scenarios::ScenarioOptions;
 use sim_core::model::setup::Ties;
-use sweeps::{MIN_SAMPLES, Runner, Varied, compare_results};
+use sweeps::{MIN_SAMPLES, Runner, Varied, compare_losses, compare_results};
 
 use super::sweep::{new_sweep, run_seeds};
 use crate::arguments::CompareArguments;
 use crate::failure::CliError;
 use crate::source::{Input, StackOptions};
-use crate::{ExitStatus, output};
+use crate::{ExitStatus, output, parallel, progress};
 
 /// One of the two sides: a scenario, and what is changed in it.
 struct Side<'a> {
@@ -49,6 +49,13 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
     let run = |runner| run_seeds(runner, seeds.clone(), *jobs, &mut |_| Ok(()));
     let names = sides.each_ref().map(|side| side.changes.unwrap_or(side.file));
     output::print_plain(&compare_results(names, [&run(&runners[0])?, &run(&runners[1])?]))?;
+    if let (true, [Some(first), Some(second)]) = (stack, runners.each_ref().map(Runner::first_scenario)) {
+        let work = || compare_losses(names, [first, second]);
+        let losses = parallel::run(*jobs, &progress::spinner("losing hosts"), work);
+        output::print_plain(&format!(
+            "Replica time is summed over the replicas, so more of them take more of it to start.\n\n{losses}"
+        ))?;
+    }
     let stacks = runners.iter().filter(|runner| runner.sweep().is_stack);
     let mut assumptions: Vec<String> =
         stacks.filter_map(|runner| sweeps::assumptions(runner.first_scenario()?)).collect();

@@ -1,7 +1,13 @@
 //! `swarm-sim size`: how many workers a stack needs.
-use reports::{Table, counted, plural};
-use scenarios::{Scenario, ScenarioOptions};
-use sweeps::{Availability, assumptions, availability, shortfalls};
+use std::sync::Arc;
+
+use reports::{Table, counted, on_one_line, plural};
+use scenarios::{Scenario, ScenarioOptions, known_images};
+use sim_core::model::command::StackCommand;
+use sim_core::model::constraint::Operator;
+use sim_core::model::setup::Stimulus;
+use sim_core::model::{DockerCommand, ServiceSpec, Setup};
+use sweeps::{Availability, Sizing, assumptions, shortfalls, sizing};
 
 use crate::arguments::SizeArguments;
 use crate::failure::CliError;
@@ -15,18 +21,25 @@ const PLATEAU: usize = 6;
 struct Attempt {
     workers: u16,
     /// None if not all tasks run.
-    availability: Option<Availability>,
+    sizing: Option<Sizing>,
+}
+
+impl Attempt {
+    fn part(&self) -> Option<f64> {
+        self.sizing.as_ref().map(|sizing| sizing.availability.part)
+    }
 }
 
 pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
     let SizeArguments { keep: target, managers, most, days, jobs, .. } = arguments;
+    let (fewest, most) = arguments.workers.map_or((1, *most), |only| (only, only));
     let stack = Input::read(&arguments.stack, true)?;
-    let bar = progress::bar(u64::from(*most), "{pos} workers tried, {elapsed}");
+    let bar = progress::bar(u64::from(most), "{pos} workers tried, {elapsed}");
     let attempts = parallel::run(*jobs, &bar, || {
         let mut attempts = Vec::new();
-        for workers in 1..=*most {
+        for workers in fewest..=most {
             let scenario = with_workers(&stack, arguments, workers)?;
-            attempts.push(Attempt { workers, availability: availability(&scenario, *days) });
+            attempts.push(Attempt { workers, sizing: sizing(&scenario, *days) });
             bar.inc(1);
             let before = highest(&attempts[..attempts.len().saturating_sub(PLATEAU)]);
             let is_on_plateau = before > 0.0 && highest(&attempts) <= before;
@@ -38,32 +51,35 @@ pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
     })?;
     let Some(last) = attempts.last() else { return Ok(ExitStatus::Failed) };
     let mut table = Table::with_header(["workers", "availability"]).gap(3).align_right(0..1);
-    for Attempt { workers, availability } in &attempts {
-        let availability = availability.as_ref().map(|availability| percent(availability.part));
-        table.row([workers.to_string(), availability.unwrap_or_else(|| "not all tasks run".to_owned())]);
+    for attempt in &attempts {
+        table.row([
+            attempt.workers.to_string(),
+            attempt.part().map_or("not all tasks run".to_owned(), percent),
+        ]);
     }
     let scenario = with_workers(&stack, arguments, last.workers)?;
     let assumption = assumptions(&scenario).map_or(String::new(), |assumption| assumption + "\n");
     let often = if *days <= 1.0 { "once a day".to_owned() } else { format!("once in {days} days") };
     output::print_plain(&format!(
-        "{}\n\n{table}\nAvailability is the share of the time for which tasks run, averaged over all tasks.\n\
+        "{}\n{}\n{table}\nAvailability is the share of the time for which tasks run, averaged over all tasks.\n\
          With {}. Each host fails {often}, never two at once, and is back after an hour.\n{assumption}",
-        answer(last, &scenario, *target, *most),
+        answer(last, &scenario, *target, most),
+        remarks(last, &scenario, arguments.count_limits),
         counted(u64::from(*managers), "manager")
     ))?;
-    let is_enough = last.availability.as_ref().is_some_and(|availability| availability.part >= *target);
+    let is_enough = last.part().is_some_and(|part| part >= *target);
     Ok(if is_enough { ExitStatus::Passed } else { ExitStatus::Failed })
 }
 
 fn highest(attempts: &[Attempt]) -> f64 {
-    attempts.iter().filter_map(|attempt| Some(attempt.availability.as_ref()?.part)).fold(0.0, f64::max)
+    attempts.iter().filter_map(Attempt::part).fold(0.0, f64::max)
 }
 
 /// The start of the output. It names the services that lack tasks, or the weakest one if that misses the target.
 fn answer(last: &Attempt, scenario: &Scenario, target: f64, most: u16) -> String {
     let count = u64::from(last.workers);
     let workers = counted(count, "worker");
-    let Some(Availability { part, weakest, weakest_part }) = &last.availability else {
+    let Some(Sizing { availability: Availability { part, weakest, weakest_part }, .. }) = &last.sizing else {
         let reasons: String =
             shortfalls(scenario).iter().map(|shortfall| format!("\n  {shortfall}")).collect();
         return format!("Not even {workers} can run all tasks.{reasons}");
@@ -76,6 +92,74 @@ fn answer(last: &Attempt, scenario: &Scenario, target: f64, most: u16) -> String
         format!("More workers do not help: {weakest}.")
     } else {
         format!("Not even {workers} can reach {}: {weakest}.", percent(target))
+    }
+}
+
+/// A line for each thing that the number of workers does not show.
+fn remarks(last: &Attempt, scenario: &Scenario, counts_limits: bool) -> String {
+    let Some(Sizing { without_data, without_proxy, .. }) = &last.sizing else { return String::new() };
+    let mut text = String::new();
+    let mut add = |services: &[String], line: &dyn Fn(String) -> String| {
+        if !services.is_empty() {
+            text += &line(on_one_line(&services.join(", ")));
+            text.push('\n');
+        }
+    };
+    add(without_data, &|names| {
+        format!(
+            "Data is left behind if a host fails: {names}.\n  That counts as down for the hour, but the data does not \
+             come back by itself. `swarm-sim audit` tries what helps."
+        )
+    });
+    add(without_proxy, &|names| format!("Cut off whenever the host of the proxy fails: {names}."));
+    let specs = known_images::services_of(&scenario.setup);
+    let resources = |spec: &ServiceSpec| spec.task.resources.clone().unwrap_or_default();
+    let unreserved: Vec<&ServiceSpec> = specs
+        .iter()
+        .filter(|spec| {
+            resources(spec).reservations.is_none_or(|own| own.memory_bytes == 0 && own.nano_cpus == 0)
+        })
+        .collect();
+    let offer = match !counts_limits && unreserved.iter().any(|spec| resources(spec).limits.is_some()) {
+        true => "\n  --count-limits reserves their limits instead.",
+        false => "",
+    };
+    let names: Vec<String> = unreserved.iter().map(|spec| spec.annotations.name.clone()).collect();
+    add(&names, &|names| {
+        format!("Without reservations, these fit on any host, whatever they need: {names}.{offer}")
+    });
+    let is_assumed = |spec: &&ServiceSpec| {
+        let is_label = |key: &str| key.starts_with("node.labels.") || key == "node.hostname";
+        spec.task.constraints().iter().any(|rule| rule.operator() == Operator::Equal && is_label(rule.key()))
+    };
+    let names: Vec<String> =
+        specs.iter().filter(is_assumed).map(|spec| spec.annotations.name.clone()).collect();
+    add(&names, &|names| format!("Further workers are assumed not to meet the constraints of {names}."));
+    text
+}
+
+/// Lets each service of the stack reserve its limit of memory or CPU, where it reserves none.
+fn reserve_limits(setup: &mut Setup) {
+    for entry in &mut setup.timeline {
+        let Stimulus::Commands { commands, .. } = &mut entry.stimulus else { continue };
+        for command in commands {
+            let DockerCommand::Stack(StackCommand::Deploy(deploy)) = Arc::make_mut(&mut command.command)
+            else {
+                continue;
+            };
+            for create in &mut deploy.services {
+                let Some(resources) = &mut Arc::make_mut(&mut create.spec.task).resources else { continue };
+                let limits = resources.limits.unwrap_or_default();
+                let own = resources.reservations.get_or_insert_default();
+                for (reserved, limit) in
+                    [(&mut own.memory_bytes, limits.memory_bytes), (&mut own.nano_cpus, limits.nano_cpus)]
+                {
+                    if *reserved == 0 {
+                        *reserved = limit;
+                    }
+                }
+            }
+        }
     }
 }
 
@@ -94,6 +178,9 @@ fn with_workers(stack: &Input, arguments: &SizeArguments, workers: u16) -> Resul
     for host in scenario.setup.hosts.values_mut() {
         host.resources.nano_cpus = cpus.unwrap_or(host.resources.nano_cpus);
         host.resources.memory_bytes = memory.unwrap_or(host.resources.memory_bytes);
+    }
+    if arguments.count_limits {
+        reserve_limits(&mut scenario.setup);
     }
     Ok(scenario)
 }

@@ -1,4 +1,5 @@
-//! `swarm-sim survive`: how many hosts or zones can be lost until a service has no task.
+//! `swarm-sim survive`: how many hosts or zones can be lost until a service no longer serves.
+use reports::counted;
 use scenarios::{ScenarioOptions, edit, limits};
 use sim_core::model::setup::Ties;
 use sweeps::{Survival, Unit, assumptions};
@@ -7,20 +8,28 @@ use super::sweep::quoted;
 use crate::arguments::SurviveArguments;
 use crate::failure::CliError;
 use crate::files::{check_trace, is_in_same_folder, write};
-use crate::source::{ScenarioSource, StackOptions};
+use crate::source::{Nodes, ScenarioSource, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> {
-    let SurviveArguments { file, stack, zones, seeds, orders, out, jobs, force, ties } = arguments;
+    let SurviveArguments { file, stack, managers, workers, zones, seeds, orders, out, jobs, force, ties } =
+        arguments;
     limits::SWEEP_RUNS.check((seeds.end - seeds.start).saturating_mul(*orders as u64))?;
     if let Some(out) = out {
         check_trace(out, file, *force)?;
     }
     let has_absolute_path = out.as_deref().is_some_and(|out| !is_in_same_folder(out, file.as_ref()));
+    let usual = Nodes::default();
+    let nodes =
+        Nodes { managers: managers.unwrap_or(usual.managers), workers: workers.unwrap_or(usual.workers) };
     let source = ScenarioSource::find_with(
         file,
-        &StackOptions { has_absolute_path, ..StackOptions::from_flag(*stack) },
+        &StackOptions { has_absolute_path, nodes, ..StackOptions::from_flag(*stack) },
     )?;
+    if !source.is_stack && managers.or(*workers).is_some() {
+        let problem = format!("--managers and --workers are for stack files, but {file} is a scenario");
+        return Err(CliError::refused(problem, "change them under `cluster` in the scenario"));
+    }
     let invalid = |errors| CliError::Scenarios(vec![errors]);
     let text = source.text().map_err(invalid)?;
     // Each seed has another placement, unless the flag or the scenario says how ties are broken.
@@ -39,6 +48,11 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     let work = || Survival::new(&scenario, unit, seeds.clone(), *orders);
     let survival = parallel::run(*jobs, &progress::spinner("losing hosts"), work);
     output::print_plain(&survival.text())?;
+    if source.is_stack {
+        let [managers, workers] = [(nodes.managers, "manager"), (nodes.workers, "worker")]
+            .map(|(count, noun)| counted(count.into(), noun));
+        output::print_plain(&format!("With {managers} and {workers} (--managers, --workers).\n"))?;
+    }
     if let Some(assumption) = assumptions(&scenario).filter(|_| source.is_stack) {
         output::print_plain(&format!("{assumption}\n"))?;
     }

@@ -1,16 +1,20 @@
 //! The availability of a cluster whose hosts fail one at a time.
+use std::collections::BTreeSet;
+
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use scenarios::Scenario;
 use scenarios::cluster::{Cluster, SimDuration};
 use sim_core::model::ServiceMode;
 
+use crate::serving::{Harm, Serving};
 use crate::survive::{run_to_end, running_on};
 
 /// The time to repair a host.
 const REPAIR_TIME: SimDuration = SimDuration::from_secs(3_600);
 const DAY: f64 = 86_400.0;
 
-/// The expected availability of a cluster: the proportion of the desired replica time in which tasks run.
+/// The expected availability of a cluster: the proportion of the desired replica time in which tasks run, with the data in
+/// their mounts and behind a proxy that runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Availability {
     /// The availability of all tasks together, from 0 to 1.
@@ -21,10 +25,34 @@ pub struct Availability {
     pub weakest_part: f64,
 }
 
+/// An availability, and what lowers it besides tasks that do not run.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Sizing {
+    /// The expected availability.
+    pub availability: Availability,
+    /// The services that start without their data after the loss of some host. They count as down until it is back.
+    pub without_data: Vec<String>,
+    /// The services that lose the proxy in front of them with some host. They count as down until a proxy runs.
+    pub without_proxy: Vec<String>,
+}
+
+/// What the loss of a host costs a service.
+struct Cost {
+    replica_seconds: f64,
+    harms: BTreeSet<Harm>,
+}
+
 /// The availability of the services of a scenario if each host fails once in `days` days and is repaired after an hour.
 /// None if not all tasks run at the end of the scenario.
 #[must_use]
 pub fn availability(scenario: &Scenario, days: f64) -> Option<Availability> {
+    sizing(scenario, days).map(|sizing| sizing.availability)
+}
+
+/// Like [`availability`], with the services that suffer from lost data or a lost proxy.
+#[must_use]
+pub fn sizing(scenario: &Scenario, days: f64) -> Option<Sizing> {
     let cluster = run_to_end(scenario, scenario.seed);
     let services: Vec<String> = cluster.services().map(str::to_owned).collect();
     if !services.iter().all(|name| cluster.service(name).is_complete()) {
@@ -33,23 +61,38 @@ pub fn availability(scenario: &Scenario, days: f64) -> Option<Availability> {
     let desired: Vec<u64> = services.iter().map(|name| cluster.service(name).wanted()).collect();
     let hosts = scenario.setup.hosts.values();
     let copies: Vec<(String, Cluster)> = hosts.map(|host| (host.name.clone(), cluster.fork())).collect();
-    let by_host: Vec<Vec<f64>> =
-        copies.into_par_iter().map(|(host, cluster)| lost_seconds(cluster, &host, &services)).collect();
+    let by_host: Vec<Vec<Cost>> =
+        copies.into_par_iter().map(|(host, cluster)| costs(cluster, &host, &services)).collect();
     // Summed in the order of the hosts, so that rounding is the same everywhere.
-    let lost: Vec<f64> =
-        (0..services.len()).map(|index| by_host.iter().map(|lost| lost[index]).sum()).collect();
+    let lost: Vec<f64> = (0..services.len())
+        .map(|index| by_host.iter().map(|costs| costs[index].replica_seconds).sum())
+        .collect();
     #[expect(clippy::cast_precision_loss, reason = "clusters have few tasks")]
     let proportion = |lost: f64, tasks: u64| 1.0 - lost / tasks.max(1) as f64 / (days * DAY);
     let by_service = lost.iter().zip(&desired).map(|(lost, tasks)| proportion(*lost, *tasks));
     let weakest =
         services.iter().cloned().zip(by_service).min_by(|(_, left), (_, right)| left.total_cmp(right));
     let (weakest, weakest_part) = weakest.unwrap_or((String::new(), 1.0));
-    Some(Availability { part: proportion(lost.iter().sum(), desired.iter().sum()), weakest, weakest_part })
+    let suffering = |harm| {
+        let suffers = |index: &usize| by_host.iter().any(|costs| costs[*index].harms.contains(&harm));
+        (0..services.len()).filter(suffers).map(|index| services[index].clone()).collect()
+    };
+    Some(Sizing {
+        availability: Availability {
+            part: proportion(lost.iter().sum(), desired.iter().sum()),
+            weakest,
+            weakest_part,
+        },
+        without_data: suffering(Harm::DataLeft),
+        without_proxy: suffering(Harm::ProxyDown),
+    })
 }
 
 /// The replica seconds that each service loses while a host is down. A task is missing as soon as
 /// its container is gone, long before the managers notice; without a quorum, nothing replaces it.
-fn lost_seconds(mut cluster: Cluster, host: &str, services: &[String]) -> Vec<f64> {
+fn costs(mut cluster: Cluster, host: &str, services: &[String]) -> Vec<Cost> {
+    let serving = Serving::of(&cluster);
+    let mut harms = vec![BTreeSet::new(); services.len()];
     let (second, minute) = (SimDuration::from_secs(1), SimDuration::from_secs(60));
     let mut running: Vec<(SimDuration, Vec<u64>)> = Vec::new();
     let on_host = |name: &String| (cluster.service(name).wanted(), running_on(&cluster, name).contains(host));
@@ -58,7 +101,12 @@ fn lost_seconds(mut cluster: Cluster, host: &str, services: &[String]) -> Vec<f6
     cluster.crash(host);
     while cluster.now().since(crashed) < REPAIR_TIME {
         let step = if cluster.now().since(crashed) < minute.times(3) { second } else { minute };
-        running.push((step, services.iter().map(|name| cluster.service(name).running()).collect()));
+        let serve = |(name, harms): (&String, &mut BTreeSet<Harm>)| {
+            let harm = serving.harm(&cluster, name);
+            harms.extend(harm);
+            if harm.is_some() { 0 } else { cluster.service(name).running() }
+        };
+        running.push((step, services.iter().zip(&mut harms).map(serve).collect()));
         cluster.run_for(step);
     }
     // A global service needs no task on the lost host, even if no manager is left to say so.
@@ -78,5 +126,10 @@ fn lost_seconds(mut cluster: Cluster, host: &str, services: &[String]) -> Vec<f6
         });
         missing.sum()
     };
-    wanted.enumerate().map(lost).collect()
+    wanted
+        .enumerate()
+        .map(lost)
+        .zip(harms)
+        .map(|(replica_seconds, harms)| Cost { replica_seconds, harms })
+        .collect()
 }

@@ -1,22 +1,26 @@
-//! How many hosts or zones can be lost until a service has no task.
+//! How many hosts or zones can be lost until a service no longer serves.
+mod orders;
+
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use reports::{Table, counted, plural};
-use scenarios::cluster::{Cluster, SimDuration, TaskState};
+use scenarios::cluster::{Cluster, TaskState};
 use scenarios::{Scenario, ScenarioErrors, edit};
 use serde_json::json;
 use sim_core::metrics::TaskEntry;
+use sim_core::model::Setup;
 use sim_core::model::setup::Stimulus;
-use sim_core::model::{DataState, Setup};
 use sim_core::record::Keep;
 
+use self::orders::{nth_permutation, shuffle, splitmix64, worse_at_most};
 use crate::format::{COLUMN_GAP, list};
+use crate::loss::{Effect, RECOVERY_TIME, effects};
+use crate::serving::{Harm, Serving};
 use crate::shortfall::Shortfall;
 
-/// How long the cluster has to replace what was lost.
-const RECOVERY_TIME: SimDuration = SimDuration::from_secs(120);
 /// Up to this many failure domains, all permutations are tried. Above, they are sampled.
 const EXHAUSTIVE_MAX: usize = 5;
 
@@ -29,12 +33,13 @@ pub enum Unit {
     Zone,
 }
 
-/// Failure domains whose loss leaves a service without a task.
+/// Failure domains after whose loss a service does not serve.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct FatalLoss {
     domains: Vec<String>,
     /// The seed with which that happens.
     seed: u64,
+    harm: Harm,
 }
 
 /// What a service survives.
@@ -47,6 +52,8 @@ struct Service {
     in_turn: Option<FatalLoss>,
     /// The shortest sequence of losses after which it runs without its data.
     without_data: Option<FatalLoss>,
+    /// The proxies through which users reach it.
+    proxies: Vec<String>,
 }
 
 /// What the services of a scenario survive, from its end on.
@@ -59,6 +66,8 @@ pub struct Survival {
     idle: BTreeMap<String, Shortfall>,
     seeds: usize,
     orders: Orders,
+    /// What its smallest fatal loss does to the weakest service.
+    effect: Effect,
 }
 
 /// The orders of losses that are tried with each seed.
@@ -85,8 +94,8 @@ type FatalLosses = BTreeMap<String, FatalLoss>;
 /// What losses in turn lead to.
 #[derive(Default)]
 struct InTurn {
-    without_task: FatalLosses,
-    /// Services that run, but without the data that they had.
+    fatal: FatalLosses,
+    /// Services with a replica that runs without the data that it had.
     without_data: FatalLosses,
 }
 
@@ -97,11 +106,13 @@ struct SeedResult {
     in_turn: InTurn,
     /// The services that should have tasks, but have none.
     idle: Vec<Shortfall>,
+    serving: Serving,
 }
 
 /// A cluster at the end of its scenario.
 struct Experiment {
     cluster: Cluster,
+    serving: Serving,
     seed: u64,
     /// The hosts of each failure domain.
     domains: BTreeMap<String, Vec<String>>,
@@ -121,7 +132,22 @@ impl Survival {
         let idle =
             results.iter().flat_map(|result| &result.idle).filter(|idle| !names.contains(&idle.service));
         let idle = idle.map(|idle| (idle.service.clone(), idle.clone())).collect();
-        Survival { unit, domains, services, idle, seeds: results.len(), orders }
+        let mut survival = Survival {
+            unit,
+            domains,
+            services,
+            idle,
+            seeds: results.len(),
+            orders,
+            effect: Effect::Unharmed,
+        };
+        if let Some(Service { name, at_once, .. }) = survival.weakest() {
+            let Experiment { cluster, serving, domains, .. } = Experiment::new(scenario, unit, at_once.seed);
+            let hosts: Vec<&String> = at_once.domains.iter().flat_map(|domain| &domains[domain]).collect();
+            survival.effect =
+                effects(&cluster, &serving, &hosts).get(name).copied().unwrap_or(Effect::Unharmed);
+        }
+        survival
     }
 
     /// The answer, and a table of all services.
@@ -135,33 +161,29 @@ impl Survival {
         let Some(weakest) = self.weakest() else {
             return format!("No service has a running task at the end of the scenario.\n{idle}");
         };
-        let FatalLoss { domains: fatal, seed } = &weakest.at_once;
-        let mut text = match &fatal[..] {
-            [only] => format!("{} loses all its tasks if {only} is lost (seed {seed}).\n\n", weakest.name),
-            _ => format!(
-                "{} survives the loss of any {} at once, but not that of {} (seed {seed}).\n\n",
-                weakest.name,
-                domains(fatal.len() - 1),
-                list(fatal, "and")
-            ),
-        };
-        let mut table =
-            Table::with_header(["service", "survives at once", "one after the other", "worst order tried"])
-                .gap(COLUMN_GAP);
+        let mut text = self.headline(weakest, &domains(weakest.at_once.domains.len() - 1));
+        let mut table = Table::with_header([
+            "service",
+            "survives at once",
+            "one after the other",
+            "worst order tried",
+            "then",
+        ])
+        .gap(COLUMN_GAP);
         for Service { name, at_once, in_turn, .. } in &self.services {
-            let (in_turn, order) = match in_turn {
-                Some(FatalLoss { domains: lost, seed }) => {
-                    (domains(lost.len() - 1), format!("{} (seed {seed})", lost.join(", ")))
+            let (in_turn, order, then) = match in_turn {
+                Some(FatalLoss { domains: lost, seed, harm }) => {
+                    (domains(lost.len() - 1), format!("{} (seed {seed})", lost.join(", ")), harm.name())
                 }
-                None => (format!("all {}", domains(self.domains)), "-".to_owned()),
+                None => (format!("all {}", domains(self.domains)), "-".to_owned(), "-"),
             };
-            table.row([name.clone(), domains(at_once.domains.len() - 1), in_turn, order]);
+            table.row([name.clone(), domains(at_once.domains.len() - 1), in_turn, order, then.to_owned()]);
         }
         for name in self.idle.keys() {
-            table.row([name.as_str(), "no task runs", "-", "-"]);
+            table.row([name.as_str(), "no task runs", "-", "-", "-"]);
         }
         text += &table.to_string();
-        text += &format!("\n{idle}{}", self.data_lines());
+        text += &format!("\n{idle}{}", self.remarks());
         let seeds = counted(self.seeds as u64, "seed");
         text += &match self.orders {
             Orders::Exhaustive => {
@@ -180,29 +202,59 @@ impl Survival {
             }
         };
         text + "\nAt once: some task runs all the time. One after the other: the cluster has two minutes after each loss to \
-                replace the tasks,\nwhich takes a quorum of managers.\n"
+                replace the tasks,\nwhich takes a quorum of managers. A service also needs the data in its mounts, and its proxy.\n"
     }
 
-    /// The services that only survive without their data.
-    fn data_lines(&self) -> String {
-        let line = |service: &Service| {
-            let FatalLoss { domains, seed } = service.without_data.as_ref()?;
+    /// What the smallest fatal loss does to the weakest service. `fewer` is what that survives.
+    fn headline(&self, weakest: &Service, fewer: &str) -> String {
+        let FatalLoss { domains, seed, harm } = &weakest.at_once;
+        let (name, lost) = (&weakest.name, list(domains, "and"));
+        let loses = if *harm == Harm::ProxyDown { "the proxy in front of it" } else { "all its tasks" };
+        let first = match domains.len() {
+            1 => format!("{name} loses {loses} if {lost} is lost (seed {seed})."),
+            _ => format!(
+                "{name} survives the loss of any {fewer} at once, but not that of {lost} (seed {seed})."
+            ),
+        };
+        let then = match self.effect {
+            Effect::Unharmed => String::new(),
+            Effect::Pause(seconds) => format!("\nIt is back after {seconds} s."),
+            Effect::Lasting(Harm::DataLeft) => "\nIt starts elsewhere without its data.".to_owned(),
+            Effect::Lasting(Harm::ProxyDown | Harm::TasksDown) => {
+                "\nIt is still down two minutes later.".to_owned()
+            }
+        };
+        format!("{first}{then}\n\n")
+    }
+
+    /// The services that run without their data, and those that depend on a proxy.
+    fn remarks(&self) -> String {
+        let data = |service: &Service| {
+            let FatalLoss { domains, seed, .. } = service.without_data.as_ref()?;
             let (name, lost) = (&service.name, list(domains, "and"));
             Some(format!("{name} runs without its data after the loss of {lost} (seed {seed}).\n"))
         };
-        let lines: String = self.services.iter().filter_map(line).collect();
-        if lines.is_empty() {
-            return lines;
+        let mut lines: String = self.services.iter().filter_map(data).collect();
+        if !lines.is_empty() {
+            lines += "A folder of a host is assumed not to be shared, unless the scenario lists it in `shared_folders`.\n";
         }
-        lines
-            + "The table counts tasks that run, with or without their data. Only `shared_folders` count as shared by hosts.\n\n"
+        let mut behind: BTreeMap<&[String], Vec<String>> = BTreeMap::new();
+        for service in self.services.iter().filter(|service| !service.proxies.is_empty()) {
+            behind.entry(&service.proxies).or_default().push(service.name.clone());
+        }
+        for (proxies, services) in behind {
+            lines +=
+                &format!("Users reach {} only through {}.\n", list(&services, "and"), list(proxies, "or"));
+        }
+        if lines.is_empty() { lines } else { lines + "\n" }
     }
 
-    /// The service that loses all its tasks first.
+    /// The service that stops serving first. Of several, it is the one that suffers most.
     fn weakest(&self) -> Option<&Service> {
-        let in_turn =
-            |service: &Service| service.in_turn.as_ref().map_or(usize::MAX, |loss| loss.domains.len());
-        self.services.iter().min_by_key(|service| (service.at_once.domains.len(), in_turn(service)))
+        self.services.iter().min_by_key(|service| {
+            let in_turn = service.in_turn.as_ref().map(|loss| (loss.domains.len(), Reverse(loss.harm)));
+            (service.at_once.domains.len(), in_turn.is_none(), in_turn)
+        })
     }
 
     /// The scenario that shows the most dangerous loss: its text continues with the crash of these hosts.
@@ -226,27 +278,31 @@ impl Service {
     /// The smallest fatal losses of a service with any seed. None if it never has a task.
     fn worst_case(name: &str, results: &[SeedResult]) -> Option<Self> {
         fn smallest<'a>(losses: impl Iterator<Item = &'a FatalLoss>) -> Option<FatalLoss> {
-            losses.min_by_key(|&loss| (loss.domains.len(), loss.seed, &loss.domains)).cloned()
+            losses
+                .min_by_key(|&loss| (loss.domains.len(), Reverse(loss.harm), loss.seed, &loss.domains))
+                .cloned()
         }
         let at_once = smallest(results.iter().filter_map(|result| result.at_once.get(name)))?;
-        let in_turn = smallest(results.iter().filter_map(|result| result.in_turn.without_task.get(name)));
+        let in_turn = smallest(results.iter().filter_map(|result| result.in_turn.fatal.get(name)));
         let without_data =
             smallest(results.iter().filter_map(|result| result.in_turn.without_data.get(name)));
-        Some(Service { name: name.to_owned(), at_once, in_turn, without_data })
+        let proxies = results.first()?.serving.proxies_of(name).to_vec();
+        Some(Service { name: name.to_owned(), at_once, in_turn, without_data, proxies })
     }
 }
 
 impl Experiment {
     fn new(scenario: &Scenario, unit: Unit, seed: u64) -> Self {
-        Experiment { cluster: run_to_end(scenario, seed), seed, domains: failure_domains(scenario, unit) }
+        let cluster = run_to_end(scenario, seed);
+        Experiment { serving: Serving::of(&cluster), cluster, seed, domains: failure_domains(scenario, unit) }
     }
 
-    fn run(&self, orders: Orders) -> SeedResult {
+    fn run(self, orders: Orders) -> SeedResult {
         let at_once = self.lose_at_once();
         let names: Vec<&String> = self.domains.keys().collect();
         let mut in_turn = InTurn::default();
         let mut keep_shortest = |losses: InTurn| {
-            keep_shorter(&mut in_turn.without_task, losses.without_task);
+            keep_shorter(&mut in_turn.fatal, losses.fatal);
             keep_shorter(&mut in_turn.without_data, losses.without_data);
         };
         match orders {
@@ -270,7 +326,7 @@ impl Experiment {
         }
         let idle =
             Shortfall::all(&self.cluster).filter(|idle| !at_once.contains_key(&idle.service)).collect();
-        SeedResult { at_once, in_turn, idle }
+        SeedResult { at_once, in_turn, idle, serving: self.serving }
     }
 
     fn lose_in_order(&self, order: Vec<String>) -> InTurn {
@@ -278,14 +334,23 @@ impl Experiment {
         self.lose_in_turn(|_, _| order.next())
     }
 
-    /// What must be lost at once to stop all tasks of each service that has some.
+    /// What must be lost at once to stop all tasks of each service that has some, or of its proxies.
     fn lose_at_once(&self) -> FatalLosses {
-        let fatal_loss = |service: &str| {
-            let hosts = running_on(&self.cluster, service);
+        let loss_of = |services: &[String], harm| {
+            let hosts: BTreeSet<String> =
+                services.iter().flat_map(|name| running_on(&self.cluster, name)).collect();
             let domains =
                 self.domains.iter().filter(|(_, members)| members.iter().any(|host| hosts.contains(host)));
             let domains: Vec<String> = domains.map(|(name, _)| name.clone()).collect();
-            (!domains.is_empty()).then(|| (service.to_owned(), FatalLoss { domains, seed: self.seed }))
+            (!domains.is_empty()).then_some(FatalLoss { domains, seed: self.seed, harm })
+        };
+        let fatal_loss = |service: &str| {
+            let own = loss_of(&[service.to_owned()], Harm::TasksDown)?;
+            let proxies = loss_of(self.serving.proxies_of(service), Harm::ProxyDown);
+            Some((
+                service.to_owned(),
+                proxies.filter(|loss| loss.domains.len() < own.domains.len()).unwrap_or(own),
+            ))
         };
         self.cluster.services().filter_map(fatal_loss).collect()
     }
@@ -313,7 +378,7 @@ impl Experiment {
     }
 
     /// Loses one after the other. `next` chooses from the cluster and what is lost already. Returns what was lost when each
-    /// service did not come back, or did without its data.
+    /// service no longer served, or a replica was without its data.
     fn lose_in_turn(&self, mut next: impl FnMut(&Cluster, &[String]) -> Option<String>) -> InTurn {
         let services: Vec<&str> = self
             .cluster
@@ -322,43 +387,38 @@ impl Experiment {
             .collect();
         let (mut cluster, mut gone, mut lost) = (self.cluster.fork(), BTreeMap::new(), Vec::new());
         let mut without_data = FatalLosses::new();
-        let known = self.cluster.volumes().notes().len();
         while let Some(domain) = next(&cluster, &lost) {
             self.domains[&domain].iter().for_each(|host| cluster.crash(host));
             lost.push(domain);
             cluster.run_for(RECOVERY_TIME);
             for service in &services {
-                if !gone.contains_key(*service) && cluster.service(service).running() == 0 {
-                    gone.insert((*service).to_owned(), FatalLoss { domains: lost.clone(), seed: self.seed });
+                if gone.contains_key(*service) {
+                    continue;
                 }
-                if !gone.contains_key(*service) && has_left_data(&cluster, service, known) {
-                    let loss = || FatalLoss { domains: lost.clone(), seed: self.seed };
-                    without_data.entry((*service).to_owned()).or_insert_with(loss);
+                let loss = |harm| FatalLoss { domains: lost.clone(), seed: self.seed, harm };
+                let harm = self.serving.harm(&cluster, service);
+                gone.extend(harm.map(|harm| ((*service).to_owned(), loss(harm))));
+                if harm != Some(Harm::TasksDown) && self.serving.has_left_any_data(&cluster, service) {
+                    without_data.entry((*service).to_owned()).or_insert_with(|| loss(Harm::DataLeft));
                 }
             }
             if gone.len() == services.len() {
                 break;
             }
         }
-        InTurn { without_task: gone, without_data }
+        InTurn { fatal: gone, without_data }
     }
 }
 
 fn keep_shorter(shortest: &mut FatalLosses, losses: FatalLosses) {
     for (service, loss) in losses {
         let known = shortest.entry(service).or_insert_with(|| loss.clone());
-        if (loss.domains.len(), &loss.domains) < (known.domains.len(), &known.domains) {
+        if (loss.domains.len(), Reverse(loss.harm), &loss.domains)
+            < (known.domains.len(), Reverse(known.harm), &known.domains)
+        {
             *known = loss;
         }
     }
-}
-
-/// True if a replica of a service is without its data since a start that is not among the first `known` notes.
-fn has_left_data(cluster: &Cluster, service: &str, known: usize) -> bool {
-    let volumes = cluster.volumes();
-    let starts = || volumes.notes()[known..].iter().filter(|note| note.fact.event.left().is_some());
-    let mut lacking = volumes.replicas_of(service).filter(|replica| replica.state != DataState::Kept);
-    lacking.any(|replica| starts().any(|note| note.fact.copy == *replica.copy))
 }
 
 /// The cluster at the end of its scenario. Nobody sends requests, which would take most of the time.
@@ -402,72 +462,4 @@ fn failure_domains(scenario: &Scenario, unit: Unit) -> BTreeMap<String, Vec<Stri
         domains.entry(name).or_default().push(host.name.clone());
     }
     domains
-}
-
-/// A permutation by its index, in the factorial number system.
-fn nth_permutation(mut left: Vec<&String>, mut number: u64) -> Vec<String> {
-    let mut order = Vec::new();
-    while !left.is_empty() {
-        let count = left.len() as u64;
-        let index = usize::try_from(number % count).unwrap_or(0);
-        order.push(left.remove(index).clone());
-        number /= count;
-    }
-    order
-}
-
-/// A random permutation. Each position is drawn anew: 64 bits are too few for the permutations of more than 20 hosts.
-fn shuffle(mut left: Vec<&String>, mut number: u64) -> Vec<String> {
-    let mut order = Vec::new();
-    while !left.is_empty() {
-        let count = left.len() as u64;
-        number = splitmix64(number, count);
-        order.push(left.remove(usize::try_from(number % count).unwrap_or(0)).clone());
-    }
-    order
-}
-
-/// The percentage of all orders that can be worse than the worst of a random sample: an upper bound with 95 % confidence.
-fn worse_at_most(samples: usize) -> f64 {
-    let samples = f64::from(u32::try_from(samples.max(1)).unwrap_or(u32::MAX));
-    100.0 * (1.0 - 0.05_f64.powf(1.0 / samples))
-}
-
-/// A pseudo-random number.
-fn splitmix64(seed: u64, number: u64) -> u64 {
-    // Without the 1, zeros would give zero.
-    let mut value = seed
-        .wrapping_add(1)
-        .wrapping_mul(0x9e37_79b9_7f4a_7c15)
-        .wrapping_add(number.wrapping_mul(0xbf58_476d_1ce4_e5b9));
-    value = (value ^ (value >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    value = (value ^ (value >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-    value ^ (value >> 31)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn random_orders_are_random_to_the_end() {
-        let hosts: Vec<String> = (10..60).map(|host| format!("host-{host}")).collect();
-        let orders: Vec<Vec<String>> =
-            (0..200).map(|number| shuffle(hosts.iter().collect(), splitmix64(0, number))).collect();
-        for index in [0, 25, 48] {
-            let is_sorted = |order: &&Vec<String>| order[index] < order[index + 1];
-            let sorted = orders.iter().filter(is_sorted).count();
-            assert!((60..140).contains(&sorted), "{sorted} of 200 at {index}");
-        }
-        let different: BTreeSet<&Vec<String>> = orders.iter().collect();
-        assert_eq!(different.len(), 200);
-    }
-
-    #[test]
-    fn one_order_says_little() {
-        assert_eq!(
-            [1, 100, 1_000].map(|samples| format!("{:.2}", worse_at_most(samples))),
-            ["95.00", "2.95", "0.30"]
-        );
-    }
 }

@@ -1,0 +1,127 @@
+//! Whether a service serves its users: a task runs, it has its data, and a proxy in front of it runs.
+use std::collections::BTreeMap;
+
+use scenarios::cluster::Cluster;
+use sim_core::model::setup::ProxySetup;
+use sim_core::model::{DataState, ServiceSpec, Storage};
+use sim_core::proxy::requests_for;
+
+/// Why a service does not serve, the worst last.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Harm {
+    /// None of the proxies through which users reach it runs.
+    ProxyDown,
+    /// None of its tasks runs.
+    TasksDown,
+    /// It runs, but all its replicas have left the data in their mounts behind.
+    DataLeft,
+}
+
+impl Harm {
+    /// In a table: `no task`.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Harm::ProxyDown => "no proxy",
+            Harm::TasksDown => "no task",
+            Harm::DataLeft => "no data",
+        }
+    }
+}
+
+/// What the services of a cluster need, as it is before any loss.
+pub(crate) struct Serving {
+    /// The proxies of each service that users reach in no other way.
+    proxies: BTreeMap<String, Vec<String>>,
+    /// The number of notes about data so far.
+    known_notes: usize,
+}
+
+impl Serving {
+    pub(crate) fn of(cluster: &Cluster) -> Self {
+        let view = cluster.simulation().view();
+        let specs: Vec<&ServiceSpec> = view
+            .store()
+            .into_iter()
+            .flat_map(|store| store.services())
+            .map(|service| &*service.spec)
+            .collect();
+        let is_published =
+            |spec: &ServiceSpec| spec.endpoint.iter().any(|endpoint| !endpoint.ports.is_empty());
+        let mut proxies: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        for proxy in specs.iter().filter(|spec| cluster.service(&spec.annotations.name).running() > 0) {
+            let Some(setup) = view.setup().extensions().proxy_of(&proxy.task.container.image) else {
+                continue;
+            };
+            let others = specs.iter().filter(|spec| spec.annotations.name != proxy.annotations.name);
+            for service in others.filter(|spec| !is_published(spec) && forwards(setup, proxy, spec)) {
+                proxies
+                    .entry(service.annotations.name.clone())
+                    .or_default()
+                    .push(proxy.annotations.name.clone());
+            }
+        }
+        Serving { proxies, known_notes: cluster.volumes().notes().len() }
+    }
+
+    /// The same as if no service needed a proxy.
+    pub(crate) fn without_proxies(self) -> Self {
+        Serving { proxies: BTreeMap::new(), ..self }
+    }
+
+    /// The proxies of a service, any one of which is enough. Empty if it needs none.
+    pub(crate) fn proxies_of(&self, service: &str) -> &[String] {
+        self.proxies.get(service).map_or(&[], Vec::as_slice)
+    }
+
+    /// Why a service does not serve in a later state of the cluster. None if it does.
+    pub(crate) fn harm(&self, cluster: &Cluster, service: &str) -> Option<Harm> {
+        let runs = |service: &str| cluster.service(service).running() > 0;
+        let proxies = self.proxies_of(service);
+        if !runs(service) {
+            return Some(Harm::TasksDown);
+        }
+        let is_mounted =
+            |storage: &Storage| !matches!(storage, Storage::Container | Storage::AnonymousVolume);
+        let left = self.data_left(cluster, service);
+        let mounted: Vec<bool> =
+            left.iter().filter(|(storage, _)| is_mounted(storage)).map(|(_, left)| *left).collect();
+        if !mounted.is_empty() && mounted.iter().all(|left| *left) {
+            return Some(Harm::DataLeft);
+        }
+        (!proxies.is_empty() && !proxies.iter().any(|proxy| runs(proxy))).then_some(Harm::ProxyDown)
+    }
+
+    /// True if any replica of a service has started without its data, wherever that was kept.
+    pub(crate) fn has_left_any_data(&self, cluster: &Cluster, service: &str) -> bool {
+        self.data_left(cluster, service).iter().any(|(_, left)| *left)
+    }
+
+    /// For each set of data of each replica: where it is kept, and whether a start has left it behind. Of a replica with
+    /// several sets, all count as left if one is.
+    fn data_left(&self, cluster: &Cluster, service: &str) -> Vec<(Storage, bool)> {
+        let volumes = cluster.volumes();
+        let starts =
+            || volumes.notes()[self.known_notes..].iter().filter(|note| note.fact.event.left().is_some());
+        let lacking = volumes.replicas_of(service).filter(|replica| replica.state != DataState::Kept);
+        let lacking = lacking.filter(|replica| starts().any(|note| note.fact.copy == *replica.copy));
+        let lacking: Vec<_> = lacking.map(|replica| (replica.task, replica.copy.storage)).collect();
+        let has_left = |task, storage| {
+            lacking
+                .iter()
+                .any(|&(other, place)| other == task && (place == storage || place == Storage::NamedVolume))
+        };
+        let sets = volumes.replicas_of(service).map(|replica| (replica.task, replica.copy.storage));
+        sets.map(|(task, storage)| (storage, has_left(task, storage))).collect()
+    }
+}
+
+/// True if a proxy has a route to a service: from its labels, or by its name.
+fn forwards(setup: &ProxySetup, proxy: &ServiceSpec, service: &ServiceSpec) -> bool {
+    let name = service.annotations.name.as_str();
+    let mut aliases = service.task.networks.iter().flat_map(|network| &network.aliases);
+    let targets =
+        || setup.routes.iter().map(|route| route.name.strip_prefix("tasks.").unwrap_or(&route.name));
+    targets().any(|target| target == name)
+        || aliases.any(|alias| targets().any(|target| target == alias))
+        || !requests_for(setup, &proxy.task.container, service).is_empty()
+}
