@@ -11,6 +11,6 @@ mod rules;
 mod search;
 
 pub use self::change::{Change, ServiceOption, Setting, SettingValue};
-pub use self::draft::Draft;
+pub use self::draft::{Draft, keeps_data};
 pub use self::rules::{DataRisk, RULES, Rule, Symptom};
 pub use self::search::{Trial, search};

@@ -20,6 +20,7 @@ mod printer;
 mod schema;
 mod source;
 mod stack;
+pub mod syntax;
 mod timestamp;
 pub mod units;
 mod value;

@@ -103,6 +103,18 @@ struct Comparison {
     score: i32,
 }
 
+/// The first minor version that knows all keys of a path, as far as it leads through maps.
+pub(crate) fn first_minor(keys: &[&str]) -> u8 {
+    let (mut schema, mut minor) = (&format::FILE, 0);
+    for name in keys {
+        let known = schema.keys.iter().find(|key| key.name == *name).map(|key| (key.schema, key.since));
+        let other = schema.others.iter().find(|others| (others.fits)(name));
+        let Some((next, since)) = known.or(other.map(|others| (others.schema, others.since))) else { break };
+        (schema, minor) = (next, minor.max(since));
+    }
+    minor
+}
+
 /// The minor number of a version such as `3.8`.
 pub(crate) fn minor(version: &str) -> Option<u8> {
     (0..=NEWEST).find(|minor| version.strip_prefix("3.") == Some(minor.to_string().as_str()))

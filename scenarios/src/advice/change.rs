@@ -29,6 +29,14 @@ pub enum ServiceOption {
     ReserveMemory,
     /// The number of tasks.
     Replicas,
+    /// The time after the start in which failed health checks do not count.
+    HealthStartPeriod,
+    /// What an update does when a new task fails.
+    UpdateFailureAction,
+    /// The label `traefik.swarm.lbswarm`.
+    TraefikSwarmVirtualIp,
+    /// The label `traefik.docker.lbswarm`.
+    TraefikDockerVirtualIp,
 }
 
 impl ServiceOption {
@@ -58,6 +66,12 @@ impl ServiceOption {
             ServiceOption::RollbackOrder => ("--rollback-order", "deploy.rollback_config.order"),
             ServiceOption::ReserveMemory => ("--reserve-memory", "deploy.resources.reservations.memory"),
             ServiceOption::Replicas => ("--replicas", "deploy.replicas"),
+            ServiceOption::HealthStartPeriod => ("--health-start-period", "healthcheck.start_period"),
+            ServiceOption::UpdateFailureAction => {
+                ("--update-failure-action", "deploy.update_config.failure_action")
+            }
+            ServiceOption::TraefikSwarmVirtualIp => ("--label", "deploy.labels.traefik.swarm.lbswarm"),
+            ServiceOption::TraefikDockerVirtualIp => ("--label", "deploy.labels.traefik.docker.lbswarm"),
         }
     }
 

@@ -12,6 +12,7 @@ use sim_core::model::spec::ContainerSpec;
 use sim_core::model::{HostId, ObjectId, PublishMode, ServiceMode, ServiceSpec, TrafficId, UpdateOrder};
 
 use super::change::Syntax;
+use crate::known_images;
 
 /// A set-up that is being edited to help one service.
 #[derive(Clone, Debug)]
@@ -27,6 +28,8 @@ pub struct Draft {
     pub(super) sources: Vec<TrafficId>,
     /// The most memory that a suitable node has free, in bytes, if a task finds no node.
     pub(super) free_memory: Option<i64>,
+    /// The image of the proxy in front of the service of a plan, if it is known.
+    pub(super) proxy_image: Option<String>,
 }
 
 impl Draft {
@@ -39,6 +42,7 @@ impl Draft {
             history,
             sources: Vec::new(),
             free_memory: None,
+            proxy_image: None,
         }
     }
 
@@ -53,6 +57,13 @@ impl Draft {
     #[must_use]
     pub fn replacing(mut self, spec: Option<&ServiceSpec>) -> Self {
         self.history.extend(spec.cloned());
+        self
+    }
+
+    /// Adds the image of the proxy in front of the service, whose version decides how labels are spelled.
+    #[must_use]
+    pub fn behind(mut self, image: Option<&str>) -> Self {
+        self.proxy_image = image.map(str::to_owned);
         self
     }
 
@@ -141,10 +152,7 @@ impl Draft {
 
     /// True if the service has a writable volume or bind mount at any time, or an image that keeps data.
     pub(super) fn writes_data(&self) -> bool {
-        let keeps_data =
-            |image: &str| self.setup.extensions().data_of(image).is_some_and(|data| !data.paths.is_empty());
-        let mut specs = self.specs().chain(&self.history);
-        specs.any(|spec| WritableMount::of(spec).is_some() || keeps_data(&spec.task.container.image))
+        self.specs().chain(&self.history).any(|spec| keeps_data(&self.setup, spec))
     }
 
     /// True if it also may run two tasks for one node: through its replicas, or because it starts new tasks first.
@@ -288,6 +296,15 @@ impl Draft {
             images.listed.insert(reference, image);
         }
     }
+}
+
+/// True if a service has a writable volume or bind mount, or an image that keeps data.
+#[must_use]
+pub fn keeps_data(setup: &Setup, spec: &ServiceSpec) -> bool {
+    let image = &spec.task.container.image;
+    WritableMount::of(spec).is_some()
+        || setup.extensions().data_of(image).is_some_and(|data| !data.paths.is_empty())
+        || known_images::of_reference(image).is_some_and(|known| known.keeps_data(spec))
 }
 
 fn commands_mut(setup: &mut Setup) -> impl Iterator<Item = &mut DockerCommand> {

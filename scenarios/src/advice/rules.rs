@@ -26,6 +26,8 @@ pub static RULES: &[Rule] = &[
     updates::STOP_FIRST,
     updates::ROLL_BACK_START_FIRST,
     programs::HEALTH_CHECK,
+    proxies::VIRTUAL_IP,
+    updates::ROLL_BACK_ON_FAILURE,
     programs::STOP_GRACE_PERIOD,
     programs::GRACEFUL_SHUTDOWN,
     proxies::SERVE_ON,
@@ -86,6 +88,8 @@ pub enum DataRisk {
     Colocation,
     /// More tasks run, or are replaced, at once.
     Concurrency,
+    /// The old version runs again, on data that the new one may have migrated.
+    Downgrade,
 }
 
 /// What goes wrong in a planned deployment.
@@ -96,6 +100,8 @@ pub enum Symptom {
     Outage,
     /// No node can take the next task.
     Unschedulable,
+    /// The new image is missing or broken. The rules against an outage are tried too.
+    BadRelease,
 }
 
 /// No task was there to take the request.
@@ -133,7 +139,7 @@ impl Rule {
         let can_harm_data = match self.data_risk {
             DataRisk::None => false,
             DataRisk::Colocation => draft.has_concurrent_writers(),
-            DataRisk::Concurrency => draft.writes_data(),
+            DataRisk::Concurrency | DataRisk::Downgrade => draft.writes_data(),
         };
         if can_harm_data { None } else { (self.edit)(draft) }
     }

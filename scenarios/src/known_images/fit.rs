@@ -7,7 +7,7 @@ use sim_core::model::setup::{DataVersion, runs_program};
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::{ContainerSpec, ServiceSpec};
 
-use super::{KnownImage, texts};
+use super::{KnownImage, tag_of, texts};
 use crate::units;
 
 /// Parts of the names of environment variables that can move a port.
@@ -98,6 +98,29 @@ impl KnownImage {
             }
         }
         keys
+    }
+
+    /// True if the image keeps data, wherever the settings of a service move it.
+    #[must_use]
+    pub fn keeps_data(&self, service: &ServiceSpec) -> bool {
+        let usage =
+            Usage { tag: tag_of(&service.task.container.image), is_version: true, services: &[service] };
+        let data = &self.keys(&usage, true)["data"];
+        texts(data.get("paths").unwrap_or(&data["volumes"])).next().is_some()
+    }
+
+    /// True if nothing suggests that a service listens elsewhere than the image does, so that its health check works.
+    #[must_use]
+    pub fn has_usual_ports(&self, service: &ServiceSpec) -> bool {
+        let container = &service.task.container;
+        let keys =
+            self.keys(&Usage { tag: tag_of(&container.image), is_version: true, services: &[service] }, true);
+        let paths: Vec<&str> = texts(keys["data"].get("paths").unwrap_or(&keys["data"]["volumes"])).collect();
+        let usual: Vec<&str> = texts(&keys["server"]["ports"]).collect();
+        let mut published = service.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+        !may_move_ports(container, &paths)
+            && (usual.is_empty()
+                || published.all(|port| usual.contains(&port.target_port.to_string().as_str())))
     }
 
     /// Why what is known about its data does not apply to all of its services. None if it does, or if it has no data.

@@ -10,13 +10,20 @@ use crate::advice::draft::{Draft, whole_seconds};
 
 /// Docker's time between SIGTERM and SIGKILL.
 const DEFAULT_GRACE_PERIOD: SimDuration = SimDuration::from_secs(10);
+/// The shortest time to start that an advised health check allows.
+const START_PERIOD_MIN_SECONDS: u64 = 60;
 /// The program ended during the request.
 const ENDED: &[Failure] = &[Failure::Ended, Failure::Unanswered];
 
 pub(super) const HEALTH_CHECK: Rule = Rule {
     name: "healthcheck",
     explanation: "A health check that queries the program keeps requests away until it listens, and notices when it hangs.",
-    options: &[ServiceOption::HealthTest, ServiceOption::HealthInterval, ServiceOption::HealthTimeout],
+    options: &[
+        ServiceOption::HealthTest,
+        ServiceOption::HealthInterval,
+        ServiceOption::HealthTimeout,
+        ServiceOption::HealthStartPeriod,
+    ],
     prevents: &[Failure::NotListening, Failure::Hangs, Failure::NoEntry],
     symptom: Some(Symptom::Outage),
     ..Rule::new(DataRisk::None, health_check)
@@ -34,7 +41,8 @@ fn health_check(draft: &mut Draft) -> Option<Change> {
     let notices_hang =
         hangs_after.is_none_or(|hangs| health.unhealthy_after.is_some_and(|fails| fails <= hangs));
     let is_always_ready = listens_after.is_zero() && hangs_after.is_none() && !draft.waits_for_others();
-    if is_always_ready || has_check && notices_start && notices_hang {
+    // A plan leaves it to its runs: a check also tells a broken release from a good one.
+    if is_always_ready && !draft.is_plan() || has_check && notices_start && notices_hang {
         return None;
     }
     draft.edit_programs(|program| {
@@ -62,6 +70,12 @@ fn health_check(draft: &mut Draft) -> Option<Change> {
         // The check of a program that hangs only fails after its timeout.
         draft.set_flag(&SpecChange::HealthTimeout(interval));
         settings.push(ServiceOption::HealthTimeout.set_to(format!("{seconds}s")));
+    }
+    if draft.is_plan() && draft.container()?.health.as_ref()?.start_period.is_none() {
+        // Without it, a program that starts more slowly than assumed is killed after three checks.
+        let seconds = (3 * whole_seconds(listens_after)).max(START_PERIOD_MIN_SECONDS);
+        draft.set_flag(&SpecChange::HealthStartPeriod(SimDuration::from_secs(seconds)));
+        settings.push(ServiceOption::HealthStartPeriod.set_to(format!("{seconds}s")));
     }
     Some(Change::Settings(settings))
 }

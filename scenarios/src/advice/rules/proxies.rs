@@ -2,10 +2,10 @@
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{SpecChange, UpdateConfigChange};
 use sim_core::model::setup::{OnStop, ProxyKind, ProxySetup};
-use sim_core::model::{Failure, UpdateOrder};
+use sim_core::model::{Failure, Labels, UpdateOrder};
 use sim_core::proxy::poll_interval;
 
-use super::{DataRisk, Rule};
+use super::{DataRisk, Rule, Symptom};
 use crate::advice::change::{Change, ServiceOption, Setting};
 use crate::advice::draft::{Draft, whole_seconds};
 
@@ -45,6 +45,47 @@ impl InFront {
         draft.setup.extensions_mut().proxies.insert(self.image, self.setup);
         Change::BehindProxy { settings, what: format!("{what} for {}", self.service) }
     }
+}
+
+pub(super) const VIRTUAL_IP: Rule = Rule {
+    name: "lbswarm",
+    explanation: "Traefik sends to the virtual IP of the service, which drops a task before it stops, instead of to the \
+                  tasks of its last poll. Not with sticky sessions or Traefik's own health checks, which need the tasks.",
+    options: &[ServiceOption::TraefikSwarmVirtualIp, ServiceOption::TraefikDockerVirtualIp],
+    symptom: Some(Symptom::Outage),
+    ..Rule::new(DataRisk::None, virtual_ip)
+};
+
+fn virtual_ip(draft: &mut Draft) -> Option<Change> {
+    let labels = draft.specs().next()?.annotations.labels.keys();
+    let names: Vec<String> = labels.map(|name| name.to_ascii_lowercase()).collect();
+    let has = |start: &str| names.iter().any(|name| name.starts_with(start));
+    let objects = |name: &String| {
+        [".lbswarm", ".loadbalancer.sticky", ".loadbalancer.healthcheck"]
+            .iter()
+            .any(|part| name.contains(part))
+    };
+    if !has("traefik.http.") || names.iter().any(objects) {
+        return None;
+    }
+    // Traefik skips a service that has labels in both spellings. All its versions read the older one.
+    let is_recent = draft.proxy_image.as_deref().is_some_and(reads_swarm_labels);
+    let option = match has("traefik.swarm.") || is_recent && !has("traefik.docker.") {
+        true => ServiceOption::TraefikSwarmVirtualIp,
+        false => ServiceOption::TraefikDockerVirtualIp,
+    };
+    let name = option.stack_key().strip_prefix("deploy.labels.")?;
+    draft.set_flag(&SpecChange::LabelAdd(Labels::from([(name.to_owned(), "true".to_owned())])));
+    Some(Change::Settings(vec![option.set_to("true")]))
+}
+
+/// True if the tag of an image of Traefik is 3.2.2 or later. A shorter tag stands for the latest of its series.
+fn reads_swarm_labels(image: &str) -> bool {
+    let tag = image.split('@').next().and_then(|tagged| tagged.rsplit_once(':')).map_or("", |(_, tag)| tag);
+    let mut numbers =
+        tag.trim_start_matches('v').split(['.', '-']).map_while(|part| part.parse::<u32>().ok());
+    let Some(major) = numbers.next() else { return false };
+    (major, numbers.next().unwrap_or(u32::MAX), numbers.next().unwrap_or(u32::MAX)) >= (3, 2, 2)
 }
 
 pub(super) const SERVE_ON: Rule = Rule {

@@ -1,7 +1,7 @@
 //! Advice on how a service is updated and rolled back.
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{SpecChange, UpdateConfigChange};
-use sim_core::model::{Failure, ServiceMode, UpdateOrder};
+use sim_core::model::{Failure, FailureAction, ServiceMode, UpdateOrder};
 
 use super::{DataRisk, NO_TASK, Rule, Symptom};
 use crate::advice::change::{Change, ServiceOption, Setting};
@@ -53,6 +53,19 @@ fn roll_back_start_first(draft: &mut Draft) -> Option<Change> {
     applies.then(|| Change::Settings(vec![ServiceOption::RollbackOrder.set_to(order.name())]))
 }
 
+pub(super) const ROLL_BACK_ON_FAILURE: Rule = Rule {
+    name: "rollback",
+    explanation: "If a new task fails, the update returns to the old version by itself.",
+    options: &[ServiceOption::UpdateFailureAction],
+    symptom: Some(Symptom::BadRelease),
+    ..Rule::new(DataRisk::Downgrade, roll_back_on_failure)
+};
+
+fn roll_back_on_failure(draft: &mut Draft) -> Option<Change> {
+    let setting = ServiceOption::UpdateFailureAction.set_to(FailureAction::Rollback.name());
+    configure_updates(draft, UpdateConfigChange::FailureAction(FailureAction::Rollback), setting)
+}
+
 pub(super) const HALF_AT_A_TIME: Rule = Rule {
     name: "parallelism",
     explanation: "An update replaces half of the tasks at once. That can be more than before: after a change of ports, \
@@ -85,6 +98,7 @@ pub(super) const UPDATE_DELAY: Rule = Rule {
     explanation: "If the program needs time to listen or to warm up, an update waits that long after each task.",
     options: &[ServiceOption::UpdateDelay],
     prevents: &[Failure::NotListening, Failure::TooSlow, Failure::QueueFull],
+    symptom: Some(Symptom::Outage),
     ..Rule::new(DataRisk::None, update_delay)
 };
 
@@ -92,7 +106,10 @@ fn update_delay(draft: &mut Draft) -> Option<Change> {
     let server = &draft.program()?.server;
     let warm_up = server.slow_start.map(|start| start.lasts).unwrap_or_default();
     let seconds = whole_seconds(server.listens_after + warm_up);
-    if seconds == 0 {
+    let delay = draft.specs().next().and_then(|spec| spec.update).unwrap_or_default().delay;
+    // The pause comes between two tasks.
+    let is_useless = draft.replicas() == Some(1) || delay >= SimDuration::from_secs(seconds);
+    if seconds == 0 || draft.is_plan() && is_useless {
         return None;
     }
     let setting = ServiceOption::UpdateDelay.set_to(format!("{seconds}s"));

@@ -57,7 +57,7 @@ fn row(rule: &Rule) -> String {
     let with_data = match rule.data_risk {
         DataRisk::None => "yes",
         DataRisk::Colocation => "if only one task runs at a time",
-        DataRisk::Concurrency => "no",
+        DataRisk::Concurrency | DataRisk::Downgrade => "no",
         _ => panic!("the docs need words for {:?}", rule.data_risk),
     };
     format!(
