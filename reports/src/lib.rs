@@ -51,7 +51,7 @@ pub use page::{PageView, page_json};
 pub use perfetto::perfetto_json;
 pub use placement::PlacementExplanation;
 pub use plural::{counted, plural};
-pub use proxy_words::why_proxy_exits;
+pub use proxy_words::{sentence as proxy_sentence, why_proxy_exits};
 pub use raft::{RaftHistory, RaftView};
 pub use remarks::data_sentence;
 pub use run::{ExpectationResult, ExpectationStatus, Run, ScenarioInfo};

@@ -110,7 +110,8 @@ pub(crate) fn obstacle(problem: ProxyProblem) -> &'static str {
 }
 
 /// A problem of a proxy. `name` is the router, network, label or flag concerned, or empty if that is not known.
-pub(crate) fn sentence(problem: ProxyProblem, proxy: &str, service: Option<&str>, name: &str) -> String {
+#[must_use]
+pub fn sentence(problem: ProxyProblem, proxy: &str, service: Option<&str>, name: &str) -> String {
     let of = service.map_or_else(String::new, |service| format!(" of {service}"));
     let service = service.unwrap_or("the service");
     let name = crate::on_one_line(name);

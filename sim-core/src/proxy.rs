@@ -7,6 +7,7 @@ mod caddy;
 mod catalog;
 mod haproxy;
 mod nginx;
+mod review;
 mod routing;
 mod rule;
 mod running;
@@ -18,13 +19,16 @@ use std::panic::RefUnwindSafe;
 use std::sync::Arc;
 
 pub(crate) use self::catalog::{Address, ListedService, ListedTask, Owner, Surroundings, catalog};
+pub use self::review::{
+    Declared, DeclaredPort, DeclaredRoute, INGRESS, Notice, ProxySettings, Reviewer, RouteKind,
+};
 use self::routing::Routing;
 pub(crate) use self::routing::{Action, Destination, Forward, Upstream};
 pub(crate) use self::running::RunningProxy;
 use crate::kernel::{SimDuration, Stream};
-use crate::model::ProxyProblem;
 use crate::model::setup::{Extensions, ProxyKind, ProxySetup, RequestUrl};
 use crate::model::spec::{ContainerSpec, ServiceSpec};
+use crate::model::{Labels, ProxyProblem};
 
 /// The shortest time between two regular polls.
 pub const POLL_MIN: SimDuration = SimDuration::from_millis(100);
@@ -42,6 +46,16 @@ pub(crate) trait Proxy: Debug + Send + Sync + RefUnwindSafe {
     /// Why it exits at its start, and the flag concerned.
     fn rejection(&self) -> Option<(ProxyProblem, String)> {
         None
+    }
+
+    /// What its flags and variables say.
+    fn settings(&self) -> ProxySettings {
+        ProxySettings::default()
+    }
+
+    /// What labels ask of it.
+    fn declared(&self, _labels: &Labels) -> Declared {
+        Declared::default()
     }
 
     /// A request for each route that the labels of a service ask for.

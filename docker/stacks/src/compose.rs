@@ -262,6 +262,7 @@ groups! {
         target: u32,
         published: u32,
         protocol: String,
+        address: kinds::HostAddress,
     }
 
     struct Mount {

@@ -15,6 +15,7 @@ mod image;
 mod interpolate;
 pub mod limits;
 mod load;
+mod networking;
 mod ports;
 mod printer;
 mod schema;
@@ -33,5 +34,6 @@ pub use deploy::{
 };
 pub use docker_api::{Nanoseconds, Version};
 pub use error::{ErrorKind, Location, StackError};
+pub use networking::{BoundPort, IgnoredNetworking};
 pub use stack::{Objects, Stack, StackFile};
 pub use timestamp::Timestamp;

@@ -178,7 +178,7 @@ impl Stack {
 /// The value of a key, or the item of a list that is about it.
 fn step<'a>(node: &'a Node, key: &str) -> Option<(Position, &'a Node)> {
     let is_about = |item: &&Node| match item.text() {
-        Some(text) => text.split(':').any(|part| part == key),
+        Some(text) => text.split(':').any(|part| part == key) || text.split('=').next() == Some(key),
         None => ["source", "target"].iter().any(|name| item.get(name).and_then(Node::text) == Some(key)),
     };
     let entry = node.entries().iter().find(|(own, _)| own.text == key);

@@ -2,8 +2,8 @@
 use super::routing::{Policy, Route, Routing};
 use super::rule::Rule;
 use super::{
-    Action, Conduct, Destination, Forward, Informant, ListedService, POLL_MIN, Proxy, RETRIES_MAX, Statuses,
-    Surroundings, Upstream, values,
+    Action, Conduct, Declared, DeclaredPort, DeclaredRoute, Destination, Forward, Informant, ListedService,
+    POLL_MIN, Proxy, ProxySettings, RETRIES_MAX, Statuses, Surroundings, Upstream, values,
 };
 use crate::kernel::{SimDuration, SortedMap, Stream};
 use crate::model::setup::ProxySetup;
@@ -112,16 +112,7 @@ impl Caddy {
     ) {
         let Some((site, priority)) = site(block) else { return };
         for directive in block.iter().filter(|directive| directive.name == PROXY) {
-            let (mut rules, mut length) = (vec![site.clone()], 0);
-            let is_around = |outer: &&Directive<'_>| outer.key.contains('.') && outer.contains(directive);
-            for outer in block.iter().filter(is_around).chain([directive]) {
-                let matcher =
-                    outer.value.split_whitespace().next().filter(|word| word.starts_with(['/', '@']));
-                let is_known = outer.name == PROXY || GROUPS.contains(&outer.name);
-                length += matcher.map_or(0, str::len);
-                rules.push(if is_known { matcher.map_or(Rule::Always(true), path) } else { Rule::Unknown });
-            }
-            let rule = Rule::All(rules);
+            let (rule, length) = directive.rule(&site, block);
             let action = self.action(service, directive, block, seen, routing);
             if rule.has_unknown() || action.is_none() {
                 routing.notice(Some(&service.owner), ProxyProblem::NotSimulated, directive.key);
@@ -148,16 +139,7 @@ impl Caddy {
         let words = directive.value.split_whitespace().skip_while(|word| word.starts_with(['/', '@', '*']));
         let to = words.collect::<Vec<_>>().join(" ");
         let (destinations, port) = match to.strip_prefix("{{").and_then(|to| to.strip_suffix("}}")) {
-            Some(call) => {
-                let mut words = call.split_whitespace();
-                words.next().filter(|function| *function == "upstreams")?;
-                let port = words.try_fold(80, |_, word| match word {
-                    "https" => Some(443),
-                    "http" | "h2c" => Some(80),
-                    port => port.parse().ok(),
-                })?;
-                (self.destinations(service, seen), port)
-            }
+            Some(call) => (self.destinations(service, seen), port_of_upstreams(call)?),
             None => {
                 let (name, port) = to.strip_prefix("http://").unwrap_or(&to).split_once(':')?;
                 (vec![Destination::Name(name.into())], port.parse().ok()?)
@@ -212,6 +194,32 @@ impl Proxy for Caddy {
         self.conduct
     }
 
+    fn settings(&self) -> ProxySettings {
+        let may_have_file =
+            self.notices.iter().any(|(problem, _)| *problem == ProxyProblem::ConfigurationFile);
+        ProxySettings { may_have_file, networks: self.networks.clone(), ..ProxySettings::default() }
+    }
+
+    fn declared(&self, labels: &Labels) -> Declared {
+        let mut declared = Declared::default();
+        for (key, block) in self.blocks(labels).iter() {
+            let Some((site, _)) = site(block) else { continue };
+            for directive in block.iter().filter(|directive| directive.name == PROXY) {
+                let (rule, _) = directive.rule(&site, block);
+                let mut route =
+                    DeclaredRoute::new(key, key, labels.get(*key).map_or("", String::as_str), rule);
+                let call = directive.value.split_once("{{").and_then(|(_, rest)| rest.split_once("}}"));
+                if let Some((call, _)) = call.filter(|(call, _)| call.trim_start().starts_with("upstreams")) {
+                    let (name, label) = (directive.key.to_owned(), directive.key.to_owned());
+                    route.service = Some(name.clone());
+                    declared.ports.push(DeclaredPort { name, label, port: port_of_upstreams(call) });
+                }
+                declared.routes.push(route);
+            }
+        }
+        declared
+    }
+
     fn read(&self, surroundings: &Surroundings<'_>, _: &mut Stream) -> Routing {
         let mut routing = Routing::default();
         self.notices.iter().for_each(|(problem, name)| routing.notice(None, *problem, name));
@@ -232,10 +240,34 @@ impl Proxy for Caddy {
 }
 
 impl Directive<'_> {
+    /// The requests to a site that it applies to, and the length of the matchers around it.
+    fn rule(&self, site: &Rule, block: &[Self]) -> (Rule, usize) {
+        let (mut rules, mut length) = (vec![site.clone()], 0);
+        let is_around = |outer: &&Self| outer.key.contains('.') && outer.contains(self);
+        for outer in block.iter().filter(is_around).chain([self]) {
+            let matcher = outer.value.split_whitespace().next().filter(|word| word.starts_with(['/', '@']));
+            let is_known = outer.name == PROXY || GROUPS.contains(&outer.name);
+            length += matcher.map_or(0, str::len);
+            rules.push(if is_known { matcher.map_or(Rule::Always(true), path) } else { Rule::Unknown });
+        }
+        (Rule::All(rules), length)
+    }
+
     /// True if another one is inside its block.
     fn contains(&self, other: &Directive<'_>) -> bool {
         other.key.strip_prefix(self.key).is_some_and(|rest| rest.starts_with('.'))
     }
+}
+
+/// The port in a call such as `upstreams https 8443`. None for another function, or an invalid port.
+fn port_of_upstreams(call: &str) -> Option<u16> {
+    let mut words = call.split_whitespace();
+    words.next().filter(|function| *function == "upstreams")?;
+    words.try_fold(80, |_, word| match word {
+        "https" => Some(443),
+        "http" | "h2c" => Some(80),
+        port => port.parse().ok(),
+    })
 }
 
 /// Adds a route. Services that proxy the same requests share them.

@@ -56,6 +56,11 @@ impl Rule {
 
     /// A URL with a host name for which it holds: the first such host, with one of its paths.
     pub(super) fn example(&self) -> Option<RequestUrl> {
+        self.examples().into_iter().find(|url| !url.host.is_empty())
+    }
+
+    /// The URLs of its hosts and paths for which it holds. Without a host, they have an empty one.
+    pub(super) fn examples(&self) -> Vec<RequestUrl> {
         let (mut hosts, mut paths) = (Vec::new(), vec!["/"]);
         let mut pending = vec![self];
         while let Some(rule) = pending.pop() {
@@ -66,11 +71,13 @@ impl Rule {
                 Rule::Host(_) | Rule::Always(_) | Rule::Unknown | Rule::Not(_) => {}
             }
         }
+        if hosts.is_empty() {
+            hosts.push("");
+        }
         hosts.truncate(EXAMPLE_PARTS_MAX);
         paths.truncate(EXAMPLE_PARTS_MAX);
-        let mut urls =
-            hosts.iter().flat_map(|host| paths.iter().map(move |path| RequestUrl::new(host, path)));
-        urls.find(|url| self.judge(url) == Verdict::Yes)
+        let urls = hosts.iter().flat_map(|host| paths.iter().map(move |path| RequestUrl::new(host, path)));
+        urls.filter(|url| self.judge(url) == Verdict::Yes).collect()
     }
 
     /// True if a part of it is not simulated.

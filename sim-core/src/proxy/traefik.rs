@@ -2,6 +2,7 @@
 //!
 //! Routers, middlewares and Traefik's own services have names that all services of the swarm share. So a poll first
 //! collects the `definitions` of all services, and then links them into routes.
+mod declared;
 mod definitions;
 mod fields;
 mod labels;
@@ -14,12 +15,13 @@ use self::options::{Options, Provider};
 use super::routing::{Policy, Route, Routing};
 use super::rule::Rule;
 use super::{
-    Action, Conduct, Forward, Owner, Proxy, RETRIES_MAX, RoutedRequest, Statuses, Surroundings, values,
+    Action, Conduct, Declared, Forward, Owner, Proxy, ProxySettings, RETRIES_MAX, RoutedRequest, Statuses,
+    Surroundings, values,
 };
 use crate::kernel::{SortedSet, Stream};
-use crate::model::ProxyProblem;
 use crate::model::setup::ProxySetup;
 use crate::model::spec::{ContainerSpec, ServiceSpec};
+use crate::model::{Labels, ProxyProblem};
 
 const STATUSES: Statuses = Statuses { no_route: Some(404), no_upstream: 404, refused: 502, timeout: 504 };
 /// Middlewares that can refuse requests because of others, and are not simulated.
@@ -168,6 +170,14 @@ impl Proxy for Traefik {
 
     fn rejection(&self) -> Option<(ProxyProblem, String)> {
         self.options.rejection.clone()
+    }
+
+    fn settings(&self) -> ProxySettings {
+        self.options.settings()
+    }
+
+    fn declared(&self, labels: &Labels) -> Declared {
+        declared::of(labels)
     }
 
     fn requests_for(&self, service: &ServiceSpec) -> Vec<RoutedRequest> {

@@ -56,6 +56,28 @@ impl Part for Count {
     }
 }
 
+/// The address in the short form of a port. The client drops it, so it is no key and is not printed.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct HostAddress(pub(crate) String);
+
+impl Part for HostAddress {
+    fn read(_: &Node, _: &Path<'_>, _: &mut Reader<'_>) -> Self {
+        HostAddress::default()
+    }
+
+    fn merge_with(&mut self, later: Self) {
+        *self = later;
+    }
+
+    fn is_empty(&self) -> bool {
+        true
+    }
+
+    fn print(&self) -> Value {
+        Value::Null
+    }
+}
+
 /// Labels, options and the like: a map, or a list of `NAME=value`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Pairs(pub(crate) BTreeMap<String, String>);

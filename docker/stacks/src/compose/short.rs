@@ -1,6 +1,7 @@
 //! The short syntax of command lines, mounts and ports.
 use std::net::IpAddr;
 
+use super::kinds::HostAddress;
 use super::{Bind, Mount, Port, VolumeOptions};
 use crate::ports;
 
@@ -105,8 +106,9 @@ pub(super) fn ports(text: &str, warnings: &mut Vec<String>) -> Option<Vec<Port>>
     for mapping in mappings {
         let ports::PortMapping { address, target, published, protocol } = mapping;
         let (first, last) = published.unwrap_or_default();
+        let mut host = String::new();
         if address.parse::<IpAddr>().is_ok_and(|address| !address.is_unspecified()) {
-            let host = if address.contains(':') { format!("[{address}]") } else { address };
+            host = if address.contains(':') { format!("[{address}]") } else { address };
             let range = match published {
                 None => String::new(),
                 Some(_) if first == last => first.to_string(),
@@ -121,6 +123,7 @@ pub(super) fn ports(text: &str, warnings: &mut Vec<String>) -> Option<Vec<Port>>
             target: target.into(),
             published: published.into(),
             protocol: protocol.clone(),
+            address: HostAddress(host.clone()),
         }));
     }
     Some(ports)

@@ -5,7 +5,7 @@ use crate::model::ProxyProblem;
 use crate::model::command::STACK_LABEL;
 use crate::model::setup::ProxySetup;
 use crate::model::spec::ContainerSpec;
-use crate::proxy::{Informant, POLL_MIN, values};
+use crate::proxy::{Informant, POLL_MIN, ProxySettings, values};
 
 const POLL: SimDuration = SimDuration::from_secs(15);
 const DIAL_TIMEOUT: SimDuration = SimDuration::from_secs(30);
@@ -28,6 +28,9 @@ pub(super) struct Options {
     pub(super) has_old_rules: bool,
     /// The first number of its version, if the tag shows it.
     major: Option<u32>,
+    /// Whether its version has the labels `traefik.swarm.*`, if the tag shows it.
+    has_swarm_labels: Option<bool>,
+    resolvers: Vec<String>,
     /// True if a file, which is not read, may have other settings.
     pub(super) may_have_file: bool,
     /// True if a provider may read the labels of containers.
@@ -88,6 +91,8 @@ impl Options {
             has_default_rule: false,
             has_old_rules: provider != Provider::Swarm,
             major,
+            has_swarm_labels: start::has_swarm_labels(container),
+            resolvers: Vec::new(),
             may_have_file,
             may_read_containers: may_have_file
                 || provider == Provider::Swarm && has(&settings, "providers.docker"),
@@ -124,6 +129,23 @@ impl Options {
         options.interval = setup.poll.or(options.interval).map(|interval| interval.max(POLL_MIN));
         options.dial_timeout = setup.connect_timeout.unwrap_or(options.dial_timeout);
         options
+    }
+
+    pub(super) fn settings(&self) -> ProxySettings {
+        ProxySettings {
+            major: self.major,
+            may_have_file: self.may_have_file || self.provider == Provider::Assumed,
+            has_file_provider: self.has_file_provider,
+            entry_points: self.entry_points.keys().cloned().collect(),
+            resolvers: self.resolvers.clone(),
+            networks: self.network.iter().cloned().collect(),
+            needs_enable: !self.exposes_by_default,
+            constraints: self.constraints.clone(),
+            has_new_rules: !self.has_old_rules,
+            reads_swarm_labels: self
+                .has_swarm_labels
+                .or((self.provider == Provider::SwarmMode).then_some(false)),
+        }
     }
 
     /// Notes what is assumed about the file and the socket.
@@ -201,6 +223,12 @@ impl Options {
                 "http.middlewares" => value.clone_into(&mut entry_point.middlewares),
                 _ => {}
             }
+        }
+        if let Some(resolver) =
+            name.strip_prefix("certificatesresolvers.").and_then(|rest| rest.split('.').next())
+            && self.resolvers.iter().all(|known| known != resolver)
+        {
+            self.resolvers.push(resolver.to_owned());
         }
         match name {
             "serverstransport.forwardingtimeouts.dialtimeout" => {

@@ -68,6 +68,16 @@ pub(super) fn major(container: &ContainerSpec) -> Option<u32> {
     version.map(|version| version.major)
 }
 
+/// Whether the version has the labels `traefik.swarm.*`, which came with 3.2.2. A tag such as `v3.2` stands for the newest
+/// release that begins so.
+pub(super) fn has_swarm_labels(container: &ContainerSpec) -> Option<bool> {
+    major(container)?;
+    let image = ImageReference::parse(&container.image)?;
+    let mut numbers = image.version().trim_start_matches('v').split(['.', '-']);
+    let mut next = || numbers.next().and_then(|number| number.parse().ok()).unwrap_or(u32::MAX);
+    Some([next(), next(), next()] >= [3, 2, 2])
+}
+
 /// The option of another version because of which Traefik exits. `used` are the flags, or else the variables.
 pub(super) fn rejection(
     major: Option<u32>,
