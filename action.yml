@@ -1,0 +1,70 @@
+name: swarm-sim plan
+description: Simulates the deployment of changed Docker Swarm stacks, and comments on the pull request.
+inputs:
+  files:
+    description: Stack files or patterns, separated by spaces or lines. Each file is a stack.
+    default: ""
+  arguments:
+    description: Further arguments of `swarm-sim plan`, separated by spaces or lines, such as `--stack shop -c base.yml -c prod.yml`.
+    default: ""
+  base:
+    description: The branch, tag or commit that is deployed now.
+    default: ${{ github.base_ref || github.event.before }}
+  fail-on:
+    description: When the step fails, as for `--fail-on`.
+    default: new
+  sarif:
+    description: "`true` also uploads the findings to code scanning, which needs the permission `security-events: write`."
+    default: "false"
+  token:
+    description: The token that downloads the program and writes the comment.
+    default: ${{ github.token }}
+outputs:
+  markdown:
+    description: The path of the plan as Markdown.
+    value: ${{ steps.plan.outputs.markdown }}
+  sarif:
+    description: The path of the findings as SARIF, if they were asked for.
+    value: ${{ steps.plan.outputs.sarif }}
+runs:
+  using: composite
+  steps:
+    - id: download
+      shell: bash
+      run: bash "$GITHUB_ACTION_PATH/tools/action/install" download
+      env:
+        GH_TOKEN: ${{ inputs.token }}
+        SWARM_SIM_REPOSITORY: ${{ github.action_repository }}
+        SWARM_SIM_REF: ${{ github.action_ref }}
+    - id: cache
+      if: steps.download.outputs.key != ''
+      uses: actions/cache/restore@v4
+      with:
+        path: ${{ steps.download.outputs.folder }}
+        key: ${{ steps.download.outputs.key }}
+    - if: steps.download.outputs.key != '' && steps.cache.outputs.cache-hit != 'true'
+      shell: bash
+      run: bash "$GITHUB_ACTION_PATH/tools/action/install" build
+    # Saved at once, because a plan with a problem fails the job.
+    - if: steps.download.outputs.key != '' && steps.cache.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v4
+      with:
+        path: ${{ steps.download.outputs.folder }}
+        key: ${{ steps.download.outputs.key }}
+    - id: plan
+      shell: bash
+      run: bash "$GITHUB_ACTION_PATH/tools/action/plan"
+      env:
+        GH_TOKEN: ${{ inputs.token }}
+        SWARM_SIM_FOLDER: ${{ steps.download.outputs.folder }}
+        SWARM_SIM_FILES: ${{ inputs.files }}
+        SWARM_SIM_ARGUMENTS: ${{ inputs.arguments }}
+        SWARM_SIM_BASE: ${{ inputs.base }}
+        SWARM_SIM_FAIL_ON: ${{ inputs.fail-on }}
+        SWARM_SIM_SARIF: ${{ inputs.sarif }}
+        SWARM_SIM_PULL_REQUEST: ${{ github.event.pull_request.number }}
+    - if: ${{ !cancelled() && steps.plan.outputs.sarif != '' }}
+      uses: github/codeql-action/upload-sarif@v4
+      with:
+        sarif_file: ${{ steps.plan.outputs.sarif }}
+        category: swarm-sim
