@@ -53,6 +53,7 @@ pub use placement::PlacementExplanation;
 pub use plural::{counted, plural};
 pub use proxy_words::{sentence as proxy_sentence, why_proxy_exits};
 pub use raft::{RaftHistory, RaftView};
+pub use remarks::check_commands::hosts_of_check;
 pub use remarks::data_sentence;
 pub use run::{ExpectationResult, ExpectationStatus, Run, ScenarioInfo};
 pub use story::{story, story_between};

@@ -2,7 +2,7 @@
 //!
 //! Each topic has a file, which reads the extended facts of a run or draws conclusions from the released ones. A topic says
 //! what repeats only once, so that a crash loop does not fill the story.
-mod check_commands;
+pub(crate) mod check_commands;
 mod data;
 mod infrastructure;
 mod memory;

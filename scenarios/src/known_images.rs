@@ -9,12 +9,14 @@ mod stack;
 use std::sync::LazyLock;
 
 use serde_json::Value;
+use sim_core::kernel::SimDuration;
 use sim_core::model::image::ImageReference;
 
+pub use self::fit::last_check;
 pub(crate) use self::like::expand;
 pub use self::like::services_of;
 pub use self::stack::{ImagesFile, describe, entries, sentence};
-use crate::edit;
+use crate::{edit, units};
 
 /// Registries that have the images of Docker Hub under their own names.
 const MIRRORS: [&str; 4] =
@@ -76,9 +78,42 @@ impl KnownImage {
     /// its own.
     #[must_use]
     pub fn health_check(&self, reference: &str) -> Option<&str> {
+        self.of_tag(reference, "check").as_str()
+    }
+
+    /// True if the image with this reference is known not to have a program.
+    #[must_use]
+    pub fn lacks(&self, reference: &str, program: &str) -> bool {
+        texts(self.of_tag(reference, "lacks")).any(|lacking| lacking == program)
+    }
+
+    /// The environment variables of which it needs one to start without data. Each may also end in `_FILE`.
+    pub fn required_variables(&self) -> impl Iterator<Item = &str> {
+        texts(&self.entry["requires"])
+    }
+
+    /// True if it is mostly used for data that may be lost.
+    #[must_use]
+    pub fn is_cache(&self) -> bool {
+        self.entry["used_as"] == "cache"
+    }
+
+    /// The bytes of memory that the image with this reference is assumed to need with its default settings.
+    #[must_use]
+    pub fn least_memory(&self, reference: &str) -> Option<i64> {
+        Some(self.of_tag(reference, "least_mib").as_str()?.parse::<i64>().ok()? << 20)
+    }
+
+    /// The time that it is assumed to need until it listens.
+    #[must_use]
+    pub fn time_to_start(&self) -> Option<SimDuration> {
+        units::duration(self.entry["image"]["server"]["listens_after"].as_str()?).ok()
+    }
+
+    /// A key beside `image`, as the variants for the tag of a reference leave it.
+    fn of_tag(&self, reference: &str, key: &str) -> &Value {
         let variants = self.variants(&fit::Usage { tag: tag_of(reference), is_version: true, services: &[] });
-        let replaced = variants.into_iter().rev().find_map(|variant| variant.get("check"));
-        replaced.unwrap_or(&self.entry["check"]).as_str()
+        variants.into_iter().rev().find_map(|variant| variant.get(key)).unwrap_or(&self.entry[key])
     }
 }
 
@@ -88,7 +123,8 @@ fn texts(list: &Value) -> impl Iterator<Item = &str> {
 }
 
 /// The tag of a reference; empty if it has none.
-fn tag_of(reference: &str) -> &str {
+#[must_use]
+pub fn tag_of(reference: &str) -> &str {
     let tagged = reference.split('@').next().unwrap_or_default();
     tagged[sim_core::model::setup::image_name(tagged).len()..].trim_start_matches(':')
 }

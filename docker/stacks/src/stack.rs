@@ -1,4 +1,6 @@
 //! The files of a stack, and the objects that they describe.
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use crate::api::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
@@ -82,6 +84,23 @@ impl Stack {
             }
         }
         keys
+    }
+
+    /// The keys of services that have no effect in a swarm, each with its service. One that is `false` or empty asks for
+    /// nothing, and is left out.
+    #[must_use]
+    pub fn ignored_keys(&self) -> Vec<(String, String)> {
+        let mut last = BTreeMap::new();
+        for (service, node) in self.services() {
+            let known = UNSUPPORTED.into_iter().chain(DEPRECATED.map(|(key, _)| key)).chain(DROPPED);
+            last.extend(known.filter_map(|key| Some(((service, key), &node.get(key)?.value))));
+        }
+        let is_empty = |value: &Value| {
+            matches!(value, Value::Null | Value::Bool(false))
+                || matches!(value, Value::List(items) if items.is_empty())
+        };
+        let set = last.into_iter().filter(|(_, value)| !is_empty(value));
+        set.map(|((service, key), _)| (service.to_owned(), key.to_owned())).collect()
     }
 
     /// The words of a list in a service, which later files replace. Empty if no file has it.
@@ -210,6 +229,9 @@ const UNSUPPORTED: [&str; 16] = [
     "shm_size",
     "userns_mode",
 ];
+
+/// Keys that the client ignores without a warning.
+const DROPPED: [&str; 2] = ["depends_on", "tmpfs"];
 
 const DEPRECATED: [(&str, &str); 2] = [
     ("container_name", "Setting the container name is not supported."),

@@ -12,12 +12,23 @@ impl<'a> WritableMount<'a> {
     /// The first one of a service. Read-only mounts, `tmpfs`, named pipes, sockets and the time zone do not count.
     #[must_use]
     pub fn of(spec: &'a ServiceSpec) -> Option<Self> {
+        Self::all(spec).next()
+    }
+
+    /// All those of a service.
+    pub fn all(spec: &'a ServiceSpec) -> impl Iterator<Item = Self> {
         let holds_data = |mount: &&Mount| match mount.kind {
             MountKind::Volume | MountKind::Cluster => !mount.read_only,
             MountKind::Bind => !mount.read_only && !sim_core::cannot_hold_data(&mount.source),
             MountKind::Tmpfs | MountKind::NamedPipe => false,
         };
-        spec.task.container.mounts.iter().find(holds_data).map(WritableMount)
+        spec.task.container.mounts.iter().filter(holds_data).map(WritableMount)
+    }
+
+    /// The mount as the service has it.
+    #[must_use]
+    pub fn mount(self) -> &'a Mount {
+        self.0
     }
 
     /// Why the usual advice is missing for this service, as a clause without a full stop.

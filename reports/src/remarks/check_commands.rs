@@ -21,7 +21,7 @@ const LOOKUPS: [&str; 10] =
 const FETCHERS: [&str; 2] = ["curl", "wget"];
 
 pub(super) fn remarks(recording: &Recording) -> Vec<Remark> {
-    let asks = |spec: &ServiceSpec| !hosts_of(spec).is_empty();
+    let asks = |spec: &ServiceSpec| !hosts_of_check(spec).is_empty();
     let changes = recording.facts.iter().filter(|record| {
         matches!(record.fact, Fact::Start | Fact::ServiceCreated { .. } | Fact::ServiceUpdated { .. })
     });
@@ -71,7 +71,7 @@ fn needs(
     }
     let mut needs = Vec::new();
     for (client, spec) in asking {
-        for name in hosts_of(spec) {
+        for name in hosts_of_check(spec) {
             let on_networks =
                 spec.task.networks.iter().filter_map(|own| bearers.get(&(own.network, name.clone())));
             let providers: BTreeSet<ServiceId> = on_networks.flatten().copied().collect();
@@ -103,7 +103,8 @@ fn remark(at: SimTime, cycle: &[ServiceId], recording: &Recording) -> Remark {
 }
 
 /// The names that the health check of a service cannot pass without, in lower case. Its own host name always resolves.
-fn hosts_of(spec: &ServiceSpec) -> Vec<String> {
+#[must_use]
+pub fn hosts_of_check(spec: &ServiceSpec) -> Vec<String> {
     let container = &spec.task.container;
     let Some([_, command @ ..]) = container.health.as_ref().map(|health| &health.test[..]) else {
         return Vec::new();

@@ -211,7 +211,8 @@ fn may_move_data(container: &ContainerSpec, paths: &[&str], data: &Value) -> boo
 }
 
 /// An age up to which the health check of a container certainly waits for its program.
-fn last_check(container: &ContainerSpec) -> Option<SimDuration> {
+#[must_use]
+pub fn last_check(container: &ContainerSpec) -> Option<SimDuration> {
     let check =
         container.health.as_ref().filter(|check| check.test.first().is_none_or(|kind| kind != "NONE"))?;
     let given = |time: Option<SimDuration>| time.filter(|time| !time.is_zero());

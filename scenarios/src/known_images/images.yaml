@@ -3,6 +3,10 @@
 #   names     the repositories that are this image; default: the name of the entry
 #   sources   the image's own docs and Dockerfile
 #   check     a health check that works with the tools in the image. It is a suggestion, and has no effect on a run
+#   lacks     programs that health checks often call, and that the image does not have
+#   requires  environment variables of which it needs one to start without data
+#   least_mib the memory that it needs with its default settings, in MiB. It is assumed
+#   used_as   `cache` if its data may usually be lost
 #   image     keys as under `images` of a scenario, for the newest version. `listens_after` is assumed
 #   variants  keys that replace those of `image`, in this order, if all conditions under `if` hold:
 #               majors    the first number of the tag is in this range
@@ -20,6 +24,8 @@ postgres:
     - https://github.com/docker-library/postgres/blob/master/docker-entrypoint.sh
     - https://github.com/docker-library/postgres/issues/171
   check: pg_isready -h 127.0.0.1
+  lacks: [curl]
+  requires: [POSTGRES_PASSWORD, POSTGRES_HOST_AUTH_METHOD]
   image:
     server: { ports: [5432], listens_after: 5s }
     data:
@@ -47,6 +53,8 @@ mysql:
     - https://github.com/docker-library/mysql/blob/master/8.4/Dockerfile.oracle
     - https://github.com/sclorg/mysql-container/issues/209
   check: mysqladmin ping -h 127.0.0.1
+  requires: [MYSQL_ROOT_PASSWORD, MYSQL_ALLOW_EMPTY_PASSWORD, MYSQL_RANDOM_ROOT_PASSWORD]
+  least_mib: "256"
   image:
     server: { ports: [3306, 33060], listens_after: 15s }
     data:
@@ -57,12 +65,23 @@ mysql:
   variants:
     - if: { series: "8.4" }
       image: { data: { reads: 8.0..8.4 } }
+    - if: { majors: [5, 5] }
+      least_mib: "128"
 
 mariadb:
   sources:
     - https://github.com/docker-library/docs/blob/master/mariadb/content.md
     - https://github.com/MariaDB/mariadb-docker/blob/master/11.4/Dockerfile
   check: healthcheck.sh --connect --innodb_initialized
+  requires:
+    - MARIADB_ROOT_PASSWORD
+    - MARIADB_ROOT_PASSWORD_HASH
+    - MARIADB_ALLOW_EMPTY_ROOT_PASSWORD
+    - MARIADB_RANDOM_ROOT_PASSWORD
+    - MYSQL_ROOT_PASSWORD
+    - MYSQL_ALLOW_EMPTY_PASSWORD
+    - MYSQL_RANDOM_ROOT_PASSWORD
+  least_mib: "64"
   image:
     server: { ports: [3306], listens_after: 10s }
     data:
@@ -70,6 +89,9 @@ mariadb:
       commands: [mariadbd, mysqld, docker-entrypoint.sh]
       second_writer: fails
       reads: older
+  variants:
+    - if: { majors: [11, 99] }
+      lacks: [mysql, mysqladmin]
 
 mongo:
   sources:
@@ -78,6 +100,8 @@ mongo:
     - https://github.com/camicroscope/Distro/issues/148
     - https://github.com/mongodb/mongodb-kubernetes-operator/issues/1478
   check: mongosh --quiet --eval 'db.adminCommand({ping:1})'
+  lacks: [mongo]
+  least_mib: "96"
   image:
     server: { ports: [27017], listens_after: 5s }
     data:
@@ -100,6 +124,10 @@ mongo:
       image: { data: { reads: 4.4..5.3 } }
     - if: { argument: --configsvr }
       image: { data: { paths: [/data/configdb] } }
+    - if: { majors: [2, 4] }
+      lacks: [mongosh]
+    - if: { majors: [5, 5] }
+      lacks: []
 
 couchdb:
   names: [couchdb, apache/couchdb]
@@ -143,6 +171,7 @@ elasticsearch:
     - https://www.elastic.co/docs/deploy-manage/upgrade/deployment-or-cluster/elasticsearch
   # With security, which is the default, the port speaks TLS and asks for a password: any answer will do.
   check: curl -sko /dev/null https://127.0.0.1:9200 || curl -so /dev/null http://127.0.0.1:9200
+  least_mib: "384"
   image:
     server: { ports: [9200, 9300], listens_after: 30s }
     data:
@@ -160,6 +189,8 @@ redis:
     - https://github.com/redis/redis/issues/14064
     - https://github.com/apecloud/ape-dts/issues/67
   check: redis-cli ping
+  lacks: [curl]
+  used_as: cache
   image:
     server: { ports: [6379] }
     data: { volumes: [/data], commands: [redis-server], second_writer: damages }
@@ -176,12 +207,15 @@ valkey:
   names: [valkey/valkey]
   sources: [https://github.com/valkey-io/valkey-container/blob/mainline/8.0/debian/Dockerfile]
   check: valkey-cli ping
+  lacks: [curl]
+  used_as: cache
   image:
     server: { ports: [6379] }
     data: { volumes: [/data], commands: [valkey-server], second_writer: damages }
 
 memcached:
   sources: [https://github.com/docker-library/memcached/blob/master/1/debian/Dockerfile]
+  lacks: [curl]
   image:
     server: { ports: [11211] }
 
@@ -190,6 +224,8 @@ rabbitmq:
     - https://github.com/docker-library/docs/blob/master/rabbitmq/content.md
     - https://github.com/docker-library/rabbitmq/blob/master/4.2/ubuntu/Dockerfile
   check: rabbitmq-diagnostics -q check_port_connectivity
+  lacks: [curl]
+  least_mib: "64"
   image:
     server: { ports: [5672, 4369, 15692, 25672], listens_after: 10s }
     data: { volumes: [/var/lib/rabbitmq], commands: [rabbitmq-server], per_hostname: true, reads: older }
@@ -237,6 +273,7 @@ minio:
 registry:
   sources: [https://github.com/distribution/distribution-library-image/blob/master/Dockerfile]
   check: nc -z 127.0.0.1 5000
+  lacks: [curl]
   image:
     server: { ports: [5000] }
     data:
@@ -254,6 +291,7 @@ traefik:
     - https://github.com/docker-library/docs/blob/master/traefik/content.md
     - https://github.com/traefik/traefik-library-image/blob/master/v3.1/alpine/Dockerfile
   check: nc -z 127.0.0.1 80
+  lacks: [curl]
   image: { proxy: traefik }
   variants:
     # It has other labels.
@@ -282,24 +320,32 @@ caddy:
 nginx:
   sources: [https://github.com/nginx/docker-nginx/blob/master/stable/debian/Dockerfile]
   check: curl -so /dev/null http://127.0.0.1/
+  lacks: [wget]
   image:
     server: { ports: [80] }
   variants:
     - if: { tag: slim }
       check: nc -z 127.0.0.1 80
+    - if: { tag: alpine }
+      lacks: []
+    - if: { tag: slim }
+      lacks: [curl]
 
 httpd:
   sources: [https://github.com/docker-library/httpd/blob/master/2.4/Dockerfile]
+  lacks: [curl]
   image:
     server: { ports: [80] }
 
 haproxy:
   sources: [https://github.com/docker-library/docs/blob/master/haproxy/content.md]
+  lacks: [curl]
   image: {}
 
 whoami:
   names: [traefik/whoami, containous/whoami]
   sources: [https://github.com/traefik/whoami/blob/master/Dockerfile]
+  lacks: [sh, curl, wget]
   image:
     server: { ports: [80] }
 
@@ -317,6 +363,7 @@ prometheus:
     - https://github.com/prometheus/prometheus/blob/main/Dockerfile
     - https://github.com/prometheus/prometheus/blob/main/docs/management_api.md
   check: wget -qO /dev/null http://127.0.0.1:9090/-/ready
+  lacks: [curl]
   image:
     server: { ports: [9090], listens_after: 2s }
     data: { volumes: [/prometheus], second_writer: fails }
@@ -330,6 +377,7 @@ alertmanager:
     - https://github.com/prometheus/alertmanager/blob/main/Dockerfile
     - https://github.com/prometheus/alertmanager/blob/main/docs/management_api.md
   check: wget -qO /dev/null http://127.0.0.1:9093/-/ready
+  lacks: [curl]
   image:
     server: { ports: [9093, 9094, 9094/udp], listens_after: 1s }
     data: { volumes: [/alertmanager] }
@@ -338,6 +386,7 @@ pushgateway:
   names: [prom/pushgateway, quay.io/prometheus/pushgateway]
   sources: [https://github.com/prometheus/pushgateway/blob/master/Dockerfile]
   check: wget -qO /dev/null http://127.0.0.1:9091/metrics
+  lacks: [curl]
   image:
     server: { ports: [9091] }
 
@@ -345,6 +394,7 @@ node-exporter:
   names: [prom/node-exporter, quay.io/prometheus/node-exporter]
   sources: [https://github.com/prometheus/node_exporter/blob/master/Dockerfile]
   check: wget -qO /dev/null http://127.0.0.1:9100/
+  lacks: [curl]
   image:
     server: { ports: [9100] }
 
@@ -359,6 +409,7 @@ grafana:
   names: [grafana/grafana, grafana/grafana-oss, grafana/grafana-enterprise]
   sources: [https://grafana.com/docs/grafana/latest/setup-grafana/installation/docker/]
   check: wget -qO /dev/null http://127.0.0.1:3000/api/health
+  least_mib: "48"
   image:
     server: { ports: [3000], listens_after: 5s }
     data: { paths: [/var/lib/grafana], variable: GF_PATHS_DATA }
@@ -373,6 +424,7 @@ kibana:
   names: [kibana, docker.elastic.co/kibana/kibana, docker.elastic.co/kibana/kibana-oss]
   sources: [https://github.com/elastic/dockerfiles/blob/8.11/kibana/Dockerfile]
   check: curl -so /dev/null http://127.0.0.1:5601/api/status
+  least_mib: "256"
   image:
     server: { ports: [5601], listens_after: 30s }
 
@@ -382,12 +434,14 @@ portainer:
   sources:
     - https://github.com/portainer/portainer/blob/develop/build/linux/Dockerfile
     - https://github.com/portainer/portainer/blob/develop/api/cmd/portainer/main.go
+  lacks: [sh, curl, wget]
   image:
     server: { ports: [9000, 9443, 8000], listens_after: 2s }
     data: { volumes: [/data], second_writer: fails, reads: older }
   variants:
     - if: { tag: alpine }
       check: wget -qO /dev/null http://127.0.0.1:9000/
+      lacks: [curl]
 
 portainer-agent:
   names: [portainer/agent]

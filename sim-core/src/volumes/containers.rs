@@ -167,7 +167,7 @@ impl Volumes {
 }
 
 /// The volume that a mount asks for.
-fn spec_of(mount: &Mount) -> VolumeSpec {
+pub(super) fn spec_of(mount: &Mount) -> VolumeSpec {
     VolumeSpec {
         name: mount.source.clone(),
         driver: mount.driver.clone(),

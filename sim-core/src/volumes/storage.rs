@@ -1,6 +1,8 @@
 //! Where the files of a volume or a bind mount really are (spec volumes 2).
+use super::containers::spec_of;
 use super::{VolumeSite, Volumes};
 use crate::model::setup::Setup;
+use crate::model::spec::{Mount, MountKind};
 use crate::model::{ANONYMOUS_LABEL, DataCopy, LOCAL_DRIVER, Storage, VolumeSpec};
 
 /// The values of the option `type` that mount something from another machine.
@@ -12,23 +14,11 @@ const LOCAL_PLUGIN: &str = "local-persist";
 impl Volumes {
     /// The copy behind a new volume.
     pub(super) fn copy_of_volume(&self, spec: &VolumeSpec, site: VolumeSite<'_>) -> DataCopy {
-        let option = |name: &str| spec.options.get(name).map_or("", String::as_str);
-        let (kind, device) = (option("type"), option("device"));
-        let own = |storage, host| DataCopy::new(storage, host, &spec.name, self.created);
-        if spec.driver.contains(LOCAL_PLUGIN) && !option("mountpoint").is_empty() {
-            self.copy_of_path(option("mountpoint"), site)
-        } else if spec.driver != LOCAL_DRIVER {
-            own(Storage::Plugin, None)
-        } else if NETWORK_FILE_SYSTEMS.contains(&kind) {
-            DataCopy::new(Storage::NetworkShare, None, &share(device, option("o")), 0)
-        } else if kind == "tmpfs" {
-            own(Storage::Container, Some(site.host))
-        } else if device.starts_with('/') {
-            self.copy_of_path(device, site)
-        } else if spec.labels.contains_key(ANONYMOUS_LABEL) {
-            own(Storage::AnonymousVolume, Some(site.host))
-        } else {
-            own(Storage::NamedVolume, Some(site.host))
+        match place_of_volume(spec) {
+            (Storage::HostPath, path) => self.copy_of_path(&path, site),
+            (Storage::NetworkShare, address) => DataCopy::new(Storage::NetworkShare, None, &address, 0),
+            (Storage::Plugin, name) => DataCopy::new(Storage::Plugin, None, &name, self.created),
+            (storage, name) => DataCopy::new(storage, Some(site.host), &name, self.created),
         }
     }
 
@@ -40,6 +30,44 @@ impl Volumes {
         }
         let disk = self.lost_disks.get(&site.host).copied().unwrap_or(0);
         DataCopy::new(Storage::HostPath, Some(site.host), &path, disk)
+    }
+}
+
+/// The kind of place that holds the files of a volume, and its name, path or address.
+fn place_of_volume(spec: &VolumeSpec) -> (Storage, String) {
+    let option = |name: &str| spec.options.get(name).map_or("", String::as_str);
+    let (kind, device) = (option("type"), option("device"));
+    let own = |storage| (storage, spec.name.clone());
+    if spec.driver.contains(LOCAL_PLUGIN) && !option("mountpoint").is_empty() {
+        (Storage::HostPath, cleaned(option("mountpoint")))
+    } else if !spec.driver.is_empty() && spec.driver != LOCAL_DRIVER {
+        own(Storage::Plugin)
+    } else if NETWORK_FILE_SYSTEMS.contains(&kind) {
+        (Storage::NetworkShare, share(device, option("o")))
+    } else if kind == "tmpfs" {
+        own(Storage::Container)
+    } else if device.starts_with('/') {
+        (Storage::HostPath, cleaned(device))
+    } else if spec.name.is_empty() || spec.labels.contains_key(ANONYMOUS_LABEL) {
+        own(Storage::AnonymousVolume)
+    } else {
+        own(Storage::NamedVolume)
+    }
+}
+
+impl Mount {
+    /// The kind of place that holds its files on a host that does not have its volume yet, and the name, path or address
+    /// of that place. An address has no credentials.
+    #[must_use]
+    pub fn place(&self, setup: &Setup) -> (Storage, String) {
+        let (storage, source) = match self.kind {
+            MountKind::Volume => place_of_volume(&spec_of(self)),
+            MountKind::Bind => (Storage::HostPath, cleaned(&self.source)),
+            MountKind::Cluster => (Storage::Plugin, self.source.clone()),
+            MountKind::Tmpfs | MountKind::NamedPipe => (Storage::Container, String::new()),
+        };
+        let is_shared = storage == Storage::HostPath && is_shared_folder(setup, &source);
+        (if is_shared { Storage::SharedFolder } else { storage }, source)
     }
 }
 

@@ -9,7 +9,7 @@ use super::replicas::{DataSet, Member, ReplicaKey};
 use super::storage::{cleaned, relative};
 use crate::model::setup::{DataBehaviour, runs_program};
 use crate::model::spec::Mount;
-use crate::model::{DataCertainty, DataCopy, HostId, Slot, Storage, Task};
+use crate::model::{ContainerSpec, DataCertainty, DataCopy, HostId, Slot, Storage, Task};
 
 /// Folders of a host that belong to its system. Tasks mount them to reach the host that they run on.
 const SYSTEM_FOLDERS: [&str; 14] = [
@@ -88,7 +88,7 @@ pub(super) fn uses_of(
             uses.push(DataUse {
                 replica: key(DataSet::Mount(mounted.target.as_str().into())),
                 copy: mounted.copy.clone(),
-                certainty: (is_replica && !changes_on_purpose(mount)).then_some(certainty),
+                certainty: (is_replica && !mount.changes_on_purpose()).then_some(certainty),
             });
         }
     }
@@ -141,24 +141,40 @@ fn is_host_system(path: &str) -> bool {
         || SYSTEM_FOLDERS.iter().any(is_in) && !DATA_FOLDERS.iter().any(is_below)
 }
 
-/// True if what a task writes to a mount outlasts the task, and the mount is not a part of the host's system or a single file.
 fn may_hold_data(mount: &Mount, mounted: &Mounted) -> bool {
-    let source = &*mounted.copy.source;
-    let is_file = |path: &str| {
-        let ending = path.rsplit('/').next().and_then(|name| name.rsplit_once('.'));
-        ending.is_some_and(|(stem, ending)| !stem.is_empty() && ending.starts_with(char::is_alphabetic))
-    };
-    !mount.read_only
-        && !mounted.is_anonymous
-        && match mounted.copy.storage {
-            Storage::HostPath => !is_host_system(source) && !is_file(&mounted.target),
-            Storage::SharedFolder => !is_file(&mounted.target),
-            Storage::NamedVolume | Storage::NetworkShare | Storage::Plugin => true,
-            Storage::AnonymousVolume | Storage::Container => false,
-        }
+    !mounted.is_anonymous && mount.seems_to_hold_data(mounted.copy.storage, &mounted.copy.source)
 }
 
-fn changes_on_purpose(mount: &Mount) -> bool {
-    let mut texts = mount.options.driver.values().chain([&mount.source]);
-    texts.any(|text| CHANGING_FIELDS.iter().any(|field| text.contains(field)))
+impl Mount {
+    /// True if what a task writes to it outlasts the task, and it is neither a part of the host's system nor a single file.
+    /// The arguments are its [place](Mount::place).
+    #[must_use]
+    pub fn seems_to_hold_data(&self, storage: Storage, source: &str) -> bool {
+        let target = cleaned(&self.target);
+        let ending = target.rsplit('/').next().and_then(|name| name.rsplit_once('.'));
+        let is_file =
+            ending.is_some_and(|(stem, ending)| !stem.is_empty() && ending.starts_with(char::is_alphabetic));
+        !self.read_only
+            && match storage {
+                Storage::HostPath => !is_host_system(source) && !is_file,
+                Storage::SharedFolder => !is_file,
+                Storage::NamedVolume | Storage::NetworkShare | Storage::Plugin => true,
+                Storage::AnonymousVolume | Storage::Container => false,
+            }
+    }
+
+    /// True if a template gives each task or each node a place of its own.
+    #[must_use]
+    pub fn changes_on_purpose(&self) -> bool {
+        let mut texts = self.options.driver.values().chain([&self.source]);
+        texts.any(|text| CHANGING_FIELDS.iter().any(|field| text.contains(field)))
+    }
+}
+
+impl DataBehaviour {
+    /// The paths at which a container keeps data. None if it runs a tool of the image, and not its program.
+    #[must_use]
+    pub fn paths_of(&self, container: &ContainerSpec) -> Vec<String> {
+        if runs_program(container, &self.commands) { paths(self, &container.env) } else { Vec::new() }
+    }
 }
