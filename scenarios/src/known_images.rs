@@ -74,6 +74,13 @@ impl KnownImage {
         texts(&self.entry["sources"])
     }
 
+    /// The values that a key of its `data` has in any variant: the programs of `commands`, or the `variable` that moves it.
+    pub fn data_values<'a>(&'a self, key: &'a str) -> impl Iterator<Item = &'a str> {
+        let variants = self.entry["variants"].as_array().into_iter().flatten();
+        let values = std::iter::once(&self.entry).chain(variants).map(move |one| &one["image"]["data"][key]);
+        values.flat_map(|value| texts(value).chain(value.as_str()))
+    }
+
     /// A shell command for a health check of the image with this reference. None if it has no tool for one, or a check of
     /// its own.
     #[must_use]

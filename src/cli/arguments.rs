@@ -1,4 +1,5 @@
 //! The command-line arguments of `swarm-sim`.
+mod dump;
 mod many_runs;
 mod serving;
 mod setup;
@@ -15,6 +16,7 @@ use scenarios::{limits, units};
 use sim_core::kernel::SimTime;
 use sim_core::kernel::random::seed_range;
 
+pub(crate) use self::dump::DumpArguments;
 pub(crate) use self::many_runs::{CompareArguments, SizeArguments, SurviveArguments, SweepArguments};
 pub(crate) use self::serving::{ControlArguments, ServeArguments, TlsArguments};
 pub(crate) use self::setup::{CompletionsArguments, ManArguments};
@@ -57,7 +59,14 @@ pub(crate) enum CliCommand {
     Size(SizeArguments),
     /// Show what deploying a stack will do to a cluster and its users
     Plan(PlanArguments),
-    /// Turn `docker inspect` dumps of a real cluster into a scenario
+    /// Read a real cluster through docker, with digests for secret values
+    #[command(long_about = "Read a real cluster through docker, with digests for secret values\n\n\
+                            It runs the docker client on your PATH, with commands that only read. Values that may be \
+                            secret become salted digests, which a plan can still compare.\n\n\
+                            A weak password can be guessed from its digest. To prevent that, set SWARM_SIM_DUMP_KEY \
+                            to a long random text, both for `dump` and for `plan`.")]
+    Dump(DumpArguments),
+    /// Turn the dump of a real cluster into a scenario
     Import(ImportArguments),
     /// Serve a simulated cluster to docker and other Engine API clients
     Serve(ServeArguments),
@@ -205,7 +214,7 @@ pub(crate) struct PlanArguments {
     /// Stack file, as for `docker stack deploy`; may be repeated, - for standard input
     #[arg(short, long, value_name = "FILE", required = true, value_delimiter = ',', value_hint = ValueHint::FilePath)]
     pub(crate) compose_file: Vec<String>,
-    /// File with the output of `docker node inspect`, `docker service inspect` and the like; may be repeated
+    /// File from `swarm-sim dump` or `docker inspect`, or - for standard input; may be repeated
     #[arg(long, value_name = "DUMP", value_delimiter = ',', conflicts_with_all = ["managers", "workers", "was"])]
     #[arg(value_hint = ValueHint::FilePath)]
     pub(crate) cluster: Vec<String>,
@@ -340,7 +349,7 @@ pub(crate) struct NewArguments {
 
 #[derive(Args, Debug)]
 pub(crate) struct ImportArguments {
-    /// Files with the output of `docker node inspect`, `docker service inspect` and the like; - for standard input
+    /// Files from `swarm-sim dump` or `docker inspect`; - for standard input
     #[arg(value_name = "DUMP", value_hint = ValueHint::FilePath)]
     pub(crate) files: Vec<String>,
     /// Also copy the values of environment variables, credentials in labels and arguments, and the content of configs

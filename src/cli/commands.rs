@@ -3,6 +3,7 @@ pub(crate) mod compare;
 pub(crate) mod completions;
 pub(crate) mod conform;
 pub(crate) mod ctl;
+pub(crate) mod dump;
 pub(crate) mod import;
 pub(crate) mod learn;
 pub(crate) mod list;

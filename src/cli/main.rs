@@ -61,6 +61,7 @@ fn main() -> ExitCode {
         CliCommand::Serve(arguments) => commands::serve::run(&arguments),
         CliCommand::Ctl(arguments) => commands::ctl::run(&arguments),
         CliCommand::New(arguments) => commands::new::run(&arguments),
+        CliCommand::Dump(arguments) => commands::dump::run(&arguments),
         CliCommand::Import(arguments) => commands::import::run(&arguments),
         CliCommand::Completions(arguments) => commands::completions::run(&arguments),
         CliCommand::Man(arguments) => commands::man::run(&arguments),

@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 use stacks::{Timestamp, api};
 
 use super::syntax::{self, HOW_TO};
-use super::{Dump, DumpError, DumpFile, DumpedService};
+use super::{Dump, DumpError, DumpFile, DumpedNetwork, DumpedService};
 
 /// The state of reading the files of a dump.
 struct Reading<'a> {
@@ -82,6 +82,7 @@ impl Reading<'_> {
         }
         if has("DesiredState") {
             let task: Task = self.typed(Value::Object(fields))?;
+            self.note_predefined_networks(&task);
             self.dump.tasks.push(task.into());
         } else if has("Description") && spec_has("Role") {
             let node: Node = self.typed(Value::Object(fields))?;
@@ -139,6 +140,23 @@ impl Reading<'_> {
         }
         put(&mut self.dump.services, &mut self.indices, service, |service| &service.id);
         Ok(())
+    }
+
+    /// Services refer to `host` and `bridge` by IDs that `docker network ls` does not list. Tasks have their names.
+    fn note_predefined_networks(&mut self, task: &Task) {
+        for network in task.networks_attachments.iter().map(|attachment| &attachment.network) {
+            let name = &network.spec.name;
+            if matches!(name.as_str(), "host" | "bridge") && !self.indices.contains_key(&network.id) {
+                let local = DumpedNetwork {
+                    id: network.id.clone(),
+                    name: name.clone(),
+                    scope: "local".to_owned(),
+                    driver: name.clone(),
+                    ..DumpedNetwork::default()
+                };
+                put(&mut self.dump.networks, &mut self.indices, local, |network| &network.id);
+            }
+        }
     }
 
     fn info(&mut self, swarm: Value) -> Result<(), DumpError> {

@@ -84,6 +84,10 @@ impl Dump {
             };
             cluster.insert("settings".to_owned(), Value::Object(self.settings.iter().map(setting).collect()));
         }
+        let with_ipv6 = self.networks.iter().filter(|network| network.ipam.config.iter().any(is_ipv6));
+        for network in with_ipv6.filter(|network| network.scope == "swarm") {
+            remarks.push(format!("{}: IPv6 subnets are not simulated and were left out", network.name));
+        }
         cluster.insert("networks".to_owned(), self.network_tables().into());
         let (secrets, configs) = (self.known_secrets(), self.known_configs());
         cluster.insert("secrets".to_owned(), secrets.into());
@@ -139,7 +143,8 @@ impl Dump {
             let mut options = network.options.clone();
             options.remove("com.docker.network.driver.overlay.vxlanid_list");
             let driver = Some(network.driver.clone()).filter(|driver| driver != "overlay");
-            let ipam = network.ipam.clone();
+            let mut ipam = network.ipam.clone();
+            ipam.config.retain(|pool| !is_ipv6(pool));
             let has_ranges = !ipam.config.is_empty() || !matches!(ipam.driver.as_str(), "" | "default");
             json!(api::NetworkSpec {
                 name: network.name.clone(),
@@ -197,6 +202,10 @@ impl Dump {
         let time = |took: u128| format!("{}.{}s", took / 1000, took % 1000 / 100);
         slow.map(|(image, took)| (image.to_owned(), json!({ "pull": time(took - USUAL_START_MS) }))).collect()
     }
+}
+
+fn is_ipv6(pool: &api::IpamPool) -> bool {
+    pool.subnet.contains(':')
 }
 
 /// The name of an image without its tag and digest.
@@ -310,15 +319,8 @@ fn service_table(
     let name = &service.spec.name;
     let mut spec = service.spec.clone();
     without_defaults(&mut spec);
-    // Tasks have exactly what the manager has: it decides if a deployment replaces them.
-    let exact = tasks
-        .iter()
-        .filter(|task| task.is_running())
-        .chain(tasks)
-        .map(|task| &task.spec)
-        .find(|task| task_without_defaults(task) == task_without_defaults(&spec.task_template));
-    if let Some(exact) = exact {
-        spec.task_template = exact.clone();
+    if let Some(stored) = stored_template(&spec.task_template, tasks) {
+        spec.task_template = stored;
     }
     let present = task_without_defaults(&spec.task_template);
     let spec_table = |spec: &api::ServiceSpec| {
@@ -386,10 +388,27 @@ fn service_table(
     Value::Object(table)
 }
 
+/// The template as the manager has stored it, which decides if a deployment replaces tasks. Only tasks show it without
+/// defaults. They keep their placement when that of the service changes.
+fn stored_template(shown: &api::TaskSpec, tasks: &[&DumpedTask]) -> Option<api::TaskSpec> {
+    let wanted = task_without_defaults(shown);
+    let running_first = tasks.iter().filter(|task| task.is_running()).chain(tasks);
+    running_first
+        .map(|task| api::TaskSpec { placement: shown.placement.clone(), ..task.spec.clone() })
+        .find(|task| task_without_defaults(task) == wanted)
+}
+
 /// Removes what only the real cluster can use: IDs, and the platforms that its registry has given for images.
 fn without_ids(spec: &mut api::ServiceSpec) {
     let task = &mut spec.task_template;
     task.placement.platforms.clear();
+    let container = &mut task.container_spec;
+    if let Some(source) = &mut container.privileges.credential_spec
+        && let Some(config) = container.configs.iter().find(|config| config.config_id == source.config)
+        && !source.config.is_empty()
+    {
+        source.config.clone_from(&config.config_name);
+    }
     task.container_spec.secrets.iter_mut().for_each(|reference| reference.secret_id.clear());
     task.container_spec.configs.iter_mut().for_each(|reference| reference.config_id.clear());
     if task.container_spec.isolation == "default" {

@@ -1,7 +1,7 @@
 //! `swarm-sim import`: turns dumps of a real cluster into a scenario.
 use std::io::IsTerminal;
 
-use scenarios::dump::{Dump, DumpError, DumpFile, Values};
+use scenarios::dump::{Dump, DumpError, DumpFile, Imported, Values};
 use scenarios::limits::{self, Budget};
 use sim_core::model::setup::Ties;
 
@@ -12,12 +12,10 @@ use crate::source::{STANDARD, label};
 use crate::{ExitStatus, output, ties};
 
 /// How to make a dump, for people who have none yet.
-const HOW_TO: &str = "on a manager, run `docker node inspect $(docker node ls -q) > nodes.json`, \
-                      `docker service inspect $(docker service ls -q) > services.json` and the like, and give these files";
+const HOW_TO: &str = "make one with `swarm-sim dump -o cluster.json`, and give this file";
 
 pub(crate) fn run(arguments: &ImportArguments) -> Result<ExitStatus, CliError> {
-    let values = if arguments.values { Values::Keep } else { Values::Remove };
-    let imported = read_dump(&arguments.files)?.to_scenario(values);
+    let imported = import(&read_files(&arguments.files)?, arguments.values)?;
     output::print_plain(&ties::written_into(&imported.text, "the scenario", Ties::Seeded)?)?;
     for remark in &imported.remarks {
         output::print_remark(remark);
@@ -25,8 +23,18 @@ pub(crate) fn run(arguments: &ImportArguments) -> Result<ExitStatus, CliError> {
     Ok(ExitStatus::Passed)
 }
 
+/// The scenario of a dump. Nothing needs to be removed from the files of `swarm-sim dump`.
+pub(crate) fn import(files: &[DumpFile], with_values: bool) -> Result<Imported, CliError> {
+    let keeps = with_values || files.iter().all(|file| plans::dump::is_concealed(&file.contents));
+    Ok(parse(files)?.to_scenario(if keeps { Values::Keep } else { Values::Remove }))
+}
+
 /// Reads the files of a dump, or standard input if there are none.
 pub(crate) fn read_dump(files: &[String]) -> Result<Dump, CliError> {
+    parse(&read_files(files)?)
+}
+
+fn read_files(files: &[String]) -> Result<Vec<DumpFile>, CliError> {
     let standard = [STANDARD.to_owned()];
     let files = match files {
         [] if std::io::stdin().is_terminal() => {
@@ -41,8 +49,11 @@ pub(crate) fn read_dump(files: &[String]) -> Result<Dump, CliError> {
         total.spend(contents.len())?;
         Ok(DumpFile { name: label(name).to_owned(), contents })
     };
-    let files = files.iter().map(read).collect::<Result<Vec<DumpFile>, CliError>>()?;
-    Dump::read(&files).map_err(|error| {
+    files.iter().map(read).collect()
+}
+
+pub(super) fn parse(files: &[DumpFile]) -> Result<Dump, CliError> {
+    Dump::read(files).map_err(|error| {
         let DumpError { at, problem, help } = error;
         CliError::refused(format!("{at}: {problem}"), help)
     })

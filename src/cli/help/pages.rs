@@ -41,7 +41,7 @@ pub(crate) const GROUPS: &[Group] = &[
     Group { title: "Learn", commands: &[LEARN, LIST, OPEN] },
     Group { title: "Simulate", commands: &[NEW, RUN, WHY, TEST] },
     Group { title: "Measure over many runs", commands: &[SWEEP, COMPARE, SURVIVE, SIZE] },
-    Group { title: "Use your stack, cluster and tools", commands: &[PLAN, IMPORT, SERVE, CTL] },
+    Group { title: "Use your stack, cluster and tools", commands: &[PLAN, DUMP, IMPORT, SERVE, CTL] },
     Group { title: "Set up your shell and editor", commands: &[COMPLETIONS, MAN, SCHEMA] },
     Group { title: "Develop the simulator", commands: &[STORM, CONFORM] },
 ];
@@ -160,11 +160,19 @@ const PLAN: Page = page(
     ],
 );
 
+const DUMP: Page = page(
+    "dump",
+    &[
+        ("Save the cluster of a docker context", "swarm-sim dump --context production -o cluster.json"),
+        ("Plan against the cluster as it is now", "swarm-sim dump | swarm-sim plan -c stack.yml --cluster -"),
+    ],
+);
+
 const IMPORT: Page = page(
     "import",
     &[
-        ("Copy the nodes of a real cluster", "docker node inspect $(docker node ls -q) | swarm-sim import"),
-        ("Combine several dumps", "swarm-sim import nodes.json services.json tasks.json > cluster.yaml"),
+        ("Copy a real cluster", "swarm-sim dump | swarm-sim import > cluster.yaml"),
+        ("Combine the outputs of `docker inspect`", "swarm-sim import nodes.json services.json tasks.json > cluster.yaml"),
     ],
 );
 

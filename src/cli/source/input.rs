@@ -2,13 +2,16 @@
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
+use scenarios::dump::DumpFile;
 use scenarios::{is_stack_file, keys, library, limits};
 
 use super::{
     STANDARD, STANDARD_LABEL, ScenarioSource, StackOptions, label, scenario_help, similar_scenario, stack,
 };
+use crate::commands::import::import;
 use crate::failure::CliError;
 use crate::files::{open_input, read_input};
+use crate::output;
 
 /// A scenario file or a stack file, as it was read.
 #[derive(Clone, Debug)]
@@ -36,11 +39,26 @@ impl Input {
                 (name.to_owned(), Some(path.to_owned()), read(name, must_be_stack)?)
             }
         };
+        if plans::dump::is_concealed(&bytes) {
+            return Input::of_dump(DumpFile { name: label, contents: bytes }, file, must_be_stack);
+        }
         if must_be_stack && keys(&bytes).is_some_and(|keys| keys.iter().any(|key| key == "cluster")) {
             let help = "give a stack file, as for `docker stack deploy`; `run`, `sweep` and `survive` take scenarios too";
             return Err(CliError::refused(format!("{label} is a scenario, not a stack file"), help));
         }
         Ok(Input { is_stack: must_be_stack || is_stack_file(&bytes), label, file, bytes })
+    }
+
+    /// A file of `swarm-sim dump` stands for the scenario that `import` writes.
+    fn of_dump(dump: DumpFile, file: Option<PathBuf>, must_be_stack: bool) -> Result<Self, CliError> {
+        let label = dump.name.clone();
+        if must_be_stack {
+            let help = "give a stack file, as for `docker stack deploy`; `audit`, `run` and `survive` take dumps too";
+            return Err(CliError::refused(format!("{label} is a dump, not a stack file"), help));
+        }
+        let imported = import(&[dump], false)?;
+        imported.remarks.iter().for_each(|remark| output::print_remark(remark));
+        Ok(Input { label, file, bytes: imported.text.into_bytes(), is_stack: false })
     }
 
     /// The scenario itself or, for a stack file, the first deployment of the stack to a new cluster.
@@ -63,9 +81,12 @@ fn read(name: &str, must_be_stack: bool) -> Result<Vec<u8>, CliError> {
     }
     // With one byte more than a scenario may have, the parser reports the size among the errors of other files.
     let mut bytes = Vec::new();
-    let read =
-        open_input(name).and_then(|input| input.take(limits::SCENARIO_FILE.max + 1).read_to_end(&mut bytes));
-    read.map_err(|error| CliError::file(Path::new(label(name)), "read", error))?;
+    let failure = |error| CliError::file(Path::new(label(name)), "read", error);
+    let mut input = open_input(name).map_err(failure)?;
+    input.by_ref().take(limits::SCENARIO_FILE.max + 1).read_to_end(&mut bytes).map_err(failure)?;
+    if plans::dump::is_concealed(&bytes) {
+        return limits::DUMP_FILES.read(bytes.as_slice().chain(input)).map_err(failure);
+    }
     Ok(bytes)
 }
 

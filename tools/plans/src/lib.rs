@@ -8,6 +8,7 @@
 mod advice;
 mod assumed;
 mod assumption;
+pub mod dump;
 mod fields;
 mod findings;
 mod hidden;

@@ -1,0 +1,185 @@
+//! `swarm-sim dump`: reads a real cluster through the user's docker client.
+mod client;
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use indicatif::ProgressBar;
+use plans::dump::{Digests, KEY_VARIABLE, conceal};
+use scenarios::dump::DumpFile;
+use scenarios::limits::{self, Budget};
+use serde_json::Value;
+
+use self::client::{Answer, Docker, Read};
+use crate::arguments::DumpArguments;
+use crate::failure::CliError;
+use crate::files::NewFile;
+use crate::source::STANDARD;
+use crate::{ExitStatus, output, progress};
+
+/// The most IDs in one command. They fit into the 32 767 characters that Windows allows.
+const BATCH: usize = 250;
+
+/// A kind of object: its name, and the commands that list and describe it.
+type Kind = (&'static str, Read, Read);
+
+/// Objects come before those that they refer to, which cannot be removed while they are in use.
+const KINDS: [Kind; 6] = [
+    ("services", Read::ListServices, Read::Services),
+    ("tasks", Read::ListTasks, Read::Tasks),
+    ("nodes", Read::ListNodes, Read::Nodes),
+    ("networks", Read::ListNetworks, Read::Networks),
+    ("configs", Read::ListConfigs, Read::Configs),
+    ("secrets", Read::ListSecrets, Read::Secrets),
+];
+
+pub(crate) fn run(arguments: &DumpArguments) -> Result<ExitStatus, CliError> {
+    let digests = digests()?;
+    let mut file = NewFile::create_private(arguments.output.as_deref().unwrap_or(Path::new(STANDARD)))?;
+    let bar = progress::spinner("asking docker");
+    let files = Reading::all(&Docker::new(arguments), &bar);
+    bar.finish_and_clear();
+    let dump = super::import::parse(&files?)?;
+    dump.remarks.iter().for_each(|remark| output::print_remark(remark));
+    let text = progress::during("computing digests", || conceal(dump, &digests));
+    limits::DUMP_FILES.check(text.len() as u64)?;
+    file.write(&text);
+    file.finish()?;
+    Ok(ExitStatus::Passed)
+}
+
+fn digests() -> Result<Digests, CliError> {
+    let key = std::env::var_os(KEY_VARIABLE).map(|key| key.into_string().ok().filter(|key| !key.is_empty()));
+    if key == Some(None) {
+        let help = "set it to a long random text, or unset it for a dump without a key";
+        return Err(CliError::refused(format!("{KEY_VARIABLE} is empty or not Unicode"), help));
+    }
+    Digests::with_new_salt(key.flatten().as_deref()).ok_or_else(|| {
+        CliError::refused("the system has no random numbers for a salt", "make the dump on another machine")
+    })
+}
+
+/// The state of reading a cluster.
+struct Reading<'a> {
+    docker: &'a Docker,
+    bar: &'a ProgressBar,
+    /// What docker has printed.
+    files: Vec<DumpFile>,
+    size: Budget,
+}
+
+impl Reading<'_> {
+    fn all(docker: &Docker, bar: &ProgressBar) -> Result<Vec<DumpFile>, CliError> {
+        let mut reading = Reading { docker, bar, files: Vec::new(), size: Budget::new(&limits::DUMP_FILES) };
+        let info = docker.run(Read::Info, &[])?;
+        check_manager(&info)?;
+        reading.keep(info)?;
+        for kind in KINDS {
+            reading.objects(kind)?;
+        }
+        Ok(reading.files)
+    }
+
+    fn keep(&mut self, answer: Answer) -> Result<(), CliError> {
+        self.size.spend(answer.stdout.len())?;
+        self.files.push(DumpFile { name: format!("the output of `{}`", answer.read), contents: answer.stdout });
+        Ok(())
+    }
+
+    /// Reads all objects of a kind. One that docker does not describe must be gone from its list.
+    fn objects(&mut self, (name, list, inspect): Kind) -> Result<(), CliError> {
+        self.bar.set_message(format!("listing {name}"));
+        let ids = self.list(list)?;
+        let mut missing: Vec<(&String, CliError)> = Vec::new();
+        for (index, batch) in ids.chunks(BATCH).enumerate() {
+            self.bar.set_message(format!("reading {name}: {} of {}", index * BATCH, ids.len()));
+            let answer = self.docker.run(inspect, batch)?;
+            let described = described_ids(&answer);
+            let is_described =
+                |id: &String| described.range(id.clone()..).next().is_some_and(|full| full.starts_with(id));
+            missing.extend(batch.iter().filter(|id| !is_described(id)).map(|id| (id, answer.failure())));
+            if described.is_empty() {
+                // The connection may be lost, and then the other batches need not be tried.
+                self.check_gone(list, std::mem::take(&mut missing))?;
+            } else {
+                self.keep(answer)?;
+            }
+        }
+        self.check_gone(list, missing)
+    }
+
+    fn check_gone(&self, list: Read, missing: Vec<(&String, CliError)>) -> Result<(), CliError> {
+        if missing.is_empty() {
+            return Ok(());
+        }
+        let listed = self.list(list)?;
+        let still_listed = missing.into_iter().find(|(id, _)| listed.binary_search(id).is_ok());
+        still_listed.map_or(Ok(()), |(_, failure)| Err(failure))
+    }
+
+    /// The sorted IDs of all objects of a kind.
+    fn list(&self, list: Read) -> Result<Vec<String>, CliError> {
+        let mut ids = Vec::new();
+        if list == Read::ListTasks {
+            for services in self.list(Read::ListServices)?.chunks(BATCH) {
+                ids.extend(self.tasks_of(services.to_vec())?);
+            }
+        } else {
+            ids = self.docker.run(list, &[])?.ids()?;
+        }
+        ids.sort_unstable();
+        ids.dedup();
+        Ok(ids)
+    }
+
+    /// The IDs of the tasks of those services that still exist.
+    fn tasks_of(&self, mut services: Vec<String>) -> Result<Vec<String>, CliError> {
+        while !services.is_empty() {
+            let answer = self.docker.run(Read::ListTasks, &services)?;
+            if answer.has_succeeded {
+                return answer.ids();
+            }
+            let (listed, asked) = (self.list(Read::ListServices)?, services.len());
+            services.retain(|id| listed.binary_search(id).is_ok());
+            if services.len() == asked {
+                return Err(answer.failure());
+            }
+        }
+        Ok(Vec::new())
+    }
+}
+
+/// The IDs in the output of an `inspect`, which has the objects that were found even if others were not.
+fn described_ids(answer: &Answer) -> BTreeSet<String> {
+    let objects: Vec<Value> = serde_json::from_slice(&answer.stdout).unwrap_or_default();
+    let id = |object: &Value| Some(object["ID"].as_str().or(object["Id"].as_str())?.to_owned());
+    objects.iter().filter_map(id).collect()
+}
+
+/// Checks in the output of `docker info` that docker talks to a manager.
+fn check_manager(answer: &Answer) -> Result<(), CliError> {
+    const CHOOSE: &str = "choose a manager with --context NAME or -H ssh://USER@HOST";
+    let info: Value = serde_json::from_slice(&answer.stdout).unwrap_or_default();
+    // Some clients report a failed connection only here.
+    if let Some(error) = info["ServerErrors"][0].as_str() {
+        return Err(answer.failure_with(error));
+    }
+    if !answer.has_succeeded || !info.is_object() {
+        return Err(answer.failure());
+    }
+    let (host, swarm) = (info["Name"].as_str().unwrap_or("docker's host"), &info["Swarm"]);
+    let (problem, help) = match swarm["LocalNodeState"].as_str() {
+        Some("active") if swarm["ControlAvailable"] == true => return Ok(()),
+        Some("active") => {
+            let managers = swarm["RemoteManagers"].as_array().into_iter().flatten();
+            let hosts = managers.filter_map(|manager| Some(manager["Addr"].as_str()?.rsplit_once(':')?.0));
+            let hosts = hosts.collect::<Vec<_>>().join(", ");
+            let known = if hosts.is_empty() { hosts } else { format!("; its managers are {hosts}") };
+            ("is a worker, and only managers know the swarm".to_owned(), format!("{CHOOSE}{known}"))
+        }
+        Some("locked") => ("is locked".to_owned(), format!("run `docker swarm unlock` there, or {CHOOSE}")),
+        Some("inactive" | "") | None => ("is not in a swarm".to_owned(), CHOOSE.to_owned()),
+        Some(state) => (format!("has the swarm state `{state}`"), format!("`docker info` says why; or {CHOOSE}")),
+    };
+    Err(CliError::refused(format!("{host} {problem}"), help))
+}

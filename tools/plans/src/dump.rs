@@ -1,0 +1,60 @@
+//! Dumps that can be shared: values that may be secret are replaced by salted digests.
+//!
+//! [`conceal`] writes such a dump. It has the format of `docker inspect`, and only what [`Dump::read`] reads. A plan
+//! computes the digests of the values in the stack files, and so learns which of them the cluster has.
+mod arguments;
+mod digest;
+mod objects;
+mod proxies;
+mod recognize;
+
+use scenarios::dump::Dump;
+use serde_json::{Value, json};
+
+pub use self::digest::{Digests, KEY_VARIABLE};
+pub(crate) use self::recognize::recognize;
+
+/// The first key of the first object. Its value is the version of the format.
+const MARK: &str = "SwarmSimDump";
+/// How far into a file the mark is looked for. A formatter may have indented it.
+const MARK_BYTES_MAX: usize = 128;
+
+/// The text of a dump with digests in place of values that may be secret: a JSON array with one object on each line.
+#[must_use]
+pub fn conceal(mut dump: Dump, digests: &Digests) -> String {
+    objects::conceal(&mut dump, digests);
+    let settings = json!({
+        "Orchestration": { "TaskHistoryRetentionLimit": dump.settings.get("history") },
+        "Dispatcher": { "HeartbeatPeriod": dump.settings.get("heartbeat") },
+    });
+    // Readers tell the output of `docker info` by `ServerVersion`, networks by `Driver`, and secrets by `Version`.
+    let info = json!({
+        MARK: 1,
+        "ServerVersion": "",
+        "SystemTime": dump.taken_at.map(|time| humantime::format_rfc3339_seconds(time).to_string()),
+        "Swarm": { "Cluster": { "Spec": settings } },
+    });
+    let networks = dump.networks.iter().map(|network| {
+        let mut object = json!(network);
+        object["Driver"] = network.driver.as_str().into();
+        object
+    });
+    let objects = std::iter::once(info)
+        .chain(dump.nodes.iter().map(|node| json!(node)))
+        .chain(networks)
+        .chain(dump.secrets.iter().map(|spec| json!({ "Version": {}, "Spec": spec })))
+        .chain(dump.configs.iter().map(|spec| match spec.data.is_empty() {
+            true => json!({ "Config": spec.name }),
+            false => json!({ "Spec": spec }),
+        }))
+        .chain(dump.services.iter().map(|service| json!(service)))
+        .chain(dump.tasks.iter().map(|task| json!(task)));
+    format!("[\n{}\n]\n", objects.map(|object: Value| object.to_string()).collect::<Vec<_>>().join(",\n"))
+}
+
+/// True if a file, in UTF-8 or UTF-16, begins as [`conceal`] writes it.
+#[must_use]
+pub fn is_concealed(contents: &[u8]) -> bool {
+    let start = contents.iter().take(MARK_BYTES_MAX).filter(|byte| byte.is_ascii_graphic());
+    start.map(|byte| char::from(*byte)).collect::<String>().starts_with(&format!("[{{\"{MARK}\":"))
+}

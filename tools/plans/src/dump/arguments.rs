@@ -1,0 +1,137 @@
+//! Conceals command lines. What stays readable tells which program runs and how a proxy is set up: the names of long
+//! flags, the programs of known images, and the outline of a shell script.
+use scenarios::known_images;
+
+use super::digest::{Digests, HIDDEN};
+use super::proxies;
+
+const SHELLS: [&str; 4] = ["sh", "bash", "ash", "dash"];
+/// Commands whose ends are simulated.
+const SMALL_PROGRAMS: [&str; 4] = ["true", "false", "echo", "date"];
+const FOLDERS: [&str; 3] = ["/bin/", "/usr/bin/", "/usr/local/bin/"];
+const OPERATORS: [&str; 5] = ["&&", "||", "|", ";", "&"];
+
+/// What the words so far say about the next one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Next {
+    Program,
+    ShellFlag,
+    Script,
+    Number,
+    ValueOf(String),
+    Anything,
+}
+
+/// The readable text around the hidden part of a word. None if all of it is readable.
+type Around<'a> = Option<(&'a str, &'static str)>;
+
+/// Conceals the entry point of a container and its arguments.
+pub(super) fn conceal_command(command: &mut [String], args: &mut [String], digests: &Digests) {
+    let next = conceal_line(command, Next::Program, digests);
+    conceal_line(args, if next == Next::Anything { Next::Program } else { next }, digests);
+}
+
+/// Conceals the test of a health check.
+pub(super) fn conceal_check(test: &mut [String], digests: &Digests) {
+    match test.first().map(String::as_str) {
+        Some("CMD-SHELL") => conceal_line(&mut test[1..], Next::Script, digests),
+        Some("CMD" | "NONE") => conceal_line(&mut test[1..], Next::Program, digests),
+        _ => conceal_line(test, Next::Anything, digests),
+    };
+}
+
+fn conceal_line(line: &mut [String], mut next: Next, digests: &Digests) -> Next {
+    for argument in line {
+        let digest = digests.of("", &*argument);
+        if next == Next::Script {
+            (*argument, next) = (outline(argument, digest), Next::Anything);
+        } else if let Some((before, after)) = judge(argument, &mut next) {
+            *argument = format!("{before}{digest}{after}");
+        }
+    }
+    next
+}
+
+/// A script with its digest in place of the first hidden word.
+fn outline(script: &str, digest: String) -> String {
+    let (mut outline, mut digest, mut next) = (String::new(), Some(digest), Next::Program);
+    for piece in script.split_inclusive(char::is_whitespace) {
+        let word = piece.trim_end().trim_end_matches(';');
+        let end = &piece[word.len()..];
+        let around = match word {
+            "" | "\\" => None,
+            _ if OPERATORS.contains(&word) => {
+                next = Next::Program;
+                None
+            }
+            _ => judge(word, &mut next),
+        };
+        match around {
+            Some((before, after)) => outline.extend([before, digest.take().as_deref().unwrap_or(HIDDEN), after]),
+            None => outline.push_str(word),
+        }
+        outline.push_str(end);
+        if word != "\\" && end.contains([';', '\n']) {
+            next = Next::Program;
+        }
+    }
+    outline
+}
+
+/// Decides what of a word is hidden, and what it says about the next one.
+fn judge<'a>(word: &'a str, next: &mut Next) -> Around<'a> {
+    let place = std::mem::replace(next, Next::Anything);
+    if let Some(flag) = word.strip_prefix("--") {
+        let (name, value) = flag.split_once('=').map_or((flag, None), |(name, value)| (name, Some(value)));
+        let is_name = name.starts_with(|c: char| c.is_ascii_lowercase())
+            && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-[]".contains(c));
+        match value {
+            None if is_name => {
+                *next = Next::ValueOf(name.to_owned());
+                return None;
+            }
+            Some(value) if is_name => {
+                let is_readable = value.is_empty() || proxies::is_readable_flag(name, value);
+                let kept = word.len() - value.len() + usize::from(value.starts_with('/'));
+                return (!is_readable).then(|| (&word[..kept], ""));
+            }
+            None | Some(_) => {}
+        }
+    }
+    let is_switch = |letters: &str| letters.chars().all(|letter| "celuvx".contains(letter));
+    match place {
+        _ if word.is_empty() => None,
+        Next::ShellFlag if word.strip_prefix('-').is_some_and(is_switch) => {
+            *next = if word.contains('c') { Next::Script } else { Next::ShellFlag };
+            None
+        }
+        _ if word.starts_with('-') => Some(("-", "")),
+        Next::Program => judge_program(word, next),
+        Next::Number if word.trim_end_matches('s').parse::<u16>().is_ok() => None,
+        Next::ValueOf(flag) if proxies::is_readable_flag(&flag, word) => None,
+        Next::ShellFlag | Next::Script | Next::Number | Next::ValueOf(_) | Next::Anything => hidden(word),
+    }
+}
+
+fn judge_program<'a>(word: &'a str, next: &mut Next) -> Around<'a> {
+    let name = FOLDERS.iter().find_map(|folder| word.strip_prefix(folder)).unwrap_or(word);
+    let mut known = known_images::all().iter().flat_map(|image| image.data_values("commands"));
+    *next = match name {
+        "sleep" | "exit" => Next::Number,
+        _ if SHELLS.contains(&name) => Next::ShellFlag,
+        _ if SMALL_PROGRAMS.contains(&name) => Next::Anything,
+        _ if name == "exec" || known.any(|program| program == name) => Next::Program,
+        // A variable for the program that follows.
+        _ if word.contains('=') => {
+            *next = Next::Program;
+            return Some(("", "="));
+        }
+        _ => return hidden(word),
+    };
+    None
+}
+
+/// A hidden word still shows if it is a path or a configuration file.
+fn hidden(word: &str) -> Around<'static> {
+    Some((if word.starts_with('/') { "/" } else { "" }, if word.ends_with(".conf") { ".conf" } else { "" }))
+}

@@ -1,0 +1,74 @@
+//! The digest of a value: `(digest-SALT-MAC)`, where the MAC is the first half of its HMAC-SHA-256.
+//!
+//! Each digest has the salt of its dump, so it can still be compared after the dump was split, joined or imported. With a
+//! key, the salt is followed by `k` and a MAC of nothing, which shows whether a key is the right one.
+use ring::hmac;
+use ring::rand::{SecureRandom, SystemRandom};
+
+/// The environment variable with a key for the digests. The key is not stored in the dump.
+pub const KEY_VARIABLE: &str = "SWARM_SIM_DUMP_KEY";
+
+/// Stands for further hidden parts of a value, whose digest covers all of it.
+pub(super) const HIDDEN: &str = "(hidden)";
+
+const START: &str = "(digest-";
+const KEYED: char = 'k';
+const SALT_BYTES: usize = 8;
+const MAC_BYTES: usize = 16;
+const CHECK_BYTES: usize = 4;
+
+/// Computes the digests of one dump.
+#[derive(Debug)]
+pub struct Digests {
+    /// The salt, as digests show it.
+    salt: String,
+    key: hmac::Key,
+}
+
+impl Digests {
+    /// With a random salt. None if the system has no random numbers.
+    #[must_use]
+    pub fn with_new_salt(key: Option<&str>) -> Option<Self> {
+        let mut salt = [0; SALT_BYTES];
+        SystemRandom::new().fill(&mut salt).ok()?;
+        Some(Digests::new(&hex(&salt), key))
+    }
+
+    fn new(salt: &str, key: Option<&str>) -> Self {
+        let mac_key = hmac::Key::new(hmac::HMAC_SHA256, [salt, key.unwrap_or_default()].concat().as_bytes());
+        let check = hex(&hmac::sign(&mac_key, &[]).as_ref()[..CHECK_BYTES]);
+        let salt = if key.is_some() { format!("{salt}{KEYED}{check}") } else { salt.to_owned() };
+        Digests { salt, key: mac_key }
+    }
+
+    /// Those of an existing dump. None if it was made with a key, and this is another one.
+    pub(super) fn of_salt(salt: &str, key: Option<&str>) -> Option<Self> {
+        let digests = match salt.split_once(KEYED) {
+            Some((salt, _)) => Digests::new(salt, key),
+            None => Digests::new(salt, None),
+        };
+        (digests.salt == salt).then_some(digests)
+    }
+
+    /// The digest of a value. It covers the name, so that it does not show which variables have the same password.
+    /// Traefik compares labels whatever the case of their names.
+    pub(super) fn of(&self, name: &str, value: impl AsRef<[u8]>) -> String {
+        let mut context = hmac::Context::with_key(&self.key);
+        context.update(format!("{}:{}", name.len(), name.to_ascii_lowercase()).as_bytes());
+        context.update(value.as_ref());
+        format!("{START}{}-{})", self.salt, hex(&context.sign().as_ref()[..MAC_BYTES]))
+    }
+}
+
+/// The digest in a value of a dump, and its salt.
+pub(super) fn find(value: &str) -> Option<(&str, &str)> {
+    let rest = &value[value.find(START)?..];
+    let digest = &rest[..=rest.find(')')?];
+    let (salt, mac) = digest[START.len()..digest.len() - 1].split_once('-')?;
+    (mac.len() == 2 * MAC_BYTES).then_some((digest, salt))
+}
+
+fn hex(bytes: &[u8]) -> String {
+    let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]);
+    digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect()
+}
