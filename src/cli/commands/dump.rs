@@ -82,7 +82,8 @@ impl Reading<'_> {
 
     fn keep(&mut self, answer: Answer) -> Result<(), CliError> {
         self.size.spend(answer.stdout.len())?;
-        self.files.push(DumpFile { name: format!("the output of `{}`", answer.read), contents: answer.stdout });
+        self.files
+            .push(DumpFile { name: format!("the output of `{}`", answer.read), contents: answer.stdout });
         Ok(())
     }
 
@@ -179,7 +180,9 @@ fn check_manager(answer: &Answer) -> Result<(), CliError> {
         }
         Some("locked") => ("is locked".to_owned(), format!("run `docker swarm unlock` there, or {CHOOSE}")),
         Some("inactive" | "") | None => ("is not in a swarm".to_owned(), CHOOSE.to_owned()),
-        Some(state) => (format!("has the swarm state `{state}`"), format!("`docker info` says why; or {CHOOSE}")),
+        Some(state) => {
+            (format!("has the swarm state `{state}`"), format!("`docker info` says why; or {CHOOSE}"))
+        }
     };
     Err(CliError::refused(format!("{host} {problem}"), help))
 }

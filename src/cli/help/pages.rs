@@ -172,7 +172,10 @@ const IMPORT: Page = page(
     "import",
     &[
         ("Copy a real cluster", "swarm-sim dump | swarm-sim import > cluster.yaml"),
-        ("Combine the outputs of `docker inspect`", "swarm-sim import nodes.json services.json tasks.json > cluster.yaml"),
+        (
+            "Combine the outputs of `docker inspect`",
+            "swarm-sim import nodes.json services.json tasks.json > cluster.yaml",
+        ),
     ],
 );
 

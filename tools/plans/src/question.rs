@@ -316,6 +316,9 @@ impl Question<'_> {
                 basis.versions = dump.services.iter().map(version).collect();
                 let mut setup = scenario.setup;
                 setup.initial.existing.services.iter_mut().for_each(resolve_images);
+                for deploy in deploys.iter().flatten() {
+                    crate::dump::recognize(&mut setup.initial.existing, deploy, &self.client.variables)?;
+                }
                 setup
             }
             Target::Nodes { managers, workers } => {

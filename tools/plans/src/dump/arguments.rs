@@ -67,7 +67,9 @@ fn outline(script: &str, digest: String) -> String {
             _ => judge(word, &mut next),
         };
         match around {
-            Some((before, after)) => outline.extend([before, digest.take().as_deref().unwrap_or(HIDDEN), after]),
+            Some((before, after)) => {
+                outline.extend([before, digest.take().as_deref().unwrap_or(HIDDEN), after])
+            }
             None => outline.push_str(word),
         }
         outline.push_str(end);

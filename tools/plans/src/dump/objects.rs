@@ -15,8 +15,21 @@ pub(super) const CREDENTIAL_SPEC: &str = "credential spec";
 
 /// Readable values of the volume option `type`.
 const FILE_SYSTEMS: [&str; 15] = [
-    "bind", "btrfs", "ceph", "cifs", "ext4", "glusterfs", "lustre", "nfs", "nfs3", "nfs4", "none", "smb3", "smbfs",
-    "tmpfs", "xfs",
+    "bind",
+    "btrfs",
+    "ceph",
+    "cifs",
+    "ext4",
+    "glusterfs",
+    "lustre",
+    "nfs",
+    "nfs3",
+    "nfs4",
+    "none",
+    "smb3",
+    "smbfs",
+    "tmpfs",
+    "xfs",
 ];
 /// Readable options of networks.
 const NETWORK_OPTIONS: [&str; 2] =
@@ -60,7 +73,11 @@ pub(super) fn conceal(dump: &mut Dump, digests: &Digests) {
     for secret in &mut dump.secrets {
         concealer.labels(&mut secret.labels);
         secret.data.clear();
-        secret.driver.iter_mut().chain(&mut secret.templating).for_each(|driver| concealer.all(&mut driver.options));
+        secret
+            .driver
+            .iter_mut()
+            .chain(&mut secret.templating)
+            .for_each(|driver| concealer.all(&mut driver.options));
     }
     for config in &mut dump.configs {
         concealer.labels(&mut config.labels);
@@ -70,7 +87,9 @@ pub(super) fn conceal(dump: &mut Dump, digests: &Digests) {
         config.templating.iter_mut().for_each(|driver| concealer.all(&mut driver.options));
     }
     for service in &mut dump.services {
-        std::iter::once(&mut service.spec).chain(&mut service.previous_spec).for_each(|spec| concealer.service(spec));
+        std::iter::once(&mut service.spec)
+            .chain(&mut service.previous_spec)
+            .for_each(|spec| concealer.service(spec));
         service.update_status.iter_mut().for_each(|status| status.message.clear());
     }
     // Most tasks of a service have the same spec.
@@ -104,13 +123,18 @@ impl Concealer<'_> {
         let targets: Vec<&str> = container.mounts.iter().map(|mount| mount.target.as_str()).collect();
         container.env.iter_mut().for_each(|entry| *entry = self.variable(entry, &targets));
         arguments::conceal_command(&mut container.command, &mut container.args, self.digests);
-        container.healthcheck.iter_mut().for_each(|check| arguments::conceal_check(&mut check.test, self.digests));
+        container
+            .healthcheck
+            .iter_mut()
+            .for_each(|check| arguments::conceal_check(&mut check.test, self.digests));
         for volume in container.mounts.iter_mut().filter_map(|mount| mount.volume_options.as_mut()) {
             self.labels(&mut volume.labels);
             volume.driver_config.iter_mut().for_each(|driver| self.pairs(&mut driver.options, volume_option));
         }
         let sources = container.privileges.credential_spec.iter_mut();
-        for source in sources.flat_map(|spec| [&mut spec.file, &mut spec.registry]).filter(|one| !one.is_empty()) {
+        for source in
+            sources.flat_map(|spec| [&mut spec.file, &mut spec.registry]).filter(|one| !one.is_empty())
+        {
             *source = self.digests.of(CREDENTIAL_SPEC, &*source);
         }
     }
@@ -126,7 +150,8 @@ impl Concealer<'_> {
         }
         // A program may keep its data in a mount that a variable points into.
         let mount = targets.iter().map(|target| target.trim_end_matches('/'));
-        let mount = mount.filter(|target| std::path::Path::new(value).starts_with(target) && !target.is_empty());
+        let mount =
+            mount.filter(|target| std::path::Path::new(value).starts_with(target) && !target.is_empty());
         let known = self.addresses.get(entry).map(String::as_str).or(mount.max());
         let known = known.map_or(String::new(), |known| format!("{known}/"));
         format!("{name}={known}{}", self.digests.of(name, value))
@@ -157,7 +182,9 @@ fn volume_option(name: &str, value: &str, digest: &str) -> Option<String> {
     match name {
         "type" if FILE_SYSTEMS.contains(&value) => Some(value.to_owned()),
         "device" | "mountpoint" if value.contains('/') && is_place(value) => Some(value.to_owned()),
-        "device" => Some(format!("{digest}@{}", value.rsplit_once('@').filter(|(_, share)| is_place(share))?.1)),
+        "device" => {
+            Some(format!("{digest}@{}", value.rsplit_once('@').filter(|(_, share)| is_place(share))?.1))
+        }
         "o" if value == "bind" => Some(value.to_owned()),
         "o" => {
             let address = value.split(',').find_map(|option| option.strip_prefix("addr="));
@@ -178,7 +205,8 @@ fn error(text: &str) -> String {
     loop {
         let rest = text[kept..].trim_start_matches([':', ' ']);
         let code = rest.strip_prefix('(').and_then(|rest| rest.split_once(')'));
-        let code = code.filter(|(code, _)| kept > 0 && code.parse::<i16>().is_ok()).map(|(code, _)| code.len() + 2);
+        let code =
+            code.filter(|(code, _)| kept > 0 && code.parse::<i16>().is_ok()).map(|(code, _)| code.len() + 2);
         let known = ERRORS.iter().find(|known| rest.starts_with(**known)).map(|known| known.len());
         match known.or(code) {
             Some(length) => kept = text.len() - rest.len() + length,

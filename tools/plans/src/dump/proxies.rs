@@ -65,7 +65,8 @@ const CADDY_DIRECTIVES: [&str; 7] =
 
 fn matches(pattern: &str, name: &str) -> bool {
     let mut parts = name.split('.');
-    let is_part = |wanted: &str| parts.next().is_some_and(|part| wanted == "*" || part.eq_ignore_ascii_case(wanted));
+    let is_part =
+        |wanted: &str| parts.next().is_some_and(|part| wanted == "*" || part.eq_ignore_ascii_case(wanted));
     pattern.split('.').all(is_part) && parts.next().is_none()
 }
 
@@ -80,7 +81,8 @@ pub(super) fn is_readable_flag(name: &str, value: &str) -> bool {
 /// The flag that an environment variable of a proxy stands for.
 pub(super) fn flag_of(variable: &str) -> Option<String> {
     let traefik = variable.strip_prefix("TRAEFIK_").map(|name| name.replace('_', "."));
-    let caddy = variable.strip_prefix("CADDY_").map(|name| name.trim_start_matches("DOCKER_").replace('_', "-"));
+    let caddy =
+        variable.strip_prefix("CADDY_").map(|name| name.trim_start_matches("DOCKER_").replace('_', "-"));
     traefik.or(caddy).map(|name| name.to_ascii_lowercase())
 }
 
@@ -129,10 +131,14 @@ impl Readers {
         let plain = |part: &'_ str| part.trim_matches(|c: char| c.is_ascii_digit() || c == '_').to_owned();
         let parts: Vec<String> = name.split('.').map(plain).collect();
         let Some((block, directives)) = parts.split_first() else { return false };
-        let has_login = value.split_whitespace().any(|word| word.trim_start_matches('@').contains(['@', '?']));
+        let has_login =
+            value.split_whitespace().any(|word| word.trim_start_matches('@').contains(['@', '?']));
         // The policy `cookie` is followed by its secret.
-        let is_route = |last: &String| CADDY_DIRECTIVES.contains(&last.as_str()) && !value.starts_with("cookie");
-        (block == "caddy" || self.prefixes.contains(block)) && !has_login && directives.last().is_none_or(is_route)
+        let is_route =
+            |last: &String| CADDY_DIRECTIVES.contains(&last.as_str()) && !value.starts_with("cookie");
+        (block == "caddy" || self.prefixes.contains(block))
+            && !has_login
+            && directives.last().is_none_or(is_route)
     }
 }
 

@@ -31,7 +31,8 @@ pub(crate) fn recognize(
         let Some((digest, salt)) = str::from_utf8(&file.data).ok().and_then(digest::find) else { continue };
         let Some(known) = dictionary.of(salt) else { continue };
         let name = &file.annotations.name;
-        let mut own = deploy.files.iter().filter(|own| own.kind == file.kind && own.annotations.name == *name);
+        let mut own =
+            deploy.files.iter().filter(|own| own.kind == file.kind && own.annotations.name == *name);
         if let Some(own) = own.find(|own| known.digests.of(name, &*own.data) == digest) {
             file.data.clone_from(&own.data);
         }
