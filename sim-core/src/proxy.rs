@@ -72,6 +72,8 @@ pub struct RoutedRequest {
     pub url: RequestUrl,
     /// The ports of the proxy's container on which the route applies. None if they are unknown.
     pub ports: Option<Vec<u16>>,
+    /// The port of the service, if its labels name exactly one for the route.
+    pub target: Option<u16>,
 }
 
 /// What a proxy does, whatever its routes are.
@@ -130,7 +132,7 @@ pub fn rejection(extensions: &Extensions, container: &ContainerSpec) -> Option<(
 }
 
 /// A request for each route with a host name that the labels of a service ask of the proxy in a container, whether or not
-/// the route works. Routes that are not simulated are left out. Only Traefik has any.
+/// the route works. Routes that are not simulated are left out. Only proxies that read labels have any.
 #[must_use]
 pub fn requests_for(
     setup: &ProxySetup,

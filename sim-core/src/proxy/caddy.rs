@@ -3,11 +3,11 @@ use super::routing::{Policy, Route, Routing};
 use super::rule::Rule;
 use super::{
     Action, Conduct, Declared, DeclaredPort, DeclaredRoute, Destination, Forward, Informant, ListedService,
-    POLL_MIN, Proxy, ProxySettings, RETRIES_MAX, Statuses, Surroundings, Upstream, values,
+    POLL_MIN, Proxy, ProxySettings, RETRIES_MAX, RoutedRequest, Statuses, Surroundings, Upstream, values,
 };
 use crate::kernel::{SimDuration, SortedMap, Stream};
 use crate::model::setup::ProxySetup;
-use crate::model::spec::ContainerSpec;
+use crate::model::spec::{ContainerSpec, ServiceSpec};
 use crate::model::{Labels, ProxyProblem};
 
 const POLL: SimDuration = SimDuration::from_secs(30);
@@ -136,15 +136,11 @@ impl Caddy {
         routing: &mut Routing,
     ) -> Option<Action> {
         let owner = Some(service.owner.clone());
-        let words = directive.value.split_whitespace().skip_while(|word| word.starts_with(['/', '@', '*']));
-        let to = words.collect::<Vec<_>>().join(" ");
-        let (destinations, port) = match to.strip_prefix("{{").and_then(|to| to.strip_suffix("}}")) {
-            Some(call) => (self.destinations(service, seen), port_of_upstreams(call)?),
-            None => {
-                let (name, port) = to.strip_prefix("http://").unwrap_or(&to).split_once(':')?;
-                (vec![Destination::Name(name.into())], port.parse().ok()?)
-            }
-        };
+        let (name, port) = directive.upstream()?;
+        let destinations = name.map_or_else(
+            || self.destinations(service, seen),
+            |name| vec![Destination::Name(name.as_str().into())],
+        );
         if destinations.is_empty() {
             if service.running_tasks().next().is_none() {
                 return Some(Action::Refuse(ProxyProblem::NoTask, owner));
@@ -220,6 +216,19 @@ impl Proxy for Caddy {
         declared
     }
 
+    fn requests_for(&self, service: &ServiceSpec) -> Vec<RoutedRequest> {
+        let mut requests = Vec::new();
+        for block in self.blocks(&service.annotations.labels).values() {
+            let Some((site, _)) = site(block) else { continue };
+            let request = |directive: &Directive<'_>| {
+                let (url, (_, port)) = (directive.rule(&site, block).0.example()?, directive.upstream()?);
+                Some(RoutedRequest { url, ports: None, target: Some(port) })
+            };
+            requests.extend(block.iter().filter(|directive| directive.name == PROXY).filter_map(request));
+        }
+        requests
+    }
+
     fn read(&self, surroundings: &Surroundings<'_>, _: &mut Stream) -> Routing {
         let mut routing = Routing::default();
         self.notices.iter().for_each(|(problem, name)| routing.notice(None, *problem, name));
@@ -251,6 +260,17 @@ impl Directive<'_> {
             rules.push(if is_known { matcher.map_or(Rule::Always(true), path) } else { Rule::Unknown });
         }
         (Rule::All(rules), length)
+    }
+
+    /// The name and the port that a `reverse_proxy` leads to. `{{upstreams}}` has no name. None if it is not simulated.
+    fn upstream(&self) -> Option<(Option<String>, u16)> {
+        let words = self.value.split_whitespace().skip_while(|word| word.starts_with(['/', '@', '*']));
+        let to = words.collect::<Vec<_>>().join(" ");
+        let Some(call) = to.strip_prefix("{{").and_then(|to| to.strip_suffix("}}")) else {
+            let (name, port) = to.strip_prefix("http://").unwrap_or(&to).split_once(':')?;
+            return Some((Some(name.to_owned()), port.parse().ok()?));
+        };
+        Some((None, port_of_upstreams(call)?))
     }
 
     /// True if another one is inside its block.

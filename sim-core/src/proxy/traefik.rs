@@ -65,7 +65,7 @@ impl Traefik {
     }
 
     /// A request that a router is meant for. None if what happens to it is not simulated.
-    fn request_for(&self, router: &Fields) -> Option<RoutedRequest> {
+    fn request_for(&self, router: &Fields, labels: &TraefikLabels) -> Option<RoutedRequest> {
         let service = router.get("service").map_or("", String::as_str);
         if matches!(self.reference(service), Reference::OtherProvider) {
             return None;
@@ -73,7 +73,13 @@ impl Traefik {
         let rule = Rule::parse(router.get("rule")?, &|name, arguments| matcher(name, arguments, true))?;
         let ports = self.options.ports_of(router.get("entrypoints").map_or("", String::as_str));
         let ports = ports.filter(|ports| !ports.is_empty()).or_else(|| self.options.ports());
-        Some(RoutedRequest { url: rule.example()?, ports })
+        let name = service.split('@').next().unwrap_or(service);
+        let mut meant = labels
+            .all(Section::Services)
+            .filter(|(own, _)| name.is_empty() || own.eq_ignore_ascii_case(name));
+        let only = meant.next().filter(|_| meant.next().is_none());
+        let target = only.and_then(|(_, fields)| fields.get(definitions::PORT)?.parse().ok());
+        Some(RoutedRequest { url: rule.example()?, ports, target })
     }
 
     /// The route of a router, without its action.
@@ -190,7 +196,7 @@ impl Proxy for Traefik {
         let is_meant = labels.get("enable").and_then(values::boolean) != Some(false)
             && definitions::check_constraints(options, &service.annotations.labels).is_ok();
         let routers = labels.all(Section::Routers).filter(|_| is_simulated && is_meant);
-        routers.filter_map(|(_, router)| self.request_for(router)).collect()
+        routers.filter_map(|(_, router)| self.request_for(router, &labels)).collect()
     }
 
     fn read(&self, surroundings: &Surroundings<'_>, rng: &mut Stream) -> Routing {

@@ -1,9 +1,13 @@
 //! What a plan assumes about a cluster of which it has no dump.
+mod proxy;
+
 use scenarios::known_images;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::constraint::{self, Operator};
 use sim_core::model::setup::SwarmPart;
 use sim_core::model::{FileKind, FileSpec, HostId, NetworkSpec, ServiceMode, ServiceSpec, Setup};
+
+pub(crate) use self::proxy::{is_proxy, proxy};
 
 pub(crate) fn is_same(left: &FileSpec, right: &FileSpec) -> bool {
     left.kind == right.kind && left.annotations.name == right.annotations.name

@@ -8,6 +8,7 @@
 mod advice;
 mod assumed;
 mod assumption;
+mod calls;
 pub mod dump;
 mod fields;
 mod findings;

@@ -13,7 +13,7 @@ use sim_core::model::setup::{ExistingService, Images, Ties};
 use sim_core::model::{FileSpec, ServiceSpec, Setup};
 use stacks::{Client, Stack, StackError, StackFile};
 
-use crate::assumed::{is_same, provide_prerequisites};
+use crate::assumed::{self, is_same, provide_prerequisites};
 use crate::assumption::Assumption;
 use crate::words::{belongs, key, list};
 
@@ -232,6 +232,8 @@ impl Question<'_> {
                 || self.images.as_ref().is_some_and(|own| own.listed.contains_key(image))
         };
         let known_images = known_images::describe(&mut setup, &specs, &is_written);
+        let deploys: Vec<&StackDeploy> = std::iter::once(&deploy).chain(&was).collect();
+        let assumptions = if is_large { Vec::new() } else { assumed::proxy(&mut setup, &deploys) };
         let has_needs = setup.extensions().needs.values().any(|needs| !needs.is_empty());
         let is_called = |image: &String| {
             let users = specs.iter().filter(|spec| spec.task.container.image == *image);
@@ -259,7 +261,7 @@ impl Question<'_> {
             described_images,
             known_images,
             uncalled_images,
-            assumptions: Vec::new(),
+            assumptions,
             stack: Arc::new(stack),
             setup: Arc::new(setup),
             deploy,

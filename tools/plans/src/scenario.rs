@@ -6,17 +6,20 @@ use scenarios::edit::yaml::{inline, scalar};
 use scenarios::known_images::{self, ImagesFile};
 use scenarios::shell::quote;
 use serde_json::Value;
-use sim_core::model::setup::{HostSetup, SwarmPart, image_name};
+use sim_core::model::Setup;
+use sim_core::model::setup::{HostSetup, RequestUrl, SwarmPart, image_name};
 use sim_core::model::spec::ServiceMode;
-use sim_core::model::{ServiceSpec, Setup};
 
 use crate::plan::trial;
 use crate::question::{PlanError, Prepared, Question};
 use crate::trial::End;
-use crate::users::{Source, Users};
+use crate::users::{Route, Source, Users, label_proxy, published_ports};
+use crate::words::key;
 
 /// How long users send requests after the deployment.
 const TRAFFIC_SECONDS: u64 = 30;
+/// The most routes of one proxy that get requests.
+const ROUTES_MAX: usize = 20;
 
 /// Writes a scenario that deploys the files of a question. `paths` are their names beside the scenario. A file whose
 /// path is `-` is copied into the scenario.
@@ -55,10 +58,9 @@ pub fn first_scenario_with(
         let help = refusal.remedy().unwrap_or("`swarm-sim plan -c FILE` says what it leaves behind");
         return Err(PlanError::Refused { problem, help: help.to_owned() });
     }
-    let deployed: Vec<&ServiceSpec> =
-        outcome.services.values().filter_map(|service| service.after.as_deref()).collect();
-    let users = Users::of(stack, &deployed, &prepared.setup);
-    let notes: Vec<&str> = known_images.iter().chain(&users.caveats).map(String::as_str).collect();
+    let users = Users::of(stack, &prepared.deploy.services.iter().collect::<Vec<_>>(), &prepared.setup);
+    let (traffic, caveats) = traffic(&users, &prepared);
+    let notes: Vec<&str> = known_images.iter().chain(&caveats).map(String::as_str).collect();
     let known = if notes.is_empty() { String::new() } else { format!(". {}", notes.join(" ")) };
     let is_labelled = prepared.setup.hosts.values().any(|host| !host.labels.is_empty());
     let assumed = if is_labelled { " that is assumed to have the node labels which it asks for" } else { "" };
@@ -94,8 +96,10 @@ pub fn first_scenario_with(
     let took = outcome.services.values().map(|service| service.took).max().unwrap_or_default();
     let ready = (took + trial(&prepared, 1).time_to_listen()).as_nanos().div_ceil(1_000_000_000) + 5;
     // A proxy finds the tasks at its next poll.
-    let begin = ready + users.delay.as_nanos().div_ceil(1_000_000_000);
-    for Source { name, to, url } in &users.sources {
+    let routes = users.sources.iter().filter_map(Source::route);
+    let delay = routes.filter(|route| !route.is_assumed).map(|route| route.poll).max();
+    let begin = ready + delay.unwrap_or_default().as_nanos().div_ceil(1_000_000_000);
+    for Traffic { name, to, url } in &traffic {
         let (name, to) = (scalar(name), scalar(to));
         let url =
             url.as_ref().map(|url| format!(", host: {}, path: {}", scalar(&url.host), scalar(&url.path)));
@@ -118,7 +122,7 @@ pub fn first_scenario_with(
         };
         let _ = writeln!(text, "  - {{by: {ready}s, service: {}, running: {wanted}}}", scalar(name));
     }
-    for source in users.sources.iter().filter(|source| source.url.is_some()) {
+    for source in traffic.iter().filter(|source| source.url.is_some()) {
         let _ = writeln!(text, "  - {{at: {end}s, traffic: {}, ok: {{min: 1}}}}", scalar(&source.name));
     }
     Ok(FirstScenario { text, known_images })
@@ -179,4 +183,63 @@ fn write_hosts(setup: &Setup, text: &mut String) {
             let _ = writeln!(text, "    - {{{entry}}}");
         }
     }
+}
+
+/// A source of requests in the timeline.
+struct Traffic<'a> {
+    name: String,
+    /// The service and its published port.
+    to: String,
+    /// What it asks a proxy for.
+    url: Option<&'a RequestUrl>,
+}
+
+/// The requests from outside: to the routes of each proxy of the stack, and to the ports of other services. With them come
+/// sentences about the routes that get no requests.
+fn traffic<'a>(users: &'a Users, prepared: &Prepared) -> (Vec<Traffic<'a>>, Vec<String>) {
+    let (mut traffic, mut caveats, mut names) = (Vec::new(), Vec::new(), BTreeSet::new());
+    for create in &prepared.deploy.services {
+        let (name, ports) = (&create.spec.annotations.name, published_ports(&create.spec));
+        let all = users.sources.iter().filter_map(Source::route);
+        let mut routes: Vec<&Route> = Vec::new();
+        for route in all.filter(|route| route.proxy == *name && is_plain(&route.url)) {
+            if routes.len() <= ROUTES_MAX
+                && routes.iter().all(|known| (known.port, &known.url) != (route.port, &route.url))
+            {
+                routes.push(route);
+            }
+        }
+        if routes.is_empty() && !ports.is_empty() && label_proxy(&create.spec, &prepared.setup).is_some() {
+            caveats
+                .push(format!("Requests to {name} name no host, so they test its ports and not its routes."));
+        } else if routes.len() > ROUTES_MAX {
+            routes.truncate(ROUTES_MAX);
+            caveats.push(format!("Only the first {ROUTES_MAX} routes of {name} get requests."));
+        }
+        let mut add = |whose: String, port: u16, url| {
+            let mut source = format!("users-of-{whose}");
+            for number in 2.. {
+                if names.insert(source.clone()) {
+                    break;
+                }
+                source = format!("users-of-{whose}-{number}");
+            }
+            traffic.push(Traffic { name: source, to: format!("{name}:{port}"), url });
+        };
+        for port in ports.iter().filter(|_| routes.is_empty()) {
+            add(format!("{}-{}", key(&prepared.deploy.stack, name), port.published), port.published, None);
+        }
+        routes
+            .into_iter()
+            .for_each(|route| add(route.url.host.clone(), route.port.published, Some(&route.url)));
+    }
+    (traffic, caveats)
+}
+
+/// True if a URL needs no escapes, and has no placeholders.
+fn is_plain(url: &RequestUrl) -> bool {
+    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '-' | '.' | '_');
+    url.host.len() <= RequestUrl::HOST_MAX
+        && url.host.chars().all(is_plain)
+        && url.path.chars().all(|letter| is_plain(letter) || letter == '/')
 }

@@ -1,104 +1,190 @@
-//! The requests of a first scenario: to published ports, and through a proxy to the host names in labels.
+//! Who sends requests to the services of a stack: users, to published ports and through the proxies that labels name, and
+//! the services that name them.
 use std::collections::BTreeSet;
 
 use sim_core::kernel::SimDuration;
-use sim_core::model::setup::RequestUrl;
-use sim_core::model::{ServiceSpec, Setup, TransportProtocol};
+use sim_core::model::command::ServiceCreate;
+use sim_core::model::setup::{ProxyKind, ProxySetup, RequestUrl};
+use sim_core::model::{PortConfig, PublishMode, RestartCondition, ServiceSpec, Setup, TransportProtocol};
 use sim_core::proxy::{poll_interval, requests_for};
 
+use crate::assumed;
+use crate::calls::{self, Call};
 use crate::plan::replicas;
-use crate::words::key;
+use crate::words::{belongs, key, plain};
 
-/// The most routes of one proxy that get requests.
-const ROUTES_MAX: usize = 20;
 /// The ports that get the requests for a route if it applies on several, the best first.
 const WEB_PORTS: [u16; 2] = [80, 443];
 
-/// A source of requests from outside.
+/// A source of requests.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Source {
-    pub(crate) name: String,
-    /// The service and its published port.
-    pub(crate) to: String,
-    /// What it asks a proxy for.
-    pub(crate) url: Option<RequestUrl>,
+    /// The full name of the service that answers.
+    pub(crate) service: String,
+    pub(crate) way: Way,
 }
 
-/// All requests to a stack.
+/// How requests get to a service.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Way {
+    /// From outside, to a port that it publishes.
+    Port(Port),
+    /// From outside, through a proxy.
+    Route(Route),
+    /// From another service.
+    Call(Call),
+}
+
+/// A published TCP port.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Port {
+    pub(crate) published: u16,
+    /// The port in the container.
+    pub(crate) target: u16,
+    pub(crate) mode: PublishMode,
+}
+
+/// A route that labels ask a proxy for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Route {
+    /// The full name of the proxy's service.
+    pub(crate) proxy: String,
+    pub(crate) kind: ProxyKind,
+    /// True if neither the stack nor the dump has the proxy.
+    pub(crate) is_assumed: bool,
+    /// The port of the proxy that gets the requests.
+    pub(crate) port: Port,
+    pub(crate) url: RequestUrl,
+    /// The port of the service, if its labels name exactly one.
+    pub(crate) target: Option<u16>,
+    /// The time between two polls of the proxy. Zero if it polls only once.
+    pub(crate) poll: SimDuration,
+}
+
+/// All sources of requests to some services.
 #[derive(Default)]
 pub(crate) struct Users {
+    /// Ports, then routes, then calls.
     pub(crate) sources: Vec<Source>,
-    /// How long the proxies may need to find tasks that run.
-    pub(crate) delay: SimDuration,
-    /// Sentences about the routes that get no requests.
-    pub(crate) caveats: Vec<String>,
 }
 
 impl Users {
-    pub(crate) fn of(stack: &str, services: &[&ServiceSpec], setup: &Setup) -> Self {
-        let mut users = Users::default();
-        let mut names = BTreeSet::new();
-        for service in services {
-            let (name, container) = (&service.annotations.name, &service.task.container);
-            let ports = published_ports(service);
-            let proxy =
-                setup.extensions().proxy_of(&container.image).filter(|proxy| proxy.kind.reads_labels());
-            let mut routes = Vec::new();
-            if let Some(proxy) = proxy.filter(|_| !ports.is_empty()) {
-                let running = services.iter().filter(|other| replicas(other) != Some(0));
-                for request in running.flat_map(|other| requests_for(proxy, container, other)) {
-                    let applies = |(target, _): &&(u16, u16)| {
-                        request.ports.as_ref().is_none_or(|own| own.contains(target))
-                    };
-                    let rank = |(target, _): &&(u16, u16)| {
-                        WEB_PORTS.iter().position(|port| port == target).unwrap_or(WEB_PORTS.len())
-                    };
-                    let port = ports.iter().filter(applies).min_by_key(rank).map(|(_, published)| *published);
-                    let route = port.filter(|_| is_plain(&request.url)).map(|port| (port, request.url));
-                    routes
-                        .extend(route.filter(|route| routes.len() <= ROUTES_MAX && !routes.contains(route)));
-                }
-                if routes.is_empty() {
-                    users.caveats.push(format!(
-                        "Requests to {name} name no host, so they test its ports and not its routes."
-                    ));
-                } else {
-                    users.delay = users.delay.max(poll_interval(proxy, container).unwrap_or_default());
-                }
-                if routes.len() > ROUTES_MAX {
-                    routes.truncate(ROUTES_MAX);
-                    users.caveats.push(format!("Only the first {ROUTES_MAX} routes of {name} get requests."));
-                }
-            }
-            let mut add = |whose: String, port: u16, url| {
-                let mut source = format!("users-of-{whose}");
-                for number in 2.. {
-                    if names.insert(source.clone()) {
-                        break;
-                    }
-                    source = format!("users-of-{whose}-{number}");
-                }
-                users.sources.push(Source { name: source, to: format!("{name}:{port}"), url });
-            };
-            if routes.is_empty() {
-                ports.iter().for_each(|(_, port)| add(format!("{}-{port}", key(stack, name)), *port, None));
-            }
-            routes.into_iter().for_each(|(port, url)| add(url.host.clone(), port, Some(url)));
+    /// The sources for the services of a stack. The services of other stacks in the set-up can be proxies and callers.
+    /// Jobs and services without replicas get no requests, and programs that run once take no part in calls.
+    pub(crate) fn of(stack: &str, services: &[&ServiceCreate], setup: &Setup) -> Self {
+        let names: BTreeSet<&String> = services.iter().map(|create| &create.spec.annotations.name).collect();
+        let others = setup.initial.existing.services.iter().map(|service| &service.create).filter(|create| {
+            !belongs(&create.spec.annotations.labels, stack) && !names.contains(&create.spec.annotations.name)
+        });
+        let serves =
+            |create: &&ServiceCreate| !create.spec.mode.is_job() && replicas(&create.spec) != Some(0);
+        let all: Vec<&ServiceCreate> = services.iter().copied().chain(others).filter(serves).collect();
+        let own = || services.iter().copied().filter(serves);
+        let mut sources = Vec::new();
+        let mut add = |service: &str, way| sources.push(Source { service: service.to_owned(), way });
+        for create in own() {
+            let ports = published_ports(&create.spec);
+            ports.into_iter().for_each(|port| add(&create.spec.annotations.name, Way::Port(port)));
         }
-        users
+        let proxies: Vec<(&ServiceCreate, &ProxySetup)> =
+            all.iter().filter_map(|create| Some((*create, label_proxy(&create.spec, setup)?))).collect();
+        for create in own() {
+            let routes = routes(create, &proxies);
+            routes.into_iter().for_each(|route| add(&create.spec.annotations.name, Way::Route(route)));
+        }
+        let lasting: Vec<&ServiceCreate> =
+            all.into_iter().filter(|create| !runs_once(&create.spec)).collect();
+        for call in calls::of(&lasting).into_iter().filter(|call| names.contains(&call.service)) {
+            add(&call.service.clone(), Way::Call(call));
+        }
+        Users { sources }
+    }
+
+    /// How long the proxies may need to find tasks that run.
+    pub(crate) fn delay(&self) -> SimDuration {
+        self.sources.iter().filter_map(|source| Some(source.route()?.poll)).max().unwrap_or_default()
     }
 }
 
-/// The TCP ports of a service: each in the container, and as it is published.
-fn published_ports(service: &ServiceSpec) -> Vec<(u16, u16)> {
-    let ports = service.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
-    let tcp = ports.filter(|port| port.protocol == TransportProtocol::Tcp && port.published_port > 0);
-    tcp.map(|port| (port.target_port, port.published_port)).collect()
+impl Source {
+    /// Its route, if its requests go through a proxy.
+    pub(crate) fn route(&self) -> Option<&Route> {
+        match &self.way {
+            Way::Route(route) => Some(route),
+            Way::Port(_) | Way::Call(_) => None,
+        }
+    }
+
+    /// The way of its requests: `shop.example -> traefik -> web:8000`. A path may be secret, and is left out.
+    pub(crate) fn path(&self, stack: &str) -> String {
+        let service = key(stack, &self.service);
+        let end =
+            |port: Option<u16>| port.map_or_else(|| service.to_owned(), |port| format!("{service}:{port}"));
+        plain(&match &self.way {
+            Way::Port(port) => format!("port {} -> {}", port.published, end(Some(port.target))),
+            Way::Route(route) if route.is_assumed => {
+                format!("{} -> {} (assumed) -> {}", route.url.host, route.kind.name(), end(route.target))
+            }
+            Way::Route(route) => {
+                format!("{} -> {} -> {}", route.url.host, key(stack, &route.proxy), end(route.target))
+            }
+            Way::Call(call) => format!("{} -> {}", key(stack, &call.caller), end(call.port)),
+        })
+    }
 }
 
-/// True if a URL needs no escapes, and has no placeholders.
-fn is_plain(url: &RequestUrl) -> bool {
-    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '-' | '.' | '_');
-    url.host.len() <= RequestUrl::HOST_MAX
-        && url.host.chars().all(is_plain)
-        && url.path.chars().all(|letter| is_plain(letter) || letter == '/')
+impl Port {
+    /// None unless it is for TCP and has its number.
+    pub(crate) fn of(port: &PortConfig) -> Option<Self> {
+        let (published, target, mode) = (port.published_port, port.target_port, port.publish_mode);
+        (port.protocol == TransportProtocol::Tcp && published > 0).then_some(Port { published, target, mode })
+    }
+}
+
+/// True for a job, and for a service whose tasks are never restarted.
+pub(crate) fn runs_once(spec: &ServiceSpec) -> bool {
+    spec.mode.is_job()
+        || spec.task.restart.as_ref().is_some_and(|policy| policy.condition == RestartCondition::None)
+}
+
+/// The proxy that a service runs, if it reads the labels of services.
+pub(crate) fn label_proxy<'a>(spec: &ServiceSpec, setup: &'a Setup) -> Option<&'a ProxySetup> {
+    setup.extensions().proxy_of(&spec.task.container.image).filter(|proxy| proxy.kind.reads_labels())
+}
+
+/// The TCP ports that a service publishes under a number of its own choice.
+pub(crate) fn published_ports(service: &ServiceSpec) -> Vec<Port> {
+    service.endpoint.iter().flat_map(|endpoint| &endpoint.ports).filter_map(Port::of).collect()
+}
+
+/// The routes to a service, one for each URL. Of several proxies, those on its networks come first.
+fn routes(service: &ServiceCreate, proxies: &[(&ServiceCreate, &ProxySetup)]) -> Vec<Route> {
+    let is_apart = |proxy: &ServiceCreate| {
+        !proxy.networks.iter().any(|one| service.networks.iter().any(|own| own.network == one.network))
+    };
+    let mut proxies = proxies.to_vec();
+    proxies.sort_by_key(|(proxy, _)| is_apart(proxy));
+    let mut routes: Vec<Route> = Vec::new();
+    let mut urls = BTreeSet::new();
+    for (proxy, setup) in proxies {
+        let (container, ports) = (&proxy.spec.task.container, published_ports(&proxy.spec));
+        for request in requests_for(setup, container, &service.spec) {
+            let applies = |port: &&Port| request.ports.as_ref().is_none_or(|own| own.contains(&port.target));
+            let rank =
+                |port: &&Port| WEB_PORTS.iter().position(|web| *web == port.target).unwrap_or(usize::MAX);
+            let Some(port) = ports.iter().filter(applies).min_by_key(rank) else { continue };
+            if urls.insert((request.url.host.clone(), request.url.path.clone())) {
+                routes.push(Route {
+                    proxy: proxy.spec.annotations.name.clone(),
+                    kind: setup.kind,
+                    is_assumed: assumed::is_proxy(&proxy.spec),
+                    port: *port,
+                    url: request.url,
+                    target: request.target,
+                    poll: poll_interval(setup, container).unwrap_or_default(),
+                });
+            }
+        }
+    }
+    routes
 }

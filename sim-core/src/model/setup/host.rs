@@ -50,6 +50,26 @@ pub struct HostSetup {
 }
 
 impl HostSetup {
+    /// The log, network and volume drivers that every engine reports.
+    pub const BUILT_IN_PLUGINS: [(&str, &str); 16] = [
+        ("Log", "awslogs"),
+        ("Log", "fluentd"),
+        ("Log", "gcplogs"),
+        ("Log", "gelf"),
+        ("Log", "journald"),
+        ("Log", "json-file"),
+        ("Log", "local"),
+        ("Log", "splunk"),
+        ("Log", "syslog"),
+        ("Network", "bridge"),
+        ("Network", "host"),
+        ("Network", "ipvlan"),
+        ("Network", "macvlan"),
+        ("Network", "null"),
+        ("Network", "overlay"),
+        ("Volume", "local"),
+    ];
+
     /// A worker with the defaults for everything but its name, zone and address.
     #[must_use]
     pub fn new(name: &str, zone: ZoneId, address: Ipv4Addr) -> Self {

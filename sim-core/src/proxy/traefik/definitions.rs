@@ -10,7 +10,7 @@ use crate::proxy::routing::Routing;
 use crate::proxy::rule::{Rule, Verdict};
 use crate::proxy::{Address, Destination, ListedService, Owner, Surroundings, Upstream, values};
 
-const PORT: &str = "loadbalancer.server.port";
+pub(super) const PORT: &str = "loadbalancer.server.port";
 /// Options of a service that change which task gets a request, and are not simulated.
 const IGNORED: [&str; 5] = ["healthcheck", "passivehealthcheck", "sticky", "serverstransport", "strategy"];
 /// A small Go map has this many slots, and is read from a random one on.

@@ -1,0 +1,185 @@
+//! The proxy that the labels of a stack ask for, if neither the stack nor the dump has it.
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use scenarios::known_images;
+use sim_core::model::command::{ClientWait, NetworkReference, ServiceCreate, StackDeploy};
+use sim_core::model::setup::{ExistingService, ExistingTask, ImageSetup, ProxyKind, ProxySetup, SwarmPart};
+use sim_core::model::{
+    Annotations, Availability, ContainerSpec, EndpointSpec, Labels, Placement, PortConfig, PublishMode,
+    ServiceMode, ServiceSpec, Setup, TaskSpec, TaskState,
+};
+use sim_core::proxy::{poll_interval, requests_for};
+
+use crate::assumption::Assumption;
+use crate::users::{label_proxy, published_ports};
+use crate::words::{belongs, key, list, plain, span};
+
+/// What the names of its service and of its image begin with.
+const PREFIX: &str = "assumed-";
+/// Up to this many nodes it runs on each, so that it favours none in the placement of other tasks. Beyond that, on managers.
+const NODES_MAX: usize = 16;
+/// Parts of the names that networks of proxies usually have.
+const NETWORK_WORDS: [&str; 8] = ["traefik", "caddy", "proxy", "public", "edge", "ingress", "front", "web"];
+/// The labels by which a service chooses the network for Traefik.
+const NETWORK_LABELS: [&str; 2] = ["traefik.swarm.network", "traefik.docker.network"];
+
+/// True if a service is an assumed proxy.
+pub(crate) fn is_proxy(spec: &ServiceSpec) -> bool {
+    spec.annotations.name.starts_with(PREFIX) && spec.task.container.image == spec.annotations.name
+}
+
+/// Makes the proxies of a dump work as proxies, and adds each kind of proxy that labels ask for and that is missing. Its
+/// images must have been described. `deploys` are the new files, and then the old ones.
+///
+/// An assumed proxy is in another stack. It has every entry point, and the middlewares that the stack uses but does not
+/// define. Of several networks, it takes one that works.
+pub(crate) fn proxy(setup: &mut Setup, deploys: &[&StackDeploy]) -> Vec<Assumption> {
+    let Some(stack) = deploys.first().map(|deploy| deploy.stack.as_str()) else { return Vec::new() };
+    let existing = setup.initial.existing.services.iter().map(|service| service.create.clone());
+    let (running, others): (Vec<_>, Vec<_>) =
+        existing.partition(|create| belongs(&create.spec.annotations.labels, stack));
+    let own: Vec<&ServiceCreate> =
+        deploys.iter().flat_map(|deploy| &deploy.services).chain(&running).collect();
+    let mut assumptions = Vec::new();
+    for kind in [ProxyKind::Traefik, ProxyKind::Caddy] {
+        let (program, mut create) = (ProxySetup::new(kind), service(kind));
+        let is_routed =
+            |own: &&ServiceCreate| !requests_for(&program, &create.spec.task.container, &own.spec).is_empty();
+        let routed: Vec<&ServiceCreate> = own.iter().copied().filter(is_routed).collect();
+        if routed.is_empty() {
+            continue;
+        }
+        let specs = others.iter().map(|create| &create.spec);
+        let undescribed =
+            specs.filter(|spec| super::polls_engine(spec) && label_proxy(spec, setup).is_none());
+        let undescribed: Vec<ServiceSpec> = undescribed.cloned().collect();
+        known_images::describe(setup, &undescribed, &|_| false);
+        let all = || own.iter().copied().chain(&others);
+        if all().any(|create| label_proxy(&create.spec, setup).is_some_and(|proxy| proxy.kind == kind)) {
+            continue;
+        }
+        let networks = networks(setup, &routed, deploys);
+        if networks.is_empty() {
+            continue;
+        }
+        let attach =
+            |name: &String| NetworkReference { network: name.clone(), ..NetworkReference::default() };
+        create.networks = networks.iter().map(attach).collect();
+        let existing = setup.initial.existing.services.iter().map(|service| &service.create);
+        let ports = own.iter().copied().chain(existing).flat_map(|create| published_ports(&create.spec));
+        let taken: BTreeSet<u16> = ports.map(|port| port.published).collect();
+        let published_port = (1..=u16::MAX).rfind(|port| !taken.contains(port)).unwrap_or_default();
+        let port = PortConfig {
+            target_port: 80,
+            published_port,
+            publish_mode: PublishMode::Host,
+            ..PortConfig::default()
+        };
+        create.spec.endpoint = Some(EndpointSpec { ports: vec![port], ..EndpointSpec::default() });
+        if kind == ProxyKind::Traefik {
+            create.spec.annotations.labels = missing_middlewares(&own, &others);
+        }
+        let poll = span(poll_interval(&program, &create.spec.task.container).unwrap_or_default());
+        let name = if kind == ProxyKind::Traefik { "Traefik" } else { "caddy-docker-proxy" };
+        let on = plain(&list(&networks.iter().collect::<Vec<_>>()));
+        let subjects: BTreeSet<&str> =
+            routed.iter().map(|own| key(stack, &own.spec.annotations.name)).collect();
+        assumptions.push(Assumption {
+            code: "proxy",
+            subjects: subjects.into_iter().map(plain).collect(),
+            text: format!("{name} is assumed to run in another stack, on {on}, and to poll every {poll}."),
+        });
+        add(setup, create, program);
+    }
+    assumptions
+}
+
+/// The service of a proxy, without networks and ports.
+fn service(kind: ProxyKind) -> ServiceCreate {
+    let name = format!("{PREFIX}{}", kind.name());
+    // With these flags, the proxy asks any manager, and nothing is known about its other settings.
+    let flag = if kind == ProxyKind::Traefik { "--configFile=traefik.yml" } else { "--mode=server" };
+    let container =
+        ContainerSpec { image: name.clone(), args: vec![flag.to_owned()], ..ContainerSpec::default() };
+    let spec = ServiceSpec {
+        annotations: Annotations { name, labels: Labels::new() },
+        task: Arc::new(TaskSpec { container, ..TaskSpec::default() }),
+        mode: ServiceMode::Global,
+        update: None,
+        rollback: None,
+        endpoint: None,
+    };
+    ServiceCreate { spec, networks: Vec::new(), wait: ClientWait::Detach, resolve_image: false }
+}
+
+/// Lets a proxy run from the start.
+fn add(setup: &mut Setup, mut create: ServiceCreate, program: ProxySetup) {
+    let is_everywhere = setup.hosts.iter().count() <= NODES_MAX;
+    if !is_everywhere {
+        let constraints = vec!["node.role==manager".to_owned()];
+        Arc::make_mut(&mut create.spec.task).placement =
+            Some(Placement { constraints, ..Placement::default() });
+    }
+    let hosts = setup.hosts.iter().filter(|(_, host)| {
+        let fits = host.part == SwarmPart::Manager || is_everywhere && host.part == SwarmPart::Worker;
+        fits && host.availability == Availability::Active
+    });
+    let tasks =
+        hosts.map(|(host, _)| ExistingTask { host, state: TaskState::Running, ..ExistingTask::default() });
+    let tasks = tasks.collect();
+    let image = create.spec.task.container.image.clone();
+    setup.images.listed.insert(image.clone(), ImageSetup::default());
+    setup.extensions_mut().proxies.insert(image, program);
+    setup.initial.existing.services.push(ExistingService { create, previous: None, update: None, tasks });
+}
+
+/// The networks on which a proxy reaches these services. One that the old files create exists from the start, then.
+fn networks(setup: &mut Setup, routed: &[&ServiceCreate], deploys: &[&StackDeploy]) -> BTreeSet<String> {
+    let existing = &mut setup.initial.existing.networks;
+    let is_external = |name: &&String| deploys.iter().any(|deploy| deploy.external_networks.contains(name));
+    let mut networks = BTreeSet::new();
+    for service in routed {
+        let attached = || service.networks.iter().map(|network| &network.network);
+        let is_named = |name: &&String| {
+            let mut labels = service.spec.annotations.labels.iter();
+            labels.any(|(key, value)| NETWORK_LABELS.contains(&key.to_lowercase().as_str()) && value == *name)
+        };
+        let is_usual = |name: &&String| NETWORK_WORDS.iter().any(|word| name.to_lowercase().contains(word));
+        let guesses: [Vec<&String>; 4] = [
+            attached().filter(is_named).collect(),
+            attached().filter(is_external).filter(is_usual).collect(),
+            attached().filter(is_external).collect(),
+            attached().filter(is_usual).collect(),
+        ];
+        networks.extend(guesses.into_iter().find(|guess| !guess.is_empty()).into_iter().flatten().cloned());
+    }
+    let old = deploys.iter().skip(1).flat_map(|deploy| &deploy.networks);
+    for network in old.filter(|network| networks.contains(&network.annotations.name)) {
+        if existing.iter().all(|known| known.annotations.name != network.annotations.name) {
+            existing.push(network.clone());
+        }
+    }
+    networks.retain(|name| existing.iter().any(|known| known.annotations.name == *name));
+    networks
+}
+
+/// Labels that define the middlewares to which routers refer, and which no known service defines.
+fn missing_middlewares(own: &[&ServiceCreate], others: &[ServiceCreate]) -> Labels {
+    let (mut used, mut defined) = (BTreeSet::new(), BTreeSet::new());
+    for (key, value) in own.iter().copied().chain(others).flat_map(|create| &create.spec.annotations.labels) {
+        let key = key.to_ascii_lowercase();
+        if let Some(rest) = key.strip_prefix("traefik.http.middlewares.") {
+            defined.extend(rest.split('.').next().map(str::to_owned));
+        }
+        if key.starts_with("traefik.http.") && key.ends_with(".middlewares") {
+            let names = value.split(',').filter_map(|name| name.trim().split('@').next());
+            used.extend(names.filter(|name| !name.is_empty()).map(str::to_ascii_lowercase));
+        }
+    }
+    let missing =
+        used.difference(&defined).map(|name| (format!("traefik.http.middlewares.{name}.compress"), "true"));
+    // Traefik skips a service without a port.
+    let port = (format!("traefik.http.services.{PREFIX}traefik.loadbalancer.server.port"), "80");
+    missing.chain([port]).map(|(key, value)| (key, value.to_owned())).collect()
+}

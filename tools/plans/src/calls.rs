@@ -1,0 +1,181 @@
+//! Which services name which in their environment. A service that names another one is taken to call it.
+use std::collections::BTreeMap;
+
+use sim_core::model::command::{STACK_LABEL, ServiceCreate};
+
+/// Words in the name of a variable that say that its value is a host.
+const HOST_WORDS: [&str; 17] = [
+    "ADDR",
+    "ADDRESS",
+    "ADDRESSES",
+    "BROKER",
+    "BROKERS",
+    "CONNECT",
+    "ENDPOINT",
+    "ENDPOINTS",
+    "HOSTNAME",
+    "NODES",
+    "PEERS",
+    "SEEDS",
+    "SERVER",
+    "SERVERS",
+    "UPSTREAM",
+    "URI",
+    "URL",
+];
+/// Words of variables that list names which the program accepts or announces, and does not connect to.
+const NOT_CALLED_WORDS: [&str; 11] = [
+    "ADVERTISE",
+    "ADVERTISED",
+    "ALLOW",
+    "ALLOWED",
+    "CORS",
+    "LETSENCRYPT",
+    "ORIGIN",
+    "ORIGINS",
+    "TRUSTED",
+    "VIRTUAL",
+    "WHITELIST",
+];
+/// Last words of variables in which `redis:7` or `admin:1234` is something else than a host with a port.
+const NO_ADDRESS_WORDS: [&str; 10] =
+    ["AUTH", "CREDENTIALS", "IMAGE", "OWNER", "PASS", "PASSWORD", "TAG", "USER", "USERS", "VERSION"];
+/// Keys that give the host in a connection string such as `host=db port=5432`.
+const HOST_KEYS: [&str; 3] = ["host", "server", "source"];
+/// Schemes of URLs in which the part after `//` names a bucket or a file.
+const SCHEMES_WITHOUT_HOST: [&str; 6] = ["file", "gs", "s3", "sqlite", "sqlite3", "unix"];
+
+/// A variable of one service that names another service.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Call {
+    /// The full name of the service that has the variable.
+    pub(crate) caller: String,
+    /// The name of the variable.
+    pub(crate) variable: String,
+    /// The name in its value: `db`, `shop_db`, `tasks.db` or an alias.
+    pub(crate) host: String,
+    /// The port beside that name, or in the variable that goes with it: `DB_PORT` for `DB_HOST`.
+    pub(crate) port: Option<u16>,
+    /// The full name of the service that it means.
+    pub(crate) service: String,
+    /// True if that service has the name on a network of the caller. Otherwise the name does not resolve.
+    pub(crate) resolves: bool,
+}
+
+/// The calls among these services, by caller. Of several variables with the same host and port, the first one counts.
+pub(crate) fn of(services: &[&ServiceCreate]) -> Vec<Call> {
+    let mut by_name: BTreeMap<String, Vec<&ServiceCreate>> = BTreeMap::new();
+    for service in services {
+        let aliases = service.networks.iter().flat_map(|network| &network.aliases);
+        for name in aliases.chain([&service.spec.annotations.name]) {
+            by_name.entry(name.to_ascii_lowercase()).or_default().push(service);
+        }
+    }
+    let mut calls: Vec<Call> = Vec::new();
+    for caller in services {
+        let (first, container) = (calls.len(), &caller.spec.task.container);
+        let variables: BTreeMap<&str, &str> =
+            container.env.iter().filter_map(|variable| variable.split_once('=')).collect();
+        for (variable, value) in &variables {
+            for (host, port) in addresses(variable, value) {
+                let name = host.strip_prefix("tasks.").unwrap_or(host).to_ascii_lowercase();
+                let is_local = container.hostname == host
+                    || container.hosts.iter().any(|line| line.split([' ', ':']).any(|word| word == host));
+                let owners = by_name.get(&name).filter(|_| !is_local);
+                let Some((service, resolves)) = owners.and_then(|owners| meant(caller, &name, owners)) else {
+                    continue;
+                };
+                let port = port.or_else(|| port_beside(variable, &variables));
+                if calls[first..].iter().all(|known| known.host != host || known.port != port) {
+                    calls.push(Call {
+                        caller: caller.spec.annotations.name.clone(),
+                        variable: (*variable).to_owned(),
+                        host: host.to_owned(),
+                        port,
+                        service: service.spec.annotations.name.clone(),
+                        resolves,
+                    });
+                }
+            }
+        }
+    }
+    calls
+}
+
+/// The service that a caller means by a name, and whether the name resolves. None if it means itself, or none of these.
+fn meant<'a>(
+    caller: &ServiceCreate,
+    name: &str,
+    owners: &[&'a ServiceCreate],
+) -> Option<(&'a ServiceCreate, bool)> {
+    let is_full_name = |owner: &ServiceCreate| owner.spec.annotations.name.eq_ignore_ascii_case(name);
+    let resolves = |owner: &ServiceCreate| {
+        owner.networks.iter().any(|network| {
+            caller.networks.iter().any(|own| own.network == network.network)
+                && (is_full_name(owner)
+                    || network.aliases.iter().any(|alias| alias.eq_ignore_ascii_case(name)))
+        })
+    };
+    let is_in_same_stack = |owner: &ServiceCreate| {
+        owner.spec.annotations.labels.get(STACK_LABEL) == caller.spec.annotations.labels.get(STACK_LABEL)
+    };
+    if owners.iter().any(|owner| owner.spec.annotations.name == caller.spec.annotations.name) {
+        return None;
+    }
+    let known =
+        owners.iter().filter(|owner| resolves(owner) || is_in_same_stack(owner) || is_full_name(owner));
+    let owner = known.min_by_key(|owner| (!resolves(owner), !is_in_same_stack(owner)))?;
+    Some((owner, resolves(owner)))
+}
+
+/// What may be host names in the value of a variable, each with its port.
+fn addresses<'a>(variable: &str, value: &'a str) -> Vec<(&'a str, Option<u16>)> {
+    let variable = variable.to_ascii_uppercase();
+    let words: Vec<&str> = variable.split(['_', '.', '-']).collect();
+    let last = words.iter().rfind(|word| word.parse::<u32>().is_err()).copied().unwrap_or_default();
+    if variable == "NO_PROXY" || words.iter().any(|word| NOT_CALLED_WORDS.contains(word)) {
+        return Vec::new();
+    }
+    let is_host = variable != "HOSTNAME"
+        && (HOST_WORDS.contains(&last) || last.ends_with("HOST") || last.ends_with("HOSTS"));
+    let mut found = Vec::new();
+    for item in value.split(|letter: char| letter.is_whitespace() || ",;\"'[]{}".contains(letter)) {
+        let (address, is_certain) = if let Some((scheme, rest)) = item.split_once("://") {
+            let scheme =
+                scheme.rsplit(|letter: char| !letter.is_ascii_alphanumeric()).next().unwrap_or(scheme);
+            if SCHEMES_WITHOUT_HOST.contains(&scheme) {
+                continue;
+            }
+            // A password may contain a slash, and a query an at sign.
+            let rest = rest.split('?').next().unwrap_or(rest);
+            (rest.rsplit('@').next().unwrap_or(rest), true)
+        } else if let Some((_, rest)) = item.split_once("tcp(") {
+            (rest, true)
+        } else if let Some((key, rest)) = item.split_once('=') {
+            (rest, HOST_KEYS.iter().any(|known| key.eq_ignore_ascii_case(known)))
+        } else if let Some((_, rest)) = item.rsplit_once('@') {
+            (rest, false)
+        } else {
+            (item, is_host && !item.contains('/'))
+        };
+        let address = address.split(['/', '#', ')']).next().unwrap_or(address);
+        match address.split_once(':').map(|(host, port)| (host, port.parse::<u16>().ok())) {
+            Some((host, port)) if is_certain => found.push((host, port)),
+            // Lower numbers are versions.
+            Some((host, Some(port @ 21..))) if !NO_ADDRESS_WORDS.contains(&last) => {
+                found.push((host, Some(port)))
+            }
+            None if is_certain => found.push((address, None)),
+            Some(_) | None => {}
+        }
+    }
+    found
+}
+
+/// The value of `DB_PORT` for `DB_HOST`.
+fn port_beside(variable: &str, variables: &BTreeMap<&str, &str>) -> Option<u16> {
+    let prefix =
+        ["HOST", "HOSTNAME", "SERVER", "ADDR"].iter().find_map(|word| variable.strip_suffix(word))?;
+    // `PORT` alone is where the program itself listens.
+    variables.get(format!("{prefix}PORT").as_str()).filter(|_| !prefix.is_empty())?.parse().ok()
+}
