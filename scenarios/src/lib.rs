@@ -55,7 +55,7 @@ mod yaml;
 pub use cluster::Cluster;
 pub use compat::root::*;
 use docker_commands as docker;
-pub use docker_commands::{api, shell, stack_deploy};
+pub use docker_commands::{api, deploy_of_objects, shell, stack_deploy};
 #[doc(hidden)]
 pub use docker_commands::{suggest, units};
 pub use error::{CommandProblem, Location, NameKind, Problem, ScenarioError, ScenarioErrors};

@@ -37,7 +37,7 @@ use sim_core::model::{ContainerAction, DockerCommand, FileKind, HostId};
 pub use self::node::nth_node;
 pub use self::pasted::{PastedCommand, PastedText};
 pub(crate) use self::prompt::after_docker;
-pub use self::stack::stack_deploy;
+pub use self::stack::{deploy_of_objects, stack_deploy};
 use self::surroundings::STANDARD_INPUT;
 pub use self::surroundings::Surroundings;
 pub use self::swarm::typed_key;

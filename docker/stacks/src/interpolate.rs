@@ -71,7 +71,7 @@ pub(crate) fn interpolate(node: &mut Node, path: &Path<'_>, variables: Variables
                 help: help.to_owned(),
             };
             let place = || path.joined(|_| "[]".to_owned());
-            let new = substitute(text, variables).map_err(|template| {
+            let new = substitute(text, variables, &|_| None).map_err(|template| {
                 let (place, quoted) = (place(), go::quoted(&template));
                 let message = format!(
                     "invalid interpolation format for {place}: {quoted}; you may need to escape any $ with another $"
@@ -96,7 +96,7 @@ pub(crate) fn interpolate(node: &mut Node, path: &Path<'_>, variables: Variables
 
 const HELP: &str = "write `$$` for a dollar sign, and `${NAME}` or `${NAME:-default}` for a variable";
 
-fn cast(text: String, place: &str) -> Result<Value, String> {
+pub(crate) fn cast(text: String, place: &str) -> Result<Value, String> {
     let steps: Vec<&str> = place.split('.').collect();
     let fits = |pattern: &str| {
         pattern.split('.').count() == steps.len()
@@ -116,8 +116,9 @@ fn cast(text: String, place: &str) -> Result<Value, String> {
     }
 }
 
-/// The text with its variables replaced. The error is the text that the client complains about.
-fn substitute(text: &str, variables: Variables<'_>) -> Result<String, String> {
+/// The text with its variables replaced. The error is the text that the client complains about. `unset` is asked for
+/// variables that have neither a value nor a default.
+pub(crate) fn substitute(text: &str, variables: Variables<'_>, unset: Variables<'_>) -> Result<String, String> {
     let mut replaced = String::with_capacity(text.len());
     let mut rest = text;
     // As in the client, a variable that can be replaced hides the errors before it.
@@ -134,7 +135,7 @@ fn substitute(text: &str, variables: Variables<'_>) -> Result<String, String> {
             rest = behind;
             continue;
         };
-        match evaluate(expression, variables) {
+        match evaluate(expression, variables, unset) {
             Ok(value) => {
                 replaced.push_str(&value);
                 error = None;
@@ -169,7 +170,7 @@ fn expression(text: &str) -> Option<(&str, &str)> {
 
 /// The value of an expression. The operators are tried in this order wherever they stand, so the `-` in `A?not-set`
 /// makes `set` a default.
-fn evaluate(expression: &str, variables: Variables<'_>) -> Result<String, String> {
+fn evaluate(expression: &str, variables: Variables<'_>, unset: Variables<'_>) -> Result<String, String> {
     let is_set = |value: &String| !value.is_empty();
     if let Some((name, default)) = expression.split_once(":-") {
         return Ok(variables(name).filter(is_set).unwrap_or_else(|| default.to_owned()));
@@ -177,6 +178,7 @@ fn evaluate(expression: &str, variables: Variables<'_>) -> Result<String, String
     if let Some((name, default)) = expression.split_once('-') {
         return Ok(variables(name).unwrap_or_else(|| default.to_owned()));
     }
+    let variables = |name: &str| variables(name).or_else(|| unset(name));
     let missing = |name, message| format!("required variable {name} is missing a value: {message}");
     if let Some((name, message)) = expression.split_once(":?") {
         return variables(name).filter(is_set).ok_or_else(|| missing(name, message));
@@ -192,11 +194,12 @@ mod tests {
     use super::*;
 
     fn substituted(text: &str) -> Result<String, String> {
-        substitute(text, &|name| match name {
+        let variables = |name: &str| match name {
             "X" => Some("x".to_owned()),
             "EMPTY" => Some(String::new()),
             _ => None,
-        })
+        };
+        substitute(text, &variables, &|_| None)
     }
 
     #[test]

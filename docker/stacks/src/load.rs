@@ -10,6 +10,7 @@ use crate::env_file;
 use crate::error::{ErrorKind, StackError};
 use crate::limits::{self, Budget};
 use crate::source::{Fault, Source};
+use crate::stand_ins::{Filler, StandIns};
 use crate::value::{Node, Path};
 use crate::{StackFile, go, interpolate, schema, yaml};
 
@@ -20,6 +21,7 @@ pub(crate) type Sources = Vec<(Source, Node)>;
 pub(crate) fn load(
     files: &[StackFile],
     client: &Client<'_>,
+    stand_ins: Option<&dyn StandIns>,
     warnings: &mut Vec<String>,
 ) -> Result<(Compose, Sources), StackError> {
     let sources: Sources = files.iter().map(parse).collect::<Result<_, _>>()?;
@@ -30,7 +32,8 @@ pub(crate) fn load(
     let first_version = version(first);
     let mut merged: Option<Compose> = None;
     for (source, file) in &sources {
-        let loader = Loader { client, version: &first_version, minor: schema::minor(&first_version) };
+        let minor = schema::minor(&first_version);
+        let loader = Loader { client, stand_ins, sources: &sources, version: &first_version, minor };
         let compose = loader.load(file, warnings).map_err(|fault| source.error(fault))?;
         match &mut merged {
             Some(merged) => merged.merge(compose),
@@ -90,6 +93,8 @@ const FORBIDDEN: [(&str, &str); 8] = [
 /// Reads one file.
 struct Loader<'a> {
     client: &'a Client<'a>,
+    stand_ins: Option<&'a dyn StandIns>,
+    sources: &'a Sources,
     /// The version of the first file.
     version: &'a str,
     minor: Option<u8>,
@@ -135,6 +140,9 @@ impl Loader<'_> {
             let value = self.client.variables.get(name)?;
             budget.borrow_mut().spend(value.len()).ok().map(|()| value.clone())
         };
+        if let Some(stand_ins) = self.stand_ins {
+            Filler { stand_ins, variables: &variable, sources: self.sources }.fill(file, &mut Vec::new(), None);
+        }
         let result = interpolate::interpolate(file, &Path::Root, &variable);
         // Beyond the budget, variables look unset, so any other error may be a consequence.
         let spent = budget.borrow_mut().spend(0);

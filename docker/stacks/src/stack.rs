@@ -10,6 +10,7 @@ use crate::convert::{Converter, Problem};
 use crate::error::{ErrorKind, Location, StackError};
 use crate::load::{self, Sources};
 use crate::source::Position;
+use crate::stand_ins::StandIns;
 use crate::value::{Node, Value};
 use crate::{image, printer};
 
@@ -51,9 +52,17 @@ impl Stack {
     /// # Errors
     /// If the client refuses a file.
     pub fn read(files: &[StackFile], client: &Client<'_>) -> Result<Self, StackError> {
+        Stack::read_with(files, client, None)
+    }
+
+    /// Like [`Stack::read`], with stand-ins for what the client does not know.
+    ///
+    /// # Errors
+    /// If the client refuses a file.
+    pub fn read_with(files: &[StackFile], client: &Client<'_>, stand_ins: Option<&dyn StandIns>) -> Result<Self, StackError> {
         let mut warnings = Vec::new();
         let (compose, sources) =
-            client.with_file_budget(|client| load::load(files, client, &mut warnings))?;
+            client.with_file_budget(|client| load::load(files, client, stand_ins, &mut warnings))?;
         Ok(Stack { compose, sources, warnings })
     }
 

@@ -150,7 +150,14 @@ pub fn stack_deploy(
         return Err(StackError::plain(format!("invalid stack name: {stack:?}")));
     }
     let read = Stack::read(files, client)?;
-    let objects = read.objects(stack, client)?;
+    deploy_of_objects(stack, &read, read.objects(stack, client)?)
+}
+
+/// Like [`stack_deploy`], for files that are read and converted already.
+///
+/// # Errors
+/// If the engine refuses the stack.
+pub fn deploy_of_objects(stack: &str, read: &Stack, objects: stacks::Objects) -> Result<StackDeploy, StackError> {
     let service = |spec: &api::ServiceSpec| {
         let create = convert::service(&spec.clone().into());
         create.map_err(|error| StackError::plain(format!("failed to create service {}: {error}", spec.name)))

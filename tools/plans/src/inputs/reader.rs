@@ -1,0 +1,177 @@
+//! Reads the files of a stack, with stand-ins for what is unknown.
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeSet;
+use std::path::{Component, Path, PathBuf};
+
+use scenarios::{deploy_of_objects, stack_deploy};
+use sim_core::model::Labels;
+use sim_core::model::command::StackDeploy;
+use sim_core::model::template::{self, TemplateValues};
+use stacks::{Client, FileError, Objects, Stack, StackError, StackFile, StandIns};
+
+use super::fit::Fitter;
+use super::{Inputs, placeholders};
+use crate::unknown::{Missing, Unknown, UnknownSetting};
+
+/// The files of a deployment before or after the change.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Side {
+    Old,
+    New,
+}
+
+/// Reads both sides with the same stand-ins. The new one must come first.
+pub(super) struct Reader<'a> {
+    client: &'a Client<'a>,
+    inputs: &'a Inputs,
+    pub(super) fills_placeholders: bool,
+    pub(super) unknown: RefCell<Unknown>,
+    /// The absolute paths of the files that the new side lacks.
+    pub(super) missing: RefCell<BTreeSet<String>>,
+    /// True once a file exists and cannot be read.
+    pub(super) has_unreadable_file: Cell<bool>,
+}
+
+impl<'a> Reader<'a> {
+    pub(super) fn new(client: &'a Client<'a>, inputs: &'a Inputs) -> Self {
+        Reader {
+            client,
+            inputs,
+            fills_placeholders: false,
+            unknown: RefCell::default(),
+            missing: RefCell::default(),
+            has_unreadable_file: Cell::new(false),
+        }
+    }
+
+    pub(super) fn stack(&self, side: Side, files: &[StackFile]) -> Result<(Stack, Vec<UnknownSetting>), StackError> {
+        let filled = self.fills_placeholders.then(|| placeholders::filled(files, &mut self.unknown.borrow_mut()));
+        let fitter = Fitter { unknown: &self.unknown, settings: RefCell::default() };
+        let stand_ins = self.inputs.allows_unknown.then_some(&fitter as &dyn StandIns);
+        let files = filled.as_deref().unwrap_or(files);
+        let stack = self.with_client(side, |client| Stack::read_with(files, client, stand_ins))?;
+        Ok((stack, fitter.settings.into_inner()))
+    }
+
+    pub(super) fn objects(&self, side: Side, stack: &Stack, name: &str) -> Result<Objects, StackError> {
+        self.with_client(side, |client| stack.objects(name, client))
+    }
+
+    fn with_client<R>(&self, side: Side, work: impl FnOnce(&Client<'_>) -> R) -> R {
+        let (mut folder, mut variables) = (self.client.folder.clone(), self.client.variables.clone());
+        if side == Side::Old {
+            folder = self.inputs.old_folder.clone().unwrap_or(folder);
+            variables.extend(self.inputs.old_variables.clone());
+        }
+        let files = |path: &str| {
+            let result = self.file(side, &folder, path);
+            self.has_unreadable_file.set(self.has_unreadable_file.get() || matches!(result, Err(FileError::Other(_))));
+            result
+        };
+        work(&Client { folder: folder.clone(), variables, files: &files })
+    }
+
+    fn file(&self, side: Side, folder: &str, path: &str) -> Result<Vec<u8>, FileError> {
+        let history = self.inputs.history.as_deref();
+        let name = relative(folder, path);
+        let found = match (side, history) {
+            (Side::Old, _) if self.missing.borrow().contains(path) => Err(FileError::NotFound),
+            (Side::Old, Some(history)) => {
+                // If the stack has moved to another folder, its private files have moved with it.
+                let now = [path.to_owned(), self.client.path_of(&name)];
+                let all = std::iter::once(history.old_file(path));
+                let mut all = all.chain(now.iter().map(|path| (self.client.files)(path)));
+                all.find(|found| *found != Err(FileError::NotFound)).unwrap_or(Err(FileError::NotFound))
+            }
+            (Side::Old, None) | (Side::New, _) => (self.client.files)(path),
+        };
+        if found != Err(FileError::NotFound) || !self.inputs.allows_unknown {
+            return found;
+        }
+        if side == Side::New {
+            if history.is_some_and(|history| history.was_tracked(path) && !history.is_ignored(path)) {
+                return found;
+            }
+            self.missing.borrow_mut().insert(path.to_owned());
+        }
+        // This serves as an env file, a config and a secret.
+        let word = self.unknown.borrow_mut().word(Missing::File(name));
+        Ok(format!("{word}={word}\n").into_bytes())
+    }
+
+    /// True if a script must fill in placeholders before docker accepts the files. A placeholder that only the new files
+    /// have is a mistake. `is_deployed` says that the files run already.
+    pub(super) fn needs_filling(&self, new: &[StackFile], old: &[StackFile], is_deployed: bool) -> bool {
+        let has_any = |files: &[StackFile]| placeholders::filled(files, &mut Unknown::default()) != files;
+        let mistake = |side, files: &[StackFile], fills_placeholders| {
+            let reader = Reader { fills_placeholders, ..Reader::new(self.client, self.inputs) };
+            let objects = reader.stack(side, files).and_then(|(stack, _)| reader.objects(side, &stack, "stack"));
+            match objects {
+                Ok(objects) if is_deployed || !old.is_empty() => invalid_template(&objects),
+                Ok(_) => None,
+                Err(error) => Some(error.message),
+            }
+        };
+        let helps = |side, files: &[StackFile]| {
+            has_any(files) && mistake(side, files, false).is_some_and(|plain| Some(plain) != mistake(side, files, true))
+        };
+        let may_have_script = || old.is_empty() || has_any(old) && mistake(Side::Old, old, false).is_some();
+        self.inputs.allows_unknown && (helps(Side::Old, old) || helps(Side::New, new) && may_have_script())
+    }
+}
+
+/// The first value that managers refuse as a template.
+fn invalid_template(objects: &Objects) -> Option<String> {
+    let containers = objects.services.iter().map(|service| &service.task_template.container_spec);
+    let mut texts = containers.flat_map(|container| {
+        let mounts = container.mounts.iter().flat_map(|mount| [&mount.source, &mount.target]);
+        container.env.iter().chain([&container.hostname]).chain(mounts)
+    });
+    texts.find(|text| template::expand(text, &TemplateValues::same("name", &Labels::new())).is_err()).cloned()
+}
+
+/// The way from a folder to a file, both given by absolute paths.
+#[must_use]
+pub fn relative(folder: &str, path: &str) -> String {
+    let (folder, path) = (Path::new(folder).components(), Path::new(path).components());
+    let shared = folder.clone().zip(path.clone()).take_while(|(left, right)| left == right).count();
+    let way: PathBuf = folder.skip(shared).map(|_| Component::ParentDir).chain(path.skip(shared)).collect();
+    way.to_string_lossy().into_owned()
+}
+
+/// Refuses a name that docker refuses, before any file is read.
+pub(super) fn check_name(name: &str) -> Result<(), StackError> {
+    let empty = StackFile { name: String::new(), contents: b"services: {}".to_vec() };
+    stack_deploy(name, &[empty], &Client::without_files()).map(drop)
+}
+
+/// A stack that is read on its own.
+pub(crate) struct ReadStack {
+    pub(crate) stack: Stack,
+    pub(crate) deploy: StackDeploy,
+}
+
+/// Reads files that are taken to be deployable, with stand-ins for what is unknown. These are added to `unknown`, which
+/// several stacks can share. [`Unknown::show`] turns them back into what the files have.
+pub(crate) fn read_stack(
+    name: &str,
+    files: &[StackFile],
+    client: &Client<'_>,
+    unknown: &mut Unknown,
+) -> Result<ReadStack, StackError> {
+    check_name(name)?;
+    let inputs = Inputs::tolerant();
+    let mut reader = Reader::new(client, &inputs);
+    reader.fills_placeholders = reader.needs_filling(files, &[], true);
+    reader.unknown = RefCell::new(std::mem::take(unknown));
+    let read = reader.stack(Side::New, files).and_then(|(stack, settings)| {
+        reader.unknown.borrow_mut().settings.extend(settings);
+        let deploy = deploy_of_objects(name, &stack, reader.objects(Side::New, &stack, name)?)?;
+        Ok(ReadStack { stack, deploy })
+    });
+    *unknown = reader.unknown.into_inner();
+    read.map_err(|mut error| {
+        super::refusal::make_printable(&mut error, files, client, unknown);
+        error
+    })
+}

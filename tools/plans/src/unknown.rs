@@ -1,0 +1,222 @@
+//! What the files of a stack need and a plan does not have: unset variables, placeholders and private files.
+//!
+//! Each gets a made-up word, which is valid in nearly all names and depends only on what it stands for. So it is the same
+//! in the old and the new files.
+use std::collections::{BTreeMap, BTreeSet};
+
+/// How each word begins.
+const MARK: &str = "zq";
+/// The length of a word.
+const LENGTH: usize = 9;
+/// The ports that stand for unknown ones: above those that Swarm and Linux choose, and rare in stack files.
+const PORTS: std::ops::Range<u16> = 61_000..65_000;
+
+/// Something that is unknown.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Missing {
+    Variable(String),
+    /// A variable whose name may be a part of a password with an unescaped `$`.
+    Unnamed(String),
+    /// What a script replaces before it deploys, as it is written: `{{version}}`.
+    Placeholder(String),
+    /// A file, by its path from the folder of the stack.
+    File(String),
+}
+
+#[derive(Clone, Debug)]
+enum Meaning {
+    Missing(Missing),
+    /// A text with other words, which is only valid in its place as this word between two fixed parts.
+    Fitted { before: &'static str, text: String, after: &'static str },
+}
+
+/// A setting of a service that cannot hold a word, such as a number. It has an ordinary value instead.
+#[derive(Clone, Debug)]
+pub(crate) struct UnknownSetting {
+    pub(crate) service: String,
+    /// Its path below the service: `deploy.replicas`.
+    pub(crate) path: String,
+    /// Its place in the service's spec as JSON, if it has one of its own.
+    pub(crate) pointer: Option<String>,
+    /// What the file has, with words.
+    pub(crate) text: String,
+    /// True if its value differs from those that stand for other texts.
+    pub(crate) is_distinct: bool,
+}
+
+/// The stand-ins in the files of a plan.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Unknown {
+    words: BTreeMap<String, Meaning>,
+    /// The texts that ports stand for.
+    ports: BTreeMap<u16, String>,
+    /// The settings of the new files, and those of the old ones.
+    pub(crate) settings: Vec<UnknownSetting>,
+    pub(crate) old_settings: Vec<UnknownSetting>,
+}
+
+/// FNV-1a.
+pub(crate) fn hash(text: &str) -> u64 {
+    text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3))
+}
+
+fn word_for(key: &str) -> String {
+    let digits = std::iter::successors(Some(hash(key)), |rest| Some(rest / 26));
+    let letters = digits.map(|rest| char::from(b'a' + (rest % 26) as u8));
+    MARK.chars().chain(letters).take(LENGTH).collect()
+}
+
+impl Unknown {
+    /// True if a value contains a stand-in. Nothing may be concluded from such a value.
+    pub(crate) fn is_in(&self, text: &str) -> bool {
+        self.has_word(text) || numbers(text).any(|(_, port)| self.is_port(port))
+    }
+
+    /// True if a port stands for an unknown one.
+    pub(crate) fn is_port(&self, port: u16) -> bool {
+        self.ports.contains_key(&port)
+    }
+
+    /// True if a number, duration or keyword of a service is unknown: `deploy.replicas`.
+    pub(crate) fn is_setting(&self, service: &str, path: &str) -> bool {
+        self.settings.iter().any(|setting| setting.service == service && setting.path == path)
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.words.is_empty()
+    }
+
+    pub(crate) fn has_word(&self, text: &str) -> bool {
+        self.words_in(text).next().is_some()
+    }
+
+    pub(crate) fn starts_with_word(&self, text: &str) -> bool {
+        text.get(..LENGTH).is_some_and(|start| self.words.contains_key(start))
+    }
+
+    pub(crate) fn is_word(&self, text: &str) -> bool {
+        self.words.contains_key(text)
+    }
+
+    /// The first word of a text, which must start with one, and the rest.
+    pub(crate) fn split_word(text: &str) -> (&str, &str) {
+        text.split_at(LENGTH)
+    }
+
+    /// The file that a word stands for.
+    pub(crate) fn file_of(&self, word: &str) -> Option<String> {
+        let Some(Meaning::Missing(Missing::File(path))) = self.words.get(word) else { return None };
+        Some(self.show(path))
+    }
+
+    /// All that is unknown.
+    pub(crate) fn all(&self) -> BTreeSet<&Missing> {
+        self.words.values().filter_map(Meaning::missing).collect()
+    }
+
+    /// What is unknown in a text.
+    pub(crate) fn all_in(&self, text: &str) -> BTreeSet<&Missing> {
+        let text = self.unfitted(text);
+        self.words_in(&text).filter_map(|(_, meaning)| meaning.missing()).collect()
+    }
+
+    /// The word for something that is unknown.
+    pub(crate) fn word(&mut self, missing: Missing) -> String {
+        let word = match &missing {
+            Missing::Variable(name) | Missing::Unnamed(name) => word_for(&format!("${name}")),
+            Missing::Placeholder(text) => word_for(text),
+            Missing::File(path) => word_for(&format!("/{path}")),
+        };
+        if !matches!(missing, Missing::Unnamed(_)) || !self.words.contains_key(&word) {
+            self.words.insert(word.clone(), Meaning::Missing(missing));
+        }
+        word
+    }
+
+    /// A word between two fixed parts, which together stand for a text with words.
+    pub(crate) fn fitted(&mut self, before: &'static str, text: &str, after: &'static str) -> String {
+        let word = word_for(&format!("{before}\0{text}\0{after}"));
+        let fitted = format!("{before}{word}{after}");
+        self.words.insert(word, Meaning::Fitted { before, text: text.to_owned(), after });
+        fitted
+    }
+
+    /// The port that stands for a text with words.
+    pub(crate) fn port(&mut self, text: &str) -> u16 {
+        let first = PORTS.start + (hash(text) % PORTS.len() as u64) as u16;
+        let is_free = |port: &u16| self.ports.get(port).is_none_or(|known| known == text);
+        let port = (first..PORTS.end).chain(PORTS.start..first).find(is_free).unwrap_or(first);
+        self.ports.insert(port, text.to_owned());
+        port
+    }
+
+    /// A text as the files have it: with `${TAG}` for its stand-in.
+    pub(crate) fn show(&self, text: &str) -> String {
+        let mut text = text.to_owned();
+        let ports: Vec<_> = numbers(&text).filter_map(|(at, port)| Some((at, self.ports.get(&port)?))).collect();
+        for (at, meaning) in ports.into_iter().rev() {
+            text.replace_range(at..at + 5, meaning);
+        }
+        let text = self.unfitted(&text);
+        let (mut shown, mut done) = (String::new(), 0);
+        for (at, missing) in self.words_in(&text).filter_map(|(at, meaning)| Some((at, meaning.missing()?))) {
+            shown.push_str(text.get(done..at).unwrap_or_default());
+            shown.push_str(&match missing {
+                Missing::Variable(name) => format!("${{{name}}}"),
+                Missing::Unnamed(_) => "${...}".to_owned(),
+                Missing::Placeholder(text) => text.clone(),
+                Missing::File(path) => self.show(path),
+            });
+            done = at + LENGTH;
+        }
+        shown + &text[done..]
+    }
+
+    /// True if some values of what is unknown make `pattern` this text.
+    pub(crate) fn matches(&self, pattern: &str, text: &str) -> bool {
+        let pattern = self.unfitted(pattern);
+        let (mut parts, mut done) = (Vec::new(), 0);
+        for (at, _) in self.words_in(&pattern) {
+            parts.push(pattern.get(done..at).unwrap_or_default());
+            done = at + LENGTH;
+        }
+        let Some((first, middle)) = parts.split_first() else { return pattern == text };
+        let rest = text.strip_prefix(first).and_then(|rest| rest.strip_suffix(&pattern[done..]));
+        rest.and_then(|rest| middle.iter().try_fold(rest, |rest, part| Some(rest.split_once(part)?.1))).is_some()
+    }
+
+    /// A text without what was added to make it valid.
+    fn unfitted(&self, text: &str) -> String {
+        let (mut plain, mut done) = (String::new(), 0);
+        for (at, meaning) in self.words_in(text) {
+            let Meaning::Fitted { before, text: meant, after } = meaning else { continue };
+            let start = text.get(done..at).unwrap_or_default();
+            let is_whole = start.ends_with(before) && text[at + LENGTH..].starts_with(after);
+            let (before, after) = if is_whole { (before.len(), after.len()) } else { (0, 0) };
+            plain.push_str(&start[..start.len() - before]);
+            plain.push_str(&self.unfitted(meant));
+            done = at + LENGTH + after;
+        }
+        plain + &text[done..]
+    }
+
+    /// The words of a text, each with its first byte.
+    fn words_in<'a, 't>(&'a self, text: &'t str) -> impl Iterator<Item = (usize, &'a Meaning)> + use<'a, 't> {
+        text.match_indices(MARK).filter_map(move |(at, _)| Some((at, self.words.get(text.get(at..at + LENGTH)?)?)))
+    }
+}
+
+impl Meaning {
+    fn missing(&self) -> Option<&Missing> {
+        match self {
+            Meaning::Missing(missing) => Some(missing),
+            Meaning::Fitted { .. } => None,
+        }
+    }
+}
+
+/// The numbers of five digits in a text that are not a part of a word, each with its first byte.
+fn numbers(text: &str) -> impl Iterator<Item = (usize, u16)> {
+    let parts = text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|part| part.len() == 5);
+    parts.filter_map(move |part| Some((part.as_ptr().addr() - text.as_ptr().addr(), part.parse().ok()?)))
+}
