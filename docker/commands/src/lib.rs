@@ -22,8 +22,8 @@ pub mod units;
 
 pub use error::{CommandError, CommandProblem};
 pub use line::{
-    FindHost, PastedCommand, PastedText, Surroundings, check_shell, ignored_flags, no_command, nth_node,
-    parse_simulated, deploy_of_objects, stack_deploy, typed_key,
+    FindHost, PastedCommand, PastedText, Surroundings, check_shell, deploy_of_objects, ignored_flags,
+    no_command, nth_node, parse_simulated, stack_deploy, typed_key,
 };
 pub use line::{ParsedCommand, parse_extended};
 pub use line::{address_pool, init_networking};

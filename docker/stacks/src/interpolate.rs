@@ -118,7 +118,11 @@ pub(crate) fn cast(text: String, place: &str) -> Result<Value, String> {
 
 /// The text with its variables replaced. The error is the text that the client complains about. `unset` is asked for
 /// variables that have neither a value nor a default.
-pub(crate) fn substitute(text: &str, variables: Variables<'_>, unset: Variables<'_>) -> Result<String, String> {
+pub(crate) fn substitute(
+    text: &str,
+    variables: Variables<'_>,
+    unset: Variables<'_>,
+) -> Result<String, String> {
     let mut replaced = String::with_capacity(text.len());
     let mut rest = text;
     // As in the client, a variable that can be replaced hides the errors before it.

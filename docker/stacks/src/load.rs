@@ -141,7 +141,11 @@ impl Loader<'_> {
             budget.borrow_mut().spend(value.len()).ok().map(|()| value.clone())
         };
         if let Some(stand_ins) = self.stand_ins {
-            Filler { stand_ins, variables: &variable, sources: self.sources }.fill(file, &mut Vec::new(), None);
+            Filler { stand_ins, variables: &variable, sources: self.sources }.fill(
+                file,
+                &mut Vec::new(),
+                None,
+            );
         }
         let result = interpolate::interpolate(file, &Path::Root, &variable);
         // Beyond the budget, variables look unset, so any other error may be a consequence.

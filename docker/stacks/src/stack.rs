@@ -59,7 +59,11 @@ impl Stack {
     ///
     /// # Errors
     /// If the client refuses a file.
-    pub fn read_with(files: &[StackFile], client: &Client<'_>, stand_ins: Option<&dyn StandIns>) -> Result<Self, StackError> {
+    pub fn read_with(
+        files: &[StackFile],
+        client: &Client<'_>,
+        stand_ins: Option<&dyn StandIns>,
+    ) -> Result<Self, StackError> {
         let mut warnings = Vec::new();
         let (compose, sources) =
             client.with_file_budget(|client| load::load(files, client, stand_ins, &mut warnings))?;

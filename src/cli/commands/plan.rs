@@ -34,6 +34,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     };
     let client = client(&arguments.compose_file[0]);
     let mut options = PlanOptions::default();
+    options.inputs = plans::Inputs::tolerant();
     options.ties = arguments.ties.rule().unwrap_or(options.ties);
     options.images = arguments.images.as_deref().map(read_images).transpose()?;
     let question = Question {

@@ -83,8 +83,13 @@ pub(crate) fn provide_prerequisites(setup: &mut Setup, deploy: &StackDeploy) {
             host.hostname = hostname.clone().or(host.hostname.take());
         }
     }
+    provide_objects(setup, deploy, |_| true);
+}
+
+/// Gives a cluster the external networks, secrets and configs of a stack whose names are wanted.
+pub(crate) fn provide_objects(setup: &mut Setup, deploy: &StackDeploy, is_wanted: impl Fn(&str) -> bool) {
     let existing = &mut setup.initial.existing;
-    for name in &deploy.external_networks {
+    for name in deploy.external_networks.iter().filter(|name| is_wanted(name)) {
         if existing.networks.iter().all(|network| network.annotations.name != *name) {
             let mut network = NetworkSpec { attachable: true, ..NetworkSpec::default() };
             network.annotations.name.clone_from(name);
@@ -93,7 +98,9 @@ pub(crate) fn provide_prerequisites(setup: &mut Setup, deploy: &StackDeploy) {
     }
     for create in &deploy.services {
         for kind in FileKind::ALL {
-            for reference in create.spec.task.container.files(kind) {
+            for reference in
+                create.spec.task.container.files(kind).iter().filter(|file| is_wanted(&file.name))
+            {
                 let spec = FileSpec::new(kind, &reference.name, &[]);
                 let is_known = |known: &FileSpec| is_same(known, &spec);
                 if !deploy.files.iter().any(is_known) && !existing.files.iter().any(is_known) {

@@ -9,7 +9,7 @@ use crate::findings::Finding;
 use crate::question::Prepared;
 use crate::words::plain;
 
-const HIDDEN: &str = "(hidden)";
+pub(crate) const HIDDEN: &str = "(hidden)";
 /// The keys of stack files whose values may be secret. Extensions hold the anchors that they refer to.
 const SECRET_KEYS: [&str; 8] =
     ["environment", "labels", "command", "entrypoint", "healthcheck", "options", "driver_opts", "x-"];

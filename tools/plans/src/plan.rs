@@ -12,7 +12,8 @@ use crate::advice;
 use crate::assumption::Assumption;
 use crate::fields::{Field, differences};
 use crate::findings::{self, Evidence, Finding, Level};
-use crate::hidden::{self, Masks};
+use crate::hidden::Masks;
+use crate::inputs::{self, Inputs};
 use crate::question::{Basis, PlanError, Prepared, Question};
 use crate::report::PlanReport;
 use crate::trial::{End, NodeMemory, Outcome, ServiceOutcome, Trial};
@@ -232,11 +233,13 @@ pub struct PlanOptions {
     /// How images behave, with all keys of scenario files. Its entries replace those of [`Question::images`] and the known
     /// images.
     pub images: Option<ImagesFile>,
+    /// How the files are read.
+    pub inputs: Inputs,
 }
 
 impl Default for PlanOptions {
     fn default() -> Self {
-        PlanOptions { ties: Ties::Seeded, on_stop: BTreeMap::new(), images: None }
+        PlanOptions { ties: Ties::Seeded, on_stop: BTreeMap::new(), images: None, inputs: Inputs::default() }
     }
 }
 
@@ -261,12 +264,15 @@ pub fn plan_report(
     options: &PlanOptions,
     tick: &(dyn Fn() + Sync),
 ) -> Result<PlanReport, PlanError> {
-    let mut prepared = question.prepare(options.images.as_ref()).map_err(|mut error| {
-        if let PlanError::Stack(error) = &mut error {
-            hidden::in_error(error, question.files.iter().chain(question.was));
+    let mut prepared = match question.prepare(options.images.as_ref(), &options.inputs) {
+        Err(PlanError::Stack(error)) if options.inputs.reports_refusals => {
+            return Ok(inputs::refusal::report(question, &options.inputs, &error));
         }
-        error
-    })?;
+        prepared => prepared?,
+    };
+    if let Some(report) = inputs::refusal::unchanged(question, &options.inputs, &prepared) {
+        return Ok(report);
+    }
     let setup = Arc::make_mut(&mut prepared.setup);
     setup.settings.ties = options.ties;
     setup.extensions_mut().on_stop.extend(options.on_stop.clone());
@@ -276,6 +282,11 @@ pub fn plan_report(
     if prepared.was.is_some() && first.services.is_empty() {
         let mut error = first.refusal.map(|refusal| refusal.to_string()).unwrap_or_default();
         masks.apply(&mut error);
+        if options.inputs.reports_refusals {
+            let inputs =
+                Inputs { old_refusal: Some(prepared.unknown.show(&error)), ..options.inputs.clone() };
+            return plan_report(question, &PlanOptions { inputs, ..options.clone() }, tick);
+        }
         return Err(PlanError::Refused {
             problem: format!("docker refuses the stack as it was: {error}"),
             help: "give --was the files that are deployed now".to_owned(),
@@ -328,7 +339,9 @@ pub fn plan_report(
     let start = |text| Assumption { code: "start", subjects: known_images.clone(), text };
     let mut assumptions = prepared.assumptions.clone();
     assumptions.extend(prepared.known_images_sentence().map(start));
-    Ok(PlanReport { findings, known_images, assumptions, ..PlanReport::of(plan) })
+    let mut report = PlanReport { findings, known_images, assumptions, ..PlanReport::of(plan) };
+    inputs::shown::restore(&mut report, &prepared.unknown);
+    Ok(report)
 }
 
 /// True if new tasks of a service pull an image, and no file says how long that takes.

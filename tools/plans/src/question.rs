@@ -6,7 +6,7 @@ use std::time::SystemTime;
 
 use scenarios::dump::{Dump, Values};
 use scenarios::known_images::{self, ImagesFile};
-use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, stack_deploy};
+use scenarios::{Scenario, ScenarioErrors, ScenarioOptions};
 use sim_core::kernel::SimTime;
 use sim_core::model::command::{STACK_LABEL, StackDeploy};
 use sim_core::model::setup::{ExistingService, Images, Ties};
@@ -15,6 +15,8 @@ use stacks::{Client, Stack, StackError, StackFile};
 
 use crate::assumed::{self, is_same, provide_prerequisites};
 use crate::assumption::Assumption;
+use crate::inputs::{self, Gaps, Inputs, Sides};
+use crate::unknown::Unknown;
 use crate::words::{belongs, key, list};
 
 /// A deployment that is planned.
@@ -145,6 +147,9 @@ pub(crate) struct Prepared {
     pub(crate) uncalled_images: Vec<String>,
     /// What is taken for granted. Each part of a plan adds its own.
     pub(crate) assumptions: Vec<Assumption>,
+    /// The stand-ins for unset variables, placeholders and missing files.
+    pub(crate) unknown: Unknown,
+    pub(crate) gaps: Gaps,
     pub(crate) basis: Basis,
 }
 
@@ -170,17 +175,15 @@ const IGNORED: [&str; 7] =
     ["depends_on", "build", "container_name", "restart", "links", "devices", "privileged"];
 
 impl Question<'_> {
-    pub(crate) fn prepare(&self, images: Option<&ImagesFile>) -> Result<Prepared, PlanError> {
-        let stack = Stack::read(self.files, self.client)?;
+    pub(crate) fn prepare(
+        &self,
+        images: Option<&ImagesFile>,
+        inputs: &Inputs,
+    ) -> Result<Prepared, PlanError> {
+        let Sides { stack, deploy, was, unknown, gaps, mut assumptions } = inputs::read(self, inputs)?;
         let keys = stack.service_keys();
         let services: BTreeSet<&str> = keys.iter().map(|(service, _)| service.as_str()).collect();
-        let name = self.stack_name(&services)?;
-        let mut deploy = stack_deploy(&name, self.files, self.client)?;
-        deploy.prune = self.prune;
-        let was = match self.was {
-            [] => None,
-            files => Some(stack_deploy(&name, files, self.client)?),
-        };
+        let name = deploy.stack.clone();
         if let Some(unknown) = self.load.keys().find(|service| !services.contains(service.as_str())) {
             let known: Vec<&str> = services.iter().copied().collect();
             return Err(PlanError::Refused {
@@ -203,6 +206,7 @@ impl Question<'_> {
         }
         let mut basis = Basis { has_older_files: was.is_some(), ..Basis::default() };
         let mut setup = self.cluster(&mut basis, &[Some(&deploy), was.as_ref()])?;
+        inputs::provide_unknown(&mut setup, &deploy, &unknown);
         setup.until = SimTime::FAR_FUTURE;
         detach_unused_networks(&mut setup, &[Some(&deploy), was.as_ref()]);
         setup.settings.ties = Ties::Seeded;
@@ -233,7 +237,9 @@ impl Question<'_> {
         };
         let known_images = known_images::describe(&mut setup, &specs, &is_written);
         let deploys: Vec<&StackDeploy> = std::iter::once(&deploy).chain(&was).collect();
-        let assumptions = if is_large { Vec::new() } else { assumed::proxy(&mut setup, &deploys) };
+        if !is_large {
+            assumptions.extend(assumed::proxy(&mut setup, &deploys));
+        }
         let has_needs = setup.extensions().needs.values().any(|needs| !needs.is_empty());
         let is_called = |image: &String| {
             let users = specs.iter().filter(|spec| spec.task.container.image == *image);
@@ -243,9 +249,9 @@ impl Question<'_> {
         let existing = &setup.initial.existing;
         let has_no_content =
             |spec: &&FileSpec| existing.files.iter().any(|old| is_same(old, spec) && old.data.is_empty());
-        let unknown = deploy.files.iter().filter(has_no_content).filter(|spec| !spec.data.is_empty());
+        let unread = deploy.files.iter().filter(has_no_content).filter(|spec| !spec.data.is_empty());
         let unknown_files =
-            unknown.map(|spec| format!("{} {}", spec.kind.name(), spec.annotations.name)).collect();
+            unread.map(|spec| format!("{} {}", spec.kind.name(), spec.annotations.name)).collect();
         Ok(Prepared {
             was,
             load: self.load.iter().map(|(service, rate)| (format!("{name}_{service}"), *rate)).collect(),
@@ -262,6 +268,8 @@ impl Question<'_> {
             known_images,
             uncalled_images,
             assumptions,
+            unknown,
+            gaps,
             stack: Arc::new(stack),
             setup: Arc::new(setup),
             deploy,
@@ -269,16 +277,19 @@ impl Question<'_> {
         })
     }
 
-    fn stack_name(&self, services: &BTreeSet<&str>) -> Result<String, PlanError> {
+    /// The name of the folder of the files, as the name of a stack.
+    pub(crate) fn folder_name(&self) -> String {
+        inputs::stack_name(self.client.folder.rsplit('/').next().unwrap_or_default())
+    }
+
+    /// The name under which the files are deployed.
+    pub(crate) fn name_of(&self, stack: &Stack) -> Result<String, PlanError> {
         if let Some(name) = self.stack {
-            return Ok(name.to_owned());
+            return inputs::check_name(name).map(|()| name.to_owned());
         }
-        let Target::Dump { dump, name } = self.cluster else {
-            let folder = self.client.folder.rsplit('/').next().unwrap_or_default();
-            let is_allowed = |c: &char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
-            let folder: String = folder.to_lowercase().chars().filter(is_allowed).collect();
-            return Ok(if folder.is_empty() { "stack".to_owned() } else { folder });
-        };
+        let Target::Dump { dump, name } = self.cluster else { return Ok(self.folder_name()) };
+        let keys = stack.service_keys();
+        let services: BTreeSet<&str> = keys.iter().map(|(service, _)| service.as_str()).collect();
         let mut stacks = BTreeMap::<&str, usize>::new();
         for service in &dump.services {
             let Some(stack) = service.spec.labels.get(STACK_LABEL) else { continue };

@@ -10,6 +10,7 @@ use sim_core::model::Setup;
 use sim_core::model::setup::{HostSetup, RequestUrl, SwarmPart, image_name};
 use sim_core::model::spec::ServiceMode;
 
+use crate::inputs::Inputs;
 use crate::plan::trial;
 use crate::question::{PlanError, Prepared, Question};
 use crate::trial::End;
@@ -49,7 +50,7 @@ pub fn first_scenario_with(
     paths: &[String],
     images: Option<&ImagesFile>,
 ) -> Result<FirstScenario, PlanError> {
-    let prepared = question.prepare(images)?;
+    let prepared = question.prepare(images, &Inputs::default())?;
     let known_images = prepared.known_images_sentence();
     let stack = &prepared.deploy.stack;
     let outcome = trial(&prepared, 1).run();

@@ -27,7 +27,11 @@ pub(crate) enum Missing {
 enum Meaning {
     Missing(Missing),
     /// A text with other words, which is only valid in its place as this word between two fixed parts.
-    Fitted { before: &'static str, text: String, after: &'static str },
+    Fitted {
+        before: &'static str,
+        text: String,
+        after: &'static str,
+    },
 }
 
 /// A setting of a service that cannot hold a word, such as a number. It has an ordinary value instead.
@@ -57,7 +61,8 @@ pub(crate) struct Unknown {
 
 /// FNV-1a.
 pub(crate) fn hash(text: &str) -> u64 {
-    text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3))
+    text.bytes()
+        .fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3))
 }
 
 fn word_for(key: &str) -> String {
@@ -109,15 +114,20 @@ impl Unknown {
         Some(self.show(path))
     }
 
+    /// What stands for the content of a missing file. It serves as an env file, a config and a secret.
+    pub(crate) fn content(&mut self, path: String) -> Vec<u8> {
+        let word = self.word(Missing::File(path));
+        format!("{word}={word}\n").into_bytes()
+    }
+
+    /// The missing file that a content stands for.
+    pub(crate) fn file_with(&self, content: &[u8]) -> Option<String> {
+        self.file_of(std::str::from_utf8(content.get(..LENGTH)?).ok()?)
+    }
+
     /// All that is unknown.
     pub(crate) fn all(&self) -> BTreeSet<&Missing> {
         self.words.values().filter_map(Meaning::missing).collect()
-    }
-
-    /// What is unknown in a text.
-    pub(crate) fn all_in(&self, text: &str) -> BTreeSet<&Missing> {
-        let text = self.unfitted(text);
-        self.words_in(&text).filter_map(|(_, meaning)| meaning.missing()).collect()
     }
 
     /// The word for something that is unknown.
@@ -153,7 +163,8 @@ impl Unknown {
     /// A text as the files have it: with `${TAG}` for its stand-in.
     pub(crate) fn show(&self, text: &str) -> String {
         let mut text = text.to_owned();
-        let ports: Vec<_> = numbers(&text).filter_map(|(at, port)| Some((at, self.ports.get(&port)?))).collect();
+        let ports: Vec<_> =
+            numbers(&text).filter_map(|(at, port)| Some((at, self.ports.get(&port)?))).collect();
         for (at, meaning) in ports.into_iter().rev() {
             text.replace_range(at..at + 5, meaning);
         }
@@ -182,7 +193,8 @@ impl Unknown {
         }
         let Some((first, middle)) = parts.split_first() else { return pattern == text };
         let rest = text.strip_prefix(first).and_then(|rest| rest.strip_suffix(&pattern[done..]));
-        rest.and_then(|rest| middle.iter().try_fold(rest, |rest, part| Some(rest.split_once(part)?.1))).is_some()
+        rest.and_then(|rest| middle.iter().try_fold(rest, |rest, part| Some(rest.split_once(part)?.1)))
+            .is_some()
     }
 
     /// A text without what was added to make it valid.
@@ -202,7 +214,8 @@ impl Unknown {
 
     /// The words of a text, each with its first byte.
     fn words_in<'a, 't>(&'a self, text: &'t str) -> impl Iterator<Item = (usize, &'a Meaning)> + use<'a, 't> {
-        text.match_indices(MARK).filter_map(move |(at, _)| Some((at, self.words.get(text.get(at..at + LENGTH)?)?)))
+        text.match_indices(MARK)
+            .filter_map(move |(at, _)| Some((at, self.words.get(text.get(at..at + LENGTH)?)?)))
     }
 }
 

@@ -157,7 +157,11 @@ pub fn stack_deploy(
 ///
 /// # Errors
 /// If the engine refuses the stack.
-pub fn deploy_of_objects(stack: &str, read: &Stack, objects: stacks::Objects) -> Result<StackDeploy, StackError> {
+pub fn deploy_of_objects(
+    stack: &str,
+    read: &Stack,
+    objects: stacks::Objects,
+) -> Result<StackDeploy, StackError> {
     let service = |spec: &api::ServiceSpec| {
         let create = convert::service(&spec.clone().into());
         create.map_err(|error| StackError::plain(format!("failed to create service {}: {error}", spec.name)))

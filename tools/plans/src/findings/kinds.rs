@@ -4,9 +4,11 @@ pub(crate) mod content_unknown;
 pub(crate) mod data_damaged;
 pub(crate) mod data_not_checked;
 pub(crate) mod data_unusable;
+pub(crate) mod file_missing;
 pub(crate) mod image_may_have_moved;
 pub(crate) mod key_ignored;
 pub(crate) mod never_converges;
+pub(crate) mod old_files_invalid;
 pub(crate) mod one_node_only;
 pub(crate) mod outage;
 pub(crate) mod paused;
@@ -27,6 +29,8 @@ use super::Kind;
 /// All kinds, by topic. Findings of one level are printed in this order.
 pub(crate) const KINDS: &[&Kind] = &[
     &refused::KIND,
+    &file_missing::KIND,
+    &old_files_invalid::KIND,
     &data_unusable::KIND,
     &data_damaged::KIND,
     &volume_left_behind::KIND,

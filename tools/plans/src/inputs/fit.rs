@@ -134,11 +134,12 @@ impl Fitter<'_> {
             ["ports", _] => Some(ports(unknown, text)),
             ["ports", _, "target" | "published"] => Some(unknown.port(text).to_string()),
             ["volumes", _] => Some(mount(unknown, place, text)),
-            ["volumes", _, "source"] if place.kind == Some("volume") => declared(unknown, place, "volumes", text),
-            ["volumes", _, "source" | "target"] => Some(absolute(unknown, text)),
-            [section @ ("networks" | "secrets" | "configs"), _] | [section @ ("secrets" | "configs"), _, "source"] => {
-                declared(unknown, place, section, text)
+            ["volumes", _, "source"] if place.kind == Some("volume") => {
+                declared(unknown, place, "volumes", text)
             }
+            ["volumes", _, "source" | "target"] => Some(absolute(unknown, text)),
+            [section @ ("networks" | "secrets" | "configs"), _]
+            | [section @ ("secrets" | "configs"), _, "source"] => declared(unknown, place, section, text),
             _ => None,
         }
     }
@@ -198,10 +199,10 @@ fn label(unknown: &mut Unknown, name: &str, value: &str) -> Option<String> {
 
 /// `[ADDRESS:][PUBLISHED:]TARGET[/PROTOCOL]`
 fn ports(unknown: &mut Unknown, text: &str) -> String {
-    let (rest, protocol) = text.rsplit_once('/').filter(|(_, protocol)| !unknown.has_word(protocol)).unwrap_or((
-        text.split('/').next().unwrap_or_default(),
-        "tcp",
-    ));
+    let (rest, protocol) = text
+        .rsplit_once('/')
+        .filter(|(_, protocol)| !unknown.has_word(protocol))
+        .unwrap_or((text.split('/').next().unwrap_or_default(), "tcp"));
     let mut parts: Vec<&str> = rest.rsplitn(3, ':').collect();
     if parts.get(2).is_some_and(|address| unknown.has_word(address)) {
         parts.pop();
@@ -222,7 +223,8 @@ fn mount(unknown: &mut Unknown, place: &Place<'_>, text: &str) -> String {
     let Some((source, rest)) = text.split_once(':') else { return absolute(unknown, text) };
     // A source that begins with something unknown is usually a path, unless a volume has the very same name.
     let is_path = unknown.starts_with_word(source) && place.declared("volumes").all(|name| name != source);
-    let volume = if is_path || source.contains('/') { None } else { declared(unknown, place, "volumes", source) };
+    let volume =
+        if is_path || source.contains('/') { None } else { declared(unknown, place, "volumes", source) };
     let source = volume.unwrap_or_else(|| absolute(unknown, source));
     format!("{source}:{}", absolute(unknown, rest))
 }

@@ -22,8 +22,20 @@ const STYLES: [(&str, &str, bool); 11] = [
 const LENGTH_MAX: usize = 120;
 
 /// What begins a template of Swarm or of Caddy's labels. Others of these begin with a dot.
-const FUNCTIONS: [&str; 12] =
-    ["index", "join", "json", "if", "else", "end", "range", "with", "printf", "secret", "config", "upstreams"];
+const FUNCTIONS: [&str; 12] = [
+    "index",
+    "join",
+    "json",
+    "if",
+    "else",
+    "end",
+    "range",
+    "with",
+    "printf",
+    "secret",
+    "config",
+    "upstreams",
+];
 
 /// The files with a word for each placeholder. All lines keep their numbers.
 pub(super) fn filled(files: &[StackFile], unknown: &mut Unknown) -> Vec<StackFile> {
@@ -54,7 +66,11 @@ fn filled_line(line: &str, unknown: &mut Unknown) -> String {
 fn placeholder(before: &str, text: &str) -> Option<(usize, String)> {
     STYLES.into_iter().find_map(|(open, close, is_upper_case)| {
         let rest = text.strip_prefix(open)?;
-        let end = rest.as_bytes().windows(close.len()).take(LENGTH_MAX).position(|part| part == close.as_bytes())?;
+        let end = rest
+            .as_bytes()
+            .windows(close.len())
+            .take(LENGTH_MAX)
+            .position(|part| part == close.as_bytes())?;
         let (inner, after) = (&rest[..end], &rest[end + close.len()..]);
         let is_expression = open.ends_with("{{") || open == "<%=";
         let inner = if is_expression || open == "[[" { inner.trim() } else { inner };
@@ -64,8 +80,10 @@ fn placeholder(before: &str, text: &str) -> Option<(usize, String)> {
             && (is_expression && !FUNCTIONS.contains(&name) || !is_expression && name == inner)
             && !(is_upper_case && name.contains(char::is_lowercase));
         // `AIRFLOW__CORE__EXECUTOR` is an ordinary name, and `$$(DATE)` belongs to a shell.
-        let is_inside = open == "__" && (before.ends_with(char::is_alphanumeric) || after.starts_with(char::is_alphanumeric));
+        let is_inside = open == "__"
+            && (before.ends_with(char::is_alphanumeric) || after.starts_with(char::is_alphanumeric));
         let is_escaped = open.starts_with('$') && before.ends_with('$');
-        (is_name && !is_inside && !is_escaped).then(|| (text.len() - after.len(), format!("{open}{name}{close}")))
+        (is_name && !is_inside && !is_escaped)
+            .then(|| (text.len() - after.len(), format!("{open}{name}{close}")))
     })
 }

@@ -44,8 +44,13 @@ impl<'a> Reader<'a> {
         }
     }
 
-    pub(super) fn stack(&self, side: Side, files: &[StackFile]) -> Result<(Stack, Vec<UnknownSetting>), StackError> {
-        let filled = self.fills_placeholders.then(|| placeholders::filled(files, &mut self.unknown.borrow_mut()));
+    pub(super) fn stack(
+        &self,
+        side: Side,
+        files: &[StackFile],
+    ) -> Result<(Stack, Vec<UnknownSetting>), StackError> {
+        let filled =
+            self.fills_placeholders.then(|| placeholders::filled(files, &mut self.unknown.borrow_mut()));
         let fitter = Fitter { unknown: &self.unknown, settings: RefCell::default() };
         let stand_ins = self.inputs.allows_unknown.then_some(&fitter as &dyn StandIns);
         let files = filled.as_deref().unwrap_or(files);
@@ -65,7 +70,8 @@ impl<'a> Reader<'a> {
         }
         let files = |path: &str| {
             let result = self.file(side, &folder, path);
-            self.has_unreadable_file.set(self.has_unreadable_file.get() || matches!(result, Err(FileError::Other(_))));
+            self.has_unreadable_file
+                .set(self.has_unreadable_file.get() || matches!(result, Err(FileError::Other(_))));
             result
         };
         work(&Client { folder: folder.clone(), variables, files: &files })
@@ -94,9 +100,7 @@ impl<'a> Reader<'a> {
             }
             self.missing.borrow_mut().insert(path.to_owned());
         }
-        // This serves as an env file, a config and a secret.
-        let word = self.unknown.borrow_mut().word(Missing::File(name));
-        Ok(format!("{word}={word}\n").into_bytes())
+        Ok(self.unknown.borrow_mut().content(name))
     }
 
     /// True if a script must fill in placeholders before docker accepts the files. A placeholder that only the new files
@@ -105,7 +109,8 @@ impl<'a> Reader<'a> {
         let has_any = |files: &[StackFile]| placeholders::filled(files, &mut Unknown::default()) != files;
         let mistake = |side, files: &[StackFile], fills_placeholders| {
             let reader = Reader { fills_placeholders, ..Reader::new(self.client, self.inputs) };
-            let objects = reader.stack(side, files).and_then(|(stack, _)| reader.objects(side, &stack, "stack"));
+            let objects =
+                reader.stack(side, files).and_then(|(stack, _)| reader.objects(side, &stack, "stack"));
             match objects {
                 Ok(objects) if is_deployed || !old.is_empty() => invalid_template(&objects),
                 Ok(_) => None,
@@ -113,7 +118,8 @@ impl<'a> Reader<'a> {
             }
         };
         let helps = |side, files: &[StackFile]| {
-            has_any(files) && mistake(side, files, false).is_some_and(|plain| Some(plain) != mistake(side, files, true))
+            has_any(files)
+                && mistake(side, files, false).is_some_and(|plain| Some(plain) != mistake(side, files, true))
         };
         let may_have_script = || old.is_empty() || has_any(old) && mistake(Side::Old, old, false).is_some();
         self.inputs.allows_unknown && (helps(Side::Old, old) || helps(Side::New, new) && may_have_script())

@@ -1,9 +1,15 @@
-//! Files that docker refuses: errors without secrets, and the plan that reports one.
+//! Files that docker refuses: errors without secrets, and the plans that need no runs.
+use sim_core::kernel::SimTime;
+use sim_core::model::command::StackDeploy;
 use stacks::{Client, ErrorKind, StackError, StackFile, limits};
 
-use crate::findings::kinds::refused;
+use super::Inputs;
 use crate::findings::ReportedFinding;
+use crate::findings::kinds::refused;
 use crate::hidden;
+use crate::plan::Plan;
+use crate::question::{Basis, PlanError, Prepared, Question, Target};
+use crate::report::PlanReport;
 use crate::unknown::Unknown;
 use crate::words::plain;
 
@@ -11,7 +17,12 @@ use crate::words::plain;
 const SECRET_LENGTH_MIN: usize = 4;
 
 /// Removes stand-ins and values that may be secret from an error.
-pub(super) fn make_printable(error: &mut StackError, files: &[StackFile], client: &Client<'_>, unknown: &Unknown) {
+pub(super) fn make_printable(
+    error: &mut StackError,
+    files: &[StackFile],
+    client: &Client<'_>,
+    unknown: &Unknown,
+) {
     let line = error.at.as_ref().map(|at| at.excerpt.clone()).unwrap_or_default();
     hidden::in_error(error, files.iter());
     let names = line.split('$').skip(1).map(|rest| rest.trim_start_matches('{'));
@@ -38,7 +49,9 @@ pub(super) fn make_printable(error: &mut StackError, files: &[StackFile], client
 
 /// True if the input is beyond a limit of this program, which says nothing about docker.
 pub(super) fn is_limit(error: &StackError) -> bool {
-    limits::ALL.iter().any(|limit| error.help == limit.help || error.message.contains(&limit.exceeded().to_string()))
+    limits::ALL
+        .iter()
+        .any(|limit| error.help == limit.help || error.message.contains(&limit.exceeded().to_string()))
 }
 
 /// Docker's message on one line. Files are named by their way from the folder of the stack.
@@ -49,12 +62,78 @@ pub(super) fn message(error: &StackError, client: &Client<'_>) -> String {
 }
 
 /// The finding about new files that the client refuses.
-pub(super) fn finding(error: &StackError, client: &Client<'_>) -> ReportedFinding {
+fn finding(error: &StackError, client: &Client<'_>) -> ReportedFinding {
     let file = error.at.as_ref().map_or("the files".to_owned(), |at| plain(&at.file));
-    let mut finding = refused::KIND.finding(None, format!("Docker refuses {file}: {}.", message(error, client)));
+    let mut finding =
+        refused::KIND.finding(None, format!("Docker refuses {file}: {}.", message(error, client)));
     if !error.help.is_empty() {
-        finding.reasons.push(format!("Help: {}{}", plain(&error.help), if error.help.ends_with('?') { "" } else { "." }));
+        finding.reasons.push(format!(
+            "Help: {}{}",
+            plain(&error.help),
+            if error.help.ends_with('?') { "" } else { "." }
+        ));
     }
     finding.at = error.at.as_deref().cloned();
     finding
+}
+
+/// The error about an input that this program cannot read.
+pub(super) fn unreadable(mut error: StackError) -> PlanError {
+    let help = std::mem::take(&mut error.help);
+    PlanError::Refused { problem: error.to_string().trim_end().to_owned(), help }
+}
+
+/// The answer for new files that the client refuses. Nothing is simulated.
+pub(crate) fn report(question: &Question<'_>, inputs: &Inputs, error: &StackError) -> PlanReport {
+    let mut finding = finding(error, question.client);
+    // Old files with the very same mistake were not deployed as they are either.
+    let old = Question { files: question.was, was: &[], ..question.clone() };
+    let is_same = |other: &StackError| {
+        let line = |error: &StackError| error.at.as_ref().map(|at| at.excerpt.clone());
+        let words = |error: &StackError| error.message.replace(|c: char| c.is_ascii_digit(), "");
+        other.kind != ErrorKind::File && (line(other), words(other)) == (line(error), words(error))
+    };
+    if !old.files.is_empty()
+        && matches!(super::read(&old, inputs), Err(PlanError::Stack(other)) if is_same(&other))
+    {
+        finding.is_new = false;
+        finding.reasons.push("The old files have the same mistake.".to_owned());
+    }
+    let mut report =
+        without_runs(question, question.stack.map_or_else(|| question.folder_name(), str::to_owned));
+    report.plan.findings.push(finding.finding.clone());
+    report.findings.push(finding);
+    report
+}
+
+/// The answer for a stack whose files are the same on both sides, if that needs no runs.
+pub(crate) fn unchanged(question: &Question<'_>, inputs: &Inputs, prepared: &Prepared) -> Option<PlanReport> {
+    let was = prepared.was.as_ref().filter(|_| inputs.skips_unchanged)?;
+    let has_same_text =
+        question.files.iter().map(|file| &file.contents).eq(question.was.iter().map(|file| &file.contents));
+    let is_same =
+        has_same_text && StackDeploy { prune: prepared.deploy.prune, ..was.clone() } == prepared.deploy;
+    is_same.then(|| without_runs(question, was.stack.clone()))
+}
+
+fn without_runs(question: &Question<'_>, stack: String) -> PlanReport {
+    let mut basis =
+        Basis { has_older_files: !question.was.is_empty(), has_requests: true, ..Basis::default() };
+    match question.cluster {
+        Target::Dump { name, .. } => basis.cluster = Some(name.to_owned()),
+        Target::Nodes { managers, workers } => basis.nodes = (managers.into(), workers.into()),
+    }
+    PlanReport::of(Plan {
+        stack,
+        is_new: false,
+        services: Vec::new(),
+        new_networks: 0,
+        ignored_keys: Vec::new(),
+        findings: Vec::new(),
+        what_if: Vec::new(),
+        story: String::new(),
+        begins: SimTime::ZERO,
+        memory: Vec::new(),
+        basis,
+    })
 }

@@ -1,0 +1,19 @@
+//! Docker refuses the old files, so they cannot be what runs now.
+use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::words::plain;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "old-files-invalid",
+    level: Level::Note,
+    topic: Topic::Refusal,
+    meaning: "docker refuses the files of `--was`, so the plan is that of a first deployment",
+    find: |evidence| find(evidence).into_iter().collect(),
+};
+
+fn find(evidence: &Evidence<'_>) -> Option<ReportedFinding> {
+    let error = plain(evidence.runs.prepared.gaps.old_refusal.as_ref()?.trim_end_matches('.'));
+    Some(KIND.finding(
+        None,
+        format!("Docker refuses the old files, so this is planned as a first deployment: {error}."),
+    ))
+}

@@ -1,0 +1,179 @@
+//! The old and the new files of a plan, read so that there is an answer even without variables and private files.
+mod counterpart;
+mod fit;
+mod placeholders;
+mod reader;
+pub(crate) mod refusal;
+pub(crate) mod shown;
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::panic::{RefUnwindSafe, UnwindSafe};
+use std::sync::Arc;
+
+use scenarios::deploy_of_objects;
+use sim_core::model::command::StackDeploy;
+use stacks::{FileError, Objects, Stack, StackError};
+
+pub(crate) use self::counterpart::provide_unknown;
+pub(crate) use self::reader::read_stack;
+pub use self::reader::relative;
+use self::reader::{Reader, Side};
+use crate::assumption::Assumption;
+use crate::question::{PlanError, Question, Target};
+use crate::unknown::{Unknown, UnknownSetting};
+
+/// How the files of a [`Question`] are read. By default, exactly as docker reads them.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Inputs {
+    /// Unset variables, placeholders of scripts and missing files are unknown, and the same before and after.
+    pub allows_unknown: bool,
+    /// Invalid new files give the finding `refused` instead of an error, and invalid old ones a first deployment.
+    pub reports_refusals: bool,
+    /// If neither the files nor what they refer to have changed, nothing is simulated.
+    pub skips_unchanged: bool,
+    /// The old versions of env files, configs and secrets. None: they are the same as now.
+    pub history: Option<Arc<dyn History>>,
+    /// The folder of the old files, if the stack has moved.
+    pub old_folder: Option<String>,
+    /// The variables that had another value for the old files.
+    pub old_variables: BTreeMap<String, String>,
+    /// Why managers refuse the old files, once a run has shown that.
+    pub(crate) old_refusal: Option<String>,
+}
+
+impl Inputs {
+    /// With unknown values and reported refusals, as `swarm-sim plan` reads files.
+    #[must_use]
+    pub fn tolerant() -> Self {
+        Inputs { allows_unknown: true, reports_refusals: true, ..Inputs::default() }
+    }
+}
+
+/// What is known about the files that a stack refers to, such as by a Git repository. Paths are absolute.
+pub trait History: fmt::Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
+    /// The content that a file had for the old deployment.
+    ///
+    /// # Errors
+    /// If it cannot be read. With [`FileError::NotFound`], the file is taken to have been as it is now.
+    fn old_file(&self, path: &str) -> Result<Vec<u8>, FileError>;
+
+    /// True if the old version of the repository has the file.
+    fn was_tracked(&self, path: &str) -> bool;
+
+    /// True if the file is kept out of the repository on purpose.
+    fn is_ignored(&self, path: &str) -> bool;
+}
+
+/// Both sides of a change, as docker has read them.
+pub(crate) struct Sides {
+    pub(crate) stack: Stack,
+    pub(crate) deploy: StackDeploy,
+    pub(crate) was: Option<StackDeploy>,
+    pub(crate) unknown: Unknown,
+    pub(crate) gaps: Gaps,
+    pub(crate) assumptions: Vec<Assumption>,
+}
+
+/// What is wrong with the inputs of a plan without preventing it.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Gaps {
+    /// Why docker refuses the old files.
+    pub(crate) old_refusal: Option<String>,
+    /// The files that are missing and not ignored, by their path from the folder of the stack.
+    pub(crate) missing: Vec<String>,
+}
+
+/// One side, before it becomes a deployment.
+struct Draft {
+    stack: Stack,
+    objects: Objects,
+    settings: Vec<UnknownSetting>,
+}
+
+/// Reads the files of a question.
+pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, PlanError> {
+    let mut reader = Reader::new(question.client, inputs);
+    let has_dump = matches!(question.cluster, Target::Dump { .. });
+    reader.fills_placeholders = reader.needs_filling(question.files, question.was, has_dump);
+    let reader = &reader;
+    let failure = |mut error: StackError| {
+        let files = [question.files, question.was].concat();
+        refusal::make_printable(&mut error, &files, question.client, &reader.unknown.borrow());
+        match inputs.reports_refusals && (reader.has_unreadable_file.get() || refusal::is_limit(&error)) {
+            true => refusal::unreadable(error),
+            false => PlanError::Stack(error),
+        }
+    };
+    let (stack, settings) = reader.stack(Side::New, question.files).map_err(failure)?;
+    let name = question.name_of(&stack)?;
+    let objects = reader.objects(Side::New, &stack, &name).map_err(failure)?;
+    let mut new = Draft { stack, objects, settings };
+    let mut gaps = Gaps { old_refusal: inputs.old_refusal.clone(), missing: Vec::new() };
+    let mut old = None;
+    if !question.was.is_empty() && gaps.old_refusal.is_none() {
+        let before = reader.unknown.borrow().clone();
+        match old_draft(reader, question, &name).map_err(failure) {
+            Ok(draft) => old = Some(draft),
+            Err(PlanError::Stack(error)) if inputs.reports_refusals => {
+                let at = error.at.as_ref().map(|at| format!(" (line {} of {})", at.line, at.file));
+                gaps.old_refusal = Some(refusal::message(&error, question.client) + &at.unwrap_or_default());
+                reader.unknown.replace(before);
+            }
+            Err(error) => return Err(error),
+        }
+    }
+    let mut unknown = reader.unknown.borrow().clone();
+    let mut assumptions = Vec::new();
+    if let Some(old) = &mut old {
+        assumptions.extend(counterpart::align(&mut new, old, &mut unknown));
+        unknown.old_settings.clone_from(&old.settings);
+    }
+    let images = shown::unknown_tags(&new.objects, old.as_ref().map(|old| &old.objects), &name, &unknown);
+    if let (Target::Dump { dump, .. }, true) = (question.cluster, inputs.allows_unknown) {
+        assumptions.extend(counterpart::adopt(&mut new, &name, dump, &mut unknown));
+    }
+    unknown.settings = new.settings;
+    let has_before = old.is_some() || has_dump;
+    assumptions
+        .splice(0..0, shown::summary(&unknown, has_before).into_iter().chain(images.filter(|_| has_before)));
+    let is_ignored = |path: &&String| inputs.history.as_ref().is_some_and(|history| history.is_ignored(path));
+    let config_files: Vec<String> =
+        new.objects.configs.iter().filter_map(|config| unknown.file_with(&config.data)).collect();
+    for path in reader.missing.borrow().iter() {
+        let file = unknown.show(&relative(&question.client.folder, path));
+        // A path with an unknown part may lead to a file that exists.
+        if config_files.contains(&file) && !unknown.has_word(path) && !is_ignored(&path) {
+            gaps.missing.push(file);
+        }
+    }
+    let mut deploy = deploy_of_objects(&name, &new.stack, new.objects).map_err(failure)?;
+    deploy.prune = question.prune;
+    let was =
+        old.map(|old| deploy_of_objects(&name, &old.stack, old.objects)).transpose().map_err(failure)?;
+    Ok(Sides { stack: new.stack, deploy, was, unknown, gaps, assumptions })
+}
+
+fn old_draft(reader: &Reader<'_>, question: &Question<'_>, name: &str) -> Result<Draft, StackError> {
+    let (stack, settings) = reader.stack(Side::Old, question.was)?;
+    let objects = reader.objects(Side::Old, &stack, name)?;
+    deploy_of_objects(name, &stack, objects.clone())?;
+    Ok(Draft { stack, objects, settings })
+}
+
+/// Refuses a name of a stack that docker refuses.
+pub(crate) fn check_name(name: &str) -> Result<(), PlanError> {
+    reader::check_name(name).map_err(|error| PlanError::Refused {
+        problem: error.message,
+        help: "give the stack a name such as `shop`".to_owned(),
+    })
+}
+
+/// The name of a file or folder as the name of a stack: in lower case, and without characters that it cannot have.
+#[must_use]
+pub fn stack_name(text: &str) -> String {
+    let is_allowed = |c: &char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
+    let name: String = text.to_lowercase().chars().filter(is_allowed).collect();
+    if name.is_empty() { "stack".to_owned() } else { name }
+}
