@@ -38,21 +38,21 @@ fn assert_says(output: &str, parts: &[&str]) {
 fn a_folder_of_the_host_is_left_behind_unless_it_is_shared() {
     let keys = "volumes: ['/srv/pg:/var/lib/postgresql/data']";
     let known = update("folder", "postgres:16.1", "postgres:16.2", keys);
-    assert_says(&known, &["PROBLEM On another node than its folder", "If all nodes share the folder"]);
+    assert_says(&known, &["db may start on another node than its data in the host path /srv/pg"]);
     assert_eq!(known.matches("Known images").count(), 1, "{known}");
-    assert_says(&update("folder", "own:1", "own:2", keys), &["WARNING On another node than its folder"]);
+    assert_says(&update("folder", "own:1", "own:2", keys), &["db may start on another node"]);
     let first = output("folder", &[("new.yml", &stack("postgres:16", keys))], &["plan", "-c", "new.yml"]);
-    assert_says(&first, &["db keeps its data in a folder of one node"]);
+    assert_says(&first, &["db may start on another node", "If all nodes share the path"]);
 }
 
 #[test]
 fn the_advice_names_the_node_that_has_the_data() {
     let moved = update("pin", "postgres:16.1", "postgres:16.2", POSTGRES);
-    assert_says(&moved, &["PROBLEM On another node than its volume", "to the node that has the data now"]);
+    assert_says(&moved, &["than its data in the volume shop_dd", "to the node that has the data now"]);
     let pinned = stack("postgres:16", &format!("{POSTGRES}, {PINNED}"));
     let pinned = plan("pin", &stack("postgres:16", POSTGRES), &pinned);
-    assert_says(&pinned, &["The new constraint moves a task", "copy the data first"]);
-    assert!(!pinned.contains("Pin the service"), "{pinned}");
+    assert_says(&pinned, &["The new constraint may move db", "copy the data first"]);
+    assert!(!pinned.contains("Pin db"), "{pinned}");
 }
 
 #[test]

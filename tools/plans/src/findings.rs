@@ -1,8 +1,12 @@
 //! What a deployment does to the users of the services, and what else an operator should know before it.
 mod causes;
+mod commands;
 mod data;
+mod deployed;
 pub(crate) mod kinds;
+mod places;
 mod rollout;
+mod versions;
 
 use std::cmp::Reverse;
 use std::ops::{Deref, DerefMut};

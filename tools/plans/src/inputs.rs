@@ -71,6 +71,7 @@ pub(crate) struct Sides {
     pub(crate) stack: Stack,
     pub(crate) deploy: StackDeploy,
     pub(crate) was: Option<StackDeploy>,
+    pub(crate) was_stack: Option<Stack>,
     pub(crate) unknown: Unknown,
     pub(crate) gaps: Gaps,
     pub(crate) assumptions: Vec<Assumption>,
@@ -150,9 +151,9 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
     }
     let mut deploy = deploy_of_objects(&name, &new.stack, new.objects).map_err(failure)?;
     deploy.prune = question.prune;
-    let was =
-        old.map(|old| deploy_of_objects(&name, &old.stack, old.objects)).transpose().map_err(failure)?;
-    Ok(Sides { stack: new.stack, deploy, was, unknown, gaps, assumptions })
+    let old = old.map(|old| deploy_of_objects(&name, &old.stack, old.objects).map(|was| (was, old.stack)));
+    let (was, was_stack) = old.transpose().map_err(failure)?.unzip();
+    Ok(Sides { stack: new.stack, deploy, was, was_stack, unknown, gaps, assumptions })
 }
 
 fn old_draft(reader: &Reader<'_>, question: &Question<'_>, name: &str) -> Result<Draft, StackError> {

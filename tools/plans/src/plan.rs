@@ -323,7 +323,8 @@ pub fn plan_report(
         is_new,
         new_networks: runs.outcomes[0].new_networks,
         ignored_keys: prepared
-            .ignored
+            .stack
+            .ignored_keys()
             .iter()
             .map(|(service, key)| format!("services.{service}.{key}"))
             .collect(),

@@ -128,13 +128,13 @@ const NODES_WITH_REQUESTS: usize = 200;
 pub(crate) struct Prepared {
     /// The new files, as docker has read them.
     pub(crate) stack: Arc<Stack>,
+    /// The old files, if there are any.
+    pub(crate) was_stack: Option<Arc<Stack>>,
     pub(crate) setup: Arc<Setup>,
     pub(crate) was: Option<StackDeploy>,
     pub(crate) deploy: StackDeploy,
     /// Requests per second by full name.
     pub(crate) load: BTreeMap<String, u64>,
-    /// Keys that docker ignores, each after its service: `api`, `depends_on`.
-    pub(crate) ignored: Vec<(String, String)>,
     /// The codes of findings that the files accept, by service.
     pub(crate) accepted: BTreeMap<String, Vec<String>>,
     /// Secrets and configs whose content the dump does not have.
@@ -170,17 +170,14 @@ impl Prepared {
     }
 }
 
-/// Keys of services that docker ignores silently, or with a warning that is easily missed.
-const IGNORED: [&str; 7] =
-    ["depends_on", "build", "container_name", "restart", "links", "devices", "privileged"];
-
 impl Question<'_> {
     pub(crate) fn prepare(
         &self,
         images: Option<&ImagesFile>,
         inputs: &Inputs,
     ) -> Result<Prepared, PlanError> {
-        let Sides { stack, deploy, was, unknown, gaps, mut assumptions } = inputs::read(self, inputs)?;
+        let Sides { stack, deploy, was, was_stack, unknown, gaps, mut assumptions } =
+            inputs::read(self, inputs)?;
         let keys = stack.service_keys();
         let services: BTreeSet<&str> = keys.iter().map(|(service, _)| service.as_str()).collect();
         let name = deploy.stack.clone();
@@ -255,7 +252,7 @@ impl Question<'_> {
         Ok(Prepared {
             was,
             load: self.load.iter().map(|(service, rate)| (format!("{name}_{service}"), *rate)).collect(),
-            ignored: keys.iter().filter(|(_, key)| IGNORED.contains(&key.as_str())).cloned().collect(),
+            was_stack: was_stack.map(Arc::new),
             accepted: services
                 .iter()
                 .map(|service| {

@@ -1,20 +1,23 @@
-//! What the kinds of findings about data share.
+//! What the runs have shown about the data of a service.
 use sim_core::DataNote;
-use sim_core::model::spec::{Mount, MountKind};
-use sim_core::model::{DataCertainty, ServiceSpec};
+use sim_core::model::DataCertainty;
 
 use super::{Kind, ReportedFinding, how_often};
 use crate::plan::ServicePlan;
 use crate::trial::ServiceOutcome;
-use crate::words::plain;
 
 /// What the new tasks have found in their volumes, in all runs.
-pub(super) fn notes<'a>(seen: &'a [&'a ServiceOutcome]) -> impl Iterator<Item = &'a DataNote> {
+fn notes<'a>(seen: &'a [&'a ServiceOutcome]) -> impl Iterator<Item = &'a DataNote> {
     seen.iter().flat_map(|run| &run.data).map(|(note, _)| note).filter(|note| is_about_data(note))
 }
 
 fn is_about_data(note: &DataNote) -> bool {
     note.certainty != DataCertainty::Possible
+}
+
+/// True if a run has shown this harm.
+pub(super) fn has_shown(seen: &[&ServiceOutcome], harm: fn(&DataNote) -> Option<&'static str>) -> bool {
+    notes(seen).any(|note| harm(note).is_some())
 }
 
 /// A finding for a harm that a run has shown. The first such run gives the details. `harm` says what the service does.
@@ -34,13 +37,4 @@ pub(super) fn first_harm(
     let mut finding = kind.finding(Some(name), format!("{name} {predicate}{often}."));
     finding.reasons.push(format!("{sentence}."));
     Some(finding)
-}
-
-/// The name of a local volume to which a service writes.
-pub(super) fn local_volume(spec: &ServiceSpec) -> Option<String> {
-    let is_local_volume = |mount: &&Mount| {
-        let is_local = matches!(mount.driver.as_str(), "" | "local") && mount.options.driver.is_empty();
-        mount.kind == MountKind::Volume && !mount.source.is_empty() && !mount.read_only && is_local
-    };
-    spec.task.container.mounts.iter().find(is_local_volume).map(|mount| plain(&mount.source))
 }

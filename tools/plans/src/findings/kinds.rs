@@ -1,26 +1,38 @@
 //! The list of all kinds of findings. Each is one file, and the table in `docs/findings.md` is generated from them.
 pub(crate) mod behind_traefik;
+pub(crate) mod check_fails;
+pub(crate) mod check_too_strict;
+pub(crate) mod command_suspect;
 pub(crate) mod content_unknown;
 pub(crate) mod data_damaged;
 pub(crate) mod data_not_checked;
+pub(crate) mod data_not_kept;
 pub(crate) mod data_unusable;
 pub(crate) mod file_missing;
 pub(crate) mod image_may_have_moved;
+pub(crate) mod image_suspect;
 pub(crate) mod key_ignored;
+pub(crate) mod memory_too_low;
+pub(crate) mod must_exist;
 pub(crate) mod never_converges;
+pub(crate) mod not_mounted;
 pub(crate) mod old_files_invalid;
 pub(crate) mod one_node_only;
 pub(crate) mod outage;
+pub(crate) mod path_of_client;
 pub(crate) mod paused;
 pub(crate) mod refused;
 pub(crate) mod requests_lost;
 pub(crate) mod rolled_back;
+pub(crate) mod scaled_to_zero;
 pub(crate) mod setting_removed;
 pub(crate) mod starts_without_data;
 pub(crate) mod stays_behind;
 pub(crate) mod stops_at_once;
 pub(crate) mod two_on_one_volume;
 pub(crate) mod undoes_manual_change;
+pub(crate) mod variable_missing;
+pub(crate) mod variable_suspect;
 pub(crate) mod volume_left_behind;
 pub(crate) mod volume_options_ignored;
 
@@ -33,23 +45,35 @@ pub(crate) const KINDS: &[&Kind] = &[
     &old_files_invalid::KIND,
     &data_unusable::KIND,
     &data_damaged::KIND,
+    &starts_without_data::KIND,
+    &data_not_kept::KIND,
+    &volume_options_ignored::KIND,
     &volume_left_behind::KIND,
     &two_on_one_volume::KIND,
-    &starts_without_data::KIND,
     &data_not_checked::KIND,
-    &volume_options_ignored::KIND,
     &never_converges::KIND,
     &paused::KIND,
     &rolled_back::KIND,
+    &scaled_to_zero::KIND,
+    &check_fails::KIND,
+    &check_too_strict::KIND,
     &stops_at_once::KIND,
     &outage::KIND,
     &requests_lost::KIND,
     &behind_traefik::KIND,
     &undoes_manual_change::KIND,
+    &not_mounted::KIND,
+    &path_of_client::KIND,
+    &image_suspect::KIND,
+    &variable_missing::KIND,
+    &variable_suspect::KIND,
+    &command_suspect::KIND,
+    &memory_too_low::KIND,
     &setting_removed::KIND,
     &one_node_only::KIND,
     &stays_behind::KIND,
     &key_ignored::KIND,
+    &must_exist::KIND,
     &image_may_have_moved::KIND,
     &content_unknown::KIND,
 ];

@@ -5,8 +5,12 @@ use super::how_often;
 use crate::plan::{Runs, ServicePlan};
 use crate::trial::{End, ServiceOutcome};
 
-/// The first run in which a service does not converge, and how often that is so.
+/// The first run in which a service does not converge, and how often that is so. None if its data is the cause, which is a
+/// finding of its own.
 pub(super) fn first_failure<'a>(seen: &[&'a ServiceOutcome]) -> Option<(&'a ServiceOutcome, String)> {
+    if seen.iter().flat_map(|run| &run.data).any(|(note, _)| note.fact.event.ends_the_program()) {
+        return None;
+    }
     let failed: Vec<&ServiceOutcome> = seen.iter().copied().filter(|run| run.end != End::Converged).collect();
     Some((failed.first()?, how_often(failed.len(), seen.len())))
 }

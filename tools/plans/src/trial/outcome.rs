@@ -4,9 +4,7 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{
-    DataCertainty, DataCopy, Network, NetworkId, Service, ServiceSpec, TaskId, UpdateState,
-};
+use sim_core::model::{Network, NetworkId, Service, ServiceSpec, TaskId, UpdateState};
 use sim_core::{DataNote, Store};
 
 use super::progress::{
@@ -56,14 +54,12 @@ pub(crate) struct ServiceOutcome {
     pub(crate) nodes: BTreeSet<String>,
     /// The nodes of its tasks before the deployment.
     pub(crate) nodes_before: BTreeSet<String>,
-    /// Where the data is that its image declares.
-    pub(crate) declared: Vec<DataCopy>,
-    /// The number of ready nodes that meet its constraints, if its placement has changed.
+    /// The number of ready nodes that meet its constraints.
     pub(crate) eligible: usize,
     /// The most memory that one of these nodes has free, in bytes, if the service is stuck.
     pub(crate) free_memory: Option<i64>,
-    /// True if a replacement runs on a node that had no task of the service.
-    pub(crate) has_moved: bool,
+    /// True if its constraints exclude a node on which it has run.
+    pub(crate) excludes_old_node: bool,
     /// What has happened to its data since the deployment, each in a sentence.
     pub(crate) data: Vec<(DataNote, String)>,
     pub(crate) end: End,
@@ -220,20 +216,16 @@ impl Deployed<'_> {
         let kept = tasks.keys().filter(|id| old_tasks.contains_key(id)).count() as u64;
         let (gone, added) = (old_tasks.len() as u64 - kept, tasks.len() as u64 - kept);
         let replaced = gone.min(added);
-        let is_new_node = |node: &String| old_tasks.values().all(|old_node| old_node != node);
 
         // The deployment is not to blame for a service that was stuck before and that it leaves alone.
         let is_untouched = before.is_some_and(|before| !before.has_converged && before.spec == service.spec);
         let end = if is_untouched { End::Converged } else { self.end(service, store) };
-        let has_new_placement =
-            before.is_none_or(|before| before.spec.task.placement != service.spec.task.placement);
         let eligible = || eligible_nodes(service, store, self.trial.seed);
         let (fewest, down) = counts.since(service.id, self.start, self.cluster.now());
-        let replicas = self.cluster.volumes().replicas_of(service.name());
-        let declared = replicas.filter(|replica| replica.certainty == DataCertainty::Declared);
+        let view = self.cluster.simulation().view();
+        let allowed: BTreeSet<&str> = eligible().map(|node| view.host_name(node.host)).collect();
         ServiceOutcome {
             nodes_before: old_tasks.values().cloned().collect(),
-            declared: declared.map(|replica| replica.copy.clone()).collect(),
             before: before.map(|before| Arc::clone(&before.spec)),
             previous: before.and_then(|before| before.previous.clone()),
             after: Some(Arc::clone(&service.spec)),
@@ -242,10 +234,10 @@ impl Deployed<'_> {
             new: added - replaced,
             stopped: gone - replaced,
             data: Vec::new(),
-            has_moved: replaced > 0 && tasks.values().any(is_new_node),
+            excludes_old_node: old_tasks.values().any(|node| !allowed.contains(node.as_str())),
             is_down: tasks.is_empty(),
             nodes: tasks.into_values().collect(),
-            eligible: if has_new_placement { eligible().count() } else { 0 },
+            eligible: allowed.len(),
             free_memory: if let End::Stuck(_) = end {
                 eligible().map(|node| free_memory(node, store)).max()
             } else {

@@ -242,7 +242,7 @@ fn two_databases_write_to_one_volume() {
 fn a_renamed_volume_is_empty() {
     let text = format!("{}volumes: {{data: {{}}}}\n", web("    volumes: ['data:/srv']\n"));
     let plan = Case::was(&text).plan(&text.replace("data:", "pgdata:"));
-    assert!(found(&plan, "starts-without-data").reasons[0].contains("with an empty volume"));
+    assert!(found(&plan, "starts-without-data").text.contains("shop_pgdata is new and empty"));
 }
 
 #[test]
@@ -252,7 +252,7 @@ fn a_volume_keeps_its_first_options() {
     let text =
         format!("{service}volumes: {{data: {{driver_opts: {{type: none, o: bind, device: /old}}}}}}\n");
     let plan = Case::was(&text).plan(&text.replace("/old", "/new"));
-    assert!(found(&plan, "volume-options-ignored").reasons[0].contains("is still the folder /old"));
+    assert!(found(&plan, "volume-options-ignored").reasons[0].contains("still uses the host path /old"));
 }
 
 #[test]

@@ -1,8 +1,10 @@
 //! Plans of deployments: the accidents that they are to prevent, and how they read.
 mod accidents;
 mod advice;
+mod data;
 mod long;
 mod output;
 mod rules;
 mod secrets;
+mod settings;
 mod world;

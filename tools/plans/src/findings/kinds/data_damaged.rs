@@ -11,10 +11,14 @@ pub(crate) const KIND: Kind = Kind {
     level: Level::Problem,
     topic: Topic::Data,
     meaning: "two tasks write at once to data that [does not allow for that](reference/volumes.md#3-what-an-image-says-about-its-data)",
-    find: |evidence| evidence.each_service(|_, service, seen| first_harm(&KIND, service, seen, harm)),
+    find: |evidence| {
+        evidence.each_service(|_, service, seen| {
+            Some(first_harm(&KIND, service, seen, harm)?.at_keys(&["deploy"]))
+        })
+    },
 };
 
-fn harm(note: &DataNote) -> Option<&'static str> {
+pub(super) fn harm(note: &DataNote) -> Option<&'static str> {
     let damages =
         matches!(note.fact.event, DataEvent::SecondWriter { outcome: Some(SecondWriter::Damages), .. });
     damages.then_some("damages its data with two tasks that write at once")

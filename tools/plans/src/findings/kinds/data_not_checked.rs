@@ -1,58 +1,60 @@
 //! Another version gets the data of a service, and no rule says that it can read it.
-use sim_core::model::Storage;
-use sim_core::model::setup::{Reads, image_name};
+use sim_core::model::setup::Reads;
 
-use super::{data_unusable, starts_without_data};
-use crate::findings::data::notes;
+use super::data_unusable;
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::places::{Kept, is_same_volume};
+use crate::findings::versions::{is_same_repository, shown};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::{Runs, ServicePlan};
-use crate::trial::ServiceOutcome;
-use crate::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "data-not-checked",
     level: Level::Warning,
     topic: Topic::Data,
-    meaning: "another image, an unknown version or one for which [`reads`](scenario-format.md#data) has no answer gets the declared data. A note if the image has no rule about versions",
-    find: |evidence| evidence.each_service(unchecked_version),
+    meaning: "an older version or a new major version gets the data of a service, and no [rule](scenario-format.md#data) says that it can read it. For declared data, also another image or a tag without a number. A note for a smaller step of an image without such a rule",
+    find: |evidence| deployed::each(evidence, find),
 };
 
-fn unchecked_version(
-    runs: &Runs<'_>,
-    service: &ServicePlan,
-    seen: &[&ServiceOutcome],
-) -> Option<ReportedFinding> {
-    if notes(seen).any(|note| data_unusable::harm(note).or(starts_without_data::harm(note)).is_some()) {
+pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let (before, (old, new)) = (service.before?, service.images()?);
+    if service.plan.before() == 0 || data_unusable::find(service).is_some() {
         return None;
     }
-    let seen = seen.first()?;
-    let is_kept = |storage| !matches!(storage, Storage::Container | Storage::AnonymousVolume);
-    if service.before() == 0
-        || service.fields.iter().all(|field| field.path != "image")
-        || !seen.declared.iter().any(|copy| is_kept(copy.storage))
-    {
-        return None;
-    }
-    let (old, new) =
-        (&seen.before.as_ref()?.task.container.image, &seen.after.as_ref()?.task.container.image);
-    let extensions = runs.prepared.setup.extensions();
-    let data = extensions.data_of(new)?;
-    let why = match (extensions.data_of(old).map(|data| data.version_of(old)), data.version_of(new)) {
-        _ if image_name(old) != image_name(new) => "They are different images.",
-        (None, _) => "The data of the old image is not described.",
-        (Some(None), _) | (_, None) => "A tag without a number can be any version.",
-        (Some(written), own) if written == own || data.reads.is_complete() => return None,
-        _ => "No rule for these two versions is known.",
+    let mounts = service.data_mounts(service.after);
+    let stays = |old: &Kept<'_>| {
+        mounts.iter().any(|new| new.place == old.place || is_same_volume(old.mount, new.mount))
     };
-    let [old, new] = [old, new].map(|image| plain(image.split('@').next().unwrap_or_default()));
-    let name = &service.name;
+    let kept = service.data_mounts(before).into_iter().find(stays)?;
+    let (old_data, new_data) =
+        (service.behaviour(before).filter(|_| kept.is_declared), service.behaviour(service.after));
+    let rule =
+        old_data.zip(new_data).map(|(was, is)| (was.version_of(old).zip(is.version_of(new)), is.reads));
+    let is_new_major = service.versions().is_some_and(|(old, new)| new.is_new_major_after(&old));
+    let (why, level) = match rule {
+        _ if !is_same_repository(old, new) && kept.is_declared => ("They are different images.", KIND.level),
+        Some((Some(_), reads)) if reads.is_complete() => return None,
+        _ if service.is_downgraded() => {
+            ("The new version is older, and upgrades of data are rarely undone.", KIND.level)
+        }
+        Some(_) if service.is_cache() => return None,
+        _ if is_new_major => {
+            ("A new major version may refuse the files, or convert them for good.", KIND.level)
+        }
+        None => return None,
+        Some((Some((written, own)), _)) if written == own => return None,
+        Some((versions, reads)) => (
+            versions.map_or(
+                "A tag without a number can be any version.",
+                |_| "No rule for these two versions is known.",
+            ),
+            if reads == Reads::Any { Level::Note } else { KIND.level },
+        ),
+    };
+    let (name, old, new) = (service.name, shown(old), shown(new));
     let text =
         format!("It was not checked whether {new} can read the data of {name}, which {old} has written.");
-    let mut finding = KIND.finding(Some(name), text);
-    finding.reasons.push(why.to_owned());
-    finding.reasons.push("Read the upgrade notes of the image, and back up the data first.".to_owned());
-    if data.reads == Reads::Any {
-        finding.level = Level::Note;
-    }
+    let remedy = format!("Read the upgrade notes of the image, and back up {} first.", kept.place);
+    let mut finding = service.finding(&KIND, text, &[why, &remedy]).at_keys(&["image"]);
+    finding.level = level;
     Some(finding)
 }

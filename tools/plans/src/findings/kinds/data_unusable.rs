@@ -4,15 +4,52 @@ use sim_core::model::DataEvent;
 use sim_core::model::setup::SecondWriter;
 
 use crate::findings::data::first_harm;
-use crate::findings::{Kind, Level, Topic};
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::places::Place;
+use crate::findings::versions::{is_same_repository, shown};
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::trial::End;
 
 pub(crate) const KIND: Kind = Kind {
     code: "data-unusable",
     level: Level::Problem,
     topic: Topic::Data,
     meaning: "a new task exits because another one has locked its data, or because its version cannot read it",
-    find: |evidence| evidence.each_service(|_, service, seen| first_harm(&KIND, service, seen, harm)),
+    find: |evidence| deployed::each(evidence, find),
 };
+
+pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let name = service.name;
+    let mut finding = match service.images().zip(unreadable(service)) {
+        Some(((old, new), place)) => {
+            let text = format!("{name} cannot read the data of its earlier version.");
+            let why =
+                format!("{} exits on the files that {} has written to {place}.", shown(new), shown(old));
+            let remedy = "Export the data with the old version, and import it into an empty volume.";
+            service.finding(&KIND, text, &[&why, remedy]).at_keys(&["image"]).about("version")
+        }
+        None => first_harm(&KIND, service.plan, &service.seen, harm)?.at_keys(&["deploy"]),
+    };
+    if service.seen.iter().all(|run| run.end == End::Paused) {
+        finding.text.push_str(" The update pauses.");
+    } else if service.seen.iter().all(|run| run.end == End::RolledBack) {
+        finding.text.push_str(" The update is rolled back.");
+    }
+    Some(finding)
+}
+
+/// The place whose data the new version gets and cannot read. A run only shows that if the task stays on its node.
+fn unreadable(service: &Deployed<'_>) -> Option<Place> {
+    let (before, (old, new)) =
+        (service.before?, service.images().filter(|(old, new)| is_same_repository(old, new))?);
+    let (written, behaviour) =
+        (service.behaviour(before)?.version_of(old)?, service.behaviour(service.after)?);
+    if service.plan.before() == 0 || behaviour.reads.allows(behaviour.version_of(new)?, written) {
+        return None;
+    }
+    let places = |spec| service.data_paths(spec).into_iter().filter_map(|path| Some(path.kept?.place));
+    places(service.after).find(|place| places(before).any(|old| old == *place))
+}
 
 pub(super) fn harm(note: &DataNote) -> Option<&'static str> {
     if matches!(note.fact.event, DataEvent::Unreadable { .. }) {

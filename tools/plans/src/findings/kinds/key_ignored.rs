@@ -1,4 +1,7 @@
 //! Docker ignores a key of the file.
+use sim_core::model::spec::ContainerOptions;
+
+use crate::findings::deployed::{self, Deployed};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
 use crate::words::{list, plain};
 
@@ -6,30 +9,78 @@ pub(crate) const KIND: Kind = Kind {
     code: "key-ignored",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "docker ignores a key, such as `depends_on`",
-    find: find,
+    meaning: "docker ignores a key, such as `devices` or `depends_on`. A problem for `tmpfs` with `read_only`, and a note where little follows",
+    find,
 };
 
-fn find(&Evidence { runs, is_new, .. }: &Evidence<'_>) -> Vec<ReportedFinding> {
-    let mut findings = Vec::new();
-    let waiting = runs.prepared.ignored.iter().filter(|(_, key)| key == "depends_on");
-    let waiting: Vec<&str> = waiting.map(|(service, _)| service.as_str()).collect();
-    // For a stack that runs already, this is nothing new.
-    if is_new && !waiting.is_empty() {
-        let (does, it) = if waiting.len() == 1 { ("does", "its") } else { ("do", "their") };
-        let text = format!(
-            "{} {does} not wait for {it} dependencies: Swarm ignores depends_on and starts all services at once.",
-            list(&waiting)
-        );
-        findings.push(KIND.finding(None, text));
+/// The keys without which a container runs differently, each with what follows or helps.
+const MATTER: [(&str, &str); 13] = [
+    ("cgroup_parent", "its containers stay in the default cgroup"),
+    ("cgroupns_mode", "its containers get the default of the engine"),
+    ("devices", "its containers cannot open these devices"),
+    ("domainname", "its containers get no domain name"),
+    ("ipc", "its containers keep their own shared memory"),
+    ("mac_address", "each task gets a new address"),
+    (
+        "network_mode",
+        "it runs on the networks of the stack. For those of the host, attach the external network `host`",
+    ),
+    ("pid", "its containers see only their own processes"),
+    ("privileged", "its containers run without privileges. `cap_add` does work"),
+    ("security_opt", "its containers get the default profiles"),
+    ("shm_size", "/dev/shm keeps its 64 MB. Mount a `type: tmpfs` there under `volumes`"),
+    ("tmpfs", "it writes these files to disk. Write `type: tmpfs` under `volumes`"),
+    ("userns_mode", "its containers get the default of the engine"),
+];
+
+fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+    let prepared = evidence.runs.prepared;
+    let (keys, old_keys) =
+        (prepared.stack.ignored_keys(), prepared.was_stack.as_ref().map(|was| was.ignored_keys()));
+    let of_service = |service: &Deployed<'_>| {
+        let finding = |pair: &(String, String)| {
+            let is_added = old_keys.as_ref().map_or(service.before.is_none(), |old| !old.contains(pair));
+            let (key, (level, effect)) = (&pair.1, effect(service, &pair.1, is_added)?);
+            let text = format!("Swarm ignores `{key}` of {}: {effect}.", service.name);
+            let mut finding = service.finding(&KIND, text, &[]).at_keys(&[key]).about(key);
+            finding.level = level;
+            Some(finding)
+        };
+        keys.iter().filter(|(name, _)| name == service.name).filter_map(finding).collect::<Vec<_>>()
+    };
+    deployed::each(evidence, of_service).into_iter().chain(of_networks(evidence)).collect()
+}
+
+fn effect(service: &Deployed<'_>, key: &str, is_added: bool) -> Option<(Level, &'static str)> {
+    if key == "tmpfs" && ContainerOptions::of(service.container()).read_only {
+        let effect = "with `read_only`, it cannot write to these paths. Write `type: tmpfs` under `volumes`";
+        return Some((Level::Problem, effect));
     }
-    for (network, options) in &runs.outcomes[0].ignored_network_options {
-        let text = format!(
-            "The network {} exists and keeps its {}: docker does not change networks.",
-            plain(network),
-            list(options)
-        );
-        findings.push(KIND.finding(None, text));
+    if let Some((_, effect)) = MATTER.into_iter().find(|(known, _)| *known == key) {
+        return Some((KIND.level, effect));
     }
-    findings
+    // Despite its warning, the client takes `restart` if there is no `restart_policy`.
+    let keeps_policy = service.before.is_some_and(|before| before.task.restart == service.after.task.restart);
+    match key {
+        // Most files have some of these, so they are only worth a line when they are added.
+        _ if !is_added => None,
+        "depends_on" => Some((KIND.level, "it starts at once, and does not wait for its dependencies")),
+        "links" | "external_links" => {
+            Some((KIND.level, "it finds only the services on its networks, by their names"))
+        }
+        "container_name" => Some((Level::Note, "other containers cannot reach it by that name")),
+        "restart" if keeps_policy => Some((Level::Note, "its restart policy stays as it is")),
+        _ => None,
+    }
+}
+
+fn of_networks(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+    let finding = |(network, options): &(String, Vec<&'static str>)| {
+        let (name, options) = (plain(network), list(options));
+        let text =
+            format!("The network {name} exists and keeps its {options}: docker does not change networks.");
+        let key = crate::words::key(&evidence.runs.prepared.deploy.stack, network);
+        KIND.finding(None, text).at_keys(&["networks", key]).about(network)
+    };
+    evidence.runs.outcomes[0].ignored_network_options.iter().map(finding).collect()
 }

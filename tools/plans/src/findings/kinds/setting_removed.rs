@@ -3,6 +3,7 @@ use reports::plural;
 use sim_core::model::ServiceSpec;
 
 use crate::fields::Change;
+use crate::findings::commands::disables_check;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::plan::ServicePlan;
 use crate::trial::ServiceOutcome;
@@ -22,13 +23,16 @@ fn removed_settings(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Repo
     let is_protection = |path: &str| PROTECTION.iter().any(|start| path.starts_with(start));
     let gone =
         service.fields.iter().filter(|field| field.change == Change::Removed && is_protection(&field.path));
-    let gone: Vec<String> = gone.map(|field| field.path.clone()).collect();
+    let mut gone: Vec<String> = gone.map(|field| field.path.clone()).collect();
     let variables = |spec: &ServiceSpec, is_empty: bool| -> Vec<String> {
         let all = spec.task.container.env.iter().filter_map(|variable| variable.split_once('='));
         let wanted = all.filter(|(_, value)| value.is_empty() == is_empty);
         wanted.map(|(name, _)| plain(name)).collect()
     };
     let (before, after) = (seen.before.as_ref()?, seen.after.as_ref()?);
+    if disables_check(&before.task.container) {
+        gone.retain(|path| path != "healthcheck.test");
+    }
     let had = variables(before, false);
     let empty: Vec<String> = variables(after, true).into_iter().filter(|name| had.contains(name)).collect();
     let mut texts = Vec::new();

@@ -1,33 +1,126 @@
-//! A new task gets another volume than its predecessor.
-use sim_core::DataNote;
-use sim_core::model::DataCertainty;
+//! A change of the mounts takes its data from a service.
+use sim_core::model::Storage;
+use sim_core::model::spec::Mount;
 
-use crate::findings::data::{first_harm, notes};
+use crate::findings::commands;
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::places::{Kept, Place, contains, is_external, is_same_volume, mount_at};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::ServicePlan;
-use crate::trial::ServiceOutcome;
+use crate::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "starts-without-data",
     level: Level::Warning,
     topic: Topic::Data,
-    meaning: "a new task gets another volume than its predecessor: a renamed or an anonymous one. A problem if its image declares its data",
-    find: |evidence| evidence.each_service(|_, service, seen| find(service, seen)),
+    meaning: "a mount with data is renamed, removed, moved or made read-only. A problem if the image declares its data there, and is not a cache",
+    find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
-    let mut finding = first_harm(&KIND, service, seen, harm)?;
-    if notes(seen).any(|note| harm(note).is_some() && note.certainty == DataCertainty::Declared) {
+/// What happens to one set of data.
+struct Loss {
+    text: String,
+    remedy: &'static str,
+    is_certain: bool,
+    /// Its path in the new container.
+    target: String,
+}
+
+const KEEP_OR_COPY: &str = "Keep the old mount, or stop the service and copy the data first.";
+
+pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let before = service.before?;
+    let (old_paths, new_paths) = (service.data_paths(before), service.data_paths(service.after));
+    let mut losses = Vec::new();
+    for (old, new) in old_paths.iter().zip(&new_paths) {
+        losses.extend(match (&old.kept, &new.kept) {
+            (Some(old), kept) => compare(service, old, kept.as_ref(), &new.path),
+            (None, Some(kept)) => first_mount(service, kept),
+            (None, None) => None,
+        });
+    }
+    let others =
+        service.data_mounts(before).into_iter().filter(|old| !old.is_declared || new_paths.is_empty());
+    losses.extend(others.filter_map(|old| of_mount(service, &old)));
+    let (first, more) = losses.split_first()?;
+    let mut finding = service.finding(&KIND, first.text.clone(), &[]).at_keys(&["volumes", &first.target]);
+    finding.reasons.extend(more.iter().map(|loss| loss.text.clone()).chain([first.remedy.to_owned()]));
+    if first.is_certain && !service.is_cache() {
         finding.level = Level::Problem;
-        let accept =
-            "If the data is not needed, write `x-swarm-sim: {accept: [starts-without-data]}` in the service.";
-        finding.reasons.push(accept.to_owned());
     }
     Some(finding)
 }
 
-pub(super) fn harm(note: &DataNote) -> Option<&'static str> {
-    // A move to another node is the finding `volume-left-behind`.
-    let (own, left) = (&note.fact.copy, &note.fact.event.left()?.copy);
-    (left.source != own.source || left.folder != own.folder).then_some("starts without the data that it had")
+/// What becomes of a mount, if the image does not say where its data is.
+fn of_mount(service: &Deployed<'_>, old: &Kept<'_>) -> Option<Loss> {
+    let (container, target) = (service.container(), &old.mount.target);
+    let now = mount_at(container, target)
+        .and_then(|mount| Some(Kept { mount, place: service.place_in(mount, target)?, is_declared: false }));
+    let loss = compare(service, old, now.as_ref(), target)?;
+    let is_moved =
+        |mount: &&Mount| mount.target != *target && service.place(mount).as_ref() == Some(&old.place);
+    let Some(moved) = container.mounts.iter().find(is_moved) else { return Some(loss) };
+    // The program may have been told where its data is now.
+    let values = commands::variables(container).map(|(_, value)| value).chain(commands::words(container));
+    let is_told = values.flat_map(commands::paths).any(|path| contains(&moved.target, path));
+    let (name, place, from, to) = (service.name, &old.place, plain(target), plain(&moved.target));
+    (!is_told).then(|| Loss {
+        text: format!("{name} no longer finds its data at {from}: {place} is now mounted at {to}."),
+        remedy: "Make sure that the program looks there.",
+        is_certain: false,
+        target: moved.target.clone(),
+    })
+}
+
+/// What is lost if a path had one place and gets another, or none.
+fn compare(service: &Deployed<'_>, old: &Kept<'_>, new: Option<&Kept<'_>>, path: &str) -> Option<Loss> {
+    let (name, had) = (service.name, &old.place);
+    let target = new.map_or(path, |new| &new.mount.target).to_owned();
+    let loss = |text, remedy| Some(Loss { text, remedy, is_certain: old.is_declared, target });
+    let Some(new) = new else {
+        let text = format!(
+            "{name} no longer sees the data in {had}; what it writes to {} ends with each task.",
+            plain(path)
+        );
+        return loss(text, KEEP_OR_COPY);
+    };
+    // New options of a volume are a finding of their own.
+    let has_new_options =
+        is_same_volume(old.mount, new.mount) && service.place(old.mount) != service.place(new.mount);
+    if new.place == *had || has_new_options {
+        let text = format!("{name} can no longer write to {had}: the mount is read-only now.");
+        return loss(text, "If the program writes there, remove `ro`.")
+            .filter(|_| new.mount.read_only && !old.mount.read_only);
+    }
+    if [had, &new.place].iter().any(|place| service.is_unknown(&place.source)) {
+        return None;
+    }
+    let instead = match is_new_volume(service, new.mount, &new.place) {
+        true => format!("{} is new and empty", plain(&new.place.source)),
+        false => format!("it gets {} instead", new.place),
+    };
+    loss(format!("{name} no longer sees the data in {had}; {instead}."), KEEP_OR_COPY)
+}
+
+/// A program that has run without a mount gets one.
+fn first_mount(service: &Deployed<'_>, new: &Kept<'_>) -> Option<Loss> {
+    (service.plan.before() > 0 && !service.is_cache()).then(|| Loss {
+        text: format!(
+            "{} leaves its data in its old container: nothing copies it to {}.",
+            service.name, new.place
+        ),
+        remedy: "If you need that data, export it before you deploy.",
+        is_certain: false,
+        target: new.mount.target.clone(),
+    })
+}
+
+/// True if the stack creates a local volume that no service has had.
+fn is_new_volume(service: &Deployed<'_>, mount: &Mount, place: &Place) -> bool {
+    let prepared = service.prepared;
+    let running = prepared.setup.initial.existing.services.iter().map(|existing| &existing.create);
+    let all = running.chain(prepared.was.iter().flat_map(|was| &was.services));
+    let mut mounts = all.flat_map(|create| &create.spec.task.container.mounts);
+    place.storage == Storage::NamedVolume
+        && !is_external(mount)
+        && !mounts.any(|old| is_same_volume(old, mount))
 }

@@ -1,153 +1,118 @@
 //! Tasks that go, or may go, to another node than their data.
-use std::collections::BTreeMap;
+use sim_core::model::constraint::{Constraint, Operator};
+use sim_core::model::{ServiceSpec, Storage};
 
-use sim_core::DataNote;
-use sim_core::model::{DataCertainty, ServiceSpec, Storage};
-
-use crate::findings::data::local_volume;
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, full_name, how_often};
-use crate::plan::{Action, Runs, ServicePlan, replicas};
-use crate::trial::ServiceOutcome;
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::places::{Kept, is_external};
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::plan::replicas;
 use crate::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "volume-left-behind",
     level: Level::Warning,
     topic: Topic::Data,
-    meaning: "a task may start on another node than its local volume or its folder of the host. A problem if the deployment moves it and its image declares its data. Accept it if all nodes share the folder",
-    find: find,
+    meaning: "a task may start on another node than its local volume or host path, because nothing pins it or a new constraint moves it. A problem if a volume has declared data and the task is replaced. Accept it if all nodes share the path",
+    find: |evidence| deployed::each(evidence, find),
 };
 
-/// What a plan cannot know about a folder of a host.
-const MAY_BE_SHARED: &str = "If all nodes share the folder, as over NFS, no data is left behind: then write \
-                             `x-swarm-sim: {accept: [volume-left-behind]}` in the service.";
-
-/// How a service leaves its data. Services that do it in the same way share a finding.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Move {
-    level: Level,
-    /// True if the data is in a folder of the host, and not in a volume.
-    is_folder: bool,
-    remedy: String,
-}
-
-fn find(&Evidence { runs, services, .. }: &Evidence<'_>) -> Vec<ReportedFinding> {
-    let is_open = |service: &&ServicePlan| !runs.prepared.accepts(&service.name, KIND.code);
-    let services: Vec<&ServicePlan> = services.iter().filter(is_open).collect();
-    unpinned(runs, &services).into_iter().chain(abandoned(runs, &services)).collect()
-}
-
-/// New services that may lose their data when a node fails.
-fn unpinned(runs: &Runs<'_>, services: &[&ServicePlan]) -> Option<ReportedFinding> {
-    let (mut names, mut has_folder) = (Vec::new(), false);
-    for service in services.iter().filter(|service| service.action == Action::Create && service.eligible > 1)
+fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let tasks = replicas(service.after).filter(|tasks| *tasks > 0)?;
+    let is_tied = |kept: &Kept<'_>| kept.place.is_local() && !kept.mount.changes_on_purpose();
+    let kept = service.data_mounts(service.after).into_iter().find(is_tied)?;
+    let (mut finding, is_at_stake) = moved(service, &kept).or_else(|| unpinned(service, &kept, tasks))?;
+    // Neither the files nor a dump say what is behind a path or an external volume.
+    if kept.place.storage == Storage::HostPath {
+        finding
+            .reasons
+            .push("If all nodes share the path, as over NFS, accept `volume-left-behind`.".to_owned());
+    } else if is_at_stake
+        && kept.is_declared
+        && !service.is_cache()
+        && !is_external(kept.mount)
+        && !service.is_unknown(&kept.place.source)
     {
-        let Some(seen) = runs.of(&full_name(runs, &service.name)).next() else { continue };
-        let Some(spec) = seen.after.as_ref().filter(|spec| replicas(spec) == Some(1)) else { continue };
-        let is_folder = seen.declared.iter().any(|copy| copy.storage == Storage::HostPath);
-        if is_folder || local_volume(spec).is_some() {
-            names.push(service.name.as_str());
-            has_folder |= is_folder;
-        }
+        finding.level = Level::Problem;
     }
-    let (text, service, starts, it) = match names.as_slice() {
-        [] => return None,
-        [only] => {
-            let place = if has_folder { "a folder" } else { "a volume" };
-            (format!("{only} keeps its data in {place}"), Some(*only), "it starts", "it")
-        }
-        _ => {
-            let place = if has_folder { "volumes or folders" } else { "volumes" };
-            (format!("{} keep their data in {place}", list(&names)), None, "they start", "each")
-        }
-    };
-    let text = format!("{text} of one node, but may run on several.");
-    let mut finding = KIND.finding(service, text);
-    finding.reasons.push(format!(
-        "After a failure {starts} elsewhere without the data. Pin {it} to one node with a placement constraint: to \
-         the node that has the data now, if there is any."
-    ));
-    finding.reasons.extend(has_folder.then(|| MAY_BE_SHARED.to_owned()));
     Some(finding)
 }
 
-/// Services whose new task goes to another node than their data.
-fn abandoned(runs: &Runs<'_>, services: &[&ServicePlan]) -> Vec<ReportedFinding> {
-    let mut moves: BTreeMap<Move, Vec<(&str, String)>> = BTreeMap::new();
-    for service in services {
-        let seen: Vec<&ServiceOutcome> = runs.of(&full_name(runs, &service.name)).collect();
-        let has_volume = |run: &ServiceOutcome| run.after.as_deref().and_then(local_volume).is_some();
-        let has_left = |run: &&ServiceOutcome| {
-            run.has_moved && has_volume(run) || starts_elsewhere(run).next().is_some()
-        };
-        let moved: Vec<&ServiceOutcome> = seen.iter().copied().filter(has_left).collect();
-        let Some(first) = moved.first() else { continue };
-        let surest = moved.iter().flat_map(|run| starts_elsewhere(run)).max_by_key(|note| note.certainty);
-        let is_declared = surest.is_some_and(|note| note.certainty == DataCertainty::Declared);
-        let how = Move {
-            level: if is_declared { Level::Problem } else { KIND.level },
-            is_folder: surest.is_some_and(|note| note.fact.copy.storage == Storage::HostPath),
-            remedy: remedy(runs, service, first),
-        };
-        let text = format!("{}{}", service.name, how_often(moved.len(), seen.len()));
-        moves.entry(how).or_default().push((service.name.as_str(), text));
+/// A new constraint that may exclude the node with the data, and whether it certainly does.
+fn moved(service: &Deployed<'_>, kept: &Kept<'_>) -> Option<(ReportedFinding, bool)> {
+    let before = service.before.filter(|_| service.plan.before() > 0)?;
+    if service
+        .data_mounts(before)
+        .iter()
+        .all(|old| old.place != kept.place && old.mount.source != kept.mount.source)
+    {
+        return None;
     }
-    let finding = |(how, moving): (Move, Vec<(&str, String)>)| {
-        let place = if how.is_folder { "folder" } else { "volume" };
-        let (place, service, start) = match moving.as_slice() {
-            [(only, _)] => (format!("its {place}"), Some(*only), "It starts without its data."),
-            _ => (format!("their {place}s"), None, "They start without their data."),
-        };
-        let texts: Vec<String> = moving.into_iter().map(|(_, text)| text).collect();
-        let text = format!("On another node than {place}: the new task of {}.", list(&texts));
-        let mut finding = KIND.finding(service, text);
-        finding.level = how.level;
-        finding.reasons.push(format!("{start} {}", how.remedy));
-        finding.reasons.extend(how.is_folder.then(|| MAY_BE_SHARED.to_owned()));
-        finding
+    let old = before.task.constraints();
+    let is_same = |left: &Constraint, right: &Constraint| {
+        left.key() == right.key()
+            && left.operator() == right.operator()
+            && left.compares([right.value()]) == (left.operator() == Operator::Equal)
     };
-    moves.into_iter().map(finding).collect()
-}
-
-/// The starts with the same volume or folder as before, but on another host.
-fn starts_elsewhere(run: &ServiceOutcome) -> impl Iterator<Item = &DataNote> {
-    run.data.iter().map(|(note, _)| note).filter(|note| {
-        let own = &note.fact.copy;
-        let left = note.fact.event.left().map(|left| &left.copy);
-        left.is_some_and(|left| {
-            left.host != own.host && left.source == own.source && left.folder == own.folder
+    let mut added = service.after.task.constraints();
+    added.retain(|new| !old.iter().any(|old| is_same(old, new)));
+    let has_unknown = |spec: &ServiceSpec| {
+        spec.task
+            .placement
+            .iter()
+            .flat_map(|placement| &placement.constraints)
+            .any(|text| service.is_unknown(text))
+    };
+    let has_dump = service.prepared.basis.cluster.is_some();
+    if added.is_empty()
+        || has_unknown(before)
+        || has_unknown(service.after)
+        || has_dump && !service.seen[0].excludes_old_node
+    {
+        return None;
+    }
+    // Without a dump the nodes are made up, so only a constraint that contradicts an old one is certain to move the task.
+    let contradicts = |new: &Constraint| {
+        old.iter().any(|old| {
+            old.key() == new.key() && old.operator() == Operator::Equal && !new.compares([old.value()])
         })
-    })
+    };
+    let is_certain = has_dump || added.iter().any(contradicts);
+    let (name, place, moves) = (service.name, &kept.place, if is_certain { "moves" } else { "may move" });
+    let text = format!("The new constraint {moves} {name} away from its data in {place}.");
+    let remedy = format!(
+        "Before you deploy, make sure that the node that has the data now meets it ({}). To move on purpose, stop {name} \
+         and copy the data first.",
+        nodes_with_data(service)
+    );
+    let finding = service.finding(&KIND, text, &[&remedy]).at_keys(&["deploy", "placement", "constraints"]);
+    Some((finding.about("constraint"), is_certain))
 }
 
-/// What keeps a service with its data. A constraint for any other node would take it away for good.
-fn remedy(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutcome) -> String {
-    let constraints = |spec: Option<&ServiceSpec>| {
-        let placement = spec.and_then(|spec| spec.task.placement.as_ref());
-        placement.map(|placement| placement.constraints.clone()).unwrap_or_default()
-    };
-    let before = constraints(seen.before.as_deref());
-    let has_new_constraint = constraints(seen.after.as_deref()).iter().any(|new| !before.contains(new));
-    // Without a dump, the nodes are made up.
-    let node = match seen.nodes_before.first().filter(|_| runs.prepared.basis.cluster.is_some()) {
-        Some(node) => plain(node),
-        None => "`docker service ps` or --cluster shows it".to_owned(),
-    };
-    match (has_new_constraint, service.before() > 1) {
-        (true, false) => format!(
-            "The new constraint moves a task whose node does not meet it. Before you deploy, make sure that only the \
-             node that has the data now meets it ({node}). To move on purpose, stop the service and copy the data first."
+/// A service that has more nodes to choose from than it has tasks, and whether the deployment lets it choose.
+fn unpinned(service: &Deployed<'_>, kept: &Kept<'_>, tasks: u64) -> Option<(ReportedFinding, bool)> {
+    if service.seen[0].eligible as u64 <= tasks {
+        return None;
+    }
+    let name = service.name;
+    let text = format!("{name} may start on another node than its data in {}: nothing pins it.", kept.place);
+    let remedy = match (tasks, service.before) {
+        (1, None) => format!("Pin {name} to one node, with a constraint on node.hostname."),
+        (1, Some(_)) => format!(
+            "Pin {name} to the node that has the data now ({}), with a constraint on node.hostname.",
+            nodes_with_data(service)
         ),
-        (true, true) => "The new constraint moves each task whose node does not meet it. Before you deploy, make sure \
-                         that the nodes that have the data now meet it. To move on purpose, stop the service and copy \
-                         the data first."
-            .to_owned(),
-        (false, false) => format!(
-            "Pin the service to the node that has the data now ({node}), with a constraint on node.hostname. A \
-             constraint for another node leaves the data behind, too."
+        _ => format!(
+            "Each node has its own copy. If each replica of {name} needs its data, make each a service, pinned to its node."
         ),
-        (false, true) => "Swarm cannot pin single replicas. If each needs its own data, give each a service of its \
-                          own, pinned to the node that has its data now."
-            .to_owned(),
+    };
+    let finding = service.finding(&KIND, text, &[&remedy]).at_keys(&["volumes", &kept.mount.target]);
+    Some((finding, service.plan.replaced > 0))
+}
+
+fn nodes_with_data(service: &Deployed<'_>) -> String {
+    let nodes: Vec<String> = service.seen[0].nodes_before.iter().map(|node| plain(node)).collect();
+    match service.prepared.basis.cluster.is_some() && !nodes.is_empty() {
+        true => list(&nodes),
+        false => "`docker service ps` shows it".to_owned(),
     }
 }

@@ -1,19 +1,58 @@
-//! A volume exists, and keeps the options with which it was created.
-use sim_core::DataNote;
-use sim_core::model::DataEvent;
+//! A volume exists, and keeps the driver and the options with which it was created.
+use sim_core::model::LOCAL_DRIVER;
+use sim_core::model::spec::Mount;
 
-use crate::findings::data::first_harm;
-use crate::findings::{Kind, Level, Topic};
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::places::{is_external, is_same_volume};
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "volume-options-ignored",
     level: Level::Warning,
     topic: Topic::Data,
-    meaning: "`driver_opts` have changed, but the volume exists and keeps its old ones",
-    find: |evidence| evidence.each_service(|_, service, seen| first_harm(&KIND, service, seen, harm)),
+    meaning: "`driver` or `driver_opts` have changed, but nodes that have the volume keep the old ones. A problem if declared data is then in two places",
+    find: |evidence| deployed::each(evidence, find),
 };
 
-fn harm(note: &DataNote) -> Option<&'static str> {
-    matches!(note.fact.event, DataEvent::OptionsIgnored { .. })
-        .then_some("does not get the new options of its volume")
+fn find(service: &Deployed<'_>) -> Vec<ReportedFinding> {
+    let old_mounts = service.old_container().map_or(&[][..], |container| &container.mounts);
+    let changed = |new: &Mount| {
+        let old = old_mounts
+            .iter()
+            .find(|old| is_same_volume(old, new) && !is_external(old) && !is_external(new))?;
+        let differs = driver(old) != driver(new) || old.options.driver != new.options.driver;
+        differs.then(|| finding(service, old, new))
+    };
+    let mut findings: Vec<ReportedFinding> = service.container().mounts.iter().filter_map(changed).collect();
+    findings.dedup_by(|left, right| left.subject == right.subject);
+    findings
+}
+
+fn driver(mount: &Mount) -> &str {
+    if mount.driver.is_empty() { LOCAL_DRIVER } else { &mount.driver }
+}
+
+fn finding(service: &Deployed<'_>, old: &Mount, new: &Mount) -> ReportedFinding {
+    let (name, volume) = (service.name, plain(&new.source));
+    let what = if driver(old) == driver(new) { "options" } else { "driver" };
+    let text =
+        format!("{name} does not get the new {what} of {volume} on a node that has this volume already.");
+    let mut finding = service.finding(&KIND, text, &[]).at_keys(&["volumes", &new.target]).about(&volume);
+    match service.place(old).zip(service.place(new)).filter(|(old, new)| old != new) {
+        Some((had, gets)) => {
+            finding.reasons.push(format!("There it still uses {had}, and on other nodes {gets}."));
+            finding
+                .reasons
+                .push("Stop the service, copy the data, and give the volume a new name.".to_owned());
+            let mounts = service.data_mounts(service.after);
+            if !service.is_cache() && mounts.iter().any(|kept| kept.is_declared && kept.mount == new) {
+                finding.level = Level::Problem;
+            }
+        }
+        None => finding
+            .reasons
+            .push("Docker never changes a volume. Under a new name it is created anew.".to_owned()),
+    }
+    finding
 }

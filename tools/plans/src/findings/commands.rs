@@ -1,0 +1,65 @@
+//! What the environment, the command and the health check of a container name.
+use sim_core::model::ContainerSpec;
+
+/// Programs that run a script after `-c`.
+const SHELLS: [&str; 5] = ["sh", "bash", "ash", "dash", "zsh"];
+/// Words that only a shell understands.
+const OPERATORS: [&str; 7] = ["&&", "||", "|", ">", ">>", "2>&1", ">/dev/null"];
+
+/// The names and values of the environment.
+pub(super) fn variables(container: &ContainerSpec) -> impl Iterator<Item = (&str, &str)> {
+    container.env.iter().map(|entry| entry.split_once('=').unwrap_or((entry, "")))
+}
+
+/// The entry point and the command.
+pub(super) fn words(container: &ContainerSpec) -> Vec<&str> {
+    container.command.iter().chain(&container.args).map(String::as_str).collect()
+}
+
+/// The command of the health check, and whether a shell runs it.
+pub(super) fn check(container: &ContainerSpec) -> Option<(&[String], bool)> {
+    let (form, command) = container.health.as_ref()?.test.split_first()?;
+    (!command.is_empty()).then_some((command, form == "CMD-SHELL"))
+}
+
+/// True if the health check of the image is turned off.
+pub(super) fn disables_check(container: &ContainerSpec) -> bool {
+    container.health.as_ref().is_some_and(|health| health.test.first().is_some_and(|form| form == "NONE"))
+}
+
+pub(super) fn file_name(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or_default()
+}
+
+/// The position of the script among the words, if they are `sh -c SCRIPT`.
+pub(super) fn script_at<S: AsRef<str>>(words: &[S]) -> Option<usize> {
+    let shell = words.iter().position(|word| SHELLS.contains(&file_name(word.as_ref())))?;
+    let is_flag = |word: &str| word.starts_with('-') && !word.starts_with("--") && word.ends_with('c');
+    let flag = words[shell..].iter().position(|word| is_flag(word.as_ref()))?;
+    Some(shell + flag + 1).filter(|script| *script < words.len())
+}
+
+/// The first operator of a shell among words that no shell reads.
+pub(super) fn stray_operator<S: AsRef<str>>(words: &[S]) -> Option<&'static str> {
+    let is_there = |operator: &&str| words.iter().any(|word| word.as_ref() == *operator);
+    OPERATORS.into_iter().find(is_there)
+}
+
+/// The variables that a script reads without a default: `$NAME` and `${NAME}`.
+pub(super) fn references(script: &str) -> impl Iterator<Item = &str> {
+    script.split('$').skip(1).filter_map(|rest| {
+        let inner = rest.strip_prefix('{');
+        let rest = inner.unwrap_or(rest);
+        let end = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(rest.len());
+        (end > 0 && (inner.is_none() || rest[end..].starts_with('}'))).then(|| &rest[..end])
+    })
+}
+
+/// The absolute paths in a value, also those after `=`, `unix://` and `file://`.
+pub(super) fn paths(text: &str) -> impl Iterator<Item = &str> {
+    let parts = text.split(|c: char| c.is_whitespace() || "=,;\"'()<>|&`".contains(c));
+    let parts = parts.map(|part| {
+        ["unix://", "file://"].iter().find_map(|scheme| part.strip_prefix(scheme)).unwrap_or(part)
+    });
+    parts.filter(|part| part.len() > 1 && part.starts_with('/') && !part.contains(['$', '*', '{']))
+}

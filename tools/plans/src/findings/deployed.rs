@@ -1,0 +1,84 @@
+//! A service of the files beside what it was before, for the kinds of findings that follow from its settings.
+use scenarios::known_images::{self, KnownImage};
+use sim_core::model::{ContainerSpec, RestartCondition, ServiceSpec};
+
+use super::{Evidence, Kind, ReportedFinding, full_name};
+use crate::plan::ServicePlan;
+use crate::question::Prepared;
+use crate::trial::ServiceOutcome;
+
+/// A service of the files.
+pub(super) struct Deployed<'a> {
+    pub(super) prepared: &'a Prepared,
+    pub(super) plan: &'a ServicePlan,
+    /// Its name in the files.
+    pub(super) name: &'a str,
+    /// None if it is new.
+    pub(super) before: Option<&'a ServiceSpec>,
+    /// As the files have it, also if its update is rolled back.
+    pub(super) after: &'a ServiceSpec,
+    /// What the runs have shown about it. There is at least one.
+    pub(super) seen: Vec<&'a ServiceOutcome>,
+}
+
+/// The services of the files.
+pub(super) fn all<'a>(evidence: &Evidence<'a>) -> Vec<Deployed<'a>> {
+    let (runs, prepared) = (evidence.runs, evidence.runs.prepared);
+    let deployed = |plan: &'a ServicePlan| {
+        let name = full_name(runs, &plan.name);
+        let mut specs = prepared.deploy.services.iter().map(|create| &create.spec);
+        let after = specs.find(|spec| spec.annotations.name == name)?;
+        let seen: Vec<&ServiceOutcome> =
+            runs.outcomes.iter().filter_map(|outcome| outcome.services.get(&name)).collect();
+        let before = seen.first()?.before.as_deref();
+        Some(Deployed { prepared, plan, name: &plan.name, before, after, seen })
+    };
+    evidence.services.iter().filter_map(deployed).collect()
+}
+
+/// Looks at each service of the files.
+pub(super) fn each<F: IntoIterator<Item = ReportedFinding>>(
+    evidence: &Evidence<'_>,
+    find: impl Fn(&Deployed<'_>) -> F,
+) -> Vec<ReportedFinding> {
+    all(evidence).iter().flat_map(find).collect()
+}
+
+impl<'a> Deployed<'a> {
+    pub(super) fn container(&self) -> &'a ContainerSpec {
+        &self.after.task.container
+    }
+
+    pub(super) fn old_container(&self) -> Option<&'a ContainerSpec> {
+        self.before.map(|spec| &spec.task.container)
+    }
+
+    /// The known image that it runs, unless the user has described the image.
+    pub(super) fn known_image(&self) -> Option<&'static KnownImage> {
+        let image = &self.container().image;
+        known_images::of_reference(image).filter(|_| self.prepared.known_images.contains(image))
+    }
+
+    /// True if its tasks are meant to end.
+    pub(super) fn runs_once(&self) -> bool {
+        let restart = self.after.task.restart.as_ref();
+        self.after.mode.is_job() || restart.is_some_and(|policy| policy.condition == RestartCondition::None)
+    }
+
+    /// True if a value has a stand-in, so that nothing follows from it.
+    pub(super) fn is_unknown(&self, text: &str) -> bool {
+        self.prepared.unknown.is_in(text)
+    }
+
+    /// True if a setting such as `deploy.replicas` has a stand-in.
+    pub(super) fn is_unknown_setting(&self, path: &str) -> bool {
+        self.prepared.unknown.is_setting(self.name, path)
+    }
+
+    /// A finding about this service.
+    pub(super) fn finding(&self, kind: &Kind, text: String, reasons: &[&str]) -> ReportedFinding {
+        let mut finding = kind.finding(Some(self.name), text);
+        finding.reasons.extend(reasons.iter().map(|reason| (*reason).to_owned()));
+        finding
+    }
+}

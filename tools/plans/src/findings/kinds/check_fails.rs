@@ -1,0 +1,119 @@
+//! The command of a health check cannot pass. Runs do not carry out commands, so this follows from rules.
+use sim_core::model::{HostId, ServiceSpec};
+
+use crate::findings::commands::{self, file_name};
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::versions::shown;
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::words::list;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "check-fails",
+    level: Level::Warning,
+    topic: Topic::Rollout,
+    meaning: "a health check has shell syntax without a shell, calls a program that the known image lacks, or asks another port or the name of its own service. A problem if it cannot be run at all",
+    find: |evidence| deployed::each(evidence, find),
+};
+
+/// The names by which a container reaches itself.
+const LOCAL_HOSTS: [&str; 3] = ["localhost:", "127.0.0.1:", "0.0.0.0:"];
+
+fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let (command, has_shell) = commands::check(service.container())?;
+    if command.iter().any(|word| service.is_unknown(word)) {
+        return None;
+    }
+    let (subject, level, what) = syntax(command, has_shell)
+        .map(|(level, what)| ("syntax", level, what))
+        .or_else(|| Some(("program", KIND.level, missing_program(service, command, has_shell)?)))
+        .or_else(|| Some(("name", KIND.level, own_name(service)?)))
+        .or_else(|| Some(("port", KIND.level, other_port(service)?)))?;
+    let text = format!("The health check of {} {what}.", service.name);
+    let why = "Swarm stops a task whose check fails, and starts the next one.";
+    let mut finding = service.finding(&KIND, text, &[why]).at_keys(&["healthcheck", "test"]).about(subject);
+    finding.level = level;
+    Some(finding)
+}
+
+fn syntax(command: &[String], has_shell: bool) -> Option<(Level, String)> {
+    if has_shell {
+        return None;
+    }
+    if command[0].trim().contains(' ') {
+        let what = "has a whole command line in place of a program: write CMD-SHELL for CMD";
+        return Some((Level::Problem, what.to_owned()));
+    }
+    let operator = commands::stray_operator(command)?;
+    Some((
+        KIND.level,
+        format!("passes `{operator}` to its program, because CMD has no shell: write CMD-SHELL"),
+    ))
+}
+
+fn missing_program(service: &Deployed<'_>, command: &[String], has_shell: bool) -> Option<String> {
+    let (container, image) = (service.container(), service.known_image()?);
+    let line = command.join(" ");
+    // A script may install the program, and a check may have a second way to pass.
+    let has_fallback = line.split("||").skip(1).any(|rest| !matches!(rest.trim(), "exit 1" | "false"));
+    if !container.command.is_empty() || commands::script_at(&container.args).is_some() {
+        return None;
+    }
+    let first = line.split_whitespace().next().filter(|_| !has_fallback);
+    let is_mounted =
+        |program: &&str| container.mounts.iter().any(|mount| file_name(&mount.target) == *program);
+    let mut programs = has_shell.then_some("sh").into_iter().chain(first.map(file_name));
+    let program = programs.find(|program| image.lacks(&container.image, program) && !is_mounted(program))?;
+    Some(format!("needs {program}, which {} does not have", shown(&container.image)))
+}
+
+fn own_name(service: &Deployed<'_>) -> Option<String> {
+    let names = [service.name, &service.after.annotations.name];
+    let hosts = reports::hosts_of_check(service.after);
+    let what =
+        "asks for the name of its own service, which resolves only once a task is healthy: ask localhost";
+    hosts.iter().any(|host| names.iter().any(|name| name.eq_ignore_ascii_case(host))).then(|| what.to_owned())
+}
+
+fn other_port(service: &Deployed<'_>) -> Option<String> {
+    let (container, asked) = (service.container(), port_of_check(service.after)?);
+    let values = commands::variables(container).map(|(_, value)| value).chain(commands::words(container));
+    let mut numbers = values.flat_map(|value| value.split(|c: char| !c.is_ascii_digit()));
+    if numbers.any(|number| number.parse() == Ok(asked)) {
+        return None;
+    }
+    let profile = service.prepared.setup.images.profile(&container.image, HostId(0));
+    let mut ports: Vec<u16> = match &profile.server.ports {
+        Some(ports) => ports.iter().map(|(_, port)| *port).collect(),
+        None => {
+            // Many programs have a port for checks alone. So it takes a sign that this one is meant to be the usual one.
+            let was_served =
+                |before| port_of_check(before).is_some_and(|port| served_ports(before).contains(&port));
+            let mut published = service.after.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+            let is_meant =
+                service.before.is_some_and(was_served) || published.any(|port| port.published_port == asked);
+            if is_meant { served_ports(service.after) } else { Vec::new() }
+        }
+    };
+    ports.sort_unstable();
+    ports.dedup();
+    let texts: Vec<String> = ports.iter().map(u16::to_string).collect();
+    (!ports.is_empty() && !ports.contains(&asked))
+        .then(|| format!("asks port {asked}, but its container is known to listen on {} only", list(&texts)))
+}
+
+fn port_of_check(spec: &ServiceSpec) -> Option<u16> {
+    let line = commands::check(&spec.task.container)?.0.join(" ");
+    let (_, rest) = LOCAL_HOSTS.into_iter().find_map(|host| line.split_once(host))?;
+    rest.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+}
+
+/// The ports of the container that are published, or that a label gives to Traefik.
+fn served_ports(spec: &ServiceSpec) -> Vec<u16> {
+    let published = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports).map(|port| port.target_port);
+    let labels = spec
+        .annotations
+        .labels
+        .iter()
+        .filter(|(name, _)| name.starts_with("traefik.") && name.ends_with(".port"));
+    published.chain(labels.filter_map(|(_, port)| port.parse().ok())).collect()
+}

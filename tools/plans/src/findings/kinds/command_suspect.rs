@@ -1,0 +1,34 @@
+//! A command is written for a shell that does not read it.
+use crate::findings::commands;
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+
+pub(crate) const KIND: Kind = Kind {
+    code: "command-suspect",
+    level: Level::Warning,
+    topic: Topic::Settings,
+    meaning: "a command has `&&` or a variable but no shell, or the script of `sh -c` is not one word",
+    find: |evidence| deployed::each(evidence, find),
+};
+
+fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let container = service.container();
+    let words = commands::words(container);
+    let is_set = |name: &&str| commands::variables(container).any(|(own, _)| own == *name);
+    let (subject, what) = if let Some(script) = commands::script_at(&words) {
+        let is_cut = script + 1 < words.len()
+            && !words[script].contains([' ', '$', '\n'])
+            && !service.is_unknown(words[script]);
+        ("script", is_cut.then(|| "gives `sh -c` several words, of which it runs only the first".to_owned())?)
+    } else if let Some(operator) = commands::stray_operator(&words) {
+        ("operator", format!("passes `{operator}` to its program, because no shell reads it"))
+    } else {
+        // A word with spaces may be a script for the shell that is the entry point of the image.
+        let single = words.iter().filter(|word| !word.contains(char::is_whitespace));
+        let variable = single.flat_map(|word| commands::references(word)).find(is_set)?;
+        ("variable", format!("passes ${variable} as text, because no shell replaces it"))
+    };
+    let text = format!("The command of {} {what}.", service.name);
+    let key = if container.args.is_empty() { "entrypoint" } else { "command" };
+    Some(service.finding(&KIND, text, &["Write it as `[sh, -c, 'SCRIPT']`."]).at_keys(&[key]).about(subject))
+}

@@ -1,0 +1,52 @@
+//! The data of a program ends with each of its tasks.
+use sim_core::model::setup::SecondWriter;
+
+use super::starts_without_data;
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::words::plain;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "data-not-kept",
+    level: Level::Warning,
+    topic: Topic::Data,
+    meaning: "no mount holds the path at which the image keeps its data, so each task starts empty. A problem if the task of a database is replaced. A cache without mounts is left out",
+    find: |evidence| deployed::each(evidence, find),
+};
+
+fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let (name, container, behaviour) = (service.name, service.container(), service.behaviour(service.after)?);
+    let paths = service.data_paths(service.after);
+    let beside = service.data_mounts(service.after).into_iter().find(|kept| !kept.is_declared);
+    let has_unknown_target = container.mounts.iter().any(|mount| service.is_unknown(&mount.target));
+    if service.runs_once() || has_unknown_target || service.is_cache() && beside.is_none() {
+        return None;
+    }
+    if starts_without_data::find(service).is_some() {
+        return None;
+    }
+    let first = paths.first().filter(|first| !service.is_unknown(&first.path))?;
+    let path = plain(&first.path);
+    let has_fixed_name = !container.hostname.is_empty() && !container.hostname.contains(".Task.ID");
+    let (why, remedy) = match (&first.kept, beside) {
+        (Some(_), _) if !behaviour.per_hostname || has_fixed_name => return None,
+        (Some(_), _) => {
+            ("its folder is named after its host name".to_owned(), "Give it a fixed `hostname`.".to_owned())
+        }
+        (None, Some(kept)) => (
+            format!("it writes to {path}, but {} is mounted at {}", kept.place, plain(&kept.mount.target)),
+            format!("Export the data, then mount a volume at {path} itself."),
+        ),
+        (None, None) => {
+            (format!("no volume is mounted at {path}"), "Export the data before you add one.".to_owned())
+        }
+    };
+    let text = format!("{name} loses its data with each task: {why}.");
+    let mut finding = service.finding(&KIND, text, &[]).at_keys(&["volumes"]);
+    finding.reasons.extend(service.before.map(|_| remedy));
+    let is_database = matches!(behaviour.second_writer, Some(SecondWriter::Fails | SecondWriter::Damages));
+    if service.plan.replaced > 0 && !service.is_cache() && (is_database || service.known_image().is_none()) {
+        finding.level = Level::Problem;
+    }
+    Some(finding)
+}

@@ -1,0 +1,82 @@
+//! A new tag that looks like a mistake.
+use scenarios::known_images::tag_of;
+
+use super::{data_not_checked, data_unusable};
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::versions::{Version, is_same_repository, shown};
+use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::words::list;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "image-suspect",
+    level: Level::Warning,
+    topic: Topic::Settings,
+    meaning: "a service gets an older version, a moving tag in place of a version, or a tag that is spelled in another way; or it keeps a tag that others with its image leave",
+    find,
+};
+
+/// The first words of tags that move.
+const MOVING: [&str; 10] =
+    ["", "latest", "dev", "develop", "edge", "main", "master", "nightly", "stable", "test"];
+
+fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+    let services = deployed::all(evidence);
+    let moved: Vec<(&str, (&str, &str))> =
+        services.iter().filter_map(|service| Some((service.name, service.images()?))).collect();
+    let findings =
+        services.iter().filter_map(|service| new_tag(service).or_else(|| left_behind(service, &moved)));
+    findings.map(|finding| finding.at_keys(&["image"])).collect()
+}
+
+fn new_tag(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let (old, new) = service.images().filter(|(old, new)| is_same_repository(old, new))?;
+    let is_told = data_not_checked::find(service).is_some_and(|finding| finding.level >= KIND.level);
+    if is_told || data_unusable::find(service).is_some() {
+        return None;
+    }
+    let (name, from, to) = (service.name, shown(old), shown(new));
+    let was = Version::of(old)?;
+    let (text, why) = match Version::of(new) {
+        Some(_) if service.is_downgraded() => (
+            format!("{name} goes back from {from} to the older {to}."),
+            "Unless this undoes a release, it is a typo or a stale branch.",
+        ),
+        Some(is) if [(was.prefix, is.prefix), (is.prefix, was.prefix)].contains(&("v", "")) => (
+            format!(
+                "{name} goes from {from} to {to}, {} the `v`.",
+                if is.prefix == "v" { "with" } else { "without" }
+            ),
+            "Most images have their tags in one spelling only. Check that this one exists.",
+        ),
+        None if !new.contains('@') && MOVING.contains(&tag_of(new).split('-').next().unwrap_or_default()) => {
+            (
+                format!("{name} goes from {from} to {to}, which names no version."),
+                "Any later deployment can then bring another one, and the old file cannot bring this one back.",
+            )
+        }
+        Some(_) | None => return None,
+    };
+    Some(service.finding(&KIND, text, &[why]))
+}
+
+/// A service that keeps the tag that it shared with others. Two databases may well have different versions.
+fn left_behind(service: &Deployed<'_>, moved: &[(&str, (&str, &str))]) -> Option<ReportedFinding> {
+    let own = &service.container().image;
+    if service.before.is_none() || service.images().is_some() || service.known_image().is_some() {
+        return None;
+    }
+    let shared = |(_, (old, new)): &&(&str, (&str, &str))| {
+        is_same_repository(old, own) && tag_of(old) == tag_of(own) && is_same_repository(new, own)
+    };
+    let others: Vec<&str> = moved.iter().filter(shared).map(|(name, _)| *name).collect();
+    let (_, (_, new)) = moved.iter().find(shared)?;
+    let go = if others.len() == 1 { "goes" } else { "go" };
+    let text = format!(
+        "{} stays at {}, while {} {go} from there to {}.",
+        service.name,
+        shown(own),
+        list(&others),
+        shown(new)
+    );
+    Some(service.finding(&KIND, text, &[]))
+}

@@ -1,0 +1,69 @@
+//! External objects that the stack has not used before, and that a plan cannot see.
+use std::collections::BTreeSet;
+
+use sim_core::model::FileKind;
+use sim_core::model::command::{ServiceCreate, StackDeploy};
+
+use crate::findings::places::is_external;
+use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::words::plain;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "must-exist",
+    level: Level::Note,
+    topic: Topic::Settings,
+    meaning: "a new external secret, config, network or volume has to exist before the deployment. With a dump only volumes are listed, because the others are checked",
+    find,
+};
+
+const VOLUME: &str = "volume";
+/// The networks that every engine has.
+const BUILT_IN: [&str; 3] = ["host", "bridge", "none"];
+
+fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+    let prepared = evidence.runs.prepared;
+    let running = prepared.setup.initial.existing.services.iter().map(|service| &service.create);
+    let mut old: BTreeSet<(&str, &str)> = running.flat_map(volumes).collect();
+    if let Some(was) = &prepared.was {
+        old.extend(externals(was));
+        old.extend(was.files.iter().map(|file| (file.kind.name(), file.annotations.name.as_str())));
+        old.extend(was.networks.iter().map(|network| ("network", network.annotations.name.as_str())));
+        old.extend(was.services.iter().flat_map(volumes));
+    }
+    let mut new = externals(&prepared.deploy);
+    new.retain(|object| !old.contains(object) && (object.0 == VOLUME || prepared.basis.cluster.is_none()));
+    let of_kind = |kind: &str| {
+        let names: Vec<&str> = new.iter().filter(|(own, _)| *own == kind).map(|(_, name)| *name).collect();
+        let (first, section) = (names.first()?, format!("{kind}s"));
+        let noun = if names.len() == 1 { kind } else { &section };
+        let text =
+            format!("The external {noun} {} must exist before the deployment.", plain(&names.join(", ")));
+        let mut finding = KIND.finding(None, text).at_keys(&[&section, first]).about(kind);
+        let silent = "A node that lacks such a volume creates an empty one, without an error.";
+        finding.reasons.extend((kind == VOLUME).then(|| silent.to_owned()));
+        Some(finding)
+    };
+    ["secret", "config", "network", VOLUME].into_iter().filter_map(of_kind).collect()
+}
+
+fn volumes(create: &ServiceCreate) -> impl Iterator<Item = (&'static str, &str)> {
+    create.spec.task.container.mounts.iter().map(|mount| (VOLUME, mount.source.as_str()))
+}
+
+/// The kinds and names of the objects that a stack uses and does not create.
+fn externals(deploy: &StackDeploy) -> BTreeSet<(&'static str, &str)> {
+    let networks =
+        deploy.external_networks.iter().map(String::as_str).filter(|name| !BUILT_IN.contains(name));
+    let mut objects: BTreeSet<(&str, &str)> = networks.map(|name| ("network", name)).collect();
+    let own: BTreeSet<(&str, &str)> =
+        deploy.files.iter().map(|file| (file.kind.name(), file.annotations.name.as_str())).collect();
+    for container in deploy.services.iter().map(|create| &create.spec.task.container) {
+        for kind in FileKind::ALL {
+            let files = container.files(kind).iter().map(|file| (kind.name(), file.name.as_str()));
+            objects.extend(files.filter(|file| !own.contains(file)));
+        }
+        let mounts = container.mounts.iter().filter(|mount| is_external(mount));
+        objects.extend(mounts.map(|mount| (VOLUME, mount.source.as_str())));
+    }
+    objects
+}

@@ -1,0 +1,40 @@
+//! A service that can run on several nodes mounts a file that lies beside the stack file.
+use sim_core::model::spec::Mount;
+
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::places::is_same_path;
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::words::{list, plain};
+
+pub(crate) const KIND: Kind = Kind {
+    code: "path-of-client",
+    level: Level::Warning,
+    topic: Topic::Settings,
+    meaning: "a service that can run on several nodes mounts a relative path, which docker does not copy to them",
+    find: |evidence| deployed::each(evidence, find),
+};
+
+fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    if service.seen[0].eligible < 2 {
+        return None;
+    }
+    let data: Vec<&Mount> = service.data_mounts(service.after).iter().map(|kept| kept.mount).collect();
+    let lines = service.prepared.stack.service_words(service.name, &["volumes"]);
+    let relative = lines.iter().filter(|line| line.starts_with('.')).filter_map(|line| {
+        let (source, target) = line.split_once(':')?;
+        let target = target.split(':').next()?;
+        let mut mounts = service.container().mounts.iter();
+        mounts
+            .any(|mount| is_same_path(&mount.target, target) && !data.contains(&mount))
+            .then_some((source, target))
+    });
+    let (sources, targets): (Vec<String>, Vec<&str>) =
+        relative.map(|(source, target)| (plain(source), target)).unzip();
+    let text = format!(
+        "{} mounts {}, which only the machine that deploys is known to have.",
+        service.name,
+        list(&sources)
+    );
+    let why = "A node without that path rejects the task. Configs reach every node.";
+    Some(service.finding(&KIND, text, &[why]).at_keys(&["volumes", targets.first()?]))
+}

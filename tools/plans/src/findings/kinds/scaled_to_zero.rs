@@ -1,0 +1,30 @@
+//! A service that ran gets no replicas.
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::plan::replicas;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "scaled-to-zero",
+    level: Level::Warning,
+    topic: Topic::Rollout,
+    meaning: "a service that ran gets no replicas. A problem if it publishes a port",
+    find: |evidence| deployed::each(evidence, find),
+};
+
+fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    if replicas(service.after) != Some(0)
+        || service.plan.before() == 0
+        || service.runs_once()
+        || service.is_unknown_setting("deploy.replicas")
+    {
+        return None;
+    }
+    let port = service.plan.ports.first();
+    let effect = port.map_or(String::new(), |port| format!(", and port {port} no longer answers"));
+    let text = format!("{} is scaled to zero: all its tasks stop{effect}.", service.name);
+    let mut finding = service.finding(&KIND, text, &[]).at_keys(&["deploy", "replicas"]);
+    if port.is_some() {
+        finding.level = Level::Problem;
+    }
+    Some(finding)
+}

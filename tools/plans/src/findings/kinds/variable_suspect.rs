@@ -1,0 +1,99 @@
+//! The name or the value of an environment variable looks like a mistake.
+use std::collections::BTreeSet;
+
+use crate::findings::commands;
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::words::plain;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "variable-suspect",
+    level: Level::Warning,
+    topic: Topic::Settings,
+    meaning: "the name of a variable has a typo, a space or the form of a mount, or its value keeps its quotes",
+    find,
+};
+
+/// Words that many names of variables have. The names of the services and images of a stack count too.
+const WORDS: &str = "ACCESS ADDRESS ADMIN ALLOWED AUTHENTICATION BACKUP BROKER BUCKET CACHE CERTIFICATE CLICKHOUSE CLIENT \
+    CLUSTER CONFIG CONNECTION DATABASE DEBUG DEFAULT DIRECTORY DISABLE DOMAIN ELASTICSEARCH EMAIL ENABLE ENCRYPTION ENDPOINT \
+    ENVIRONMENT EXTERNAL GRAFANA HOSTNAME INTERNAL INTERVAL KAFKA KEYCLOAK MARIADB MEMORY MINIO MONGO MYSQL NETWORK PASSWORD \
+    POSTGRES PRIVATE PROMETHEUS PROTOCOL PROVIDER PROXY PUBLIC RABBITMQ REDIS REPLICATION SECRET SECURITY SERVER SERVICE \
+    SESSION STORAGE TIMEOUT TIMEZONE TOKEN USERNAME VERSION WORKER";
+/// In shorter words, a swap often gives another word.
+const SWAP_MIN: usize = 5;
+/// In shorter words, a letter more or less often gives another word.
+const LETTER_MIN: usize = 8;
+
+fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+    let services = deployed::all(evidence);
+    let names = services.iter().flat_map(|service| [service.name, &service.container().image]);
+    let words = names.chain([WORDS]).flat_map(words_of).filter(|word| word.len() >= SWAP_MIN);
+    let known: BTreeSet<String> = words.map(str::to_ascii_uppercase).collect();
+    services.iter().flat_map(|service| of_service(service, &known)).collect()
+}
+
+fn of_service(service: &Deployed<'_>, known: &BTreeSet<String>) -> Vec<ReportedFinding> {
+    let finding = |entry: &String| {
+        let (name, value) = entry.split_once('=').unwrap_or((entry, ""));
+        // What follows the name in a malformed entry may be its value.
+        let start = plain(name.split([':', ' ']).next().unwrap_or_default());
+        let what = if name.contains(":/") && !entry.contains('=') {
+            "has the form of a mount: is the line `volumes:` missing above it?".to_owned()
+        } else if name.contains(' ') || name.contains(':') && !entry.contains('=') {
+            "has a space or a colon in its name: write NAME=value.".to_owned()
+        } else if keeps_quotes(value) {
+            "has quotes as a part of its value: docker keeps those after `=`.".to_owned()
+        } else if service.is_unknown(name) {
+            return None;
+        } else {
+            format!("may be misspelled: did you mean {}?", corrected(name, known)?)
+        };
+        let text = format!("The variable {start} of {} {what}", service.name);
+        Some(service.finding(&KIND, text, &[]).at_keys(&["environment", &start]).about(&start))
+    };
+    let is_set = |name: &str| commands::variables(service.container()).any(|(own, _)| own == name);
+    let has_twin = |entry: &&String| {
+        corrected(entry.split('=').next().unwrap_or_default(), known).is_some_and(|name| is_set(&name))
+    };
+    service.container().env.iter().filter(|entry| !has_twin(entry)).filter_map(finding).collect()
+}
+
+fn keeps_quotes(value: &str) -> bool {
+    let inner =
+        |quote: char| value.strip_prefix(quote)?.strip_suffix(quote).filter(|inner| !inner.contains(quote));
+    inner('"').or_else(|| inner('\'')).is_some()
+}
+
+fn words_of(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_ascii_alphabetic())
+}
+
+/// The name with a known word in place of one that is a slip away from it.
+fn corrected(name: &str, known: &BTreeSet<String>) -> Option<String> {
+    words_of(name).filter(|word| word.len() >= SWAP_MIN).find_map(|word| {
+        let upper = word.to_ascii_uppercase();
+        let meant = match known.contains(&upper) {
+            true => (word != upper && word[1..] == upper[1..]).then_some(&upper)?,
+            false => known.iter().find(|meant| is_slip(upper.as_bytes(), meant.as_bytes()))?,
+        };
+        let is_lower = word.bytes().all(|byte| byte.is_ascii_lowercase());
+        Some(plain(&name.replacen(
+            word,
+            &if is_lower { meant.to_ascii_lowercase() } else { meant.clone() },
+            1,
+        )))
+    })
+}
+
+/// True if two neighbours are swapped, or an inner letter is missing or added. Endings differ on purpose.
+fn is_slip(word: &[u8], meant: &[u8]) -> bool {
+    let same = word.iter().zip(meant).take_while(|(left, right)| left == right).count();
+    match (&word[same..], &meant[same..]) {
+        _ if same == 0 => false,
+        ([a, b, rest @ ..], [c, d, other @ ..]) if (a, b, rest) == (d, c, other) => true,
+        _ if meant.len() < LETTER_MIN => false,
+        ([_, rest @ ..], other) | (other, [_, rest @ ..]) if rest == other => !rest.is_empty(),
+        _ => false,
+    }
+}

@@ -1,0 +1,185 @@
+//! Where a service keeps its data. It follows from the settings, so that it does not depend on the node that a run chooses.
+use std::fmt;
+use std::path::Path;
+
+use reports::WritableMount;
+use sim_core::model::command::STACK_LABEL;
+use sim_core::model::setup::DataBehaviour;
+use sim_core::model::spec::{Mount, MountKind};
+use sim_core::model::{ContainerSpec, ServiceSpec, Storage};
+
+use super::deployed::Deployed;
+use crate::words::plain;
+
+/// The endings of single files that hold data, and not settings.
+const DATA_FILES: [&str; 4] = [".db", ".sqlite", ".sqlite3", "/acme.json"];
+
+/// A place whose files outlast a task. Displayed as `the volume shop_data`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Place {
+    pub(super) storage: Storage,
+    /// The name of the volume, the path, or the address of the share.
+    pub(super) source: String,
+    /// The folder inside a volume.
+    pub(super) folder: String,
+}
+
+impl Place {
+    /// True if each node has its own.
+    pub(super) fn is_local(&self) -> bool {
+        matches!(self.storage, Storage::NamedVolume | Storage::HostPath)
+    }
+
+    fn is_volume(&self) -> bool {
+        matches!(self.storage, Storage::NamedVolume | Storage::Plugin)
+    }
+
+    fn below(mut self, folder: &str) -> Self {
+        let path = if self.is_volume() { &mut self.folder } else { &mut self.source };
+        for part in folder.split('/').filter(|part| !part.is_empty()) {
+            *path = if path.is_empty() {
+                part.to_owned()
+            } else {
+                format!("{}/{part}", path.trim_end_matches('/'))
+            };
+        }
+        self
+    }
+}
+
+impl fmt::Display for Place {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if !self.folder.is_empty() {
+            write!(f, "the folder {} of ", plain(&self.folder))?;
+        }
+        let kind = match self.storage == Storage::NetworkShare {
+            true => "share",
+            false if self.is_volume() => "volume",
+            false => "host path",
+        };
+        write!(f, "the {kind} {}", plain(&self.source))
+    }
+}
+
+/// A mount with data.
+pub(super) struct Kept<'a> {
+    pub(super) mount: &'a Mount,
+    pub(super) place: Place,
+    /// True if the image says that its data is there.
+    pub(super) is_declared: bool,
+}
+
+/// A path at which an image keeps its data.
+pub(super) struct DataPath<'a> {
+    pub(super) path: String,
+    /// None if the data ends with the task.
+    pub(super) kept: Option<Kept<'a>>,
+}
+
+/// True if a path is a folder or lies in it.
+pub(super) fn contains(folder: &str, path: &str) -> bool {
+    Path::new(path).starts_with(folder)
+}
+
+pub(super) fn is_same_path(left: &str, right: &str) -> bool {
+    Path::new(left) == Path::new(right)
+}
+
+/// The innermost mount that contains a path.
+pub(super) fn mount_at<'a>(container: &'a ContainerSpec, path: &str) -> Option<&'a Mount> {
+    container
+        .mounts
+        .iter()
+        .filter(|mount| contains(&mount.target, path))
+        .max_by_key(|mount| mount.target.len())
+}
+
+/// True for a volume that the files declare as external.
+pub(super) fn is_external(mount: &Mount) -> bool {
+    mount.kind == MountKind::Volume
+        && !mount.source.is_empty()
+        && !mount.options.labels.contains_key(STACK_LABEL)
+}
+
+/// True if two mounts name one volume. It keeps its first options, whatever they say.
+pub(super) fn is_same_volume(left: &Mount, right: &Mount) -> bool {
+    [left, right].iter().all(|mount| mount.kind == MountKind::Volume && !mount.source.is_empty())
+        && left.source == right.source
+}
+
+impl<'a> Deployed<'a> {
+    /// The place behind a mount. None if its files end with the task.
+    pub(super) fn place(&self, mount: &Mount) -> Option<Place> {
+        let (storage, source) = mount.place(&self.prepared.setup);
+        let folder = mount.options.other.get("volume-subpath").map_or("", String::as_str);
+        let lasts = !matches!(storage, Storage::Container | Storage::AnonymousVolume);
+        lasts.then(|| Place { storage, source, folder: String::new() }.below(folder))
+    }
+
+    /// The place of a path in a mount.
+    pub(super) fn place_in(&self, mount: &Mount, path: &str) -> Option<Place> {
+        let rest = Path::new(path).strip_prefix(&mount.target).ok().and_then(Path::to_str);
+        Some(self.place(mount)?.below(rest.unwrap_or_default()))
+    }
+
+    /// What the image says about its data.
+    pub(super) fn behaviour(&self, spec: &ServiceSpec) -> Option<&'a DataBehaviour> {
+        self.prepared.setup.extensions().data_of(&spec.task.container.image).filter(|_| !spec.mode.is_job())
+    }
+
+    /// True if its image is mostly used for data that may be lost.
+    pub(super) fn is_cache(&self) -> bool {
+        self.known_image().is_some_and(|image| image.is_cache())
+    }
+
+    /// The paths at which the image says that it keeps data.
+    pub(super) fn data_paths(&self, spec: &'a ServiceSpec) -> Vec<DataPath<'a>> {
+        let (Some(behaviour), container) = (self.behaviour(spec), &spec.task.container) else {
+            return Vec::new();
+        };
+        let kept = |path: &str| {
+            // A `VOLUME` of the image hides a mount above it.
+            let hides = |mount: &Mount, volume: &str| {
+                contains(volume, path)
+                    && contains(&mount.target, volume)
+                    && !is_same_path(&mount.target, volume)
+            };
+            let above = mount_at(container, path)
+                .filter(|mount| !behaviour.volumes.iter().any(|volume| hides(mount, volume)));
+            let is_inside = |mount: &&Mount| contains(path, &mount.target) && self.seems_to_hold_data(mount);
+            let mount = above.or_else(|| container.mounts.iter().find(is_inside))?;
+            let mut place = self.place_in(mount, path)?;
+            if behaviour.per_hostname {
+                place = place.below(&container.hostname);
+            }
+            Some(Kept { mount, place, is_declared: true })
+        };
+        behaviour.paths_of(container).into_iter().map(|path| DataPath { kept: kept(&path), path }).collect()
+    }
+
+    /// The writable mounts whose files the next task is likely to need, those with declared data first.
+    pub(super) fn data_mounts(&self, spec: &'a ServiceSpec) -> Vec<Kept<'a>> {
+        let mut mounts = self.writable_mounts(spec);
+        mounts.retain(|kept| kept.is_declared || self.seems_to_hold_data(kept.mount));
+        mounts
+    }
+
+    /// The mounts that may hold data and outlast a task, those with declared data first.
+    pub(super) fn writable_mounts(&self, spec: &'a ServiceSpec) -> Vec<Kept<'a>> {
+        let declared: Vec<&Mount> =
+            self.data_paths(spec).into_iter().filter_map(|path| Some(path.kept?.mount)).collect();
+        let kept = |mount: &'a Mount| {
+            Some(Kept { mount, place: self.place(mount)?, is_declared: declared.contains(&mount) })
+        };
+        let mut mounts: Vec<Kept<'a>> =
+            WritableMount::all(spec).map(WritableMount::mount).filter_map(kept).collect();
+        mounts.sort_by_key(|kept| !kept.is_declared);
+        mounts
+    }
+
+    fn seems_to_hold_data(&self, mount: &Mount) -> bool {
+        let (storage, source) = mount.place(&self.prepared.setup);
+        mount.seems_to_hold_data(storage, &source)
+            || !mount.read_only && DATA_FILES.iter().any(|ending| mount.target.ends_with(ending))
+    }
+}

@@ -1,0 +1,77 @@
+//! The versions that the tags of images stand for.
+use std::cmp::Ordering;
+
+use scenarios::known_images::tag_of;
+use sim_core::model::image::ImageReference;
+
+use super::deployed::Deployed;
+use crate::words::plain;
+
+/// What tags have before their numbers.
+const PREFIXES: [&str; 6] = ["version-", "release-", "RELEASE.", "pg", "v", ""];
+/// A single number above this is a build or a date, and says nothing about formats.
+const MAJOR_MAX: u64 = 99;
+
+/// The numbers at the beginning of a tag, such as `v3.4.1-alpine`.
+pub(super) struct Version {
+    pub(super) prefix: &'static str,
+    numbers: Vec<u64>,
+}
+
+impl Version {
+    /// None for a name such as `latest`, and for the id of a commit.
+    pub(super) fn of(reference: &str) -> Option<Self> {
+        let tag = tag_of(reference);
+        let (prefix, rest) =
+            PREFIXES.into_iter().find_map(|prefix| Some((prefix, tag.strip_prefix(prefix)?)))?;
+        let (digits, after) =
+            rest.split_at(rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len()));
+        let numbers: Vec<u64> = digits.split('.').map_while(|number| number.parse().ok()).collect();
+        let is_date = digits.len() == 8 && digits.starts_with("20");
+        let is_commit =
+            numbers.len() == 1 && (after.starts_with(char::is_alphabetic) || digits.len() > 6 && !is_date);
+        (!numbers.is_empty() && !is_commit).then_some(Version { prefix, numbers })
+    }
+
+    /// Compares the numbers that both have: `3.6` stands for any `3.6.x`. None if they count in different ways.
+    pub(super) fn compare(&self, other: &Version) -> Option<Ordering> {
+        let is_date = |version: &Version| version.numbers[0] >= 2000;
+        let length = self.numbers.len().min(other.numbers.len());
+        (is_date(self) == is_date(other)).then(|| self.numbers[..length].cmp(&other.numbers[..length]))
+    }
+
+    pub(super) fn is_new_major_after(&self, old: &Version) -> bool {
+        old.numbers[0] < self.numbers[0] && self.numbers[0] <= MAJOR_MAX
+    }
+}
+
+/// True if two references differ at most in their tags and digests.
+pub(super) fn is_same_repository(left: &str, right: &str) -> bool {
+    let name = |reference| ImageReference::parse(reference).map(|image| image.name().to_string());
+    name(left) == name(right)
+}
+
+/// A reference without its digest.
+pub(super) fn shown(reference: &str) -> String {
+    plain(reference.split('@').next().unwrap_or_default())
+}
+
+impl<'a> Deployed<'a> {
+    /// The old and the new image, if their names or tags differ and both are known.
+    pub(super) fn images(&self) -> Option<(&'a str, &'a str)> {
+        let (old, new) = (self.old_container()?.image.as_str(), self.container().image.as_str());
+        let is_same = is_same_repository(old, new) && tag_of(old) == tag_of(new);
+        (!is_same && !self.is_unknown(old) && !self.is_unknown(new)).then_some((old, new))
+    }
+
+    /// The old and the new version, if the tag of its image changes.
+    pub(super) fn versions(&self) -> Option<(Version, Version)> {
+        let (old, new) = self.images().filter(|(old, new)| is_same_repository(old, new))?;
+        Version::of(old).zip(Version::of(new))
+    }
+
+    /// True if it gets an older version of its image.
+    pub(super) fn is_downgraded(&self) -> bool {
+        self.versions().is_some_and(|(old, new)| new.compare(&old) == Some(Ordering::Less))
+    }
+}

@@ -1,0 +1,188 @@
+//! Mistakes in the settings of a service that docker accepts.
+use plans::{Level, Plan};
+
+use crate::world::{Case, found};
+
+fn stack(keys: &str) -> String {
+    let image = if keys.contains("image:") { "" } else { "image: 'shop/app:1.4', " };
+    format!(
+        "services: {{app: {{{image}{keys}}}}}\nsecrets: {{key: {{external: true}}}}\n\
+         configs: {{site: {{external: true}}}}\nvolumes: {{files: {{external: true}}}}\n"
+    )
+}
+
+fn changed(old: &str, new: &str) -> Plan {
+    Case::was(&stack(old)).plan(&stack(new))
+}
+
+/// Each case has the old keys, the new keys, and a part of the finding. The way back has no such finding.
+#[track_caller]
+fn assert_found(code: &str, cases: &[(&str, &str, &str)]) {
+    for (old, new, part) in cases {
+        let text = found(&changed(old, new), code).text.clone();
+        assert!(text.contains(part), "no `{part}` in: {text}");
+        assert_absent(code, &[(new, old)]);
+    }
+}
+
+#[track_caller]
+fn assert_absent(code: &str, cases: &[(&str, &str)]) {
+    for (old, new) in cases {
+        let plan = changed(old, new);
+        assert!(plan.findings.iter().all(|finding| finding.code != code), "{new}:\n{}", plan.to_text(true));
+    }
+}
+
+#[test]
+fn keys_that_docker_drops() {
+    assert_found(
+        "key-ignored",
+        &[("", "shm_size: 1g", "keeps its 64 MB"), ("", "privileged: true", "cap_add")],
+    );
+    assert_absent("key-ignored", &[("", "privileged: false"), ("", "restart: on-failure")]);
+    let plan = changed("", "read_only: true, tmpfs: [/tmp], expose: ['80']");
+    assert_eq!(found(&plan, "key-ignored").level, Level::Problem);
+    assert_eq!(plan.ignored_keys, ["services.app.expose", "services.app.tmpfs"]);
+}
+
+#[test]
+fn a_service_is_scaled_to_zero() {
+    let old = "ports: ['80:80']";
+    assert_found(
+        "scaled-to-zero",
+        &[(old, &format!("{old}, deploy: {{replicas: 0}}"), "port 80 no longer answers")],
+    );
+}
+
+#[test]
+fn new_external_objects_must_exist() {
+    assert_found(
+        "must-exist",
+        &[("", "secrets: [key]", "secret key"), ("", "volumes: ['files:/f:ro']", "volume files")],
+    );
+    assert_absent("must-exist", &[("secrets: [key]", "secrets: [key], user: app")]);
+}
+
+#[test]
+fn files_that_a_service_names_or_loses() {
+    let variable = "environment: {KEY_FILE: /run/secrets/key}";
+    let socket = "volumes: ['/var/run/docker.sock:/var/run/docker.sock']";
+    assert_found(
+        "not-mounted",
+        &[
+            (&format!("{variable}, secrets: [key]"), variable, "KEY_FILE of app still names the secret key"),
+            ("", variable, "is not among its secrets"),
+            (
+                "command: --config=/site, configs: [site]",
+                "command: --config=/site",
+                "still names the config site",
+            ),
+            ("configs: [site]", "", "no longer gets the config site at /site"),
+            (socket, &format!("{socket}, command: -H unix:///proxy/docker.sock"), "a socket of the engine"),
+        ],
+    );
+    let linked = format!("{socket}, command: -H unix:///run/docker.sock");
+    assert_absent("not-mounted", &[(&format!("{variable}, secrets: [key]"), ""), ("", &linked)]);
+    assert_found(
+        "path-of-client",
+        &[("", "volumes: ['./site.conf:/etc/site.conf:ro']", "mounts ./site.conf")],
+    );
+}
+
+#[test]
+fn tags_that_look_wrong() {
+    assert_found(
+        "image-suspect",
+        &[("", "image: 'shop/app:1.3.9'", "goes back"), ("", "image: shop/app", "names no version")],
+    );
+    assert!(found(&changed("image: 'shop/app:v1.3'", ""), "image-suspect").text.contains("without the `v`"));
+    let both = |worker: &str, web: &str| {
+        format!("services: {{web: {{image: 'a:{web}'}}, worker: {{image: 'a:{worker}'}}}}")
+    };
+    let plan = Case::was(&both("1.0", "1.0")).plan(&both("1.0", "1.1"));
+    assert!(found(&plan, "image-suspect").text.starts_with("worker stays at a:1.0"));
+}
+
+#[test]
+fn health_checks_that_cannot_pass() {
+    let check = |keys: &str, test: &str| format!("{keys}healthcheck: {{test: {test}}}");
+    let (redis, port) = ("image: 'redis:7', ", "ports: ['80:8000'], ");
+    assert_found(
+        "check-fails",
+        &[
+            ("", &check("", "[CMD, 'curl -f localhost']"), "write CMD-SHELL"),
+            ("", &check("", "'curl -f http://app/'"), "name of its own service"),
+            (
+                redis,
+                &check(redis, "'curl localhost:6379 || exit 1'"),
+                "needs curl, which redis:7 does not have",
+            ),
+            (&check(port, "'curl localhost:8000'"), &check(port, "'curl localhost:80'"), "asks port 80"),
+        ],
+    );
+    assert_absent("check-fails", &[(port, &check(port, "'curl localhost:9090/health'"))]);
+}
+
+#[test]
+fn health_checks_that_give_up_early() {
+    let check = |times: &str| format!("healthcheck: {{test: ready, {times}}}");
+    let quick = format!("image: 'mysql:8.4', {}", check("interval: 2s"));
+    assert_found(
+        "check-too-strict",
+        &[
+            (
+                &check("start_period: 3m"),
+                &check("start_period: 20s"),
+                "after 80 s, and no longer after 4 min",
+            ),
+            ("image: 'mysql:8.4'", &quick, "needs 15 s to start (assumed)"),
+            ("healthcheck: {disable: true}", "", "it was disabled"),
+        ],
+    );
+}
+
+#[test]
+fn variables_and_commands() {
+    let variable = |entry: &str| format!("environment: [{entry}]");
+    assert_found(
+        "variable-suspect",
+        &[
+            ("", &variable("KAKFA_HOSTS=k"), "did you mean KAFKA_HOSTS?"),
+            ("", &variable("APP_DATBASE=shop"), "did you mean APP_DATABASE?"),
+            ("", &variable("'data:/data'"), "has the form of a mount"),
+            ("", &variable("'MODE=\"fast\"'"), "has quotes"),
+        ],
+    );
+    assert_absent(
+        "variable-suspect",
+        &[("", &variable("DATABASES=1, SERVE=1, 'Logging:Level=1', DISABLED=1"))],
+    );
+    let script = "command: [sh, -c, 'run $$MODE']";
+    let postgres = "image: 'postgres:16', ";
+    assert_found(
+        "variable-missing",
+        &[
+            (&format!("{script}, {}", variable("MODE=1")), script, "still reads MODE"),
+            (
+                &format!("{postgres}{}", variable("POSTGRES_PASSWORD=x")),
+                postgres,
+                "does not get POSTGRES_PASSWORD",
+            ),
+        ],
+    );
+    assert_found(
+        "command-suspect",
+        &[
+            (script, "command: migrate && serve", "`&&`"),
+            (script, "command: sh -c run fast", "only the first"),
+        ],
+    );
+}
+
+#[test]
+fn a_memory_limit_below_the_heap() {
+    let limit = |size: &str| {
+        format!("environment: [JAVA_OPTS=-Xmx1g], deploy: {{resources: {{limits: {{memory: {size}}}}}}}")
+    };
+    assert_found("memory-too-low", &[(&limit("2g"), &limit("512m"), "Java heap")]);
+}
