@@ -211,8 +211,11 @@ pub(crate) struct StormArguments {
 
 #[derive(Args, Debug)]
 pub(crate) struct PlanArguments {
-    /// Stack file, as for `docker stack deploy`; may be repeated, - for standard input
-    #[arg(short, long, value_name = "FILE", required = true, value_delimiter = ',', value_hint = ValueHint::FilePath)]
+    /// Stack files, each a stack of its own, named after the file or its folder; or NAME=FILE[,FILE]
+    #[arg(value_name = "STACK", required_unless_present = "compose_file", value_hint = ValueHint::FilePath)]
+    pub(crate) stacks: Vec<String>,
+    /// File of one stack, as for `docker stack deploy`; may be repeated, - for standard input
+    #[arg(short, long, value_name = "FILE", value_delimiter = ',', value_hint = ValueHint::FilePath)]
     pub(crate) compose_file: Vec<String>,
     /// File from `swarm-sim dump` or `docker inspect`, or - for standard input; may be repeated
     #[arg(long, value_name = "DUMP", value_delimiter = ',', conflicts_with_all = ["managers", "workers", "was"])]
@@ -224,9 +227,12 @@ pub(crate) struct PlanArguments {
     /// Number of workers, if there is no dump
     #[arg(long, value_name = "N", default_value_t = 5, value_parser = whole_number(0, 10_000_u16))]
     pub(crate) workers: u16,
-    /// Stack file as it is deployed now, if there is no dump; may be repeated
+    /// What is deployed now, if there is no dump: git:REF, or the old stack file; may be repeated
     #[arg(long, value_name = "FILE", value_delimiter = ',', value_hint = ValueHint::FilePath)]
     pub(crate) was: Vec<String>,
+    /// File with variables for the stack files; may be repeated. Unset ones are taken to stay the same
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
+    pub(crate) env_file: Vec<String>,
     /// Name of the stack [default: the one in the dump that has these services, or the folder of the file]
     #[arg(long, value_name = "NAME")]
     pub(crate) stack: Option<String>,
@@ -325,7 +331,7 @@ pub(crate) struct ListArguments {
 
 #[derive(Args, Debug)]
 pub(crate) struct NewArguments {
-    /// Stack files for the scenario to deploy, as one stack. It refers to them by these paths
+    /// Stack files for the scenario to deploy, as one stack. It refers to them by their paths
     #[arg(value_name = "STACK", group = "stack_files", value_hint = ValueHint::FilePath)]
     pub(crate) files: Vec<String>,
     /// Print this scenario of the library; `swarm-sim list` shows the names

@@ -1,26 +1,42 @@
 //! `swarm-sim plan`: what a deployment of a stack will do, before it is done.
+mod git;
+mod names;
+mod older;
+mod variables;
+
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 use std::time::SystemTime;
 
 use indicatif::ProgressBar;
-use plans::{Level, PlanError, PlanOptions, PlanReport, PlanSet, Question, Target, Verdict};
+use plans::{
+    Inputs, Level, Neighbour, PlanError, PlanOptions, PlanReport, PlanSet, Question, Target, Verdict,
+};
 use scenarios::ScenarioError;
+use scenarios::dump::Dump;
 use scenarios::known_images::ImagesFile;
 use scenarios::limits::{self, Budget};
 use stacks::{Client, StackFile};
 
+use self::names::NamedStack;
+use self::older::Older;
+use self::variables::EnvFiles;
 use super::import::read_dump;
 use crate::arguments::{FailOn, PlanArguments, PlanFormat};
 use crate::failure::CliError;
 use crate::files::{client_in, read_input};
-use crate::source::{STANDARD, label, variables};
+use crate::source::{STANDARD, label};
 use crate::{ExitStatus, output, progress};
 
 pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
-    let files = read_files(&arguments.compose_file)?;
-    let was = read_files(&arguments.was)?;
+    let mut stacks = names::stacks(&arguments.compose_file, &arguments.stacks, arguments.stack.as_deref())?;
+    check_inputs(arguments, &stacks)?;
+    let mut older = Older::of(&arguments.was, stacks.len())?;
+    let files = stacks.iter().map(|stack| read_files(&stack.files)).collect::<Result<Vec<_>, _>>()?;
+    let env_files = EnvFiles::read(&arguments.env_file)?;
+    let variables = env_files.variables()?;
+    let client_of = |stack: &NamedStack| Client { variables: variables.clone(), ..client(&stack.files[0]) };
     let dump = match arguments.cluster.as_slice() {
         [] => None,
         files => Some(read_dump(files)?),
@@ -32,27 +48,43 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         [first, others @ ..] if !others.is_empty() => format!("{} and {} more", name(first), others.len()),
         files => files.iter().map(name).collect(),
     };
-    let client = client(&arguments.compose_file[0]);
     let mut options = PlanOptions::default();
-    options.inputs = plans::Inputs::tolerant();
+    options.inputs = Inputs::tolerant();
     options.ties = arguments.ties.rule().unwrap_or(options.ties);
     options.images = arguments.images.as_deref().map(read_images).transpose()?;
-    let question = Question {
-        files: &files,
-        client: &client,
-        stack: arguments.stack.as_deref(),
-        cluster: match &dump {
-            Some(dump) => Target::Dump { dump, name: &name },
-            None => Target::Nodes { managers: arguments.managers, workers: arguments.workers },
-        },
-        was: &was,
-        images: None,
-        load: arguments.load.iter().cloned().collect::<BTreeMap<String, u64>>(),
-        prune: arguments.prune,
-        now: Some(SystemTime::now()),
-    };
-    let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
-    let set = PlanSet::new(vec![simulate(&question, &options, &bar)?]);
+    if stacks.iter().any(|stack| stack.is_guessed) || stacks.len() > 1 {
+        let read = |(stack, files): (&NamedStack, &Vec<StackFile>)| {
+            Neighbour::read(stack.name.as_deref()?, files, &client_of(stack))
+        };
+        let mut neighbours: Vec<Option<Neighbour>> = stacks.iter().zip(&files).map(read).collect();
+        if let Some(dump) = &dump {
+            find_in_dump(&mut stacks, &mut neighbours, dump);
+        }
+        options.inputs.neighbours = neighbours.into_iter().flatten().collect();
+        options.inputs.skips_unchanged = stacks.len() > 1;
+    }
+    let mut reports = Vec::new();
+    for (stack, files) in stacks.iter().zip(&files) {
+        let (client, mut options) = (client_of(stack), options.clone());
+        let was = older.read((&stack.files, files), &client.folder, &env_files, &mut options.inputs)?;
+        let question = Question {
+            files,
+            client: &client,
+            stack: stack.name.as_deref(),
+            cluster: match &dump {
+                Some(dump) => Target::Dump { dump, name: &name },
+                None => Target::Nodes { managers: arguments.managers, workers: arguments.workers },
+            },
+            was: &was,
+            images: None,
+            load: arguments.load.iter().cloned().collect::<BTreeMap<String, u64>>(),
+            prune: arguments.prune,
+            now: Some(SystemTime::now()),
+        };
+        let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
+        reports.push(simulate(&question, &options, &bar)?);
+    }
+    let set = PlanSet::new(reports);
     match arguments.format {
         PlanFormat::Text => output::print(&set.to_text(arguments.details))?,
         PlanFormat::Markdown => output::print_plain(&set.to_markdown())?,
@@ -61,6 +93,30 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     }
     let has_failed = set.reports.iter().any(|report| fails(report, arguments.fail_on));
     Ok(if has_failed { ExitStatus::Failed } else { ExitStatus::Passed })
+}
+
+/// Refuses arguments that do not go together, before anything is read.
+fn check_inputs(arguments: &PlanArguments, stacks: &[NamedStack]) -> Result<(), CliError> {
+    if stacks.len() > 1 && !arguments.load.is_empty() {
+        return Err(CliError::refused("--load names a service of one stack", "plan that stack alone"));
+    }
+    let others = [&arguments.was, &arguments.env_file, &arguments.cluster].into_iter().flatten();
+    let names = stacks.iter().flat_map(|stack| &stack.files).chain(others);
+    match names.filter(|name| *name == STANDARD).count() {
+        0 | 1 => Ok(()),
+        _ => Err(CliError::refused("only one file can come from standard input", "save the others as files")),
+    }
+}
+
+/// Gives stacks that are named after their files the names under which a cluster runs them.
+fn find_in_dump(stacks: &mut [NamedStack], neighbours: &mut [Option<Neighbour>], dump: &Dump) {
+    let mut taken: Vec<String> = stacks.iter().filter_map(|stack| stack.name.clone()).collect();
+    for (stack, neighbour) in stacks.iter_mut().zip(neighbours).filter(|(stack, _)| stack.is_guessed) {
+        if let Some(name) = neighbour.as_mut().and_then(|neighbour| neighbour.rename_as_in(dump, &taken)) {
+            taken.push(name.clone());
+            stack.name = Some(name);
+        }
+    }
 }
 
 fn simulate(
@@ -104,7 +160,7 @@ fn fails(report: &PlanReport, fail_on: FailOn) -> bool {
 pub(crate) fn client(first: &str) -> Client<'static> {
     let here = std::env::current_dir().unwrap_or_default();
     let mut client = client_in(&here);
-    client.variables = variables();
+    client.variables = crate::source::variables();
     if first != STANDARD {
         client.folder = client.folder_of(first);
     }

@@ -9,6 +9,12 @@ pub(crate) fn is_standard_output(path: &Path) -> bool {
     [STANDARD, "/dev/stdout", "/dev/fd/1", "/proc/self/fd/1"].iter().any(|name| path == Path::new(name))
 }
 
+/// The folder of the file that standard output is redirected to, where the system tells.
+pub(crate) fn folder_of_standard_output() -> Option<PathBuf> {
+    let file = fs::read_link("/proc/self/fd/1").ok().filter(|file| file.is_file())?;
+    file.parent().map(Path::to_owned)
+}
+
 /// True for what exists and is neither a file nor a folder: a pipe, a device or a socket.
 pub(super) fn is_special(path: &Path) -> bool {
     fs::metadata(path).is_ok_and(|data| !data.is_file() && !data.is_dir())
@@ -34,7 +40,7 @@ pub(super) fn parent(path: &Path) -> &Path {
 }
 
 /// The absolute path without links and dots. Unlike [`fs::canonicalize`], it also works for a file that does not exist yet.
-pub(super) fn canonical(path: &Path) -> PathBuf {
+pub(crate) fn canonical(path: &Path) -> PathBuf {
     let path = target(path);
     match (fs::canonicalize(&path), path.file_name()) {
         (Ok(canonical), _) => canonical,

@@ -2,12 +2,13 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use plans::{FirstScenario, Question, Target, first_scenario_with};
+use plans::{FirstScenario, Question, Target, first_scenario_with, relative};
 use stacks::StackFile;
 
 use super::{Input, STANDARD, ScenarioSource};
 use crate::commands::plan::{client, read_images, refusal};
 use crate::failure::CliError;
+use crate::files::{canonical, folder_of_standard_output};
 use crate::progress;
 
 /// How a stack file becomes a scenario.
@@ -82,10 +83,11 @@ impl Input {
     }
 }
 
-/// The text of the scenario that deploys these files as one stack. It refers to them by the names given here.
+/// The text of the scenario that deploys these files as one stack. It is printed, and refers to them by paths
+/// that hold where it is saved.
 pub(crate) fn deployment_of_files(names: &[String], options: &StackOptions<'_>) -> Result<String, CliError> {
     let files = names.iter().map(|name| Input::read(name, true)).collect::<Result<Vec<_>, _>>()?;
-    let paths: Vec<String> = files.iter().map(|file| file.compose_file().to_owned()).collect();
+    let paths: Vec<String> = files.iter().map(|file| path_in_scenario(file.compose_file())).collect();
     if paths.iter().filter(|path| *path == STANDARD).count() > 1 {
         return Err(CliError::refused(
             "only one stack file can come from a pipe",
@@ -93,6 +95,22 @@ pub(crate) fn deployment_of_files(names: &[String], options: &StackOptions<'_>) 
         ));
     }
     Ok(deployment(&files, &paths, options)?.text)
+}
+
+/// Paths in a scenario start at its own folder. If that is not known, a file in the working directory is taken to be beside
+/// it, and any other gets its absolute path.
+fn path_in_scenario(name: &str) -> String {
+    let path = Path::new(name);
+    if name == STANDARD || path.is_absolute() {
+        return name.to_owned();
+    }
+    let folder = canonical(path.parent().filter(|folder| folder.is_dir()).unwrap_or(Path::new(".")));
+    let absolute = folder.join(path.file_name().unwrap_or_default()).to_string_lossy().into_owned();
+    match folder_of_standard_output() {
+        Some(saved_in) => relative(&saved_in.to_string_lossy(), &absolute),
+        None if folder == canonical(Path::new(".")) => name.to_owned(),
+        None => absolute,
+    }
 }
 
 /// `paths` are the names of the files in the scenario.

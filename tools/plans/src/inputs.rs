@@ -1,6 +1,7 @@
 //! The old and the new files of a plan, read so that there is an answer even without variables and private files.
 mod counterpart;
 mod fit;
+mod neighbours;
 mod placeholders;
 mod reader;
 pub(crate) mod refusal;
@@ -16,6 +17,7 @@ use sim_core::model::command::StackDeploy;
 use stacks::{FileError, Objects, Stack, StackError};
 
 pub(crate) use self::counterpart::provide_unknown;
+pub use self::neighbours::Neighbour;
 pub(crate) use self::reader::read_stack;
 pub use self::reader::relative;
 use self::reader::{Reader, Side};
@@ -39,6 +41,8 @@ pub struct Inputs {
     pub old_folder: Option<String>,
     /// The variables that had another value for the old files.
     pub old_variables: BTreeMap<String, String>,
+    /// The stacks that are planned together, for the same cluster.
+    pub neighbours: Arc<[Neighbour]>,
     /// Why managers refuse the old files, once a run has shown that.
     pub(crate) old_refusal: Option<String>,
 }
@@ -133,7 +137,13 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
     }
     let images = shown::unknown_tags(&new.objects, old.as_ref().map(|old| &old.objects), &name, &unknown);
     if let (Target::Dump { dump, .. }, true) = (question.cluster, inputs.allows_unknown) {
-        assumptions.extend(counterpart::adopt(&mut new, &name, dump, &mut unknown));
+        assumptions.extend(counterpart::adopt(
+            &mut new,
+            &name,
+            dump,
+            &question.client.variables,
+            &mut unknown,
+        ));
     }
     unknown.settings = new.settings;
     let has_before = old.is_some() || has_dump;

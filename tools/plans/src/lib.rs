@@ -31,7 +31,7 @@ mod words;
 pub use advice::{Advice, Setting};
 pub use fields::{Change, Field};
 pub use findings::{Finding, Level, ReportedFinding};
-pub use inputs::{History, Inputs, relative, stack_name};
+pub use inputs::{History, Inputs, Neighbour, relative, stack_name};
 pub use plan::{Action, Plan, PlanOptions, ServicePlan, Verdict, plan, plan_report, plan_with};
 pub use question::{Basis, PlanError, Question, Target};
 pub use report::{PlanReport, PlanSet};

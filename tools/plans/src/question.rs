@@ -15,7 +15,7 @@ use stacks::{Client, Stack, StackError, StackFile};
 
 use crate::assumed::{self, is_same, provide_prerequisites};
 use crate::assumption::Assumption;
-use crate::inputs::{self, Gaps, Inputs, Sides};
+use crate::inputs::{self, Gaps, Inputs, Neighbour, Sides};
 use crate::unknown::Unknown;
 use crate::words::{belongs, key, list};
 
@@ -150,6 +150,8 @@ pub(crate) struct Prepared {
     /// The stand-ins for unset variables, placeholders and missing files.
     pub(crate) unknown: Unknown,
     pub(crate) gaps: Gaps,
+    /// The stacks that are planned together with it.
+    pub(crate) neighbours: Arc<[Neighbour]>,
     pub(crate) basis: Basis,
 }
 
@@ -267,6 +269,7 @@ impl Question<'_> {
             assumptions,
             unknown,
             gaps,
+            neighbours: Arc::clone(&inputs.neighbours),
             stack: Arc::new(stack),
             setup: Arc::new(setup),
             deploy,

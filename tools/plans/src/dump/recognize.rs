@@ -7,6 +7,7 @@ use sim_core::model::command::{ServiceCreate, StackDeploy};
 use sim_core::model::setup::{ExistingObjects, ExistingService};
 use sim_core::model::spec::{ContainerOptions, DEFAULT_RESTART_DELAY};
 use sim_core::model::{FileSpec, Labels, NetworkSpec, RestartCondition, RestartPolicy, TaskSpec};
+use stacks::api::ConfigSpec;
 
 use super::digest::{self, Digests, KEY_VARIABLE};
 use super::objects::CREDENTIAL_SPEC;
@@ -55,6 +56,24 @@ pub(crate) fn recognize(
     }
     existing.services.iter_mut().for_each(|service| adopt_defaults(service, deploy));
     Ok(())
+}
+
+/// True if a value of a dump is concealed, wholly or in part.
+pub(crate) fn has_digest(value: &str) -> bool {
+    digest::find(value).is_some()
+}
+
+/// True if a dump shows that a config has another content than this one. `variables` may have the key.
+pub(crate) fn is_other_content(
+    config: &ConfigSpec,
+    content: &[u8],
+    variables: &BTreeMap<String, String>,
+) -> bool {
+    let Some((digest, salt)) = str::from_utf8(&config.data).ok().and_then(digest::find) else {
+        return !config.data.is_empty() && config.data != content;
+    };
+    let key = variables.get(KEY_VARIABLE).map(String::as_str).filter(|key| !key.is_empty());
+    Digests::of_salt(salt, key).is_some_and(|digests| digests.of(&config.name, content) != digest)
 }
 
 /// The values of a deployment by their digests.

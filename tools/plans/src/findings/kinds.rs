@@ -21,6 +21,7 @@ pub(crate) mod one_node_only;
 pub(crate) mod outage;
 pub(crate) mod path_of_client;
 pub(crate) mod paused;
+pub(crate) mod port_in_other_stack;
 pub(crate) mod refused;
 pub(crate) mod requests_lost;
 pub(crate) mod rolled_back;
@@ -41,6 +42,7 @@ use super::Kind;
 /// All kinds, by topic. Findings of one level are printed in this order.
 pub(crate) const KINDS: &[&Kind] = &[
     &refused::KIND,
+    &port_in_other_stack::KIND,
     &file_missing::KIND,
     &old_files_invalid::KIND,
     &data_unusable::KIND,

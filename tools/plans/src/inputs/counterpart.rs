@@ -11,6 +11,7 @@ use stacks::{IMAGE_LABEL, Objects};
 use super::Draft;
 use crate::assumed::provide_objects;
 use crate::assumption::Assumption;
+use crate::dump::{has_digest, is_other_content};
 use crate::unknown::{Missing, Unknown, UnknownSetting};
 use crate::words::{key, list};
 
@@ -108,7 +109,13 @@ fn rename(objects: &mut Objects, names: &BTreeMap<String, String>) {
 }
 
 /// Takes what is unknown in the new files from the services of a dump.
-pub(super) fn adopt(new: &mut Draft, stack: &str, dump: &Dump, unknown: &mut Unknown) -> Vec<Assumption> {
+pub(super) fn adopt(
+    new: &mut Draft,
+    stack: &str,
+    dump: &Dump,
+    variables: &BTreeMap<String, String>,
+    unknown: &mut Unknown,
+) -> Vec<Assumption> {
     let deployed = dump
         .services
         .iter()
@@ -121,7 +128,7 @@ pub(super) fn adopt(new: &mut Draft, stack: &str, dump: &Dump, unknown: &mut Unk
         let mut same = used.iter().filter(|config| unknown.matches(name, &config.name)).peekable();
         unknown.file_with(data).is_none()
             && same.peek().is_some()
-            && same.all(|config| !config.data.is_empty() && config.data != *data)
+            && same.all(|config| is_other_content(config, data, variables))
     };
     let mut assumptions: Vec<Assumption> =
         rename_edited(&mut new.objects, unknown, is_edited).into_iter().collect();
@@ -226,7 +233,13 @@ struct Adoption<'a> {
 
 impl Adoption<'_> {
     fn can_mean(&self, ours: &str, theirs: &str) -> bool {
-        self.unknown.has_word(ours) && self.unknown.matches(ours, theirs)
+        // Of a concealed value, only the name before it can be compared.
+        let has_same_name = || match theirs.split_once('=').filter(|(name, _)| !has_digest(name)) {
+            Some((name, _)) => ours.split('=').next().is_some_and(|own| self.unknown.matches(own, name)),
+            None => true,
+        };
+        self.unknown.has_word(ours)
+            && (self.unknown.matches(ours, theirs) || has_digest(theirs) && has_same_name())
     }
 
     fn value(&mut self, ours: &mut Value, theirs: &Value) {

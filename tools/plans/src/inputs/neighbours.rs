@@ -1,0 +1,59 @@
+//! The other stacks that are planned together with one, and so are taken to share its cluster.
+use std::collections::BTreeMap;
+
+use scenarios::dump::Dump;
+use sim_core::model::PortConfig;
+use sim_core::model::setup::image_name;
+use stacks::{Client, STACK_LABEL, StackFile};
+
+use super::read_stack;
+use crate::unknown::Unknown;
+use crate::words::key;
+
+/// What a stack means for others on the same cluster.
+#[derive(Clone, Debug)]
+pub struct Neighbour {
+    pub(crate) stack: String,
+    /// Its published ports, each with its service.
+    pub(crate) ports: Vec<(String, PortConfig)>,
+    /// The image of each service without its tag. None if it is unknown.
+    images: BTreeMap<String, Option<String>>,
+}
+
+impl Neighbour {
+    /// Reads the new files of a stack. None if docker refuses them, which its own plan reports.
+    #[must_use]
+    pub fn read(name: &str, files: &[StackFile], client: &Client<'_>) -> Option<Self> {
+        let mut unknown = Unknown::default();
+        let deploy = read_stack(name, files, client, &mut unknown).ok()?.deploy;
+        let (mut ports, mut images) = (Vec::new(), BTreeMap::new());
+        for spec in deploy.services.iter().map(|create| &create.spec) {
+            let (service, image) =
+                (key(name, &spec.annotations.name), image_name(&spec.task.container.image));
+            images.insert(service.to_owned(), (!unknown.is_in(image)).then(|| image.to_owned()));
+            let all = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+            let known = all.filter(|port| port.published_port != 0 && !unknown.is_port(port.published_port));
+            ports.extend(known.map(|port| (service.to_owned(), port.clone())));
+        }
+        Some(Neighbour { stack: name.to_owned(), ports, images })
+    }
+
+    /// If a dump has no stack of its name, takes that of the only other one that has most of its services with their images.
+    /// Returns the new name.
+    pub fn rename_as_in(&mut self, dump: &Dump, taken: &[String]) -> Option<String> {
+        let mut stacks = BTreeMap::<&String, usize>::new();
+        for spec in dump.services.iter().map(|service| &service.spec) {
+            let Some(stack) = spec.labels.get(STACK_LABEL) else { continue };
+            let image = spec.task_template.container_spec.image.split('@').next().unwrap_or_default();
+            let is_same = |own: &Option<String>| own.as_ref().is_none_or(|own| own == image_name(image));
+            *stacks.entry(stack).or_default() +=
+                usize::from(self.images.get(key(stack, &spec.name)).is_some_and(is_same));
+        }
+        let mut similar =
+            stacks.iter().filter(|(stack, same)| 2 * **same > self.images.len() && !taken.contains(stack));
+        let (name, _) =
+            similar.next().filter(|_| similar.next().is_none() && !stacks.contains_key(&self.stack))?;
+        self.stack.clone_from(name);
+        Some(self.stack.clone())
+    }
+}
