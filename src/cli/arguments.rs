@@ -247,6 +247,9 @@ pub(crate) struct PlanArguments {
     pub(crate) load: Vec<(String, u64)>,
     #[command(flatten)]
     pub(crate) ties: TiesArgument,
+    /// Write the advice into the stack files, and plan them as they are then
+    #[arg(long)]
+    pub(crate) fix: bool,
     /// Add the story of a run, and what happens if something else goes wrong
     #[arg(long)]
     pub(crate) details: bool,

@@ -4,6 +4,7 @@ pub(crate) mod completions;
 pub(crate) mod conform;
 pub(crate) mod ctl;
 pub(crate) mod dump;
+pub(crate) mod fix;
 pub(crate) mod import;
 pub(crate) mod learn;
 pub(crate) mod list;

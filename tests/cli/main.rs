@@ -1,10 +1,14 @@
 //! Tests of the program, as its users call it. They are one test program, which builds faster than many.
+#[cfg(unix)]
+mod action;
 mod common;
 mod data;
 mod docs;
 mod explain;
 mod exports;
 mod files;
+#[cfg(unix)]
+mod fix;
 mod help;
 mod known_images;
 mod library;

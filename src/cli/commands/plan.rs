@@ -22,6 +22,7 @@ use stacks::{Client, StackFile};
 use self::names::NamedStack;
 use self::older::Older;
 use self::variables::EnvFiles;
+use super::fix;
 use super::import::read_dump;
 use crate::arguments::{FailOn, PlanArguments, PlanFormat};
 use crate::failure::CliError;
@@ -32,6 +33,7 @@ use crate::{ExitStatus, output, progress};
 pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     let mut stacks = names::stacks(&arguments.compose_file, &arguments.stacks, arguments.stack.as_deref())?;
     check_inputs(arguments, &stacks)?;
+    fix::check(stacks.iter().flat_map(|stack| &stack.files).filter(|_| arguments.fix))?;
     let mut older = Older::of(&arguments.was, stacks.len())?;
     let files = stacks.iter().map(|stack| read_files(&stack.files)).collect::<Result<Vec<_>, _>>()?;
     let env_files = EnvFiles::read(&arguments.env_file)?;
@@ -81,6 +83,8 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
             prune: arguments.prune,
             now: Some(SystemTime::now()),
         };
+        let fixed = arguments.fix.then(|| fix::apply(&question, &options)).transpose()?;
+        let question = Question { files: fixed.as_deref().unwrap_or(files), ..question };
         let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
         reports.push(simulate(&question, &options, &bar)?);
     }
@@ -124,7 +128,14 @@ fn simulate(
     options: &PlanOptions,
     bar: &ProgressBar,
 ) -> Result<PlanReport, CliError> {
-    let plan = || plans::plan_report(question, options, &|| bar.inc(1));
+    guarded(bar, || plans::plan_report(question, options, &|| bar.inc(1)))
+}
+
+/// Makes plans, and then removes their progress bar. A panic becomes an error.
+pub(super) fn guarded<R>(
+    bar: &ProgressBar,
+    plan: impl FnOnce() -> Result<R, PlanError>,
+) -> Result<R, CliError> {
     let result = catch_unwind(AssertUnwindSafe(plan));
     bar.finish_and_clear();
     let bug = || CliError::Bug { run: "please report this with the files of the plan".to_owned() };

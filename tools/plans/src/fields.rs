@@ -96,7 +96,7 @@ const KEEPS_TASKS: [&str; 6] = [
 ];
 
 /// True for settings whose values cannot be secret.
-fn is_printable(path: &str) -> bool {
+pub(crate) fn is_printable(path: &str) -> bool {
     const EXACT: [&str; 14] = [
         "image",
         "ports",

@@ -226,6 +226,8 @@ pub fn plan(question: &Question<'_>, tick: &(dyn Fn() + Sync)) -> Result<Plan, P
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct PlanOptions {
+    /// True to give only advice that can be written, and the files with it.
+    pub(crate) is_for_files: bool,
     /// How ties are broken. Default: at random.
     pub ties: Ties,
     /// What programs do after the stop signal, by image. It completes [`Question::images`].
@@ -239,7 +241,13 @@ pub struct PlanOptions {
 
 impl Default for PlanOptions {
     fn default() -> Self {
-        PlanOptions { ties: Ties::Seeded, on_stop: BTreeMap::new(), images: None, inputs: Inputs::default() }
+        PlanOptions {
+            is_for_files: false,
+            ties: Ties::Seeded,
+            on_stop: BTreeMap::new(),
+            images: None,
+            inputs: Inputs::default(),
+        }
     }
 }
 
@@ -304,12 +312,12 @@ pub fn plan_report(
     prepared.basis.load = rates.collect::<BTreeSet<u64>>().into_iter().collect();
     let runs = Runs { prepared: &prepared, outcomes, tick };
     let stack = &prepared.deploy.stack;
-    let names = runs.outcomes.iter().flat_map(|outcome| outcome.services.keys());
-    let names: BTreeSet<&String> = names.collect();
-    let services: Vec<ServicePlan> = names.into_iter().map(|name| service(&runs, name)).collect();
+    let services = services(&runs);
     let is_new = services.iter().all(|service| service.action == Action::Create);
-    let mut findings = Evidence { runs: &runs, services: &services, is_new }.findings();
-    advice::add_to(&mut findings, &runs);
+    let evidence = Evidence { runs: &runs, services: &services, is_new };
+    let mut findings = evidence.findings();
+    let files = advice::Files::new(question, &prepared);
+    let fixed = advice::add_to(&mut findings, &evidence, &files, options.is_for_files);
     findings::rank(&mut findings, &runs);
     for finding in &mut findings {
         masks.apply_to_finding(finding);
@@ -340,7 +348,7 @@ pub fn plan_report(
     let start = |text| Assumption { code: "start", subjects: known_images.clone(), text };
     let mut assumptions = prepared.assumptions.clone();
     assumptions.extend(prepared.known_images_sentence().map(start));
-    let mut report = PlanReport { findings, known_images, assumptions, ..PlanReport::of(plan) };
+    let mut report = PlanReport { findings, fixed, known_images, assumptions, ..PlanReport::of(plan) };
     inputs::shown::restore(&mut report, &prepared.unknown);
     Ok(report)
 }
@@ -352,7 +360,12 @@ fn has_unknown_pull_time(prepared: &Prepared, service: &ServicePlan) -> bool {
     service.new + service.replaced > 0 && !is_known(&service.image)
 }
 
-/// Sums up what the runs have shown about a service.
+/// Sums up what the runs have shown about each service.
+pub(crate) fn services(runs: &Runs<'_>) -> Vec<ServicePlan> {
+    let names: BTreeSet<&String> = runs.outcomes.iter().flat_map(|outcome| outcome.services.keys()).collect();
+    names.into_iter().map(|name| service(runs, name)).collect()
+}
+
 fn service(runs: &Runs<'_>, name: &str) -> ServicePlan {
     let seen: Vec<&ServiceOutcome> = runs.of(name).collect();
     let first = seen[0];

@@ -1,6 +1,7 @@
 //! A plan together with what [`Plan`] has no field for, and the plans of several stacks.
 use crate::assumption::Assumption;
 use crate::findings::{Level, ReportedFinding};
+use crate::fix::FixedFiles;
 use crate::plan::{Plan, Verdict};
 
 /// The answer of [`plan_report`](crate::plan_report). All formats are printed from it.
@@ -13,6 +14,8 @@ pub struct PlanReport {
     pub findings: Vec<ReportedFinding>,
     /// The images of the stack that were described by [known images](scenarios::known_images).
     pub known_images: Vec<String>,
+    /// The files with its advice, if they were asked for and any can be written.
+    pub(crate) fixed: Option<FixedFiles>,
     /// What it takes for granted, besides what [`Plan::basis`] says.
     pub(crate) assumptions: Vec<Assumption>,
 }
@@ -23,6 +26,7 @@ impl PlanReport {
         PlanReport {
             findings: plan.findings.iter().cloned().map(ReportedFinding::from).collect(),
             known_images: Vec::new(),
+            fixed: None,
             assumptions: Vec::new(),
             plan,
         }

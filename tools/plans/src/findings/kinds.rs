@@ -21,6 +21,7 @@ pub(crate) mod one_node_only;
 pub(crate) mod outage;
 pub(crate) mod path_of_client;
 pub(crate) mod paused;
+pub(crate) mod placeholder_check;
 pub(crate) mod port_in_other_stack;
 pub(crate) mod refused;
 pub(crate) mod requests_lost;
@@ -53,6 +54,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &volume_left_behind::KIND,
     &two_on_one_volume::KIND,
     &data_not_checked::KIND,
+    &placeholder_check::KIND,
     &never_converges::KIND,
     &paused::KIND,
     &rolled_back::KIND,

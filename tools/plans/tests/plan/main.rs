@@ -2,6 +2,7 @@
 mod accidents;
 mod advice;
 mod data;
+mod fixes;
 mod long;
 mod output;
 mod rules;

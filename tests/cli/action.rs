@@ -1,0 +1,181 @@
+//! The scripts of `action.yml`, in a scratch repository and with a stand-in for GitHub's client.
+use std::fs;
+use std::os::unix::fs::{PermissionsExt, symlink};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::common::{ProgramOutput, finish, folder};
+
+/// Logs its arguments, keeps the comment, and answers from the files `comments`, `read-only` and `release`.
+const GH: &str = r#"#!/usr/bin/env bash
+echo "$*" >>"$RUNNER_TEMP/calls"
+case "$*" in
+"api user"*) exit 1 ;;
+*--paginate*) cat "$RUNNER_TEMP/comments" ;;
+*/commits/*) echo "$2" ;;
+*body=@*) [ ! -e "$RUNNER_TEMP/read-only" ] && last=${*: -1} && cp "${last#body=@}" "$RUNNER_TEMP/comment" ;;
+"release download"*) cp "$RUNNER_TEMP"/release/* . ;;
+esac
+"#;
+const STACK: &str = "services:\n  web:\n    image: shop/web:1\n";
+
+/// A runner. Its temporary folder is the folder of the test.
+struct Runner(PathBuf);
+
+impl Runner {
+    fn new(name: &str) -> Self {
+        let runner = Runner(folder(name));
+        fs::create_dir(runner.0.join("bin")).expect("created");
+        symlink(env!("CARGO_BIN_EXE_swarm-sim"), runner.0.join("bin/swarm-sim")).expect("linked");
+        runner.write("bin/gh", GH);
+        fs::set_permissions(runner.0.join("bin/gh"), fs::Permissions::from_mode(0o755)).expect("set");
+        runner.write("comments", "");
+        runner
+    }
+
+    /// With a shallow checkout of a change that has not fetched its base.
+    fn with_change(name: &str, stack: &str) -> Self {
+        let runner = Runner::new(name);
+        runner.write("old.yml", STACK);
+        runner.write("new.yml", stack);
+        runner.shell(
+            "git init -q -b main origin && cd origin && mkdir stacks
+            commit() { cp ../$1 stacks/shop.yml; git add .; git -c user.name=a -c user.email=a@example.com commit -qm $1; }
+            commit old.yml && git checkout -qb change && commit new.yml
+            git clone -q --depth 1 file://$PWD ../checkout",
+        );
+        runner
+    }
+
+    fn shell(&self, script: &str) {
+        let mut command = Command::new("bash");
+        command.args(["-ec", script]).current_dir(&self.0);
+        let ran = finish(command);
+        assert_eq!(ran.code, 0, "{}", ran.stderr);
+    }
+
+    fn write(&self, name: &str, text: &str) {
+        fs::write(self.0.join(name), text).expect("written");
+    }
+
+    fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.0.join(name)).unwrap_or_default()
+    }
+
+    fn script(&self, name: &str) -> Command {
+        for file in ["calls", "comment", "output", "summary"] {
+            self.write(file, "");
+        }
+        let mut command = Command::new("bash");
+        command.arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("tools/action").join(name));
+        command
+            .env("PATH", format!("{}/bin:{}", self.0.display(), std::env::var("PATH").unwrap_or_default()));
+        command.env("RUNNER_TEMP", &self.0).env("SWARM_SIM_FOLDER", &self.0);
+        command
+            .env("GITHUB_OUTPUT", self.0.join("output"))
+            .env("GITHUB_STEP_SUMMARY", self.0.join("summary"));
+        command.envs([("GITHUB_REPOSITORY", "shop/stacks"), ("GH_TOKEN", "hunter2")]);
+        command
+    }
+
+    fn plan(&self, inputs: &[(&str, &str)]) -> ProgramOutput {
+        let defaults = [
+            ("FILES", "stacks/*.yml"),
+            ("ARGUMENTS", "--workers 2"),
+            ("BASE", "main"),
+            ("FAIL_ON", "new"),
+            ("SARIF", "false"),
+            ("PULL_REQUEST", "7"),
+        ];
+        let mut command = self.script("plan");
+        command.envs(defaults.iter().chain(inputs).map(|(name, value)| (format!("SWARM_SIM_{name}"), value)));
+        command.current_dir(self.0.join("checkout"));
+        finish(command)
+    }
+
+    /// Runs a copy of the script in an action of version 9.9.9.
+    fn download(&self, reference: &str) -> ProgramOutput {
+        let original = self.script("install");
+        fs::create_dir_all(self.0.join("action/tools/action")).expect("created");
+        let copy = self.0.join("action/tools/action/install");
+        fs::copy(original.get_args().next().expect("it runs a script"), &copy).expect("copied");
+        self.write("action/Cargo.toml", "version = \"9.9.9\"\n");
+        let mut command = Command::new("bash");
+        command
+            .arg(copy)
+            .arg("download")
+            .envs(original.get_envs().filter_map(|(name, value)| Some((name, value?))));
+        command.envs([("RUNNER_OS", "Linux"), ("RUNNER_ARCH", "X64")]);
+        command.envs([("SWARM_SIM_REPOSITORY", "tools/swarm-sim"), ("SWARM_SIM_REF", reference)]);
+        finish(command)
+    }
+}
+
+#[test]
+fn the_action_comments_once_and_then_updates_its_own_comment() {
+    let runner = Runner::with_change("action-comment", &STACK.replace("web:1", "web:2${GH_TOKEN}"));
+    let ran = runner.plan(&[("SARIF", "true")]);
+    let comment = runner.read("comment");
+    assert!(
+        ran.code == 0 && comment.contains("shop/web:2") && !comment.contains("hunter2"),
+        "{ran:?}\n{comment}"
+    );
+    assert!(runner.read("calls").contains("POST repos/shop/stacks/issues/7/comments"));
+    let output = runner.read("output");
+    let sarif = output.lines().find_map(|line| line.strip_prefix("sarif=")).expect("it is an output");
+    assert!(runner.read(sarif).contains("\"runs\""));
+
+    let mark = comment.lines().next().expect("it has a mark");
+    runner.write(
+        "comments",
+        &format!("1\tann\tUser\t{mark}\n2\tci[bot]\tBot\tother\n3\tci[bot]\tBot\t{mark}\n"),
+    );
+    runner.plan(&[]);
+    let calls = runner.read("calls");
+    assert!(
+        calls.contains("PATCH repos/shop/stacks/issues/comments/3 ") && !calls.contains("POST"),
+        "{calls}"
+    );
+}
+
+#[test]
+fn the_action_reports_problems_and_errors_even_if_it_cannot_comment() {
+    let runner = Runner::with_change("action-failures", &format!("{STACK}    port: 80\n"));
+    let ran = runner.plan(&[]);
+    assert!(ran.code > 0 && runner.read("comment").contains("port"), "{ran:?}");
+
+    assert_eq!(runner.plan(&[("BASE", "gone")]).code, 2);
+    assert!(runner.read("comment").contains("could not make a plan"));
+
+    runner.write("read-only", "");
+    let ran = runner.plan(&[("FILES", "$(touch ran) stacks/shop.yml")]);
+    assert!(
+        ran.stdout.contains("only in the summary") && runner.read("summary").contains("swarm-sim"),
+        "{ran:?}"
+    );
+    assert!(!runner.0.join("checkout/ran").exists());
+}
+
+#[test]
+fn the_action_takes_only_its_own_release_with_the_right_checksum() {
+    let runner = Runner::new("action-download");
+    runner.shell(
+        "name=swarm-sim-9.9.9-x86_64-unknown-linux-gnu; mkdir release $name
+        printf '#!/bin/sh\\n' >$name/swarm-sim; chmod +x $name/swarm-sim; tar -czf release/$name.tar.gz $name
+        cd release; { sha256sum swarm* || shasum -a 256 swarm*; } >SHA256SUMS",
+    );
+    let program = runner.0.join("swarm-sim/bin/swarm-sim");
+    assert!(runner.download("main").stdout.contains("main is not the release v9.9.9"));
+    let key = runner.read("output");
+    assert!(key.contains("key=swarm-sim-9.9.9-") && !program.exists(), "{key}");
+    runner.write("action/changed.rs", "fn main() {}");
+    runner.download("main");
+    assert_ne!(runner.read("output"), key);
+
+    let sums = runner.read("release/SHA256SUMS");
+    runner.write("release/SHA256SUMS", &format!("0{sums}"));
+    assert!(runner.download("v9.9.9").stdout.contains("wrong checksum") && !program.exists());
+    runner.write("release/SHA256SUMS", &sums);
+    let ran = runner.download("v9.9.9");
+    assert!(program.exists() && !runner.read("output").contains("key="), "{ran:?}");
+}

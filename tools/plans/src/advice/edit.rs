@@ -1,0 +1,329 @@
+//! Writes settings into the text of a stack file as its author would, so that comments and layout stay.
+//!
+//! Nothing here proves that an edit means what it should: [`super::files`] reads the result again.
+use std::ops::Range;
+
+use serde_json::Value;
+use stacks::syntax::Form;
+
+use super::document::{Document, MERGE_KEY, ROOT, may_be_shown};
+
+/// Text that replaces some bytes of a file.
+#[derive(Clone, Debug)]
+pub(super) struct Splice {
+    pub(super) range: Range<usize>,
+    pub(super) text: String,
+}
+
+/// YAML that is to be written.
+#[derive(Clone, Debug)]
+pub(super) enum New {
+    /// A scalar or an alias, as it is written.
+    Value(String),
+    /// A list of scalars on one line.
+    Words(Vec<String>),
+    List(Vec<New>),
+    Map(Vec<(String, New)>),
+}
+
+/// Puts a value below some keys of a map.
+pub(super) fn put(entries: &mut Vec<(String, New)>, keys: &[&str], value: New) {
+    let [key, below @ ..] = keys else { return };
+    let index = entries.iter().position(|(own, _)| own == key).unwrap_or_else(|| {
+        entries.push(((*key).to_owned(), New::Map(Vec::new())));
+        entries.len() - 1
+    });
+    match &mut entries[index].1 {
+        New::Map(inner) if !below.is_empty() => put(inner, below, value),
+        slot @ (New::Map(_) | New::Value(_) | New::Words(_) | New::List(_)) => *slot = value,
+    }
+}
+
+/// A string in double quotes.
+pub(super) fn quoted(text: &str) -> String {
+    Value::from(text).to_string()
+}
+
+/// The changes of one file.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Edit {
+    /// Of several at one place, the earlier one comes first in the text.
+    pub(super) splices: Vec<Splice>,
+    /// True if it changes something that an alias refers to.
+    pub(super) is_shared: bool,
+    /// True if it copies a value that may be secret.
+    pub(super) has_secret: bool,
+}
+
+impl Edit {
+    /// Sets values, given from the top of the file. None if that would lose something, such as a variable.
+    pub(super) fn of(document: &Document<'_>, wanted: &[(String, New)]) -> Option<Self> {
+        let mut editor = Editor { document, edit: Edit::default(), keys: Vec::new(), step: 2 };
+        editor.set_in_map(ROOT, wanted)?;
+        Some(editor.edit)
+    }
+}
+
+/// A text with splices applied, whose ranges count from `offset`. None if two of them overlap.
+pub(super) fn apply(text: &str, offset: usize, splices: &[&Splice]) -> Option<String> {
+    let mut sorted = splices.to_vec();
+    sorted.sort_by_key(|splice| splice.range.start);
+    let (mut edited, mut done) = (String::new(), 0);
+    for splice in sorted {
+        edited.push_str(text.get(done..splice.range.start - offset)?);
+        edited.push_str(&splice.text);
+        done = splice.range.end - offset;
+    }
+    Some(edited + text.get(done..)?)
+}
+
+struct Editor<'a> {
+    document: &'a Document<'a>,
+    edit: Edit,
+    /// The way from the top of the file to what is being edited.
+    keys: Vec<String>,
+    /// The indentation of one level.
+    step: usize,
+}
+
+impl Editor<'_> {
+    fn splice(&mut self, range: Range<usize>, text: String) {
+        self.edit.splices.push(Splice { range, text });
+    }
+
+    fn below<R>(&mut self, key: &str, work: impl FnOnce(&mut Self) -> R) -> R {
+        self.keys.push(key.to_owned());
+        let result = work(self);
+        self.keys.pop();
+        result
+    }
+
+    fn set_in_map(&mut self, map: usize, wanted: &[(String, New)]) -> Option<()> {
+        let document = self.document;
+        self.edit.is_shared |= document.is_shared(map);
+        let mut added = Vec::new();
+        for (key, new) in wanted {
+            if let Some(entry) = document.own(map, key) {
+                self.below(key, |editor| editor.set_in_entry(map, entry, new))?;
+            } else {
+                added.push((
+                    key.clone(),
+                    self.below(key, |editor| editor.extend(document.get(map, key), new))?,
+                ));
+            }
+        }
+        if added.is_empty() {
+            return Some(());
+        }
+        let entries = document.entries(map);
+        if document.is_flow(map) {
+            let last = entries.last().and_then(|entry| document.entry_end(*entry));
+            self.append_in_brackets(map, last, &self.inline_entries(&added));
+            return Some(());
+        }
+        let margin = document.margin(entries.first()?.0);
+        let mut lines = Vec::new();
+        self.block(&New::Map(added), margin.len(), &mut lines);
+        margin.trim().is_empty().then_some(())?;
+        self.insert_lines(entries, &lines)
+    }
+
+    fn set_in_entry(&mut self, map: usize, (key, value): (usize, usize), new: &New) -> Option<()> {
+        let document = self.document;
+        match (document.form(value), new) {
+            (Form::Map(entries), New::Map(wanted)) => {
+                if let Some((first, _)) = entries.first().filter(|_| !document.is_flow(value)) {
+                    self.step =
+                        document.margin(*first).len().saturating_sub(document.margin(key).len()).max(1);
+                }
+                self.set_in_map(value, wanted)
+            }
+            (Form::List(items), New::Map(labels)) => self.append_labels(value, items, labels),
+            (Form::Scalar { .. } | Form::Alias(_), _) if document.anchor(value).is_none() => {
+                let new = self.extend(Some(document.resolve(value)), new)?;
+                self.replace(map, (key, value), &new)
+            }
+            (Form::Map(_) | Form::List(_) | Form::Scalar { .. } | Form::Alias(_), _) => None,
+        }
+    }
+
+    /// Replaces a scalar or an alias.
+    fn replace(&mut self, map: usize, (key, value): (usize, usize), new: &New) -> Option<()> {
+        let document = self.document;
+        let written = document.end(value).map(|end| document.head(value).start..end);
+        if document.is_flow(map) || matches!(new, New::Value(_) | New::Words(_)) {
+            self.splice(written?, self.inline(new));
+            return Some(());
+        }
+        if let Some(Range { start, end }) = written {
+            self.splice(document.text[..start].trim_end_matches([' ', '\t']).len()..end, String::new());
+        }
+        let mut lines = Vec::new();
+        self.block(new, document.margin(key).len() + self.step, &mut lines);
+        self.insert_after(document.entry_end((key, value))?, &lines);
+        Some(())
+    }
+
+    /// Adds labels to a list of `name=value`, quoted like the last one.
+    fn append_labels(&mut self, list: usize, items: &[usize], labels: &[(String, New)]) -> Option<()> {
+        let document = self.document;
+        self.edit.is_shared |= document.is_shared(list);
+        let last = items.last().copied();
+        let quote = last.and_then(|last| document.source(last).matches(['"', '\'']).next());
+        let quote = quote.filter(|quote| last.is_some_and(|last| document.source(last).starts_with(quote)));
+        let quote = quote.unwrap_or_default();
+        let added: Vec<String> =
+            label_items(labels)?.iter().map(|item| format!("{quote}{item}{quote}")).collect();
+        if document.is_flow(list) {
+            let added: Vec<String> = added.iter().map(|item| self.word(item)).collect();
+            self.append_in_brackets(list, last.and_then(|last| document.end(last)), &added.join(", "));
+            return Some(());
+        }
+        let margin = document.margin(last?);
+        let lines: Vec<String> = added.iter().map(|item| format!("{margin}{item}")).collect();
+        let entries: Vec<(usize, usize)> = items.iter().map(|item| (*item, *item)).collect();
+        (margin.trim() == "-").then_some(())?;
+        self.insert_lines(&entries, &lines)
+    }
+
+    fn append_in_brackets(&mut self, collection: usize, last_end: Option<usize>, text: &str) {
+        let at = last_end.unwrap_or(self.document.head(collection).end);
+        self.splice(at..at, format!("{}{text}", if last_end.is_some() { ", " } else { "" }));
+    }
+
+    /// Adds lines to a block, as late as the next line may be shown: a diff needs that line.
+    fn insert_lines(&mut self, entries: &[(usize, usize)], lines: &[String]) -> Option<()> {
+        let document = self.document;
+        let open = entries.iter().rev().filter(|(_, value)| !document.ends_with_block_scalar(*value));
+        let ends: Vec<usize> = open.filter_map(|entry| document.entry_end(*entry)).collect();
+        let first_line = document.line_of(document.head(entries.first()?.0).start);
+        let shown = ends.iter().find(|end| document.may_show(document.line_of(**end) + 1));
+        match shown.or(ends.first().filter(|_| !document.may_show(first_line))) {
+            Some(end) => self.insert_after(*end, lines),
+            None => {
+                let (at, line_break) = (document.line_start(first_line), document.line_break());
+                self.splice(at..at, lines.join(line_break) + line_break);
+            }
+        }
+        Some(())
+    }
+
+    /// Adds lines below the one of a byte.
+    fn insert_after(&mut self, byte: usize, lines: &[String]) {
+        let (at, line_break) = (self.document.line_end(byte), self.document.line_break());
+        self.splice(at..at, format!("{line_break}{}", lines.join(line_break)));
+    }
+
+    /// What to write in the place of a value from elsewhere. A local map replaces an inherited one, so it has to carry
+    /// over all of that.
+    fn extend(&mut self, old: Option<usize>, new: &New) -> Option<New> {
+        let document = self.document;
+        let Some(old) = old.filter(|old| !document.is_null(*old)) else { return Some(new.clone()) };
+        match (document.form(old), new) {
+            (Form::Scalar { text, .. }, New::Value(_)) => (!text.contains('$')).then(|| new.clone()),
+            (Form::List(items), New::Map(labels)) => {
+                let mut all: Vec<New> = items.iter().map(|item| self.copy(*item)).collect();
+                all.extend(label_items(labels)?.into_iter().map(New::Value));
+                Some(New::List(all))
+            }
+            (Form::Map(written), New::Map(wanted)) => {
+                let mut entries = Vec::new();
+                if let Some(anchor) = document.anchor(old) {
+                    entries.push((MERGE_KEY.to_owned(), New::Value(format!("*{anchor}"))));
+                } else {
+                    let stays = |(key, _): &&(usize, usize)| {
+                        wanted.iter().all(|(name, _)| document.scalar(*key) != Some(name))
+                    };
+                    entries.extend(written.iter().filter(stays).map(|entry| self.copy_entry(*entry)));
+                }
+                for (key, new) in wanted {
+                    entries.push((
+                        key.clone(),
+                        self.below(key, |editor| editor.extend(document.get(old, key), new))?,
+                    ));
+                }
+                Some(New::Map(entries))
+            }
+            (Form::Map(_) | Form::List(_) | Form::Scalar { .. } | Form::Alias(_), _) => None,
+        }
+    }
+
+    fn copy_entry(&mut self, (key, value): (usize, usize)) -> (String, New) {
+        let name = self.document.scalar(key).unwrap_or_default();
+        (self.document.source(key).to_owned(), self.below(name, |editor| editor.copy(value)))
+    }
+
+    fn copy(&mut self, node: usize) -> New {
+        let (document, source) = (self.document, self.document.source(node));
+        if let Some(anchor) = document.anchor(node) {
+            return New::Value(format!("*{anchor}"));
+        }
+        match document.form(node) {
+            Form::Alias(_) => New::Value(source.to_owned()),
+            Form::List(items) => New::List(items.iter().map(|item| self.copy(*item)).collect()),
+            Form::Map(entries) => New::Map(entries.iter().map(|entry| self.copy_entry(*entry)).collect()),
+            Form::Scalar { text, .. } => {
+                self.edit.has_secret |=
+                    !may_be_shown(&self.keys.iter().map(String::as_str).collect::<Vec<_>>());
+                New::Value(if source.contains('\n') { quoted(text) } else { source.to_owned() })
+            }
+        }
+    }
+
+    fn block(&self, new: &New, indent: usize, lines: &mut Vec<String>) {
+        let margin = " ".repeat(indent);
+        let one_line = |new: &New| match new {
+            New::Value(value) => value.clone(),
+            New::Words(_) | New::List(_) | New::Map(_) => self.inline(new),
+        };
+        match new {
+            New::Value(_) | New::Words(_) => lines.push(format!("{margin}{}", one_line(new))),
+            New::List(items) => {
+                lines.extend(items.iter().map(|item| format!("{margin}- {}", one_line(item))))
+            }
+            New::Map(entries) => {
+                for (key, value) in entries {
+                    let is_block = matches!(value, New::List(items) if !items.is_empty() && key != MERGE_KEY)
+                        || matches!(value, New::Map(entries) if !entries.is_empty());
+                    if is_block {
+                        lines.push(format!("{margin}{key}:"));
+                        self.block(value, indent + self.step, lines);
+                    } else {
+                        lines.push(format!("{margin}{key}: {}", one_line(value)).trim_end().to_owned());
+                    }
+                }
+            }
+        }
+    }
+
+    fn inline(&self, new: &New) -> String {
+        let list = |items: Vec<String>| format!("[{}]", items.join(", "));
+        match new {
+            New::Value(value) => self.word(value),
+            New::Words(words) => list(words.iter().map(|word| self.word(word)).collect()),
+            New::List(items) => list(items.iter().map(|item| self.inline(item)).collect()),
+            New::Map(entries) => format!("{{{}}}", self.inline_entries(entries)),
+        }
+    }
+
+    fn inline_entries(&self, entries: &[(String, New)]) -> String {
+        let entries =
+            entries.iter().map(|(key, value)| format!("{}: {}", self.word(key), self.inline(value)));
+        entries.collect::<Vec<_>>().join(", ")
+    }
+
+    /// A scalar as it has to be written in brackets. A file in JSON stays JSON.
+    fn word(&self, written: &str) -> String {
+        let is_json = self.document.name.ends_with(".json") && written.parse::<u64>().is_err();
+        let needs_quotes = is_json || written.contains([',', '?', '[', ']', '{', '}']);
+        if needs_quotes && !written.starts_with(['"', '\'']) { quoted(written) } else { written.to_owned() }
+    }
+}
+
+/// Labels as `name=value`.
+fn label_items(labels: &[(String, New)]) -> Option<Vec<String>> {
+    let item = |(name, value): &(String, New)| {
+        if let New::Value(value) = value { Some(format!("{name}={}", value.trim_matches('"'))) } else { None }
+    };
+    labels.iter().map(item).collect()
+}

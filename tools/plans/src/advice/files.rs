@@ -1,0 +1,237 @@
+//! Writes advice into the files of a stack, and has the stack reader check the result.
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use sim_core::model::command::{ServiceCreate, StackDeploy};
+use stacks::syntax::version_needed;
+use stacks::{Client, StackFile};
+
+use super::diff;
+use super::document::{Document, ROOT};
+use super::edit::{self, Edit, New, Splice, quoted};
+use super::remedy::{Remedy, Step};
+use crate::fields::differences;
+use crate::inputs::read_stack;
+use crate::question::{Prepared, Question};
+
+/// The new files of a stack.
+pub(crate) struct Files<'a> {
+    files: &'a [StackFile],
+    client: &'a Client<'a>,
+    prepared: &'a Prepared,
+    /// None if one of them cannot be edited.
+    documents: OnceCell<Option<Vec<Document<'a>>>>,
+    unedited: OnceCell<Option<StackDeploy>>,
+}
+
+/// Why advice is only given in words.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Unwritten {
+    UnknownCheck,
+    SharedAnchor,
+    Layout,
+}
+
+impl Unwritten {
+    pub(super) fn sentence(self, service: &str) -> String {
+        let why = match self {
+            Unwritten::UnknownCheck => "only you know a command that checks it",
+            Unwritten::SharedAnchor => "an anchor would pass the edit on to other services",
+            Unwritten::Layout => "a variable sets the value, or the layout allows no safe edit",
+        };
+        format!("The settings for {service} have to be added by hand: {why}.")
+    }
+}
+
+/// The edits that one remedy takes.
+#[derive(Clone)]
+pub(super) struct Patch {
+    /// By the index of their file.
+    edits: BTreeMap<usize, Edit>,
+    /// The `version` that its keys need, if the files have an earlier one.
+    version: Option<String>,
+}
+
+/// Files with remedies in them.
+pub(super) struct Edited {
+    pub(super) files: Vec<StackFile>,
+    /// What the reader makes of them.
+    pub(super) deploy: StackDeploy,
+    pub(super) version: Option<String>,
+}
+
+impl<'a> Files<'a> {
+    pub(crate) fn new(question: &Question<'a>, prepared: &'a Prepared) -> Self {
+        let Question { files, client, .. } = *question;
+        Files { files, client, prepared, documents: OnceCell::new(), unedited: OnceCell::new() }
+    }
+
+    /// Reads files with the stand-ins of the plan. None if docker refuses them.
+    fn read(&self, files: &[StackFile]) -> Option<StackDeploy> {
+        let (stack, mut unknown) = (&self.prepared.deploy.stack, self.prepared.unknown.clone());
+        read_stack(stack, files, self.client, &mut unknown).ok().map(|read| read.deploy)
+    }
+
+    fn documents(&self) -> Option<&[Document<'a>]> {
+        self.documents.get_or_init(|| self.files.iter().map(Document::of).collect()).as_deref()
+    }
+
+    /// The deployment of the files as they are.
+    pub(super) fn unedited(&self) -> Option<&StackDeploy> {
+        self.unedited.get_or_init(|| self.read(self.files)).as_ref()
+    }
+
+    /// Writes as many remedies as it can. Returns a patch or a reason for each, and the files with all patches.
+    pub(super) fn write(&self, remedies: &[&Remedy]) -> (Vec<Result<Patch, Unwritten>>, Option<Edited>) {
+        let check_alone = |remedy: &Remedy, patch: Patch| match self.apply(&[(remedy, &patch)]) {
+            Some(_) => Ok(patch),
+            None if patch.is_shared() => Err(Unwritten::SharedAnchor),
+            None => Err(Unwritten::Layout),
+        };
+        let together = |patches: &[Result<Patch, Unwritten>]| {
+            let pairs = remedies.iter().zip(patches);
+            let pairs: Vec<(&Remedy, &Patch)> =
+                pairs.filter_map(|(remedy, patch)| Some((*remedy, patch.as_ref().ok()?))).collect();
+            self.apply(&pairs)
+        };
+        // Only through an anchor can one edit hide what another does, so the others need a single reading.
+        let patch = |remedy: &&Remedy| {
+            let patch = self.patch(remedy)?;
+            if patch.is_shared() { check_alone(remedy, patch) } else { Ok(patch) }
+        };
+        let patches: Vec<Result<Patch, Unwritten>> = remedies.iter().map(patch).collect();
+        if let Some(edited) = together(&patches) {
+            return (patches, Some(edited));
+        }
+        let pairs = remedies.iter().zip(patches);
+        let patches: Vec<_> = pairs.map(|(remedy, patch)| check_alone(remedy, patch?)).collect();
+        match together(&patches) {
+            Some(edited) => (patches, Some(edited)),
+            None => (patches.into_iter().map(|patch| patch.and(Err(Unwritten::Layout))).collect(), None),
+        }
+    }
+
+    fn patch(&self, remedy: &Remedy) -> Result<Patch, Unwritten> {
+        if !remedy.is_complete() {
+            return Err(Unwritten::UnknownCheck);
+        }
+        self.place(remedy).ok_or(Unwritten::Layout)
+    }
+
+    /// The `version` that the keys of a remedy need, if the files have an earlier one.
+    pub(super) fn version_for(&self, remedy: &Remedy) -> Option<String> {
+        let first = self.documents()?.first()?;
+        let written = first.scalar(first.get(ROOT, "version")?)?;
+        let raise = |version: Option<String>, step: &Step| {
+            version_needed(version.as_deref().unwrap_or(written), &path(remedy, step)).or(version)
+        };
+        remedy.steps.iter().fold(None, raise)
+    }
+
+    /// Each setting goes into the last file that has the most of its path: that one decides.
+    fn place(&self, remedy: &Remedy) -> Option<Patch> {
+        let documents = self.documents()?;
+        let mut wanted = BTreeMap::<usize, Vec<(String, New)>>::new();
+        for step in &remedy.steps {
+            let keys = path(remedy, step);
+            let index = (0..documents.len()).max_by_key(|index| documents[*index].depth(&keys))?;
+            edit::put(wanted.entry(index).or_default(), &keys, value(step));
+        }
+        let version = self.version_for(remedy);
+        let edit = |(index, wanted): (usize, Vec<(String, New)>)| {
+            Some((index, Edit::of(&documents[index], &wanted)?))
+        };
+        Some(Patch { edits: wanted.into_iter().map(edit).collect::<Option<_>>()?, version })
+    }
+
+    /// The files with these patches. None unless they then differ in exactly the settings of the remedies.
+    fn apply(&self, patches: &[(&Remedy, &Patch)]) -> Option<Edited> {
+        patches.first()?;
+        let versions = patches.iter().filter_map(|(_, patch)| patch.version.as_deref());
+        let version = versions.max_by_key(|version| (version.len(), *version));
+        let mut files = Vec::new();
+        for (index, document) in self.documents()?.iter().enumerate() {
+            let raised = raise_version(document, version)?;
+            let own = patches.iter().flat_map(|(_, patch)| patch.splices(index));
+            let text = edit::apply(document.text, 0, &own.chain(&raised).collect::<Vec<_>>())?;
+            files.push(StackFile { name: document.name.to_owned(), contents: text.into_bytes() });
+        }
+        let (before, deploy) = (self.unedited()?, self.read(&files)?);
+        let is_intended = |(old, new): (&ServiceCreate, &ServiceCreate)| match patches
+            .iter()
+            .find(|(remedy, _)| remedy.service == old.spec.annotations.name)
+        {
+            Some((remedy, _)) => differs_by(remedy, old, new),
+            None => old == new,
+        };
+        let rest = |deploy: &StackDeploy| {
+            (deploy.services.len(), StackDeploy { services: Vec::new(), ..deploy.clone() })
+        };
+        let is_exact =
+            rest(before) == rest(&deploy) && before.services.iter().zip(&deploy.services).all(is_intended);
+        is_exact.then(|| Edited { files, deploy, version: version.map(str::to_owned) })
+    }
+
+    /// None if the diff would show a value that may be secret.
+    pub(super) fn diff(&self, patch: &Patch) -> Option<String> {
+        if patch.edits.values().any(|edit| edit.has_secret) {
+            return None;
+        }
+        let mut text = String::new();
+        for (index, document) in self.documents()?.iter().enumerate() {
+            let raised = raise_version(document, patch.version.as_deref())?;
+            let splices: Vec<&Splice> = patch.splices(index).chain(&raised).collect();
+            if !splices.is_empty() {
+                text.push_str(&diff::unified(document, &splices)?);
+            }
+        }
+        Some(text)
+    }
+}
+
+impl Patch {
+    fn is_shared(&self) -> bool {
+        self.edits.values().any(|edit| edit.is_shared)
+    }
+
+    fn splices(&self, file: usize) -> impl Iterator<Item = &Splice> {
+        self.edits.get(&file).into_iter().flat_map(|edit| &edit.splices)
+    }
+}
+
+/// The keys of a setting from the top of a file.
+fn path<'a>(remedy: &'a Remedy, step: &Step) -> Vec<&'a str> {
+    [vec!["services", remedy.name.as_str()], step.keys()].concat()
+}
+
+fn value(step: &Step) -> New {
+    match step.command {
+        Some(command) => New::Words(vec!["CMD-SHELL".to_owned(), quoted(&command.replace('$', "$$"))]),
+        None if step.label().is_some() => New::Value(quoted(&step.value)),
+        None => New::Value(step.value.clone()),
+    }
+}
+
+/// Replaces the number, and keeps its quotes. None if the file does not have it.
+fn raise_version(document: &Document<'_>, version: Option<&str>) -> Option<Vec<Splice>> {
+    let Some(version) = version else { return Some(Vec::new()) };
+    let node = document.get(ROOT, "version")?;
+    let old = document.scalar(node)?;
+    let start = document.head(node).start + document.source(node).rfind(old)?;
+    Some(vec![Splice { range: start..start + old.len(), text: version.to_owned() }])
+}
+
+/// True if a service has the settings of a remedy, and is otherwise as it was.
+fn differs_by(remedy: &Remedy, old: &ServiceCreate, new: &ServiceCreate) -> bool {
+    let mut expected = old.spec.clone();
+    remedy.apply_to(&mut expected);
+    // The parts that advice sets are compared by their meaning, since the reader writes out defaults.
+    let mut undone = new.clone();
+    (undone.spec.update, undone.spec.mode) = (old.spec.update, old.spec.mode);
+    undone.spec.annotations.labels.clone_from(&old.spec.annotations.labels);
+    let task = Arc::make_mut(&mut undone.spec.task);
+    task.container.health.clone_from(&old.spec.task.container.health);
+    task.resources.clone_from(&old.spec.task.resources);
+    undone == *old && differences(&expected, &new.spec, &|_| String::new()).is_empty()
+}

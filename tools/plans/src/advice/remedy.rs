@@ -1,0 +1,278 @@
+//! Which rules of [`scenarios::advice`] are safe for a service, and the settings that they give it.
+use std::cell::RefCell;
+use std::sync::Arc;
+
+use scenarios::advice::{
+    Change, DataRisk, Draft, RULES, Rule, ServiceOption, SettingValue, Symptom, keeps_data,
+};
+use scenarios::known_images;
+use sim_core::model::command::{ServiceCreate, StackDeploy};
+use sim_core::model::{HostId, ServiceSpec, Setup};
+
+use super::Setting;
+use super::edit::quoted;
+use crate::plan::Runs;
+use crate::users::{Source, Users, runs_once};
+use crate::words::key;
+
+/// Words in the name, image or command of a program of which only one may run.
+const SINGLETON_WORDS: [&str; 10] = [
+    "beat",
+    "celerybeat",
+    "cron",
+    "crond",
+    "cronjob",
+    "scheduler",
+    "migrate",
+    "migration",
+    "migrations",
+    "ofelia",
+];
+/// Words in the name of a variable or secret, or in a URL, that point to a database.
+const DATABASE_WORDS: [&str; 14] = [
+    "db",
+    "database",
+    "datasource",
+    "dsn",
+    "jdbc",
+    "sql",
+    "mysql",
+    "mariadb",
+    "postgres",
+    "postgresql",
+    "pghost",
+    "mongo",
+    "mongodb",
+    "connectionstrings",
+];
+
+/// Rules that are applied to a service together.
+#[derive(Clone)]
+pub(super) struct Remedy {
+    /// The full name of the service.
+    pub(super) service: String,
+    /// Its name in the files.
+    pub(super) name: String,
+    pub(super) rules: Vec<&'static Rule>,
+    pub(super) steps: Vec<Step>,
+    /// The service with all of them.
+    spec: ServiceSpec,
+}
+
+/// An option with its value.
+#[derive(Clone)]
+pub(super) struct Step {
+    option: ServiceOption,
+    /// As YAML.
+    pub(super) value: String,
+    remark: &'static str,
+    /// The shell command of a health check, if it is certain to work.
+    pub(super) command: Option<&'static str>,
+}
+
+impl Step {
+    /// The name of the label that it sets.
+    pub(super) fn label(&self) -> Option<&'static str> {
+        self.option.stack_key().strip_prefix("deploy.labels.")
+    }
+
+    /// Its path below the service.
+    pub(super) fn keys(&self) -> Vec<&'static str> {
+        let path = || self.option.stack_key().split('.').collect();
+        self.label().map_or_else(path, |label| vec!["deploy", "labels", label])
+    }
+}
+
+impl Remedy {
+    /// False if the user has to supply the command of its health check.
+    pub(super) fn is_complete(&self) -> bool {
+        self.steps.iter().all(|step| step.option != ServiceOption::HealthTest || step.command.is_some())
+    }
+
+    pub(super) fn settings(&self) -> Vec<Setting> {
+        let setting = |step: &Step| Setting {
+            path: step.option.stack_key().to_owned(),
+            value: step.value.clone(),
+            remark: step.remark.to_owned(),
+        };
+        self.steps.iter().map(setting).collect()
+    }
+
+    /// Gives its settings to another reading of the service.
+    pub(super) fn apply_to(&self, spec: &mut ServiceSpec) {
+        for step in &self.steps {
+            match (step.label(), step.keys().as_slice()) {
+                (Some(label), _) => {
+                    drop(spec.annotations.labels.insert(label.to_owned(), step.value.clone()))
+                }
+                (None, ["healthcheck", ..]) => {
+                    Arc::make_mut(&mut spec.task)
+                        .container
+                        .health
+                        .clone_from(&self.spec.task.container.health);
+                }
+                (None, ["deploy", "resources", ..]) => {
+                    Arc::make_mut(&mut spec.task).resources.clone_from(&self.spec.task.resources);
+                }
+                (None, ["deploy", "replicas"]) => spec.mode = self.spec.mode,
+                (None, _) => spec.update = self.spec.update,
+            }
+        }
+    }
+}
+
+/// A deployment with remedies.
+pub(super) fn with_remedies<'a>(
+    deploy: &StackDeploy,
+    remedies: impl IntoIterator<Item = &'a Remedy>,
+) -> StackDeploy {
+    let mut deploy = deploy.clone();
+    for remedy in remedies {
+        let own = deploy.services.iter_mut().filter(|create| create.spec.annotations.name == remedy.service);
+        own.for_each(|create| remedy.apply_to(&mut create.spec));
+    }
+    deploy
+}
+
+/// True if a rule sets an option.
+pub(super) fn sets(rule: &Rule, option: ServiceOption) -> bool {
+    rule.options.contains(&option)
+}
+
+/// Applies rules to the services of a deployment.
+pub(super) struct Drafter<'a> {
+    pub(super) runs: &'a Runs<'a>,
+    /// One copy of the cluster for all drafts, since it may be large.
+    setup: RefCell<Option<Setup>>,
+    sources: Vec<Source>,
+    /// The deployment without its objects.
+    empty: StackDeploy,
+}
+
+impl<'a> Drafter<'a> {
+    pub(super) fn new(runs: &'a Runs<'a>) -> Self {
+        let (deploy, setup) = (&runs.prepared.deploy, &runs.prepared.setup);
+        let sources = Users::of(&deploy.stack, &deploy.services.iter().collect::<Vec<_>>(), setup).sources;
+        let empty =
+            StackDeploy { services: Vec::new(), networks: Vec::new(), files: Vec::new(), ..deploy.clone() };
+        Drafter { runs, setup: RefCell::new(None), sources, empty }
+    }
+
+    fn create(&self, service: &str) -> Option<&'a ServiceCreate> {
+        self.runs.prepared.deploy.services.iter().find(|create| create.spec.annotations.name == service)
+    }
+
+    /// The rules against a symptom that apply to a service and are safe for it, the preferred ones first.
+    pub(super) fn rules(&self, service: &str, symptom: Symptom) -> Vec<&'static Rule> {
+        let Some(create) = self.create(service) else { return Vec::new() };
+        let (spec, setup) = (&create.spec, &self.runs.prepared.setup);
+        let image = &spec.task.container.image;
+        let starts_slowly = !setup.images.profile(image, HostId(0)).server.listens_after.is_zero()
+            || !setup.extensions().needs_of(image).start.is_empty();
+        let is_worth_trying = |rule: &&Rule| {
+            let is_for_outage = rule.symptom == Some(Symptom::Outage);
+            let is_safe = if rule.data_risk == DataRisk::Concurrency {
+                !must_run_once(spec)
+            } else if rule.data_risk == DataRisk::Downgrade {
+                !self.may_migrate_data(create)
+            } else if sets(rule, ServiceOption::HealthTest) {
+                // Settings without a test are those of a check in the image.
+                spec.task.container.health.is_none() && (starts_slowly || symptom == Symptom::BadRelease)
+            } else {
+                true
+            };
+            is_safe && (rule.symptom == Some(symptom) || is_for_outage && symptom == Symptom::BadRelease)
+        };
+        RULES.iter().filter(is_worth_trying).filter(|rule| self.remedy(service, &[rule]).is_some()).collect()
+    }
+
+    /// True if a service may use a database, whose schema a new version can change.
+    fn may_migrate_data(&self, create: &ServiceCreate) -> bool {
+        let (prepared, container) = (self.runs.prepared, &create.spec.task.container);
+        let is_near = |other: &&ServiceCreate| {
+            other.networks.iter().any(|one| create.networks.iter().any(|own| own.network == one.network))
+        };
+        let existing = prepared.setup.initial.existing.services.iter().map(|service| &service.create);
+        let mut neighbours = prepared.deploy.services.iter().chain(existing).filter(is_near);
+        let files = container.secrets.iter().chain(&container.configs).map(|file| &file.name);
+        let mut texts = container.env.iter().chain(files).chain(&container.args);
+        neighbours.any(|other| keeps_data(&prepared.setup, &other.spec))
+            || texts.any(|text| has_word(text, &DATABASE_WORDS) || prepared.unknown.is_in(text))
+    }
+
+    /// The image of the proxy in front of a service, unless it is assumed.
+    fn proxy_image(&self, service: &str) -> Option<&'a str> {
+        let own = self.sources.iter().filter(|source| source.service == service);
+        let route = own.filter_map(Source::route).find(|route| !route.is_assumed)?;
+        let existing =
+            self.runs.prepared.setup.initial.existing.services.iter().map(|service| &service.create);
+        let mut all = self.create(&route.proxy).into_iter().chain(existing);
+        Some(&all.find(|create| create.spec.annotations.name == route.proxy)?.spec.task.container.image)
+    }
+
+    /// None if one of the rules does not apply, or is not a setting of a stack file.
+    pub(super) fn remedy(&self, service: &str, rules: &[&'static Rule]) -> Option<Remedy> {
+        let (prepared, create) = (self.runs.prepared, self.create(service)?);
+        let deploy = StackDeploy { services: vec![create.clone()], ..self.empty.clone() };
+        let setup = self.setup.take().unwrap_or_else(|| (*prepared.setup).clone());
+        let free_memory = self.runs.of(service).find_map(|run| run.free_memory);
+        let mut draft = Draft::of_plan(setup, deploy, service, free_memory)
+            .replacing(self.runs.of(service).next().and_then(|run| run.before.as_deref()))
+            .behind(self.proxy_image(service));
+        let apply = |rule: &&Rule| {
+            if let Change::Settings(settings) = rule.apply(&mut draft)? { Some(settings) } else { None }
+        };
+        let settings: Option<Vec<_>> = rules.iter().map(apply).collect();
+        let (setup, deploy) = draft.into_parts();
+        self.setup.replace(Some(setup));
+        let mut spec = deploy?.services.pop()?.spec;
+        let mut steps = Vec::new();
+        for setting in settings?.concat() {
+            let (value, remark) = setting.yaml();
+            let (value, remark) = (value.to_owned(), remark.unwrap_or_default());
+            let mut step = Step { option: setting.option, value, remark, command: None };
+            if setting.value == SettingValue::HealthProbe {
+                use_known_check(&mut step, &mut spec);
+            }
+            steps.push(step);
+        }
+        // Keys with a common parent stay together.
+        steps.sort_by_key(|step| {
+            (
+                step.keys().first() != Some(&"healthcheck"),
+                step.label().is_some(),
+                step.option == ServiceOption::Replicas,
+            )
+        });
+        let name = key(&prepared.deploy.stack, service).to_owned();
+        Some(Remedy { service: service.to_owned(), name, rules: rules.to_vec(), steps, spec })
+    }
+}
+
+/// Replaces the placeholder of a health check by the command for a known image.
+fn use_known_check(step: &mut Step, spec: &mut ServiceSpec) {
+    let image = &spec.task.container.image;
+    let Some(known) = known_images::of_reference(image) else { return };
+    let Some(command) = known.health_check(image) else { return };
+    step.value = format!("[CMD-SHELL, {}]", quoted(&command.replace('$', "$$")));
+    (step.command, step.remark) =
+        if known.has_usual_ports(spec) { (Some(command), "") } else { (None, "for its usual port") };
+    if let Some(health) = &mut Arc::make_mut(&mut spec.task).container.health {
+        health.test = vec!["CMD-SHELL".to_owned(), command.to_owned()];
+    }
+}
+
+/// True for jobs, one-shots, and what looks like a scheduler or a migration.
+pub(super) fn must_run_once(spec: &ServiceSpec) -> bool {
+    let container = &spec.task.container;
+    let mut texts = [&container.image].into_iter().chain(&container.command).chain(&container.args);
+    let stack = spec.annotations.labels.get(stacks::STACK_LABEL).map_or("", String::as_str);
+    runs_once(spec)
+        || has_word(key(stack, &spec.annotations.name), &SINGLETON_WORDS)
+        || texts.any(|text| has_word(text, &SINGLETON_WORDS))
+}
+
+fn has_word(text: &str, words: &[&str]) -> bool {
+    let mut parts = text.split(|c: char| !c.is_ascii_alphabetic());
+    parts.any(|part| words.iter().any(|word| part.eq_ignore_ascii_case(word)))
+}

@@ -1,0 +1,64 @@
+//! Applies the advice of a plan to the stack files.
+use stacks::StackFile;
+
+use crate::advice::{Setting, in_words};
+use crate::plan::{PlanOptions, plan_report};
+use crate::question::{PlanError, Question};
+use crate::words::plain;
+
+/// The most plans of one fix. Advice can uncover a finding that further advice helps against.
+const ROUNDS_MAX: usize = 4;
+
+/// The files of a stack with advice in them.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct FixedFiles {
+    /// All files of the question in their order, edited or not.
+    pub files: Vec<StackFile>,
+    /// What was written.
+    pub applied: Vec<AppliedAdvice>,
+    /// The `version` to which the files were raised, if a key needed that.
+    pub version: Option<String>,
+}
+
+/// Settings that were written for a service.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct AppliedAdvice {
+    /// The service, as the files name it.
+    pub service: String,
+    /// The settings.
+    pub settings: Vec<Setting>,
+}
+
+impl FixedFiles {
+    /// What has changed, a line for each service. No value in them can be secret.
+    #[must_use]
+    pub fn lines(&self) -> Vec<String> {
+        let line =
+            |advice: &AppliedAdvice| format!("{}: {}", plain(&advice.service), in_words(&advice.settings));
+        let version = self.version.iter().map(|version| format!("version: {version}, which these keys need"));
+        self.applied.iter().map(line).chain(version).collect()
+    }
+}
+
+/// The files of a question with the advice for all findings that are not accepted, as far as it can be written. Comments and
+/// layout stay, and all edits were tried together. Nothing is written to disk.
+///
+/// # Errors
+/// As for [`plan`](crate::plan).
+pub fn fix(
+    question: &Question<'_>,
+    options: &PlanOptions,
+    tick: &(dyn Fn() + Sync),
+) -> Result<FixedFiles, PlanError> {
+    let options = PlanOptions { is_for_files: true, ..options.clone() };
+    let mut all = FixedFiles { files: question.files.to_vec(), applied: Vec::new(), version: None };
+    for _ in 0..ROUNDS_MAX {
+        let report = plan_report(&Question { files: &all.files, ..question.clone() }, &options, tick)?;
+        let Some(fixed) = report.fixed else { break };
+        all.applied.extend(fixed.applied);
+        (all.files, all.version) = (fixed.files, fixed.version.or(all.version));
+    }
+    Ok(all)
+}
