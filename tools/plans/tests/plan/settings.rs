@@ -96,6 +96,7 @@ fn tags_that_look_wrong() {
         &[("", "image: 'shop/app:1.3.9'", "goes back"), ("", "image: shop/app", "names no version")],
     );
     assert!(found(&changed("image: 'shop/app:v1.3'", ""), "image-suspect").text.contains("without the `v`"));
+    assert_found("image-suspect", &[("", "image: 'app:1.4'", "official images")]);
     let both = |worker: &str, web: &str| {
         format!("services: {{web: {{image: 'a:{web}'}}, worker: {{image: 'a:{worker}'}}}}")
     };
@@ -120,6 +121,7 @@ fn health_checks_that_cannot_pass() {
             (&check(port, "'curl localhost:8000'"), &check(port, "'curl localhost:80'"), "asks port 80"),
         ],
     );
+    assert_found("check-fails", &[(&check("", "wget x"), &check("", "curl x"), "curl in place of wget")]);
     assert_absent("check-fails", &[(port, &check(port, "'curl localhost:9090/health'"))]);
 }
 

@@ -11,7 +11,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "check-fails",
     level: Level::Warning,
     topic: Topic::Rollout,
-    meaning: "a health check has shell syntax without a shell, calls a program that the known image lacks, or asks another port or the name of its own service. A problem if it cannot be run at all",
+    meaning: "a health check has shell syntax without a shell, calls a program that the image lacks or may lack, or asks another port or the name of its own service. A problem if it cannot be run at all",
     find: |evidence| deployed::each(evidence, find),
 };
 
@@ -26,6 +26,7 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let (subject, level, what) = syntax(command, has_shell)
         .map(|(level, what)| ("syntax", level, what))
         .or_else(|| Some(("program", KIND.level, missing_program(service, command, has_shell)?)))
+        .or_else(|| Some(("program", KIND.level, curl_for_wget(service)?)))
         .or_else(|| Some(("name", KIND.level, own_name(service)?)))
         .or_else(|| Some(("port", KIND.level, other_port(service)?)))?;
     let text = format!("The health check of {} {what}.", service.name);
@@ -64,6 +65,18 @@ fn missing_program(service: &Deployed<'_>, command: &[String], has_shell: bool) 
     let mut programs = has_shell.then_some("sh").into_iter().chain(first.map(file_name));
     let program = programs.find(|program| image.lacks(&container.image, program) && !is_mounted(program))?;
     Some(format!("needs {program}, which {} does not have", shown(&container.image)))
+}
+
+/// Small images have the `wget` of BusyBox, and no `curl`.
+fn curl_for_wget(service: &Deployed<'_>) -> Option<String> {
+    let calls = |container, program: &str| {
+        let words = commands::check(container).into_iter().flat_map(|(command, _)| command);
+        words.flat_map(|word| word.split_whitespace()).any(|word| file_name(word) == program)
+    };
+    let (old, new) = (service.old_container()?, service.container());
+    let switches = calls(old, "wget") && !calls(old, "curl") && calls(new, "curl") && !calls(new, "wget");
+    let what = "calls curl in place of wget. Make sure that the image has it: Alpine does not";
+    (switches && service.known_image().is_none() && service.images().is_none()).then(|| what.to_owned())
 }
 
 fn own_name(service: &Deployed<'_>) -> Option<String> {

@@ -1,7 +1,11 @@
 //! A new tag that looks like a mistake.
-use scenarios::known_images::tag_of;
+use std::cmp::Ordering;
+
+use scenarios::known_images::{self, tag_of};
+use sim_core::model::setup::image_name;
 
 use super::{data_not_checked, data_unusable};
+use crate::findings::commands::file_name;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::versions::{Version, is_same_repository, shown};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
@@ -11,7 +15,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "image-suspect",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a service gets an older version, a moving tag in place of a version, or a tag that is spelled in another way; or it keeps a tag that others with its image leave",
+    meaning: "a service gets an older version, a moving tag in place of a version, a tag that is spelled in another way, or a name without its owner; or it keeps a tag that others with its image leave",
     find,
 };
 
@@ -29,19 +33,31 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
 }
 
 fn new_tag(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    let (old, new) = service.images().filter(|(old, new)| is_same_repository(old, new))?;
+    let (old, new) = service.images()?;
     let is_told = data_not_checked::find(service).is_some_and(|finding| finding.level >= KIND.level);
     if is_told || data_unusable::find(service).is_some() {
         return None;
     }
     let (name, from, to) = (service.name, shown(old), shown(new));
+    if !is_same_repository(old, new) {
+        let has_lost_owner =
+            known_images::of_reference(new).is_none() && file_name(image_name(old)) == image_name(new);
+        let text =
+            format!("{name} goes from {from} to {to}, which nodes look for among Docker's official images.");
+        return has_lost_owner.then(|| service.finding(&KIND, text, &[]));
+    }
     let was = Version::of(old)?;
+    // A `v` that is added to the same number mostly repairs a tag.
+    let is_respelled = |is: &Version| match (was.prefix, is.prefix) {
+        ("", "v") => service.known_image().is_some() || is.compare(&was) != Some(Ordering::Equal),
+        prefixes => prefixes == ("v", ""),
+    };
     let (text, why) = match Version::of(new) {
         Some(_) if service.is_downgraded() => (
             format!("{name} goes back from {from} to the older {to}."),
             "Unless this undoes a release, it is a typo or a stale branch.",
         ),
-        Some(is) if [(was.prefix, is.prefix), (is.prefix, was.prefix)].contains(&("v", "")) => (
+        Some(is) if is_respelled(&is) => (
             format!(
                 "{name} goes from {from} to {to}, {} the `v`.",
                 if is.prefix == "v" { "with" } else { "without" }

@@ -64,7 +64,10 @@ fn effect(service: &Deployed<'_>, key: &str, is_added: bool) -> Option<(Level, &
     match key {
         // Most files have some of these, so they are only worth a line when they are added.
         _ if !is_added => None,
-        "depends_on" => Some((KIND.level, "it starts at once, and does not wait for its dependencies")),
+        "depends_on" => Some((
+            if service.before.is_some() { KIND.level } else { Level::Note },
+            "it starts at once, and does not wait for its dependencies",
+        )),
         "links" | "external_links" => {
             Some((KIND.level, "it finds only the services on its networks, by their names"))
         }

@@ -6,7 +6,7 @@ use sim_core::model::command::{ServiceCreate, StackDeploy};
 
 use crate::findings::places::is_external;
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::words::plain;
+use crate::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "must-exist",
@@ -34,10 +34,10 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     new.retain(|object| !old.contains(object) && (object.0 == VOLUME || prepared.basis.cluster.is_none()));
     let of_kind = |kind: &str| {
         let names: Vec<&str> = new.iter().filter(|(own, _)| *own == kind).map(|(_, name)| *name).collect();
-        let (first, section) = (names.first()?, format!("{kind}s"));
+        let (first, section) = (*names.first()?, format!("{kind}s"));
         let noun = if names.len() == 1 { kind } else { &section };
-        let text =
-            format!("The external {noun} {} must exist before the deployment.", plain(&names.join(", ")));
+        let names: Vec<String> = names.iter().map(|name| plain(name)).collect();
+        let text = format!("The external {noun} {} must exist before the deployment.", list(&names));
         let mut finding = KIND.finding(None, text).at_keys(&[&section, first]).about(kind);
         let silent = "A node that lacks such a volume creates an empty one, without an error.";
         finding.reasons.extend((kind == VOLUME).then(|| silent.to_owned()));

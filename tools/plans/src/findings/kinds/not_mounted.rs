@@ -117,7 +117,7 @@ fn named(service: &Deployed<'_>) -> Option<ReportedFinding> {
             };
             let what = if let Some(old) = had {
                 format!("still names {}, which it no longer gets", old.describe())
-            } else if contains(SECRETS, &path) {
+            } else if contains(SECRETS, &path) && !contains(&path, SECRETS) {
                 format!("names a file in {SECRETS} that is not among its secrets")
             } else if file_name(&path) == "docker.sock" && !service.container().image.contains("dind") {
                 "names a socket of the engine at a path where nothing is mounted".to_owned()
@@ -172,10 +172,11 @@ fn lost(service: &Deployed<'_>) -> Option<ReportedFinding> {
         Some(moved) => {
             format!("{name} no longer gets {}: it is at {} now.", first.describe(), plain(&moved.target))
         }
-        None => format!(
-            "{name} no longer gets {}.",
-            list(&gone.iter().map(Provided::describe).collect::<Vec<_>>())
-        ),
+        None if gone.len() == 1 => format!("{name} no longer gets {}.", first.describe()),
+        None => {
+            let targets: Vec<String> = gone.iter().map(|old| plain(&old.target)).collect();
+            format!("{name} no longer gets {}.", list(&targets))
+        }
     };
     let why =
         format!("The image and the command of {name} stay the same, so its program may still look there.");
