@@ -80,7 +80,7 @@ fn new_options_of_a_volume_are_one_finding_without_their_password() {
     let old = stack("mariadb:11.4", "'nfs:/var/lib/mysql'", "");
     let plan = Case::was(&old).plan(&old.replace("192.0.2.10", "192.0.2.20"));
     assert_only(&about_data(&plan), "problem volume-options-ignored");
-    assert!(!plan.to_text(true).contains("hunter2"));
+    assert!(!plan.to_text(true).to_string().contains("hunter2"));
 }
 
 #[test]
