@@ -1,6 +1,7 @@
 //! Which services name which in their environment. A service that names another one is taken to call it.
 use std::collections::BTreeMap;
 
+use sim_core::model::ContainerSpec;
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 
 /// Words in the name of a variable that say that its value is a host.
@@ -74,32 +75,42 @@ pub(crate) fn of(services: &[&ServiceCreate]) -> Vec<Call> {
     let mut calls: Vec<Call> = Vec::new();
     for caller in services {
         let (first, container) = (calls.len(), &caller.spec.task.container);
-        let variables: BTreeMap<&str, &str> =
-            container.env.iter().filter_map(|variable| variable.split_once('=')).collect();
-        for (variable, value) in &variables {
-            for (host, port) in addresses(variable, value) {
-                let name = host.strip_prefix("tasks.").unwrap_or(host).to_ascii_lowercase();
-                let is_local = container.hostname == host
-                    || container.hosts.iter().any(|line| line.split([' ', ':']).any(|word| word == host));
-                let owners = by_name.get(&name).filter(|_| !is_local);
-                let Some((service, resolves)) = owners.and_then(|owners| meant(caller, &name, owners)) else {
-                    continue;
-                };
-                let port = port.or_else(|| port_beside(variable, &variables));
-                if calls[first..].iter().all(|known| known.host != host || known.port != port) {
-                    calls.push(Call {
-                        caller: caller.spec.annotations.name.clone(),
-                        variable: (*variable).to_owned(),
-                        host: host.to_owned(),
-                        port,
-                        service: service.spec.annotations.name.clone(),
-                        resolves,
-                    });
-                }
+        for (variable, host, port) in hosts(container) {
+            let name = host.strip_prefix("tasks.").unwrap_or(host).to_ascii_lowercase();
+            let is_local = container.hostname == host
+                || container.hosts.iter().any(|line| line.split([' ', ':']).any(|word| word == host));
+            let owners = by_name.get(&name).filter(|_| !is_local);
+            let Some((service, resolves)) = owners.and_then(|owners| meant(caller, &name, owners)) else {
+                continue;
+            };
+
+            if calls[first..].iter().all(|known| known.host != host || known.port != port) {
+                calls.push(Call {
+                    caller: caller.spec.annotations.name.clone(),
+                    variable: variable.to_owned(),
+                    host: host.to_owned(),
+                    port,
+                    service: service.spec.annotations.name.clone(),
+                    resolves,
+                });
             }
         }
     }
     calls
+}
+
+/// What may be host names in the environment of a container, each after its variable and before its port.
+pub(crate) fn hosts(container: &ContainerSpec) -> Vec<(&str, &str, Option<u16>)> {
+    let variables: BTreeMap<&str, &str> =
+        container.env.iter().filter_map(|variable| variable.split_once('=')).collect();
+    let mut hosts = Vec::new();
+    for (&variable, &value) in &variables {
+        let found = addresses(variable, value).into_iter();
+        hosts.extend(
+            found.map(|(host, port)| (variable, host, port.or_else(|| port_beside(variable, &variables)))),
+        );
+    }
+    hosts
 }
 
 /// The service that a caller means by a name, and whether the name resolves. None if it means itself, or none of these.

@@ -12,6 +12,7 @@ use scenarios::dump::Dump;
 use serde_json::{Value, json};
 
 pub use self::digest::{Digests, KEY_VARIABLE};
+pub(crate) use self::proxies::is_readable_label;
 pub(crate) use self::recognize::{has_digest, is_other_content, recognize};
 
 /// The first key of the first object. Its value is the version of the format.

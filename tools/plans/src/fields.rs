@@ -1,6 +1,6 @@
 //! What differs between two versions of a service, in the words of stack files.
 //!
-//! [`is_printable`] decides which values a plan may contain. All others can hold passwords: of them, only the name is printed, and
+//! [`is_printable`] and [`is_route`] decide which values a plan may contain. All others can hold passwords: of them, only the name is printed, and
 //! that they were added, changed or removed.
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -76,7 +76,7 @@ pub(crate) fn differences(
         Some(Field {
             path: crate::words::plain(path),
             change,
-            values: is_printable(path).then(|| (value(old), value(new))),
+            values: (is_printable(path) || is_route(path, [old, new])).then(|| (value(old), value(new))),
             replaces_tasks: !KEEPS_TASKS.iter().any(|start| path.starts_with(start)),
         })
     };
@@ -94,6 +94,14 @@ const KEEPS_TASKS: [&str; 6] = [
     "deploy.placement",
     "deploy.endpoint_mode",
 ];
+
+/// True for a label of a proxy if none of its values can be secret.
+fn is_route(path: &str, values: [Option<&String>; 2]) -> bool {
+    let label = path.strip_prefix("deploy.").unwrap_or(path).strip_prefix("labels.");
+    label.is_some_and(|label| {
+        values.into_iter().flatten().all(|value| crate::dump::is_readable_label(label, value))
+    })
+}
 
 /// True for settings whose values cannot be secret.
 pub(crate) fn is_printable(path: &str) -> bool {

@@ -19,6 +19,7 @@ mod json;
 mod markdown;
 mod plan;
 mod question;
+mod reach;
 mod report;
 mod sarif;
 mod scenario;

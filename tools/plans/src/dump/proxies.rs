@@ -142,6 +142,11 @@ impl Readers {
     }
 }
 
+/// True for a label of a proxy whose value cannot be secret.
+pub(crate) fn is_readable_label(name: &str, value: &str) -> bool {
+    Readers::default().label(name, value, HIDDEN).is_some_and(|shown| shown == value)
+}
+
 /// A rule without the arguments of other functions than [`RULE_FUNCTIONS`]. None if it is not made of functions.
 fn rule(text: &str, digest: &str) -> Option<String> {
     let (mut shown, mut rest, mut digest, mut is_readable) = (String::new(), text, Some(digest), false);

@@ -15,17 +15,24 @@ pub(crate) mod key_ignored;
 pub(crate) mod memory_too_low;
 pub(crate) mod must_exist;
 pub(crate) mod never_converges;
+pub(crate) mod no_route;
 pub(crate) mod not_mounted;
 pub(crate) mod old_files_invalid;
 pub(crate) mod one_node_only;
 pub(crate) mod outage;
 pub(crate) mod path_of_client;
 pub(crate) mod paused;
+pub(crate) mod peer_unreachable;
 pub(crate) mod placeholder_check;
+pub(crate) mod port_exposed;
 pub(crate) mod port_in_other_stack;
+pub(crate) mod proxy_network;
+pub(crate) mod proxy_settings;
 pub(crate) mod refused;
 pub(crate) mod requests_lost;
 pub(crate) mod rolled_back;
+pub(crate) mod route_changed;
+pub(crate) mod route_conflict;
 pub(crate) mod scaled_to_zero;
 pub(crate) mod setting_removed;
 pub(crate) mod starts_without_data;
@@ -37,6 +44,7 @@ pub(crate) mod variable_missing;
 pub(crate) mod variable_suspect;
 pub(crate) mod volume_left_behind;
 pub(crate) mod volume_options_ignored;
+pub(crate) mod wrong_port;
 
 use super::Kind;
 
@@ -55,6 +63,14 @@ pub(crate) const KINDS: &[&Kind] = &[
     &two_on_one_volume::KIND,
     &data_not_checked::KIND,
     &placeholder_check::KIND,
+    &proxy_settings::KIND,
+    &no_route::KIND,
+    &route_conflict::KIND,
+    &proxy_network::KIND,
+    &wrong_port::KIND,
+    &peer_unreachable::KIND,
+    &route_changed::KIND,
+    &port_exposed::KIND,
     &never_converges::KIND,
     &paused::KIND,
     &rolled_back::KIND,

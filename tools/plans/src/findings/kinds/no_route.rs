@@ -1,0 +1,355 @@
+//! The labels of a service ask for a route, and the proxy does not make one of them.
+use std::collections::BTreeSet;
+
+use reports::proxy_sentence;
+use scenarios::suggest::closest;
+use sim_core::model::ProxyProblem;
+use sim_core::model::setup::ProxyKind;
+use sim_core::proxy::{DeclaredRoute, Notice, RouteKind};
+
+use crate::dump::is_readable_label;
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::reach::{self, Layout, Proxy, Routed, in_labels, labels, listening};
+use crate::words::list;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "no-route",
+    level: Level::Problem,
+    topic: Topic::Reachability,
+    meaning: "the proxy does not see the labels of a service, or drops them: they are on the container, lack the port or \
+              `traefik.enable`, are misspelt or for another version, or name something that does not exist",
+    find: |evidence| reach::in_plan(evidence, check),
+};
+
+pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
+    let middlewares = [before, after].map(|layout| {
+        let all = layout.routed.iter().flat_map(|routed| &routed.declared.middlewares);
+        all.map(|(name, _)| name.as_str()).collect::<BTreeSet<&str>>()
+    });
+    let judge = |routed| {
+        let (old, proxy) = (before.counterpart(routed), after.proxy_of(routed));
+        let case = Case { layout: after, routed, old, proxy, name: after.name(routed.service) };
+        (case.misspelt())
+            .or_else(|| case.misplaced())
+            .or_else(|| case.other_version())
+            .or_else(|| routed.notices.iter().find_map(|notice| case.noticed(notice)))
+            .or_else(|| case.enable_lost())
+            .or_else(|| case.old_syntax())
+            .or_else(|| case.missing_middleware(&middlewares))
+            .or_else(|| case.missing_resolver())
+    };
+    after.routed.iter().filter(|routed| routed.is_meant()).filter_map(judge).collect()
+}
+
+/// One service with labels.
+struct Case<'a> {
+    layout: &'a Layout<'a>,
+    routed: &'a Routed<'a>,
+    /// Its labels before the change.
+    old: Option<&'a Routed<'a>>,
+    proxy: &'a Proxy<'a>,
+    name: String,
+}
+
+impl Case<'_> {
+    fn finding(
+        &self,
+        level: Level,
+        subject: &str,
+        label: &str,
+        texts: (String, String),
+    ) -> Option<ReportedFinding> {
+        Some(
+            self.layout
+                .finding(&KIND, level, self.routed.service, &["deploy", "labels", label], texts)
+                .about(subject),
+        )
+    }
+
+    fn routes(&self) -> &[DeclaredRoute] {
+        &self.routed.declared.routes
+    }
+
+    /// The value of a label, in whatever case its key is written.
+    fn label(&self, key: &str) -> Option<&str> {
+        let mut labels = self.routed.service.spec.annotations.labels.iter();
+        labels.find(|(own, _)| own.eq_ignore_ascii_case(key)).map(|(_, value)| value.as_str())
+    }
+
+    fn misspelt(&self) -> Option<ReportedFinding> {
+        let own = Some(&self.routed.service.spec.annotations.labels)
+            .filter(|_| self.proxy.kind == ProxyKind::Traefik);
+        let (label, meant) = labels::misspelt(own?).filter(|(label, _)| !self.layout.is_unknown(label))?;
+        let text = format!("Traefik does not know the label {label} of {}.", self.name);
+        self.finding(Level::Warning, label, label, (text, format!("Write {meant}.")))
+    }
+
+    fn misplaced(&self) -> Option<ReportedFinding> {
+        let Case { routed, proxy, name, .. } = self;
+        if !self.routes().is_empty() || routed.misplaced.routes.is_empty() {
+            return None;
+        }
+        let has_moved = self.old.is_some_and(|old| !old.declared.routes.is_empty());
+        let is_unseen = routed.notice(ProxyProblem::LabelsOnContainers).is_some();
+        let (level, effect) = match proxy.kind {
+            ProxyKind::Traefik if is_unseen && (proxy.is_known || has_moved) => {
+                (Level::Problem, format!("{} reads only deploy.labels", proxy.name()))
+            }
+            ProxyKind::Traefik if proxy.service.is_none() || has_moved => {
+                (Level::Warning, "Traefik's provider for Swarm reads only deploy.labels".to_owned())
+            }
+            ProxyKind::Caddy => (Level::Warning, format!("{} sees them only on its own node", proxy.name())),
+            _ => return None,
+        };
+        let text = format!("The labels for the route to {name} are on its containers, and {effect}.");
+        let remedy = format!("Move them from services.{name}.labels to services.{name}.deploy.labels.");
+        Some(
+            self.layout.finding(&KIND, level, routed.service, &["labels"], (text, remedy)).about("container"),
+        )
+    }
+
+    fn other_version(&self) -> Option<ReportedFinding> {
+        let (route, name) = (self.routes().first()?, &self.name);
+        let [has_old, has_new] = [RouteKind::Frontend, RouteKind::Http].map(|kind| self.routed.has(kind));
+        let (text, remedy) = match self.proxy.settings.major {
+            Some(1) if has_new && !has_old => (
+                format!("Traefik 1 does not read the labels of {name}, which are for Traefik 2 and 3."),
+                "Write traefik.frontend.rule and traefik.port, or run a newer Traefik.",
+            ),
+            Some(major @ 2..) if has_old && !has_new => (
+                format!("Traefik {major} does not read the labels of {name}, which are for Traefik 1."),
+                "Write traefik.http.routers.NAME.rule and traefik.http.services.NAME.loadbalancer.server.port.",
+            ),
+            _ if has_old && self.routed.declared.ports.is_empty() => (
+                format!("Traefik 1 skips {name}: no label names its port."),
+                "Add traefik.port=PORT to deploy.labels.",
+            ),
+            _ => return None,
+        };
+        self.finding(Level::Problem, "version", &route.label, (text, remedy.to_owned()))
+    }
+
+    /// What the proxy itself logs.
+    fn noticed(&self, notice: &Notice) -> Option<ReportedFinding> {
+        let Case { layout, routed, proxy, name, .. } = self;
+        let (problem, about) = (notice.problem, notice.name.as_str());
+        let has_labels = routed.has(RouteKind::Http) || !routed.declared.middlewares.is_empty();
+        let is_unknown =
+            layout.is_unknown(about) || self.label(about).is_some_and(|value| layout.is_unknown(value));
+        if !has_labels || is_unknown || routed.has(RouteKind::Frontend) || proxy.settings.major == Some(1) {
+            return None;
+        }
+        let if_known = if proxy.is_known { Level::Problem } else { Level::Warning };
+        let route = self.routes().iter().find(|route| route.name == about || route.rule == about);
+        let mut label = route.or(self.routes().first()).map_or("", |route| &route.label).to_owned();
+        let mut shown = about;
+        let (level, remedy) = match problem {
+            ProxyProblem::NotEnabled if routed.declared.enable.is_none() => {
+                (if_known, "Add traefik.enable=true to deploy.labels.".to_owned())
+            }
+            ProxyProblem::Constrained => {
+                let constraints =
+                    proxy.settings.constraints.as_ref().filter(|text| !layout.is_unknown(text))?;
+                let labels = &routed.service.spec.annotations.labels;
+                if labels.iter().any(|(key, value)| constraints.contains(key) && layout.is_unknown(value)) {
+                    return None;
+                }
+                // The labels may be for another Traefik.
+                let level = if layout.is_whole { if_known } else { Level::Warning };
+                (level, format!("Add the label that {constraints} asks for to deploy.labels."))
+            }
+            ProxyProblem::PortMissing => {
+                shown = self
+                    .routes()
+                    .first()
+                    .map_or(about, |route| route.service.as_deref().unwrap_or(&route.name));
+                shown = if routed.declared.ports.is_empty() { shown.split('@').next()? } else { about };
+                (Level::Problem, self.port_remedy(shown))
+            }
+            ProxyProblem::BothSpellings => (if_known, "Remove the labels traefik.docker.*.".to_owned()),
+            ProxyProblem::UnknownLabel => {
+                about.clone_into(&mut label);
+                (
+                    Level::Problem,
+                    "Correct its spelling: one unknown field voids all labels of the service.".to_owned(),
+                )
+            }
+            ProxyProblem::InvalidValue if route.is_some() => {
+                shown = if is_readable_label(&label, about) { about } else { "" };
+                let remedy = match route?.needs_old_syntax {
+                    true => "Traefik 3 takes one argument: write Host(`a`) || Host(`b`).",
+                    false => {
+                        "Write the rule like Host(`shop.example`) && PathPrefix(`/api`), with backticks."
+                    }
+                };
+                (Level::Problem, remedy.to_owned())
+            }
+            ProxyProblem::InvalidValue => {
+                label = if self.label(about).is_some() { about.to_owned() } else { label };
+                (
+                    Level::Problem,
+                    "Correct the value. In a list of labels, quotes after the = are a part of it.".to_owned(),
+                )
+            }
+            ProxyProblem::AmbiguousService => {
+                let names: Vec<&str> = routed.declared.ports.iter().map(|port| port.name.as_str()).collect();
+                let remedy =
+                    format!("Add traefik.http.routers.{about}.service, with one of {}.", list(&names));
+                (Level::Problem, format!("{remedy} Each router of {name} needs such a label."))
+            }
+            ProxyProblem::MissingReference => self.missing_reference(about)?,
+            ProxyProblem::MissingProvider if proxy.service.is_some() => {
+                (if_known, "Without the @ and what follows it, the name means what labels define.".to_owned())
+            }
+            _ => return None,
+        };
+        let text = proxy_sentence(problem, &proxy.name(), Some(name), shown) + ".";
+        self.finding(level, problem.name(), &label, (text, remedy))
+    }
+
+    fn port_remedy(&self, service: &str) -> String {
+        let Case { layout, routed, .. } = self;
+        let earlier = self.old.iter().flat_map(|old| &old.declared.ports).chain(&routed.misplaced.ports);
+        let port = (earlier.filter_map(|port| port.port).next())
+            .or_else(|| listening::of_image(routed.service, layout)?.first().copied())
+            .or_else(|| layout.ignored(routed.service).expose.first()?.parse().ok())
+            .or_else(|| Some(listening::of_settings(routed.service).first()?.0));
+        let port = port.map_or_else(|| "PORT".to_owned(), |port| port.to_string());
+        format!(
+            "Add traefik.http.services.{service}.loadbalancer.server.port={port} to deploy.labels: in a swarm, Traefik does \
+             not take the port from the image or from expose."
+        )
+    }
+
+    /// A service, middleware or entry point that no known labels or flags define.
+    fn missing_reference(&self, missing: &str) -> Option<(Level, String)> {
+        let Case { layout, routed, proxy, .. } = self;
+        let missing = missing.to_ascii_lowercase();
+        let names = |reference: &String| in_labels(reference) == Some(&missing);
+        if self.routes().iter().any(|route| route.service.iter().any(names)) {
+            // The service that defines it may be skipped for a reason of its own.
+            if layout.routed.iter().flat_map(|other| &other.declared.ports).any(|port| port.name == missing) {
+                return None;
+            }
+            let own: Vec<&str> = routed.declared.ports.iter().map(|port| port.name.as_str()).collect();
+            let is_certain = layout.is_whole || routed.used_ports().next().is_none();
+            let remedy = format!(
+                "The labels of {} define {} under traefik.http.services: use that name.",
+                self.name,
+                list(&own)
+            );
+            let is_known = !own.iter().any(|name| layout.is_unknown(name));
+            return is_known.then_some((if is_certain { Level::Problem } else { Level::Warning }, remedy));
+        }
+        let first = missing.split(',').next().unwrap_or_default().trim();
+        if self.routes().iter().any(|route| route.entry_points.iter().any(|name| name == first)) {
+            let remedy =
+                format!("Its entry points are {}: use one of them.", list(&proxy.settings.entry_points));
+            return proxy.is_known.then_some((Level::Problem, remedy));
+        }
+        let remedy = format!("Define it under traefik.http.middlewares.{missing}, or correct the name.");
+        layout.is_whole.then_some((Level::Problem, remedy))
+    }
+
+    fn enable_lost(&self) -> Option<ReportedFinding> {
+        let route = self
+            .routes()
+            .first()
+            .filter(|_| self.routed.declared.enable.is_none() && !self.proxy.is_known)?;
+        let is_enabled = |other: &Routed<'_>| other.is_meant() && other.declared.enable.is_some();
+        let is_usual = match self.old.filter(|old| !old.declared.routes.is_empty()) {
+            Some(old) => is_enabled(old),
+            None => self.layout.routed.iter().any(is_enabled),
+        };
+        let text = format!(
+            "{} has routers but lacks traefik.enable=true: Traefik skips it if exposedByDefault is false, as is usual.",
+            self.name
+        );
+        let remedy = "Add traefik.enable=true to deploy.labels.".to_owned();
+        self.finding(Level::Warning, "enable", &route.label, (text, remedy))
+            .filter(|_| is_usual && self.proxy.kind == ProxyKind::Traefik)
+    }
+
+    fn old_syntax(&self) -> Option<ReportedFinding> {
+        let route = self
+            .routes()
+            .iter()
+            .find(|route| route.needs_old_syntax && !self.layout.is_unknown(&route.rule))?;
+        let had_none =
+            self.old.is_some_and(|old| old.declared.routes.iter().all(|route| !route.needs_old_syntax));
+        let (level, effect) = match self.proxy.settings.major {
+            _ if self.proxy.settings.has_new_rules => (Level::Problem, "which Traefik 3 does not understand"),
+            None | Some(3..) if had_none && !self.proxy.is_known => {
+                (Level::Warning, "which fails if the proxy is Traefik 3")
+            }
+            _ => return None,
+        };
+        let text = format!(
+            "The rule of the router {} of {} has the syntax of Traefik 2, {effect}.",
+            route.name, self.name
+        );
+        let remedy = "Write Host(`a`) || Host(`b`) for lists, HostRegexp(`.+`) for placeholders, and Header for Headers.";
+        self.finding(level, "syntax", &route.label, (text, remedy.to_owned()))
+    }
+
+    /// A middleware that only another stack or a file can define, where that is in doubt.
+    fn missing_middleware(&self, [defined_before, defined]: &[BTreeSet<&str>; 2]) -> Option<ReportedFinding> {
+        let Case { layout, routed, proxy, name, .. } = self;
+        let old_routes = || self.old.iter().flat_map(|old| &old.declared.routes);
+        let uses =
+            self.routes().iter().flat_map(|route| route.middlewares.iter().map(move |used| (route, used)));
+        let is_used = |own: &&str| uses.clone().any(|(_, used)| in_labels(used) == Some(own));
+        let own = routed.declared.middlewares.iter().map(|(own, _)| own.as_str());
+        let unused: Vec<&str> = own.filter(|own| !is_used(own)).collect();
+        uses.clone().filter(|(_, used)| !layout.is_unknown(used)).find_map(|(route, used)| {
+            let plain = in_labels(used);
+            let is_defined = plain.is_some_and(|plain| defined.contains(plain));
+            let is_new = old_routes().any(|old| old.name == route.name)
+                && old_routes().all(|old| !old.middlewares.contains(used));
+            let remedy = match plain {
+                // Which of `@swarm` and `@docker` works depends on the version.
+                _ if is_defined && (proxy.service.is_some() || !is_new || !used.contains('@')) => {
+                    return None;
+                }
+                Some(plain) if is_defined => {
+                    format!("Write {plain}: labels are @swarm in Traefik 3, and @docker in Traefik 2.")
+                }
+                Some(plain) if defined_before.contains(plain) => {
+                    "This change removes its definition.".to_owned()
+                }
+                Some(plain) if closest(plain, &unused).is_some() => {
+                    format!("{name} defines {}: write that.", closest(plain, &unused)?)
+                }
+                _ if is_new && !used.ends_with("@internal") => {
+                    format!("These files do not define it. Check that {used} exists before you deploy.")
+                }
+                _ => return None,
+            };
+            let text = format!(
+                "Traefik drops the router {} of {name} unless the middleware {used} exists.",
+                route.name
+            );
+            let label = format!("traefik.http.routers.{}.middlewares", route.name);
+            self.finding(Level::Warning, used, &label, (text, remedy))
+        })
+    }
+
+    fn missing_resolver(&self) -> Option<ReportedFinding> {
+        let known = Some(&self.proxy.settings.resolvers).filter(|_| self.proxy.is_known)?;
+        let is_missing = |name: &&String| !known.contains(name) && !self.layout.is_unknown(name);
+        let (route, resolver) = self
+            .routes()
+            .iter()
+            .find_map(|route| Some((route, route.resolver.as_ref().filter(is_missing)?)))?;
+        let text = format!(
+            "Traefik has no certificate resolver {resolver}, so it gets no certificate for the router {} of {}.",
+            route.name, self.name
+        );
+        let remedy = match known.is_empty() {
+            true => format!("Give Traefik the flags --certificatesresolvers.{resolver}.acme.*."),
+            false => format!("It has {}: use that name.", list(known)),
+        };
+        let label = format!("traefik.http.routers.{}.tls.certresolver", route.name);
+        self.finding(Level::Warning, resolver, &label, (text, remedy))
+    }
+}

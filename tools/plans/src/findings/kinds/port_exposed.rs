@@ -1,0 +1,70 @@
+//! A port is open to more clients than the file suggests.
+use scenarios::known_images;
+use sim_core::model::command::ServiceCreate;
+use sim_core::model::{PortConfig, PublishMode};
+
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::reach::{self, Layout, full_name, listening};
+use crate::words::list;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "port-exposed",
+    level: Level::Warning,
+    topic: Topic::Reachability,
+    meaning: "Swarm ignores the address in `127.0.0.1:9000:9000`, or the change publishes the port of a database, cache or queue",
+    find: |evidence| reach::in_plan(evidence, check),
+};
+
+/// Known images that ask for no password by default.
+const OPEN_IMAGES: [&str; 6] =
+    ["alertmanager", "cadvisor", "consul", "node-exporter", "prometheus", "pushgateway"];
+
+pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
+    let judge = |service: &&ServiceCreate| bound(service, after).or_else(|| opened(service, before, after));
+    after.services.iter().filter_map(judge).collect()
+}
+
+fn bound(service: &ServiceCreate, layout: &Layout<'_>) -> Option<ReportedFinding> {
+    let ports = layout.ignored(service).bound_ports;
+    let (first, name) = (ports.first()?, layout.name(service));
+    let number =
+        |port: &stacks::BoundPort| if port.published == 0 { port.target } else { port.published }.to_string();
+    let numbers: Vec<String> = ports.iter().map(number).collect();
+    let (noun, verb) = if ports.len() == 1 { ("Port", "is") } else { ("Ports", "are") };
+    let text = format!(
+        "{noun} {} of {name} {verb} open on all addresses of all nodes: Swarm ignores {}.",
+        list(&numbers),
+        first.address
+    );
+    let remedy = format!(
+        "Remove it from ports, since services on its networks reach {name}:{} without that, or close it in a firewall in front \
+         of the nodes.",
+        first.target
+    );
+    let finding =
+        layout.finding(&KIND, Level::Warning, service, &["ports", &first.target.to_string()], (text, remedy));
+    Some(finding.about(&numbers.join(" ")))
+}
+
+/// A service that runs already publishes a port that is usually for other services only.
+fn opened(service: &ServiceCreate, before: &Layout<'_>, layout: &Layout<'_>) -> Option<ReportedFinding> {
+    let old = before.service(full_name(service))?;
+    let image = known_images::of_reference(&service.spec.task.container.image);
+    let open = image.map(known_images::KnownImage::name).filter(|name| OPEN_IMAGES.contains(name));
+    let is_new =
+        |port: &&PortConfig| listening::published(old).all(|own| own.target_port != port.target_port);
+    let mut ports = listening::published(service).filter(is_new);
+    let (port, program) =
+        ports.find_map(|port| Some((port, listening::inner_program(port.target_port).or(open)?)))?;
+    let (name, target) = (layout.name(service), port.target_port);
+    let nodes = if port.publish_mode == PublishMode::Ingress { "all nodes" } else { "its nodes" };
+    let text = format!("{name} now publishes its port {target} ({program}) on all addresses of {nodes}.");
+    let remedy = format!(
+        "Services on its networks reach {name}:{target} without that, and rules of ufw do not close it."
+    );
+    Some(
+        layout
+            .finding(&KIND, Level::Warning, service, &["ports", &target.to_string()], (text, remedy))
+            .about(&target.to_string()),
+    )
+}

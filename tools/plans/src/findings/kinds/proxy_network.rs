@@ -1,0 +1,268 @@
+//! The proxy has a route to a service, and uses an address that it cannot reach.
+use sim_core::model::setup::ProxyKind;
+use sim_core::model::{ProxyProblem, PublishMode};
+use sim_core::proxy::{INGRESS, RouteKind};
+
+use crate::assumed;
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::reach::{self, Layout, Proxy, Routed, is_private, listening, networks};
+use crate::words::list;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "proxy-network",
+    level: Level::Problem,
+    topic: Topic::Reachability,
+    meaning: "a service shares no network with its proxy, or is on several and no label names the right one",
+    find: |evidence| reach::in_plan(evidence, check),
+};
+
+const DOCKER_LABEL: &str = "traefik.docker.network";
+const SWARM_LABEL: &str = "traefik.swarm.network";
+
+pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
+    let judge = |routed: &Routed<'_>| {
+        let (proxy, own) = (after.proxy_of(routed), networks(routed.service));
+        let named = routed.declared.network.iter().map(|(_, name)| name).chain(&proxy.settings.networks);
+        let mut all = own
+            .iter()
+            .copied()
+            .chain(proxy.service.map(networks).unwrap_or_default())
+            .chain(named.map(String::as_str));
+        // Names that are partly unknown can only be compared with themselves.
+        let is_labelled =
+            routed.declared.network.as_ref().is_some_and(|(_, name)| own.contains(&name.as_str()));
+        if all
+            .any(|name| name == "host" || after.is_unknown(name) && (!is_labelled || proxy.service.is_some()))
+        {
+            return None;
+        }
+        let case = Case { layout: after, routed, proxy, own, name: after.name(routed.service) };
+        match proxy.service {
+            Some(service) => case.with_proxy(&networks(service)),
+            None => case.without_proxy(before.counterpart(routed)),
+        }
+    };
+    let is_reached = |routed: &&Routed<'_>| routed.is_meant() && routed.used_ports().next().is_some();
+    after.routed.iter().filter(is_reached).filter_map(judge).collect()
+}
+
+/// One service that a route leads to.
+struct Case<'a> {
+    layout: &'a Layout<'a>,
+    routed: &'a Routed<'a>,
+    proxy: &'a Proxy<'a>,
+    /// Its networks.
+    own: Vec<&'a str>,
+    name: String,
+}
+
+impl Case<'_> {
+    fn finding(&self, level: Level, subject: &str, texts: (String, String)) -> Option<ReportedFinding> {
+        let keys = match &self.routed.declared.network {
+            Some((label, _)) if subject == "label" => vec!["deploy", "labels", label],
+            _ => vec!["networks"],
+        };
+        Some(self.layout.finding(&KIND, level, self.routed.service, &keys, texts).about(subject))
+    }
+
+    fn listed(&self, names: &[&str]) -> String {
+        list(&names.iter().map(|name| self.layout.short(name)).collect::<Vec<_>>())
+    }
+
+    /// The networks of which Traefik takes one.
+    fn choices(&self) -> Vec<&str> {
+        let has_mesh =
+            listening::published(self.routed.service).any(|port| port.publish_mode == PublishMode::Ingress);
+        self.own.iter().copied().chain(has_mesh.then_some(INGRESS)).collect()
+    }
+
+    /// The label that makes Traefik take a network. All versions read the spelling for Docker.
+    fn label_for(&self, network: &str) -> String {
+        let mut keys = self.routed.service.spec.annotations.labels.keys();
+        let is_new = match keys.clone().any(|key| key.starts_with("traefik.docker.")) {
+            true => false,
+            false => self
+                .proxy
+                .settings
+                .reads_swarm_labels
+                .unwrap_or_else(|| keys.any(|key| key.starts_with("traefik.swarm."))),
+        };
+        let label = if is_new { SWARM_LABEL } else { DOCKER_LABEL };
+        let prefix =
+            if is_private(self.routed.service, network) { ", with the prefix of the stack" } else { "" };
+        format!("Write {label}={network} in deploy.labels{prefix}.")
+    }
+
+    /// Why Traefik has a choice.
+    fn choice(&self) -> String {
+        let (name, choices) = (&self.name, self.choices());
+        let mesh = if choices.contains(&INGRESS) { " (for its published port)" } else { "" };
+        let on = format!("{name} is on {}{mesh}", self.listed(&choices));
+        match &self.routed.declared.network {
+            None => format!("{on}, and no label says which network to use"),
+            Some((label, _))
+                if label.eq_ignore_ascii_case(SWARM_LABEL)
+                    && self.proxy.settings.reads_swarm_labels == Some(false) =>
+            {
+                format!("{on}, and Traefik reads {label} only from 3.2.2 on")
+            }
+            Some((label, named)) => {
+                format!("{on}, and {label} names {named}, which is the full name of none of them")
+            }
+        }
+    }
+
+    /// The files or the dump have the proxy, on these networks.
+    fn with_proxy(&self, theirs: &[&str]) -> Option<ReportedFinding> {
+        let Case { routed, proxy, name, .. } = self;
+        let (program, wanted) = (proxy.name(), &proxy.settings.networks);
+        let is_usable = |network: &&str| {
+            proxy.kind == ProxyKind::Traefik || wanted.is_empty() || wanted.iter().any(|name| name == network)
+        };
+        let shared: Vec<&str> = self.own.iter().copied().filter(|network| theirs.contains(network)).collect();
+        let Some(common) = shared.iter().copied().find(is_usable) else {
+            let usable: Vec<&str> = theirs.iter().copied().filter(is_usable).collect();
+            let text = format!("{program} cannot reach {name}, which is only on {}.", self.listed(&self.own));
+            let remedy = match (shared.first(), &usable[..]) {
+                (Some(network), _) => {
+                    format!("Add {network} to CADDY_INGRESS_NETWORKS, which takes full names.")
+                }
+                (None, []) => format!("Add a network of the proxy to services.{name}.networks."),
+                (None, [only]) => format!("Add {} to services.{name}.networks.", self.layout.short(only)),
+                (None, _) => format!("Add one of {} to services.{name}.networks.", self.listed(&usable)),
+            };
+            return self.finding(Level::Problem, "apart", (text, remedy));
+        };
+        let label = routed.declared.network.as_ref();
+        let is_unread = proxy.settings.reads_swarm_labels == Some(false)
+            && label.is_some_and(|(key, _)| key.eq_ignore_ascii_case(SWARM_LABEL));
+        let named = label.filter(|_| !is_unread).map(|(_, name)| name).or(wanted.first());
+        let subject = if label.is_some() { "label" } else { "several" };
+        let level = if proxy.is_known && !is_unread || named.is_some() && label.is_some() && !is_unread {
+            Level::Problem
+        } else {
+            Level::Warning
+        };
+        let has_noticed = [ProxyProblem::OtherNetwork, ProxyProblem::RandomNetwork]
+            .iter()
+            .any(|problem| routed.notice(*problem).is_some());
+        let may_draw = !proxy.is_known && named.is_none() && self.choices().len() > shared.len();
+        if proxy.kind != ProxyKind::Traefik
+            || !has_noticed && !may_draw
+            || routed.has(RouteKind::Frontend) && !may_draw
+        {
+            return None;
+        }
+        let text = match named.filter(|named| self.own.contains(&named.as_str())) {
+            Some(named) => format!(
+                "Traefik is told to reach {name} over {}, and is not on that network.",
+                self.layout.short(named)
+            ),
+            None => format!(
+                "{}. {}Traefik draws one at each poll, and requests time out unless it is {}.",
+                self.choice(),
+                if may_draw { "If its configuration names none, " } else { "" },
+                self.listed(&shared).replace(" and ", " or ")
+            ),
+        };
+        self.finding(level, subject, (text, self.label_for(common)))
+    }
+
+    /// The networks of a service that a proxy in another stack may be on.
+    fn candidates<'r>(&self, routed: &'r Routed<'_>) -> Vec<&'r str> {
+        let running = self.layout.setup.initial.existing.services.iter().map(|service| &service.create);
+        let is_front = |service: &&sim_core::model::command::ServiceCreate| {
+            reach::full_name(service) != reach::full_name(routed.service)
+                && listening::published(service).any(|port| [80, 443].contains(&port.published_port))
+        };
+        let fronts = running
+            .filter(|service| assumed::is_proxy(&service.spec))
+            .chain(self.layout.services.iter().copied().filter(is_front));
+        let theirs: Vec<&str> = fronts.flat_map(networks).collect();
+        let own = networks(routed.service);
+        match routed.declared.network.as_ref().and_then(|(_, named)| own.iter().find(|own| *own == named)) {
+            Some(named)
+                if !is_private(routed.service, named)
+                    || own.iter().all(|own| is_private(routed.service, own)) =>
+            {
+                vec![*named]
+            }
+            _ => own
+                .into_iter()
+                .filter(|own| !is_private(routed.service, own) || theirs.contains(own))
+                .collect(),
+        }
+    }
+
+    /// The proxy is in another stack, so its networks and its flags are unknown.
+    fn without_proxy(&self, old: Option<&Routed<'_>>) -> Option<ReportedFinding> {
+        let Case { routed, proxy, name, .. } = self;
+        let (program, candidates) = (proxy.name(), self.candidates(routed));
+        let earlier = old.map(|old| self.candidates(old)).unwrap_or_default();
+        let label = routed.declared.network.as_ref();
+        let Some(likely) = candidates.iter().find(|network| earlier.contains(network)).or(candidates.first())
+        else {
+            let text = format!(
+                "{name} is only on {}, so {program} cannot reach it from another stack unless it joins such a network.",
+                self.listed(&self.own)
+            );
+            let remedy = match earlier.first().copied().or(label.map(|(_, named)| named.as_str())) {
+                Some(network) => format!("Add {} to services.{name}.networks.", self.layout.short(network)),
+                None => format!(
+                    "Add the proxy's network to services.{name}.networks, and declare it as external."
+                ),
+            };
+            return self.finding(Level::Warning, "apart", (text, remedy));
+        };
+        let left: Vec<&str> = earlier
+            .iter()
+            .copied()
+            .filter(|network| !self.own.contains(network) && !self.layout.is_unknown(network))
+            .collect();
+        if !left.is_empty() && (label.is_none() || !earlier.contains(likely)) {
+            let text = format!(
+                "{name} leaves {}. {program} now reaches it only if it is on {}.",
+                self.listed(&left),
+                self.listed(&candidates).replace(" and ", " or ")
+            );
+            return self.finding(
+                Level::Warning,
+                "left",
+                (text, "Check the networks of the proxy, or plan with a dump.".to_owned()),
+            );
+        }
+        if proxy.kind != ProxyKind::Traefik || self.choices().len() < 2 {
+            return None;
+        }
+        let remedy = self.label_for(likely);
+        let Some((key, named)) = label else {
+            let text = format!(
+                "{}. Unless {program} has a default network, it draws one at each poll, and requests may time out.",
+                self.choice()
+            );
+            return self.finding(Level::Warning, "several", (text, remedy));
+        };
+        if !self.own.contains(&named.as_str()) {
+            let text = format!(
+                "{}. {program} then draws one at each poll, and requests may time out.",
+                self.choice()
+            );
+            return self.finding(Level::Warning, "label", (text, remedy));
+        }
+        if !candidates.contains(&named.as_str()) {
+            let text = format!(
+                "{key} tells {program} to reach {name} over {}, a network of this stack only.",
+                self.layout.short(named)
+            );
+            return self.finding(Level::Warning, "label", (text, remedy));
+        }
+        let (old_key, _) = old?.declared.network.as_ref().filter(|(old_key, _)| old_key != key)?;
+        let effect = if key.eq_ignore_ascii_case(SWARM_LABEL) {
+            "Traefik reads from 3.2.2 on"
+        } else {
+            "is deprecated since Traefik 3.2.2"
+        };
+        let text = format!("{name} replaces {old_key} by {key}, which {effect}.");
+        self.finding(Level::Note, "label", (text, "Check the version of the proxy.".to_owned()))
+    }
+}

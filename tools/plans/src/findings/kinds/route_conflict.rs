@@ -1,0 +1,184 @@
+//! Several services use one name in their labels, or ask for the same requests.
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_core::model::ProxyProblem;
+use sim_core::model::setup::{ProxyKind, image_name};
+use sim_core::proxy::{DeclaredRoute, RouteKind};
+
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::reach::{self, Layout, Routed, full_name};
+use crate::words::list;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "route-conflict",
+    level: Level::Problem,
+    topic: Topic::Reachability,
+    meaning: "several services use one name for a router, middleware or service of Traefik, or have the same rule",
+    find: |evidence| reach::in_plan(evidence, check),
+};
+
+/// Kinds of middlewares that hardly two sites define alike.
+const OF_ONE_SITE: [&str; 7] = [
+    "addprefix",
+    "basicauth",
+    "digestauth",
+    "redirectregex",
+    "replacepath",
+    "replacepathregex",
+    "stripprefix",
+];
+
+pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
+    let mut findings = same_names(after);
+    findings.extend(same_rules(after));
+    if !after.is_whole {
+        findings.extend(after.routed.iter().filter_map(|routed| common_name(routed, after, before)));
+    }
+    findings
+}
+
+/// A finding about several services, at the first of them that the files have.
+fn about_all(
+    layout: &Layout<'_>,
+    level: Level,
+    rivals: &[&Routed<'_>],
+    label: &str,
+    (text, mut remedy): (String, String),
+) -> Option<ReportedFinding> {
+    if let Some(orphan) = rivals.iter().find(|routed| layout.is_orphan(routed.service)) {
+        remedy = format!(
+            "{} keeps running although the files no longer have it: deploy with --prune.",
+            layout.name(orphan.service)
+        );
+    }
+    let texts = (text, remedy);
+    let each = rivals
+        .iter()
+        .map(|one| layout.finding(&KIND, level, one.service, &["deploy", "labels", label], texts.clone()));
+    each.min_by_key(|finding| finding.keys.is_empty())
+}
+
+fn names(layout: &Layout<'_>, rivals: &[&Routed<'_>]) -> String {
+    list(&rivals.iter().map(|routed| layout.name(routed.service)).collect::<Vec<_>>())
+}
+
+/// True if services run one program, as when requests are shared between two releases on purpose.
+fn are_alike(rivals: &[&Routed<'_>]) -> bool {
+    let images = rivals.iter().map(|routed| image_name(&routed.service.spec.task.container.image));
+    images.collect::<BTreeSet<_>>().len() == 1
+}
+
+fn same_names(layout: &Layout<'_>) -> Vec<ReportedFinding> {
+    let mut conflicts: BTreeMap<(ProxyProblem, &str), Vec<&Routed<'_>>> = BTreeMap::new();
+    for routed in layout.routed.iter().filter(|routed| routed.is_meant()) {
+        for notice in routed.notices.iter().filter(|notice| !layout.is_unknown(&notice.name)) {
+            let counts = match notice.problem {
+                ProxyProblem::RouterConflict | ProxyProblem::DefinitionConflict => true,
+                ProxyProblem::SharedService => routed.used_ports().any(|port| port.name == notice.name),
+                _ => false,
+            };
+            if counts {
+                conflicts.entry((notice.problem, &notice.name)).or_default().push(routed);
+            }
+        }
+    }
+    let finding = |((problem, name), rivals): ((ProxyProblem, &str), Vec<&Routed<'_>>)| {
+        let (proxy, who) = (layout.proxy_of(rivals[0]).name(), names(layout, &rivals));
+        let (level, text) = match problem {
+            ProxyProblem::RouterConflict => (
+                Level::Problem,
+                format!("{proxy} drops the router {name}, because {who} define it differently."),
+            ),
+            ProxyProblem::DefinitionConflict => (
+                Level::Problem,
+                format!(
+                    "{proxy} drops the routers of {who} that use {name}, because several services define it differently."
+                ),
+            ),
+            _ => (
+                if are_alike(&rivals) { Level::Warning } else { Level::Problem },
+                format!(
+                    "{proxy} spreads the requests for {who} over all services whose labels define the service {name}."
+                ),
+            ),
+        };
+        let remedy = format!(
+            "All stacks share the names in Traefik's labels: replace {name} by a name of its own in each service."
+        );
+        let label = format!("traefik.http.routers.{name}.rule");
+        Some(
+            about_all(layout, level, &rivals, &label, (text, remedy))?
+                .about(&format!("{} {name}", problem.name())),
+        )
+    };
+    conflicts.into_iter().filter_map(finding).collect()
+}
+
+fn same_rules(layout: &Layout<'_>) -> Vec<ReportedFinding> {
+    let mut by_rule: BTreeMap<_, Vec<(&Routed<'_>, &DeclaredRoute)>> = BTreeMap::new();
+    for routed in layout.routed.iter().filter(|routed| routed.is_meant()) {
+        let leads_here = |route: &&DeclaredRoute| {
+            routed.used_ports().any(|port| route.service.as_ref() == Some(&port.name))
+        };
+        for route in routed.declared.routes.iter().filter(leads_here) {
+            let Some(url) = route.urls.first().filter(|url| !url.host.is_empty()) else { continue };
+            if route.kind == RouteKind::Http && !layout.is_unknown(&route.rule) {
+                let rule =
+                    (&url.host, &url.path, &route.rule, &route.entry_points, route.has_tls, &route.priority);
+                by_rule.entry((routed.kind.name(), rule)).or_default().push((routed, route));
+            }
+        }
+    }
+    let finding = |mut routes: Vec<(&Routed<'_>, &DeclaredRoute)>| {
+        routes.dedup_by_key(|(routed, _)| full_name(routed.service).to_owned());
+        let (rivals, (first, route)) =
+            (routes.iter().map(|(routed, _)| *routed).collect::<Vec<_>>(), routes[0]);
+        let is_traefik = first.kind == ProxyKind::Traefik;
+        // Routers of one name are merged or dropped.
+        if rivals.len() < 2 || is_traefik && routes.iter().all(|(_, other)| other.name == route.name) {
+            return None;
+        }
+        let (who, host) = (names(layout, &rivals), &route.urls[0].host);
+        let effect =
+            if is_traefik { "Only one of them gets the requests" } else { "Caddy mixes their answers" };
+        let texts = (
+            format!("{who} have the same rule for {host}. {effect}."),
+            "Give each its own host name or path.".to_owned(),
+        );
+        Some(about_all(layout, Level::Warning, &rivals, &route.label, texts)?.about(host))
+    };
+    by_rule.into_values().filter_map(finding).collect()
+}
+
+/// A new middleware for one site whose name says nothing of that site, so that another stack may have it too.
+fn common_name(routed: &Routed<'_>, after: &Layout<'_>, before: &Layout<'_>) -> Option<ReportedFinding> {
+    let old = before.counterpart(routed).filter(|_| after.proxy_of(routed).service.is_none())?;
+    let words = |text: &str| -> Vec<String> {
+        text.split(|c: char| !c.is_alphanumeric())
+            .filter(|word| word.len() > 2)
+            .map(str::to_lowercase)
+            .collect()
+    };
+    let image = image_name(&routed.service.spec.task.container.image);
+    let routers = routed.declared.routes.iter().map(|route| route.name.as_str());
+    let own: Vec<String> = routers.chain([full_name(routed.service), image]).flat_map(words).collect();
+    let (name, _) = routed.declared.middlewares.iter().find(|(name, kind)| {
+        OF_ONE_SITE.contains(&kind.as_str())
+            && old.declared.middlewares.iter().all(|(known, _)| known != name)
+            && !own.iter().any(|word| name.contains(word))
+            && !after.is_unknown(name)
+    })?;
+    let text = format!(
+        "{} defines the middleware {name}. If another stack has one of that name, Traefik drops both and their routers.",
+        after.name(routed.service)
+    );
+    let remedy = format!(
+        "Name it {}-{name}, or plan with a dump to check.",
+        full_name(routed.service).replace('_', "-")
+    );
+    Some(
+        after
+            .finding(&KIND, Level::Warning, routed.service, &["deploy", "labels"], (text, remedy))
+            .about(name),
+    )
+}

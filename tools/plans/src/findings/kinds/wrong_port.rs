@@ -1,0 +1,156 @@
+//! Requests go to a port of a container on which its program does not listen.
+use std::collections::BTreeSet;
+
+use sim_core::model::TransportProtocol;
+use sim_core::model::command::ServiceCreate;
+
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::reach::mentions::{self, Mention};
+use crate::reach::{self, Layout, Routed, full_name, listening};
+use crate::words::list;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "wrong-port",
+    level: Level::Problem,
+    topic: Topic::Reachability,
+    meaning: "a label, a published port or the variable of another service names a port on which the program does not listen, \
+              or the port changes and the program does not",
+    find: |evidence| reach::in_plan(evidence, check),
+};
+
+pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
+    let meant = after.routed.iter().filter(|routed| routed.is_meant());
+    let mut findings: Vec<ReportedFinding> =
+        meant.filter_map(|routed| of_labels(routed, before.counterpart(routed), after)).collect();
+    findings.extend(after.services.iter().filter_map(|service| of_ports(service, before, after)));
+    let earlier = mentions::of(before);
+    let mut seen = BTreeSet::new();
+    let calls = mentions::of(after);
+    let distinct = calls.iter().filter(|call| seen.insert((full_name(call.caller), &call.host, call.port)));
+    findings.extend(distinct.filter_map(|call| of_call(call, &earlier, before, after)));
+    findings
+}
+
+/// Why a service does not listen on a port, and the port that is meant.
+fn objection(service: &ServiceCreate, port: u16, layout: &Layout<'_>) -> Option<(Level, String, u16)> {
+    let behind = listening::behind(service, port).filter(|target| !layout.unknown.is_port(*target));
+    let known = listening::of_image(service, layout);
+    let level = match &known {
+        Some(ports) if ports.contains(&port) => return None,
+        Some(_) => Level::Problem,
+        None => Level::Warning,
+    };
+    if let Some(target) = behind {
+        return Some((level, format!("that is its published port, and its container has {target}"), target));
+    }
+    let known = known?;
+    let ports = list(&known.iter().map(u16::to_string).collect::<Vec<_>>());
+    Some((level, format!("its image listens on {ports}"), known[0]))
+}
+
+/// True if something shows that a service listens on a port.
+fn is_confirmed(service: &ServiceCreate, port: u16, layout: &Layout<'_>) -> bool {
+    listening::of_image(service, layout).is_some_and(|ports| ports.contains(&port))
+        || listening::mentions(service, port)
+}
+
+fn of_labels(routed: &Routed<'_>, old: Option<&Routed<'_>>, layout: &Layout<'_>) -> Option<ReportedFinding> {
+    let (service, name) = (routed.service, layout.name(routed.service));
+    let numbers =
+        |routed: &Routed<'_>| -> Vec<u16> { routed.used_ports().filter_map(|port| port.port).collect() };
+    let (now, earlier) = (numbers(routed), old.map(numbers).unwrap_or_default());
+    let settings = listening::of_settings(service);
+    routed.used_ports().find_map(|declared| {
+        let port = declared.port.filter(|port| !layout.unknown.is_port(*port))?;
+        let of_settings = || {
+            let fitted = old.is_some_and(|old| {
+                listening::of_settings(old.service).iter().any(|(own, _)| earlier.contains(own))
+            });
+            let is_other = |(own, setting): &&(u16, &str)| {
+                (fitted || *setting == "PORT") && !layout.unknown.is_port(*own)
+            };
+            let fits =
+                settings.iter().any(|(own, _)| now.contains(own)) || is_confirmed(service, port, layout);
+            let (own, setting) = settings.iter().find(is_other).filter(|_| !fits)?;
+            Some((Level::Warning, format!("{setting} has {own}"), *own))
+        };
+        let of_change = || {
+            let old = old.filter(|old| listening::is_same_program(old.service, service))?;
+            let same = old.used_ports().find(|own| own.name == declared.name).and_then(|own| own.port);
+            let was = same.or(earlier.first().copied().filter(|was| !now.contains(was)))?;
+            let is_doubtful =
+                was != port && !layout.unknown.is_port(was) && !is_confirmed(service, port, layout);
+            is_doubtful.then(|| {
+                (Level::Warning, format!("it was {was}, and neither its image nor its settings change"), was)
+            })
+        };
+        let (level, why, meant) = objection(service, port, layout).or_else(of_settings).or_else(of_change)?;
+        let text = format!("The labels send requests to port {port} of {name}, but {why}.");
+        let remedy = format!(
+            "{} get 502 unless it listens on {port}. Otherwise write {meant} in {}.",
+            routed.requests(),
+            declared.label
+        );
+        let keys = ["deploy", "labels", &declared.label];
+        Some(layout.finding(&KIND, level, service, &keys, (text, remedy)).about(&format!("label {port}")))
+    })
+}
+
+/// A published port that leads to another port of the same program, or whose two numbers are swapped.
+fn of_ports(service: &ServiceCreate, before: &Layout<'_>, layout: &Layout<'_>) -> Option<ReportedFinding> {
+    let old = before.service(full_name(service)).filter(|old| listening::is_same_program(old, service));
+    listening::published(service).filter(|port| port.protocol == TransportProtocol::Tcp).find_map(|port| {
+        let (published, target) = (port.published_port, port.target_port);
+        let is_swapped = listening::behind(service, published).is_some()
+            && listening::of_image(service, layout).is_some_and(|ports| ports == [published, target]);
+        let same = old.and_then(|old| {
+            listening::published(old)
+                .find(|own| (own.published_port, own.protocol) == (published, port.protocol))
+        });
+        let (why, meant) = match same.map(|own| own.target_port).filter(|was| *was != target && published > 0)
+        {
+            _ if is_swapped => (format!("its image listens on {published}"), format!("{target}:{published}")),
+            Some(was) if !layout.unknown.is_port(was) && !listening::mentions(service, target) => (
+                format!("it was {was}, and neither its image nor its settings change"),
+                format!("{published}:{was}"),
+            ),
+            _ => return None,
+        };
+        let text = format!("Port {published} leads to port {target} of {}, but {why}.", layout.name(service));
+        let remedy = format!(
+            "The second number is the port of the container. Unless it listens on {target}, write {meant}."
+        );
+        let finding =
+            layout.finding(&KIND, Level::Warning, service, &["ports", &target.to_string()], (text, remedy));
+        (!layout.unknown.is_port(target)).then(|| finding.about(&format!("port {target}")))
+    })
+}
+
+fn of_call(
+    call: &Mention<'_>,
+    earlier: &[Mention<'_>],
+    before: &Layout<'_>,
+    layout: &Layout<'_>,
+) -> Option<ReportedFinding> {
+    let ((callee, _), port) = (call.callee.filter(|(_, resolves)| *resolves)?, call.port?);
+    let of_change = || {
+        let first = earlier.partition_point(|old| full_name(old.caller) < full_name(call.caller));
+        let own = earlier[first..].iter().take_while(|old| full_name(old.caller) == full_name(call.caller));
+        let ports: Vec<u16> = own
+            .filter(|old| old.setting == call.setting && old.host == call.host)
+            .filter_map(|old| old.port)
+            .collect();
+        let is_same = listening::is_same_program(before.service(full_name(callee))?, callee);
+        let was = *ports
+            .first()
+            .filter(|_| is_same && !ports.contains(&port) && !is_confirmed(callee, port, layout))?;
+        Some((Level::Warning, format!("it was {was}, and {} does not change", layout.name(callee)), was))
+    };
+    let (level, why, meant) = objection(callee, port, layout).or_else(of_change)?;
+    let text = format!("{} names port {port} of {}, but {why}.", call.place(layout), layout.name(callee));
+    let remedy = format!(
+        "Services reach each other on the port of the container: write {meant}, unless it listens on {port}."
+    );
+    let finding = layout.finding(&KIND, level, call.caller, &call.keys(), (text, remedy));
+    Some(finding.about(&format!("{} {port}", full_name(callee))))
+}

@@ -1,0 +1,214 @@
+//! Who can reach whom, as far as the specs of services show it. The kinds of findings about reachability judge a [`Layout`],
+//! and compare it with the one before the deployment.
+pub(crate) mod labels;
+pub(crate) mod listening;
+pub(crate) mod mentions;
+mod proxies;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_core::model::Setup;
+use sim_core::model::command::{STACK_LABEL, ServiceCreate};
+use stacks::{IgnoredNetworking, Stack};
+
+pub(crate) use self::proxies::{Proxy, Routed, in_labels};
+use crate::assumed;
+use crate::findings::kinds::{
+    no_route, peer_unreachable, port_exposed, proxy_network, proxy_settings, route_conflict, wrong_port,
+};
+use crate::findings::{Evidence, Kind, Level, ReportedFinding};
+use crate::question::Prepared;
+use crate::unknown::Unknown;
+use crate::words::{belongs, key, plain};
+
+/// Judges a layout. The second one is the layout before the change; without a change it is the same.
+pub(crate) type Check = fn(&Layout<'_>, &Layout<'_>) -> Vec<ReportedFinding>;
+
+/// The services of a cluster at one time, with the proxies that their labels are for.
+pub(crate) struct Layout<'a> {
+    /// The stack whose services are called by their short names. Empty for none.
+    stack: &'a str,
+    pub(crate) services: Vec<&'a ServiceCreate>,
+    by_name: BTreeMap<&'a str, &'a ServiceCreate>,
+    /// The services that keep running although the files no longer have them.
+    orphans: BTreeSet<&'a str>,
+    /// True if the cluster has no other services.
+    pub(crate) is_whole: bool,
+    pub(crate) setup: &'a Setup,
+    pub(crate) unknown: &'a Unknown,
+    files: Option<&'a Stack>,
+    pub(crate) proxies: Vec<Proxy<'a>>,
+    /// The services with labels for a proxy, by name.
+    pub(crate) routed: Vec<Routed<'a>>,
+}
+
+/// What is wrong with these services as they are. `is_whole` says that the cluster has no others. Findings name services
+/// without the prefix of `stack`, which may be empty.
+pub(crate) fn of_services(
+    stack: &str,
+    services: &[&ServiceCreate],
+    is_whole: bool,
+    setup: &Setup,
+    unknown: &Unknown,
+) -> Vec<ReportedFinding> {
+    const CHECKS: [Check; 7] = [
+        proxy_settings::check,
+        no_route::check,
+        route_conflict::check,
+        proxy_network::check,
+        wrong_port::check,
+        peer_unreachable::check,
+        port_exposed::check,
+    ];
+    let layout = Layout::new(stack, services.to_vec(), is_whole, setup, unknown);
+    CHECKS.iter().flat_map(|check| check(&layout, &layout)).collect()
+}
+
+/// The findings of a check for a deployment. Of other stacks, only what the deployment brings about counts.
+pub(crate) fn in_plan(evidence: &Evidence<'_>, check: Check) -> Vec<ReportedFinding> {
+    let prepared = evidence.runs.prepared;
+    let (before, after) = layouts(prepared);
+    let is_own = |finding: &ReportedFinding| !finding.keys.is_empty();
+    let mut findings = check(&after, &before);
+    if !findings.iter().all(is_own) {
+        let identity = |finding: &ReportedFinding| (finding.service.clone(), finding.subject.clone());
+        let standing: BTreeSet<_> = check(&before, &before).iter().map(identity).collect();
+        findings.retain(|finding| is_own(finding) || !standing.contains(&identity(finding)));
+    }
+    findings
+}
+
+/// The cluster before and after a deployment.
+fn layouts(prepared: &Prepared) -> (Layout<'_>, Layout<'_>) {
+    let (stack, deploy) = (prepared.deploy.stack.as_str(), &prepared.deploy);
+    let existing = prepared.setup.initial.existing.services.iter().map(|service| &service.create);
+    let mut before = BTreeMap::new();
+    for create in existing.chain(prepared.was.iter().flat_map(|was| &was.services)) {
+        before.insert(full_name(create), create);
+    }
+    let is_own = |create: &ServiceCreate| belongs(&create.spec.annotations.labels, stack);
+    let mut orphans: BTreeSet<&str> =
+        before.values().filter(|create| is_own(create)).map(|create| full_name(create)).collect();
+    let mut after = before.clone();
+    for create in &deploy.services {
+        orphans.remove(full_name(create));
+        after.insert(full_name(create), create);
+    }
+    if deploy.prune {
+        after.retain(|name, _| !orphans.contains(name));
+    }
+    let is_whole = prepared.basis.cluster.is_some();
+    let [before, after] = [before, after].map(|services| {
+        Layout::new(stack, services.into_values().collect(), is_whole, &prepared.setup, &prepared.unknown)
+    });
+    (before, Layout { orphans, files: Some(&*prepared.stack), ..after })
+}
+
+impl<'a> Layout<'a> {
+    fn new(
+        stack: &'a str,
+        mut services: Vec<&'a ServiceCreate>,
+        is_whole: bool,
+        setup: &'a Setup,
+        unknown: &'a Unknown,
+    ) -> Self {
+        services.retain(|create| !assumed::is_proxy(&create.spec));
+        services.sort_by_key(|create| full_name(create));
+        let mut layout = Layout {
+            stack,
+            by_name: services.iter().map(|create| (full_name(create), *create)).collect(),
+            services,
+            orphans: BTreeSet::new(),
+            is_whole,
+            setup,
+            unknown,
+            files: None,
+            proxies: Vec::new(),
+            routed: Vec::new(),
+        };
+        (layout.proxies, layout.routed) = proxies::review(&layout);
+        layout
+    }
+
+    /// The service with a full name.
+    pub(crate) fn service(&self, name: &str) -> Option<&'a ServiceCreate> {
+        self.by_name.get(name).copied()
+    }
+
+    /// The labels for a proxy that a service of another layout has in this one.
+    pub(crate) fn counterpart(&self, other: &Routed<'_>) -> Option<&Routed<'a>> {
+        let name = full_name(other.service);
+        let first = self.routed.partition_point(|routed| full_name(routed.service) < name);
+        let mut same = self.routed[first..].iter().take_while(|routed| full_name(routed.service) == name);
+        same.find(|routed| routed.kind == other.kind)
+    }
+
+    /// The proxy that the labels of a service are for.
+    pub(crate) fn proxy_of(&self, routed: &Routed<'_>) -> &Proxy<'a> {
+        &self.proxies[routed.proxy]
+    }
+
+    pub(crate) fn is_orphan(&self, service: &ServiceCreate) -> bool {
+        self.orphans.contains(full_name(service))
+    }
+
+    /// True if a value has a stand-in, or the digest of a dump.
+    pub(crate) fn is_unknown(&self, text: &str) -> bool {
+        self.unknown.is_in(text) || crate::dump::find_digest(text).is_some()
+    }
+
+    /// The name of a service in findings.
+    pub(crate) fn name(&self, service: &ServiceCreate) -> String {
+        self.short(full_name(service))
+    }
+
+    /// The name of a service or network as the files have it.
+    pub(crate) fn short(&self, name: &str) -> String {
+        plain(key(self.stack, name))
+    }
+
+    /// What the files say about the networking of a service, and Swarm ignores.
+    pub(crate) fn ignored(&self, service: &ServiceCreate) -> IgnoredNetworking {
+        let own = self.files.filter(|_| belongs(&service.spec.annotations.labels, self.stack));
+        own.and_then(|files| files.ignored_networking(key(self.stack, full_name(service))))
+            .unwrap_or_default()
+    }
+
+    /// A finding about a service, at keys below it. It has no keys if the files do not have the service.
+    pub(crate) fn finding(
+        &self,
+        kind: &Kind,
+        level: Level,
+        service: &ServiceCreate,
+        keys: &[&str],
+        (text, remedy): (String, String),
+    ) -> ReportedFinding {
+        let mut finding = kind.finding(Some(&self.name(service)), plain(&text)).at_keys(keys);
+        finding.level = level;
+        finding.reasons.push(plain(&remedy));
+        if !belongs(&service.spec.annotations.labels, self.stack) || self.is_orphan(service) {
+            finding.keys.clear();
+        }
+        finding
+    }
+}
+
+pub(crate) fn full_name(service: &ServiceCreate) -> &str {
+    &service.spec.annotations.name
+}
+
+/// The full names of the networks of a service.
+pub(crate) fn networks(service: &ServiceCreate) -> Vec<&str> {
+    service.networks.iter().map(|network| network.network.as_str()).collect()
+}
+
+/// True if a network has the prefix of the stack of a service. Other stacks rarely join such a network.
+pub(crate) fn is_private(service: &ServiceCreate, network: &str) -> bool {
+    let stack = service.spec.annotations.labels.get(STACK_LABEL);
+    stack.is_some_and(|stack| key(stack, network) != network)
+}
+
+/// The value of an environment variable of a service.
+pub(crate) fn variable<'a>(service: &'a ServiceCreate, name: &str) -> Option<&'a str> {
+    service.spec.task.container.env.iter().find_map(|variable| variable.strip_prefix(name)?.strip_prefix('='))
+}

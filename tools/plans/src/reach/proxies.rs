@@ -1,0 +1,211 @@
+//! The proxies of a layout, and what each notices about the services whose labels are for it.
+use std::collections::BTreeSet;
+
+use scenarios::known_images;
+use sim_core::model::command::ServiceCreate;
+use sim_core::model::setup::{ProxyKind, ProxySetup, image_name};
+use sim_core::model::{ContainerSpec, ProxyProblem};
+use sim_core::proxy::{Declared, DeclaredPort, DeclaredRoute, Notice, ProxySettings, Reviewer, RouteKind};
+
+use super::{Layout, full_name, labels, networks};
+use crate::plan::replicas;
+use crate::users::label_proxy;
+use crate::words::list;
+
+/// A proxy that reads labels.
+pub(crate) struct Proxy<'a> {
+    pub(crate) kind: ProxyKind,
+    /// None if it is assumed to run in another stack.
+    pub(crate) service: Option<&'a ServiceCreate>,
+    pub(crate) reviewer: Reviewer,
+    pub(crate) settings: ProxySettings,
+    /// True if its flags are all of its settings, and are known.
+    pub(crate) is_known: bool,
+    /// What it notices about itself.
+    pub(crate) notices: Vec<Notice>,
+}
+
+/// A service with labels for a kind of proxy.
+pub(crate) struct Routed<'a> {
+    pub(crate) service: &'a ServiceCreate,
+    pub(crate) kind: ProxyKind,
+    /// Its place among the proxies of the layout. Of several, it is the one that gets furthest with the service.
+    pub(super) proxy: usize,
+    /// What `deploy.labels` ask for.
+    pub(crate) declared: Declared,
+    /// What the labels of its containers ask for.
+    pub(crate) misplaced: Declared,
+    pub(crate) notices: Vec<Notice>,
+}
+
+impl Proxy<'_> {
+    /// Its name in sentences.
+    pub(crate) fn name(&self) -> String {
+        let name = if self.kind == ProxyKind::Traefik { "Traefik" } else { "Caddy" };
+        if self.service.is_some() { name.to_owned() } else { format!("{name} (assumed)") }
+    }
+}
+
+impl Routed<'_> {
+    /// False if its labels turn the proxy away, or if it is scaled to zero.
+    pub(crate) fn is_meant(&self) -> bool {
+        let enable = self.declared.enable.as_ref().or(self.misplaced.enable.as_ref());
+        let is_off = enable.is_some_and(|value| ["false", "0", "f"].contains(&value.to_lowercase().as_str()));
+        !is_off && replicas(&self.service.spec) != Some(0)
+    }
+
+    pub(crate) fn notice(&self, problem: ProxyProblem) -> Option<&Notice> {
+        self.notices.iter().find(|notice| notice.problem == problem)
+    }
+
+    /// True if it has routes of this kind.
+    pub(crate) fn has(&self, kind: RouteKind) -> bool {
+        self.declared.routes.iter().any(|route| route.kind == kind)
+    }
+
+    /// The ports that its routes lead to. Others only keep Traefik from skipping the service.
+    pub(crate) fn used_ports(&self) -> impl Iterator<Item = &DeclaredPort> {
+        let Declared { routes, ports, .. } = &self.declared;
+        ports.iter().filter(|port| routes.iter().any(|route| leads_to(route, &port.name)))
+    }
+
+    /// `Requests for a.example and b.example`, or `Requests` if its rules name no host.
+    pub(crate) fn requests(&self) -> String {
+        let routes = self.declared.routes.iter().chain(&self.misplaced.routes);
+        let hosts = routes.flat_map(|route| &route.urls).map(|url| url.host.as_str());
+        let hosts: BTreeSet<&str> = hosts.filter(|host| !host.is_empty()).collect();
+        match hosts.is_empty() {
+            true => "Requests".to_owned(),
+            false => format!("Requests for {}", list(&Vec::from_iter(hosts))),
+        }
+    }
+}
+
+/// The name in a reference such as `auth@swarm`. None if it is not to something that labels define.
+pub(crate) fn in_labels(reference: &str) -> Option<&str> {
+    match reference.split_once('@') {
+        None => Some(reference),
+        Some((name, provider)) => matches!(provider, "swarm" | "docker").then_some(name),
+    }
+}
+
+fn leads_to(route: &DeclaredRoute, service: &str) -> bool {
+    route.service.as_deref().and_then(in_labels) == Some(service)
+}
+
+/// The proxy that a service runs. Many people build an image of their own, to add plugins.
+fn setup_of(service: &ServiceCreate, layout: &Layout<'_>) -> Option<ProxySetup> {
+    if let Some(setup) = label_proxy(&service.spec, layout.setup) {
+        return Some(setup.clone());
+    }
+    let container = &service.spec.task.container;
+    let image = image_name(&container.image).rsplit('/').next().unwrap_or_default();
+    let has_flag = |start: &str| container.args.iter().any(|word| word.to_lowercase().starts_with(start));
+    let has_variable = |start: &str| container.env.iter().any(|variable| variable.starts_with(start));
+    let asks_docker =
+        ["CADDY_INGRESS_NETWORKS=", "CADDY_DOCKER_", "DOCKER_HOST="].into_iter().any(has_variable)
+            || container.mounts.iter().any(|mount| mount.target.ends_with("/docker.sock"));
+    let is_traefik =
+        known_images::of_reference(&container.image).is_some_and(|known| known.name() == "traefik");
+    if is_traefik || image == "traefik" || has_flag("--providers.swarm") || has_flag("--providers.docker") {
+        Some(ProxySetup::new(ProxyKind::Traefik))
+    } else {
+        let is_caddy = image == "caddy-docker-proxy" || image.contains("caddy") && asks_docker;
+        is_caddy.then(|| ProxySetup::new(ProxyKind::Caddy))
+    }
+}
+
+impl<'a> Proxy<'a> {
+    fn new(setup: &ProxySetup, service: Option<&'a ServiceCreate>, layout: &Layout<'_>) -> Self {
+        let nothing = ContainerSpec::default();
+        let container = service.map_or(&nothing, |service| &service.spec.task.container);
+        let reviewer = Reviewer::new(setup, container);
+        let settings = reviewer.settings();
+        let has_unknown_flag =
+            container.args.iter().any(|word| layout.is_unknown(word.split('=').next().unwrap_or(word)));
+        let is_known = service.is_some() && !settings.may_have_file && !has_unknown_flag;
+        Proxy { kind: setup.kind, service, reviewer, settings, is_known, notices: Vec::new() }
+    }
+
+    /// What it notices about each service of a layout, and last about itself.
+    fn poll(&self, layout: &Layout<'_>) -> Vec<Vec<Notice>> {
+        let declared = |service: &&ServiceCreate| self.reviewer.declared(&service.spec.annotations.labels);
+        let middlewares = layout.services.iter().flat_map(|service| declared(service).middlewares);
+        let defined: BTreeSet<String> = middlewares.map(|(name, _)| name).collect();
+        let as_read = |service: &&ServiceCreate| {
+            let mut service = (*service).clone();
+            let labels = &mut service.spec.annotations.labels;
+            if self.settings.reads_swarm_labels == Some(false) {
+                labels.retain(|key, _| !key.to_ascii_lowercase().starts_with("traefik.swarm."));
+            }
+            // Another stack may define a middleware, which must not hide what else is wrong with a router.
+            for (_, names) in
+                labels.iter_mut().filter(|(key, _)| key.to_lowercase().ends_with(".middlewares"))
+            {
+                let is_elsewhere = |name: &&str| {
+                    !layout.is_whole && !name.contains('@') && !defined.contains(&name.to_lowercase())
+                };
+                let kept: Vec<&str> =
+                    names.split(',').map(str::trim).filter(|name| !is_elsewhere(name)).collect();
+                *names = kept.join(",");
+            }
+            service
+        };
+        let services: Vec<ServiceCreate> = layout.services.iter().map(as_read).collect();
+        let attached = self.service.map_or_else(|| services.iter().flat_map(networks).collect(), networks);
+        let attached: BTreeSet<&str> = attached.into_iter().collect();
+        let attached: Vec<String> = attached.into_iter().map(str::to_owned).collect();
+        let mut notices = vec![Vec::new(); services.len() + 1];
+        for notice in self.reviewer.notices(&attached, &services.iter().collect::<Vec<_>>()) {
+            notices[notice.service.unwrap_or(services.len())].push(notice);
+        }
+        notices
+    }
+}
+
+/// The proxies of a layout, with an assumed one of each kind that it lacks, and the services with labels for them.
+pub(super) fn review<'a>(layout: &Layout<'a>) -> (Vec<Proxy<'a>>, Vec<Routed<'a>>) {
+    let of_service =
+        |service: &&'a ServiceCreate| Some(Proxy::new(&setup_of(service, layout)?, Some(service), layout));
+    let mut proxies: Vec<Proxy<'a>> = layout.services.iter().filter_map(of_service).collect();
+    for kind in [ProxyKind::Traefik, ProxyKind::Caddy] {
+        if proxies.iter().all(|proxy| proxy.kind != kind) {
+            proxies.push(Proxy::new(&ProxySetup::new(kind), None, layout));
+        }
+    }
+    let mut all: Vec<Routed<'a>> = Vec::new();
+    for (place, proxy) in proxies.iter_mut().enumerate() {
+        let asking = |(index, service): (usize, &&'a ServiceCreate)| {
+            let [own, inner] = [&service.spec.annotations.labels, &service.spec.task.container.labels];
+            let [declared, misplaced] = [own, inner].map(|labels| proxy.reviewer.declared(labels));
+            let asks = |labels: &Declared| {
+                labels.enable.is_some()
+                    || labels.routes.len() + labels.ports.len() + labels.middlewares.len() > 0
+            };
+            let has_typo = proxy.kind == ProxyKind::Traefik && labels::misspelt(own).is_some();
+            let (kind, notices) = (proxy.kind, Vec::new());
+            (asks(&declared) || asks(&misplaced) || has_typo)
+                .then(|| (index, Routed { service, kind, proxy: place, declared, misplaced, notices }))
+        };
+        let routed: Vec<(usize, Routed<'a>)> =
+            layout.services.iter().enumerate().filter_map(asking).collect();
+        if routed.is_empty() && proxy.service.is_none() {
+            continue;
+        }
+        let mut notices = proxy.poll(layout);
+        proxy.notices = notices.pop().unwrap_or_default();
+        let with_notices = |(index, one): (usize, Routed<'a>)| Routed {
+            notices: std::mem::take(&mut notices[index]),
+            ..one
+        };
+        all.extend(routed.into_iter().map(with_notices));
+    }
+    all.sort_by_key(|routed| {
+        let has = |problem| routed.notice(problem).is_some();
+        let distance =
+            (has(ProxyProblem::Constrained), has(ProxyProblem::OtherNetwork), routed.notices.len());
+        (full_name(routed.service), routed.kind.name(), distance)
+    });
+    all.dedup_by_key(|routed| (full_name(routed.service), routed.kind));
+    (proxies, all)
+}
