@@ -154,7 +154,7 @@ impl<'a> Layout<'a> {
 
     /// True if a value has a stand-in, or the digest of a dump.
     pub(crate) fn is_unknown(&self, text: &str) -> bool {
-        self.unknown.is_in(text) || crate::dump::find_digest(text).is_some()
+        self.unknown.is_in(text) || crate::dump::has_digest(text)
     }
 
     /// The name of a service in findings.
