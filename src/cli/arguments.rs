@@ -250,7 +250,10 @@ pub(crate) struct PlanArguments {
     /// Write the advice into the stack files, and plan them as they are then
     #[arg(long)]
     pub(crate) fix: bool,
-    /// Add the story of a run, and what happens if something else goes wrong
+    /// A kind of finding that is intended, in all services or in one; may be repeated
+    #[arg(long, value_name = "[SERVICE:]KIND", value_delimiter = ',')]
+    pub(crate) accept: Vec<plans::Acceptance>,
+    /// Add standing findings in full, the story of a run, and what happens if something else goes wrong
     #[arg(long)]
     pub(crate) details: bool,
     /// Output format

@@ -120,6 +120,9 @@ pub(crate) fn minor(version: &str) -> Option<u8> {
     (0..=NEWEST).find(|minor| version.strip_prefix("3.") == Some(minor.to_string().as_str()))
 }
 
+/// The first minor version that allows `x-` keys below the top of a file.
+pub(crate) const INNER_EXTENSIONS_SINCE: u8 = 7;
+
 /// Checks a file against the format of a version.
 pub(crate) fn check(file: &Node, minor: u8) -> Result<(), Fault> {
     check_json(file)?;

@@ -120,10 +120,20 @@ impl Stack {
     #[must_use]
     pub fn service_words(&self, service: &str, keys: &[&str]) -> Vec<String> {
         let own = self.services().filter(|(name, _)| *name == service).map(|(_, node)| node);
-        let found = own.filter_map(|node| keys.iter().try_fold(node, |node, key| node.get(key))).last();
-        let items =
-            found.iter().flat_map(|node| node.items().iter().chain(node.items().is_empty().then_some(*node)));
-        items.filter_map(Node::text).map(str::to_owned).collect()
+        last_words(own, keys)
+    }
+
+    /// The same for a list below the top of the files.
+    #[must_use]
+    pub fn words(&self, keys: &[&str]) -> Vec<String> {
+        last_words(self.sources.iter().map(|(_, root)| root), keys)
+    }
+
+    /// True if the version of the files allows keys that begin with `x-` in a service.
+    #[must_use]
+    pub fn allows_extensions_in_services(&self) -> bool {
+        crate::schema::minor(&self.compose.version)
+            .is_none_or(|minor| minor >= crate::schema::INNER_EXTENSIONS_SINCE)
     }
 
     fn services(&self) -> impl Iterator<Item = (&str, &Node)> {
@@ -205,6 +215,14 @@ impl Stack {
         }
         best.filter(|(depth, _)| *depth > 0).map(|(_, location)| location)
     }
+}
+
+/// The words under these keys in the last of the nodes that has them.
+fn last_words<'a>(nodes: impl Iterator<Item = &'a Node>, keys: &[&str]) -> Vec<String> {
+    let found = nodes.filter_map(|node| keys.iter().try_fold(node, |node, key| node.get(key))).last();
+    let items =
+        found.iter().flat_map(|node| node.items().iter().chain(node.items().is_empty().then_some(*node)));
+    items.filter_map(Node::text).map(str::to_owned).collect()
 }
 
 /// The value of a key, or the item of a list that is about it.

@@ -53,6 +53,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     let mut options = PlanOptions::default();
     options.inputs = Inputs::tolerant();
     options.ties = arguments.ties.rule().unwrap_or(options.ties);
+    options.accept.clone_from(&arguments.accept);
     options.images = arguments.images.as_deref().map(read_images).transpose()?;
     if stacks.iter().any(|stack| stack.is_guessed) || stacks.len() > 1 {
         let read = |(stack, files): (&NamedStack, &Vec<StackFile>)| {
@@ -89,6 +90,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         reports.push(simulate(&question, &options, &bar)?);
     }
     let set = PlanSet::new(reports);
+    set.check_services(&arguments.accept).map_err(refusal)?;
     match arguments.format {
         PlanFormat::Text => output::print(&set.to_text(arguments.details))?,
         PlanFormat::Markdown => output::print_plain(&set.to_markdown())?,

@@ -49,6 +49,42 @@ impl Change {
     }
 }
 
+/// What has happened to the items of a list.
+pub(crate) struct Items<'a> {
+    pub(crate) added: Vec<&'a str>,
+    pub(crate) removed: Vec<&'a str>,
+    pub(crate) kept: usize,
+}
+
+impl Field {
+    /// Its printable values before and after, each if it exists.
+    pub(crate) fn present_values(&self) -> Option<(Option<&str>, Option<&str>)> {
+        let (old, new) = self.values.as_ref()?;
+        Some((
+            (self.change != Change::Added).then_some(old.as_str()),
+            (self.change != Change::Removed).then_some(new.as_str()),
+        ))
+    }
+
+    /// None unless it is a printable list.
+    pub(crate) fn items(&self) -> Option<Items<'_>> {
+        let (old, new) = self.present_values().filter(|_| LISTS.contains(&self.path.as_str()))?;
+        let [old, new] = [old, new]
+            .map(|list| list.into_iter().flat_map(|list| list.split(SEPARATOR)).collect::<BTreeSet<&str>>());
+        let items = Items {
+            added: new.difference(&old).copied().collect(),
+            removed: old.difference(&new).copied().collect(),
+            kept: old.intersection(&new).count(),
+        };
+        // An item may only have been repeated.
+        (old != new).then_some(items)
+    }
+}
+
+/// The printable settings that are lists whose order means nothing, and what stands between their items.
+const LISTS: [&str; 5] = ["ports", "networks", "configs", "secrets", "deploy.placement.constraints"];
+const SEPARATOR: &str = ", ";
+
 /// What stands for a value that does not exist.
 const NONE: &str = "none";
 
@@ -176,7 +212,7 @@ impl Settings {
     fn list(&mut self, path: &str, values: impl Iterator<Item = String>) {
         let mut values: Vec<String> = values.collect();
         values.sort();
-        self.set_some(path, values.join(", "));
+        self.set_some(path, values.join(SEPARATOR));
     }
 
     fn pairs(&mut self, path: &str, pairs: &Labels) {

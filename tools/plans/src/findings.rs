@@ -9,6 +9,7 @@ mod rollout;
 mod versions;
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::ops::{Deref, DerefMut};
 
 use sim_core::kernel::SimDuration;
@@ -91,6 +92,8 @@ pub struct ReportedFinding {
     pub at: Option<Location>,
     /// Its first piece of advice as a unified diff of the stack files.
     pub diff: Option<String>,
+    /// True if it is about requests that fail, or a service that is down, only while tasks are replaced.
+    pub(crate) is_passing: bool,
     /// The keys that lead to that line, from the top of the file.
     pub(crate) keys: Vec<String>,
     /// What tells it from other findings of its kind and service, such as a port or the name of a volume.
@@ -114,7 +117,15 @@ impl ReportedFinding {
 impl From<Finding> for ReportedFinding {
     fn from(finding: Finding) -> Self {
         let keys = finding.service.iter().flat_map(|name| ["services".to_owned(), name.clone()]).collect();
-        ReportedFinding { finding, is_new: true, at: None, diff: None, keys, subject: String::new() }
+        ReportedFinding {
+            finding,
+            is_new: true,
+            at: None,
+            diff: None,
+            is_passing: false,
+            keys,
+            subject: String::new(),
+        }
     }
 }
 
@@ -213,18 +224,17 @@ impl Evidence<'_> {
     }
 }
 
-/// Marks what the files accept, and puts the worst first.
+/// Marks what is accepted, and puts the worst first.
 pub(crate) fn rank(findings: &mut [ReportedFinding], runs: &Runs<'_>) {
     for finding in findings.iter_mut() {
-        let service = finding.service.as_deref().unwrap_or_default();
-        finding.is_accepted = runs.prepared.accepts(service, finding.code);
+        finding.is_accepted = runs.prepared.accepted.has(finding.service.as_deref(), finding.code);
     }
     findings.sort_by_key(|finding| (finding.is_accepted, !finding.is_new, Reverse(finding.level)));
-    // A reason that several findings share is printed once.
-    let mut printed: Vec<String> = Vec::new();
+    // A reason that several findings of a service share is given once.
+    let mut given = BTreeSet::new();
     for finding in findings {
-        finding.reasons.retain(|reason| !printed.contains(reason));
-        printed.extend(finding.reasons.iter().cloned());
+        let service = finding.service.clone();
+        finding.reasons.retain(|reason| given.insert((service.clone(), reason.clone())));
     }
 }
 

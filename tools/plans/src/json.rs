@@ -71,10 +71,10 @@ impl PlanReport {
                 "assumptions": self.assumptions.iter().map(assumption).collect::<Vec<_>>(),
                 "known_images": self.known_images,
             },
-            "services": plan.services.iter().map(service).collect::<Vec<_>>(),
+            "services": plan.services.iter().map(|own| service(self, own)).collect::<Vec<_>>(),
             "new_networks": plan.new_networks,
             "ignored_keys": plan.ignored_keys,
-            "findings": self.findings.iter().map(finding).collect::<Vec<_>>(),
+            "findings": self.findings.iter().map(|own| finding(self, own)).collect::<Vec<_>>(),
             "what_if": plan.what_if.iter().map(what_if).collect::<Vec<_>>(),
         })
     }
@@ -88,7 +88,7 @@ fn nanos(span: SimDuration) -> u64 {
     span.as_nanos()
 }
 
-fn service(service: &ServicePlan) -> Value {
+fn service(report: &PlanReport, service: &ServicePlan) -> Value {
     json!({
         "name": service.name,
         "action": service.action.name(),
@@ -104,22 +104,24 @@ fn service(service: &ServicePlan) -> Value {
         "took_ns": { "min": nanos(service.took.0), "max": nanos(service.took.1) },
         "fewest_running": service.fewest,
         "requests_lost": service.lost,
+        "was_sent_requests": report.requested.as_ref().map(|requested| requested.contains(&service.name)),
     })
 }
 
 fn field(field: &Field) -> Value {
-    let replaces_tasks = field.replaces_tasks;
-    match &field.values {
-        Some((before, after)) => {
-            json!({ "path": field.path, "change": field.change.name(), "before": before, "after": after, "replaces_tasks": replaces_tasks })
-        }
-        None => {
-            json!({ "path": field.path, "change": field.change.name(), "hidden": true, "replaces_tasks": replaces_tasks })
-        }
+    let mut object = json!({ "path": field.path, "change": field.change.name() });
+    match field.present_values() {
+        Some((before, after)) => (object["before"], object["after"]) = (json!(before), json!(after)),
+        None => object["hidden"] = true.into(),
     }
+    if let Some(items) = field.items() {
+        (object["added"], object["removed"]) = (json!(items.added), json!(items.removed));
+    }
+    object["replaces_tasks"] = field.replaces_tasks.into();
+    object
 }
 
-fn finding(finding: &ReportedFinding) -> Value {
+fn finding(report: &PlanReport, finding: &ReportedFinding) -> Value {
     let mut object = Map::new();
     let mut set = |key: &str, value: Value| object.insert(key.to_owned(), value);
     set("code", finding.code.into());
@@ -134,6 +136,7 @@ fn finding(finding: &ReportedFinding) -> Value {
     if let Some((from, to)) = finding.times {
         set("from_ns", nanos(from).into());
         set("to_ns", nanos(to).into());
+        set("assumed_times", report.rests_on_assumed_times(finding).into());
     }
     if let Some(loss) = &finding.requests {
         set("requests", requests(loss));

@@ -5,9 +5,11 @@
 //!
 //! [`Plan::to_text`], [`Plan::to_markdown`] and [`Plan::to_json`] print the answer. None of them contains values that may be
 //! secret.
+mod accept;
 mod advice;
 mod assumed;
 mod assumption;
+mod baseline;
 mod calls;
 pub mod dump;
 mod fields;
@@ -30,6 +32,7 @@ mod users;
 mod what_if;
 mod words;
 
+pub use accept::{Acceptance, AcceptanceError};
 pub use advice::{Advice, Setting};
 pub use fields::{Change, Field};
 pub use findings::{Finding, Level, ReportedFinding};

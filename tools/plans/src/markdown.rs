@@ -1,34 +1,45 @@
-//! A plan as a comment on a pull request.
-use reports::{Text, counted};
+//! Plans as a comment on a pull request. One that is too long loses detail in steps, and keeps its findings.
+use reports::counted;
 
-use crate::findings::{Finding, Level};
-use crate::plan::{Action, Plan, ServicePlan, Verdict};
+use crate::fields::Field;
+use crate::findings::{Level, ReportedFinding};
+use crate::plan::{Action, Plan, ServicePlan};
 use crate::report::{PlanReport, PlanSet};
-use crate::text::{FIELDS_MAX, SERVICES_MAX, groups, yaml};
+use crate::text::findings::{Group, own_reasons, place, sentence, yaml};
+use crate::text::services::{FIELDS_MAX, SERVICES_MAX};
+use crate::text::standing::grouped;
+use crate::text::{basis, details, summary};
+use crate::words::{list, plain};
 
-/// The bytes that findings, table and details share, in this order of importance. GitHub refuses comments of more than
-/// 65 536 characters; the rest is for the title, the summary and the notices.
-const BODY_MAX: usize = 56_000;
-/// The part of them that findings leave to the table.
-const TABLE_MIN: usize = 12_000;
-/// The most findings in one paragraph.
-const GROUP_MAX: usize = 50;
-/// The most characters of a value, a title or the last line.
+/// The most bytes of a comment. GitHub refuses more than 65 536 characters, and a job may add some.
+const COMMENT_MAX: usize = 64_000;
+/// The most characters of a value, a title or one of the last sentences.
 const PHRASE_MAX: usize = 300;
+/// The most sentences in the last lines.
+const SENTENCES_MAX: usize = 20;
 
-impl PlanSet {
-    /// The plans as one comment.
-    #[must_use]
-    pub fn to_markdown(&self) -> String {
-        self.reports.iter().map(PlanReport::to_markdown).collect::<Vec<_>>().join("\n")
-    }
+/// How much a comment has. Each step adds to the one before it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Detail {
+    /// The kinds of findings, with up to this many of their services.
+    Kinds(usize),
+    Sentences,
+    Reasons,
+    Table,
+    /// Standing findings in full, and what happens if something else goes wrong.
+    Standing,
+    Story,
 }
 
-impl PlanReport {
-    /// As [`Plan::to_markdown`], with the assumptions.
-    #[must_use]
-    pub fn to_markdown(&self) -> String {
-        self.plan.markdown(&self.last_lines())
+impl Detail {
+    fn left_out(self) -> &'static str {
+        match self {
+            Detail::Kinds(_) => "all but the kinds of findings and their services",
+            Detail::Sentences => "the changes, reasons, advice and details",
+            Detail::Reasons => "the changes and details",
+            Detail::Table => "the details",
+            Detail::Standing | Detail::Story => "the story of a run",
+        }
     }
 }
 
@@ -39,109 +50,157 @@ impl Plan {
     pub fn to_markdown(&self) -> String {
         PlanReport::of(self.clone()).to_markdown()
     }
+}
 
-    fn markdown(&self, last_lines: &[String]) -> String {
-        let basis = last_lines.iter().map(|line| escape(&shortened(line)));
-        let findings = self.paragraphs(BODY_MAX - TABLE_MIN);
-        let table = self.table(BODY_MAX - findings.len());
-        let details = self.folded_details(BODY_MAX.saturating_sub(findings.len() + table.len()));
-        let summary = self.summary().filter(|_| self.verdict() != Verdict::Unchanged);
-        let summary = summary.map(|summary| format!("{}\n\n", escape(&summary))).unwrap_or_default();
-        format!(
-            "<!-- swarm-sim plan: {} -->\n### {}\n{table}{findings}{summary}{details}<sub>{}</sub>\n",
-            shortened(&self.stack).replace("--", "__"),
-            self.title(),
-            basis.collect::<Vec<_>>().join("<br>")
-        )
-    }
-
-    /// The findings, the worst first, as far as they fit into `room` bytes.
-    fn paragraphs(&self, room: usize) -> String {
-        let groups = groups(&self.findings.iter().collect::<Vec<_>>());
-        let (mut text, mut omitted) = (String::new(), 0);
-        for group in groups.iter().flat_map(|group| group.chunks(GROUP_MAX)) {
-            let paragraph = paragraph(group);
-            if omitted == 0 && text.len() + paragraph.len() <= room {
-                text.push_str(&paragraph);
-            } else {
-                omitted += group.len() as u64;
-            }
-        }
-        if omitted > 0 {
-            let omitted = counted(omitted, "more finding");
-            text.push_str(&format!("**Left out: {omitted}.** The text format with `--details` has all.\n\n"));
-        }
-        text
-    }
-
-    /// The services that change, as far as they fit into `room` bytes.
-    fn table(&self, room: usize) -> String {
-        let listed: Vec<&ServicePlan> =
-            self.services.iter().filter(|service| service.action != Action::None).collect();
-        if listed.is_empty() {
-            return String::new();
-        }
-        let mut text = "| service | tasks | change |\n|---|---|---|\n".to_owned();
-        for (index, service) in listed.iter().enumerate() {
-            let change = match service.action {
-                Action::Create => escape(&service.placement_lines().join("; ")),
-                Action::Remove => "removed".to_owned(),
-                Action::Update | Action::None | Action::Orphan => fields(service),
-            };
-            let row = format!("| {} | {} | {change} |\n", escape(&service.name), escape(&service.tasks()));
-            if index == SERVICES_MAX || text.len() + row.len() > room {
-                text.push_str(&format!("| and {} more | | |\n", listed.len() - index));
-                break;
-            }
-            text.push_str(&row);
-        }
-        text + "\n"
-    }
-
-    /// The details, as far as their lines fit into `room` bytes.
-    fn folded_details(&self, room: usize) -> String {
-        let mut details = Text::new();
-        self.details(&mut details);
-        let details = details.to_string();
-        let details = details.trim_end();
-        if details.is_empty() {
-            return String::new();
-        }
-        // A fence longer than any in the text cannot be closed by it.
-        let fence = "`".repeat(longest_run(details, '`').max(2) + 1);
-        let room = room.saturating_sub(2 * fence.len());
-        let (shown, notice) = if details.len() <= room {
-            (details, String::new())
-        } else {
-            let end = details.as_bytes()[..room].iter().rposition(|byte| *byte == b'\n').unwrap_or(0);
-            let omitted = counted(details[end..].trim_start().lines().count() as u64, "more line");
-            (&details[..end], format!("Left out: {omitted}. The text format with `--details` has all.\n\n"))
-        };
-        let block =
-            if shown.is_empty() { String::new() } else { format!("{fence}text\n{shown}\n{fence}\n\n") };
-        format!("<details><summary>What if · second by second</summary>\n\n{block}{notice}</details>\n\n")
-    }
-
-    /// The verdict.
-    fn title(&self) -> String {
-        let first = self.findings.iter().find(|finding| !finding.is_accepted && finding.level != Level::Note);
-        let stack = escape(&shortened(&self.stack));
-        match (first, self.verdict()) {
-            (Some(finding), _) if finding.level == Level::Problem => {
-                format!("{stack}: {}", escape(&shortened(finding.text.trim_end_matches('.'))))
-            }
-            (_, Verdict::Unchanged) => format!("{stack}: nothing changes"),
-            (_, Verdict::Fine) if !self.is_new => format!("{stack}: no problem found"),
-            _ => escape(&shortened(self.heading().trim_end_matches('.'))),
-        }
+impl PlanReport {
+    /// As [`Plan::to_markdown`], with what is new first, and with the assumptions.
+    #[must_use]
+    pub fn to_markdown(&self) -> String {
+        let marker = format!("<!-- swarm-sim plan: {} -->", shortened(&self.plan.stack).replace("--", "__"));
+        let head = format!("{marker}\n### {}\n", title(self));
+        comment(&head, &[self], Detail::Story, |detail| body(self, detail))
     }
 }
 
-fn fields(service: &ServicePlan) -> String {
-    let field = |field: &crate::fields::Field| match &field.values {
-        Some((old, new)) => format!("{} {} → {}", code(&field.path), code(old), code(new)),
-        None => format!("{} {}", code(&field.path), field.change.name()),
+impl PlanSet {
+    /// The plans as one comment, which begins with `<!-- swarm-sim plans -->` if there are several.
+    #[must_use]
+    pub fn to_markdown(&self) -> String {
+        if let [only] = self.reports.as_slice() {
+            return only.to_markdown();
+        }
+        let all: Vec<&PlanReport> = self.reports.iter().collect();
+        let (mut shown, quiet): (Vec<&PlanReport>, Vec<&PlanReport>) =
+            all.iter().partition(|own| own.has_news());
+        shown.sort_by_key(|report| std::cmp::Reverse(report.news().map(|finding| finding.level).max()));
+        let unchanged =
+            summary::unchanged(&quiet).map(|line| format!("{}\n\n", escape(&line))).unwrap_or_default();
+        let head = format!("<!-- swarm-sim plans -->\n### {}\n", self.heading());
+        comment(&head, &all, Detail::Standing, |detail| {
+            let section = |report: &&PlanReport| format!("#### {}\n{}", title(report), body(report, detail));
+            shown.iter().map(section).collect::<String>() + &unchanged
+        })
+    }
+}
+
+/// The most detailed comment that fits.
+fn comment(head: &str, reports: &[&PlanReport], most: Detail, body: impl Fn(Detail) -> String) -> String {
+    let sentences = basis::sentences(reports);
+    let mut last: Vec<String> =
+        sentences.iter().take(SENTENCES_MAX).map(|own| escape(&shortened(own))).collect();
+    if sentences.len() > SENTENCES_MAX {
+        last.push(format!("The text format has {} more.", sentences.len() - SENTENCES_MAX));
+    }
+    let foot = if last.is_empty() { String::new() } else { format!("<sub>{}</sub>\n", last.join(" ")) };
+    let steps = [Detail::Story, Detail::Standing, Detail::Table, Detail::Reasons, Detail::Sentences];
+    let steps = steps.into_iter().chain([usize::MAX, 1_000, 100, 10, 0].map(Detail::Kinds));
+    let mut text = String::new();
+    for detail in steps.filter(|detail| *detail <= most) {
+        let body = if let Detail::Kinds(names) = detail { kinds(reports, names) } else { body(detail) };
+        let notice = match detail == most {
+            true => String::new(),
+            false => format!(
+                "Left out to fit: {}. The text format with `--details` has all.\n\n",
+                detail.left_out()
+            ),
+        };
+        text = format!("{head}{body}{notice}{foot}");
+        if text.len() <= COMMENT_MAX {
+            break;
+        }
+    }
+    text
+}
+
+/// The verdict.
+fn title(report: &PlanReport) -> String {
+    let (plan, stack) = (&report.plan, escape(&shortened(&plain(&report.plan.stack))));
+    let problem = report.news().find(|finding| finding.level == Level::Problem);
+    match (problem, report.all_clear()) {
+        (Some(finding), _) => {
+            format!("{stack}: {}", escape(&shortened(sentence(report, finding).trim_end_matches('.'))))
+        }
+        (None, Some(words)) if plan.changes() && !plan.is_new => format!("{stack}: {words}"),
+        (None, _) => escape(&shortened(report.heading().trim_end_matches('.'))),
+    }
+}
+
+fn body(report: &PlanReport, detail: Detail) -> String {
+    let mut text = if detail >= Detail::Table { table(&report.plan) } else { String::new() };
+    let news: Vec<&ReportedFinding> = report.news().collect();
+    if detail >= Detail::Reasons {
+        text.extend(Group::all(&news).iter().map(|group| paragraph(report, group)));
+    } else {
+        text.extend(news.iter().map(|finding| format!("- {}\n", headline(report, finding))));
+        text.push('\n');
+    }
+    text.extend(report.closing_lines().iter().map(|line| format!("{}\n\n", escape(line))));
+    if detail >= Detail::Standing {
+        let details = details::of(report, detail == Detail::Story).to_string();
+        if !details.trim().is_empty() {
+            let block = fenced("text", details.trim_start_matches('\n'));
+            text.push_str(&format!("<details><summary>Details</summary>\n\n{block}\n</details>\n\n"));
+        }
+    }
+    text
+}
+
+/// All findings by kind, each with its number and up to `names_max` of its services.
+fn kinds(reports: &[&PlanReport], names_max: usize) -> String {
+    let mut findings: Vec<(&PlanReport, &ReportedFinding)> = reports
+        .iter()
+        .flat_map(|report| report.findings.iter().map(move |finding| (*report, finding)))
+        .collect();
+    findings
+        .sort_by_key(|(_, finding)| (finding.is_accepted, !finding.is_new, std::cmp::Reverse(finding.level)));
+    let named = findings.into_iter().map(|(report, finding)| {
+        let status = if finding.is_accepted {
+            "Accepted"
+        } else if finding.is_new {
+            "New"
+        } else {
+            "Standing"
+        };
+        let name = match &finding.service {
+            Some(service) if reports.len() > 1 => format!("{}/{service}", report.plan.stack),
+            Some(service) => service.clone(),
+            None => report.plan.stack.clone(),
+        };
+        ((status, finding.level, finding.code), name)
+    });
+    let line = |((status, level, kind), names): ((&str, Level, &str), Vec<String>)| {
+        let mut shown: Vec<String> = names.iter().take(names_max).map(|name| escape(&plain(name))).collect();
+        shown.extend((names.len() > names_max).then(|| "…".to_owned()));
+        let count = counted(names.len() as u64, "time");
+        format!("- **{status} {}** {}, {count}: {}\n", level.name(), code(kind), shown.join(", "))
     };
+    grouped(named).into_iter().map(line).collect::<String>() + "\n"
+}
+
+/// The services that change.
+fn table(plan: &Plan) -> String {
+    let listed: Vec<&ServicePlan> =
+        plan.services.iter().filter(|service| service.action != Action::None).collect();
+    if listed.is_empty() {
+        return String::new();
+    }
+    let mut text = "| service | tasks | change |\n|---|---|---|\n".to_owned();
+    for service in listed.iter().take(SERVICES_MAX) {
+        let change = match service.action {
+            Action::Create => escape(&service.placement_lines().join("; ")),
+            Action::Remove => "removed".to_owned(),
+            Action::Update | Action::None | Action::Orphan => fields(service),
+        };
+        text.push_str(&format!("| {} | {} | {change} |\n", escape(&service.name), escape(&service.tasks())));
+    }
+    if listed.len() > SERVICES_MAX {
+        text.push_str(&format!("| and {} more | | |\n", listed.len() - SERVICES_MAX));
+    }
+    text + "\n"
+}
+
+fn fields(service: &ServicePlan) -> String {
+    let field = |field: &Field| format!("{} {}", code(&field.path), field.description("→", code));
     let mut lines: Vec<String> = service.fields.iter().take(FIELDS_MAX).map(field).collect();
     if service.fields.len() > FIELDS_MAX {
         lines.push(format!("and {} more", service.fields.len() - FIELDS_MAX));
@@ -156,41 +215,42 @@ fn shortened(text: &str) -> String {
     }
 }
 
-fn paragraph(group: &[&Finding]) -> String {
-    let first = group[0];
-    let label = match (first.is_accepted, first.level) {
-        (true, _) => "Accepted",
-        (_, Level::Problem) => "Problem",
-        (_, Level::Warning) => "Warning",
-        (_, Level::Note) => "Note",
+fn headline(report: &PlanReport, finding: &ReportedFinding) -> String {
+    let label = match finding.level {
+        Level::Problem => "Problem",
+        Level::Warning => "Warning",
+        Level::Note => "Note",
     };
-    let sentences: Vec<String> = group.iter().map(|finding| escape(&finding.text)).collect();
-    let mut text = format!("**{label}.** {}", sentences.join(" "));
-    if first.is_accepted {
-        return format!("{text}\n\n");
-    }
-    for reason in group.iter().flat_map(|finding| &finding.reasons) {
-        text.push_str(&format!(" {}", escape(reason)));
-    }
-    text.push('\n');
+    let place = place(finding).map(|place| format!(" ({})", code(&place))).unwrap_or_default();
+    format!("**{label}**{place}: {}", escape(&sentence(report, finding)))
+}
+
+fn paragraph(report: &PlanReport, group: &Group<'_>) -> String {
+    let (first, shared) = (group.0[0], group.shared_reasons());
+    let line = |finding: &&ReportedFinding| {
+        let line = format!("{} {}", headline(report, finding), escape(&own_reasons(finding, &shared)));
+        line.trim_end().to_owned()
+    };
+    let mut lines: Vec<String> = group.0.iter().map(line).collect();
+    lines.extend((!shared.is_empty()).then(|| format!("For each: {}", escape(&shared.join(" ")))));
+    let mut text = lines.join("<br>\n") + "\n";
     for reason in &first.nodes {
-        let names = crate::words::list(&reason.names);
-        text.push_str(&format!("- {}: {}\n", escape(&names), escape(&crate::words::plain(&reason.detail))));
+        text.push_str(&format!("- {}: {}\n", escape(&list(&reason.names)), escape(&plain(&reason.detail))));
     }
-    let services: Vec<String> = group
-        .iter()
-        .filter_map(|finding| finding.service.as_ref())
-        .map(|name| code(&format!("services.{name}")))
-        .collect();
-    for advice in &first.advice {
-        text.push_str(&format!(
-            "\nAdd to {} (tried: {}):\n```yaml\n{}```\n",
-            crate::words::list(&services),
-            advice.remaining_impact(),
-            yaml(&advice.settings, 0)
-        ));
+    let mut diff = first.diff.as_deref().map(|diff| fenced("diff", diff));
+    for (index, advice) in first.advice.iter().enumerate() {
+        let block = diff.take().unwrap_or_else(|| fenced("yaml", &yaml(&advice.settings)));
+        let or = if index == 0 { "" } else { "*Or:* " };
+        text.push_str(&format!("\n{or}{}\n{block}", escape(&group.introduction(report, advice))));
     }
-    format!("{text}\n")
+    text.extend(diff);
+    text + "\n"
+}
+
+/// A block of code. Its fence is longer than any in the text, which therefore cannot close it.
+fn fenced(language: &str, text: &str) -> String {
+    let fence = "`".repeat(longest_run(text, '`').max(2) + 1);
+    format!("{fence}{language}\n{}\n{fence}\n", text.trim_end())
 }
 
 /// A value as code, also inside a table.

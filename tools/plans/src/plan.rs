@@ -6,10 +6,12 @@ use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterato
 use scenarios::known_images::ImagesFile;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::{OnStop, Ties, image_name};
-use sim_core::model::{NetworkId, ServiceMode, ServiceSpec};
+use sim_core::model::{NetworkId, RestartCondition, ServiceMode, ServiceSpec};
 
+use crate::accept::Acceptance;
 use crate::advice;
 use crate::assumption::Assumption;
+use crate::baseline;
 use crate::fields::{Field, differences};
 use crate::findings::{self, Evidence, Finding, Level};
 use crate::hidden::Masks;
@@ -162,8 +164,7 @@ impl Plan {
     /// True if anything changes.
     #[must_use]
     pub fn changes(&self) -> bool {
-        let stays = |service: &ServicePlan| matches!(service.action, Action::None | Action::Orphan);
-        self.new_networks > 0 || !self.services.iter().all(stays)
+        self.new_networks > 0 || !self.services.iter().all(ServicePlan::stays)
     }
 }
 
@@ -237,6 +238,8 @@ pub struct PlanOptions {
     pub images: Option<ImagesFile>,
     /// How the files are read.
     pub inputs: Inputs,
+    /// Kinds of findings that are accepted, besides those in the files.
+    pub accept: Vec<Acceptance>,
 }
 
 impl Default for PlanOptions {
@@ -247,6 +250,7 @@ impl Default for PlanOptions {
             on_stop: BTreeMap::new(),
             images: None,
             inputs: Inputs::default(),
+            accept: Vec::new(),
         }
     }
 }
@@ -284,6 +288,7 @@ pub fn plan_report(
     let setup = Arc::make_mut(&mut prepared.setup);
     setup.settings.ties = options.ties;
     setup.extensions_mut().on_stop.extend(options.on_stop.clone());
+    prepared.accepted.kinds.extend(options.accept.iter().cloned());
     let masks = Masks::of(&prepared);
     let first = Trial { keeps_story: true, ..trial(&prepared, 1) }.run();
     tick();
@@ -316,6 +321,7 @@ pub fn plan_report(
     let is_new = services.iter().all(|service| service.action == Action::Create);
     let evidence = Evidence { runs: &runs, services: &services, is_new };
     let mut findings = evidence.findings();
+    baseline::judge(&mut findings, &evidence);
     let files = advice::Files::new(question, &prepared);
     let fixed = advice::add_to(&mut findings, &evidence, &files, options.is_for_files);
     findings::rank(&mut findings, &runs);
@@ -348,7 +354,24 @@ pub fn plan_report(
     let start = |text| Assumption { code: "start", subjects: known_images.clone(), text };
     let mut assumptions = prepared.assumptions.clone();
     assumptions.extend(prepared.known_images_sentence().map(start));
-    let mut report = PlanReport { findings, fixed, known_images, assumptions, ..PlanReport::of(plan) };
+    let names = |has: &dyn Fn(&ServicePlan) -> bool| -> BTreeSet<String> {
+        plan.services.iter().filter(|service| has(service)).map(|service| service.name.clone()).collect()
+    };
+    let was_sent = |run: &ServiceOutcome| run.requests.is_some();
+    let requested = Some(names(&|service| runs.of(&findings::full_name(&runs, &service.name)).any(was_sent)));
+    let assumed_times = names(&|service| {
+        has_unknown_pull_time(&prepared, service)
+            || service.new + service.replaced > 0 && known_images.contains(&service.image)
+    });
+    let mut report = PlanReport {
+        findings,
+        fixed,
+        known_images,
+        assumptions,
+        requested,
+        assumed_times,
+        ..PlanReport::of(plan)
+    };
     inputs::shown::restore(&mut report, &prepared.unknown);
     Ok(report)
 }
@@ -424,6 +447,10 @@ impl ServicePlan {
     pub fn before(&self) -> u64 {
         self.kept + self.replaced + self.stopped
     }
+
+    pub(crate) fn stays(&self) -> bool {
+        matches!(self.action, Action::None | Action::Orphan)
+    }
 }
 
 /// The number of tasks that a service wants; none if that depends on the nodes.
@@ -432,4 +459,11 @@ pub(crate) fn replicas(spec: &ServiceSpec) -> Option<u64> {
         ServiceMode::Replicated { replicas } => Some(replicas),
         ServiceMode::Global | ServiceMode::GlobalJob | ServiceMode::ReplicatedJob { .. } => None,
     }
+}
+
+/// True for a job, and for a service without a port whose tasks are never restarted.
+pub(crate) fn runs_once(spec: &ServiceSpec) -> bool {
+    let is_job = matches!(spec.mode, ServiceMode::GlobalJob | ServiceMode::ReplicatedJob { .. });
+    let has_port = spec.endpoint.iter().any(|endpoint| !endpoint.ports.is_empty());
+    is_job || !has_port && spec.task.restart.is_some_and(|policy| policy.condition == RestartCondition::None)
 }

@@ -13,6 +13,7 @@ use sim_core::model::setup::{ExistingService, Images, Ties};
 use sim_core::model::{FileSpec, ServiceSpec, Setup};
 use stacks::{Client, Stack, StackError, StackFile};
 
+use crate::accept::Accepted;
 use crate::assumed::{self, is_same, provide_prerequisites};
 use crate::assumption::Assumption;
 use crate::inputs::{self, Gaps, Inputs, Neighbour, Sides};
@@ -135,8 +136,8 @@ pub(crate) struct Prepared {
     pub(crate) deploy: StackDeploy,
     /// Requests per second by full name.
     pub(crate) load: BTreeMap<String, u64>,
-    /// The codes of findings that the files accept, by service.
-    pub(crate) accepted: BTreeMap<String, Vec<String>>,
+    /// The kinds of findings that are accepted.
+    pub(crate) accepted: Accepted,
     /// Secrets and configs whose content the dump does not have.
     pub(crate) unknown_files: Vec<String>,
     /// The entries of images that the user has written, or that come from the dump.
@@ -168,7 +169,7 @@ impl Prepared {
 
     /// True if the files accept findings of this kind for a service.
     pub(crate) fn accepts(&self, service: &str, code: &str) -> bool {
-        self.accepted.get(service).is_some_and(|codes| codes.iter().any(|known| known == code))
+        self.accepted.has(Some(service), code)
     }
 }
 
@@ -255,13 +256,7 @@ impl Question<'_> {
             was,
             load: self.load.iter().map(|(service, rate)| (format!("{name}_{service}"), *rate)).collect(),
             was_stack: was_stack.map(Arc::new),
-            accepted: services
-                .iter()
-                .map(|service| {
-                    let codes = stack.service_words(service, &["x-swarm-sim", "accept"]);
-                    ((*service).to_owned(), codes)
-                })
-                .collect(),
+            accepted: Accepted::of(&stack, services.iter().copied()),
             unknown_files,
             described_images,
             known_images,

@@ -1,8 +1,10 @@
 //! A plan together with what [`Plan`] has no field for, and the plans of several stacks.
+use std::collections::BTreeSet;
+
 use crate::assumption::Assumption;
-use crate::findings::{Level, ReportedFinding};
+use crate::findings::{Level, ReportedFinding, Topic};
 use crate::fix::FixedFiles;
-use crate::plan::{Plan, Verdict};
+use crate::plan::{Plan, ServicePlan, Verdict};
 
 /// The answer of [`plan_report`](crate::plan_report). All formats are printed from it.
 #[derive(Clone, Debug)]
@@ -18,16 +20,24 @@ pub struct PlanReport {
     pub(crate) fixed: Option<FixedFiles>,
     /// What it takes for granted, besides what [`Plan::basis`] says.
     pub(crate) assumptions: Vec<Assumption>,
+    /// The services that were sent requests. None if that is not known.
+    pub(crate) requested: Option<BTreeSet<String>>,
+    /// The services whose new tasks take an assumed time to pull their image or to start.
+    pub(crate) assumed_times: BTreeSet<String>,
 }
 
 impl PlanReport {
     /// The report of a plan about which nothing else is known. All its findings are new.
     pub(crate) fn of(plan: Plan) -> Self {
+        let assumed =
+            plan.services.iter().filter(|own| plan.basis.assumes_pull && own.new + own.replaced > 0);
         PlanReport {
             findings: plan.findings.iter().cloned().map(ReportedFinding::from).collect(),
             known_images: Vec::new(),
             fixed: None,
             assumptions: Vec::new(),
+            requested: None,
+            assumed_times: assumed.map(|service| service.name.clone()).collect(),
             plan,
         }
     }
@@ -41,6 +51,42 @@ impl PlanReport {
     /// The findings that the change brings about and that are not accepted, the worst first.
     pub(crate) fn news(&self) -> impl Iterator<Item = &ReportedFinding> {
         self.findings.iter().filter(|finding| finding.is_new && !finding.is_accepted)
+    }
+
+    /// The findings that any update of the old files has too and that are not accepted, the worst first.
+    pub(crate) fn standing(&self) -> impl Iterator<Item = &ReportedFinding> {
+        self.findings.iter().filter(|finding| !finding.is_new && !finding.is_accepted)
+    }
+
+    /// True if anything changes, or there is a new finding.
+    pub(crate) fn has_news(&self) -> bool {
+        self.plan.changes() || self.news().next().is_some()
+    }
+
+    pub(crate) fn is_refused(&self) -> bool {
+        self.findings.iter().any(|finding| finding.topic() == Some(Topic::Refusal))
+    }
+
+    pub(crate) fn service(&self, name: Option<&str>) -> Option<&ServicePlan> {
+        self.plan.services.iter().find(|service| Some(service.name.as_str()) == name)
+    }
+
+    /// True if the runs have sent requests to a service.
+    pub(crate) fn was_sent_requests(&self, service: Option<&str>) -> bool {
+        let has_counted =
+            |finding: &ReportedFinding| finding.service.as_deref() == service && finding.requests.is_some();
+        match &self.requested {
+            Some(requested) => service.is_some_and(|service| requested.contains(service)),
+            None => self.findings.iter().any(has_counted),
+        }
+    }
+
+    /// True if the length of a passing harm depends on times that no input gives.
+    pub(crate) fn rests_on_assumed_times(&self, finding: &ReportedFinding) -> bool {
+        let is_assumed = |service: &ServicePlan| self.assumed_times.contains(&service.name);
+        // A service that gets no new task waits for those of others.
+        let starting = self.service(finding.service.as_deref()).filter(|own| own.new + own.replaced > 0);
+        finding.is_passing && starting.map_or(!self.assumed_times.is_empty(), is_assumed)
     }
 }
 

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use crate::findings::kinds::KINDS;
 use crate::findings::{Kind, Level, ReportedFinding};
 use crate::report::{PlanReport, PlanSet};
+use crate::text::findings::sentence;
 
 impl PlanSet {
     /// The findings of all stacks as one SARIF log. Files have the names with which they were given, so the plan is to be
@@ -75,8 +76,8 @@ fn results(report: &PlanReport) -> Vec<Value> {
 }
 
 fn result(report: &PlanReport, finding: &ReportedFinding, fingerprint: &str) -> Value {
-    let sentences: Vec<&str> =
-        std::iter::once(&finding.text).chain(&finding.reasons).map(String::as_str).collect();
+    let first = sentence(report, finding);
+    let sentences: Vec<&str> = std::iter::once(&first).chain(&finding.reasons).map(String::as_str).collect();
     // In a message, brackets mark a link and braces a placeholder.
     let message = sentences.join(" ").replace('[', "\\[").replace(']', "\\]");
     let message = message.replace('{', "{{").replace('}', "}}");
@@ -90,6 +91,9 @@ fn result(report: &PlanReport, finding: &ReportedFinding, fingerprint: &str) -> 
         "suppressions": [],
         "properties": { "stack": report.plan.stack, "service": finding.service, "level": finding.level.name() },
     });
+    if finding.is_accepted {
+        result["suppressions"] = json!([{ "kind": "external", "status": "accepted" }]);
+    }
     if let Some(index) = KINDS.iter().position(|kind| kind.code == finding.code) {
         result["ruleIndex"] = index.into();
     }

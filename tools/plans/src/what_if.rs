@@ -1,13 +1,13 @@
 //! What happens to a deployment if something else goes wrong at the same time.
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use sim_core::kernel::SimDuration;
-use sim_core::model::HostId;
 use sim_core::model::setup::{Exit, ImageProfile, ImageSetup};
+use sim_core::model::{HostId, ServiceSpec};
 
 use crate::findings::full_name;
-use crate::plan::{Action, Runs, ServicePlan};
+use crate::plan::{Action, Runs, ServicePlan, runs_once};
 use crate::trial::{End, Outcome, RequestLoss, Trial};
 use crate::words::span;
 
@@ -32,62 +32,75 @@ pub struct WhatIf {
     pub requests: Option<RequestLoss>,
 }
 
-/// A program that is broken in one way.
-type Fault = fn(&mut ImageProfile);
+pub(crate) const IMAGE_MISSING: &str = "image-missing";
+pub(crate) const NODE_FAILS: &str = "node-fails";
 
-/// Each case breaks the new images of all services at once, because they do not depend on each other.
+/// Each case breaks the new images of all services at once.
 pub(crate) fn all(runs: &Runs<'_>, services: &[ServicePlan]) -> Vec<WhatIf> {
     let is_refused = runs.outcomes.iter().any(|outcome| outcome.refusal.is_some());
-    let updated = |service: &&ServicePlan| {
-        service.action == Action::Update && service.fields.iter().any(|field| field.path == "image")
+    let seen = &runs.outcomes[0].services;
+    // An image that runs already is neither missing nor broken.
+    let running: BTreeSet<&str> = seen.values().filter_map(|run| run.before.as_deref()).map(image).collect();
+    let released = |service: &'_ ServicePlan| {
+        let spec = seen.get(&full_name(runs, &service.name))?.after.as_deref()?;
+        let is_released =
+            service.action == Action::Update && !running.contains(image(spec)) && !runs_once(spec);
+        is_released.then_some(spec)
     };
-    let updated: Vec<&ServicePlan> = services.iter().filter(updated).collect();
+    let (updated, specs): (Vec<&ServicePlan>, Vec<&ServiceSpec>) =
+        services.iter().filter_map(|service| Some((service, released(service)?))).unzip();
     if updated.is_empty() || is_refused {
         return Vec::new();
     }
-    let missing = with_broken_images(runs, &updated, |image| (image.missing, image.cached) = (true, false));
-    let failing = with_broken_images(runs, &updated, |image| {
+    // A broken program fails its health check. Where nothing checks it, only an exit shows.
+    let exits = |name: &str| specs.iter().any(|spec| image(spec) == name && !has_check(runs, spec));
+    let missing = with_broken_images(runs, &specs, |_, image| (image.missing, image.cached) = (true, false));
+    let failing = with_broken_images(runs, &specs, |name, image| {
         image.health.healthy_after = SimDuration::from_secs(1_000_000);
-        if image.health.check.is_none() {
-            image.exit = Some(Exit { code: 1, after: SimDuration::from_secs(1) });
-        }
+        image.exit = exits(name).then_some(Exit { code: 1, after: SimDuration::from_secs(1) });
     });
     let node = busiest_node(runs, &updated);
-    let lost = node.map(|node| Trial { crash: Some(node), ..runs.trial(1) });
-    let node = lost.as_ref().and_then(|trial| trial.crash.clone());
+    let lost = node.clone().map(|node| Trial { crash: Some(node), ..runs.trial(1) });
     let outcomes = runs.all([missing, failing].into_iter().chain(lost).collect());
     let mut cases = Vec::new();
-    for service in updated {
-        let image = &service.image;
-        cases.extend(case("image-missing", format!("{image} cannot be pulled"), service, runs, &outcomes[0]));
-        let spec = runs.of(&full_name(runs, &service.name)).find_map(|run| run.after.as_ref());
-        let has_check = spec.is_some_and(|spec| spec.task.container.health.is_some());
-        let (kind, words) = match has_check {
-            true => ("never-healthy", "never becomes healthy"),
-            false => ("ends-at-once", "exits with an error after 1 s"),
+    for (service, spec) in updated.into_iter().zip(&specs) {
+        let name = &service.image;
+        cases.extend(case(IMAGE_MISSING, format!("{name} cannot be pulled"), service, runs, &outcomes[0]));
+        let (kind, words) = match exits(image(spec)) {
+            true => ("ends-at-once", "exits with an error after 1 s"),
+            false => ("never-healthy", "never becomes healthy"),
         };
-        cases.extend(case(kind, format!("{image} {words}"), service, runs, &outcomes[1]));
+        cases.extend(case(kind, format!("{name} {words}"), service, runs, &outcomes[1]));
         if let (Some(node), Some(outcome)) = (&node, outcomes.get(2)) {
-            cases.extend(case("node-fails", format!("{node} fails meanwhile"), service, runs, outcome));
+            cases.extend(case(NODE_FAILS, format!("{node} fails meanwhile"), service, runs, outcome));
         }
     }
     cases
 }
 
-fn with_broken_images<'a>(runs: &Runs<'a>, updated: &[&ServicePlan], fault: Fault) -> Trial<'a> {
+fn image(spec: &ServiceSpec) -> &str {
+    &spec.task.container.image
+}
+
+/// True if the service or its image has a health check, and the service does not disable it.
+fn has_check(runs: &Runs<'_>, spec: &ServiceSpec) -> bool {
+    match spec.task.container.health.as_ref().and_then(|check| check.test.first()) {
+        Some(word) => word != "NONE",
+        None => runs.prepared.setup.images.profile(image(spec), HostId(0)).health.check.is_some(),
+    }
+}
+
+fn with_broken_images<'a>(
+    runs: &Runs<'a>,
+    specs: &[&ServiceSpec],
+    fault: impl Fn(&str, &mut ImageProfile),
+) -> Trial<'a> {
     let mut trial = runs.trial(1);
     let setup = Arc::make_mut(&mut trial.setup);
-    for service in updated {
-        let name = full_name(runs, &service.name);
-        let create = trial.deploy.services.iter().find(|create| create.spec.annotations.name == name);
-        let Some(image) = create.map(|create| &create.spec.task.container.image) else { continue };
-        let mut profile = setup.images.profile(image, HostId(0)).clone();
-        let has_check = create.is_some_and(|create| create.spec.task.container.health.is_some());
-        fault(&mut profile);
-        if has_check {
-            profile.exit = None;
-        }
-        setup.images.listed.insert(image.clone(), ImageSetup { profile, ..ImageSetup::default() });
+    for name in specs.iter().map(|spec| image(spec)) {
+        let mut profile = setup.images.profile(name, HostId(0)).clone();
+        fault(name, &mut profile);
+        setup.images.listed.insert(name.to_owned(), ImageSetup { profile, ..ImageSetup::default() });
     }
     trial
 }

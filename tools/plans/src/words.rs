@@ -77,6 +77,14 @@ pub(crate) fn list<S: AsRef<str>>(names: &[S]) -> String {
     }
 }
 
+/// `w1, w2 and w3`, however many there are.
+pub(crate) fn full_list<S: AsRef<str>>(names: &[S]) -> String {
+    match names.iter().map(AsRef::as_ref).collect::<Vec<&str>>().as_slice() {
+        [most @ .., last] if !most.is_empty() => format!("{} and {last}", most.join(", ")),
+        _ => list(names),
+    }
+}
+
 /// Wraps a text. A longer word has a line of its own, and a number keeps its unit.
 pub(crate) fn wrap(text: &str, width: usize) -> Vec<String> {
     const UNITS: [&str; 3] = ["s", "min", "%"];

@@ -124,7 +124,7 @@ static SECRETS: Schema = named(&[others(is_name, &SECRET)]);
 static CONFIGS: Schema = named(&[others(is_name, &CONFIG)]);
 
 static SERVICE: Schema = Schema {
-    others: &[extensions(7)],
+    others: &[extensions(super::INNER_EXTENSIONS_SINCE)],
     ..map(&[
         key("deploy", &DEPLOY),
         key("build", &BUILD_3_0).until(10),
@@ -321,7 +321,7 @@ static PREFERENCE: Schema = map(&[key("spread", &TEXT)]);
 
 static NETWORK: Schema = Schema {
     types: &[Type::Map, Type::Null],
-    others: &[extensions(7)],
+    others: &[extensions(super::INNER_EXTENSIONS_SINCE)],
     ..map(&[
         key("name", &TEXT).since(5),
         key("driver", &TEXT),
@@ -340,7 +340,7 @@ static EXTERNAL: Schema = Schema { types: &[Type::Boolean, Type::Map], ..map(&[k
 
 static VOLUME: Schema = Schema {
     types: &[Type::Map, Type::Null],
-    others: &[extensions(7)],
+    others: &[extensions(super::INNER_EXTENSIONS_SINCE)],
     ..map(&[
         key("name", &TEXT).since(4),
         key("driver", &TEXT),
@@ -370,7 +370,7 @@ static TOPOLOGY: Schema = open(&[key("segments", &PAIRS_OR_SET)]);
 static CAPACITY_RANGE: Schema = open(&[key("required_bytes", &TEXT), key("limit_bytes", &TEXT)]);
 
 static SECRET: Schema = Schema {
-    others: &[extensions(7)],
+    others: &[extensions(super::INNER_EXTENSIONS_SINCE)],
     ..map(&[
         key("name", &TEXT).since(5),
         key("file", &TEXT),
@@ -384,7 +384,7 @@ static SECRET: Schema = Schema {
 static OPEN_EXTERNAL: Schema = Schema { types: &[Type::Boolean, Type::Map], ..open(&[key("name", &TEXT)]) };
 
 static CONFIG: Schema = Schema {
-    others: &[extensions(7)],
+    others: &[extensions(super::INNER_EXTENSIONS_SINCE)],
     ..map(&[
         key("name", &TEXT).since(5),
         key("file", &TEXT),

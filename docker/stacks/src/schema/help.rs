@@ -39,7 +39,9 @@ pub(super) fn of_type(schema: &Schema, node: &Node) -> String {
 /// Help for a key that the format does not have, or not in this version.
 pub(super) fn of_key(schema: &Schema, key: &str, minor: u8) -> String {
     let since = schema.keys.iter().filter(|known| known.name == key).map(|known| known.since).min();
-    if let Some(since) = since {
+    let since_as =
+        |key: &str| schema.others.iter().filter(|others| (others.fits)(key)).map(|others| others.since).min();
+    if let Some(since) = since.or_else(|| since_as(key)) {
         return format!(
             "`{key}` needs version '3.{since}' or newer; without a `version`, the newest is used"
         );
@@ -55,7 +57,10 @@ pub(super) fn of_key(schema: &Schema, key: &str, minor: u8) -> String {
         {
             format!("only `docker compose` knows `{key}`: remove it")
         }
-        _ => "remove the key, or begin its name with `x-` where the format allows that".to_owned(),
+        _ if since_as("x-").is_some_and(|since| since <= minor) => {
+            "remove the key, or begin its name with `x-`".to_owned()
+        }
+        _ => "remove the key".to_owned(),
     }
 }
 

@@ -1,4 +1,5 @@
 //! The list of all kinds of findings. Each is one file, and the table in `docs/findings.md` is generated from them.
+pub(crate) mod accept_ignored;
 pub(crate) mod behind_traefik;
 pub(crate) mod check_fails;
 pub(crate) mod check_too_strict;
@@ -96,6 +97,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &must_exist::KIND,
     &image_may_have_moved::KIND,
     &content_unknown::KIND,
+    &accept_ignored::KIND,
 ];
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 use sim_core::kernel::SimDuration;
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often};
-use crate::plan::{Action, Runs, ServicePlan, replicas};
+use crate::plan::{Action, Runs, ServicePlan, replicas, runs_once};
 use crate::trial::ServiceOutcome;
 use crate::words::{span, spans};
 
@@ -50,5 +50,6 @@ pub(super) fn outage(
 /// True if a service has tasks before the deployment, and is meant to keep some.
 pub(super) fn is_meant_to_answer(service: &ServicePlan, seen: &[&ServiceOutcome]) -> bool {
     let is_scaled_to_zero = seen.iter().any(|run| run.after.as_deref().and_then(replicas) == Some(0));
-    !is_scaled_to_zero && matches!(service.action, Action::Update | Action::None)
+    let is_job = seen.iter().all(|run| run.requests.is_none() && run.after.as_deref().is_some_and(runs_once));
+    !is_scaled_to_zero && !is_job && matches!(service.action, Action::Update | Action::None)
 }

@@ -1,0 +1,128 @@
+//! Findings that are intended: a stack file or the command line accepts their kind, for a service or for all of them.
+use std::fmt;
+use std::str::FromStr;
+
+use docker_commands::suggest::closest;
+use stacks::Stack;
+
+use crate::findings::Topic;
+use crate::findings::kinds::KINDS;
+use crate::question::PlanError;
+use crate::report::{PlanReport, PlanSet};
+use crate::words::{list, plain};
+
+/// The keys under which a file accepts kinds, at its top or in a service.
+pub(crate) const KEYS: [&str; 2] = ["x-swarm-sim", "accept"];
+
+/// A kind of finding that is accepted. It is written `KIND` or `SERVICE:KIND`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Acceptance {
+    /// The service, as the file names it. None for the whole stack.
+    pub service: Option<String>,
+    /// The kind: `outage`.
+    pub code: &'static str,
+}
+
+/// Why a word does not name a kind that can be accepted.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AcceptanceError(String);
+
+impl fmt::Display for AcceptanceError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl std::error::Error for AcceptanceError {}
+
+impl FromStr for Acceptance {
+    type Err = AcceptanceError;
+
+    fn from_str(text: &str) -> Result<Self, AcceptanceError> {
+        match text.split_once(':') {
+            Some(("", _)) => Err(AcceptanceError("write KIND or SERVICE:KIND, such as db:outage".to_owned())),
+            Some((service, word)) => Ok(Acceptance { service: Some(service.to_owned()), code: code(word)? }),
+            None => Ok(Acceptance { service: None, code: code(text)? }),
+        }
+    }
+}
+
+fn code(word: &str) -> Result<&'static str, AcceptanceError> {
+    let quoted = format!("`{}`", plain(&word.chars().take(60).collect::<String>()));
+    let codes = KINDS.iter().filter(|kind| kind.topic != Topic::Refusal).map(|kind| kind.code);
+    let codes: Vec<&str> = codes.collect();
+    let problem = match KINDS.iter().find(|kind| kind.code == word) {
+        Some(kind) if kind.topic != Topic::Refusal => return Ok(kind.code),
+        Some(_) => format!("{quoted} cannot be accepted: docker would still refuse the deployment"),
+        None => match closest(word, &codes) {
+            Some(code) => format!("{quoted} is not a kind of finding; did you mean `{code}`?"),
+            None => format!("{quoted} is not a kind of finding; docs/findings.md lists them"),
+        },
+    };
+    Err(AcceptanceError(problem))
+}
+
+impl PlanSet {
+    /// Checks that each service that is named belongs to one of the stacks. A refused file may have any service.
+    ///
+    /// # Errors
+    /// If none of them has it.
+    pub fn check_services(&self, accepted: &[Acceptance]) -> Result<(), PlanError> {
+        let services = self.reports.iter().flat_map(|report| &report.plan.services);
+        let known: Vec<&str> = services.map(|service| service.name.as_str()).collect();
+        let mut named = accepted.iter().filter_map(|kind| kind.service.as_deref());
+        match named.find(|service| !known.contains(service)) {
+            Some(unknown) if !self.reports.iter().any(PlanReport::is_refused) => Err(PlanError::Refused {
+                problem: format!("there is no service `{}` to accept findings of", plain(unknown)),
+                help: match closest(unknown, &known) {
+                    Some(name) => format!("did you mean `{name}`?"),
+                    None => format!("name it as the file does: {}", list(&known)),
+                },
+            }),
+            Some(_) | None => Ok(()),
+        }
+    }
+}
+
+/// All that is accepted for a stack.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Accepted {
+    pub(crate) kinds: Vec<Acceptance>,
+    /// The words of the files that accept nothing, each with its service.
+    pub(crate) mistakes: Vec<(Option<String>, AcceptanceError)>,
+    /// True if the version of the files allows `x-` keys in a service.
+    allows_key_in_service: bool,
+}
+
+impl Accepted {
+    /// What the files of a stack accept.
+    pub(crate) fn of<'a>(stack: &Stack, services: impl Iterator<Item = &'a str>) -> Self {
+        let mut accepted =
+            Accepted { allows_key_in_service: stack.allows_extensions_in_services(), ..Accepted::default() };
+        let own = services.map(|service| (Some(service.to_owned()), stack.service_words(service, &KEYS)));
+        for (service, words) in std::iter::once((None, stack.words(&KEYS))).chain(own) {
+            for word in words {
+                match code(&word) {
+                    Ok(code) => accepted.kinds.push(Acceptance { service: service.clone(), code }),
+                    Err(error) => accepted.mistakes.push((service.clone(), error)),
+                }
+            }
+        }
+        accepted
+    }
+
+    /// True if findings of this kind are accepted for a service, or for the stack if there is none.
+    pub(crate) fn has(&self, service: Option<&str>, code: &str) -> bool {
+        let covers = |kind: &Acceptance| kind.service.is_none() || kind.service.as_deref() == service;
+        self.kinds.iter().any(|kind| kind.code == code && covers(kind))
+    }
+
+    /// How to accept a kind for a service, in a way that docker allows in these files. It completes "If it is intended, ".
+    pub(crate) fn hint(&self, service: &str, code: &str) -> String {
+        match self.allows_key_in_service {
+            true => format!("write `x-swarm-sim: {{accept: [{code}]}}` in the service"),
+            false => format!("pass `--accept {service}:{code}`"),
+        }
+    }
+}

@@ -1,0 +1,262 @@
+//! Tells what a change brings about from what any update of the old files has too.
+//!
+//! The baseline is the stack as it was, deployed over itself, with a new release of the image for each service whose tasks
+//! the change touches. The same kinds of findings judge it. What they find there as well, and no less severe, is standing.
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use sim_core::kernel::SimDuration;
+use sim_core::model::command::{ResolveImage, STACK_IMAGE_LABEL, StackDeploy};
+use sim_core::model::setup::{ImageProfile, ImageSetup};
+use sim_core::model::{HostId, ServiceSpec};
+
+use crate::accept::Accepted;
+use crate::fields::{Change, Field};
+use crate::findings::{Evidence, Level, ReportedFinding, Topic, full_name};
+use crate::inputs::Gaps;
+use crate::plan::{self, Action, Runs, ServicePlan};
+use crate::question::Prepared;
+use crate::trial::{End, ServiceOutcome};
+use crate::words::{belongs, span};
+
+/// The runs of the baseline that are made at first. Only a finding that they leave open costs more.
+const FIRST_RUNS: usize = 2;
+
+/// The settings that decide whether users notice a replacement of tasks.
+const ROLLOUT_SETTINGS: [&str; 12] = [
+    "deploy.replicas",
+    "deploy.mode",
+    "deploy.update_config.order",
+    "deploy.update_config.parallelism",
+    "deploy.update_config.delay",
+    "deploy.endpoint_mode",
+    "deploy.placement",
+    "deploy.labels",
+    "healthcheck",
+    "stop_",
+    "ports",
+    "networks",
+];
+
+/// Sets `is_new` of all findings.
+pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
+    findings.iter_mut().for_each(|finding| finding.is_passing = is_passing(finding, evidence.runs));
+    let is_open = |finding: &ReportedFinding| finding.is_new && may_be_standing(finding, evidence);
+    if evidence.is_new || !findings.iter().any(is_open) {
+        return;
+    }
+    let runs = evidence.runs;
+    let released: BTreeSet<String> = evidence
+        .services
+        .iter()
+        .filter(|service| is_touched(service))
+        .map(|service| full_name(runs, &service.name))
+        .collect();
+    let prepared = prepare(runs, &released);
+    let mut baseline = Runs { prepared: &prepared, outcomes: Vec::new(), tick: runs.tick };
+    let all = if released.is_empty() { 1 } else { runs.outcomes.len() };
+    for count in [FIRST_RUNS.min(all), all] {
+        let seeds = baseline.outcomes.len() as u64 + 1..=count as u64;
+        let mut outcomes = baseline.all(seeds.map(|seed| baseline.trial(seed)).collect());
+        // A release undoes nothing.
+        let services = outcomes.iter_mut().flat_map(|outcome| outcome.services.values_mut());
+        services.for_each(|service| service.previous = None);
+        baseline.outcomes.extend(outcomes);
+        let standing = findings_of(&baseline, &released);
+        for finding in findings.iter_mut().filter(|finding| is_open(finding)) {
+            finding.is_new = match finding.is_passing {
+                true => is_worsened(finding, evidence, &baseline),
+                false => !standing.iter().any(|old| covers(old, finding, &baseline)),
+            };
+        }
+        let depends_on_seed = |finding: &ReportedFinding| {
+            matches!(finding.topic(), Some(Topic::Data | Topic::Rollout | Topic::Requests))
+        };
+        if count == all || !findings.iter().any(|finding| is_open(finding) && depends_on_seed(finding)) {
+            break;
+        }
+    }
+    for finding in findings {
+        // A deployment that changes nothing does no harm, so what is standing must not decide its verdict.
+        if !finding.is_new && evidence.services.iter().all(ServicePlan::stays) {
+            finding.level = Level::Note;
+        }
+        if is_open(finding) && finding.is_passing {
+            let comparison = with_old_settings(finding, &baseline);
+            finding.reasons.extend(comparison);
+        }
+    }
+}
+
+/// False for what only this very change can cause.
+fn may_be_standing(finding: &ReportedFinding, evidence: &Evidence<'_>) -> bool {
+    let comes_or_goes = |service: &ServicePlan| !matches!(service.action, Action::Update | Action::None);
+    finding.topic() != Some(Topic::Refusal) && !service_of(finding, evidence).is_some_and(comes_or_goes)
+}
+
+fn service_of<'a>(finding: &ReportedFinding, evidence: &Evidence<'a>) -> Option<&'a ServicePlan> {
+    evidence.services.iter().find(|service| Some(&service.name) == finding.service.as_ref())
+}
+
+fn is_touched(service: &ServicePlan) -> bool {
+    let moves = service.replaced + service.new + service.stopped > 0;
+    service.action == Action::Update && (moves || service.fields.iter().any(|field| field.replaces_tasks))
+}
+
+/// The stack as it was, with a new release for the services of these full names.
+fn prepare(runs: &Runs<'_>, released: &BTreeSet<String>) -> Prepared {
+    let mut prepared = runs.prepared.clone();
+    let mut deploy = prepared.was.clone().unwrap_or_else(|| deployed(runs.prepared));
+    // The client keeps the digest of an image whose label is the same, and takes the given one otherwise.
+    (deploy.resolve_image, deploy.prune) = (ResolveImage::Never, false);
+    for spec in deploy.services.iter_mut().map(|create| &mut create.spec) {
+        if released.contains(&spec.annotations.name) {
+            spec.annotations.labels.entry(STACK_IMAGE_LABEL.to_owned()).or_default().push('+');
+            let digest = &mut Arc::make_mut(&mut spec.task).container.digest;
+            *digest = Some(digest.unwrap_or(0).wrapping_add(1));
+            assume_same_times(&mut prepared, spec);
+        }
+    }
+    prepared.deploy = deploy;
+    if let Some(stack) = &prepared.was_stack {
+        prepared.stack = Arc::clone(stack);
+    }
+    prepared.accepted = Accepted::default();
+    prepared.unknown_files.clear();
+    prepared.gaps = Gaps::default();
+    prepared
+}
+
+/// The stack as the dump has it.
+fn deployed(prepared: &Prepared) -> StackDeploy {
+    let (existing, stack) = (&prepared.setup.initial.existing, &prepared.deploy.stack);
+    let services = existing.services.iter().map(|service| &service.create);
+    let services: Vec<_> =
+        services.filter(|create| belongs(&create.spec.annotations.labels, stack)).cloned().collect();
+    let used = services.iter().flat_map(|create| &create.networks).map(|network| &network.network);
+    let used: BTreeSet<&String> = used.collect();
+    let (own, external): (Vec<_>, Vec<_>) = (existing.networks.iter())
+        .filter(|network| used.contains(&network.annotations.name))
+        .partition(|network| belongs(&network.annotations.labels, stack));
+    StackDeploy {
+        networks: own.into_iter().cloned().collect(),
+        external_networks: external.iter().map(|network| network.annotations.name.clone()).collect(),
+        files: Vec::new(),
+        services,
+        ..prepared.deploy.clone()
+    }
+}
+
+/// Gives the old image of a service the times that are assumed for the new one, so that assumptions make no difference.
+fn assume_same_times(prepared: &mut Prepared, old: &ServiceSpec) {
+    let mut specs = prepared.deploy.services.iter().map(|create| &create.spec);
+    let Some(new) = specs.find(|spec| spec.annotations.name == old.annotations.name) else { return };
+    let (old, new) = (&old.task.container.image, &new.task.container.image);
+    let [mut profile, assumed] =
+        [old, new].map(|image| prepared.setup.images.profile(image, HostId(0)).clone());
+    if !prepared.described_images.contains(new) && times(&profile) != times(&assumed) {
+        [profile.pull, profile.start, profile.server.listens_after, profile.health.healthy_after] =
+            times(&assumed);
+        let images = &mut Arc::make_mut(&mut prepared.setup).images;
+        images.listed.insert(old.clone(), ImageSetup { profile, ..ImageSetup::default() });
+    }
+}
+
+fn times(profile: &ImageProfile) -> [SimDuration; 4] {
+    [profile.pull, profile.start, profile.server.listens_after, profile.health.healthy_after]
+}
+
+fn findings_of(baseline: &Runs<'_>, released: &BTreeSet<String>) -> Vec<ReportedFinding> {
+    if baseline.outcomes.iter().any(|outcome| outcome.refusal.is_some()) {
+        return Vec::new();
+    }
+    let mut services = plan::services(baseline);
+    for service in
+        services.iter_mut().filter(|service| released.contains(&full_name(baseline, &service.name)))
+    {
+        let path = "digest".to_owned();
+        service.fields.push(Field { path, change: Change::Changed, values: None, replaces_tasks: true });
+        service.action = Action::Update;
+    }
+    Evidence { runs: baseline, services: &services, is_new: false }.findings()
+}
+
+/// True if a finding of the baseline is the same one, and no less severe.
+fn covers(old: &ReportedFinding, new: &ReportedFinding, baseline: &Runs<'_>) -> bool {
+    // Without a service or a subject, only its text says what a finding is about.
+    let is_identified = new.service.is_some() || !new.subject.is_empty();
+    (old.code, &old.service, &old.subject) == (new.code, &new.service, &new.subject)
+        && (is_identified || old.text == new.text)
+        && old.level >= new.level
+        && !is_passing(old, baseline)
+}
+
+/// What the runs have shown about the service of a finding.
+fn seen<'a>(finding: &ReportedFinding, runs: &'a Runs<'_>) -> Vec<&'a ServiceOutcome> {
+    let name = finding.service.as_ref().map(|service| full_name(runs, service));
+    let outcomes = runs.outcomes.iter();
+    outcomes.filter_map(|outcome| outcome.services.get(name.as_ref()?)).collect()
+}
+
+/// True for requests that fail, or a service that is down, only while tasks are replaced.
+fn is_passing(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
+    let recovers = |run: &&ServiceOutcome| {
+        run.end == End::Converged && !run.requests.as_ref().map_or(run.is_down, |loss| loss.is_lasting)
+    };
+    finding.topic() == Some(Topic::Requests)
+        && finding.level != Level::Note
+        && finding.times.is_some()
+        && finding.service.is_some()
+        && seen(finding, runs).iter().all(recovers)
+}
+
+/// The harm of a run to the users of a service: the time for which all requests would have to fail to lose as many.
+fn harm(run: &ServiceOutcome) -> SimDuration {
+    match &run.requests {
+        Some(loss) if loss.is_small() => SimDuration::ZERO,
+        Some(loss) => SimDuration::from_millis(loss.lost * 1_000 / loss.rate.max(1)),
+        None => run.outage(),
+    }
+}
+
+/// True if the settings of the change make a passing harm clearly worse than it is in every run of the baseline.
+fn is_worsened(finding: &ReportedFinding, evidence: &Evidence<'_>, baseline: &Runs<'_>) -> bool {
+    let (now, before) = (seen(finding, evidence.runs), seen(finding, baseline));
+    let Some(service) = service_of(finding, evidence).filter(|_| !before.is_empty()) else { return true };
+    // A service that the change leaves alone suffers from the change of another one.
+    let causes = if is_touched(service) { std::slice::from_ref(service) } else { evidence.services };
+    if !causes.iter().any(|service| changes_rollout(service, evidence.runs)) {
+        return false;
+    }
+    let mut harms: Vec<SimDuration> = now.iter().map(|run| harm(run)).collect();
+    harms.sort_unstable();
+    // The worst runs are left out, since another seed may have done the same to the baseline.
+    let usual = harms[(harms.len() - 1) * 3 / 4];
+    let worst_before = before.iter().map(|run| harm(run)).max().unwrap_or_default();
+    let loses_last_task = now.iter().all(|run| run.fewest == 0) && before.iter().all(|run| run.fewest > 0);
+    worst_before.is_zero() || loses_last_task || usual > worst_before.times(2) + SimDuration::from_secs(1)
+}
+
+/// True if a service comes or goes, has other settings for its rollout, or an image that is known to behave otherwise.
+fn changes_rollout(service: &ServicePlan, runs: &Runs<'_>) -> bool {
+    let is_for_rollout = |field: &Field| ROLLOUT_SETTINGS.iter().any(|start| field.path.starts_with(start));
+    let name = full_name(runs, &service.name);
+    let specs = runs.of(&name).find_map(|run| run.before.as_ref().zip(run.after.as_ref()));
+    let Some((before, after)) = specs else { return true };
+    let (old, new) = (&before.task.container.image, &after.task.container.image);
+    let profile = |image| runs.prepared.setup.images.profile(image, HostId(0));
+    service.fields.iter().any(is_for_rollout)
+        || runs.prepared.described_images.contains(new) && profile(old) != profile(new)
+}
+
+/// What makes a passing harm news.
+fn with_old_settings(finding: &ReportedFinding, baseline: &Runs<'_>) -> Option<String> {
+    let worst = seen(finding, baseline).into_iter().max_by_key(|run| (run.outage(), harm(run)))?;
+    let result = match (&worst.requests, worst.outage()) {
+        (_, outage) if !outage.is_zero() => format!("takes it down for {}", span(outage)),
+        (None, _) => "always leaves a task running".to_owned(),
+        (Some(loss), _) if loss.lost == 0 => "loses no request".to_owned(),
+        (Some(_), _) => "loses some requests, but others are answered".to_owned(),
+    };
+    Some(format!("Before this change, an update {result}."))
+}

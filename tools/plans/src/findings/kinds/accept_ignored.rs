@@ -1,0 +1,17 @@
+//! A file accepts something that cannot be accepted.
+use crate::accept::{AcceptanceError, KEYS};
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+
+pub(crate) const KIND: Kind = Kind {
+    code: "accept-ignored",
+    level: Level::Note,
+    topic: Topic::Settings,
+    meaning: "a word under `accept` is not a kind that can be accepted",
+    find: |evidence| evidence.runs.prepared.accepted.mistakes.iter().map(finding).collect(),
+};
+
+fn finding((service, error): &(Option<String>, AcceptanceError)) -> ReportedFinding {
+    let (owner, error) = (service.as_deref().unwrap_or("the stack"), error.to_string());
+    let end = if error.ends_with('?') { "" } else { "." };
+    KIND.finding(service.as_deref(), format!("In `accept` of {owner}, {error}{end}")).at_keys(&KEYS)
+}

@@ -1,0 +1,180 @@
+//! What is not news, in few words: the findings that any update has too, and what a bad release would do.
+use reports::{counted, plural};
+use sim_core::kernel::SimDuration;
+
+use super::findings::sentence;
+use super::summary::ASSUMED_TIMES;
+use crate::findings::{Level, ReportedFinding, Topic, kinds};
+use crate::plan::{Action, ServicePlan};
+use crate::report::PlanReport;
+use crate::what_if::{self, WhatIf};
+use crate::words::{full_list, span};
+
+/// The most standing findings of one part that get their sentence. Others are named by kind and service.
+const SENTENCES_MAX: usize = 2;
+
+/// All standing findings together. None if there are none.
+pub(super) fn line(report: &PlanReport) -> Option<String> {
+    let (passing, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
+        report.standing().partition(|finding| finding.is_passing);
+    let (data, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
+        others.into_iter().partition(|finding| finding.topic() == Some(Topic::Data));
+    let parts = [
+        (!passing.is_empty()).then(|| format!("As with any update: {}.", interruptions(report, &passing))),
+        part(report, "As before, data is at risk", &data),
+        part(report, "As before", &others),
+    ];
+    let parts: Vec<String> = parts.into_iter().flatten().collect();
+    (!parts.is_empty()).then(|| parts.join(" "))
+}
+
+/// `db and worker restart (...); some requests to web fail`
+fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
+    let is_outage = |finding: &&ReportedFinding| finding.code == kinds::outage::KIND.code;
+    let is_restart = |finding: &&ReportedFinding| {
+        let service = report.service(finding.service.as_deref());
+        service.is_some_and(|service| service.before() == 1 && service.replaced == 1 && service.fewest == 0)
+    };
+    let (restarts, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
+        findings.iter().copied().partition(is_restart);
+    let (outages, losses): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
+        others.into_iter().partition(is_outage);
+    let up_to = |findings: &[&ReportedFinding]| {
+        let times = findings.iter().filter_map(|finding| finding.times);
+        let longest = times.map(|(from, to)| to.as_nanos().saturating_sub(from.as_nanos())).max();
+        let is_assumed = findings.iter().any(|finding| report.rests_on_assumed_times(finding));
+        let assumed = if is_assumed { format!(" {ASSUMED_TIMES}") } else { String::new() };
+        format!("for up to {}{assumed}", span(SimDuration::from_nanos(longest.unwrap_or(0))))
+    };
+    let mut clauses = Vec::new();
+    if !restarts.is_empty() {
+        let (verb, each, they) = match names(&restarts).len() {
+            1 => ("restarts", "", "it takes"),
+            _ => ("restart", " each", "they take"),
+        };
+        let time = match restarts.iter().any(|finding| report.rests_on_assumed_times(finding)) {
+            true => format!("at least as long as {they} to start"),
+            false => up_to(&restarts),
+        };
+        clauses.push(format!("{} {verb} (one replica{each}; down {time})", full_list(&names(&restarts))));
+    }
+    if !outages.is_empty() {
+        let is = plural(names(&outages).len() as u64, "is", "are");
+        clauses.push(format!("{} {is} down {}", full_list(&names(&outages)), up_to(&outages)));
+    }
+    if !losses.is_empty() {
+        clauses.push(format!("some requests to {} fail {}", full_list(&names(&losses)), up_to(&losses)));
+    }
+    clauses.join("; ")
+}
+
+/// Sentences for the worst findings about services that change, and the kinds of the others.
+fn part(report: &PlanReport, opening: &str, findings: &[&ReportedFinding]) -> Option<String> {
+    let (mut sentences, mut others) = (Vec::new(), Vec::new());
+    for &finding in findings {
+        let changes =
+            report.service(finding.service.as_deref()).is_some_and(|own| own.action == Action::Update);
+        let matters = finding.level == Level::Problem || changes && finding.topic() == Some(Topic::Data);
+        match matters && sentences.len() < SENTENCES_MAX {
+            true => sentences.push(sentence(report, finding)),
+            false => others.push(finding),
+        }
+    }
+    if !others.is_empty() {
+        let also = if sentences.is_empty() { "" } else { "Also " };
+        sentences.push(format!("{also}{}.", by_kind(&others)));
+    }
+    (!sentences.is_empty()).then(|| format!("{opening}: {}", sentences.join(" ")))
+}
+
+/// The services of findings, each once.
+fn names<'a>(findings: &[&'a ReportedFinding]) -> Vec<&'a str> {
+    let mut seen = std::collections::BTreeSet::new();
+    findings
+        .iter()
+        .filter_map(|finding| finding.service.as_deref())
+        .filter(|name| seen.insert(*name))
+        .collect()
+}
+
+/// `outage (db, worker), key-ignored`
+pub(crate) fn by_kind(findings: &[&ReportedFinding]) -> String {
+    let kind = |(code, own): (&str, Vec<&ReportedFinding>)| match names(&own).as_slice() {
+        [] => code.to_owned(),
+        names => format!("{code} ({})", names.join(", ")),
+    };
+    let kinds = grouped(findings.iter().map(|finding| (finding.code, *finding)));
+    kinds.into_iter().map(kind).collect::<Vec<_>>().join(", ")
+}
+
+/// Values by their keys, in the order in which these first appear.
+pub(crate) fn grouped<K: PartialEq, V>(pairs: impl Iterator<Item = (K, V)>) -> Vec<(K, Vec<V>)> {
+    let mut groups: Vec<(K, Vec<V>)> = Vec::new();
+    for (key, value) in pairs {
+        match groups.iter_mut().find(|(own, _)| *own == key) {
+            Some((_, values)) => values.push(value),
+            None => groups.push((key, vec![value])),
+        }
+    }
+    groups
+}
+
+/// What a bad release does to a service, the worst first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Ending {
+    Down,
+    RolledBackAfterOutage,
+    StopsWithSome { running: u64, of: u64 },
+    RolledBack,
+    StopsWithAll,
+}
+
+impl Ending {
+    /// None if the update completes, as if nothing were wrong.
+    fn of(case: &WhatIf) -> Option<Self> {
+        Some(match (case.outcome, case.fewest) {
+            ("done", _) => return None,
+            ("rolled-back", 0) => Ending::RolledBackAfterOutage,
+            ("rolled-back", _) => Ending::RolledBack,
+            (_, 0) => Ending::Down,
+            (_, running) if running < case.before => Ending::StopsWithSome { running, of: case.before },
+            _ => Ending::StopsWithAll,
+        })
+    }
+
+    fn clause(self, names: &[&str]) -> String {
+        let (is, names) = (plural(names.len() as u64, "is", "are"), full_list(names));
+        match self {
+            Ending::Down => format!("{names} {is} down until someone acts"),
+            Ending::RolledBackAfterOutage => format!("{names} {is} down until Swarm has rolled back"),
+            Ending::StopsWithSome { running, of } => {
+                format!("{names} {is} left with {running} of {} until someone acts", counted(of, "task"))
+            }
+            Ending::RolledBack => format!("{names} {is} rolled back, with a task running all the time"),
+            Ending::StopsWithAll => format!("the update of {names} stops, and the old tasks keep running"),
+        }
+    }
+}
+
+/// What happens if a new image is missing or broken: for each service, the worse of the two.
+pub(super) fn bad_release(report: &PlanReport) -> Option<String> {
+    let worst = |service: &ServicePlan| {
+        let cases = report.plan.what_if.iter().filter(|case| case.service == service.name && case.before > 0);
+        let cases: Vec<&WhatIf> = cases.filter(|case| case.case != what_if::NODE_FAILS).collect();
+        let ending = cases.iter().filter_map(|case| Ending::of(case)).min()?;
+        let causes = cases.iter().filter(|case| Ending::of(case) == Some(ending));
+        let causes =
+            causes.map(|case| if case.case == what_if::IMAGE_MISSING { "missing" } else { "broken" });
+        Some((ending, causes.collect::<Vec<_>>().join(" or ")))
+    };
+    let services = report.plan.services.iter().filter(|service| service.converges);
+    let mut groups = grouped(services.filter_map(|service| Some((worst(service)?, service.name.as_str()))));
+    groups.sort();
+    let is_single = matches!(groups.as_slice(), [(_, names)] if names.len() == 1);
+    let image = if is_single { "the new image" } else { "a new image" };
+    let clauses = groups.into_iter().map(|((ending, cause), names)| (cause, ending.clause(&names)));
+    let sentence =
+        |(cause, clauses): (String, Vec<String>)| format!("If {image} is {cause}: {}.", clauses.join("; "));
+    let sentences: Vec<String> = grouped(clauses).into_iter().map(sentence).collect();
+    (!sentences.is_empty()).then(|| sentences.join(" "))
+}

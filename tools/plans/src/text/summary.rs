@@ -1,0 +1,172 @@
+//! The headings of plans, and the lines that sum them up.
+use reports::{counted, plural};
+
+use super::standing;
+use crate::findings::{Level, ReportedFinding};
+use crate::plan::{Action, ServicePlan};
+use crate::report::{PlanReport, PlanSet};
+use crate::words::{full_list, list, plain, spans};
+
+/// What follows a figure that rests on times which no input gives.
+pub(super) const ASSUMED_TIMES: &str = "(assumed pull and start times)";
+
+impl PlanReport {
+    /// `shop: 1 service changes, 2 stay as they are.`
+    pub(crate) fn heading(&self) -> String {
+        let plan = &self.plan;
+        let stack = plain(&plan.stack);
+        let number = |action| plan.services.iter().filter(|service| service.action == action).count() as u64;
+        if self.is_refused() && !plan.changes() {
+            return format!("{stack} cannot be deployed.");
+        }
+        if plan.is_new {
+            let tasks: u64 = plan.services.iter().map(|service| service.new).sum();
+            let mut parts = vec![counted(number(Action::Create), "service"), counted(tasks, "task")];
+            if plan.new_networks > 0 {
+                parts.push(counted(plan.new_networks, "network"));
+            }
+            return format!("{stack} is new: {}.", parts.join(", "));
+        }
+        if !plan.changes() {
+            return format!("{stack}: nothing changes.");
+        }
+        let kinds = [
+            (number(Action::Update), "changes", "change"),
+            (number(Action::Create), "is new", "are new"),
+            (number(Action::Remove), "is removed", "are removed"),
+            (number(Action::None) + number(Action::Orphan), "stays as it is", "stay as they are"),
+        ];
+        let mut parts = Vec::new();
+        for (number, singular, several) in kinds.into_iter().filter(|(number, ..)| *number > 0) {
+            // The first number says what is counted.
+            let subject = if parts.is_empty() { counted(number, "service") } else { number.to_string() };
+            parts.push(format!("{subject} {}", plural(number, singular, several)));
+        }
+        match parts.is_empty() {
+            true => format!("{stack}: {}.", counted(plan.new_networks, "new network")),
+            false => format!("{stack}: {}.", parts.join(", ")),
+        }
+    }
+
+    /// What follows the new findings: the summary, what is standing, what a bad release does, and what is accepted.
+    pub(crate) fn closing_lines(&self) -> Vec<String> {
+        let accepted: Vec<&ReportedFinding> =
+            self.findings.iter().filter(|finding| finding.is_accepted).collect();
+        let accepted = (!accepted.is_empty()).then(|| format!("Accepted: {}.", standing::by_kind(&accepted)));
+        let is_calm = !self.has_new_problem();
+        let summary =
+            (is_calm && self.plan.changes()).then(|| self.summary()).filter(|line| !line.is_empty());
+        let bad_release = standing::bad_release(self).filter(|_| is_calm);
+        [summary, standing::line(self), bad_release, accepted].into_iter().flatten().collect()
+    }
+
+    /// `no problem found`, or `no new problem` if there are standing ones. None if there is a new problem or warning.
+    pub(crate) fn all_clear(&self) -> Option<&'static str> {
+        let matters = |finding: &ReportedFinding| finding.level != Level::Note;
+        match (self.news().any(matters), self.standing().any(matters)) {
+            (true, _) => None,
+            (false, true) => Some("no new problem"),
+            (false, false) => Some("no problem found"),
+        }
+    }
+
+    fn summary(&self) -> String {
+        let moving = self.plan.services.iter();
+        let moving: Vec<&ServicePlan> =
+            moving.filter(|service| matches!(service.action, Action::Create | Action::Update)).collect();
+        let least = moving.iter().map(|service| service.took.0).max().unwrap_or_default();
+        let most = moving.iter().map(|service| service.took.1).max().unwrap_or_default();
+        let is_assumed = moving.iter().any(|service| self.assumed_times.contains(&service.name));
+        let time = format!("{} {}", spans(least, most), if is_assumed { ASSUMED_TIMES } else { "" });
+        let time = time.trim_end();
+        let converges = moving.iter().all(|service| service.converges);
+        if self.plan.is_new && converges {
+            return format!("Everything runs after {time}.");
+        }
+        let mut sentences: Vec<String> =
+            self.all_clear().map(|words| format!("N{}.", &words[1..])).into_iter().collect();
+        let replaced: Vec<&ServicePlan> =
+            moving.iter().copied().filter(|service| service.replaced > 0).collect();
+        if converges && replaced.is_empty() && most.is_zero() {
+            let stops = self.plan.services.iter().any(|service| service.stopped > 0);
+            sentences.extend((!stops).then(|| "No task is replaced.".to_owned()));
+        } else if converges {
+            let tasks = match replaced.as_slice() {
+                [] => String::new(),
+                _ if replaced.iter().all(|service| service.fewest >= service.before()) => {
+                    ", and all tasks run all the time".to_owned()
+                }
+                [only] if only.fewest > 0 => {
+                    let (all, run) = (counted(only.before(), "task"), plural(only.fewest, "runs", "run"));
+                    format!(", and at least {} of {all} {run} all the time", only.fewest)
+                }
+                _ => String::new(),
+            };
+            sentences.push(format!("It takes {time}{tasks}."));
+        }
+        sentences.extend(self.requests(&moving));
+        sentences.join(" ")
+    }
+
+    /// What happened to the requests to services whose tasks change, where no finding says it.
+    fn requests(&self, moving: &[&ServicePlan]) -> Vec<String> {
+        let has_finding = |service: &ServicePlan| {
+            let own = |finding: &&ReportedFinding| finding.service.as_ref() == Some(&service.name);
+            self.findings.iter().filter(own).any(|finding| finding.is_about_requests())
+        };
+        let touched = moving.iter().copied().filter(|service| service.action == Action::Update);
+        let touched = touched.filter(|service| service.replaced + service.stopped + service.new > 0);
+        let (sent, unsent): (Vec<&ServicePlan>, Vec<&ServicePlan>) = touched
+            .filter(|service| !has_finding(service))
+            .partition(|service| service.lost > 0 || self.was_sent_requests(Some(&service.name)));
+        let names =
+            |services: &[&ServicePlan]| list(&services.iter().map(|own| &own.name).collect::<Vec<_>>());
+        let is_all = unsent.is_empty()
+            && self.plan.services.iter().all(|service| service.lost == 0 && !has_finding(service));
+        let failed = sent.iter().map(|service| service.lost).max().map(|lost| match lost {
+            0 if is_all => "No request fails.".to_owned(),
+            0 => format!("No request to {} fails.", names(&sent)),
+            _ => {
+                let each = if sent.len() == 1 { "" } else { "each of " };
+                format!(
+                    "At most {} to {each}{} {}.",
+                    counted(lost, "request"),
+                    names(&sent),
+                    plural(lost, "fails", "fail")
+                )
+            }
+        });
+        let is_known = self.requested.is_some() && !unsent.is_empty();
+        failed
+            .into_iter()
+            .chain(is_known.then(|| format!("No requests were sent to {}.", names(&unsent))))
+            .collect()
+    }
+}
+
+impl PlanSet {
+    /// `2 of 14 stacks change, 1 has a new problem`
+    pub(crate) fn heading(&self) -> String {
+        let count =
+            |has: fn(&PlanReport) -> bool| self.reports.iter().filter(|report| has(report)).count() as u64;
+        let all = counted(self.reports.len() as u64, "stack");
+        let changes = match count(|report| report.plan.changes() || report.is_refused()) {
+            0 => format!("None of {all} changes"),
+            changed => format!("{changed} of {all} {}", plural(changed, "changes", "change")),
+        };
+        match count(PlanReport::has_new_problem) {
+            0 => changes,
+            harmed => format!("{changes}, {harmed} {} a new problem", plural(harmed, "has", "have")),
+        }
+    }
+}
+
+/// The line for stacks that do not change. None if there are none.
+pub(crate) fn unchanged(reports: &[&PlanReport]) -> Option<String> {
+    let names: Vec<String> = reports.iter().map(|report| plain(&report.plan.stack)).collect();
+    let standing = match reports.iter().map(|report| report.standing().count() as u64).sum() {
+        0 => String::new(),
+        count => format!(", with {} (--details)", counted(count, "standing finding")),
+    };
+    (!names.is_empty()).then(|| format!("Unchanged: {}{standing}.", full_list(&names)))
+}
