@@ -154,6 +154,7 @@ const PLAN: Page = page(
     &[
         ("Try an update from the deployed file", "swarm-sim plan -c docker-stack.yml --was deployed.yml"),
         ("Try what a branch changes in several stacks", "swarm-sim plan --was git:origin/main stacks/*.yml"),
+        ("Write the advice into the file", "swarm-sim plan -c docker-stack.yml --was git:main --fix"),
         (
             "Use a dump of your cluster, and write a comment for a pull request",
             "swarm-sim plan -c docker-stack.yml --cluster dump.json --format markdown",
