@@ -2,7 +2,7 @@
 use plans::Plan;
 use scenarios::advice::{DataRisk, RULES, Rule};
 
-use crate::world::Case;
+use crate::world::{Case, found};
 
 /// The paths of all advised settings for an update of a service with this mount and this `deploy` section.
 fn advised(mount: &str, deploy: &str) -> (Vec<String>, Plan) {
@@ -43,12 +43,14 @@ fn several_replicas_with_data_are_replaced_one_by_one_instead_of_started_first()
 fn no_room_is_made_for_a_second_task_beside_the_same_volume() {
     let deploy = "update_config: {order: start-first}, resources: {reservations: {memory: 5g}}, \
                   placement: {constraints: [node.labels.disk == ssd]}";
-    let stop_first = "deploy.update_config.order: stop-first";
-    assert_eq!(advised("'data:/data'", deploy).0, [stop_first]);
-    assert_eq!(
-        advised("'data:/data:ro'", deploy).0,
-        [stop_first, "deploy.resources.reservations.memory: 3g"]
+    let (settings, plan) = advised("'data:/data'", deploy);
+    let reasons = found(&plan, "never-converges").reasons.join(" ");
+    assert_eq!(settings, [""; 0]);
+    assert!(
+        reasons.contains("Tried, and not advised: deploy.update_config.order: stop-first. db does not"),
+        "{reasons}"
     );
+    assert_eq!(advised("'data:/data:ro'", deploy).0, ["deploy.resources.reservations.memory: 3g"]);
 }
 
 fn row(rule: &Rule) -> String {

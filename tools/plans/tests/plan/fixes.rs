@@ -123,7 +123,27 @@ fn the_diff_raises_the_version_in_all_files_and_edits_the_one_that_decides() {
     let release =
         Release::of(&[&base, "version: \"3.3\"\nservices:\n  web:\n    deploy:\n      replicas: 1"]);
     let diff = release.diffs().concat();
-    expect![[r#""#]].assert_eq(&diff);
+    expect![[r#"
+        --- a/stack.yml
+        +++ b/stack.yml
+        @@ -1,6 +1,6 @@
+        -version: '3.3'
+        +version: '3.4'
+         services:
+           web:
+             image: shop/web:2
+             ports: ['80:80']
+        -    deploy: {update_config: {delay: 1s}}
+        +    deploy: {update_config: {delay: 1s, order: start-first}}
+        --- a/prod.yml
+        +++ b/prod.yml
+        @@ -1,3 +1,3 @@
+        -version: "3.3"
+        +version: "3.4"
+         services:
+           web:
+    "#]]
+    .assert_eq(&diff);
     assert_eq!(release.patched("diff-versions", &diff), release.fix_of(&release.files).files);
 }
 
@@ -146,7 +166,33 @@ services:
         ports: ['80:80']
     worker: {<<: *app, image: 'shop/worker:2'}
 ";
-    expect![[r#""#]].assert_eq(&Release::of(&[stack]).fixed());
+    expect![[r#"
+        x-deploy: &deploy
+            update_config: {delay: 1s}
+        x-app: &app
+            deploy:
+                labels: [team=shop]
+        services:
+            api:
+                <<: *app
+                image: shop/api:2
+                ports: ['81:80']
+                deploy:
+                    labels:
+                        - team=shop
+                    update_config:
+                        order: start-first
+            web:
+                image: shop/web:2
+                deploy:  # as usual
+                    <<: *deploy
+                    update_config:
+                        delay: 1s
+                        order: start-first
+                ports: ['80:80']
+            worker: {<<: *app, image: 'shop/worker:2'}
+    "#]]
+    .assert_eq(&Release::of(&[stack]).fixed());
 }
 
 #[test]
@@ -194,7 +240,20 @@ fn only_a_real_health_check_is_written() {
     assert!(unknown.advice().0.contains(&"healthcheck.test".to_owned()));
     assert_eq!((unknown.fixed(), unknown.diffs()), (WEB.to_owned(), Vec::new()));
     let known = Release::of(&[&WEB.replace("shop/web", "nginx")]).slow("nginx");
-    expect![[r#""#]].assert_eq(&known.fixed());
+    expect![[r#"
+        services:
+          web:
+            image: nginx:2
+            ports: ['80:80']
+            healthcheck:
+              test: [CMD-SHELL, "curl -so /dev/null http://127.0.0.1/"]
+              interval: 5s
+              start_period: 60s
+            deploy:
+              update_config:
+                order: start-first
+    "#]]
+    .assert_eq(&known.fixed());
 
     let pasted = Release::of(&[&format!("{WEB}    healthcheck: {{test: [CMD, your-check]}}\n")]);
     let findings = pasted.plan_of(&pasted.files).findings;
