@@ -18,6 +18,7 @@ mod losses;
 mod new;
 mod open;
 mod plan;
+mod plan_inputs;
 mod public_reports;
 mod released;
 mod run;
