@@ -36,8 +36,7 @@ fn exit_codes_tell_problems_from_changes_and_errors() {
     assert_eq!(code(&["-c", "missing.yml"]), 2);
     fs::write(folder.join("bad.yml"), "services: {web: {image: w, port: 80}}").expect("it can be written");
     let ran = run(&folder, &["plan", "-c", "bad.yml"]);
-    assert_eq!((ran.code, ran.stdout.as_str()), (2, ""));
-    assert!(ran.stderr.contains("bad.yml:1:"), "{}", ran.stderr);
+    assert!(ran.code == 1 && ran.stdout.contains("bad.yml:1"), "{ran:?}");
 }
 
 #[test]

@@ -54,7 +54,10 @@ fn plan(folder: &Path, line: &str, variables: &[(&str, &str)]) -> ProgramOutput 
     let nodes = if line.contains("--cluster") { "" } else { "--managers 1 --workers 1" };
     let line = format!("plan {nodes} {line}");
     let mut command = command(folder, &line.split_whitespace().collect::<Vec<_>>());
-    command.env_clear().env("PATH", std::env::var_os("PATH").unwrap_or_default()).envs(variables.iter().copied());
+    command
+        .env_clear()
+        .env("PATH", std::env::var_os("PATH").unwrap_or_default())
+        .envs(variables.iter().copied());
     command.env("GIT_CEILING_DIRECTORIES", env!("CARGO_TARGET_TMPDIR"));
     finish(command)
 }
@@ -86,7 +89,8 @@ fn an_edited_config_is_refused_from_any_folder() {
 
 #[test]
 fn old_files_are_read_beside_the_old_stack_file_if_they_are_there() {
-    let project = Project::new("beside", &[("new/stack.yml", SITE), ("new/site.conf", "two"), ("old/was.yml", SITE)]);
+    let project =
+        Project::new("beside", &[("new/stack.yml", SITE), ("new/site.conf", "two"), ("old/was.yml", SITE)]);
     says(&project.plan("-c new/stack.yml --was old/was.yml"), "nothing changes");
     project.write(&[("old/site.conf", "one")]);
     says(&project.plan("-c new/stack.yml --was old/was.yml"), "only updates to Labels are allowed");
@@ -186,10 +190,28 @@ fn unknown_values_are_the_same_on_both_sides_and_shown_as_the_file_has_them() {
 }
 
 #[test]
+fn an_empty_default_is_unknown_where_it_is_invalid() {
+    let stack = "services:\n  web:\n    image: ${OWNER-}/web:1\n    environment: ['A=${A:-}']\n";
+    let project = Project::new("default", &[("stack.yml", stack)]);
+    says(&project.plan("stack.yml --was git:HEAD"), "stay the same: OWNER (");
+}
+
+#[test]
+fn a_private_file_may_move() {
+    let stack = "services: {web: {image: 'web:1', secrets: [key]}}\nsecrets: {key: {file: key.pem}}";
+    let project = Project::new("private", &[("stack.yml", stack)]);
+    project.write(&[("stack.yml", &stack.replace("key.pem", "keys/key.pem"))]);
+    says(&project.plan("stack.yml --was git:HEAD"), "nothing changes");
+}
+
+#[test]
 fn an_unknown_number_is_that_of_the_other_side() {
     let stack = |replicas| format!("services: {{web: {{image: 'web:1', deploy: {{replicas: {replicas}}}}}}}");
     let project = Project::new("number", &[("stack.yml", &stack("3"))]);
-    says(&project.write(&[("stack.yml", &stack("'${N}'"))]).plan("stack.yml --was git:HEAD"), "nothing changes");
+    says(
+        &project.write(&[("stack.yml", &stack("'${N}'"))]).plan("stack.yml --was git:HEAD"),
+        "nothing changes",
+    );
 }
 
 #[test]
@@ -242,7 +264,8 @@ fn unknown_values_are_those_that_a_dump_has() {
         "Resources": { "Limits": { "NanoCPUs": 500_000_000, "MemoryBytes": 1 << 28 } },
         "Placement": { "Constraints": ["node.role == manager", "node.labels.stage == prod"] },
     });
-    let port = json!([{ "Protocol": "tcp", "TargetPort": 80, "PublishedPort": 8080, "PublishMode": "ingress" }]);
+    let port =
+        json!([{ "Protocol": "tcp", "TargetPort": 80, "PublishedPort": 8080, "PublishMode": "ingress" }]);
     let dump = json!([
         { "ID": "m1", "Spec": { "Role": "manager", "Availability": "active", "Labels": { "stage": "prod" } },
           "Description": { "Hostname": "m1", "Resources": { "NanoCPUs": 2_000_000_000, "MemoryBytes": 1_u64 << 32 } },
@@ -279,7 +302,8 @@ fn env_files_set_variables_for_each_side_and_the_environment_wins() {
 #[test]
 fn an_invalid_new_file_is_a_finding_and_an_invalid_old_one_a_first_deployment() {
     let bad = "services:\n  web:\n    image: web\n    port: 80\n";
-    let constraint = "services: {web: {image: web, deploy: {placement: {constraints: [node.role = manager]}}}}";
+    let constraint =
+        "services: {web: {image: web, deploy: {placement: {constraints: [node.role = manager]}}}}";
     let project = Project::new("invalid", &[("good.yml", WEB), ("bad.yml", bad), ("late.yml", constraint)]);
     for format in ["text", "markdown", "json", "sarif"] {
         let ran = project.plan(&format!("bad.yml --was good.yml --format {format}"));
@@ -297,11 +321,14 @@ fn an_invalid_new_file_is_a_finding_and_an_invalid_old_one_a_first_deployment() 
 
 #[test]
 fn a_refusal_quotes_neither_variables_nor_env_files() {
-    let project = Project::new("quotes", &[
-        ("number.yml", "services: {web: {image: web, deploy: {replicas: '${COUNT}'}}}"),
-        ("file.yml", "services: {web: {image: web, env_file: bad.env}}"),
-        ("bad.env", "hunter2 hunter2"),
-    ]);
+    let project = Project::new(
+        "quotes",
+        &[
+            ("number.yml", "services: {web: {image: web, deploy: {replicas: '${COUNT}'}}}"),
+            ("file.yml", "services: {web: {image: web, env_file: bad.env}}"),
+            ("bad.env", "hunter2 hunter2"),
+        ],
+    );
     for file in ["number.yml", "file.yml"] {
         let ran = plan(&project.0, file, &[("COUNT", "hunter2")]);
         assert!(ran.code == 1 && !ran.stdout.contains("hunter2"), "{ran:?}");
@@ -312,7 +339,10 @@ fn a_refusal_quotes_neither_variables_nor_env_files() {
 fn several_stacks_have_names_of_their_own_and_do_not_stop_each_other() {
     let port = |port| format!("services: {{web: {{image: 'web:1', ports: ['{port}:80']}}}}");
     let files = ["eu/shop/compose.yml", "us/shop/compose.yml", "wiki.compose.yaml", "bad.yml"];
-    let project = Project::new("several", &[(files[0], &port(80)), (files[1], &port(81)), (files[2], WEB), (files[3], WEB)]);
+    let project = Project::new(
+        "several",
+        &[(files[0], &port(80)), (files[1], &port(81)), (files[2], WEB), (files[3], WEB)],
+    );
     project.write(&[(files[1], &port(80)), (files[3], "services: [")]);
     let set = project.json(&format!("--was git:HEAD {} docs=wiki.compose.yaml", files.join(" ")));
     let plans = set["stacks"].as_array().unwrap_or_else(|| panic!("{set:#}"));

@@ -14,6 +14,7 @@ use std::sync::Arc;
 
 use scenarios::deploy_of_objects;
 use sim_core::model::command::StackDeploy;
+use stacks::api::ConfigSpec;
 use stacks::{FileError, Objects, Stack, StackError};
 
 pub(crate) use self::counterpart::provide_unknown;
@@ -24,6 +25,7 @@ use self::reader::{Reader, Side};
 use crate::assumption::Assumption;
 use crate::question::{PlanError, Question, Target};
 use crate::unknown::{Unknown, UnknownSetting};
+use crate::words::key;
 
 /// How the files of a [`Question`] are read. By default, exactly as docker reads them.
 #[derive(Clone, Debug, Default)]
@@ -86,8 +88,15 @@ pub(crate) struct Sides {
 pub(crate) struct Gaps {
     /// Why docker refuses the old files.
     pub(crate) old_refusal: Option<String>,
-    /// The files that are missing and not ignored, by their path from the folder of the stack.
-    pub(crate) missing: Vec<String>,
+    pub(crate) missing: Vec<MissingFile>,
+}
+
+/// A file that only the new side needs for a config, and that is neither there nor ignored.
+#[derive(Clone, Debug)]
+pub(crate) struct MissingFile {
+    pub(crate) config: String,
+    /// Its path from the folder of the stack.
+    pub(crate) file: String,
 }
 
 /// One side, before it becomes a deployment.
@@ -102,6 +111,8 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
     let mut reader = Reader::new(question.client, inputs);
     let has_dump = matches!(question.cluster, Target::Dump { .. });
     reader.fills_placeholders = reader.needs_filling(question.files, question.was, has_dump);
+    reader.require_variables(Side::New, question.files);
+    reader.require_variables(Side::Old, question.was);
     let reader = &reader;
     let failure = |mut error: StackError| {
         let files = [question.files, question.was].concat();
@@ -130,6 +141,7 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
         }
     }
     let mut unknown = reader.unknown.borrow().clone();
+    gaps.missing = missing_files(question, inputs, &name, (&new, old.as_ref()), &unknown);
     let mut assumptions = Vec::new();
     if let Some(old) = &mut old {
         assumptions.extend(counterpart::align(&mut new, old, &mut unknown));
@@ -145,25 +157,43 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
             &mut unknown,
         ));
     }
+    assumptions.extend(shown::unknown_replicas(&new.settings, &new.objects, &name));
     unknown.settings = new.settings;
     let has_before = old.is_some() || has_dump;
     assumptions
         .splice(0..0, shown::summary(&unknown, has_before).into_iter().chain(images.filter(|_| has_before)));
-    let is_ignored = |path: &&String| inputs.history.as_ref().is_some_and(|history| history.is_ignored(path));
-    let config_files: Vec<String> =
-        new.objects.configs.iter().filter_map(|config| unknown.file_with(&config.data)).collect();
-    for path in reader.missing.borrow().iter() {
-        let file = unknown.show(&relative(&question.client.folder, path));
-        // A path with an unknown part may lead to a file that exists.
-        if config_files.contains(&file) && !unknown.has_word(path) && !is_ignored(&path) {
-            gaps.missing.push(file);
-        }
-    }
     let mut deploy = deploy_of_objects(&name, &new.stack, new.objects).map_err(failure)?;
     deploy.prune = question.prune;
     let old = old.map(|old| deploy_of_objects(&name, &old.stack, old.objects).map(|was| (was, old.stack)));
     let (was, was_stack) = old.transpose().map_err(failure)?.unzip();
     Ok(Sides { stack: new.stack, deploy, was, was_stack, unknown, gaps, assumptions })
+}
+
+fn missing_files(
+    question: &Question<'_>,
+    inputs: &Inputs,
+    stack: &str,
+    (new, old): (&Draft, Option<&Draft>),
+    unknown: &Unknown,
+) -> Vec<MissingFile> {
+    let missing = |config: &ConfigSpec| {
+        let file = unknown.file_with(&config.data)?;
+        let is_old = match question.cluster {
+            Target::Dump { dump, .. } => {
+                dump.configs.iter().any(|old| unknown.matches(&config.name, &old.name))
+            }
+            Target::Nodes { .. } => {
+                old.iter().flat_map(|old| &old.objects.configs).any(|old| old.data == config.data)
+            }
+        };
+        let is_ignored = || {
+            inputs.history.as_ref().is_some_and(|history| history.is_ignored(&question.client.path_of(file)))
+        };
+        // A path with an unknown part may lead to a file that exists.
+        (!is_old && !unknown.has_word(file) && !is_ignored())
+            .then(|| MissingFile { config: key(stack, &config.name).to_owned(), file: file.to_owned() })
+    };
+    new.objects.configs.iter().filter_map(missing).collect()
 }
 
 fn old_draft(reader: &Reader<'_>, question: &Question<'_>, name: &str) -> Result<Draft, StackError> {

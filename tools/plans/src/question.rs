@@ -121,6 +121,9 @@ pub struct Basis {
     pub runs: usize,
 }
 
+/// The longest name that managers accept for a service.
+const NAME_MAX: usize = 63;
+
 /// Requests are simulated in clusters of up to this many nodes. In larger ones they would take minutes.
 const NODES_WITH_REQUESTS: usize = 200;
 
@@ -282,9 +285,17 @@ impl Question<'_> {
         if let Some(name) = self.stack {
             return inputs::check_name(name).map(|()| name.to_owned());
         }
-        let Target::Dump { dump, name } = self.cluster else { return Ok(self.folder_name()) };
         let keys = stack.service_keys();
         let services: BTreeSet<&str> = keys.iter().map(|(service, _)| service.as_str()).collect();
+        let Target::Dump { dump, name } = self.cluster else {
+            // A name that is only a guess must not make those of the services too long.
+            let longest = services.iter().map(|service| service.len()).max().unwrap_or(0);
+            return Ok(self
+                .folder_name()
+                .chars()
+                .take(NAME_MAX.saturating_sub(longest + 1).max(1))
+                .collect());
+        };
         let mut stacks = BTreeMap::<&str, usize>::new();
         for service in &dump.services {
             let Some(stack) = service.spec.labels.get(STACK_LABEL) else { continue };

@@ -109,9 +109,9 @@ impl Unknown {
     }
 
     /// The file that a word stands for.
-    pub(crate) fn file_of(&self, word: &str) -> Option<String> {
+    pub(crate) fn file_of(&self, word: &str) -> Option<&str> {
         let Some(Meaning::Missing(Missing::File(path))) = self.words.get(word) else { return None };
-        Some(self.show(path))
+        Some(path)
     }
 
     /// What stands for the content of a missing file. It serves as an env file, a config and a secret.
@@ -121,7 +121,7 @@ impl Unknown {
     }
 
     /// The missing file that a content stands for.
-    pub(crate) fn file_with(&self, content: &[u8]) -> Option<String> {
+    pub(crate) fn file_with(&self, content: &[u8]) -> Option<&str> {
         self.file_of(std::str::from_utf8(content.get(..LENGTH)?).ok()?)
     }
 

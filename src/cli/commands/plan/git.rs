@@ -3,6 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::sync::OnceLock;
 
 use scenarios::limits::{self, Limit};
 use stacks::FileError;
@@ -20,7 +21,7 @@ pub(super) struct Commit {
     /// Those of its files that are edited, moved or deleted in the work tree.
     changed: BTreeSet<String>,
     /// The path that each moved file had.
-    moved: BTreeMap<String, String>,
+    moved: OnceLock<BTreeMap<String, String>>,
 }
 
 impl Commit {
@@ -49,17 +50,9 @@ impl Commit {
             })
         };
         let files = listing(&["ls-tree", "-r", "-z", "--name-only", &id])?;
-        let changes =
-            listing(&["diff", "--name-status", "-z", "--find-renames", "--no-ext-diff", &id, "--"])?;
-        let (mut changed, mut moved) = (BTreeSet::new(), BTreeMap::new());
-        let mut fields = changes.split_terminator('\0');
-        while let (Some(status), Some(path)) = (fields.next(), fields.next()) {
-            if status.starts_with('R') {
-                moved.extend(fields.next().map(|new| (new.to_owned(), path.to_owned())));
-            }
-            changed.insert(path.to_owned());
-        }
-        let files = files.split_terminator('\0').map(str::to_owned).collect();
+        let changed = listing(&["diff", "--name-only", "-z", "--no-renames", "--no-ext-diff", &id, "--"])?;
+        let paths = |listing: String| listing.split_terminator('\0').map(str::to_owned).collect();
+        let (files, changed, moved) = (paths(files), paths(changed), OnceLock::new());
         Ok(Commit { top, id, files, changed, moved })
     }
 
@@ -91,7 +84,19 @@ impl Commit {
 
     /// Where a file was, if it has moved.
     pub(super) fn old_path(&self, path: &Path) -> Option<PathBuf> {
-        Some(self.top.join(self.moved.get(self.names(path).first()?)?))
+        let name = self.names(path).into_iter().next().filter(|name| !self.files.contains(name))?;
+        Some(self.top.join(self.moved.get_or_init(|| self.find_moved()).get(&name)?))
+    }
+
+    /// A partial clone may lack the contents by which git finds files that were also edited.
+    fn find_moved(&self) -> BTreeMap<String, String> {
+        let listing = ["--find-renames", "--find-renames=100%"].into_iter().find_map(|flag| {
+            let arguments =
+                ["diff", "--name-status", "-z", flag, "--diff-filter=R", "--no-ext-diff", &self.id, "--"];
+            text(&self.top, &arguments).ok()?.ok()
+        });
+        let fields: Vec<&str> = listing.iter().flat_map(|listing| listing.split_terminator('\0')).collect();
+        fields.chunks_exact(3).map(|moved| (moved[2].to_owned(), moved[1].to_owned())).collect()
     }
 
     /// The content of a file in the commit, if it differs from that in the work tree. Only git can tell that, because it

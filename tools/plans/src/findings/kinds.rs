@@ -52,9 +52,6 @@ use super::Kind;
 /// All kinds, by topic. Findings of one level are printed in this order.
 pub(crate) const KINDS: &[&Kind] = &[
     &refused::KIND,
-    &port_in_other_stack::KIND,
-    &file_missing::KIND,
-    &old_files_invalid::KIND,
     &data_unusable::KIND,
     &data_damaged::KIND,
     &starts_without_data::KIND,
@@ -63,6 +60,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &volume_left_behind::KIND,
     &two_on_one_volume::KIND,
     &data_not_checked::KIND,
+    &port_in_other_stack::KIND,
     &placeholder_check::KIND,
     &proxy_settings::KIND,
     &no_route::KIND,
@@ -82,6 +80,8 @@ pub(crate) const KINDS: &[&Kind] = &[
     &outage::KIND,
     &requests_lost::KIND,
     &behind_traefik::KIND,
+    &old_files_invalid::KIND,
+    &file_missing::KIND,
     &undoes_manual_change::KIND,
     &not_mounted::KIND,
     &path_of_client::KIND,

@@ -28,6 +28,13 @@ pub(super) fn align(new: &mut Draft, old: &mut Draft, unknown: &mut Unknown) -> 
     let (configs, secrets) = (&old.objects.configs, &old.objects.secrets);
     let before = configs.iter().map(|spec| (&spec.name, &spec.data));
     let before: BTreeMap<_, _> = before.chain(secrets.iter().map(|spec| (&spec.name, &spec.data))).collect();
+    // The content of a missing file is that of the other side, even if its path has changed.
+    let configs = new.objects.configs.iter_mut().map(|spec| (&spec.name, &mut spec.data));
+    for (name, data) in configs.chain(new.objects.secrets.iter_mut().map(|spec| (&spec.name, &mut spec.data)))
+    {
+        let old = before.get(name).filter(|old| unknown.file_with(old).or(unknown.file_with(data)).is_some());
+        old.into_iter().for_each(|old| data.clone_from(old));
+    }
     rename_edited(&mut new.objects, unknown, |name, data, _| before.get(name).is_some_and(|old| *old != data))
 }
 

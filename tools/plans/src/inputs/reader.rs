@@ -13,6 +13,9 @@ use super::fit::Fitter;
 use super::{Inputs, placeholders};
 use crate::unknown::{Missing, Unknown, UnknownSetting};
 
+/// How often files are read to find variables whose default is invalid.
+const PROBES_MAX: usize = 32;
+
 /// The files of a deployment before or after the change.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Side {
@@ -25,9 +28,11 @@ pub(super) struct Reader<'a> {
     client: &'a Client<'a>,
     inputs: &'a Inputs,
     pub(super) fills_placeholders: bool,
+    /// Variables that are unknown although they have a default.
+    required: BTreeSet<String>,
     pub(super) unknown: RefCell<Unknown>,
     /// The absolute paths of the files that the new side lacks.
-    pub(super) missing: RefCell<BTreeSet<String>>,
+    missing: RefCell<BTreeSet<String>>,
     /// True once a file exists and cannot be read.
     pub(super) has_unreadable_file: Cell<bool>,
 }
@@ -38,6 +43,7 @@ impl<'a> Reader<'a> {
             client,
             inputs,
             fills_placeholders: false,
+            required: BTreeSet::new(),
             unknown: RefCell::default(),
             missing: RefCell::default(),
             has_unreadable_file: Cell::new(false),
@@ -67,6 +73,10 @@ impl<'a> Reader<'a> {
         if side == Side::Old {
             folder = self.inputs.old_folder.clone().unwrap_or(folder);
             variables.extend(self.inputs.old_variables.clone());
+        }
+        for name in &self.required {
+            let word = self.unknown.borrow_mut().word(Missing::Variable(name.clone()));
+            variables.entry(name.clone()).or_insert(word);
         }
         let files = |path: &str| {
             let result = self.file(side, &folder, path);
@@ -103,20 +113,70 @@ impl<'a> Reader<'a> {
         Ok(self.unknown.borrow_mut().content(name))
     }
 
+    /// What the files give, without a trace in this reader.
+    fn probe(
+        &self,
+        side: Side,
+        files: &[StackFile],
+        fills_placeholders: bool,
+    ) -> Result<Objects, StackError> {
+        let reader = Reader {
+            fills_placeholders,
+            required: self.required.clone(),
+            ..Reader::new(self.client, self.inputs)
+        };
+        reader.stack(side, files).and_then(|(stack, _)| reader.objects(side, &stack, "stack"))
+    }
+
+    /// Finds the unset variables whose empty default makes a value invalid, as in `${USER:-}/web`. They are set where the
+    /// files are deployed.
+    pub(super) fn require_variables(&mut self, side: Side, files: &[StackFile]) {
+        let texts: Vec<_> =
+            files.iter().map(|file| (&file.name, String::from_utf8_lossy(&file.contents))).collect();
+        let variables = &self.client.variables;
+        let unset = |line: &str| -> Vec<String> {
+            let names = line.split("${").skip(1).filter_map(|rest| rest.split_once('}')?.0.strip_suffix('-'));
+            let names =
+                names.map(|name| name.trim_end_matches(':')).filter(|name| !variables.contains_key(*name));
+            names
+                .filter(|name| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_'))
+                .map(str::to_owned)
+                .collect()
+        };
+        if !self.inputs.allows_unknown || texts.iter().all(|(_, text)| unset(text).is_empty()) {
+            return;
+        }
+        // Only managers check constraints.
+        let lines = texts.iter().flat_map(|(_, text)| text.lines());
+        let constraints =
+            lines.filter(|line| line.contains("node.") && (line.contains("==") || line.contains("!=")));
+        self.required.extend(constraints.flat_map(unset));
+        for _ in 0..PROBES_MAX {
+            let Err(StackError { at: Some(at), .. }) = self.probe(side, files, self.fills_placeholders)
+            else {
+                return;
+            };
+            let text = texts.iter().find(|(name, _)| **name == at.file);
+            let line = text.and_then(|(_, text)| text.lines().nth(at.line.saturating_sub(1)));
+            let count = self.required.len();
+            self.required.extend(unset(line.unwrap_or_default()));
+            if self.required.len() == count {
+                return;
+            }
+        }
+    }
+
     /// True if a script must fill in placeholders before docker accepts the files. A placeholder that only the new files
     /// have is a mistake. `is_deployed` says that the files run already.
     pub(super) fn needs_filling(&self, new: &[StackFile], old: &[StackFile], is_deployed: bool) -> bool {
         let has_any = |files: &[StackFile]| placeholders::filled(files, &mut Unknown::default()) != files;
-        let mistake = |side, files: &[StackFile], fills_placeholders| {
-            let reader = Reader { fills_placeholders, ..Reader::new(self.client, self.inputs) };
-            let objects =
-                reader.stack(side, files).and_then(|(stack, _)| reader.objects(side, &stack, "stack"));
-            match objects {
+        let mistake =
+            |side, files: &[StackFile], fills_placeholders| match self.probe(side, files, fills_placeholders)
+            {
                 Ok(objects) if is_deployed || !old.is_empty() => invalid_template(&objects),
                 Ok(_) => None,
                 Err(error) => Some(error.message),
-            }
-        };
+            };
         let helps = |side, files: &[StackFile]| {
             has_any(files)
                 && mistake(side, files, false).is_some_and(|plain| Some(plain) != mistake(side, files, true))
@@ -169,6 +229,7 @@ pub(crate) fn read_stack(
     let inputs = Inputs::tolerant();
     let mut reader = Reader::new(client, &inputs);
     reader.fills_placeholders = reader.needs_filling(files, &[], true);
+    reader.require_variables(Side::New, files);
     reader.unknown = RefCell::new(std::mem::take(unknown));
     let read = reader.stack(Side::New, files).and_then(|(stack, settings)| {
         reader.unknown.borrow_mut().settings.extend(settings);

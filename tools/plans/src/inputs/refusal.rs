@@ -13,6 +13,8 @@ use crate::report::PlanReport;
 use crate::unknown::Unknown;
 use crate::words::plain;
 
+/// How many lines of docker's message a finding has.
+const LINES_MAX: usize = 4;
 /// Shorter values of variables are no secrets, and occur in messages by chance.
 const SECRET_LENGTH_MIN: usize = 4;
 
@@ -56,8 +58,22 @@ pub(super) fn is_limit(error: &StackError) -> bool {
 
 /// Docker's message on one line. Files are named by their way from the folder of the stack.
 pub(super) fn message(error: &StackError, client: &Client<'_>) -> String {
-    let words: Vec<&str> = error.message.split_whitespace().collect();
-    let message = plain(words.join(" ").trim_end_matches('.'));
+    let lines: Vec<&str> = error.message.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
+    let mut message = String::new();
+    for line in lines.iter().take(LINES_MAX) {
+        let gap = if message.is_empty() {
+            ""
+        } else if message.ends_with([':', '.']) {
+            " "
+        } else {
+            "; "
+        };
+        message.extend([gap, line]);
+    }
+    let mut message = plain(message.trim_end_matches('.'));
+    if lines.len() > LINES_MAX {
+        message.push_str(&format!("; and {} more", lines.len() - LINES_MAX));
+    }
     if client.folder.len() > 1 { message.replace(&format!("{}/", client.folder), "") } else { message }
 }
 
@@ -72,6 +88,9 @@ fn finding(error: &StackError, client: &Client<'_>) -> ReportedFinding {
             plain(&error.help),
             if error.help.ends_with('?') { "" } else { "." }
         ));
+    }
+    if error.kind == ErrorKind::Image && error.at.as_ref().is_some_and(|at| !at.excerpt.contains("image")) {
+        finding.reasons.push("If this file extends another one, give both: `-c BASE -c FILE`.".to_owned());
     }
     finding.at = error.at.as_deref().cloned();
     finding

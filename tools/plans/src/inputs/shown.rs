@@ -73,6 +73,24 @@ pub(super) fn unknown_tags(
     (!subjects.is_empty()).then_some(Assumption { code: "unknown-tag", subjects, text })
 }
 
+/// The line about services whose number of replicas is unknown, and was taken to be one.
+pub(super) fn unknown_replicas(
+    settings: &[UnknownSetting],
+    objects: &Objects,
+    stack: &str,
+) -> Option<Assumption> {
+    let is_unknown =
+        |name: &&str| settings.iter().any(|own| own.service == *name && own.path == "deploy.replicas");
+    let single = objects
+        .services
+        .iter()
+        .filter(|spec| spec.mode.replicated.as_ref().is_some_and(|mode| mode.replicas == Some(1)));
+    let subjects: Vec<String> =
+        single.map(|spec| key(stack, &spec.name)).filter(is_unknown).map(plain).collect();
+    let text = format!("The unknown number of replicas of {} is assumed to be 1.", list(&subjects));
+    (!subjects.is_empty()).then_some(Assumption { code: "unknown-replicas", subjects, text })
+}
+
 /// Replaces all stand-ins in a report.
 pub(crate) fn restore(report: &mut PlanReport, unknown: &Unknown) {
     if unknown.is_empty() {
@@ -102,7 +120,7 @@ fn restore_service(service: &mut ServicePlan, unknown: &Unknown) {
 
 fn restore_field(field: &mut Field, service: &str, unknown: &Unknown) {
     if let Some(file) = field.path.strip_prefix("environment.").and_then(|name| unknown.file_of(name)) {
-        let none = "none".to_owned();
+        let (none, file) = ("none".to_owned(), file.to_owned());
         field.values = Some(if field.change == Change::Added { (none, file) } else { (file, none) });
         "env_file".clone_into(&mut field.path);
     }

@@ -7,7 +7,7 @@ use crate::words::{key, plain};
 pub(crate) const KIND: Kind = Kind {
     code: "port-in-other-stack",
     level: Level::Problem,
-    topic: Topic::Refusal,
+    topic: Topic::Reachability,
     meaning: "another of the given stacks publishes the same port, so a cluster cannot have both",
     find,
 };
