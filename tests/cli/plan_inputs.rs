@@ -276,7 +276,9 @@ fn unknown_values_are_those_that_a_dump_has() {
         service("tool", "tool:3", json!({}), 1, json!([])),
     ]);
     project.write(&[("cluster.json", &dump.to_string())]);
-    says(&project.plan("stack.yml --cluster cluster.json"), "shop: nothing changes");
+    let plan = project.json("stack.yml --cluster cluster.json");
+    let fields = [&plan["services"][0]["fields"], &plan["services"][1]["fields"]];
+    assert_eq!((&plan["stack"], fields), (&json!("shop"), [&json!([]); 2]));
     project.write(&[("stack.yml", &UNKNOWN.replace("LEVEL=1", "LEVEL=2"))]);
     let plan = project.json("stack.yml --cluster cluster.json");
     let fields = plan["services"][1]["fields"].as_array().expect("a list");
@@ -345,7 +347,7 @@ fn several_stacks_have_names_of_their_own_and_do_not_stop_each_other() {
     );
     project.write(&[(files[1], &port(80)), (files[3], "services: [")]);
     let set = project.json(&format!("--was git:HEAD {} docs=wiki.compose.yaml", files.join(" ")));
-    let plans = set["stacks"].as_array().unwrap_or_else(|| panic!("{set:#}"));
+    let plans = set["plans"].as_array().unwrap_or_else(|| panic!("{set:#}"));
     let names: Vec<&Value> = plans.iter().map(|plan| &plan["stack"]).collect();
     assert_eq!(names, ["eu-shop", "us-shop", "wiki", "bad", "docs"]);
     assert_eq!((&plans[0]["verdict"], &plans[0]["based_on"]["runs"]), (&json!("unchanged"), &json!(0)));
