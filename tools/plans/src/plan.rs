@@ -200,6 +200,7 @@ pub(crate) fn trial(prepared: &Prepared, seed: u64) -> Trial<'_> {
         deploy: prepared.deploy.clone(),
         load: &prepared.load,
         uncalled_images: &prepared.uncalled_images,
+        starts: &prepared.starts,
         seed,
         crash: None,
         keeps_story: false,
@@ -391,7 +392,9 @@ pub(crate) fn services(runs: &Runs<'_>) -> Vec<ServicePlan> {
 
 fn service(runs: &Runs<'_>, name: &str) -> ServicePlan {
     let seen: Vec<&ServiceOutcome> = runs.of(name).collect();
-    let first = seen[0];
+    // Where the runs differ, the one that moves most tasks counts.
+    let moved = |run: &&&ServiceOutcome| run.replaced + run.new + run.stopped;
+    let first = seen.iter().rev().max_by_key(moved).copied().unwrap_or(seen[0]);
     let stack = &runs.prepared.deploy.stack;
     let is_in_files = runs.prepared.deploy.services.iter().any(|create| create.spec.annotations.name == name);
     let fields = match (&first.before, &first.after) {

@@ -17,7 +17,9 @@ use crate::accept::Accepted;
 use crate::assumed::{self, is_same, provide_prerequisites};
 use crate::assumption::Assumption;
 use crate::inputs::{self, Gaps, Inputs, Neighbour, Sides};
+use crate::trial::Starts;
 use crate::unknown::Unknown;
+use crate::users::Users;
 use crate::words::{belongs, key, list};
 
 /// A deployment that is planned.
@@ -35,7 +37,8 @@ pub struct Question<'a> {
     pub was: &'a [StackFile],
     /// How the images of the stack behave.
     pub images: Option<Images>,
-    /// Requests per second by service, as the file names it. Others get 100 to each published port.
+    /// Requests per second by service, as the file names it. Others get up to 100 to each published port, and fewer on routes
+    /// and calls.
     pub load: BTreeMap<String, u64>,
     /// `--prune`: services that the files no longer have are removed.
     pub prune: bool,
@@ -149,6 +152,8 @@ pub(crate) struct Prepared {
     pub(crate) known_images: Vec<String>,
     /// Those of them that neither users nor other programs connect to.
     pub(crate) uncalled_images: Vec<String>,
+    /// The clusters from which trials begin.
+    pub(crate) starts: Arc<Starts>,
     /// What is taken for granted. Each part of a plan adds its own.
     pub(crate) assumptions: Vec<Assumption>,
     /// The stand-ins for unset variables, placeholders and missing files.
@@ -194,21 +199,14 @@ impl Question<'_> {
                 help: format!("services of the stack: {}", known.join(", ")),
             });
         }
-        let publishes = |service: &str| {
-            let name = format!("{name}_{service}");
-            let spec =
-                deploy.services.iter().map(|create| &create.spec).find(|spec| spec.annotations.name == name);
-            let endpoint = spec.and_then(|spec| spec.endpoint.as_ref());
-            endpoint.is_some_and(|endpoint| !endpoint.ports.is_empty())
-        };
-        if let Some(inner) = self.load.keys().find(|service| !publishes(service)) {
-            return Err(PlanError::Refused {
-                problem: format!("`{inner}` publishes no port, so users cannot send requests to it"),
-                help: "give the requests to a service with `ports`".to_owned(),
-            });
-        }
         let mut basis = Basis { has_older_files: was.is_some(), ..Basis::default() };
         let mut setup = self.cluster(&mut basis, &[Some(&deploy), was.as_ref()])?;
+        let pins = match self.cluster {
+            Target::Nodes { .. } => {
+                provide_prerequisites(&mut setup, &deploy, was.as_ref(), &mut assumptions)
+            }
+            Target::Dump { .. } => BTreeMap::new(),
+        };
         inputs::provide_unknown(&mut setup, &deploy, &unknown);
         setup.until = SimTime::FAR_FUTURE;
         detach_unused_networks(&mut setup, &[Some(&deploy), was.as_ref()]);
@@ -243,10 +241,25 @@ impl Question<'_> {
         if !is_large {
             assumptions.extend(assumed::proxy(&mut setup, &deploys));
         }
+        let users = Users::of(&name, &deploy.services.iter().collect::<Vec<_>>(), &setup);
+        let asked: BTreeSet<&str> = users.sources.iter().map(|source| key(&name, &source.service)).collect();
+        assumptions.extend(users.assumption(&name).filter(|_| !is_large));
         let has_needs = setup.extensions().needs.values().any(|needs| !needs.is_empty());
+        let is_asked = |spec: &ServiceSpec| {
+            asked.contains(key(&name, &spec.annotations.name))
+                || spec.endpoint.as_ref().is_some_and(|endpoint| !endpoint.ports.is_empty())
+        };
+        let has_users = |service: &&String| {
+            specs.iter().any(|spec| key(&name, &spec.annotations.name) == *service && is_asked(spec))
+        };
+        if let Some(inner) = self.load.keys().find(|service| !has_users(service)) {
+            return Err(PlanError::Refused {
+                problem: format!("`{inner}` publishes no port, has no route, and no service names it, so nothing sends requests to it"),
+                help: "give the requests to a service with `ports`, with labels for a proxy, or whose name is in a variable of another service".to_owned(),
+            });
+        }
         let is_called = |image: &String| {
-            let users = specs.iter().filter(|spec| spec.task.container.image == *image);
-            has_needs || users.flat_map(|spec| &spec.endpoint).any(|endpoint| !endpoint.ports.is_empty())
+            has_needs || specs.iter().any(|spec| spec.task.container.image == *image && is_asked(spec))
         };
         let uncalled_images = known_images.iter().filter(|image| !is_called(image)).cloned().collect();
         let existing = &setup.initial.existing;
@@ -264,6 +277,7 @@ impl Question<'_> {
             described_images,
             known_images,
             uncalled_images,
+            starts: Arc::new(Starts::with_pins(pins)),
             assumptions,
             unknown,
             gaps,
@@ -342,11 +356,7 @@ impl Question<'_> {
             }
             Target::Nodes { managers, workers } => {
                 let text = format!("name: cluster\ncluster:\n  managers: {managers}\n  workers: {workers}\n");
-                let mut setup = parse(&text, "the cluster")?.setup;
-                for deploy in deploys.iter().copied().flatten() {
-                    provide_prerequisites(&mut setup, deploy);
-                }
-                setup
+                parse(&text, "the cluster")?.setup
             }
         };
         let managers = setup.managers().count();

@@ -1,21 +1,21 @@
 //! A scenario to begin with: the first deployment of a stack, which is expected to run all its replicas.
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 use scenarios::edit::yaml::{inline, scalar};
 use scenarios::known_images::{self, ImagesFile};
 use scenarios::shell::quote;
 use serde_json::Value;
-use sim_core::model::Setup;
 use sim_core::model::setup::{HostSetup, RequestUrl, SwarmPart, image_name};
 use sim_core::model::spec::ServiceMode;
+use sim_core::model::{GenericResource, Labels, Setup};
 
 use crate::inputs::Inputs;
 use crate::plan::trial;
 use crate::question::{PlanError, Prepared, Question};
 use crate::trial::End;
 use crate::users::{Route, Source, Users, label_proxy, published_ports};
-use crate::words::key;
+use crate::words::{cpus, key, memory};
 
 /// How long users send requests after the deployment.
 const TRAFFIC_SECONDS: u64 = 30;
@@ -158,32 +158,58 @@ fn piped_input<'a>(question: &Question<'a>, paths: &[String]) -> Result<Option<&
 }
 
 fn write_hosts(setup: &Setup, text: &mut String) {
-    let is_larger = |host: &HostSetup| {
-        host.resources.nano_cpus > HostSetup::new(&host.name, host.zone, host.address).resources.nano_cpus
-    };
     for (key, part) in [("managers", SwarmPart::Manager), ("workers", SwarmPart::Worker)] {
-        let hosts: Vec<&HostSetup> = setup.hosts.values().filter(|host| host.part == part).collect();
-        if hosts.iter().all(|host| host.labels.is_empty() && host.hostname.is_none() && !is_larger(host)) {
+        let hosts = setup.hosts.values().filter(|host| host.part == part);
+        let hosts: Vec<(&HostSetup, String)> = hosts.map(|host| (host, assumed_keys(host))).collect();
+        if hosts.iter().all(|(_, keys)| keys.is_empty()) {
             let _ = writeln!(text, "  {key}: {}", hosts.len());
             continue;
         }
         let _ = writeln!(text, "  {key}:");
-        for host in hosts {
-            let mut entry = format!("name: {}", scalar(&host.name));
-            if let Some(hostname) = &host.hostname {
-                let _ = write!(entry, ", hostname: {}", scalar(hostname));
-            }
-            if is_larger(host) {
-                let _ = write!(entry, ", cpus: {}", crate::words::cpus(host.resources.nano_cpus));
-            }
-            if !host.labels.is_empty() {
-                let labels =
-                    host.labels.iter().map(|(name, value)| format!("{}: {}", scalar(name), scalar(value)));
-                let _ = write!(entry, ", labels: {{{}}}", labels.collect::<Vec<_>>().join(", "));
-            }
-            let _ = writeln!(text, "    - {{{entry}}}");
+        for (host, keys) in hosts {
+            let _ = writeln!(text, "    - {{name: {}{keys}}}", scalar(&host.name));
         }
     }
+}
+
+/// The keys in which a host differs from the default, each after a comma.
+fn assumed_keys(host: &HostSetup) -> String {
+    let table = |entries: Vec<(String, String)>| {
+        let entries: Vec<String> =
+            entries.iter().map(|(name, value)| format!("{}: {value}", scalar(name))).collect();
+        (!entries.is_empty()).then(|| format!("{{{}}}", entries.join(", ")))
+    };
+    let labels =
+        |labels: &Labels| table(labels.iter().map(|(name, value)| (name.clone(), scalar(value))).collect());
+    let mut plugins: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    host.plugins
+        .iter()
+        .for_each(|(kind, name)| plugins.entry(kind.to_lowercase()).or_default().push(scalar(name)));
+    let generic = host.resources.generic.iter().filter_map(|resource| match resource {
+        GenericResource::Discrete { kind, value } => Some((kind.clone(), value.to_string())),
+        GenericResource::Named { .. } => None,
+    });
+    let (usual, own) = (HostSetup::new(&host.name, host.zone, host.address), &host.resources);
+    let platform = format!("{}/{}", host.platform.os, host.platform.architecture);
+    let keys = [
+        ("hostname", host.hostname.as_deref().map(scalar)),
+        ("cpus", (own.nano_cpus > usual.resources.nano_cpus).then(|| cpus(own.nano_cpus))),
+        ("memory", (own.memory_bytes > usual.resources.memory_bytes).then(|| memory(own.memory_bytes))),
+        ("generic", table(generic.collect())),
+        ("platform", (host.platform != usual.platform).then(|| scalar(&platform))),
+        (
+            "plugins",
+            table(
+                plugins.into_iter().map(|(kind, names)| (kind, format!("[{}]", names.join(", ")))).collect(),
+            ),
+        ),
+        ("labels", labels(&host.labels)),
+        ("engine_labels", labels(&host.engine_labels)),
+    ];
+    keys.into_iter()
+        .filter_map(|(key, value)| Some(format!(", {key}: {}", value?)))
+        .collect::<Vec<_>>()
+        .concat()
 }
 
 /// A source of requests in the timeline.

@@ -4,6 +4,8 @@ mod outcome;
 mod progress;
 mod refusal;
 mod requests;
+mod start;
+mod traffic;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -13,16 +15,20 @@ use scenarios::cluster::{CommandFailure, secs};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::{StackCommand, StackDeploy};
 use sim_core::model::{DockerCommand, Fact, HostId, Setup};
-use sim_core::record::Keep;
+use sim_core::record::Recording;
 
 pub use self::obstacle::NodeReason;
 pub(crate) use self::obstacle::Obstacle;
 use self::outcome::{Deployed, Snapshot};
-pub(crate) use self::outcome::{End, Outcome, ServiceOutcome};
+pub(crate) use self::outcome::{End, Outcome, ServiceOutcome, TaskEnd};
 use self::progress::{Progress, node_memory};
 pub(crate) use self::refusal::Refusal;
 pub use self::requests::RequestLoss;
-use self::requests::Users;
+pub(crate) use self::requests::{Cause, WayOutcome};
+pub(crate) use self::start::Starts;
+pub(crate) use self::traffic::Asked;
+use self::traffic::Senders;
+use crate::assumed;
 use crate::words::belongs;
 
 /// How long a service must have all its tasks before it counts as converged.
@@ -44,6 +50,8 @@ pub(crate) struct Trial<'a> {
     pub(crate) load: &'a BTreeMap<String, u64>,
     /// The images whose time to start nobody waits for.
     pub(crate) uncalled_images: &'a [String],
+    /// The clusters from which it and other trials begin.
+    pub(crate) starts: &'a Starts,
     pub(crate) seed: u64,
     /// A node that loses power soon after the deployment begins.
     pub(crate) crash: Option<String>,
@@ -66,21 +74,18 @@ pub struct NodeMemory {
 
 impl Trial<'_> {
     pub(crate) fn run(&self) -> Outcome {
-        let keep = if self.keeps_story { Keep::Facts } else { Keep::Nothing };
-        let mut cluster = Cluster::new(Arc::clone(&self.setup), self.seed, keep);
-        cluster.omit_learned_backends();
-        if !self.setup.timeline.is_empty() {
-            cluster.run_for(DETECTION_TIME);
-        }
-        if let Some(was) = self.was {
-            if let Err(refusal) = self.deploy(&mut cluster, was) {
-                return Outcome { refusal: Some(refusal), ..Outcome::default() };
-            }
-            self.converge(&mut cluster, &was.stack);
-        }
-        cluster.run_for(secs(1) + self.time_to_listen().max(self.time_to_have_data()));
-        let before = Snapshot::of_stack(&cluster, &self.deploy.stack);
-        let users = Users::start(&mut cluster, &self.deploy, self.load, self.crash.is_some());
+        let senders = Senders::of(self);
+        let mut cluster = match self.starts.fork(self, senders.urls()) {
+            Ok(cluster) => cluster,
+            Err(refusal) => return Outcome { refusal: Some(refusal), ..Outcome::default() },
+        };
+        // Proxies find the old tasks. What the deployment costs depends on when it begins between two of their polls.
+        let poll = senders.poll();
+        cluster.run_for(
+            secs(1) + self.time_to_listen().max(self.time_to_have_data()).max(poll) + phase(poll, self.seed),
+        );
+        let before = Snapshot::of_stack(&cluster, self);
+        let streams = senders.start(&mut cluster, self);
         let start = cluster.now();
         let reserved = if self.keeps_story { node_memory(&cluster) } else { Vec::new() };
         let first_fact = cluster.facts().len();
@@ -89,13 +94,16 @@ impl Trial<'_> {
             cluster.run_for(secs(2));
             cluster.crash(node);
         }
-        let converged = self.converge(&mut cluster, &self.deploy.stack);
-        users.wait_for_timeouts(&mut cluster);
+        let converged = self.converge(&mut cluster, &self.deploy);
+        traffic::finish(&streams, &mut cluster, converged.unwrap_or(start), poll);
+        let recording = cluster.recording();
         let mut outcome =
-            Deployed { trial: self, cluster: &cluster, users: &users, start, converged }.outcome(before);
+            Deployed { trial: self, cluster: &cluster, recording: &recording, start, converged }
+                .outcome(before);
+        requests::add_to(&mut outcome.services, &streams, &recording, start);
         outcome.refusal = refusal;
         if self.keeps_story {
-            outcome.story = story(&cluster, first_fact);
+            outcome.story = story(recording, first_fact);
             outcome.memory = reserved;
             for (node, after) in outcome.memory.iter_mut().zip(node_memory(&cluster)) {
                 node.after = after.after;
@@ -107,7 +115,8 @@ impl Trial<'_> {
     /// Runs `docker stack deploy`.
     fn deploy(&self, cluster: &mut Cluster, deploy: &StackDeploy) -> Result<(), Refusal> {
         let line = format!("stack deploy {}", deploy.stack);
-        let command = DockerCommand::Stack(StackCommand::Deploy(Box::new(deploy.clone())));
+        let command =
+            DockerCommand::Stack(StackCommand::Deploy(Box::new(assumed::as_simulated(&self.setup, deploy))));
         match cluster.run_command(None, &line, command) {
             Ok(_) => Ok(()),
             Err(CommandFailure::Failed(_)) => Err(Refusal::of(cluster.last_command_details())),
@@ -117,8 +126,9 @@ impl Trial<'_> {
 
     /// Lets time pass until all services of the stack have their tasks, or the deployment stalls. Returns the time
     /// from which they had them.
-    fn converge(&self, cluster: &mut Cluster, stack: &str) -> Option<SimTime> {
-        let timeout = STALL_TIMEOUT + self.slowest_task_time();
+    fn converge(&self, cluster: &mut Cluster, deploy: &StackDeploy) -> Option<SimTime> {
+        let (stack, settle) = (&deploy.stack, self.time_to_settle(deploy));
+        let timeout = STALL_TIMEOUT + self.slowest_task_time(deploy);
         let (mut best, mut progress_at, mut stable_since) = (0, cluster.now(), None);
         loop {
             cluster.run_for(secs(1));
@@ -139,7 +149,7 @@ impl Trial<'_> {
             }
             if !has_converged {
                 stable_since = None;
-            } else if now.since(*stable_since.get_or_insert(now)) >= self.time_to_settle() {
+            } else if now.since(*stable_since.get_or_insert(now)) >= settle {
                 return stable_since;
             }
             if up_to_date > best {
@@ -151,8 +161,8 @@ impl Trial<'_> {
     }
 
     /// The time that the slowest task of the stack may need, with the pauses of its update.
-    fn slowest_task_time(&self) -> SimDuration {
-        let times = self.deploy.services.iter().map(|create| {
+    fn slowest_task_time(&self, deploy: &StackDeploy) -> SimDuration {
+        let times = deploy.services.iter().map(|create| {
             let container = &create.spec.task.container;
             let profile = self.setup.images.profile(&container.image, HostId(0));
             let health = container.health.as_ref().or(profile.health.check.as_ref());
@@ -182,13 +192,14 @@ impl Trial<'_> {
     }
 
     /// How long tasks must run before they count as stable.
-    fn time_to_settle(&self) -> SimDuration {
-        STABLE_FOR + self.time_to_listen().max(self.time_to_fail()).max(self.time_to_memory_limit())
+    fn time_to_settle(&self, deploy: &StackDeploy) -> SimDuration {
+        STABLE_FOR
+            + self.time_to_listen().max(self.time_to_fail(deploy)).max(self.time_to_memory_limit(deploy))
     }
 
     /// How long growing programs of the stack run until they reach their memory limit, as far as a plan waits for that.
-    fn time_to_memory_limit(&self) -> SimDuration {
-        let times = self.deploy.services.iter().filter_map(|create| {
+    fn time_to_memory_limit(&self, deploy: &StackDeploy) -> SimDuration {
+        let times = deploy.services.iter().filter_map(|create| {
             let task = &create.spec.task;
             let limit = task.resources.as_ref()?.limits.as_ref()?.memory_bytes;
             let limit = u64::try_from(limit).ok().filter(|bytes| *bytes > 0)?;
@@ -206,17 +217,22 @@ impl Trial<'_> {
     }
 
     /// How long programs of the stack may run until they exit by themselves.
-    fn time_to_fail(&self) -> SimDuration {
-        let images = self.deploy.services.iter().map(|create| &create.spec.task.container.image);
+    fn time_to_fail(&self, deploy: &StackDeploy) -> SimDuration {
+        let images = deploy.services.iter().map(|create| &create.spec.task.container.image);
         let profiles = images.map(|image| self.setup.images.profile(image, HostId(0)));
         let ends = profiles.filter_map(|profile| Some(profile.exit?.after + secs(2)));
         ends.max().unwrap_or_default()
     }
 }
 
+/// A part of the time between two polls. The parts for the first few seeds lie far apart.
+fn phase(poll: SimDuration, seed: u64) -> SimDuration {
+    const GOLDEN_PERCENT: u64 = 62;
+    SimDuration::from_nanos(poll.as_nanos() / 100 * (seed % 100 * GOLDEN_PERCENT % 100))
+}
+
 /// The story from the deployment on.
-fn story(cluster: &Cluster, first_fact: usize) -> String {
-    let mut recording = cluster.recording();
+fn story(mut recording: Recording, first_fact: usize) -> String {
     recording.facts.drain(..first_fact.min(recording.facts.len()));
     // The plan has its own summary of failed requests.
     recording.facts.retain(|record| !matches!(record.fact, Fact::RequestsFailed(_)));

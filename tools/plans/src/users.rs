@@ -9,9 +9,10 @@ use sim_core::model::{PortConfig, PublishMode, RestartCondition, ServiceSpec, Se
 use sim_core::proxy::{poll_interval, requests_for};
 
 use crate::assumed;
+use crate::assumption::Assumption;
 use crate::calls::{self, Call};
 use crate::plan::replicas;
-use crate::words::{belongs, key, plain};
+use crate::words::{belongs, key, list, plain};
 
 /// The ports that get the requests for a route if it applies on several, the best first.
 const WEB_PORTS: [u16; 2] = [80, 443];
@@ -100,9 +101,15 @@ impl Users {
         Users { sources }
     }
 
-    /// How long the proxies may need to find tasks that run.
-    pub(crate) fn delay(&self) -> SimDuration {
-        self.sources.iter().filter_map(|source| Some(source.route()?.poll)).max().unwrap_or_default()
+    /// That services call those that they name, if any do.
+    pub(crate) fn assumption(&self, stack: &str) -> Option<Assumption> {
+        let calls =
+            self.sources.iter().filter(|source| matches!(&source.way, Way::Call(call) if call.resolves));
+        let called: BTreeSet<String> = calls.map(|source| plain(key(stack, &source.service))).collect();
+        let subjects: Vec<String> = called.into_iter().collect();
+        let text =
+            format!("Services are assumed to call those that their variables name: {}.", list(&subjects));
+        (!subjects.is_empty()).then_some(Assumption { code: "calls", subjects, text })
     }
 }
 

@@ -1,9 +1,11 @@
 //! The causes of findings, in the terms of the stack file.
-use sim_core::model::{HostId, PublishMode, UpdateOrder};
+use reports::proxy_sentence;
+use sim_core::model::{Failure, HostId, ProxyProblem, PublishMode, ServiceMode, UpdateOrder};
 
-use crate::plan::{Runs, ServicePlan};
-use crate::trial::{Obstacle, ServiceOutcome};
-use crate::words::{plain, span};
+use crate::plan::{Action, Runs, ServicePlan};
+use crate::trial::{Cause, Obstacle, ServiceOutcome, WayOutcome};
+use crate::users::{Route, Way};
+use crate::words::{key, list, plain, span};
 
 /// Why users get no answer.
 pub(super) fn of_outage(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutcome) -> Vec<String> {
@@ -12,45 +14,112 @@ pub(super) fn of_outage(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOu
     let update = after.update.unwrap_or_default();
     let changes = |start: &str| service.fields.iter().any(|field| field.path.starts_with(start));
     let replaces = service.fields.iter().any(|field| field.replaces_tasks);
+    let is_moved = !replaces && changes("deploy.placement");
     let all = service.before();
-    let stops_first = update.order == UpdateOrder::StopFirst;
-    if replaces && stops_first && all == 1 {
-        reasons.push("Its only task stops before the new one starts.".to_owned());
-    } else if replaces && stops_first && (update.parallelism == 0 || update.parallelism >= all) {
+    let stops_first = (replaces || is_moved) && update.order == UpdateOrder::StopFirst;
+    if service.action == Action::Create {
         reasons.push(format!(
-            "All its tasks stop before new ones start (update_config.parallelism: {}).",
-            update.parallelism
+            "Docker removes the service that answered before, and only then creates {}.",
+            service.name
         ));
-    } else if !replaces && changes("deploy.placement") {
+    } else if is_moved && after.mode == ServiceMode::Global {
         reasons.push(
             "Its tasks no longer fit their nodes. They stop at once: update_config does not apply."
                 .to_owned(),
         );
-    }
-    if changes("ports") {
-        reasons.push("Its published ports change, and old tasks do not get the new ones.".to_owned());
-    }
-    let container = &after.task.container;
-    let image = runs.prepared.setup.images.profile(&container.image, HostId(0));
-    let listens_after = image.server.listens_after;
-    let cannot_start = seen.data.iter().any(|(note, _)| note.fact.event.ends_the_program());
-    if !cannot_start && container.health.is_none() && image.health.check.is_none() && !listens_after.is_zero()
-    {
+    } else if stops_first && all == 1 {
+        let why = if is_moved { " no longer fits its node, and" } else { "" };
+        reasons.push(format!("Its only task{why} stops before the new one starts."));
+    } else if stops_first && (update.parallelism == 0 || update.parallelism >= all) {
         reasons.push(format!(
-            "Without a health check the new one gets requests {} before it listens.",
-            span(listens_after)
+            "All its tasks stop before new ones start (update_config.parallelism: {}).",
+            update.parallelism
         ));
     }
-    reasons.extend(of_loss(seen));
+    reasons.extend(of_loss(runs, service, seen));
     reasons
 }
 
-/// Why some requests fail.
-pub(super) fn of_loss(seen: &ServiceOutcome) -> Vec<String> {
+/// Which requests fail, and why.
+pub(super) fn of_loss(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutcome) -> Vec<String> {
+    let Some(way) = seen.worst_way() else { return Vec::new() };
+    let stack = &runs.prepared.deploy.stack;
+    let mut reasons = Vec::new();
+    let failing = || seen.ways.iter().filter(|way| way.counts() && way.loss.lost > 0);
+    if let Some(routed) = std::iter::once(way).chain(failing()).find(|way| way.source.route().is_some()) {
+        reasons.push(format!("Route: {}.", routed.source.path(stack)));
+        reasons.extend(
+            routed.source.route().map(|route| at_proxy(stack, service, route, routed)).unwrap_or_default(),
+        );
+    }
+    reasons.extend(before_it_listens(runs, seen, way));
+    let mut callers: Vec<String> = Vec::new();
+    for way in failing() {
+        if let Way::Call(call) = &way.source.way {
+            callers.push(plain(&format!("{} ({})", key(stack, &call.caller), call.variable)));
+        }
+    }
+    if !callers.is_empty() {
+        reasons.push(format!("The assumed calls to {} from {} fail.", service.name, list(&callers)));
+    }
     let ports = seen.after.iter().flat_map(|spec| &spec.endpoint).flat_map(|endpoint| &endpoint.ports);
-    let has_host_port = ports.into_iter().any(|port| port.publish_mode == PublishMode::Host);
-    let reason = "A port in host mode answers on the nodes of running tasks only.";
-    has_host_port.then(|| reason.to_owned()).into_iter().collect()
+    if matches!(way.source.way, Way::Port(_))
+        && ports.into_iter().any(|port| port.publish_mode == PublishMode::Host)
+    {
+        reasons.push("A port in host mode answers on the nodes of running tasks only.".to_owned());
+    }
+    reasons
+}
+
+/// The part of a proxy in failed requests.
+fn at_proxy(stack: &str, service: &ServicePlan, route: &Route, way: &WayOutcome) -> Vec<String> {
+    let proxy = plain(if route.is_assumed { route.kind.name() } else { key(stack, &route.proxy) });
+    let poll = span(route.poll);
+    let mut reasons = Vec::new();
+    if route.poll.is_zero() {
+        reasons.push(format!("{proxy} lists the tasks only once, at its start."));
+    } else if way.causes.contains(&Cause::StillListed) {
+        reasons
+            .push(format!("{proxy} sends requests to a stopped task until its next poll, for up to {poll}."));
+    }
+    // While no task runs, there is none to find.
+    let is_late = way.causes.contains(&Cause::NotListed) && !way.loss.is_lasting;
+    if is_late && !route.poll.is_zero() {
+        reasons.push(format!(
+            "If a poll finds no running task, {proxy} has no route until the next one, {poll} later."
+        ));
+    }
+    for cause in &way.causes {
+        if let Cause::Proxy(problem) = *cause
+            && problem != ProxyProblem::NoRoute
+        {
+            reasons.push(format!("Meanwhile, {}.", proxy_sentence(problem, &proxy, Some(&service.name), "")));
+        }
+    }
+    reasons
+}
+
+/// That a new task got requests before its program listened, if it did.
+fn before_it_listens(runs: &Runs<'_>, seen: &ServiceOutcome, way: &WayOutcome) -> Option<String> {
+    let container = &seen.after.as_ref()?.task.container;
+    let image = runs.prepared.setup.images.profile(&container.image, HostId(0));
+    let cannot_start = seen.data.iter().any(|(note, _)| note.fact.event.ends_the_program());
+    let is_checked = container.health.is_some() || image.health.check.is_some();
+    let listens_after = image.server.listens_after;
+    if !way.causes.contains(&Cause::Other(Failure::NotListening)) || cannot_start || listens_after.is_zero() {
+        return None;
+    }
+    let assumed = if runs.prepared.known_images.contains(&container.image) { " (assumed)" } else { "" };
+    let time = format!("{}{assumed}", span(listens_after));
+    Some(match (is_checked, way.source.route()) {
+        (true, _) => format!("The new task passes its health check before it listens, which takes {time}."),
+        (false, Some(_)) => {
+            format!("Without a health check the new one gets requests up to {time} before it listens.")
+        }
+        (false, None) => {
+            format!("Without a health check the new one gets requests {time} before it listens.")
+        }
+    })
 }
 
 /// Why a service does not get all its tasks.

@@ -1,6 +1,6 @@
 //! The list of all kinds of findings. Each is one file, and the table in `docs/findings.md` is generated from them.
 pub(crate) mod accept_ignored;
-pub(crate) mod behind_traefik;
+pub(crate) mod address_moves;
 pub(crate) mod check_fails;
 pub(crate) mod check_too_strict;
 pub(crate) mod command_suspect;
@@ -15,6 +15,7 @@ pub(crate) mod image_suspect;
 pub(crate) mod key_ignored;
 pub(crate) mod memory_too_low;
 pub(crate) mod must_exist;
+pub(crate) mod needs_label;
 pub(crate) mod never_converges;
 pub(crate) mod no_route;
 pub(crate) mod not_mounted;
@@ -29,6 +30,7 @@ pub(crate) mod port_exposed;
 pub(crate) mod port_in_other_stack;
 pub(crate) mod proxy_network;
 pub(crate) mod proxy_settings;
+pub(crate) mod port_changes;
 pub(crate) mod refused;
 pub(crate) mod requests_lost;
 pub(crate) mod rolled_back;
@@ -70,6 +72,8 @@ pub(crate) const KINDS: &[&Kind] = &[
     &peer_unreachable::KIND,
     &route_changed::KIND,
     &port_exposed::KIND,
+    &port_changes::KIND,
+    &address_moves::KIND,
     &never_converges::KIND,
     &paused::KIND,
     &rolled_back::KIND,
@@ -77,9 +81,9 @@ pub(crate) const KINDS: &[&Kind] = &[
     &check_fails::KIND,
     &check_too_strict::KIND,
     &stops_at_once::KIND,
+    &needs_label::KIND,
     &outage::KIND,
     &requests_lost::KIND,
-    &behind_traefik::KIND,
     &old_files_invalid::KIND,
     &file_missing::KIND,
     &undoes_manual_change::KIND,

@@ -1,9 +1,11 @@
 //! What the kinds of findings about services that do not get all their tasks share.
 use reports::plural;
+use sim_core::model::ServiceMode;
 
-use super::how_often;
+use super::{Level, ReportedFinding, causes, how_often};
+use crate::assumed::is_assumed;
 use crate::plan::{Runs, ServicePlan};
-use crate::trial::{End, ServiceOutcome};
+use crate::trial::{End, Obstacle, ServiceOutcome, TaskEnd};
 
 /// The first run in which a service does not converge, and how often that is so. None if its data is the cause, which is a
 /// finding of its own.
@@ -21,6 +23,41 @@ pub(super) fn survivors(service: &ServicePlan, seen: &ServiceOutcome) -> String 
         (_, 0) | (0, _) => String::new(),
         (fewest, all) if fewest >= all => " All its tasks keep running.".to_owned(),
         (fewest, all) => format!(" {fewest} of {all} tasks {} running.", plural(fewest, "keeps", "keep")),
+    }
+}
+
+/// Why an update pauses or is rolled back.
+pub(super) fn why_update_fails(service: &ServicePlan, seen: &ServiceOutcome) -> String {
+    let name = &service.name;
+    match &seen.task_end {
+        Some(TaskEnd::Failed(error)) => format!("A new task of {name} fails. {}", causes::docker_says(error)),
+        Some(TaskEnd::Completed) => {
+            format!(
+                "A new task of {name} ends with code 0 within update_config.monitor, which docker counts as a failure."
+            )
+        }
+        None => format!(
+            "A new task of {name} stops within update_config.monitor, which docker counts as a failure."
+        ),
+    }
+}
+
+/// Makes a finding a warning that says so if its service only lacks a node because of the number or size of assumed nodes.
+pub(super) fn mark_assumed_nodes(finding: &mut ReportedFinding, runs: &Runs<'_>, seen: &ServiceOutcome) {
+    let (End::Stuck(Obstacle::Unschedulable(nodes)), Some(spec)) = (&seen.end, &seen.after) else { return };
+    let constraints = spec.task.constraints();
+    let names_node = |key: &str| ["node.hostname", "node.id"].iter().any(|own| key.eq_ignore_ascii_case(own));
+    let is_tied = spec.mode == ServiceMode::Global
+        || constraints.iter().any(|one| is_assumed(one) && names_node(one.key()));
+    let excluded_by = |filter: &str| nodes.iter().any(|reason| reason.filter == filter);
+    // More or larger nodes would not help.
+    let is_certain = match nodes.iter().all(|reason| reason.filter == "constraints") {
+        true => !constraints.iter().any(is_assumed),
+        false => is_tied && !excluded_by("resources"),
+    };
+    if runs.prepared.basis.cluster.is_none() && !is_certain {
+        finding.level = Level::Warning;
+        finding.text = format!("{} That is so on the assumed nodes; yours may have room.", finding.text);
     }
 }
 

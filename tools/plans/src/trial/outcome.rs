@@ -5,13 +5,16 @@ use std::sync::Arc;
 use scenarios::Cluster;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{Network, NetworkId, Service, ServiceSpec, TaskId, UpdateState};
+use sim_core::record::Recording;
 use sim_core::{DataNote, Store};
 
 use super::progress::{
-    Progress, RunningCounts, eligible_nodes, free_memory, last_failure, running_tasks, time_to_converge,
+    Progress, RunningCounts, eligible_nodes, free_memory, last_end, last_failure, running_tasks,
+    time_to_converge,
 };
-use super::requests::Users;
-use super::{NodeMemory, Obstacle, Refusal, RequestLoss, Trial};
+use super::{NodeMemory, Obstacle, Refusal, RequestLoss, Trial, WayOutcome};
+use crate::assumed::as_written;
+use crate::users::runs_once;
 use crate::words::belongs;
 
 /// What a run has shown.
@@ -67,15 +70,28 @@ pub(crate) struct ServiceOutcome {
     pub(crate) took: SimDuration,
     /// The minimum number of running tasks.
     pub(crate) fewest: u64,
-    /// The longest time without a running task: its start, counted from the deployment, and its length.
+    /// The longest time without a running task: its start, counted from the deployment, and its length. None if it runs
+    /// only once.
     pub(crate) down: Option<(SimDuration, SimDuration)>,
     /// True if none of its tasks ran at the end.
     pub(crate) is_down: bool,
-    /// The requests to its published ports.
+    /// The requests on the worst of its ways that [count](WayOutcome::counts). None if it has no such way.
     pub(crate) requests: Option<RequestLoss>,
+    /// What requests have shown about its ports, its routes and the calls to it.
+    pub(crate) ways: Vec<WayOutcome>,
+    /// How the latest of its new tasks has ended, if its update has failed.
+    pub(crate) task_end: Option<TaskEnd>,
 }
 
 impl ServiceOutcome {
+    /// The way that [`ServiceOutcome::requests`] is about: the one with the longest outage, or else with the most failures.
+    pub(crate) fn worst_way(&self) -> Option<&WayOutcome> {
+        let harm = |way: &&WayOutcome| {
+            (way.loss.silence.as_secs(), way.loss.lost * 10 / way.loss.rate, way.loss.lost)
+        };
+        self.ways.iter().rev().filter(|way| way.counts()).max_by_key(harm)
+    }
+
     /// How long it does not answer or, if it has no users, has no running task.
     pub(crate) fn outage(&self) -> SimDuration {
         match (&self.requests, self.down) {
@@ -106,26 +122,46 @@ pub(crate) enum End {
     CrashLoop(String),
 }
 
+/// How a task has ended by itself.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum TaskEnd {
+    /// With this error of docker.
+    Failed(String),
+    /// With the exit code 0.
+    Completed,
+}
+
 /// A service before the deployment.
 pub(super) struct Snapshot {
     spec: Arc<ServiceSpec>,
     previous: Option<Arc<ServiceSpec>>,
     /// Its running tasks with their nodes.
     running: BTreeMap<TaskId, String>,
+    /// The number of its tasks that do not run, because they wait or have ended.
+    idle: u64,
     has_converged: bool,
 }
 
 impl Snapshot {
     /// The services of a stack, by name.
-    pub(super) fn of_stack(cluster: &Cluster, stack: &str) -> BTreeMap<String, Snapshot> {
+    pub(super) fn of_stack(cluster: &Cluster, trial: &Trial<'_>) -> BTreeMap<String, Snapshot> {
+        let stack = &trial.deploy.stack;
         let Some(store) = cluster.simulation().view().store() else { return BTreeMap::new() };
         let mut snapshots = BTreeMap::new();
         for service in store.services().filter(|service| belongs(&service.spec.annotations.labels, stack)) {
+            let (progress, running) =
+                (Progress::of(service, store, cluster), running_tasks(service.id, store, cluster));
             let snapshot = Snapshot {
-                spec: Arc::clone(&service.spec),
-                previous: service.previous_spec.clone(),
-                running: running_tasks(service.id, store, cluster),
-                has_converged: Progress::of(service, store, cluster).has_converged(),
+                spec: as_written(&service.spec),
+                // The first placement of the old tasks is not a part of their history.
+                previous: service
+                    .previous_spec
+                    .as_ref()
+                    .filter(|_| trial.starts.pins.is_empty())
+                    .map(as_written),
+                idle: progress.desired.saturating_sub(running.len() as u64),
+                running,
+                has_converged: progress.has_converged(),
             };
             snapshots.insert(service.name().to_owned(), snapshot);
         }
@@ -148,7 +184,7 @@ impl Snapshot {
 pub(super) struct Deployed<'a> {
     pub(super) trial: &'a Trial<'a>,
     pub(super) cluster: &'a Cluster,
-    pub(super) users: &'a Users,
+    pub(super) recording: &'a Recording,
     /// When the deployment started.
     pub(super) start: SimTime,
     /// When all services had their tasks, if they ever did.
@@ -163,7 +199,7 @@ impl Deployed<'_> {
         let mut outcome =
             Outcome { work: simulation.events() + requests, start: self.start, ..Outcome::default() };
         if let Some(store) = simulation.view().store() {
-            let counts = RunningCounts::of(self.cluster);
+            let counts = RunningCounts::of(self.recording);
             let stack = &self.trial.deploy.stack;
             for service in store.services().filter(|service| belongs(&service.spec.annotations.labels, stack))
             {
@@ -191,14 +227,14 @@ impl Deployed<'_> {
         if notes.is_empty() {
             return;
         }
-        let recording = self.cluster.recording();
+        let recording = self.recording;
         for note in notes {
             let service = recording
                 .census
                 .task(note.fact.task)
                 .and_then(|task| recording.census.service(task.service?));
             if let Some(service) = service.and_then(|service| outcome.services.get_mut(&service.name)) {
-                service.data.push((note.clone(), reports::data_sentence(note, &recording)));
+                service.data.push((note.clone(), reports::data_sentence(note, recording)));
             }
         }
     }
@@ -215,10 +251,12 @@ impl Deployed<'_> {
         let tasks = running_tasks(service.id, store, self.cluster);
         let kept = tasks.keys().filter(|id| old_tasks.contains_key(id)).count() as u64;
         let (gone, added) = (old_tasks.len() as u64 - kept, tasks.len() as u64 - kept);
-        let replaced = gone.min(added);
+        // A new task in the place of one that did not run replaces that one.
+        let replaced = (gone + before.map_or(0, |before| before.idle)).min(added);
 
         // The deployment is not to blame for a service that was stuck before and that it leaves alone.
-        let is_untouched = before.is_some_and(|before| !before.has_converged && before.spec == service.spec);
+        let after = as_written(&service.spec);
+        let is_untouched = before.is_some_and(|before| !before.has_converged && before.spec == after);
         let end = if is_untouched { End::Converged } else { self.end(service, store) };
         let eligible = || eligible_nodes(service, store, self.trial.seed);
         let (fewest, down) = counts.since(service.id, self.start, self.cluster.now());
@@ -228,11 +266,11 @@ impl Deployed<'_> {
             nodes_before: old_tasks.values().cloned().collect(),
             before: before.map(|before| Arc::clone(&before.spec)),
             previous: before.and_then(|before| before.previous.clone()),
-            after: Some(Arc::clone(&service.spec)),
+            after: Some(after),
             kept,
             replaced,
             new: added - replaced,
-            stopped: gone - replaced,
+            stopped: gone.saturating_sub(replaced),
             data: Vec::new(),
             excludes_old_node: old_tasks.values().any(|node| !allowed.contains(node.as_str())),
             is_down: tasks.is_empty(),
@@ -243,11 +281,15 @@ impl Deployed<'_> {
             } else {
                 None
             },
+            task_end: matches!(end, End::Paused | End::RolledBack)
+                .then(|| last_end(service, store, self.start))
+                .flatten(),
             end,
             took: time_to_converge(service, store, self.start),
             fewest,
-            down: down.filter(|_| before.is_some()),
-            requests: self.users.losses(service.name(), self.cluster, self.start),
+            down: down.filter(|_| before.is_some() && !runs_once(&service.spec)),
+            requests: None,
+            ways: Vec::new(),
         }
     }
 
@@ -274,7 +316,9 @@ impl Deployed<'_> {
     /// True if the tasks of a service only failed until the services that it needs were there.
     fn has_found_its_needs(&self, service: &Service, store: &Store) -> bool {
         let needs = self.trial.setup.extensions().needs_of(&service.spec.task.container.image);
-        let settled = self.start + time_to_converge(service, store, self.start) + self.trial.time_to_settle();
+        let settled = self.start
+            + time_to_converge(service, store, self.start)
+            + self.trial.time_to_settle(&self.trial.deploy);
         !needs.is_empty()
             && settled <= self.cluster.now()
             && Progress::of(service, store, self.cluster).has_converged()

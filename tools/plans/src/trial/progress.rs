@@ -10,8 +10,9 @@ use sim_core::model::{
     Availability, Node, NodeState, Service, ServiceId, ServiceMode, Task, TaskId, TaskState, UpdateState,
     constraint,
 };
+use sim_core::record::Recording;
 
-use super::NodeMemory;
+use super::{NodeMemory, TaskEnd};
 
 /// How many of its tasks a service has.
 pub(super) struct Progress {
@@ -19,7 +20,7 @@ pub(super) struct Progress {
     ready: u64,
     /// Those of them that have the current spec.
     pub(super) up_to_date: u64,
-    desired: u64,
+    pub(super) desired: u64,
     /// True if a task is starting or stopping, or an update is in progress.
     is_busy: bool,
     /// True if an update waits for the user.
@@ -140,18 +141,32 @@ pub(super) fn last_failure(service: &Service, store: &Store, since: SimTime) -> 
     Some(last.status.err.to_string())
 }
 
+/// How the latest task has ended that was created since a time, and has not been stopped.
+pub(super) fn last_end(service: &Service, store: &Store, since: SimTime) -> Option<TaskEnd> {
+    let ended = store.tasks_of_service(service.id).filter(|task| {
+        let has_ended =
+            matches!(task.status.state, TaskState::Failed | TaskState::Rejected | TaskState::Complete);
+        has_ended && task.meta.created_at >= since
+    });
+    let last = ended.max_by_key(|task| (task.status.state != TaskState::Complete, task.status.timestamp))?;
+    Some(match last.status.state == TaskState::Complete {
+        true => TaskEnd::Completed,
+        false => TaskEnd::Failed(last.status.err.to_string()),
+    })
+}
+
 /// How many tasks of each service ran over time.
 pub(super) struct RunningCounts(BTreeMap<ServiceId, Vec<(SimTime, u64)>>);
 
 impl RunningCounts {
-    pub(super) fn of(cluster: &Cluster) -> Self {
+    pub(super) fn of(recording: &Recording) -> Self {
         let running = METRICS.iter().position(|metric| metric.name == keys::TASKS_LISTED_AS_RUNNING);
         let mut counts = BTreeMap::new();
-        for measurement in cluster.metrics() {
+        for measurement in &recording.measurements {
             if let [Label::Service(service)] = measurement.labels[..]
                 && Some(measurement.metric) == running
             {
-                counts.insert(service, measurement.history);
+                counts.insert(service, measurement.history.clone());
             }
         }
         RunningCounts(counts)

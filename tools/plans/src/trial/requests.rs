@@ -1,29 +1,21 @@
-//! The users of a stack: they send requests to its published ports while it is deployed.
-use std::collections::BTreeMap;
+//! What happened to the requests of a trial, and why.
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 
-use scenarios::Cluster;
-use scenarios::cluster::{NodeState, Requests, secs};
+use scenarios::cluster::secs;
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::command::StackDeploy;
-use sim_core::model::setup::{EntryCheck, Origin};
-use sim_core::model::spec::{PublishMode, TransportProtocol};
-use sim_core::model::{FailureCause, TrafficId};
-use sim_core::traffic::{Counts, Tally};
+use sim_core::model::setup::ProxyKind;
+use sim_core::model::{Fact, Failure, ObjectId, ProxyFailure, ProxyProblem, TrafficId};
+use sim_core::record::Recording;
 
-use crate::words::belongs;
+use super::traffic::{Asked, CLIENT_TIMEOUT, PORT_LOAD, Stream};
+use super::{End, ServiceOutcome};
+use crate::users::{Source, Way};
 
-/// Requests per second to a service, unless the user says otherwise. Many services share [`LOAD_MAX`].
-const DEFAULT_LOAD: u64 = 100;
-/// Requests per second to all services that have no load of their own.
-const LOAD_MAX: u64 = 500;
-/// A service gets at least this many, so that the length of an outage can be measured.
-const LOAD_MIN: u64 = 5;
-
-/// The time after which a request is answered or has timed out.
-const CLIENT_TIMEOUT: SimDuration = secs(11);
-
-/// The sources of requests by service.
-pub(crate) struct Users(BTreeMap<String, Vec<(TrafficId, u64)>>);
+const SECOND: u64 = 1_000_000_000;
+/// The problems of a proxy with which requests may not fail in reality.
+const NOT_SIMULATED: [ProxyProblem; 3] =
+    [ProxyProblem::NotSimulated, ProxyProblem::NoSwarmProvider, ProxyProblem::ContainersNotSimulated];
 
 /// What happened to the requests to a service.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -48,7 +40,7 @@ impl RequestLoss {
     /// True if the loss is negligible: fewer requests than are sent in a fifth of a second.
     #[must_use]
     pub fn is_small(&self) -> bool {
-        self.lost * 5 < self.rate.max(DEFAULT_LOAD / 2)
+        self.lost * 5 < self.rate.max(PORT_LOAD / 2)
     }
 
     /// The time from the first to the last failure.
@@ -58,113 +50,244 @@ impl RequestLoss {
     }
 }
 
-impl Users {
-    /// Starts requests to all services of the stack that publish a TCP port, and runs to a whole second at least two
-    /// seconds later.
-    pub(crate) fn start(
-        cluster: &mut Cluster,
-        deploy: &StackDeploy,
-        load: &BTreeMap<String, u64>,
-        has_node_checks: bool,
-    ) -> Self {
-        let mut published: BTreeMap<String, Vec<(u16, PublishMode)>> = BTreeMap::new();
-        if cluster.simulation().view().setup().without_gossip {
-            return Users(BTreeMap::new());
-        }
-        let services = cluster.simulation().view().store().into_iter().flat_map(|store| store.services());
-        for service in services.filter(|service| belongs(&service.spec.annotations.labels, &deploy.stack)) {
-            let mut ports: Vec<(u16, PublishMode)> = service
-                .published_ports()
-                .filter(|port| port.protocol == TransportProtocol::Tcp)
-                .map(|port| (port.published_port, port.publish_mode))
-                .collect();
-            ports.sort_unstable();
-            ports.dedup();
-            if !ports.is_empty() {
-                published.insert(service.name().to_owned(), ports);
-            }
-        }
-        let ready = cluster.nodes().into_iter().filter(|node| node.state == NodeState::Ready);
-        let ready: Vec<String> = ready.map(|node| node.host).collect();
-        let default_rate = (LOAD_MAX / published.len().max(1) as u64).clamp(LOAD_MIN, DEFAULT_LOAD);
-        let mut users = BTreeMap::new();
-        for (service, ports) in published {
-            let rate = load.get(&service).copied().unwrap_or(default_rate).max(1);
-            // A port in host mode only answers on the nodes of the tasks.
-            let own: Vec<String> = cluster.tasks(&service).into_iter().filter_map(|task| task.host).collect();
-            let sources = ports.into_iter().map(|(port, mode)| {
-                let through = ready.iter().filter(|host| mode == PublishMode::Ingress || own.contains(host));
-                let every = SimDuration::from_nanos(1_000_000_000 / rate);
-                let requests = Requests::to(&service).port(port).every(every);
-                let requests = through.fold(requests, |requests, host| requests.through(host));
-                let requests = requests.with(|traffic| {
-                    traffic.name = format!("users of {service}, port {port}");
-                    if let Origin::Outside { check, .. } = &mut traffic.origin {
-                        let node_check = EntryCheck { every: secs(2), falls: 2, rises: 2 };
-                        *check = has_node_checks.then_some(node_check);
-                    }
-                });
-                (cluster.send(requests), rate)
-            });
-            let sources = sources.collect();
-            users.insert(service, sources);
-        }
-        let until = SimTime::from_secs(cluster.now().as_nanos() / 1_000_000_000 + 3);
-        cluster.run_for(until.since(cluster.now()));
-        Users(users)
-    }
+/// What a run has shown about one way to a service. Ways of which it has shown nothing have none: their requests failed
+/// before the deployment already, depend on something that is not simulated, or lost their sender or their entry node.
+#[derive(Clone, Debug)]
+pub(crate) struct WayOutcome {
+    pub(crate) source: Source,
+    /// Which files ask for it. A way that only the new ones have fails until it opens.
+    pub(crate) asked: Asked,
+    pub(crate) loss: RequestLoss,
+    /// Why its requests failed, the most frequent cause first.
+    pub(crate) causes: Vec<Cause>,
+    /// Why a route or a call that worked before fails for good, although the service has all its tasks.
+    pub(crate) cut_off: Option<Cause>,
+}
 
-    /// Lets time pass until unanswered requests have timed out.
-    pub(crate) fn wait_for_timeouts(&self, cluster: &mut Cluster) {
-        let mut tallies = self.0.values().flatten().map(|(id, rate)| (cluster.requests(*id), rate));
-        // A few are always in flight.
-        if tallies.any(|(tally, rate)| tally.total().under_way() > 1 + rate / 20) {
-            cluster.run_for(CLIENT_TIMEOUT);
-        }
-    }
+/// Why requests failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Cause {
+    /// The proxy sent them to a task that had ended since its last poll.
+    StillListed,
+    /// The last poll of the proxy had found no running task.
+    NotListed,
+    /// The proxy had no working route.
+    Proxy(ProxyProblem),
+    /// They failed on the way to a task, or there.
+    Other(Failure),
+}
 
-    /// The requests to a service since the deployment. None if there were none, or if some failed even before. Of
-    /// several ports, the one with the most failures counts.
-    pub(crate) fn losses(&self, service: &str, cluster: &Cluster, start: SimTime) -> Option<RequestLoss> {
-        let sources = self.0.get(service)?.iter();
-        let losses =
-            sources.filter_map(|(id, rate)| loss(cluster.requests(*id), *rate, start, cluster.now()));
-        losses.max_by_key(|loss| loss.lost)
+impl WayOutcome {
+    /// True if its failures are those of the deployment: the way is meant to stay, and it is not cut off.
+    pub(crate) fn counts(&self) -> bool {
+        self.asked == Asked::Always && self.cut_off.is_none()
     }
 }
 
-fn loss(tally: &Tally, rate: u64, start: SimTime, end: SimTime) -> Option<RequestLoss> {
-    let before = tally.between(SimTime::ZERO, start);
-    if before.failed() > 0 {
+impl Cause {
+    fn of(failure: Failure, at_proxy: Option<&ProxyFailure>) -> Self {
+        match at_proxy.map(|report| (report.problem, report.is_direct && report.ended.is_some())) {
+            Some((Some(ProxyProblem::NoTask), _)) => Cause::NotListed,
+            Some((Some(problem), _)) => Cause::Proxy(problem),
+            Some((None, true)) => Cause::StillListed,
+            Some((None, false)) | None => Cause::Other(failure),
+        }
+    }
+}
+
+/// The failed requests of one source that were sent in one second, and failed alike.
+struct Failed {
+    second: u64,
+    count: u64,
+    failure: Failure,
+    cause: Cause,
+    has_reached_proxy: bool,
+}
+
+/// The requests that were sent in one second, as far as they say something about the service.
+#[derive(Clone, Copy)]
+struct Second {
+    begins: SimTime,
+    answered: u64,
+    failed: u64,
+}
+
+/// Gives each service the outcomes of its ways since `start`, and the requests of the worst one.
+pub(super) fn add_to(
+    services: &mut BTreeMap<String, ServiceOutcome>,
+    streams: &[Stream],
+    recording: &Recording,
+    start: SimTime,
+) {
+    let mut failures = failures(recording);
+    for stream in streams {
+        let Some(service) = services.get_mut(&stream.sender.source.service) else { continue };
+        let mut failed = failures.remove(&stream.id).unwrap_or_default();
+        // A caller that ends is not the fault of the service, and a proxy that is down counts at its own port.
+        let is_routed = stream.sender.source.route().is_some();
+        failed
+            .retain(|one| if is_routed { one.has_reached_proxy } else { one.failure != Failure::ClientGone });
+        service.ways.extend(way(stream, &failed, service, recording, start));
+    }
+    for service in services.values_mut() {
+        service.requests = service.worst_way().map(|way| way.loss.clone());
+    }
+}
+
+/// The failed requests of each source.
+fn failures(recording: &Recording) -> BTreeMap<TrafficId, Vec<Failed>> {
+    let mut all: BTreeMap<TrafficId, Vec<Failed>> = BTreeMap::new();
+    for record in &recording.facts {
+        let Fact::RequestsFailed(fact) = &record.fact else { continue };
+        let at_proxy = recording.proxy_failure(record.id);
+        let (failure, cause) = (fact.failure, Cause::of(fact.failure, at_proxy));
+        let (first, last) = (fact.first_sent.as_nanos(), fact.last_sent.as_nanos());
+        // They are taken to be evenly spaced.
+        let step = ((last - first) / fact.count.saturating_sub(1).max(1)).max(1);
+        let mut done = 0;
+        for second in first / SECOND..=last / SECOND {
+            let is_last = second == last / SECOND;
+            let until = if is_last { fact.count } else { ((second + 1) * SECOND - first).div_ceil(step) };
+            let count = until.min(fact.count) - done;
+            done += count;
+            let failed = Failed { second, count, failure, cause, has_reached_proxy: at_proxy.is_some() };
+            all.entry(fact.traffic).or_default().extend((count > 0).then_some(failed));
+        }
+    }
+    all
+}
+
+fn way(
+    stream: &Stream,
+    failed: &[Failed],
+    service: &ServiceOutcome,
+    recording: &Recording,
+    start: SimTime,
+) -> Option<WayOutcome> {
+    let (source, asked) = (&stream.sender.source, stream.sender.asked);
+    let first = start.as_nanos() / SECOND;
+    let has = |problem| failed.iter().any(|one| one.cause == Cause::Proxy(problem));
+    let has_worked = has_answered(stream, recording, start) && failed.iter().all(|one| one.second >= first);
+    let has_moved = !service.is_down && stream.nodes.iter().any(|node| !service.nodes.contains(node));
+    if !has_worked && asked != Asked::After || has_moved || NOT_SIMULATED.into_iter().any(has) {
         return None;
     }
-    let is_decided =
-        |begins: SimTime, counts: &Counts| counts.under_way() == 0 || begins + CLIENT_TIMEOUT <= end;
-    let seconds = tally.seconds().filter(|(begins, counts)| *begins >= start && is_decided(*begins, counts));
-    let seconds: Vec<(SimTime, &Counts)> = seconds.collect();
-    let mut loss = RequestLoss { rate, ..RequestLoss::default() };
-    let has_failures = |(_, counts): &(SimTime, &Counts)| counts.failed() > 0;
-    let Some(first) = seconds.iter().position(has_failures) else { return Some(loss) };
-    let last = seconds.iter().rposition(has_failures).expect("there is a first one");
-    let mut sum = Counts::default();
-    seconds[first..=last].iter().for_each(|(_, counts)| sum.add(counts));
-    (loss.sent, loss.lost) = (sum.sent, sum.failed());
-    loss.causes = FailureCause::ALL
-        .into_iter()
-        .map(|cause| (cause.name(), sum.failed_by(cause)))
-        .filter(|(_, count)| *count > 0)
-        .collect();
-    loss.span = (seconds[first].0.since(start), seconds[last].0.since(start) + secs(1));
-    loss.is_lasting = last + 2 >= seconds.len();
-    loss.silence = longest_outage(&seconds, rate);
-    Some(loss)
+    let (seconds, end) = seconds(stream, failed, recording, start);
+    let last_heard = seconds.iter().rfind(|second| second.answered + second.failed > 0)?;
+    if last_heard.begins + secs(2) < end {
+        return None;
+    }
+    let loss = loss(stream, &seconds, failed, service, start);
+    let causes = ranked(failed.iter());
+    let last = last_heard.begins.as_nanos() / SECOND;
+    let lasting = ranked(failed.iter().filter(|one| one.second + 2 > last)).first().copied();
+    // Each poll draws a network anew, so such a route fails now and then.
+    let is_erratic = has(ProxyProblem::RandomNetwork).then_some(Cause::Proxy(ProxyProblem::RandomNetwork));
+    let is_complete = service.end == End::Converged && !service.is_down;
+    let cut_off = lasting.filter(|_| loss.is_lasting).or(is_erratic);
+    let cut_off = cut_off.filter(|_| is_complete && !matches!(source.way, Way::Port(_)));
+    Some(WayOutcome { source: source.clone(), asked, loss, causes, cut_off })
 }
 
-/// The longest run of seconds with failures in which at least one second had no answer at all. An outage rarely starts
-/// on a whole second, so its length follows from the number of failed requests.
-fn longest_outage(seconds: &[(SimTime, &Counts)], rate: u64) -> SimDuration {
-    let runs = seconds.split(|(_, counts)| counts.failed() == 0);
-    let outages = runs.filter(|run| run.iter().any(|(_, counts)| counts.answered == 0));
-    let failed = outages.map(|run| run.iter().map(|(_, counts)| counts.failed()).sum::<u64>()).max();
-    SimDuration::from_millis(failed.unwrap_or(0) * 1_000 / rate)
+/// True if requests were answered before the deployment, and by the service that they are meant for.
+fn has_answered(stream: &Stream, recording: &Recording, start: SimTime) -> bool {
+    let (tally, census) = (&recording.tallies[stream.id.index()], &recording.census);
+    let before = tally.between(SimTime::ZERO, start);
+    let services: BTreeSet<_> =
+        tally.answered_by().filter_map(|(task, _)| census.task(task)?.service).collect();
+    before.answered > 0 && services.into_iter().any(|id| census.service_name(id) == stream.sender.former)
+}
+
+/// The seconds since the deployment whose requests have all ended, and when the next one would begin.
+fn seconds(
+    stream: &Stream,
+    failed: &[Failed],
+    recording: &Recording,
+    start: SimTime,
+) -> (Vec<Second>, SimTime) {
+    let mut counts: BTreeMap<u64, u64> = BTreeMap::new();
+    failed.iter().for_each(|one| *counts.entry(one.second).or_default() += one.count);
+    // Failures become facts up to a second later.
+    let mut end = SimTime::from_secs((recording.ended.as_nanos() / SECOND).saturating_sub(1));
+    let mut seconds = Vec::new();
+    for (begins, tallied) in
+        recording.tallies[stream.id.index()].seconds().filter(|(begins, _)| *begins >= start)
+    {
+        let failed = counts.get(&(begins.as_nanos() / SECOND)).copied().unwrap_or(0);
+        let is_open = tallied.under_way() > 0 && begins + CLIENT_TIMEOUT > recording.ended;
+        if is_open || begins >= end {
+            end = end.min(begins);
+            break;
+        }
+        seconds.push(Second { begins, answered: tallied.answered, failed });
+    }
+    (seconds, end)
+}
+
+/// The causes of some failures, the most frequent first.
+fn ranked<'a>(failed: impl Iterator<Item = &'a Failed>) -> Vec<Cause> {
+    let mut counts: BTreeMap<Cause, u64> = BTreeMap::new();
+    failed.for_each(|one| *counts.entry(one.cause).or_default() += one.count);
+    let mut causes: Vec<Cause> = counts.keys().copied().collect();
+    causes.sort_by_key(|cause| Reverse(counts[cause]));
+    causes
+}
+
+fn loss(
+    stream: &Stream,
+    seconds: &[Second],
+    failed: &[Failed],
+    service: &ServiceOutcome,
+    start: SimTime,
+) -> RequestLoss {
+    let silence = longest_outage(stream, seconds, service, start);
+    let mut loss = RequestLoss { rate: stream.rate, silence, ..RequestLoss::default() };
+    let has_failures = |second: &Second| second.failed > 0;
+    let (Some(first), Some(last)) =
+        (seconds.iter().position(has_failures), seconds.iter().rposition(has_failures))
+    else {
+        return loss;
+    };
+    for second in &seconds[first..=last] {
+        loss.sent += second.answered + second.failed;
+        loss.lost += second.failed;
+    }
+    let span = seconds[first].begins..=seconds[last].begins;
+    for one in failed.iter().filter(|one| span.contains(&SimTime::from_secs(one.second))) {
+        *loss.causes.entry(one.failure.cause().name()).or_default() += one.count;
+    }
+    loss.span = (span.start().since(start), span.end().since(start) + secs(1));
+    loss.is_lasting = last + 2 >= seconds.len();
+    loss
+}
+
+/// The longest time without any answer: whole seconds, and the shares of failed requests in the seconds around them. A
+/// second in which the sender could not ask counts if no task ran.
+fn longest_outage(
+    stream: &Stream,
+    seconds: &[Second],
+    service: &ServiceOutcome,
+    start: SimTime,
+) -> SimDuration {
+    let is_down = |second: &Second| {
+        let middle = second.begins.since(start) + SimDuration::from_millis(500);
+        service.down.is_some_and(|(from, length)| (from..from + length).contains(&middle))
+    };
+    let is_silent = |second: &Second| second.answered == 0 && (second.failed > 0 || is_down(second));
+    let share = |second: Option<&Second>| {
+        second.map_or(0, |second| second.failed * 1_000 / (second.failed + second.answered).max(1))
+    };
+    // A proxy that chooses at random can hit an ended task a few times in a row.
+    let is_random = stream.sender.source.route().is_some_and(|route| route.kind == ProxyKind::Caddy);
+    let shortest = if is_random && service.down.is_none() { 3 } else { 1 };
+    let (mut longest, mut place) = (0, 0_usize);
+    for run in seconds.split(|second| !is_silent(second)) {
+        if run.len() >= shortest {
+            let before = place.checked_sub(1).and_then(|place| seconds.get(place));
+            longest =
+                longest.max(run.len() as u64 * 1_000 + share(before) + share(seconds.get(place + run.len())));
+        }
+        place += run.len() + 1;
+    }
+    SimDuration::from_millis(longest)
 }

@@ -39,6 +39,7 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
             if let Obstacle::Unschedulable(nodes) = obstacle {
                 finding.nodes.clone_from(nodes);
             }
+            rollout::mark_assumed_nodes(&mut finding, runs, first);
             finding
         }
     };

@@ -1,8 +1,8 @@
 //! Users of a service get no answer at all, or none of its tasks runs.
 use sim_core::kernel::SimDuration;
 
-use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often};
-use crate::plan::{Action, Runs, ServicePlan, replicas, runs_once};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often, rollout};
+use crate::plan::{Action, Runs, ServicePlan, replicas};
 use crate::trial::ServiceOutcome;
 use crate::words::{span, spans};
 
@@ -42,14 +42,16 @@ pub(super) fn outage(
     };
     let mut finding = KIND.finding(Some(name), text);
     finding.reasons = causes::of_outage(runs, service, worst);
+    rollout::mark_assumed_nodes(&mut finding, runs, worst);
     finding.times = Some((from, from + worst.outage()));
     finding.requests.clone_from(&worst.requests);
     Some(finding)
 }
 
-/// True if a service has tasks before the deployment, and is meant to keep some.
+/// True if a service has tasks before the deployment, or the users of a service that is removed, and is meant to have tasks
+/// after it.
 pub(super) fn is_meant_to_answer(service: &ServicePlan, seen: &[&ServiceOutcome]) -> bool {
     let is_scaled_to_zero = seen.iter().any(|run| run.after.as_deref().and_then(replicas) == Some(0));
-    let is_job = seen.iter().all(|run| run.requests.is_none() && run.after.as_deref().is_some_and(runs_once));
-    !is_scaled_to_zero && !is_job && matches!(service.action, Action::Update | Action::None)
+    let has_taken_over = service.action == Action::Create && seen.iter().any(|run| run.requests.is_some());
+    !is_scaled_to_zero && (has_taken_over || matches!(service.action, Action::Update | Action::None))
 }

@@ -16,6 +16,7 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
     let (name, survivors) = (&service.name, rollout::survivors(service, first));
     let text = format!("The update of {name} pauses{often} and waits for you.{survivors}");
     let mut finding = KIND.finding(Some(name), text);
+    finding.reasons.push(rollout::why_update_fails(service, first));
     finding.reasons.extend(rollout::why_program_exits(runs, service, first));
     Some(finding)
 }

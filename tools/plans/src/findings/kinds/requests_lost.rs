@@ -34,7 +34,7 @@ fn failed_requests(
     let (name, often) = (&service.name, how_often(affected.len(), seen.len()));
     let text = format!("{percent} % of the requests to {name} fail {when}{often}.");
     let mut finding = KIND.finding(Some(name), text);
-    finding.reasons = causes::of_loss(worst);
+    finding.reasons = causes::of_loss(runs, service, worst);
     finding.times = Some(requests.span);
     finding.requests = Some(requests.clone());
     Some(finding)

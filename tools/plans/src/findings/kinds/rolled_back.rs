@@ -17,6 +17,7 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
     let mut finding =
         KIND.finding(Some(name), format!("The update of {name} fails{often} and is rolled back."));
     finding.reasons.push("The command reports success all the same.".to_owned());
+    finding.reasons.push(rollout::why_update_fails(service, first));
     finding.reasons.extend(rollout::why_program_exits(runs, service, first));
     Some(finding)
 }

@@ -1,5 +1,6 @@
-//! Tasks that no longer fit their nodes stop together, whatever the file says about updates.
+//! Tasks of a global service that no longer fit their nodes stop together, whatever the file says about updates.
 use reports::counted;
+use sim_core::model::ServiceMode;
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::plan::ServicePlan;
@@ -9,7 +10,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "stops-at-once",
     level: Level::Warning,
     topic: Topic::Rollout,
-    meaning: "tasks no longer fit their nodes, and stop together",
+    meaning: "tasks of a global service no longer fit their nodes, and stop together",
     find: |evidence| evidence.each_deployed(|_, service, seen| simultaneous_stop(service, seen)),
 };
 
@@ -17,8 +18,10 @@ fn simultaneous_stop(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Rep
     let is_placement = |path: &str| path.starts_with("deploy.placement");
     let moved = service.fields.iter().any(|field| is_placement(&field.path));
     let replaces = service.fields.iter().any(|field| field.replaces_tasks);
+    // The tasks of a replicated service move in an ordinary update.
+    let is_global = seen.after.as_ref().is_some_and(|spec| spec.mode == ServiceMode::Global);
     let gone = seen.stopped + seen.replaced;
-    if !moved || replaces || gone < 2 {
+    if !moved || replaces || !is_global || gone < 2 {
         return None;
     }
     let all = counted(service.before(), "task");

@@ -1,0 +1,100 @@
+//! The plugins and resources of the nodes of a cluster without a dump: each has what the stack needs.
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_core::model::command::StackDeploy;
+use sim_core::model::setup::HostSetup;
+use sim_core::model::{GenericResource, Resources, ServiceSpec, Setup};
+
+use super::nodes::eligible;
+use crate::assumption::Assumption;
+use crate::plan::replicas;
+use crate::words::{cpus, list, memory, plain};
+
+const CPU: i64 = 1_000_000_000;
+const GIB: i64 = 1 << 30;
+
+/// Installs the plugins that volumes, networks and logs ask for.
+pub(super) fn install_plugins(setup: &mut Setup, deploys: &[&StackDeploy]) -> Option<Assumption> {
+    let tasks = || specs(deploys).map(|spec| &spec.task);
+    let volumes =
+        tasks().flat_map(|task| &task.container.mounts).map(|mount| ("Volume", mount.driver.as_str()));
+    let logs = tasks().flat_map(|task| &task.log_driver).map(|driver| ("Log", driver.name.as_str()));
+    let networks =
+        deploys.iter().flat_map(|deploy| &deploy.networks).map(|network| ("Network", network.driver()));
+    let is_missing = |plugin: &(&str, &str)| {
+        !matches!(plugin.1, "" | "none") && !HostSetup::BUILT_IN_PLUGINS.contains(plugin)
+    };
+    let missing: BTreeSet<(&str, &str)> = volumes.chain(logs).chain(networks).filter(is_missing).collect();
+    for host in setup.hosts.values_mut() {
+        host.plugins.extend(missing.iter().map(|(kind, name)| ((*kind).to_owned(), (*name).to_owned())));
+    }
+    let subjects: Vec<String> = missing.iter().map(|(_, name)| plain(name)).collect();
+    let noun = reports::plural(subjects.len() as u64, "plugin", "plugins");
+    let text = format!("Every node is assumed to have the {noun} {}.", list(&subjects));
+    (!subjects.is_empty()).then_some(Assumption { code: "plugins", subjects, text })
+}
+
+/// Enlarges the nodes until the largest limit of CPUs and all reservations fit.
+pub(super) fn enlarge(setup: &mut Setup, deploys: &[&StackDeploy]) -> Option<Assumption> {
+    let usual = setup.hosts.values().next()?.resources.clone();
+    let limits = specs(deploys).filter_map(|spec| spec.task.resources.as_ref()?.limits.as_ref());
+    let largest = limits.map(|limits| limits.nano_cpus).max().unwrap_or(0);
+    let needed = |amount: &dyn Fn(&Resources) -> i64| {
+        deploys.iter().map(|deploy| needed_on_one_node(setup, deploy, amount)).max().unwrap_or(0)
+    };
+    let round_up = |amount: i64, unit: i64| amount.saturating_add(unit - 1) / unit * unit;
+    let nano_cpus = round_up(needed(&|reserved| reserved.nano_cpus).max(largest), CPU).max(usual.nano_cpus);
+    let memory_bytes = round_up(needed(&|reserved| reserved.memory_bytes), GIB).max(usual.memory_bytes);
+    let mut kinds: BTreeMap<&String, i64> = BTreeMap::new();
+    for spec in specs(deploys) {
+        for resource in reservations(spec).into_iter().flat_map(|reserved| &reserved.generic) {
+            if let GenericResource::Discrete { kind, value } = resource {
+                let all =
+                    value.saturating_mul(i64::try_from(replicas(spec).unwrap_or(1)).unwrap_or(i64::MAX));
+                let sum = kinds.entry(kind).or_default();
+                *sum = sum.saturating_add(all);
+            }
+        }
+    }
+    let mut subjects: Vec<String> = Vec::new();
+    subjects.extend((nano_cpus > usual.nano_cpus).then(|| format!("{} CPUs", cpus(nano_cpus))));
+    subjects
+        .extend((memory_bytes > usual.memory_bytes).then(|| format!("{} of memory", memory(memory_bytes))));
+    subjects.extend(kinds.keys().map(|kind| format!("enough {}", plain(kind))));
+    let generic =
+        kinds.into_iter().map(|(kind, value)| GenericResource::Discrete { kind: kind.clone(), value });
+    let resources = Resources { nano_cpus, memory_bytes, generic: generic.collect() };
+    setup.hosts.values_mut().for_each(|host| host.resources.clone_from(&resources));
+    let text = format!("Every node is assumed to have {}, as the stack needs.", list(&subjects));
+    (!subjects.is_empty()).then_some(Assumption { code: "resources", subjects, text })
+}
+
+/// How much of a resource the fullest node needs if the tasks of each service are spread over the nodes that can run them.
+fn needed_on_one_node(setup: &Setup, deploy: &StackDeploy, amount: &dyn Fn(&Resources) -> i64) -> i64 {
+    // For each node: its share of each service in whole tasks, the same in fractions, and its largest task.
+    let mut loads: BTreeMap<usize, [i128; 3]> = BTreeMap::new();
+    for spec in deploy.services.iter().map(|create| &create.spec) {
+        let Some(each) = reservations(spec).map(amount).filter(|each| *each > 0).map(i128::from) else {
+            continue;
+        };
+        let nodes = eligible(setup, spec);
+        let count = nodes.len().max(1) as u64;
+        let tasks = replicas(spec).unwrap_or(count);
+        for node in nodes {
+            let [whole, mean, largest] = loads.entry(node).or_default();
+            *whole += each * i128::from(tasks.div_ceil(count));
+            *mean += each * i128::from(tasks) / i128::from(count);
+            *largest = each.max(*largest);
+        }
+    }
+    let most = loads.into_values().map(|[whole, mean, largest]| whole.min(mean + largest)).max();
+    i64::try_from(most.unwrap_or(0)).unwrap_or(i64::MAX)
+}
+
+fn specs<'a>(deploys: &'a [&'a StackDeploy]) -> impl Iterator<Item = &'a ServiceSpec> {
+    deploys.iter().flat_map(|deploy| &deploy.services).map(|create| &create.spec)
+}
+
+fn reservations(spec: &ServiceSpec) -> Option<&Resources> {
+    spec.task.resources.as_ref()?.reservations.as_ref()
+}

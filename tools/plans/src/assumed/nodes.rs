@@ -1,0 +1,255 @@
+//! The nodes of a cluster without a dump. They get what the stack asks of nodes, so that they are not the cause of a
+//! problem.
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use sim_core::model::command::StackDeploy;
+use sim_core::model::constraint::{Operator, label_name};
+use sim_core::model::setup::{HostSetup, SwarmPart};
+use sim_core::model::{Constraint, PublishMode, ServiceMode, ServiceSpec, Setup};
+
+use crate::assumption::Assumption;
+use crate::plan::replicas;
+use crate::words::{key, list, plain};
+
+/// Keys whose values cannot be chosen for a simulated node. A label of the same name stands for each.
+const LABELLED_KEYS: [&str; 2] = ["node.id", "node.ip"];
+const LABELS: &str = "node.labels.";
+/// Architectures as images name them. Nodes report other names, so a constraint with one of these is a mistake.
+const IMAGE_ARCHITECTURES: [&str; 2] = ["amd64", "arm64"];
+
+/// What has been assumed about one node: values by the keys of constraints.
+type Claims = BTreeMap<String, String>;
+
+/// Some constraints, and the number of nodes that have to meet them.
+struct Want<'a> {
+    spec: &'a ServiceSpec,
+    constraints: Vec<Constraint>,
+    count: u64,
+}
+
+/// True if a constraint asks for a value that an assumed node gets.
+pub(crate) fn is_assumed(constraint: &Constraint) -> bool {
+    let (key, value) = (constraint.key().to_ascii_lowercase(), constraint.value().to_ascii_lowercase());
+    let is_other_platform = match key.as_str() {
+        "node.platform.os" => value == "windows",
+        "node.platform.arch" => value != "x86_64" && !IMAGE_ARCHITECTURES.contains(&value.as_str()),
+        _ => false,
+    };
+    let is_label = key.starts_with(LABELS) || key.starts_with("engine.labels.");
+    constraint.operator() == Operator::Equal
+        && (is_label || is_other_platform || key == "node.hostname" || LABELLED_KEYS.contains(&key.as_str()))
+}
+
+/// What a constraint asks for: `tier=front` for a label, else `node.hostname=db1`.
+pub(crate) fn wanted(constraint: &Constraint) -> String {
+    let key = label_name(constraint.key(), LABELS).unwrap_or(constraint.key());
+    plain(&format!("{key}={}", constraint.value()))
+}
+
+/// The constraints of a service that ask for assumed values, and that it did not have before.
+pub(crate) fn added(old: Option<&ServiceSpec>, new: &ServiceSpec) -> Vec<Constraint> {
+    let known: Vec<String> = old.iter().flat_map(|old| old.task.constraints()).map(|old| id(&old)).collect();
+    new.task.constraints().into_iter().filter(|new| is_assumed(new) && !known.contains(&id(new))).collect()
+}
+
+/// Gives as few nodes as possible the labels, names and platforms that constraints ask for. Where the new files add such a
+/// constraint to a service, one node meets its old and its new ones, if any can. Returns the new constraints of these
+/// services: their old tasks have to begin on such a node, or else they would only move because of the assumption.
+pub(super) fn meet_constraints(
+    setup: &mut Setup,
+    deploy: &StackDeploy,
+    was: Option<&StackDeploy>,
+    assumptions: &mut Vec<Assumption>,
+) -> BTreeMap<String, Vec<String>> {
+    let old_specs = || was.iter().flat_map(|was| &was.services).map(|create| &create.spec);
+    let old: BTreeMap<&String, &ServiceSpec> =
+        old_specs().map(|spec| (&spec.annotations.name, spec)).collect();
+    let specs = || deploy.services.iter().map(|create| &create.spec);
+    let mut claims: Vec<Claims> = setup.hosts.values().map(|_| Claims::new()).collect();
+    let mut pins = BTreeMap::new();
+    for new in specs().filter(|spec| matches!(spec.mode, ServiceMode::Replicated { .. })) {
+        let Some(old) = old.get(&new.annotations.name).filter(|old| !added(Some(old), new).is_empty()) else {
+            continue;
+        };
+        let constraints = [old.task.constraints(), new.task.constraints()].concat();
+        let both = Want { spec: new, constraints, count: nodes_needed(old).max(nodes_needed(new)) };
+        let mut tried = claims.clone();
+        if both.claim(setup, &mut tried) {
+            let constraints = new.task.placement.iter().flat_map(|placement| placement.constraints.clone());
+            pins.insert(new.annotations.name.clone(), constraints.collect());
+            claims = tried;
+        }
+    }
+    let mut wants: Vec<Want<'_>> = specs().chain(old_specs()).map(Want::of).collect();
+    wants.retain(|want| want.constraints.iter().any(is_assumed));
+    // A proxy that polls its engine only works on a manager, so its labels go there, before others can ask for them.
+    wants.sort_by_key(|want| (!super::polls_engine(want.spec), Reverse(want.constraints.len())));
+    for want in &wants {
+        want.claim(setup, &mut claims);
+    }
+    setup.hosts.values_mut().zip(&claims).for_each(|(host, claims)| apply(claims, host));
+    let all = wants.iter().flat_map(|want| &want.constraints).filter(|constraint| is_assumed(constraint));
+    let subjects: Vec<String> = all.map(wanted).collect::<BTreeSet<_>>().into_iter().collect();
+    if !subjects.is_empty() {
+        let text = format!("As few nodes as possible are assumed to have {}.", list(&subjects));
+        assumptions.push(Assumption { code: "node-labels", subjects, text });
+    }
+    let subjects: Vec<String> = pins.keys().map(|name| plain(key(&deploy.stack, name))).collect();
+    if !subjects.is_empty() {
+        let text =
+            format!("The nodes that run {} now are assumed to meet the new constraints.", list(&subjects));
+        assumptions.push(Assumption { code: "placement", subjects, text });
+    }
+    pins
+}
+
+/// The places of the nodes that meet the constraints of a service.
+pub(super) fn eligible(setup: &Setup, spec: &ServiceSpec) -> Vec<usize> {
+    let constraints = spec.task.constraints();
+    let fits = |host: &HostSetup| constraints.iter().all(|one| one.compares([value_of(host, one.key())]));
+    setup.hosts.values().enumerate().filter(|(_, host)| fits(host)).map(|(place, _)| place).collect()
+}
+
+impl<'a> Want<'a> {
+    fn of(spec: &'a ServiceSpec) -> Self {
+        Want { spec, constraints: spec.task.constraints(), count: nodes_needed(spec) }
+    }
+
+    /// Lets the best nodes meet the constraints. False if too few can.
+    fn claim(&self, setup: &Setup, claims: &mut [Claims]) -> bool {
+        let own = || self.constraints.iter().filter(|constraint| is_assumed(constraint));
+        let part = if super::polls_engine(self.spec) { SwarmPart::Manager } else { SwarmPart::Worker };
+        let mut candidates = Vec::new();
+        for (place, (host, known)) in setup.hosts.values().zip(&*claims).enumerate() {
+            let mut all = known.clone();
+            for constraint in own() {
+                all.entry(claim_key(constraint)).or_insert_with(|| constraint.value().to_owned());
+            }
+            let mut changed = host.clone();
+            apply(&all, &mut changed);
+            let is_namesake = |other: &HostSetup| other.name != host.name && other.name == changed.hostname();
+            if self.constraints.iter().all(|one| one.compares([value_of(&changed, one.key())]))
+                && (changed.hostname.is_none() || !setup.hosts.values().any(is_namesake))
+            {
+                let is_named = |other: &Claims| other.get("node.hostname") == all.get("node.hostname");
+                let is_taken = changed.hostname.is_some() && !is_named(known) && claims.iter().any(is_named);
+                if !is_taken {
+                    candidates.push(((all.len() - known.len(), host.part != part, known.len()), place, all));
+                }
+            }
+        }
+        candidates.sort();
+        let is_one =
+            own().any(|one| matches!(claim_key(one).as_str(), "node.hostname" | "node.labels.node.id"));
+        let count = if is_one { 1 } else { usize::try_from(self.count).unwrap_or(usize::MAX) };
+        let is_enough = candidates.len() >= count;
+        candidates.into_iter().take(count).for_each(|(_, place, all)| claims[place] = all);
+        is_enough
+    }
+}
+
+/// The number of nodes that the tasks of a service need, because of a limit for each node or a port in host mode.
+fn nodes_needed(spec: &ServiceSpec) -> u64 {
+    let mut ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+    let has_host_port = ports.any(|port| port.publish_mode == PublishMode::Host && port.published_port > 0);
+    let limit = spec.task.placement.as_ref().map_or(0, |placement| placement.max_replicas);
+    let limit = if has_host_port { 1 } else { limit };
+    replicas(spec).filter(|_| limit > 0).map_or(1, |replicas| replicas.div_ceil(limit).max(1))
+}
+
+/// What tells a constraint from others.
+fn id(constraint: &Constraint) -> String {
+    format!("{} {:?} {}", claim_key(constraint), constraint.operator(), constraint.value().to_lowercase())
+}
+
+/// The key under which a node gets what a constraint asks for. Only the names of labels are case-sensitive.
+fn claim_key(constraint: &Constraint) -> String {
+    normal_key(constraint.key())
+}
+
+fn normal_key(key: &str) -> String {
+    let label = |prefix: &str| Some(format!("{prefix}{}", label_name(key, prefix)?));
+    let fixed = key.to_ascii_lowercase();
+    let fixed = if LABELLED_KEYS.contains(&fixed.as_str()) { format!("{LABELS}{fixed}") } else { fixed };
+    label(LABELS).or_else(|| label("engine.labels.")).unwrap_or(fixed)
+}
+
+/// The value that a host has for the key of a constraint; empty if it has none.
+fn value_of<'a>(host: &'a HostSetup, key: &str) -> &'a str {
+    match normal_key(key).as_str() {
+        "node.hostname" => host.hostname(),
+        "node.role" if host.part == SwarmPart::Manager => "manager",
+        "node.role" => "worker",
+        "node.platform.os" => &host.platform.os,
+        "node.platform.arch" => &host.platform.architecture,
+        key => {
+            let of_engine = key.strip_prefix("engine.labels.").and_then(|name| host.engine_labels.get(name));
+            let of_node = key.strip_prefix(LABELS).and_then(|name| host.labels.get(name));
+            of_engine.or(of_node).map_or("", String::as_str)
+        }
+    }
+}
+
+fn apply(claims: &Claims, host: &mut HostSetup) {
+    for (key, value) in claims {
+        let value = value.clone();
+        if let Some(name) = key.strip_prefix(LABELS) {
+            host.labels.insert(name.to_owned(), value);
+        } else if let Some(name) = key.strip_prefix("engine.labels.") {
+            host.engine_labels.insert(name.to_owned(), value);
+        } else if key == "node.platform.os" {
+            host.platform.os = value;
+        } else if key == "node.platform.arch" {
+            host.platform.architecture = value;
+        } else {
+            host.hostname = Some(value);
+        }
+    }
+}
+
+/// A deployment as the simulated cluster gets it: its constraints name the labels that stand for ids and addresses.
+pub(crate) fn as_simulated(setup: &Setup, deploy: &StackDeploy) -> StackDeploy {
+    let mut deploy = deploy.clone();
+    for key in LABELLED_KEYS
+        .into_iter()
+        .filter(|key| setup.hosts.values().any(|host| host.labels.contains_key(*key)))
+    {
+        for create in &mut deploy.services {
+            let has_key = |text: &str| Constraint::parse(text).is_ok_and(|one| one.key() == key);
+            rewrite(&mut create.spec, |text| has_key(text).then(|| format!("{LABELS}{}", text.trim_start())));
+        }
+    }
+    deploy
+}
+
+/// The spec of a simulated service with its constraints as the files have them.
+pub(crate) fn as_written(spec: &Arc<ServiceSpec>) -> Arc<ServiceSpec> {
+    let original = |text: &str| {
+        let rest = text.strip_prefix(LABELS)?;
+        Constraint::parse(rest).is_ok_and(|one| LABELLED_KEYS.contains(&one.key())).then(|| rest.to_owned())
+    };
+    let mut written = ServiceSpec::clone(spec);
+    if rewrite(&mut written, original) { Arc::new(written) } else { Arc::clone(spec) }
+}
+
+/// Replaces the constraints for which `change` has another text. True if there are any.
+fn rewrite(spec: &mut ServiceSpec, change: impl Fn(&str) -> Option<String>) -> bool {
+    let has_any = spec
+        .task
+        .placement
+        .iter()
+        .flat_map(|placement| &placement.constraints)
+        .any(|text| change(text).is_some());
+    if has_any {
+        for text in Arc::make_mut(&mut spec.task)
+            .placement
+            .iter_mut()
+            .flat_map(|placement| &mut placement.constraints)
+        {
+            *text = change(text).unwrap_or_else(|| text.clone());
+        }
+    }
+    has_any
+}

@@ -1,0 +1,51 @@
+//! A port in host mode answers on the nodes of its tasks only, and a task moves to another node.
+use reports::plural;
+use sim_core::model::PublishMode;
+
+use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
+use crate::plan::{Runs, ServicePlan};
+use crate::trial::ServiceOutcome;
+use crate::words::list;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "address-moves",
+    level: Level::Warning,
+    topic: Topic::Reachability,
+    meaning: "a task with a port in host mode can move to another node, and the port with it",
+    find: |evidence| evidence.each_service(moving_address),
+};
+
+fn moving_address(
+    runs: &Runs<'_>,
+    service: &ServicePlan,
+    seen: &[&ServiceOutcome],
+) -> Option<ReportedFinding> {
+    let first = seen.first()?;
+    let [before, after] = [first.before.as_deref()?, first.after.as_deref()?].map(|spec| {
+        let ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+        let own = ports.filter(|port| port.publish_mode == PublishMode::Host && port.published_port > 0);
+        own.map(|port| port.published_port).collect::<std::collections::BTreeSet<u16>>()
+    });
+    let ports: Vec<String> = before.intersection(&after).map(u16::to_string).collect();
+    let moves = seen
+        .iter()
+        .filter(|run| !run.nodes.is_subset(&run.nodes_before) && !run.nodes_before.is_subset(&run.nodes))
+        .count();
+    if ports.is_empty() || moves == 0 {
+        return None;
+    }
+    let (name, often) = (&service.name, how_often(moves, seen.len()));
+    let noun = plural(ports.len() as u64, "port", "ports");
+    let assumed = if runs.prepared.basis.cluster.is_none() { " (assumed cluster)" } else { "" };
+    let text = format!(
+        "{name} moves to another node{often}{assumed}, and the address of its {noun} {} with it.",
+        list(&ports)
+    );
+    let mut finding = KIND.finding(Some(name), text).at_keys(&["ports"]);
+    finding.reasons.push(
+        "A port in host mode answers on the nodes of running tasks only. If clients know one address, tie the service to \
+         that node with a constraint."
+            .to_owned(),
+    );
+    Some(finding)
+}

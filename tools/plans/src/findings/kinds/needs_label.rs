@@ -1,0 +1,81 @@
+//! A constraint asks for a label, a name or a platform of which the old files do not show that a node has it.
+use std::collections::BTreeSet;
+
+use reports::WritableMount;
+use scenarios::suggest::closest;
+
+use crate::assumed::{added, is_assumed, wanted};
+use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::plan::{Runs, ServicePlan};
+use crate::trial::ServiceOutcome;
+use crate::words::list;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "needs-label",
+    level: Level::Warning,
+    topic: Topic::Rollout,
+    meaning: "a new constraint asks for a node label, a host name or a platform, and no dump shows which node has it. A note \
+              for a new service",
+    find,
+};
+
+fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+    let prepared = evidence.runs.prepared;
+    let Some(was) = prepared.was.as_ref().filter(|_| prepared.basis.cluster.is_none()) else {
+        return Vec::new();
+    };
+    let old = was.services.iter().flat_map(|create| create.spec.task.constraints());
+    let known: BTreeSet<String> = old.filter(is_assumed).map(|constraint| wanted(&constraint)).collect();
+    let known: Vec<&str> = known.iter().map(String::as_str).collect();
+    evidence.each_deployed(|runs, service, seen| new_labels(runs, service, seen, &known))
+}
+
+fn new_labels(
+    runs: &Runs<'_>,
+    service: &ServicePlan,
+    seen: &ServiceOutcome,
+    known: &[&str],
+) -> Option<ReportedFinding> {
+    let (name, after) = (&service.name, seen.after.as_deref()?);
+    let added = added(seen.before.as_deref(), after);
+    let added: Vec<String> =
+        added.iter().map(wanted).filter(|label| !runs.prepared.unknown.is_in(label)).collect();
+    let new: Vec<&String> = added.iter().filter(|label| !known.contains(&label.as_str())).collect();
+    let is_pinned = runs.prepared.starts.pins.contains_key(&after.annotations.name);
+    let has_data = is_pinned && seen.before.as_deref().and_then(WritableMount::of).is_some();
+    let text = match new.is_empty() {
+        false => format!("{name} needs a node with {}, which the old file did not need.", list(&new)),
+        true if has_data && !added.is_empty() => format!("{name} now needs a node with {}.", list(&added)),
+        true => return None,
+    };
+    let mut finding = KIND.finding(Some(name), text).at_keys(&["deploy", "placement", "constraints"]);
+    let meant = new.iter().find_map(|label| misspelled(label, known));
+    finding.reasons.extend(meant.map(|meant| format!("Did you mean {meant}?")));
+    if !new.is_empty() {
+        let harm = if service.before() > 0 { "its update never ends" } else { "it never starts" };
+        finding.reasons.push(format!("The plan assumes that a node has it. If none does, {harm}."));
+    }
+    if has_data {
+        finding.reasons.push(format!(
+            "If it is not the node that runs {name} now, {name} moves, and what it has written to that node stays behind."
+        ));
+    }
+    if seen.before.is_none() && meant.is_none() {
+        finding.level = Level::Note;
+    }
+    Some(finding)
+}
+
+/// The known `key=value` of which another one looks like a misspelling. Names that differ in digits are meant to differ.
+fn misspelled<'a>(label: &str, known: &[&'a str]) -> Option<&'a str> {
+    let (key, value) = label.split_once('=')?;
+    let letters = |text: &str| text.replace(|letter: char| letter.is_ascii_digit(), "");
+    let is_typo = |wrong: &str, right: &str| {
+        wrong.len() > 2 && letters(wrong) != letters(right) && closest(wrong, &[right]).is_some()
+    };
+    known.iter().copied().find(|other| {
+        other.split_once('=').is_some_and(|(other_key, other_value)| {
+            key == other_key && is_typo(value, other_value) || value == other_value && is_typo(key, other_key)
+        })
+    })
+}

@@ -1,0 +1,74 @@
+//! A service no longer publishes a port, and publishes another one in its place.
+use std::collections::BTreeSet;
+
+use reports::plural;
+use sim_core::model::{ServiceSpec, TransportProtocol};
+
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::plan::{Runs, ServicePlan};
+use crate::trial::{Asked, ServiceOutcome};
+use crate::users::Way;
+use crate::words::{list, span};
+
+pub(crate) const KIND: Kind = Kind {
+    code: "port-changes",
+    level: Level::Warning,
+    topic: Topic::Reachability,
+    meaning: "a published port closes, so its clients have to change. A note if no other port opens",
+    find: |evidence| evidence.each_service(changed_ports),
+};
+
+fn changed_ports(
+    runs: &Runs<'_>,
+    service: &ServicePlan,
+    seen: &[&ServiceOutcome],
+) -> Option<ReportedFinding> {
+    let first = seen.first()?;
+    let (before, after) = (ports(first.before.as_deref()?), ports(first.after.as_deref()?));
+    let of_stack: BTreeSet<_> =
+        runs.prepared.deploy.services.iter().flat_map(|create| ports(&create.spec)).collect();
+    let closed: Vec<_> = before.difference(&after).filter(|port| !of_stack.contains(port)).collect();
+    let opened: Vec<_> = after.difference(&before).collect();
+    if closed.is_empty() {
+        return None;
+    }
+    let (name, closes) = (&service.name, plural(closed.len() as u64, "closes", "close"));
+    let opens = match opened.len() {
+        0 => String::new(),
+        1 => format!(", port {} opens", numbers(&opened)),
+        _ => format!(", ports {} open", numbers(&opened)),
+    };
+    let noun = plural(closed.len() as u64, "Port", "Ports");
+    let text = format!("{noun} {} of {name} {closes}{opens}.", numbers(&closed));
+    let mut finding = KIND.finding(Some(name), text).at_keys(&["ports"]).about(&numbers(&closed));
+    let new_ways = seen.iter().flat_map(|run| &run.ways).filter(|way| way.asked == Asked::After);
+    if let Some(slowest) = new_ways.max_by_key(|way| (way.loss.is_lasting, way.loss.span.1))
+        && let Way::Port(port) = slowest.source.way
+    {
+        finding.reasons.push(match slowest.loss.is_lasting {
+            true => format!("Requests to port {} still fail when the deployment is over.", port.published),
+            false => {
+                format!("Port {} answers all requests after {}.", port.published, span(slowest.loss.span.1))
+            }
+        });
+    }
+    if opened.is_empty() {
+        finding.level = Level::Note;
+    }
+    Some(finding)
+}
+
+/// The ports that a service publishes under a number of its own choice.
+fn ports(spec: &ServiceSpec) -> BTreeSet<(u16, TransportProtocol)> {
+    let ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+    ports.filter(|port| port.published_port > 0).map(|port| (port.published_port, port.protocol)).collect()
+}
+
+fn numbers(ports: &[&(u16, TransportProtocol)]) -> String {
+    let text = |(number, protocol): &&(u16, TransportProtocol)| match protocol {
+        TransportProtocol::Tcp => number.to_string(),
+        TransportProtocol::Udp => format!("{number}/udp"),
+        TransportProtocol::Sctp => format!("{number}/sctp"),
+    };
+    list(&ports.iter().map(text).collect::<Vec<_>>())
+}

@@ -1,0 +1,110 @@
+//! The cluster with the stack as it was. It is simulated once for each seed, and then forked.
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+
+use scenarios::Cluster;
+use sim_core::model::Setup;
+use sim_core::model::command::StackDeploy;
+use sim_core::model::setup::RequestUrl;
+use sim_core::record::Keep;
+
+use super::{DETECTION_TIME, Refusal, Trial};
+
+/// The most clusters that are kept.
+const KEPT_MAX: usize = 48;
+
+/// The clusters from which trials begin.
+#[derive(Default)]
+pub(crate) struct Starts {
+    /// Further constraints for the first placement of the old tasks, by service.
+    pub(crate) pins: BTreeMap<String, Vec<String>>,
+    kept: Mutex<Vec<Arc<Start>>>,
+}
+
+/// A cluster, and all that it depends on.
+struct Start {
+    setup: Arc<Setup>,
+    urls: BTreeMap<String, RequestUrl>,
+    was: Option<StackDeploy>,
+    uncalled_images: Vec<String>,
+    seed: u64,
+    cluster: OnceLock<Result<Cluster, Refusal>>,
+}
+
+impl Starts {
+    pub(crate) fn with_pins(pins: BTreeMap<String, Vec<String>>) -> Self {
+        Starts { pins, kept: Mutex::default() }
+    }
+
+    /// A cluster that runs the stack as it was, and whose sources of requests can ask for these URLs.
+    pub(super) fn fork(
+        &self,
+        trial: &Trial<'_>,
+        urls: BTreeMap<String, RequestUrl>,
+    ) -> Result<Cluster, Refusal> {
+        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_same = |start: &&Arc<Start>| {
+            (start.seed, &start.urls, start.was.as_ref()) == (trial.seed, &urls, trial.was)
+                && start.uncalled_images == trial.uncalled_images
+                && is_same_cluster(&start.setup, &trial.setup)
+        };
+        let start = kept.iter().find(is_same).cloned().unwrap_or_else(|| {
+            let start = Arc::new(Start {
+                setup: Arc::clone(&trial.setup),
+                urls,
+                was: trial.was.cloned(),
+                uncalled_images: trial.uncalled_images.to_vec(),
+                seed: trial.seed,
+                cluster: OnceLock::new(),
+            });
+            if kept.len() < KEPT_MAX {
+                kept.push(Arc::clone(&start));
+            }
+            start
+        });
+        drop(kept);
+        start.cluster.get_or_init(|| self.simulate(trial, &start.urls)).clone()
+    }
+
+    fn simulate(&self, trial: &Trial<'_>, urls: &BTreeMap<String, RequestUrl>) -> Result<Cluster, Refusal> {
+        let mut setup = Arc::clone(&trial.setup);
+        if !urls.is_empty() {
+            Arc::make_mut(&mut setup).extensions_mut().urls.extend(urls.clone());
+        }
+        // Only facts say why requests fail.
+        let mut cluster = Cluster::new(setup, trial.seed, Keep::Facts);
+        cluster.omit_learned_backends();
+        if !trial.setup.timeline.is_empty() {
+            cluster.run_for(DETECTION_TIME);
+        }
+        let Some(was) = trial.was else { return Ok(cluster) };
+        // Tasks stay where they are when constraints are removed.
+        let pinned = (!self.pins.is_empty()).then(|| self.pinned(was));
+        for deploy in pinned.iter().chain([was]) {
+            trial.deploy(&mut cluster, deploy)?;
+            trial.converge(&mut cluster, deploy);
+        }
+        Ok(cluster)
+    }
+
+    fn pinned(&self, was: &StackDeploy) -> StackDeploy {
+        let mut pinned = was.clone();
+        for create in &mut pinned.services {
+            if let Some(pins) = self.pins.get(&create.spec.annotations.name) {
+                let placement = Arc::make_mut(&mut create.spec.task).placement.get_or_insert_default();
+                placement.constraints.extend(pins.iter().cloned());
+            }
+        }
+        pinned
+    }
+}
+
+/// True if two set-ups of one plan are equal in all that trials change.
+fn is_same_cluster(one: &Arc<Setup>, other: &Arc<Setup>) -> bool {
+    Arc::ptr_eq(one, other)
+        || one.images == other.images
+            && one.extensions() == other.extensions()
+            && one.initial == other.initial
+            && one.settings == other.settings
+            && one.hosts.values().eq(other.hosts.values())
+}

@@ -1,0 +1,278 @@
+//! The requests of a trial: which sources send how many, and for how long.
+use std::collections::{BTreeMap, BTreeSet};
+
+use scenarios::Cluster;
+use scenarios::cluster::{NodeState, Requests, TaskState, secs};
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::command::ServiceCreate;
+use sim_core::model::setup::{EntryCheck, Origin, RequestUrl};
+use sim_core::model::{HostId, PublishMode, TrafficId, TransportProtocol};
+
+use super::Trial;
+use crate::calls::Call;
+use crate::users::{Port, Route, Source, Users, Way};
+use crate::words::belongs;
+
+/// Requests per second to a published port, unless the user says otherwise. Many sources share [`LOAD_MAX`].
+pub(super) const PORT_LOAD: u64 = 100;
+/// The same for a route. Its requests cost more, and its outages are longer.
+const ROUTE_LOAD: u64 = 20;
+/// The same for a call.
+const CALL_LOAD: u64 = 10;
+/// Requests per second of all sources that have no load of their own.
+const LOAD_MAX: u64 = 200;
+/// A source sends at least this many, so that the length of an outage can be measured.
+const LOAD_MIN: u64 = 5;
+/// The most routes of a service that get requests, and the most calls to it.
+const WAYS_MAX: usize = 4;
+/// The longest time that a trial waits for a poll.
+const POLL_MAX: SimDuration = secs(600);
+/// How long requests go on after the last poll that matters.
+const AFTERMATH: SimDuration = secs(6);
+/// The time after which a request is answered or has timed out.
+pub(super) const CLIENT_TIMEOUT: SimDuration = secs(11);
+
+/// Which files ask for a way.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Asked {
+    /// Only the old ones.
+    Before,
+    /// Only the new ones.
+    After,
+    Always,
+}
+
+/// A source of requests in a trial.
+pub(super) struct Sender {
+    /// Its way as it was, and the service that is to answer in the end.
+    pub(super) source: Source,
+    /// The service that answered before. It differs if the service was renamed.
+    pub(super) former: String,
+    pub(super) asked: Asked,
+}
+
+/// A source that sends.
+pub(super) struct Stream {
+    pub(super) sender: Sender,
+    pub(super) id: TrafficId,
+    pub(super) rate: u64,
+    /// The nodes to which it sends, if it sends to a port in host mode.
+    pub(super) nodes: Vec<String>,
+}
+
+/// The sources of a trial, before they send.
+pub(super) struct Senders(Vec<Sender>);
+
+impl Senders {
+    /// The ports and routes of the stack as it was, the ports that its services get, and the calls that stay.
+    pub(super) fn of(trial: &Trial<'_>) -> Self {
+        let (setup, stack) = (&trial.setup, &trial.deploy.stack);
+        if setup.without_gossip {
+            return Senders(Vec::new());
+        }
+        let running = setup.initial.existing.services.iter().map(|service| &service.create);
+        let running = running.filter(|create| belongs(&create.spec.annotations.labels, stack));
+        let old = by_name(running.chain(trial.was.iter().flat_map(|was| &was.services)));
+        let stays = old.values().copied().filter(|_| !trial.deploy.prune);
+        let new = by_name(stays.chain(&trial.deploy.services));
+        let [before, after] = [&old, &new]
+            .map(|services| Users::of(stack, &services.values().copied().collect::<Vec<_>>(), setup).sources);
+        let successors: BTreeMap<String, &Source> =
+            after.iter().map(|source| (address(source), source)).collect();
+        let kept: BTreeSet<(String, &String)> =
+            after.iter().map(|source| (address(source), &source.service)).collect();
+        let mut senders: Vec<Sender> = Vec::new();
+        let mut counts: BTreeMap<(&str, bool), usize> = BTreeMap::new();
+        for source in &before {
+            let successor = successors.get(&address(source));
+            let is_needed = match &source.way {
+                Way::Port(_) => successor.is_some(),
+                // What a proxy answers itself is measured at its port.
+                Way::Route(route) => route.proxy != source.service,
+                Way::Call(call) => call.resolves && successor.is_some(),
+            };
+            let count = counts.entry((&source.service, source.route().is_some())).or_default();
+            *count += usize::from(is_needed && !matches!(source.way, Way::Port(_)));
+            if is_needed && (*count <= WAYS_MAX || matches!(source.way, Way::Port(_))) {
+                let heir = successor.filter(|_| !kept.contains(&(address(source), &source.service)));
+                let service = heir.map_or(&source.service, |heir| &heir.service).clone();
+                senders.push(Sender {
+                    source: Source { service, way: source.way.clone() },
+                    former: source.service.clone(),
+                    asked: if successor.is_some() { Asked::Always } else { Asked::Before },
+                });
+            }
+        }
+        let known: BTreeSet<String> = before.iter().map(address).collect();
+        for source in after.iter().filter(|source| old.contains_key(&source.service)) {
+            let is_in_mesh = matches!(source.way, Way::Port(port) if port.mode == PublishMode::Ingress);
+            if is_in_mesh && !known.contains(&address(source)) {
+                senders.push(Sender {
+                    source: source.clone(),
+                    former: source.service.clone(),
+                    asked: Asked::After,
+                });
+            }
+        }
+        Senders(senders)
+    }
+
+    /// What the routed sources ask their proxies for, by the name of the source.
+    pub(super) fn urls(&self) -> BTreeMap<String, RequestUrl> {
+        self.routes().map(|route| (name_of_route(route), route.url.clone())).collect()
+    }
+
+    fn routes(&self) -> impl Iterator<Item = &Route> {
+        self.0.iter().filter_map(|sender| sender.source.route())
+    }
+
+    /// The longest time between two polls of a proxy.
+    pub(super) fn poll(&self) -> SimDuration {
+        self.routes().map(|route| route.poll).max().unwrap_or_default().min(POLL_MAX)
+    }
+
+    /// Starts the requests, and runs to a whole second at least two seconds later.
+    pub(super) fn start(mut self, cluster: &mut Cluster, trial: &Trial<'_>) -> Vec<Stream> {
+        if trial.setup.without_gossip {
+            return Vec::new();
+        }
+        self.0.extend(chosen_ports(cluster, trial));
+        let ready = cluster.nodes().into_iter().filter(|node| node.state == NodeState::Ready);
+        let ready: Vec<String> = ready.map(|node| node.host).collect();
+        let share = (LOAD_MAX / self.0.len().max(1) as u64).max(LOAD_MIN);
+        let mut streams = Vec::new();
+        for sender in self.0 {
+            let (requests, usual, nodes) = match &sender.source.way {
+                Way::Port(port) => {
+                    let nodes = entry_nodes(cluster, &sender.former, *port, &ready);
+                    let name = format!("users of {}, port {}", sender.source.service, port.published);
+                    (from_outside(&sender.former, *port, name, &nodes, trial), PORT_LOAD, nodes)
+                }
+                Way::Route(route) => {
+                    let mut nodes = entry_nodes(cluster, &route.proxy, route.port, &ready);
+                    if route.is_assumed {
+                        nodes.retain(|node| Some(node) != trial.crash.as_ref());
+                        nodes.truncate(1);
+                    }
+                    (
+                        from_outside(&route.proxy, route.port, name_of_route(route), &nodes, trial),
+                        ROUTE_LOAD,
+                        nodes,
+                    )
+                }
+                Way::Call(call) => (Some(from_caller(call, cluster)), CALL_LOAD, Vec::new()),
+            };
+            let Some(requests) = requests else { continue };
+            let rate = trial.load.get(&sender.source.service).copied().unwrap_or(usual.min(share)).max(1);
+            let id = cluster.send(requests.every(SimDuration::from_nanos(1_000_000_000 / rate)));
+            let is_host_port = matches!(sender.source.way, Way::Port(port) if port.mode == PublishMode::Host);
+            streams.push(Stream { sender, id, rate, nodes: if is_host_port { nodes } else { Vec::new() } });
+        }
+        let until = SimTime::from_secs(cluster.now().as_nanos() / 1_000_000_000 + 3);
+        cluster.run_for(until.since(cluster.now()));
+        streams
+    }
+}
+
+/// Lets time pass until the proxies have seen the services as they have been since `stable`, and unanswered requests have
+/// timed out.
+pub(super) fn finish(streams: &[Stream], cluster: &mut Cluster, stable: SimTime, poll: SimDuration) {
+    if streams.is_empty() {
+        return;
+    }
+    let end = (stable + poll + AFTERMATH).max(cluster.now() + secs(2));
+    cluster.run_for(end.since(cluster.now()));
+    // A few are always in flight.
+    if streams.iter().any(|stream| cluster.requests(stream.id).total().under_way() > 1 + stream.rate / 20) {
+        cluster.run_for(CLIENT_TIMEOUT);
+    }
+}
+
+/// Services by name. Of two with one name, the later one counts.
+fn by_name<'a>(services: impl Iterator<Item = &'a ServiceCreate>) -> BTreeMap<&'a String, &'a ServiceCreate> {
+    services.map(|create| (&create.spec.annotations.name, create)).collect()
+}
+
+/// What the clients of a source ask for, whichever service answers.
+fn address(source: &Source) -> String {
+    match &source.way {
+        Way::Port(port) => port.published.to_string(),
+        Way::Route(route) => name_of_route(route),
+        Way::Call(call) => format!("{} {} {:?}", call.caller, call.host, call.port),
+    }
+}
+
+/// The name of the source for a route. It is printed, so the path is only in it as a checksum.
+fn name_of_route(route: &Route) -> String {
+    let RequestUrl { host, path, .. } = &route.url;
+    let sum = path.bytes().fold(0_u16, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));
+    let path = if path == "/" { String::new() } else { format!(", path {sum:04x}") };
+    let port = if route.is_assumed { String::new() } else { format!(", port {}", route.port.published) };
+    format!("users of {host}{port}{path}")
+}
+
+/// The sources for the ports whose numbers the managers have chosen.
+fn chosen_ports(cluster: &Cluster, trial: &Trial<'_>) -> Vec<Sender> {
+    let mut senders = Vec::new();
+    for create in trial.deploy.services.iter().filter(|create| !create.spec.mode.is_job()) {
+        let name = &create.spec.annotations.name;
+        let Some(service) = cluster.store().and_then(|store| store.service_by_name(name)) else { continue };
+        let is_chosen = |port: &Port| {
+            [&create.spec, &*service.spec].into_iter().all(|spec| {
+                let mut wanted = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+                wanted.any(|wanted| wanted.published_port == 0 && wanted.target_port == port.target)
+            })
+        };
+        for port in service.published_ports().filter_map(Port::of).filter(is_chosen) {
+            let source = Source { service: name.clone(), way: Way::Port(port) };
+            senders.push(Sender { source, former: name.clone(), asked: Asked::Always });
+        }
+    }
+    senders
+}
+
+/// The ready nodes on which a port of a service answers. In host mode, these are the nodes of its tasks.
+fn entry_nodes(cluster: &Cluster, service: &str, port: Port, ready: &[String]) -> Vec<String> {
+    if port.mode == PublishMode::Ingress {
+        return ready.to_vec();
+    }
+    let running = cluster.tasks(service).into_iter().filter(|task| task.state == TaskState::Running);
+    let own: Vec<String> = running.filter_map(|task| task.host).collect();
+    ready.iter().filter(|node| own.contains(node)).cloned().collect()
+}
+
+/// None without nodes. If a node is to fail, a load balancer in front of the nodes checks them.
+fn from_outside(
+    service: &str,
+    port: Port,
+    name: String,
+    nodes: &[String],
+    trial: &Trial<'_>,
+) -> Option<Requests> {
+    let requests = Requests::to(service).port(port.published);
+    let requests = nodes.iter().fold(requests, |requests, node| requests.through(node));
+    let requests = requests.with(|traffic| {
+        traffic.name = name;
+        if let Origin::Outside { check, .. } = &mut traffic.origin {
+            *check = trial.crash.is_some().then_some(EntryCheck { every: secs(2), falls: 2, rises: 2 });
+        }
+    });
+    (!nodes.is_empty()).then_some(requests)
+}
+
+/// A call without a port goes to the first one that the program listens on.
+fn from_caller(call: &Call, cluster: &Cluster) -> Requests {
+    let usual = || {
+        let service = cluster.store()?.service_by_name(&call.service)?;
+        let image = &service.spec.task.container.image;
+        let ports =
+            cluster.simulation().view().setup().images.profile(image, HostId(0)).server.ports.as_ref()?;
+        ports.iter().find(|(protocol, _)| *protocol == TransportProtocol::Tcp).map(|(_, port)| *port)
+    };
+    let requests =
+        Requests::to(&call.service).from(&call.caller).port(call.port.or_else(usual).unwrap_or(80));
+    requests.with(|traffic| {
+        traffic.name = format!("calls of {} to {}", call.caller, call.service);
+        traffic.address = call.host.to_ascii_lowercase();
+    })
+}
