@@ -1,6 +1,6 @@
 //! The cluster with the stack as it was. It is simulated once for each seed, and then forked.
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 
 use scenarios::Cluster;
 use sim_core::model::Setup;
@@ -28,7 +28,7 @@ struct Start {
     was: Option<StackDeploy>,
     uncalled_images: Vec<String>,
     seed: u64,
-    cluster: OnceLock<Result<Cluster, Refusal>>,
+    cluster: Mutex<Option<Result<Cluster, Refusal>>>,
 }
 
 impl Starts {
@@ -55,7 +55,7 @@ impl Starts {
                 was: trial.was.cloned(),
                 uncalled_images: trial.uncalled_images.to_vec(),
                 seed: trial.seed,
-                cluster: OnceLock::new(),
+                cluster: Mutex::default(),
             });
             if kept.len() < KEPT_MAX {
                 kept.push(Arc::clone(&start));
@@ -63,7 +63,8 @@ impl Starts {
             start
         });
         drop(kept);
-        start.cluster.get_or_init(|| self.simulate(trial, &start.urls)).clone()
+        let mut cluster = start.cluster.lock().unwrap_or_else(PoisonError::into_inner);
+        cluster.get_or_insert_with(|| self.simulate(trial, &start.urls)).clone()
     }
 
     fn simulate(&self, trial: &Trial<'_>, urls: &BTreeMap<String, RequestUrl>) -> Result<Cluster, Refusal> {
