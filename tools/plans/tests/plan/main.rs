@@ -8,4 +8,5 @@ mod output;
 mod rules;
 mod secrets;
 mod settings;
+mod traffic;
 mod world;
