@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ProxyKind, ProxySetup, RequestUrl};
-use sim_core::model::{PortConfig, PublishMode, RestartCondition, ServiceSpec, Setup, TransportProtocol};
+use sim_core::model::{PortConfig, PublishMode, ServiceSpec, Setup, TransportProtocol};
 use sim_core::proxy::{poll_interval, requests_for};
 
 use crate::assumed;
 use crate::assumption::Assumption;
 use crate::calls::{self, Call};
-use crate::plan::replicas;
+use crate::plan::{replicas, runs_once};
 use crate::words::{belongs, key, list, plain};
 
 /// The ports that get the requests for a route if it applies on several, the best first.
@@ -146,12 +146,6 @@ impl Port {
         let (published, target, mode) = (port.published_port, port.target_port, port.publish_mode);
         (port.protocol == TransportProtocol::Tcp && published > 0).then_some(Port { published, target, mode })
     }
-}
-
-/// True for a job, and for a service whose tasks are never restarted.
-pub(crate) fn runs_once(spec: &ServiceSpec) -> bool {
-    spec.mode.is_job()
-        || spec.task.restart.as_ref().is_some_and(|policy| policy.condition == RestartCondition::None)
 }
 
 /// The proxy that a service runs, if it reads the labels of services.

@@ -12,7 +12,8 @@ use sim_core::model::{HostId, ServiceSpec, Setup};
 use super::Setting;
 use super::edit::quoted;
 use crate::plan::Runs;
-use crate::users::{Source, Users, runs_once};
+use crate::plan::runs_once;
+use crate::users::{Source, Users};
 use crate::words::key;
 
 /// Words in the name, image or command of a program of which only one may run.

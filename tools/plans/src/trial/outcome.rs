@@ -14,7 +14,7 @@ use super::progress::{
 };
 use super::{NodeMemory, Obstacle, Refusal, RequestLoss, Trial, WayOutcome};
 use crate::assumed::as_written;
-use crate::users::runs_once;
+use crate::plan::runs_once;
 use crate::words::belongs;
 
 /// What a run has shown.
