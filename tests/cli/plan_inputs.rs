@@ -206,6 +206,9 @@ fn a_private_file_may_move() {
 
 #[test]
 fn an_unknown_number_is_that_of_the_other_side() {
+    let ports = |port| format!("services: {{web: {{image: 'web:1', ports: ['{port}:80']}}}}");
+    let project = Project::new("port", &[("old.yml", &ports("8080")), ("new.yml", &ports("${PORT}"))]);
+    says(&project.plan("new.yml --was old.yml"), "nothing changes");
     let stack = |replicas| format!("services: {{web: {{image: 'web:1', deploy: {{replicas: {replicas}}}}}}}");
     let project = Project::new("number", &[("stack.yml", &stack("3"))]);
     says(
@@ -315,6 +318,9 @@ fn an_invalid_new_file_is_a_finding_and_an_invalid_old_one_a_first_deployment() 
     says(&project.plan("bad.yml --was good.yml"), "bad.yml:4");
     assert_eq!(project.plan("bad.yml --was good.yml --fail-on new").code, 1);
     assert_eq!(project.plan("bad.yml --was good.yml --fail-on never").code, 0);
+    let ran = project.plan("bad.yml --was bad.yml --fail-on new");
+    says(&ran, "See line 4. Help:");
+    assert_eq!(ran.code, 0);
     for old in ["bad.yml", "late.yml"] {
         let plan = project.json(&format!("good.yml --was {old}"));
         assert!(finding(&plan, "old-files-invalid").is_some() && plan["services"][0]["action"] == "create");

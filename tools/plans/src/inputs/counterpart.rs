@@ -25,6 +25,12 @@ pub(super) fn align(new: &mut Draft, old: &mut Draft, unknown: &mut Unknown) -> 
     }
     take_settings(new, &old.objects.services, |setting| !setting.is_distinct);
     take_settings(old, &new.objects.services, |setting| !setting.is_distinct);
+    for spec in &mut new.objects.services {
+        if let Some(other) = old.objects.services.iter_mut().find(|other| other.name == spec.name) {
+            adopt_ports(spec, other, unknown);
+            adopt_ports(other, spec, unknown);
+        }
+    }
     let (configs, secrets) = (&old.objects.configs, &old.objects.secrets);
     let before = configs.iter().map(|spec| (&spec.name, &spec.data));
     let before: BTreeMap<_, _> = before.chain(secrets.iter().map(|spec| (&spec.name, &spec.data))).collect();
@@ -59,7 +65,7 @@ fn take_settings(draft: &mut Draft, others: &[ServiceSpec], is_wanted: impl Fn(&
         match theirs.pointer(parent).and_then(|parent| parent.get(last)) {
             Some(value) => drop(object.insert(last.to_owned(), value.clone())),
             // The setting is new, or has its default there.
-            None if setting.is_distinct || theirs.pointer(parent).is_none() => {}
+            None if setting.is_distinct || parent == "/Labels" || theirs.pointer(parent).is_none() => {}
             None => drop(object.remove(last)),
         }
         *spec = serde_json::from_value(ours).expect("both are specs");
@@ -205,6 +211,7 @@ fn adopt_environment(spec: &mut ServiceSpec, deployed: &ServiceSpec, unknown: &m
     }
 }
 
+/// Gives unknown ports the numbers of ports on the other side that are otherwise the same.
 fn adopt_ports(spec: &mut ServiceSpec, deployed: &ServiceSpec, unknown: &Unknown) {
     let is_unknown = |port: u32| u16::try_from(port).is_ok_and(|port| unknown.is_port(port));
     let ports = &mut spec.endpoint_spec.ports;

@@ -95,7 +95,7 @@ impl StandIns for Fitter<'_> {
 impl Fitter<'_> {
     fn in_service(&self, service: &str, keys: &[&str], place: &Place<'_>, text: &str) -> Option<String> {
         let path = keys.join(".");
-        let note = |path: &str, pointer: &str, is_distinct| {
+        let note = |path: &str, pointer: &str, text: &str, is_distinct| {
             self.settings.borrow_mut().push(UnknownSetting {
                 service: service.to_owned(),
                 path: path.to_owned(),
@@ -105,7 +105,7 @@ impl Fitter<'_> {
             });
         };
         if let Some((_, value, pointer)) = SETTINGS.iter().find(|(own, ..)| *own == path) {
-            note(&path, pointer, false);
+            note(&path, pointer, text, false);
             return Some((*value).to_owned());
         }
         let unknown = &mut *self.unknown.borrow_mut();
@@ -115,20 +115,20 @@ impl Fitter<'_> {
                 let (is_limit, is_memory) = (*kind == "limits", *amount == "memory");
                 let kind = if is_limit { "Limits" } else { "Reservations" };
                 let amount = if is_memory { "MemoryBytes" } else { "NanoCPUs" };
-                note(&path, &format!("/TaskTemplate/Resources/{kind}/{amount}"), true);
+                note(&path, &format!("/TaskTemplate/Resources/{kind}/{amount}"), text, true);
                 Some(resource(is_limit, is_memory, text))
             }
             ["deploy", "placement", "constraints", _] => constraint(unknown, text),
             ["deploy", "labels", key] => {
-                let (name, value) = if *key == "[]" { text.split_once('=')? } else { (*key, text) };
-                let value = label(unknown, name, value)?;
+                let (name, written) = if *key == "[]" { text.split_once('=')? } else { (*key, text) };
+                let value = label(unknown, name, written)?;
                 if !unknown.has_word(&value) {
-                    note(&format!("deploy.labels.{name}"), &format!("/Labels/{name}"), true);
+                    note(&format!("deploy.labels.{name}"), &format!("/Labels/{name}"), written, false);
                 }
                 Some(if *key == "[]" { format!("{name}={value}") } else { value })
             }
             ["ulimits", ..] => {
-                note("ulimits", "/TaskTemplate/ContainerSpec/Ulimits", true);
+                note("ulimits", "/TaskTemplate/ContainerSpec/Ulimits", text, true);
                 Some("65535".to_owned())
             }
             ["ports", _] => Some(ports(unknown, text)),

@@ -116,7 +116,11 @@ pub(crate) fn report(question: &Question<'_>, inputs: &Inputs, error: &StackErro
         && matches!(super::read(&old, inputs), Err(PlanError::Stack(other)) if is_same(&other))
     {
         finding.is_new = false;
-        finding.reasons.push("The old files have the same mistake.".to_owned());
+        // Of standing findings, only the sentence is printed.
+        let line = error.at.as_ref().map(|at| format!("See line {}.", at.line));
+        let parts =
+            std::iter::once(finding.text.clone()).chain(line).chain(std::mem::take(&mut finding.reasons));
+        finding.text = parts.collect::<Vec<_>>().join(" ");
     }
     let mut report =
         without_runs(question, question.stack.map_or_else(|| question.folder_name(), str::to_owned));

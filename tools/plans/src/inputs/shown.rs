@@ -12,6 +12,8 @@ use crate::report::PlanReport;
 use crate::unknown::{Missing, Unknown, UnknownSetting};
 use crate::words::{key, list, plain};
 
+/// The code of the assumption that lists all that is unknown.
+const CODE: &str = "unknown";
 /// How many unknown values the line names. JSON has all.
 const NAMES_MAX: usize = 12;
 
@@ -24,21 +26,36 @@ pub(crate) fn summary(unknown: &Unknown, has_before: bool) -> Option<Assumption>
         Missing::Unnamed(_) => None,
     };
     let subjects: Vec<String> = all.iter().filter_map(name).collect();
-    let mut names: Vec<String> = subjects.iter().take(NAMES_MAX).cloned().collect();
-    match all.len() - names.len() {
-        _ if all.is_empty() => return None,
+    let has_variables = all.iter().any(|missing| matches!(missing, Missing::Variable(_)));
+    let help = if has_variables { " (--env-file sets variables)" } else { "" };
+    let text = format!("{}{help}.", listing(&subjects, all.len(), has_before));
+    (!all.is_empty()).then_some(Assumption { code: CODE, subjects, text })
+}
+
+/// The assumptions of several plans, with one line for all that is unknown in them.
+pub(crate) fn merged(reports: &[&PlanReport]) -> Vec<Assumption> {
+    let mut all: Vec<Assumption> = reports.iter().flat_map(|report| report.assumptions.clone()).collect();
+    let lines = || all.iter().filter(|assumption| assumption.code == CODE);
+    let subjects: BTreeSet<String> = lines().flat_map(|line| line.subjects.clone()).collect();
+    if lines().count() > 1 && !subjects.is_empty() {
+        let subjects: Vec<String> = subjects.into_iter().collect();
+        let has_before = reports.iter().any(|report| !report.plan.is_new);
+        let text = format!("{}.", listing(&subjects, subjects.len(), has_before));
+        all.retain(|assumption| assumption.code != CODE);
+        all.insert(0, Assumption { code: CODE, subjects, text });
+    }
+    all
+}
+
+/// `count` includes what has no name.
+fn listing(names: &[String], count: usize, has_before: bool) -> String {
+    let mut names: Vec<String> = names.iter().take(NAMES_MAX).cloned().collect();
+    match count - names.len() {
         0 => {}
         more if names.is_empty() => names.push(counted(more as u64, "variable")),
         more => names.push(format!("and {more} more")),
     }
-    let same = if has_before { ", and taken to stay the same" } else { "" };
-    let has_variables = all.iter().any(|missing| matches!(missing, Missing::Variable(_)));
-    let help = if has_variables { " (--env-file sets variables)" } else { "" };
-    Some(Assumption {
-        code: "unknown",
-        subjects,
-        text: format!("Unknown{same}: {}{help}.", names.join(", ")),
-    })
+    format!("Unknown{}: {}", if has_before { ", and taken to stay the same" } else { "" }, names.join(", "))
 }
 
 /// The line about images whose tag is unknown, unless they change anyway.

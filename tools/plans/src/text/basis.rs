@@ -17,9 +17,8 @@ pub(crate) fn sentences(reports: &[&PlanReport]) -> Vec<String> {
         sentences.push(format!("Assumed: a pull takes 5 s, and {programs} listen at once."));
     }
     let mut seen = BTreeSet::new();
-    let assumptions = reports.iter().flat_map(|report| &report.assumptions);
-    sentences
-        .extend(assumptions.map(|assumption| &assumption.text).filter(|text| seen.insert(*text)).cloned());
+    let texts = crate::inputs::shown::merged(reports).into_iter().map(|assumption| assumption.text);
+    sentences.extend(texts.filter(|text| seen.insert(text.clone())));
     sentences
 }
 
