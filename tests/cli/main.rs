@@ -4,6 +4,7 @@ mod action;
 mod common;
 mod data;
 mod docs;
+mod dump;
 mod explain;
 mod exports;
 mod files;

@@ -15,14 +15,14 @@ use bollard::query_parameters::{InspectServiceOptions, ListNodesOptions, ListTas
 use bollard::{API_DEFAULT_VERSION, Docker};
 
 /// A cluster whose time stands still.
-struct Served {
+pub(crate) struct Served {
     program: Child,
-    folder: PathBuf,
-    docker_host: String,
+    pub(crate) folder: PathBuf,
+    pub(crate) docker_host: String,
 }
 
 impl Served {
-    fn new(name: &str) -> Self {
+    pub(crate) fn new(name: &str) -> Self {
         Served::with(name, &["--speed", "0"])
     }
 
@@ -42,7 +42,7 @@ impl Served {
         Served { program, folder, docker_host }
     }
 
-    fn ctl(&self, words: &str) -> ProgramOutput {
+    pub(crate) fn ctl(&self, words: &str) -> ProgramOutput {
         let arguments: Vec<&str> = std::iter::once("ctl").chain(words.split(' ')).collect();
         let mut command = command(&self.folder, &arguments);
         command.env("DOCKER_HOST", &self.docker_host);
@@ -87,6 +87,27 @@ fn a_client_creates_a_service_that_survives_a_crash() {
     let live = reasons(served.ctl("why the new web.5").stdout);
     assert_eq!(live, reasons(finish(command(&served.folder, &["why", "session.yaml", "web.5"])).stdout));
     assert!(live.contains(": tied with manager-1"), "{live}");
+}
+
+#[test]
+fn the_content_of_a_secret_or_config_cannot_be_updated() {
+    let served = Served::new("serve-content");
+    let worker = served.docker_host.trim_start_matches("unix://").replace("manager-1", "worker-1");
+    for kind in ["secrets", "configs"] {
+        let spec = r#"{"Name":"site","Data":"eA=="}"#;
+        assert_eq!(served.ask(&format!("POST /{kind}/create"), spec).0, 201);
+        let (_, object) = served.ask(&format!("GET /{kind}/site"), "");
+        let object: serde_json::Value = serde_json::from_str(&object).expect("it is JSON");
+        let version = object["Version"]["Index"].as_u64().expect("it has a version");
+        let update = |name: &str, version: u64| format!("POST /{kind}/{name}/update?version={version}");
+        assert_eq!(served.ask(&update("site", version), spec).0, 200);
+        assert_eq!(served.ask(&update("other", version), spec).0, 404);
+        assert_eq!(served.ask(&update("site", version), &spec.replace("site", "other")).0, 400);
+        assert_eq!(served.ask(&update("site", version), &spec.replace("eA", "eQ")).0, 400);
+        assert_eq!(served.ask(&update("site", version - 1), spec).0, 500);
+        let worker = UnixStream::connect(&worker).expect("it listens");
+        assert_eq!(exchange(worker, &update("site", version), "Host: docker\r\n", spec).0, 503);
+    }
 }
 
 #[test]

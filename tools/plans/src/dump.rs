@@ -7,13 +7,15 @@ mod digest;
 mod objects;
 mod proxies;
 mod recognize;
+mod unchanged;
 
 use scenarios::dump::Dump;
 use serde_json::{Value, json};
 
 pub use self::digest::{Digests, KEY_VARIABLE};
 pub(crate) use self::proxies::is_readable_label;
-pub(crate) use self::recognize::{has_digest, is_other_content, recognize};
+pub(crate) use self::recognize::{has_digest, recognize, take_unknown};
+pub(crate) use self::unchanged::{adopt_defaults, leaves_alone, name_predefined_networks};
 
 /// The first key of the first object. Its value is the version of the format.
 const MARK: &str = "SwarmSimDump";

@@ -13,6 +13,7 @@ use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::sync::Arc;
 
 use scenarios::deploy_of_objects;
+use scenarios::dump::Dump;
 use sim_core::model::command::StackDeploy;
 use stacks::api::ConfigSpec;
 use stacks::{FileError, Objects, Stack, StackError};
@@ -23,6 +24,7 @@ pub(crate) use self::reader::read_stack;
 pub use self::reader::relative;
 use self::reader::{Reader, Side};
 use crate::assumption::Assumption;
+use crate::dump::{name_predefined_networks, recognize, take_unknown};
 use crate::question::{PlanError, Question, Target};
 use crate::unknown::{Unknown, UnknownSetting};
 use crate::words::key;
@@ -78,6 +80,8 @@ pub(crate) struct Sides {
     pub(crate) deploy: StackDeploy,
     pub(crate) was: Option<StackDeploy>,
     pub(crate) was_stack: Option<Stack>,
+    /// The dump of the question, with the values of the new files in place of their digests.
+    pub(crate) dump: Option<Dump>,
     pub(crate) unknown: Unknown,
     pub(crate) gaps: Gaps,
     pub(crate) assumptions: Vec<Assumption>,
@@ -148,14 +152,19 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
         unknown.old_settings.clone_from(&old.settings);
     }
     let images = shown::unknown_tags(&new.objects, old.as_ref().map(|old| &old.objects), &name, &unknown);
-    if let (Target::Dump { dump, .. }, true) = (question.cluster, inputs.allows_unknown) {
-        assumptions.extend(counterpart::adopt(
-            &mut new,
-            &name,
-            dump,
-            &question.client.variables,
-            &mut unknown,
-        ));
+    let mut dump = None;
+    if let Target::Dump { dump: given, .. } = question.cluster {
+        let dump = dump.insert(given.clone());
+        name_predefined_networks(dump, &new.objects);
+        recognize(dump, &mut new.objects, &question.client.variables)?;
+        if inputs.allows_unknown {
+            assumptions.extend(counterpart::adopt(&mut new, &name, dump, &mut unknown));
+            assumptions.extend(take_unknown(dump, &mut new.objects, &name, &unknown));
+        }
+        if !unknown.is_empty() {
+            // A digest covers the name of its label, which may have been unknown so far.
+            recognize(dump, &mut new.objects, &question.client.variables)?;
+        }
     }
     assumptions.extend(shown::unknown_replicas(&new.settings, &new.objects, &name));
     unknown.settings = new.settings;
@@ -166,7 +175,7 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
     deploy.prune = question.prune;
     let old = old.map(|old| deploy_of_objects(&name, &old.stack, old.objects).map(|was| (was, old.stack)));
     let (was, was_stack) = old.transpose().map_err(failure)?.unzip();
-    Ok(Sides { stack: new.stack, deploy, was, was_stack, unknown, gaps, assumptions })
+    Ok(Sides { stack: new.stack, deploy, was, was_stack, dump, unknown, gaps, assumptions })
 }
 
 fn missing_files(

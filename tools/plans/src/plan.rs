@@ -401,7 +401,8 @@ fn service(runs: &Runs<'_>, name: &str) -> ServicePlan {
         (Some(before), Some(after)) => differences(before, after, &|id| network(runs, id)),
         _ => Vec::new(),
     };
-    let touched = seen.iter().any(|run| run.replaced + run.new + run.stopped > 0);
+    let touched = seen.iter().any(|run| run.replaced + run.new + run.stopped > 0)
+        && !crate::dump::leaves_alone(runs.prepared, first);
     let action = match (&first.before, &first.after) {
         (_, None) => Action::Remove,
         (None, _) => Action::Create,

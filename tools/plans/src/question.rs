@@ -187,7 +187,7 @@ impl Question<'_> {
         images: Option<&ImagesFile>,
         inputs: &Inputs,
     ) -> Result<Prepared, PlanError> {
-        let Sides { stack, deploy, was, was_stack, unknown, gaps, mut assumptions } =
+        let Sides { stack, deploy, was, was_stack, dump, unknown, gaps, mut assumptions } =
             inputs::read(self, inputs)?;
         let keys = stack.service_keys();
         let services: BTreeSet<&str> = keys.iter().map(|(service, _)| service.as_str()).collect();
@@ -200,7 +200,7 @@ impl Question<'_> {
             });
         }
         let mut basis = Basis { has_older_files: was.is_some(), ..Basis::default() };
-        let mut setup = self.cluster(&mut basis, &[Some(&deploy), was.as_ref()])?;
+        let mut setup = self.cluster(&mut basis, dump.as_ref(), &[Some(&deploy), was.as_ref()])?;
         let pins = match self.cluster {
             Target::Nodes { .. } => {
                 provide_prerequisites(&mut setup, &deploy, was.as_ref(), &mut assumptions)
@@ -332,13 +332,18 @@ impl Question<'_> {
         }
     }
 
-    fn cluster(&self, basis: &mut Basis, deploys: &[Option<&StackDeploy>]) -> Result<Setup, PlanError> {
+    fn cluster(
+        &self,
+        basis: &mut Basis,
+        recognized: Option<&Dump>,
+        deploys: &[Option<&StackDeploy>],
+    ) -> Result<Setup, PlanError> {
         let parse = |text: &str, name: &str| {
             Scenario::parse(text, name, &ScenarioOptions::default()).map_err(PlanError::Cluster)
         };
         let setup = match self.cluster {
             Target::Dump { dump, name } => {
-                let scenario = parse(&dump.to_scenario(Values::Keep).text, name)?;
+                let scenario = parse(&recognized.unwrap_or(dump).to_scenario(Values::Keep).text, name)?;
                 basis.cluster = Some(name.to_owned());
                 basis.taken_at = dump.taken_at;
                 let age = dump.taken_at.zip(self.now).and_then(|(taken, now)| now.duration_since(taken).ok());
@@ -349,8 +354,8 @@ impl Question<'_> {
                 basis.versions = dump.services.iter().map(version).collect();
                 let mut setup = scenario.setup;
                 setup.initial.existing.services.iter_mut().for_each(resolve_images);
-                for deploy in deploys.iter().flatten() {
-                    crate::dump::recognize(&mut setup.initial.existing, deploy, &self.client.variables)?;
+                for service in &mut setup.initial.existing.services {
+                    deploys.iter().flatten().for_each(|deploy| crate::dump::adopt_defaults(service, deploy));
                 }
                 setup
             }

@@ -1,16 +1,19 @@
 //! Conceals the objects of a dump. A value of a variable, label or option becomes a digest unless a rule here names it.
 use std::collections::{BTreeMap, BTreeSet};
 
+use scenarios::api::convert;
 use scenarios::dump::Dump;
 use scenarios::known_images;
-use sim_core::model::command::{STACK_IMAGE_LABEL, STACK_LABEL};
+use sim_core::model::command::{STACK_IMAGE_LABEL, STACK_LABEL, ServiceCreate};
 use stacks::api::{Pairs, ServiceSpec, TaskSpec};
 
 use super::arguments;
 use super::digest::{Digests, HIDDEN};
 use super::proxies::{self, Readers};
+use crate::calls;
 
-/// The name under which the source of a credential spec is digested.
+/// The names that digests cover for the content of a config, and for the source of a credential spec.
+pub(super) const CONFIG: &str = "config content";
 pub(super) const CREDENTIAL_SPEC: &str = "credential spec";
 
 /// Readable values of the volume option `type`.
@@ -52,15 +55,36 @@ struct Concealer<'a> {
     readers: Readers,
     /// The variables with which known images move their data.
     data_variables: BTreeSet<&'static str>,
-    /// The addresses of the services that an entry of an environment names.
-    addresses: BTreeMap<String, String>,
+    /// By the ID of each service.
+    addresses: BTreeMap<String, Addresses>,
+}
+
+/// The services that entries of an environment name, by entry: `tcp://db:5432,`.
+type Addresses = BTreeMap<String, String>;
+
+fn addresses(dump: &Dump) -> BTreeMap<String, Addresses> {
+    let converted =
+        dump.services.iter().filter_map(|service| convert::service(&service.spec.clone().into()).ok());
+    let converted: Vec<ServiceCreate> = converted.collect();
+    let by_name: BTreeMap<&String, _> =
+        dump.services.iter().map(|service| (&service.spec.name, service)).collect();
+    let mut all: BTreeMap<String, Addresses> = BTreeMap::new();
+    for call in calls::of(&converted.iter().collect::<Vec<_>>()) {
+        let (caller, start) = (by_name[&call.caller], format!("{}=", call.variable));
+        let env = &caller.spec.task_template.container_spec.env;
+        let Some(entry) = env.iter().rfind(|entry| entry.starts_with(&start)) else { continue };
+        let port = call.port.map_or(String::new(), |port| format!(":{port}"));
+        let known = all.entry(caller.id.clone()).or_default().entry(entry.clone()).or_default();
+        known.extend(["tcp://", &call.host, &port, ","]);
+    }
+    all
 }
 
 pub(super) fn conceal(dump: &mut Dump, digests: &Digests) {
     let mut readers = Readers::default();
     dump.services.iter().for_each(|service| readers.add(&service.spec.task_template.container_spec));
     let data_variables = known_images::all().iter().flat_map(|image| image.data_values("variable")).collect();
-    let concealer = Concealer { digests, readers, data_variables, addresses: BTreeMap::new() };
+    let concealer = Concealer { digests, readers, data_variables, addresses: addresses(dump) };
     for node in &mut dump.nodes {
         node.status.message.clear();
     }
@@ -82,14 +106,14 @@ pub(super) fn conceal(dump: &mut Dump, digests: &Digests) {
     for config in &mut dump.configs {
         concealer.labels(&mut config.labels);
         if !config.data.is_empty() {
-            config.data = digests.of(&config.name, &config.data).into_bytes();
+            config.data = digests.of(CONFIG, &config.data).into_bytes();
         }
         config.templating.iter_mut().for_each(|driver| concealer.all(&mut driver.options));
     }
     for service in &mut dump.services {
         std::iter::once(&mut service.spec)
             .chain(&mut service.previous_spec)
-            .for_each(|spec| concealer.service(spec));
+            .for_each(|spec| concealer.service(&service.id, spec));
         service.update_status.iter_mut().for_each(|status| status.message.clear());
     }
     // Most tasks of a service have the same spec.
@@ -99,7 +123,7 @@ pub(super) fn conceal(dump: &mut Dump, digests: &Digests) {
             Some((_, concealed)) => task.spec = concealed.clone(),
             None => {
                 let plain = task.spec.clone();
-                concealer.task(&mut task.spec);
+                concealer.task(&task.service_id, &mut task.spec);
                 latest.insert(task.service_id.clone(), (plain, task.spec.clone()));
             }
         }
@@ -109,19 +133,19 @@ pub(super) fn conceal(dump: &mut Dump, digests: &Digests) {
 }
 
 impl Concealer<'_> {
-    fn service(&self, spec: &mut ServiceSpec) {
+    fn service(&self, id: &str, spec: &mut ServiceSpec) {
         self.labels(&mut spec.labels);
-        self.task(&mut spec.task_template);
+        self.task(id, &mut spec.task_template);
     }
 
-    fn task(&self, task: &mut TaskSpec) {
+    fn task(&self, service_id: &str, task: &mut TaskSpec) {
         task.log_driver.iter_mut().for_each(|driver| self.all(&mut driver.options));
         task.networks.iter_mut().for_each(|network| self.all(&mut network.driver_opts));
         let container = &mut task.container_spec;
         self.labels(&mut container.labels);
         self.all(&mut container.sysctls);
         let targets: Vec<&str> = container.mounts.iter().map(|mount| mount.target.as_str()).collect();
-        container.env.iter_mut().for_each(|entry| *entry = self.variable(entry, &targets));
+        container.env.iter_mut().for_each(|entry| *entry = self.variable(service_id, entry, &targets));
         arguments::conceal_command(&mut container.command, &mut container.args, self.digests);
         container
             .healthcheck
@@ -140,7 +164,7 @@ impl Concealer<'_> {
     }
 
     /// An entry of the environment of a container that mounts something at `targets`.
-    fn variable(&self, entry: &str, targets: &[&str]) -> String {
+    fn variable(&self, service_id: &str, entry: &str, targets: &[&str]) -> String {
         let Some((name, value)) = entry.split_once('=') else { return entry.to_owned() };
         let is_readable = value.is_empty()
             || self.data_variables.contains(name) && value.starts_with('/') && is_place(value)
@@ -152,8 +176,8 @@ impl Concealer<'_> {
         let mount = targets.iter().map(|target| target.trim_end_matches('/'));
         let mount =
             mount.filter(|target| std::path::Path::new(value).starts_with(target) && !target.is_empty());
-        let known = self.addresses.get(entry).map(String::as_str).or(mount.max());
-        let known = known.map_or(String::new(), |known| format!("{known}/"));
+        let addresses = self.addresses.get(service_id).and_then(|addresses| addresses.get(entry));
+        let known = addresses.cloned().or(mount.max().map(|target| format!("{target}/"))).unwrap_or_default();
         format!("{name}={known}{}", self.digests.of(name, value))
     }
 

@@ -36,9 +36,10 @@ const ENGINE_FLAGS: [&str; 4] =
     ["providers.docker.endpoint", "providers.swarm.endpoint", "sockets", "docker-sockets"];
 
 /// Labels of Traefik, except rules.
-const TRAEFIK_LABELS: [&str; 19] = [
+const TRAEFIK_LABELS: [&str; 20] = [
     "traefik.enable",
     "traefik.port",
+    "traefik.*.port",
     "traefik.docker.lbswarm",
     "traefik.docker.network",
     "traefik.swarm.lbswarm",
@@ -116,6 +117,14 @@ impl Readers {
     pub(super) fn label(&self, name: &str, value: &str, digest: &str) -> Option<String> {
         if matches("traefik.*.routers.*.rule", name) {
             return rule(value, digest);
+        }
+        // Traefik 1 has `traefik.frontend.rule`, perhaps with a segment: `Host:a.test;PathPrefix:/a`.
+        if ["traefik.frontend.rule", "traefik.*.frontend.rule"].iter().any(|label| matches(label, name)) {
+            let is_readable = |part: &str| {
+                let function = part.split(':').next().unwrap_or(part).trim().to_ascii_lowercase();
+                RULE_FUNCTIONS.contains(&function.trim_end_matches("strip"))
+            };
+            return value.split(';').all(is_readable).then(|| value.to_owned());
         }
         let selects = |constraint: &String| {
             ['`', '"'].iter().any(|quote| constraint.contains(&format!("({quote}{name}{quote}")))

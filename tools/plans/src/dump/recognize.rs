@@ -1,60 +1,65 @@
-//! Finds the values of stack files in the cluster of a dump, which has them as digests or with defaults filled in.
-use std::collections::BTreeMap;
-use std::sync::Arc;
+//! Finds the values of stack files among the digests of a dump.
+use std::collections::{BTreeMap, BTreeSet};
 
-use sim_core::kernel::SimDuration;
-use sim_core::model::command::{ServiceCreate, StackDeploy};
-use sim_core::model::setup::{ExistingObjects, ExistingService};
-use sim_core::model::spec::{ContainerOptions, DEFAULT_RESTART_DELAY};
-use sim_core::model::{FileSpec, Labels, NetworkSpec, RestartCondition, RestartPolicy, TaskSpec};
-use stacks::api::ConfigSpec;
+use scenarios::dump::Dump;
+use stacks::Objects;
+use stacks::api::{Pairs, ServiceSpec, TaskSpec};
 
 use super::digest::{self, Digests, KEY_VARIABLE};
-use super::objects::CREDENTIAL_SPEC;
+use super::objects::{CONFIG, CREDENTIAL_SPEC};
+use crate::assumption::Assumption;
 use crate::question::PlanError;
+use crate::unknown::Unknown;
+use crate::words::{key, list, plain};
 
-/// Gets a value with its name, and returns what replaces it.
-type Visitor<'a> = dyn FnMut(&str, &str) -> Option<String> + 'a;
+/// The most salts in the files of a dump. Each call of `swarm-sim dump` has one.
+const SALTS_MAX: usize = 16;
 
-/// Replaces each digest in a cluster by its value, if the deployment has that value. The remaining digests differ from all
-/// values of the deployment, as the values behind them do. `variables` may have the key.
+/// Where a value is in its service.
+#[derive(Clone, Copy)]
+struct Place<'a> {
+    /// The key of stack files: `environment`.
+    key: &'static str,
+    /// The target of a mount, a network or the position of an argument.
+    within: &'a str,
+    /// The name that its digest covers.
+    name: &'a str,
+}
+
+type Visitor<'a> = dyn FnMut(Place<'_>, &mut String) + 'a;
+
+/// Replaces each digest by its value, if the objects of a stack have that value. The remaining digests differ from all
+/// values of the stack, as the values behind them do. `variables` may have the key.
 ///
 /// # Errors
 /// If the digests were made with a key, and that is missing or another one.
 pub(crate) fn recognize(
-    existing: &mut ExistingObjects,
-    deploy: &StackDeploy,
+    dump: &mut Dump,
+    objects: &mut Objects,
     variables: &BTreeMap<String, String>,
 ) -> Result<(), PlanError> {
-    let key = variables.get(KEY_VARIABLE).map(String::as_str).filter(|key| !key.is_empty());
-    let mut dictionary = Dictionary { deploy, key, salts: BTreeMap::new() };
-    for file in &mut existing.files {
-        let Some((digest, salt)) = str::from_utf8(&file.data).ok().and_then(digest::find) else { continue };
-        let Some(known) = dictionary.of(salt) else { continue };
-        let name = &file.annotations.name;
-        let mut own =
-            deploy.files.iter().filter(|own| own.kind == file.kind && own.annotations.name == *name);
-        if let Some(own) = own.find(|own| known.digests.of(name, &*own.data) == digest) {
-            file.data.clone_from(&own.data);
+    let (mut values, mut contents) = (BTreeMap::new(), BTreeMap::new());
+    for digests in digests_of(dump, variables)? {
+        visit_objects(objects, &mut |place, value| {
+            values.insert(digests.of(place.name, &*value), value.clone());
+        });
+        for config in &objects.configs {
+            contents.insert(digests.of(CONFIG, &config.data).into_bytes(), config.data.clone());
         }
     }
-    let services = existing.services.iter_mut().flat_map(|service| {
-        let older = service.tasks.iter_mut().filter_map(|task| task.older.as_deref_mut());
-        std::iter::once(&mut service.create).chain(&mut service.previous).chain(older)
-    });
-    visit(services, &mut existing.networks, &mut existing.files, &mut |_, value| {
-        let (digest, salt) = digest::find(value)?;
-        dictionary.of(salt)?.values.get(digest).cloned()
-    });
-    if dictionary.salts.values().any(Option::is_none) {
-        let problem = match key {
-            Some(_) => format!("the dump was made with another key than the one in {KEY_VARIABLE}"),
-            None => "the dump was made with a key, without which its values cannot be compared".to_owned(),
-        };
-        let help = format!("set {KEY_VARIABLE} as it was set for `swarm-sim dump`");
-        return Err(PlanError::Refused { problem, help });
+    let restore: &mut Visitor<'_> = &mut |_, value| {
+        if let Some(known) = digest::find(value).and_then(|(digest, _)| values.get(digest)) {
+            value.clone_from(known);
+        }
+    };
+    visit_dump(dump, restore);
+    // The objects have digests where they have taken unknown values from the dump.
+    visit_objects(objects, restore);
+    for config in dump.configs.iter_mut().chain(&mut objects.configs) {
+        if let Some(known) = contents.get(&config.data) {
+            config.data.clone_from(known);
+        }
     }
-    existing.services.iter_mut().for_each(|service| adopt_defaults(service, deploy));
     Ok(())
 }
 
@@ -63,137 +68,126 @@ pub(crate) fn has_digest(value: &str) -> bool {
     digest::find(value).is_some()
 }
 
-/// True if a dump shows that a config has another content than this one. `variables` may have the key.
-pub(crate) fn is_other_content(
-    config: &ConfigSpec,
-    content: &[u8],
-    variables: &BTreeMap<String, String>,
-) -> bool {
-    let Some((digest, salt)) = str::from_utf8(&config.data).ok().and_then(digest::find) else {
-        return !config.data.is_empty() && config.data != content;
-    };
+fn digests_of(dump: &mut Dump, variables: &BTreeMap<String, String>) -> Result<Vec<Digests>, PlanError> {
+    let mut salts = BTreeSet::new();
+    let mut note = |value: &str| salts.extend(digest::find(value).map(|(_, salt)| salt.to_owned()));
+    visit_dump(dump, &mut |_, value| note(value));
+    dump.configs.iter().filter_map(|config| str::from_utf8(&config.data).ok()).for_each(note);
+    if salts.len() > SALTS_MAX {
+        let problem = format!("the files have digests of more than {SALTS_MAX} dumps");
+        return Err(PlanError::Refused {
+            problem,
+            help: "give --cluster one file of `swarm-sim dump`".to_owned(),
+        });
+    }
     let key = variables.get(KEY_VARIABLE).map(String::as_str).filter(|key| !key.is_empty());
-    Digests::of_salt(salt, key).is_some_and(|digests| digests.of(&config.name, content) != digest)
+    salts.iter().map(|salt| Digests::of_salt(salt, key)).collect::<Option<_>>().ok_or_else(|| {
+        let problem = match key {
+            Some(_) => format!("the dump was made with another key than the one in {KEY_VARIABLE}"),
+            None => "the dump was made with a key, without which its values cannot be compared".to_owned(),
+        };
+        PlanError::Refused { problem, help: format!("set {KEY_VARIABLE} as it was set for `swarm-sim dump`") }
+    })
 }
 
-/// The values of a deployment by their digests.
-struct Dictionary<'a> {
-    deploy: &'a StackDeploy,
-    key: Option<&'a str>,
-    /// None for a salt that needs another key.
-    salts: BTreeMap<String, Option<Salted>>,
+/// A value with an unknown part has no digest. It is taken to be the one that its service has in the same place.
+pub(crate) fn take_unknown(
+    dump: &Dump,
+    objects: &mut Objects,
+    stack: &str,
+    unknown: &Unknown,
+) -> Option<Assumption> {
+    let id = |place: Place<'_>| (place.key, place.within.to_owned(), place.name.to_owned());
+    let mut subjects = BTreeSet::new();
+    for spec in objects.services.iter_mut().filter(|_| !unknown.is_empty()) {
+        let Some(deployed) = dump.services.iter().find(|service| service.spec.name == spec.name) else {
+            continue;
+        };
+        let (mut digests, service) = (BTreeMap::new(), key(stack, &deployed.spec.name));
+        visit_service(&mut deployed.spec.clone(), &mut |place, value| {
+            digests.extend(digest::find(value).map(|_| (id(place), value.clone())));
+        });
+        visit_service(spec, &mut |place, value| {
+            let Some(digest) = digests.get(&id(place)).filter(|_| unknown.has_word(value)) else { return };
+            if !unknown.is_word(value) {
+                let name = if place.name.is_empty() { place.key } else { place.name };
+                subjects.insert(plain(&format!("{name} of {service}")));
+            }
+            value.clone_from(digest);
+        });
+    }
+    let subjects: Vec<String> = subjects.into_iter().collect();
+    let text = format!(
+        "Partly unknown, so not compared with the dump's digests and taken to stay: {}.",
+        list(&subjects)
+    );
+    (!subjects.is_empty()).then_some(Assumption { code: "uncompared-values", subjects, text })
 }
 
-struct Salted {
-    digests: Digests,
-    values: BTreeMap<String, String>,
+/// Visits each text that may be a digest.
+fn visit_dump(dump: &mut Dump, visitor: &mut Visitor<'_>) {
+    for service in &mut dump.services {
+        let specs = std::iter::once(&mut service.spec).chain(&mut service.previous_spec);
+        specs.for_each(|spec| visit_service(spec, visitor));
+    }
+    dump.tasks.iter_mut().for_each(|task| visit_task(&mut task.spec, visitor));
+    let networks = dump.networks.iter_mut().flat_map(|network| [&mut network.labels, &mut network.options]);
+    let secrets = dump.secrets.iter_mut().map(|secret| &mut secret.labels);
+    let configs = dump.configs.iter_mut().map(|config| &mut config.labels);
+    networks.chain(secrets).chain(configs).for_each(|pairs| visit_pairs("", "", pairs, visitor));
 }
 
-/// The most salts for which digests are computed. A dump has one.
-const SALTS_MAX: usize = 16;
+fn visit_objects(objects: &mut Objects, visitor: &mut Visitor<'_>) {
+    objects.services.iter_mut().for_each(|spec| visit_service(spec, visitor));
+    let networks =
+        objects.networks.iter_mut().flat_map(|network| [&mut network.labels, &mut network.options]);
+    let secrets = objects.secrets.iter_mut().map(|secret| &mut secret.labels);
+    let configs = objects.configs.iter_mut().map(|config| &mut config.labels);
+    networks.chain(secrets).chain(configs).for_each(|pairs| visit_pairs("", "", pairs, visitor));
+}
 
-impl Dictionary<'_> {
-    fn of(&mut self, salt: &str) -> Option<&Salted> {
-        if !self.salts.contains_key(salt) && self.salts.len() < SALTS_MAX {
-            let salted = Digests::of_salt(salt, self.key).map(|digests| {
-                let (mut own, mut values) = (self.deploy.clone(), BTreeMap::new());
-                visit(own.services.iter_mut(), &mut own.networks, &mut own.files, &mut |name, value| {
-                    values.insert(digests.of(name, value), value.to_owned());
-                    None
-                });
-                Salted { digests, values }
-            });
-            self.salts.insert(salt.to_owned(), salted);
+fn visit_service(spec: &mut ServiceSpec, visitor: &mut Visitor<'_>) {
+    visit_pairs("deploy.labels", "", &mut spec.labels, visitor);
+    visit_task(&mut spec.task_template, visitor);
+}
+
+fn visit_task(task: &mut TaskSpec, visitor: &mut Visitor<'_>) {
+    for (index, network) in task.networks.iter_mut().enumerate() {
+        visit_pairs("networks", &index.to_string(), &mut network.driver_opts, visitor);
+    }
+    task.log_driver.iter_mut().for_each(|driver| visit_pairs("logging", "", &mut driver.options, visitor));
+    let container = &mut task.container_spec;
+    visit_pairs("labels", "", &mut container.labels, visitor);
+    visit_pairs("sysctls", "", &mut container.sysctls, visitor);
+    for source in
+        container.privileges.credential_spec.iter_mut().flat_map(|spec| [&mut spec.file, &mut spec.registry])
+    {
+        if !source.is_empty() {
+            visitor(Place { key: "credential_spec", within: "", name: CREDENTIAL_SPEC }, source);
         }
-        self.salts.get(salt)?.as_ref()
     }
-}
-
-/// Visits each text that a dump may have as a digest.
-fn visit<'a>(
-    services: impl Iterator<Item = &'a mut ServiceCreate>,
-    networks: &mut [NetworkSpec],
-    files: &mut [FileSpec],
-    visitor: &mut Visitor<'_>,
-) {
-    services.for_each(|create| visit_service(create, visitor));
-    for network in networks {
-        visit_pairs(&mut network.annotations.labels, visitor);
-        visit_pairs(&mut network.options, visitor);
-    }
-    for file in files {
-        visit_pairs(&mut file.annotations.labels, visitor);
-        for driver in file.driver.iter_mut().chain(&mut file.templating) {
-            visit_pairs(&mut driver.options, visitor);
-        }
-    }
-}
-
-fn visit_service(create: &mut ServiceCreate, visitor: &mut Visitor<'_>) {
-    visit_pairs(&mut create.spec.annotations.labels, visitor);
-    create.networks.iter_mut().for_each(|network| visit_pairs(&mut network.driver_options, visitor));
-    let task = Arc::make_mut(&mut create.spec.task);
-    task.log_driver.iter_mut().for_each(|driver| visit_pairs(&mut driver.options, visitor));
-    let mut options = ContainerOptions::of(&task.container);
-    visit_pairs(&mut options.sysctls, visitor);
-    options.credential_spec.iter_mut().for_each(|(_, source)| visit_value(CREDENTIAL_SPEC, source, visitor));
-    let container = &mut task.container;
-    container.other = options.to_text();
-    visit_pairs(&mut container.labels, visitor);
     for entry in &mut container.env {
-        if let Some((name, value)) = entry.split_once('=')
-            && let Some(value) = visitor(name, value)
-        {
-            *entry = format!("{name}={value}");
-        }
+        let Some(at) = entry.find('=') else { continue };
+        let mut value = entry.split_off(at + 1);
+        visitor(Place { key: "environment", within: "", name: &entry[..at] }, &mut value);
+        entry.push_str(&value);
     }
-    let check = container.health.iter_mut().flat_map(|check| &mut check.test);
-    for argument in container.command.iter_mut().chain(&mut container.args).chain(check) {
-        visit_value("", argument, visitor);
+    let check = container.healthcheck.iter_mut().map(|check| ("healthcheck", &mut check.test));
+    for (key, line) in check.chain([("entrypoint", &mut container.command), ("command", &mut container.args)])
+    {
+        for (index, argument) in line.iter_mut().enumerate() {
+            visitor(Place { key, within: &index.to_string(), name: "" }, argument);
+        }
     }
     for mount in &mut container.mounts {
-        visit_pairs(&mut mount.options.labels, visitor);
-        visit_pairs(&mut mount.options.driver, visitor);
+        let Some(volume) = &mut mount.volume_options else { continue };
+        visit_pairs("volumes.labels", &mount.target, &mut volume.labels, visitor);
+        if let Some(driver) = &mut volume.driver_config {
+            visit_pairs("volumes.driver_opts", &mount.target, &mut driver.options, visitor);
+        }
     }
 }
 
-fn visit_pairs(pairs: &mut Labels, visitor: &mut Visitor<'_>) {
-    pairs.iter_mut().for_each(|(name, value)| visit_value(name, value, visitor));
-}
-
-fn visit_value(name: &str, value: &mut String, visitor: &mut Visitor<'_>) {
-    if let Some(other) = visitor(name, value) {
-        *value = other;
-    }
-}
-
-/// `docker service inspect` fills in defaults, and only tasks show whether they were written out. Without a task, they
-/// are taken to be written as in the deployment.
-fn adopt_defaults(service: &mut ExistingService, deploy: &StackDeploy) {
-    let name = &service.create.spec.annotations.name;
-    let own = deploy.services.iter().find(|own| own.spec.annotations.name == *name);
-    let Some(own) = own.filter(|_| service.tasks.is_empty()).map(|own| &*own.spec.task) else { return };
-    let grace = |task: &TaskSpec| task.container.stop_grace_period.unwrap_or(SimDuration::from_secs(10));
-    let restart = |task: &TaskSpec| {
-        let always = RestartPolicy { condition: RestartCondition::Any, ..RestartPolicy::default() };
-        let RestartPolicy { condition, delay, max_attempts, window } = task.restart.unwrap_or(always);
-        (condition, delay.unwrap_or(DEFAULT_RESTART_DELAY), max_attempts, window.unwrap_or_default())
-    };
-    let amounts = |task: &TaskSpec| {
-        let resources = task.resources.clone().unwrap_or_default();
-        (resources.limits.unwrap_or_default(), resources.reservations.unwrap_or_default())
-    };
-    let task = Arc::make_mut(&mut service.create.spec.task);
-    if grace(task) == grace(own) {
-        task.container.stop_grace_period = own.container.stop_grace_period;
-    }
-    if restart(task) == restart(own) {
-        task.restart = own.restart;
-    }
-    if amounts(task) == amounts(own) {
-        task.resources.clone_from(&own.resources);
-    }
-    let mut options = ContainerOptions::of(&task.container);
-    options.init = options.init.or(ContainerOptions::of(&own.container).init.filter(|init| !init));
-    task.container.other = options.to_text();
+fn visit_pairs(key: &'static str, within: &str, pairs: &mut Pairs, visitor: &mut Visitor<'_>) {
+    pairs.iter_mut().for_each(|(name, value)| visitor(Place { key, within, name }, value));
 }

@@ -11,7 +11,6 @@ use stacks::{IMAGE_LABEL, Objects};
 use super::Draft;
 use crate::assumed::provide_objects;
 use crate::assumption::Assumption;
-use crate::dump::{has_digest, is_other_content};
 use crate::unknown::{Missing, Unknown, UnknownSetting};
 use crate::words::{key, list};
 
@@ -122,13 +121,7 @@ fn rename(objects: &mut Objects, names: &BTreeMap<String, String>) {
 }
 
 /// Takes what is unknown in the new files from the services of a dump.
-pub(super) fn adopt(
-    new: &mut Draft,
-    stack: &str,
-    dump: &Dump,
-    variables: &BTreeMap<String, String>,
-    unknown: &mut Unknown,
-) -> Vec<Assumption> {
+pub(super) fn adopt(new: &mut Draft, stack: &str, dump: &Dump, unknown: &mut Unknown) -> Vec<Assumption> {
     let deployed = dump
         .services
         .iter()
@@ -141,7 +134,7 @@ pub(super) fn adopt(
         let mut same = used.iter().filter(|config| unknown.matches(name, &config.name)).peekable();
         unknown.file_with(data).is_none()
             && same.peek().is_some()
-            && same.all(|config| is_other_content(config, data, variables))
+            && same.all(|config| !config.data.is_empty() && config.data != *data)
     };
     let mut assumptions: Vec<Assumption> =
         rename_edited(&mut new.objects, unknown, is_edited).into_iter().collect();
@@ -247,13 +240,7 @@ struct Adoption<'a> {
 
 impl Adoption<'_> {
     fn can_mean(&self, ours: &str, theirs: &str) -> bool {
-        // Of a concealed value, only the name before it can be compared.
-        let has_same_name = || match theirs.split_once('=').filter(|(name, _)| !has_digest(name)) {
-            Some((name, _)) => ours.split('=').next().is_some_and(|own| self.unknown.matches(own, name)),
-            None => true,
-        };
-        self.unknown.has_word(ours)
-            && (self.unknown.matches(ours, theirs) || has_digest(theirs) && has_same_name())
+        self.unknown.has_word(ours) && self.unknown.matches(ours, theirs)
     }
 
     fn value(&mut self, ours: &mut Value, theirs: &Value) {
@@ -268,9 +255,12 @@ impl Adoption<'_> {
     }
 
     fn object(&mut self, ours: &mut Map<String, Value>, theirs: &Map<String, Value>) {
-        // The source of a mount that is wholly unknown may be a volume as well as a path.
-        let source = ours.get("Source").and_then(Value::as_str).map(|source| source.trim_start_matches('/'));
-        if source.is_some_and(|source| self.unknown.is_word(source)) {
+        // The source of a mount that begins with something unknown may be a volume as well as a path.
+        let deployed = theirs.get("Source").and_then(Value::as_str).unwrap_or_default();
+        let is_deployed = |source: &str| {
+            self.unknown.starts_with_word(source.trim_start_matches('/')) && self.can_mean(source, deployed)
+        };
+        if ours.get("Source").and_then(Value::as_str).is_some_and(is_deployed) {
             for key in ["Type", "VolumeOptions"] {
                 ours.remove(key);
                 ours.extend(theirs.get(key).map(|value| (key.to_owned(), value.clone())));

@@ -1,0 +1,183 @@
+//! What a dump hides, what it keeps, and what a plan can still tell from it.
+use std::fs::File;
+
+use serde_json::{Value, json};
+
+use super::Stub;
+use super::redeployment::deployed;
+use crate::common::finish;
+
+/// Has `SECRET` in each place that a dump conceals.
+const STACK: &str = r#"
+version: "3.9"
+services:
+  proxy:
+    image: traefik:v3.1
+    command: [--providers.swarm.network=shop_front, --entrypoints.web.address, ":80", --hub.token=SECRET, --key, SECRET,
+      "--providers.swarm.constraints=Label(`tier`, `public`)"]
+    environment: { CF_TOKEN: SECRET, TRAEFIK_PROVIDERS_SWARM_ENDPOINT: "tcp://a:SECRET@engine" }
+    ports: ["80:80"]
+    volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
+    networks: [front]
+  web:
+    image: app:1
+    entrypoint: [SECRET, -pSECRET]
+    command: [SECRET=, /SECRET, --SECRET]
+    environment: { DATABASE_URL: "postgres://app:SECRET@db:5432/SECRET", TOKEN: SECRET-1, MODE: "" }
+    labels: { own: SECRET, caddy.basicauth.admin: SECRET, caddy.reverse_proxy: "http://a:SECRET@web" }
+    healthcheck: { test: "curl -u 'a:SECRET b' localhost || exit 1", interval: 1s }
+    logging: { driver: splunk, options: { splunk-token: SECRET } }
+    sysctls: { kernel.domainname: SECRET }
+    credential_spec: { file: SECRET.json }
+    networks: [front, back]
+    configs: [site]
+    deploy:
+      labels:
+        tier: public
+        caddy.reverse_proxy.lb_policy: cookie name SECRET
+        traefik.http.routers.web.rule: Host(`shop.test`) || Host(`b.test`) && Header(`X-Token`, `SECRET`)
+        traefik.tcp.routers.other.rule: SECRET
+        traefik.http.services.web.loadbalancer.server.port: 8000
+        traefik.http.middlewares.login.basicauth.users: admin:SECRET
+        traefik.http.middlewares.key.headers.customrequestheaders.key: SECRET
+  db:
+    image: postgres:16
+    command: [sh, -c, "KEY=SECRET; echo SECRET >file && exec postgres -c key=SECRET"]
+    environment: { PGDATA: /var/lib/postgresql/data/main, POSTGRES_PASSWORD: SECRET, KEY: /var/lib/postgresql/data/SECRET }
+    healthcheck: { test: [CMD, check, SECRET], interval: 1s }
+    volumes: ["data:/var/lib/postgresql/data", "share:/share"]
+    networks: [back]
+networks:
+  front: { labels: { own: SECRET } }
+  back: { driver_opts: { key: SECRET } }
+volumes:
+  data: { labels: { own: SECRET }, driver_opts: { type: nfs, o: "addr=10.0.0.9,password=SECRET", device: ":/export" } }
+  share: { driver_opts: { type: cifs, o: "password=SECRET", device: "//a:SECRET@nas/share", key: SECRET } }
+configs:
+  site: { file: site.conf, labels: { own: SECRET } }
+"#;
+
+/// `SECRET` in base64.
+const CONFIG_DATA: &str = "U0VDUkVU";
+
+/// A cluster that runs [`STACK`], and a folder with its files.
+fn cluster(name: &str) -> Stub {
+    let mut objects = deployed(&[STACK], b"SECRET");
+    for (kind, object) in &mut objects {
+        if *kind == "service" {
+            object["PreviousSpec"] = object["Spec"].clone();
+            object["PreviousSpec"]["TaskTemplate"]["Networks"][0]["DriverOpts"] = json!({ "key": "SECRET" });
+            object["UpdateStatus"] = json!({ "State": "completed", "Message": "SECRET" });
+            object["Spec"]["TaskTemplate"]["FutureField"] = "SECRET".into();
+        }
+    }
+    let mut failed = objects.iter().find(|(kind, _)| *kind == "task").expect("tasks run").1.clone();
+    (failed["ID"], failed["DesiredState"]) = ("failed".into(), "shutdown".into());
+    failed["Status"] =
+        json!({ "State": "failed", "Message": "SECRET", "Err": "task: non-zero exit (3): SECRET" });
+    let driver = json!({ "Name": "vault", "Options": { "token": "SECRET" } });
+    let secret = json!({ "Name": "key", "Labels": { "own": "SECRET" }, "Driver": driver });
+    objects.extend([("task", failed), ("secret", json!({ "ID": "key", "Version": {}, "Spec": secret }))]);
+    let stub = Stub::new(name, &objects);
+    stub.swarm(&json!({ "LocalNodeState": "active", "ControlAvailable": true, "JoinTokens": { "Worker": "SECRET" } }));
+    stub.write("stack.yml", STACK);
+    stub.write("site.conf", "SECRET");
+    stub
+}
+
+fn plan(stub: &Stub) -> Value {
+    let text =
+        stub.output("plan -c stack.yml --stack shop --cluster dump.json --format json --fail-on never");
+    assert!(!text.contains("SECRET") && !text.contains("(digest-"), "{text}");
+    serde_json::from_str(&text).expect("it is JSON")
+}
+
+#[test]
+fn a_dump_has_no_secret_and_keeps_what_is_simulated() {
+    let stub = cluster("dump-secrets");
+    assert!(stub.read("objects/config").contains(CONFIG_DATA));
+    let ran = stub.run("dump");
+    let dump = ran.stdout;
+    assert!(ran.stderr.contains("`TaskTemplate.FutureField` is not simulated"), "{}", ran.stderr);
+    for text in [&dump, &ran.stderr] {
+        assert!(
+            !text.contains("SECRET") && !text.contains(CONFIG_DATA) && !text.contains("CERTIFICATE"),
+            "{text}"
+        );
+    }
+    for kept in [
+        r#""--providers.swarm.network=shop_front","--entrypoints.web.address",":80""#,
+        "Host(`shop.test`) || Host(`b.test`) && Header(`(digest-",
+        r#"loadbalancer.server.port":"8000""#,
+        r#""tier":"public""#,
+        "DATABASE_URL=tcp://db:5432,(digest-",
+        "PGDATA=/var/lib/postgresql/data/main",
+        "&& exec postgres -",
+        r#""device":":/export","o":"addr=10.0.0.9,(digest-"#,
+        r#""type":"nfs""#,
+        "task: non-zero exit (3): (hidden)",
+    ] {
+        assert!(dump.contains(kept), "{kept} is missing in {dump}");
+    }
+    let digest = |dump: &str| dump.split("\"TOKEN=").nth(1).expect("it is there")[..58].to_owned();
+    assert_ne!(digest(&dump), digest(&stub.output("dump")), "each dump has its own salt");
+    stub.write("dump.json", &dump);
+    assert!(stub.output("import dump.json").contains("DATABASE_URL=tcp://db:5432"));
+    assert!(stub.output("run dump.json --until 10s").contains("shop_web"));
+    assert!(stub.output("survive dump.json --orders 1").contains("shop_db"));
+}
+
+#[test]
+fn a_plan_tells_changed_values_from_unchanged_ones() {
+    let stub = cluster("dump-compare");
+    stub.output("dump -o dump.json");
+    let mut piped = stub.command("plan -c stack.yml --cluster -");
+    piped.stdin(File::open(stub.0.join("dump.json")).expect("it is written"));
+    let piped = finish(piped);
+    assert!(piped.stdout.contains("nothing changes"), "{}{}", piped.stdout, piped.stderr);
+    stub.write("stack.yml", &STACK.replace("SECRET-1", "SECRET-2").replace("admin:SECRET", "root:SECRET"));
+    let changed = plan(&stub);
+    let services = changed["services"].as_array().expect("a list");
+    let fields = services.iter().flat_map(|service| service["fields"].as_array().expect("a list"));
+    let paths: Vec<&Value> = fields.map(|field| &field["path"]).collect();
+    assert_eq!(paths, ["deploy.labels.traefik.http.middlewares.login.basicauth.users", "environment.TOKEN"]);
+    stub.write("stack.yml", STACK);
+    stub.write("site.conf", "edited");
+    let findings = plan(&stub)["findings"].to_string();
+    assert!(findings.contains("\"refused\"") && findings.contains("shop_site"), "{findings}");
+}
+
+#[test]
+fn values_that_ci_does_not_have_are_taken_to_be_those_of_the_cluster() {
+    let stub = cluster("dump-unknown");
+    stub.output("dump -o dump.json");
+    stub.write(
+        "stack.yml",
+        &STACK.replace("SECRET", "$PRIVATE_VALUE").replace("\"data:", "\"${FOLDER}data:"),
+    );
+    std::fs::remove_file(stub.0.join("site.conf")).expect("it is there");
+    let plan = stub.output("plan -c stack.yml --cluster dump.json --fail-on never");
+    let plan = plan.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(
+        plan.contains("nothing changes") && plan.contains("not compared with the dump's digests"),
+        "{plan}"
+    );
+}
+
+#[test]
+fn a_key_is_not_stored_and_a_plan_needs_it() {
+    let stub = cluster("dump-key");
+    let with_key = |line: &str, key: &str| {
+        let mut command = stub.command(line);
+        command.env("SWARM_SIM_DUMP_KEY", key);
+        finish(command)
+    };
+    assert_eq!(with_key("dump", "").code, 2);
+    assert_eq!(with_key("dump -o dump.json", "long-random-text").code, 0);
+    assert!(!stub.read("dump.json").contains("long-random-text"));
+    let line = "plan -c stack.yml --cluster dump.json";
+    assert!(with_key(line, "long-random-text").stdout.contains("nothing changes"));
+    for (ran, problem) in [(with_key(line, "other"), "another key"), (stub.run(line), "made with a key")] {
+        assert!(ran.code == 2 && ran.stderr.contains(problem), "{}", ran.stderr);
+    }
+}

@@ -1,0 +1,78 @@
+//! What looks like a change in the cluster of a dump although the file is the one that is deployed.
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use scenarios::dump::Dump;
+use sim_core::kernel::SimDuration;
+use sim_core::model::command::StackDeploy;
+use sim_core::model::setup::ExistingService;
+use sim_core::model::spec::{ContainerOptions, DEFAULT_RESTART_DELAY};
+use sim_core::model::{RestartCondition, RestartPolicy, ServiceSpec, TaskSpec};
+use stacks::Objects;
+
+use crate::question::Prepared;
+use crate::trial::ServiceOutcome;
+
+/// True if the deployment gives a service the spec that it and all its tasks have. Tasks that come and go meanwhile were
+/// starting anyway, or end by themselves.
+pub(crate) fn leaves_alone(prepared: &Prepared, seen: &ServiceOutcome) -> bool {
+    let (Some(before), Some(after)) = (&seen.before, &seen.after) else { return false };
+    let comparable = |spec: &ServiceSpec| {
+        let mut task = TaskSpec::clone(&spec.task);
+        task.placement.iter_mut().for_each(|placement| placement.platforms.clear());
+        (task, spec.endpoint.clone(), spec.mode)
+    };
+    let mut existing = prepared.setup.initial.existing.services.iter();
+    let own = existing.find(|service| service.create.spec.annotations.name == after.annotations.name);
+    comparable(before) == comparable(after)
+        && own.is_none_or(|service| service.tasks.iter().all(|task| task.older.is_none()))
+}
+
+/// Only tasks show which IDs the networks `host` and `bridge` have. A service without tasks is on such a network if the
+/// stack says so, and the dump has other networks but not this one.
+pub(crate) fn name_predefined_networks(dump: &mut Dump, objects: &Objects) {
+    let listed: BTreeSet<&String> = dump.networks.iter().map(|network| &network.id).collect();
+    for spec in objects.services.iter().filter(|_| !listed.is_empty()) {
+        let Some(deployed) = dump.services.iter_mut().find(|service| service.spec.name == spec.name) else {
+            continue;
+        };
+        for (theirs, ours) in
+            deployed.spec.task_template.networks.iter_mut().zip(&spec.task_template.networks)
+        {
+            if matches!(ours.target.as_str(), "host" | "bridge") && !listed.contains(&theirs.target) {
+                theirs.target.clone_from(&ours.target);
+            }
+        }
+    }
+}
+
+/// `docker service inspect` fills in defaults, and only tasks show whether they were written out. Without a task, they are
+/// taken to be written as in the deployment.
+pub(crate) fn adopt_defaults(service: &mut ExistingService, deploy: &StackDeploy) {
+    let name = &service.create.spec.annotations.name;
+    let own = deploy.services.iter().find(|own| own.spec.annotations.name == *name);
+    let Some(own) = own.filter(|_| service.tasks.is_empty()).map(|own| &*own.spec.task) else { return };
+    let grace = |task: &TaskSpec| task.container.stop_grace_period.unwrap_or(SimDuration::from_secs(10));
+    let restart = |task: &TaskSpec| {
+        let always = RestartPolicy { condition: RestartCondition::Any, ..RestartPolicy::default() };
+        let RestartPolicy { condition, delay, max_attempts, window } = task.restart.unwrap_or(always);
+        (condition, delay.unwrap_or(DEFAULT_RESTART_DELAY), max_attempts, window.unwrap_or_default())
+    };
+    let amounts = |task: &TaskSpec| {
+        let resources = task.resources.clone().unwrap_or_default();
+        (resources.limits.unwrap_or_default(), resources.reservations.unwrap_or_default())
+    };
+    let task = Arc::make_mut(&mut service.create.spec.task);
+    if grace(task) == grace(own) {
+        task.container.stop_grace_period = own.container.stop_grace_period;
+    }
+    if restart(task) == restart(own) {
+        task.restart = own.restart;
+    }
+    if amounts(task) == amounts(own) {
+        task.resources.clone_from(&own.resources);
+    }
+    let mut options = ContainerOptions::of(&task.container);
+    options.init = options.init.or(ContainerOptions::of(&own.container).init.filter(|init| !init));
+    task.container.other = options.to_text();
+}
