@@ -69,6 +69,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     let mut reports = Vec::new();
     for (stack, files) in stacks.iter().zip(&files) {
         let (client, mut options) = (client_of(stack), options.clone());
+        options.inputs.is_name_guessed = stack.is_guessed;
         let was = older.read((&stack.files, files), &client.folder, &env_files, &mut options.inputs)?;
         let question = Question {
             files,

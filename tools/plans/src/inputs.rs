@@ -26,6 +26,7 @@ use self::reader::{Reader, Side};
 use crate::assumption::Assumption;
 use crate::dump::{name_predefined_networks, recognize, take_unknown};
 use crate::question::{PlanError, Question, Target};
+use crate::reach::labels::stack_in_labels;
 use crate::unknown::{Unknown, UnknownSetting};
 use crate::words::key;
 
@@ -47,6 +48,8 @@ pub struct Inputs {
     pub old_variables: BTreeMap<String, String>,
     /// The stacks that are planned together, for the same cluster.
     pub neighbours: Arc<[Neighbour]>,
+    /// True if the name of the stack is a guess, which its labels may correct.
+    pub is_name_guessed: bool,
     /// Why managers refuse the old files, once a run has shown that.
     pub(crate) old_refusal: Option<String>,
 }
@@ -127,8 +130,16 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
         }
     };
     let (stack, settings) = reader.stack(Side::New, question.files).map_err(failure)?;
-    let name = question.name_of(&stack)?;
-    let objects = reader.objects(Side::New, &stack, &name).map_err(failure)?;
+    let mut name = question.name_of(&stack)?;
+    let mut objects = reader.objects(Side::New, &stack, &name).map_err(failure)?;
+    if !has_dump
+        && (question.stack.is_none() || inputs.is_name_guessed)
+        && let Some(other) = stack_in_labels(&name, &objects)
+            .filter(|other| !reader.unknown.borrow().is_in(other) && check_name(other).is_ok())
+    {
+        objects = reader.objects(Side::New, &stack, &other).map_err(failure)?;
+        name = other;
+    }
     let mut new = Draft { stack, objects, settings };
     let mut gaps = Gaps { old_refusal: inputs.old_refusal.clone(), missing: Vec::new() };
     let mut old = None;

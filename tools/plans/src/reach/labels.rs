@@ -1,6 +1,9 @@
-//! Labels whose keys nearly are those of Traefik.
+//! What Traefik's labels give away: a misspelt key, and the name of their stack.
 use scenarios::suggest::closest;
 use sim_core::model::Labels;
+use stacks::Objects;
+
+use crate::words::key;
 
 /// What follows `traefik.` in the labels of Traefik 2 and 3, each with what follows that.
 const SECTIONS: [(&str, &[&str]); 7] = [
@@ -12,6 +15,22 @@ const SECTIONS: [(&str, &[&str]); 7] = [
     ("docker", &["network", "lbswarm"]),
     ("swarm", &["network", "lbswarm"]),
 ];
+
+/// The name of the stack, if a label has the full name of one of its networks with another prefix than `guess`.
+pub(crate) fn stack_in_labels(guess: &str, objects: &Objects) -> Option<String> {
+    objects.services.iter().find_map(|service| {
+        let is_network = |label: &str| {
+            ["traefik.docker.network", "traefik.swarm.network"].contains(&label.to_lowercase().as_str())
+        };
+        let (_, named) = service.labels.iter().find(|(label, _)| is_network(label))?;
+        let networks = || service.task_template.networks.iter().map(|network| network.target.as_str());
+        let prefix = |network: &str| {
+            let short = Some(key(guess, network)).filter(|short| *short != network)?;
+            Some(named.strip_suffix(short)?.strip_suffix('_')?.to_owned())
+        };
+        networks().find_map(prefix).filter(|_| networks().all(|network| network != named))
+    })
+}
 
 /// The first label whose beginning nearly is one that Traefik reads, and the key that is meant.
 pub(crate) fn misspelt(labels: &Labels) -> Option<(&str, String)> {

@@ -1,6 +1,6 @@
 //! What shows on which ports the program of a service listens.
 use sim_core::model::command::ServiceCreate;
-use sim_core::model::{HostId, PortConfig, TransportProtocol};
+use sim_core::model::{FileReference, HostId, PortConfig, TransportProtocol};
 
 use super::{Layout, variable};
 
@@ -79,8 +79,7 @@ pub(crate) fn behind(service: &ServiceCreate, port: u16) -> Option<u16> {
 /// True if nothing differs that could make the program listen elsewhere.
 pub(crate) fn is_same_program(one: &ServiceCreate, other: &ServiceCreate) -> bool {
     let (one, other) = (&one.spec.task.container, &other.spec.task.container);
-    let names =
-        |files: &[sim_core::model::FileReference]| files.iter().map(|file| file.name.clone()).collect();
+    let names = |files: &[FileReference]| files.iter().map(|file| file.name.clone()).collect();
     let configs: [Vec<String>; 2] = [names(&one.configs), names(&other.configs)];
     (&one.image, &one.command, &one.args) == (&other.image, &other.command, &other.args)
         && one.env.len() == other.env.len()

@@ -5,6 +5,7 @@ mod data;
 mod fixes;
 mod long;
 mod output;
+mod reach;
 mod rules;
 mod secrets;
 mod settings;

@@ -203,7 +203,12 @@ impl Case<'_> {
             }
             _ => return None,
         };
-        let text = proxy_sentence(problem, &proxy.name(), Some(name), shown) + ".";
+        let text = match problem {
+            ProxyProblem::PortMissing => {
+                format!("{} skips {name}, because no label names its port.", proxy.name())
+            }
+            _ => proxy_sentence(problem, &proxy.name(), Some(name), shown) + ".",
+        };
         self.finding(level, problem.name(), &label, (text, remedy))
     }
 
@@ -215,10 +220,7 @@ impl Case<'_> {
             .or_else(|| layout.ignored(routed.service).expose.first()?.parse().ok())
             .or_else(|| Some(listening::of_settings(routed.service).first()?.0));
         let port = port.map_or_else(|| "PORT".to_owned(), |port| port.to_string());
-        format!(
-            "Add traefik.http.services.{service}.loadbalancer.server.port={port} to deploy.labels: in a swarm, Traefik does \
-             not take the port from the image or from expose."
-        )
+        format!("Add traefik.http.services.{service}.loadbalancer.server.port={port} to deploy.labels.")
     }
 
     /// A service, middleware or entry point that no known labels or flags define.

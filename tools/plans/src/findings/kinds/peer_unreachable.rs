@@ -226,7 +226,9 @@ impl Case<'_> {
         let has_changed = is_new && self.before.service(full_name(caller)).is_some();
         let text = format!("{place} names a host that no service on its networks has as its name.");
         let remedy = "Correct the name, or add the network on which that host is.".to_owned();
-        (is_closed && has_changed).then(|| (Level::Warning, mention.setting.clone(), (text, remedy)))
+        // A file with one service is often a part of a larger stack.
+        (is_closed && has_changed && (layout.is_whole || siblings.len() > 1))
+            .then(|| (Level::Warning, mention.setting.clone(), (text, remedy)))
     }
 }
 

@@ -25,7 +25,9 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
 }
 
 fn bound(service: &ServiceCreate, layout: &Layout<'_>) -> Option<ReportedFinding> {
-    let ports = layout.ignored(service).bound_ports;
+    let mut ports = layout.ignored(service).bound_ports;
+    // With a dump, the stack as it was has no files of its own.
+    ports.retain(|port| listening::published(service).any(|own| u32::from(own.target_port) == port.target));
     let (first, name) = (ports.first()?, layout.name(service));
     let number =
         |port: &stacks::BoundPort| if port.published == 0 { port.target } else { port.published }.to_string();

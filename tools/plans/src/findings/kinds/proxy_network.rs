@@ -1,4 +1,5 @@
 //! The proxy has a route to a service, and uses an address that it cannot reach.
+use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ProxyKind;
 use sim_core::model::{ProxyProblem, PublishMode};
 use sim_core::proxy::{INGRESS, RouteKind};
@@ -46,6 +47,12 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
     after.routed.iter().filter(is_reached).filter_map(judge).collect()
 }
 
+/// The networks of a service of which Traefik takes one.
+fn choices(service: &ServiceCreate) -> Vec<&str> {
+    let has_mesh = listening::published(service).any(|port| port.publish_mode == PublishMode::Ingress);
+    networks(service).into_iter().chain(has_mesh.then_some(INGRESS)).collect()
+}
+
 /// One service that a route leads to.
 struct Case<'a> {
     layout: &'a Layout<'a>,
@@ -69,13 +76,6 @@ impl Case<'_> {
         list(&names.iter().map(|name| self.layout.short(name)).collect::<Vec<_>>())
     }
 
-    /// The networks of which Traefik takes one.
-    fn choices(&self) -> Vec<&str> {
-        let has_mesh =
-            listening::published(self.routed.service).any(|port| port.publish_mode == PublishMode::Ingress);
-        self.own.iter().copied().chain(has_mesh.then_some(INGRESS)).collect()
-    }
-
     /// The label that makes Traefik take a network. All versions read the spelling for Docker.
     fn label_for(&self, network: &str) -> String {
         let mut keys = self.routed.service.spec.annotations.labels.keys();
@@ -95,7 +95,7 @@ impl Case<'_> {
 
     /// Why Traefik has a choice.
     fn choice(&self) -> String {
-        let (name, choices) = (&self.name, self.choices());
+        let (name, choices) = (&self.name, choices(self.routed.service));
         let mesh = if choices.contains(&INGRESS) { " (for its published port)" } else { "" };
         let on = format!("{name} is on {}{mesh}", self.listed(&choices));
         match &self.routed.declared.network {
@@ -138,15 +138,13 @@ impl Case<'_> {
             && label.is_some_and(|(key, _)| key.eq_ignore_ascii_case(SWARM_LABEL));
         let named = label.filter(|_| !is_unread).map(|(_, name)| name).or(wanted.first());
         let subject = if label.is_some() { "label" } else { "several" };
-        let level = if proxy.is_known && !is_unread || named.is_some() && label.is_some() && !is_unread {
-            Level::Problem
-        } else {
-            Level::Warning
-        };
+        let level =
+            if (proxy.is_known || label.is_some()) && !is_unread { Level::Problem } else { Level::Warning };
         let has_noticed = [ProxyProblem::OtherNetwork, ProxyProblem::RandomNetwork]
             .iter()
             .any(|problem| routed.notice(*problem).is_some());
-        let may_draw = !proxy.is_known && named.is_none() && self.choices().len() > shared.len();
+        let may_draw =
+            !proxy.is_known && named.is_none() && choices(self.routed.service).len() > shared.len();
         if proxy.kind != ProxyKind::Traefik
             || !has_noticed && !may_draw
             || routed.has(RouteKind::Frontend) && !may_draw
@@ -168,10 +166,10 @@ impl Case<'_> {
         self.finding(level, subject, (text, self.label_for(common)))
     }
 
-    /// The networks of a service that a proxy in another stack may be on.
+    /// The networks of a service that a proxy in another stack may be on, the likeliest first.
     fn candidates<'r>(&self, routed: &'r Routed<'_>) -> Vec<&'r str> {
         let running = self.layout.setup.initial.existing.services.iter().map(|service| &service.create);
-        let is_front = |service: &&sim_core::model::command::ServiceCreate| {
+        let is_front = |service: &&ServiceCreate| {
             reach::full_name(service) != reach::full_name(routed.service)
                 && listening::published(service).any(|port| [80, 443].contains(&port.published_port))
         };
@@ -179,7 +177,8 @@ impl Case<'_> {
             .filter(|service| assumed::is_proxy(&service.spec))
             .chain(self.layout.services.iter().copied().filter(is_front));
         let theirs: Vec<&str> = fronts.flat_map(networks).collect();
-        let own = networks(routed.service);
+        let mut own = networks(routed.service);
+        own.sort_by_key(|own| !theirs.contains(own));
         match routed.declared.network.as_ref().and_then(|(_, named)| own.iter().find(|own| *own == named)) {
             Some(named)
                 if !is_private(routed.service, named)
@@ -231,7 +230,7 @@ impl Case<'_> {
                 (text, "Check the networks of the proxy, or plan with a dump.".to_owned()),
             );
         }
-        if proxy.kind != ProxyKind::Traefik || self.choices().len() < 2 {
+        if proxy.kind != ProxyKind::Traefik || choices(self.routed.service).len() < 2 {
             return None;
         }
         let remedy = self.label_for(likely);
@@ -240,7 +239,16 @@ impl Case<'_> {
                 "{}. Unless {program} has a default network, it draws one at each poll, and requests may time out.",
                 self.choice()
             );
-            return self.finding(Level::Warning, "several", (text, remedy));
+            // Many proxies have a default network. This one may have none if labels are in use, or were not needed so far.
+            let needed_none =
+                |old: &Routed<'_>| old.declared.network.is_some() || choices(old.service).len() < 2;
+            let is_doubtful = old.is_some_and(needed_none)
+                || self.layout.routed.iter().any(|other| other.declared.network.is_some());
+            return self.finding(
+                if is_doubtful { Level::Warning } else { Level::Note },
+                "several",
+                (text, remedy),
+            );
         };
         if !self.own.contains(&named.as_str()) {
             let text = format!(

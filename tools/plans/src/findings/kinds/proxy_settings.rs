@@ -1,9 +1,10 @@
 //! The proxy itself cannot work, or takes away something that the labels of other stacks may need.
 use reports::proxy_sentence;
+use scenarios::known_images;
 use scenarios::suggest::closest;
 use sim_core::model::ProxyProblem;
 use sim_core::model::command::ServiceCreate;
-use sim_core::model::constraint::Operator;
+use sim_core::model::constraint::{Constraint, Operator};
 use sim_core::model::setup::{ProxyKind, SwarmPart};
 use sim_core::proxy::Notice;
 
@@ -160,7 +161,7 @@ impl Case<'_> {
 
     fn refused_by_socket_proxy(&self) -> Option<Flaw> {
         let is_socket_proxy = |service: &ServiceCreate| {
-            let known = scenarios::known_images::of_reference(&service.spec.task.container.image);
+            let known = known_images::of_reference(&service.spec.task.container.image);
             known.is_some_and(|known| known.name() == "docker-socket-proxy")
         };
         if !self.layout.services.iter().any(|service| is_socket_proxy(service)) {
@@ -195,7 +196,7 @@ impl Case<'_> {
 
     fn on_worker(&self) -> Option<Flaw> {
         let wants = |service: &ServiceCreate, role: &str| {
-            let is_for = |constraint: &sim_core::model::Constraint| {
+            let is_for = |constraint: &Constraint| {
                 let is_equal = constraint.operator() == Operator::Equal;
                 constraint.key() == "node.role"
                     && !self.layout.is_unknown(constraint.value())

@@ -5,6 +5,7 @@ use sim_core::model::setup::RequestUrl;
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::plan::replicas;
 use crate::reach::{self, Layout, Routed, full_name};
 use crate::words::list;
 
@@ -38,9 +39,8 @@ fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
     let entry_points: BTreeSet<&String> =
         before.routed.iter().flat_map(routes).flat_map(|route| &route.entry_points).collect();
     let judge = |old: &Routed<'_>| {
-        let service = after
-            .service(full_name(old.service))
-            .filter(|service| crate::plan::replicas(&service.spec) != Some(0))?;
+        let service =
+            after.service(full_name(old.service)).filter(|service| replicas(&service.spec) != Some(0))?;
         let (new, name) = (after.counterpart(old), after.name(service));
         let (level, label, texts) = lost(old, new, &name, [&urls_before, &urls_after], after)
             .or_else(|| altered(old, new?, &name, &entry_points, after))
