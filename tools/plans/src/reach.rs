@@ -4,6 +4,7 @@ pub(crate) mod labels;
 pub(crate) mod listening;
 pub(crate) mod mentions;
 mod proxies;
+pub(crate) mod shown;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,6 +24,17 @@ use crate::words::{belongs, key, plain};
 
 /// Judges a layout. The second one is the layout before the change; without a change it is the same.
 pub(crate) type Check = fn(&Layout<'_>, &Layout<'_>) -> Vec<ReportedFinding>;
+
+/// The checks that need no change to compare with.
+pub(crate) const CHECKS: [Check; 7] = [
+    proxy_settings::check,
+    no_route::check,
+    route_conflict::check,
+    proxy_network::check,
+    wrong_port::check,
+    peer_unreachable::check,
+    port_exposed::check,
+];
 
 /// The services of a cluster at one time, with the proxies that their labels are for.
 pub(crate) struct Layout<'a> {
@@ -51,20 +63,11 @@ pub(crate) fn of_services(
     setup: &Setup,
     unknown: &Unknown,
 ) -> Vec<ReportedFinding> {
-    const CHECKS: [Check; 7] = [
-        proxy_settings::check,
-        no_route::check,
-        route_conflict::check,
-        proxy_network::check,
-        wrong_port::check,
-        peer_unreachable::check,
-        port_exposed::check,
-    ];
     let layout = Layout::new(stack, services.to_vec(), is_whole, setup, unknown);
     CHECKS.iter().flat_map(|check| check(&layout, &layout)).collect()
 }
 
-/// The findings of a check for a deployment. Of other stacks, only what the deployment brings about counts.
+/// The findings of a check for a deployment, with what the runs add. Of other stacks, only what the deployment brings about counts.
 pub(crate) fn in_plan(evidence: &Evidence<'_>, check: Check) -> Vec<ReportedFinding> {
     let prepared = evidence.runs.prepared;
     let (before, after) = layouts(prepared);
@@ -74,6 +77,16 @@ pub(crate) fn in_plan(evidence: &Evidence<'_>, check: Check) -> Vec<ReportedFind
         let identity = |finding: &ReportedFinding| (finding.service.clone(), finding.subject.clone());
         let standing: BTreeSet<_> = check(&before, &before).iter().map(identity).collect();
         findings.retain(|finding| is_own(finding) || !standing.contains(&identity(finding)));
+    }
+    for cut in shown::cut_off(evidence.runs) {
+        let is_about_way = |finding: &&mut ReportedFinding| {
+            finding.level != Level::Note
+                && finding.code != port_exposed::KIND.code
+                && cut.is_subject_of(finding)
+        };
+        if let Some(finding) = findings.iter_mut().find(is_about_way) {
+            finding.reasons.insert(0, cut.sentence);
+        }
     }
     findings
 }

@@ -5,6 +5,7 @@ pub(crate) mod check_fails;
 pub(crate) mod check_too_strict;
 pub(crate) mod command_suspect;
 pub(crate) mod content_unknown;
+pub(crate) mod cut_off;
 pub(crate) mod data_damaged;
 pub(crate) mod data_not_checked;
 pub(crate) mod data_not_kept;
@@ -70,6 +71,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &proxy_network::KIND,
     &wrong_port::KIND,
     &peer_unreachable::KIND,
+    &cut_off::KIND,
     &route_changed::KIND,
     &port_exposed::KIND,
     &port_changes::KIND,

@@ -7,7 +7,8 @@ use stacks::Client;
 
 use crate::world::{Case, files, found};
 
-const CODES: [&str; 8] = [
+const CODES: [&str; 9] = [
+    "cut-off",
     "no-route",
     "peer-unreachable",
     "port-exposed",
@@ -263,7 +264,7 @@ fn services_that_share_names_or_rules() {
     assert!(found(&Case::was(&stack(&[WEB])).plan(&twin), "route-conflict").text.contains("the same rule"));
     let renamed = edited(&stack(&[WEB]), "  web:\n    image: shop/web", "  site:\n    image: shop/site");
     let plan = Case::was(&stack(&[WEB])).plan(&renamed);
-    assert!(found(&plan, "route-conflict").reasons[0].contains("--prune"));
+    assert!(found(&plan, "route-conflict").reasons.concat().contains("--prune"));
     assert_eq!(codes(&Case::was(&stack(&[WEB])).prune().plan(&renamed)), [""; 0]);
 }
 
@@ -334,6 +335,30 @@ fn services_that_name_each_other() {
         &by_flag,
         &[("[inner]", "[edge]", "peer-unreachable", Problem, "--db-host of api names store")],
     );
+}
+
+#[test]
+fn the_runs_confirm_a_rule() {
+    let old = stack(&[WEB, API]);
+    let plan = Case::was(&old).plan(&edited(&edited(&old, "[inner]", "[other]"), "[edge]", "[inner]"));
+    let reason = |code| &found(&plan, code).reasons[0];
+    assert!(
+        reason("proxy-network").contains("shop.example -> traefik (assumed) -> web:8000 keep failing"),
+        "{}",
+        plan.to_text(true)
+    );
+    assert!(reason("peer-unreachable").contains("api -> store:5432 keep failing"), "{}", plan.to_text(true));
+}
+
+#[test]
+fn the_runs_show_what_no_rule_names() {
+    let old = stack(&[WEB, TRAEFIK]).replace("[ edge ]", "[edge]\n    ports: ['80:80']");
+    let plan = Case::was(&old).plan(&edited(
+        &old,
+        "address=:80",
+        "address=:80, --entrypoints.http.http.middlewares=gone",
+    ));
+    assert!(found(&plan, "cut-off").text.contains("shop.example -> proxy -> web:8000"));
 }
 
 #[test]

@@ -1,0 +1,64 @@
+//! The runs show that a route or a call fails for good, and no rule says why.
+use reports::proxy_sentence;
+
+use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::reach::shown::{self, CutOff};
+use crate::reach::{self, variable};
+use crate::trial::{Asked, Cause};
+use crate::users::Way;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "cut-off",
+    level: Level::Problem,
+    topic: Topic::Reachability,
+    meaning: "requests through a proxy or from another service keep failing although all tasks run, for a reason that no other \
+              kind names. A warning if the proxy is assumed",
+    find,
+};
+
+fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+    let prepared = evidence.runs.prepared;
+    let mut all = shown::cut_off(evidence.runs);
+    all.retain(|cut| cut.way.asked == Asked::Always);
+    if all.is_empty() {
+        return Vec::new();
+    }
+    let mut named: Vec<ReportedFinding> =
+        reach::CHECKS.iter().flat_map(|check| reach::in_plan(evidence, *check)).collect();
+    named.retain(|finding| finding.level != Level::Note);
+    let finding = |cut: &CutOff<'_>| {
+        let source = &cut.way.source;
+        let service =
+            |name: &str| prepared.deploy.services.iter().find(|create| reach::full_name(create) == name);
+        let (rests_on_unknown, is_assumed) = match &source.way {
+            Way::Call(call) => {
+                (service(&call.caller).and_then(|caller| variable(caller, &call.variable)).is_none(), false)
+            }
+            Way::Route(route) => {
+                let mut labels = service(&source.service)?.spec.annotations.labels.iter();
+                (
+                    labels.any(|(key, value)| !key.ends_with(".rule") && prepared.unknown.is_in(value)),
+                    route.is_assumed,
+                )
+            }
+            Way::Port(_) => return None,
+        };
+        // A broken proxy and a conflict of names concern several services.
+        let is_wide =
+            |code| [super::proxy_settings::KIND.code, super::route_conflict::KIND.code].contains(&code);
+        let explains = |other: &ReportedFinding| {
+            other.service.as_ref() == Some(&cut.owner) || source.route().is_some() && is_wide(other.code)
+        };
+        if rests_on_unknown || named.iter().any(explains) {
+            return None;
+        }
+        let mut finding = KIND.finding(Some(&cut.owner), cut.sentence.clone()).about(&source.service);
+        finding.level = if is_assumed { Level::Warning } else { Level::Problem };
+        finding.requests = Some(cut.way.loss.clone());
+        if let Cause::Proxy(problem) = cut.cause {
+            finding.reasons.push(proxy_sentence(problem, "The proxy", Some(&cut.owner), "") + ".");
+        }
+        Some(finding)
+    };
+    all.iter().filter_map(finding).collect()
+}

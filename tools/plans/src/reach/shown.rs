@@ -1,0 +1,59 @@
+//! What the runs have shown about routes and calls that fail for good.
+use std::collections::BTreeMap;
+
+use crate::findings::{ReportedFinding, how_often};
+use crate::plan::Runs;
+use crate::trial::{Asked, Cause, WayOutcome};
+use crate::users::Way;
+use crate::words::{key, plain};
+
+/// A way to a service that the deployment cuts off.
+pub(crate) struct CutOff<'a> {
+    /// The service whose settings describe the way, by its short name: the caller, or else the one that answers.
+    pub(crate) owner: String,
+    /// What the first run with that result has shown.
+    pub(crate) way: &'a WayOutcome,
+    pub(crate) cause: Cause,
+    /// The result, in a sentence.
+    pub(crate) sentence: String,
+}
+
+/// The first such way of each pair of services.
+pub(crate) fn cut_off<'a>(runs: &'a Runs<'_>) -> Vec<CutOff<'a>> {
+    let stack = &runs.prepared.deploy.stack;
+    let mut all: BTreeMap<(&str, &str), Vec<(&WayOutcome, Cause)>> = BTreeMap::new();
+    for way in
+        runs.outcomes.iter().flat_map(|outcome| outcome.services.values()).flat_map(|service| &service.ways)
+    {
+        let Some(cause) = way.cut_off.filter(|_| way.asked != Asked::After) else { continue };
+        let owner = if let Way::Call(call) = &way.source.way { &call.caller } else { &way.source.service };
+        let same = all.entry((owner, &way.source.service)).or_default();
+        if same.first().is_none_or(|(first, _)| first.source == way.source) {
+            same.push((way, cause));
+        }
+    }
+    let summary = |((owner, _), seen): ((&str, &str), Vec<(&'a WayOutcome, Cause)>)| {
+        let (way, cause) = seen[0];
+        let verb = if seen.iter().all(|(way, _)| way.loss.is_lasting) { "keep failing" } else { "fail" };
+        let often = how_often(seen.len(), runs.outcomes.len());
+        let sentence = format!(
+            "Simulated: requests over {} {verb} after the deployment{often}.",
+            way.source.path(stack)
+        );
+        CutOff { owner: plain(key(stack, owner)), way, cause, sentence }
+    };
+    all.into_iter().map(summary).collect()
+}
+
+impl CutOff<'_> {
+    /// True if a finding of a rule is about this way. Those about calls point at the variable.
+    pub(crate) fn is_subject_of(&self, finding: &ReportedFinding) -> bool {
+        let is_about_setting =
+            finding.keys.get(2).is_some_and(|key| ["environment", "command"].contains(&key.as_str()));
+        finding.service.as_ref() == Some(&self.owner)
+            && match &self.way.source.way {
+                Way::Call(call) => finding.keys.last() == Some(&call.variable),
+                Way::Route(_) | Way::Port(_) => !is_about_setting,
+            }
+    }
+}
