@@ -75,7 +75,7 @@ fn codes(plan: &Plan) -> Vec<&str> {
 fn assert_found(old: &str, cases: &[(&str, &str, &str, Level, &str)]) {
     for (from, to, code, level, part) in cases {
         let plan = Case::was(old).plan(&edited(old, from, to));
-        let all = plan.to_text(true);
+        let all = plan.to_text(true).to_string();
         assert_eq!(codes(&plan), [*code], "{to}:\n{all}");
         let finding = found(&plan, code);
         let text = format!("{} {}", finding.text, finding.reasons.join(" "));
