@@ -2,6 +2,7 @@
 //!
 //! [`search`] finds a remedy for each service, [`files`] writes them, and [`trial`] judges the edited files as it would any
 //! deployment. What did not help, or brought another finding, is never advised.
+mod bad_release;
 mod diff;
 mod document;
 mod edit;
@@ -14,6 +15,7 @@ use reports::WritableMount;
 use scenarios::advice::{Symptom, keeps_data};
 use sim_core::kernel::SimDuration;
 
+pub(crate) use self::bad_release::against_bad_release;
 pub(crate) use self::files::Files;
 use self::files::{Edited, Unwritten};
 use self::remedy::{Drafter, Remedy, must_run_once};
@@ -22,6 +24,7 @@ use self::trial::{Candidate, Verdict};
 use crate::findings::{Evidence, Finding, Level, ReportedFinding, full_name, kinds};
 use crate::fix::{AppliedAdvice, FixedFiles};
 use crate::plan::Runs;
+use crate::words::full_list;
 
 /// Settings that help together.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,6 +50,32 @@ pub struct Setting {
     pub value: String,
     /// A comment for the stack file; may be empty.
     pub remark: String,
+}
+
+impl Setting {
+    /// Its keys below the service. The name of a label is one key, although it has dots.
+    pub(crate) fn keys(&self) -> Vec<&str> {
+        keys_of(&self.path)
+    }
+}
+
+const LABELS: &str = "deploy.labels.";
+
+fn keys_of(path: &str) -> Vec<&str> {
+    path.strip_prefix(LABELS)
+        .map_or_else(|| path.split('.').collect(), |label| vec!["deploy", "labels", label])
+}
+
+/// `a health check, start-first and traefik.swarm.lbswarm=true`.
+pub(crate) fn in_short(settings: &[Setting]) -> String {
+    let words = |setting: &Setting| match setting.keys().as_slice() {
+        ["healthcheck", "test"] => Some("a health check".to_owned()),
+        ["healthcheck", ..] | [] => None,
+        ["deploy", "labels", label] => Some(format!("{label}={}", setting.value)),
+        [.., "order"] => Some(setting.value.clone()),
+        [.., last] => Some(format!("{last}: {}", setting.value)),
+    };
+    full_list(&settings.iter().filter_map(words).collect::<Vec<_>>())
 }
 
 /// A finding that remedies may help against.

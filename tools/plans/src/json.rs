@@ -2,7 +2,7 @@
 use serde_json::{Map, Value, json};
 use sim_core::kernel::SimDuration;
 
-use crate::advice::Advice;
+use crate::advice::{Advice, Setting};
 use crate::assumption::Assumption;
 use crate::fields::Field;
 use crate::findings::ReportedFinding;
@@ -75,7 +75,7 @@ impl PlanReport {
             "new_networks": plan.new_networks,
             "ignored_keys": plan.ignored_keys,
             "findings": self.findings.iter().map(|own| finding(self, own)).collect::<Vec<_>>(),
-            "what_if": plan.what_if.iter().map(what_if).collect::<Vec<_>>(),
+            "what_if": plan.what_if.iter().map(|case| what_if(self, case)).collect::<Vec<_>>(),
         })
     }
 }
@@ -148,7 +148,8 @@ fn finding(report: &PlanReport, finding: &ReportedFinding) -> Value {
             .map(|reason| json!({ "names": reason.names, "reason": reason.filter, "detail": reason.detail }));
         set("nodes", nodes.collect());
     }
-    set("advice", finding.advice.iter().map(advice).collect());
+    let diffs = std::iter::once(finding.diff.as_deref()).chain(std::iter::repeat(None));
+    set("advice", finding.advice.iter().zip(diffs).map(|(own, diff)| advice(own, diff)).collect());
     set("diff", json!(finding.diff));
     Value::Object(object)
 }
@@ -157,23 +158,29 @@ fn requests(loss: &RequestLoss) -> Value {
     json!({ "sent": loss.sent, "lost": loss.lost, "causes": loss.causes, "lasting": loss.is_lasting })
 }
 
-fn advice(advice: &Advice) -> Value {
-    let set = advice.settings.iter().map(|setting| (setting.path.clone(), setting.value.clone().into()));
+fn advice(advice: &Advice, diff: Option<&str>) -> Value {
     json!({
-        "set": set.collect::<Map<String, Value>>(),
+        "set": settings(&advice.settings),
+        "diff": diff,
         "tried": true,
         "lost": advice.lost,
         "took_ns": nanos(advice.took),
     })
 }
 
-fn what_if(case: &WhatIf) -> Value {
+fn settings(settings: &[Setting]) -> Map<String, Value> {
+    settings.iter().map(|setting| (setting.path.clone(), setting.value.clone().into())).collect()
+}
+
+fn what_if(report: &PlanReport, case: &WhatIf) -> Value {
+    let remedy = report.against_bad_release.get(&case.service).filter(|_| case.is_bad_release());
     json!({
         "case": case.case,
         "service": case.service,
         "outcome": case.outcome,
         "took_ns": nanos(case.took),
         "fewest_running": case.fewest,
+        "prevented_by": remedy.map(|remedy| settings(remedy)),
         "requests": case.requests.as_ref().map(requests),
     })
 }

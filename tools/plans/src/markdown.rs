@@ -250,7 +250,7 @@ fn paragraph(report: &PlanReport, group: &Group<'_>) -> String {
 /// A block of code. Its fence is longer than any in the text, which therefore cannot close it.
 fn fenced(language: &str, text: &str) -> String {
     let fence = "`".repeat(longest_run(text, '`').max(2) + 1);
-    format!("{fence}{language}\n{}\n{fence}\n", text.trim_end())
+    format!("{fence}{language}\n{}\n{fence}\n", text.trim_end_matches('\n'))
 }
 
 /// A value as code, also inside a table.

@@ -332,7 +332,8 @@ pub fn plan_report(
     }
     let mut basis = prepared.basis.clone();
     basis.assumes_pull = services.iter().any(|service| has_unknown_pull_time(&prepared, service));
-    let what_if = what_if::all(&runs, &services);
+    let what_if = if options.is_for_files { Vec::new() } else { what_if::all(&runs, &services) };
+    let against_bad_release = advice::against_bad_release(&what_if, &evidence, &findings, &files);
     let plan = Plan {
         stack: stack.clone(),
         is_new,
@@ -367,6 +368,7 @@ pub fn plan_report(
     let mut report = PlanReport {
         findings,
         fixed,
+        against_bad_release,
         known_images,
         assumptions,
         requested,

@@ -1,6 +1,7 @@
 //! A plan together with what [`Plan`] has no field for, and the plans of several stacks.
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use crate::advice::Setting;
 use crate::assumption::Assumption;
 use crate::findings::{Level, ReportedFinding, Topic};
 use crate::fix::FixedFiles;
@@ -16,6 +17,8 @@ pub struct PlanReport {
     pub findings: Vec<ReportedFinding>,
     /// The images of the stack that were described by [known images](scenarios::known_images).
     pub known_images: Vec<String>,
+    /// The settings with which a service loses no requests if its new image is missing or broken.
+    pub(crate) against_bad_release: BTreeMap<String, Vec<Setting>>,
     /// The files with its advice, if they were asked for and any can be written.
     pub(crate) fixed: Option<FixedFiles>,
     /// What it takes for granted, besides what [`Plan::basis`] says.
@@ -35,6 +38,7 @@ impl PlanReport {
             findings: plan.findings.iter().cloned().map(ReportedFinding::from).collect(),
             known_images: Vec::new(),
             fixed: None,
+            against_bad_release: BTreeMap::new(),
             assumptions: Vec::new(),
             requested: None,
             assumed_times: assumed.map(|service| service.name.clone()).collect(),

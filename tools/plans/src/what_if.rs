@@ -35,8 +35,17 @@ pub struct WhatIf {
 pub(crate) const IMAGE_MISSING: &str = "image-missing";
 pub(crate) const NODE_FAILS: &str = "node-fails";
 
-/// Each case breaks the new images of all services at once.
 pub(crate) fn all(runs: &Runs<'_>, services: &[ServicePlan]) -> Vec<WhatIf> {
+    cases(runs, services, true)
+}
+
+/// Only the cases in which a new image is missing or broken.
+pub(crate) fn bad_releases(runs: &Runs<'_>, services: &[ServicePlan]) -> Vec<WhatIf> {
+    cases(runs, services, false)
+}
+
+/// Each case breaks the new images of all services at once.
+fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure: bool) -> Vec<WhatIf> {
     let is_refused = runs.outcomes.iter().any(|outcome| outcome.refusal.is_some());
     let seen = &runs.outcomes[0].services;
     // An image that runs already is neither missing nor broken.
@@ -59,7 +68,7 @@ pub(crate) fn all(runs: &Runs<'_>, services: &[ServicePlan]) -> Vec<WhatIf> {
         image.health.healthy_after = SimDuration::from_secs(1_000_000);
         image.exit = exits(name).then_some(Exit { code: 1, after: SimDuration::from_secs(1) });
     });
-    let node = busiest_node(runs, &updated);
+    let node = busiest_node(runs, &updated).filter(|_| with_node_failure);
     let lost = node.clone().map(|node| Trial { crash: Some(node), ..runs.trial(1) });
     let outcomes = runs.all([missing, failing].into_iter().chain(lost).collect());
     let mut cases = Vec::new();
@@ -145,6 +154,10 @@ fn case(
 }
 
 impl WhatIf {
+    pub(crate) fn is_bad_release(&self) -> bool {
+        self.case != NODE_FAILS
+    }
+
     /// What becomes of the update, in words.
     #[must_use]
     pub fn ending(&self) -> String {

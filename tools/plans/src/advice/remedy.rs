@@ -7,10 +7,10 @@ use scenarios::advice::{
 };
 use scenarios::known_images;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
-use sim_core::model::{HostId, ServiceSpec, Setup};
+use sim_core::model::{HostId, ServiceSpec, Setup, UpdateOrder};
 
-use super::Setting;
 use super::edit::quoted;
+use super::{LABELS, Setting, keys_of};
 use crate::plan::Runs;
 use crate::plan::runs_once;
 use crate::users::{Source, Users};
@@ -74,13 +74,12 @@ pub(super) struct Step {
 impl Step {
     /// The name of the label that it sets.
     pub(super) fn label(&self) -> Option<&'static str> {
-        self.option.stack_key().strip_prefix("deploy.labels.")
+        self.option.stack_key().strip_prefix(LABELS)
     }
 
     /// Its path below the service.
     pub(super) fn keys(&self) -> Vec<&'static str> {
-        let path = || self.option.stack_key().split('.').collect();
-        self.label().map_or_else(path, |label| vec!["deploy", "labels", label])
+        keys_of(self.option.stack_key())
     }
 }
 
@@ -88,6 +87,12 @@ impl Remedy {
     /// False if the user has to supply the command of its health check.
     pub(super) fn is_complete(&self) -> bool {
         self.steps.iter().all(|step| step.option != ServiceOption::HealthTest || step.command.is_some())
+    }
+
+    /// True if an update with it never stops the last task before a new one runs.
+    pub(super) fn keeps_a_task(&self) -> bool {
+        self.spec.update.unwrap_or_default().order == UpdateOrder::StartFirst
+            || crate::plan::replicas(&self.spec) != Some(1)
     }
 
     pub(super) fn settings(&self) -> Vec<Setting> {

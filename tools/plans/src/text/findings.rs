@@ -173,11 +173,19 @@ fn advice(report: &PlanReport, group: &Group<'_>, text: &mut Text) {
         if let Some(diff) = &finding.diff {
             text.end_line();
             paragraph(text, "The first of them:", 2);
-            block(diff, text);
+            patch(diff, text);
         }
     } else if let Some(advice) = finding.advice.first() {
         paragraph(text, &group.introduction(report, advice), 2);
-        block(&finding.diff.clone().unwrap_or_else(|| yaml(&advice.settings)), text);
+        match &finding.diff {
+            Some(diff) => patch(diff, text),
+            None => {
+                text.end_line();
+                yaml(&advice.settings)
+                    .lines()
+                    .for_each(|line| text.plain(format!("      {}\n", plain(line))));
+            }
+        }
         if let Some(sentence) =
             why_all_are_needed(advice, report.was_sent_requests(finding.service.as_deref()))
         {
@@ -185,7 +193,7 @@ fn advice(report: &PlanReport, group: &Group<'_>, text: &mut Text) {
             paragraph(text, &sentence, 2);
         }
     } else if let Some(diff) = &finding.diff {
-        block(diff, text);
+        patch(diff, text);
     }
 }
 
@@ -208,8 +216,8 @@ fn alternatives(report: &PlanReport, finding: &ReportedFinding, text: &mut Text)
     text.append(table.to_text());
 }
 
-/// A diff or a piece of YAML.
-fn block(lines: &str, text: &mut Text) {
+/// A diff, at the margin and with its spaces, so that `git apply` finds it in the output.
+fn patch(lines: &str, text: &mut Text) {
     text.end_line();
     for line in lines.lines() {
         let tone = match line.as_bytes() {
@@ -218,7 +226,7 @@ fn block(lines: &str, text: &mut Text) {
             [b'-', ..] => Tone::Bad,
             _ => Tone::Plain,
         };
-        text.push(tone, format!("      {}", plain(line)).trim_end());
+        text.push(tone, line);
         text.end_line();
     }
 }
@@ -249,7 +257,7 @@ pub(crate) fn yaml(settings: &[Setting]) -> String {
     let mut text = String::new();
     let mut open: Vec<&str> = Vec::new();
     for setting in settings {
-        let keys: Vec<&str> = setting.path.split('.').collect();
+        let keys = setting.keys();
         let (last, outer) = keys.split_last().expect("a path has a key");
         let shared = open.iter().zip(outer).take_while(|(left, right)| left == right).count();
         for (depth, key) in outer.iter().enumerate().skip(shared) {
@@ -258,7 +266,13 @@ pub(crate) fn yaml(settings: &[Setting]) -> String {
         open = outer.to_vec();
         let remark =
             if setting.remark.is_empty() { String::new() } else { format!("   # {}", setting.remark) };
-        text.push_str(&format!("{}{last}: {}{remark}\n", "  ".repeat(outer.len()), setting.value));
+        // The value of a label is a string.
+        let quote = if outer == ["deploy", "labels"] { "\"" } else { "" };
+        text.push_str(&format!(
+            "{}{last}: {quote}{}{quote}{remark}\n",
+            "  ".repeat(outer.len()),
+            setting.value
+        ));
     }
     text
 }

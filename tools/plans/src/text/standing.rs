@@ -4,6 +4,7 @@ use sim_core::kernel::SimDuration;
 
 use super::findings::sentence;
 use super::summary::ASSUMED_TIMES;
+use crate::advice::in_short;
 use crate::findings::{Level, ReportedFinding, Topic, kinds};
 use crate::plan::{Action, ServicePlan};
 use crate::report::PlanReport;
@@ -21,11 +22,27 @@ pub(super) fn line(report: &PlanReport) -> Option<String> {
         others.into_iter().partition(|finding| finding.topic() == Some(Topic::Data));
     let parts = [
         (!passing.is_empty()).then(|| format!("As with any update: {}.", interruptions(report, &passing))),
+        remedies(&passing),
         part(report, "As before, data is at risk", &data),
         part(report, "As before", &others),
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
     (!parts.is_empty()).then(|| parts.join(" "))
+}
+
+/// What was tried against interruptions and helps.
+fn remedies(findings: &[&ReportedFinding]) -> Option<String> {
+    let advised = || findings.iter().filter_map(|finding| Some((finding.advice.first()?, *finding)));
+    let remedies =
+        advised().map(|(advice, finding)| ((in_short(&advice.settings), advice.lost == 0), finding));
+    let clause = |((settings, saves_all), own): ((String, bool), Vec<&ReportedFinding>)| {
+        let (how_many, fail) = if saves_all { ("no request", "fails") } else { ("fewer requests", "fail") };
+        format!("with {settings}, {how_many} to {} {fail}", full_list(&names(&own)))
+    };
+    let clauses: Vec<String> = grouped(remedies).into_iter().map(clause).collect();
+    let flags =
+        if advised().any(|(_, finding)| finding.diff.is_some()) { "--details, --fix" } else { "--details" };
+    (!clauses.is_empty()).then(|| format!("Tried: {} ({flags}).", clauses.join("; ")))
 }
 
 /// `db and worker restart (...); some requests to web fail`
@@ -160,7 +177,7 @@ impl Ending {
 pub(super) fn bad_release(report: &PlanReport) -> Option<String> {
     let worst = |service: &ServicePlan| {
         let cases = report.plan.what_if.iter().filter(|case| case.service == service.name && case.before > 0);
-        let cases: Vec<&WhatIf> = cases.filter(|case| case.case != what_if::NODE_FAILS).collect();
+        let cases: Vec<&WhatIf> = cases.filter(|case| case.is_bad_release()).collect();
         let ending = cases.iter().filter_map(|case| Ending::of(case)).min()?;
         let causes = cases.iter().filter(|case| Ending::of(case) == Some(ending));
         let causes =
@@ -175,6 +192,19 @@ pub(super) fn bad_release(report: &PlanReport) -> Option<String> {
     let clauses = groups.into_iter().map(|((ending, cause), names)| (cause, ending.clause(&names)));
     let sentence =
         |(cause, clauses): (String, Vec<String>)| format!("If {image} is {cause}: {}.", clauses.join("; "));
-    let sentences: Vec<String> = grouped(clauses).into_iter().map(sentence).collect();
+    let mut sentences: Vec<String> = grouped(clauses).into_iter().map(sentence).collect();
+    let remedies =
+        report.against_bad_release.iter().map(|(name, settings)| (in_short(settings), name.as_str()));
+    let clause = |(settings, names): (String, Vec<&str>)| {
+        format!(
+            "with {settings}, {} then {} no request",
+            full_list(&names),
+            plural(names.len() as u64, "loses", "lose")
+        )
+    };
+    let remedies: Vec<String> = grouped(remedies).into_iter().map(clause).collect();
+    if !sentences.is_empty() && !remedies.is_empty() {
+        sentences.push(format!("Tried: {}.", remedies.join("; ")));
+    }
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }

@@ -278,6 +278,20 @@ fn behind_traefik_the_label_is_spelled_like_the_others() {
     }
 }
 
+#[test]
+fn a_bad_release_is_only_rolled_back_without_a_database() {
+    let remedy = |stack: &str| {
+        let release = Release::of(&[stack]);
+        release.plan_of(&release.files).to_json()["what_if"][0]["prevented_by"].to_string()
+    };
+    assert!(remedy(WEB).contains("start-first") && remedy(WEB).contains("rollback"));
+    for database in ["    environment: [DATABASE_URL=x]\n", "  store: {image: store, volumes: [/data]}\n"] {
+        let settings = remedy(&format!("{WEB}{database}"));
+        assert!(settings.contains("healthcheck.test") && !settings.contains("rollback"), "{settings}");
+    }
+    assert_eq!(remedy(&format!("{WEB}    volumes: [/data]\n")), "null");
+}
+
 /// Generates stacks from a seed.
 struct Generator(u64);
 

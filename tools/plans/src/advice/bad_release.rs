@@ -1,0 +1,64 @@
+//! What keeps a service answering if its new image is missing or broken.
+use std::collections::BTreeMap;
+
+use scenarios::advice::{ServiceOption, Symptom};
+
+use super::Setting;
+use super::files::Files;
+use super::remedy::{Drafter, Remedy, sets};
+use super::trial::{added_findings, prepare, run};
+use crate::findings::{Evidence, ReportedFinding, full_name};
+use crate::plan;
+use crate::what_if::{self, WhatIf};
+
+/// The options that decide what a bad release does.
+const OPTIONS: [ServiceOption; 3] =
+    [ServiceOption::UpdateOrder, ServiceOption::HealthTest, ServiceOption::UpdateFailureAction];
+
+/// The settings with which a service, by its name in the files, loses no requests to a bad release. A good release was tried
+/// with them too.
+pub(crate) fn against_bad_release(
+    cases: &[WhatIf],
+    evidence: &Evidence<'_>,
+    findings: &[ReportedFinding],
+    files: &Files<'_>,
+) -> BTreeMap<String, Vec<Setting>> {
+    let runs = evidence.runs;
+    let loses = |case: &&WhatIf| case.requests.as_ref().is_some_and(|loss| !loss.is_small());
+    let mut names: Vec<&str> = cases
+        .iter()
+        .filter(|case| case.is_bad_release())
+        .filter(loses)
+        .map(|case| case.service.as_str())
+        .collect();
+    names.dedup();
+    if names.is_empty() {
+        return BTreeMap::new();
+    }
+    let drafter = Drafter::new(runs);
+    let remedy = |name: &str| {
+        let service = full_name(runs, name);
+        let mut rules = drafter.rules(&service, Symptom::BadRelease);
+        rules.retain(|rule| OPTIONS.iter().any(|option| sets(rule, *option)));
+        drafter.remedy(&service, &rules).filter(|remedy| !rules.is_empty() && remedy.keeps_a_task())
+    };
+    let remedies: Vec<Remedy> = names.into_iter().filter_map(remedy).collect();
+    if remedies.is_empty() {
+        return BTreeMap::new();
+    }
+    let (_, edited) = files.write(&remedies.iter().collect::<Vec<_>>());
+    let prepared = prepare(runs.prepared, files, edited.as_ref(), remedies.iter());
+    let good = run(runs, &prepared, 1..=1);
+    let added = added_findings(evidence, findings, &good);
+    let bad = what_if::bad_releases(&good, &plan::services(&good));
+    let helps = |remedy: &&Remedy| {
+        let mut own = bad.iter().filter(|case| case.service == remedy.name).peekable();
+        let harms_others = |name: &String| remedies.iter().all(|other| other.name != *name);
+        own.peek().is_some()
+            && own.all(|case| case.requests.as_ref().is_some_and(|loss| loss.lost == 0))
+            && added.iter().all(|finding| {
+                finding.service.as_ref().is_some_and(|name| *name != remedy.name && !harms_others(name))
+            })
+    };
+    remedies.iter().filter(helps).map(|remedy| (remedy.name.clone(), remedy.settings())).collect()
+}
