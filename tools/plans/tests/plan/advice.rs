@@ -23,7 +23,7 @@ fn only_mounts_that_hold_data_prevent_a_second_task() {
         let (settings, plan) = advised(mount, "");
         assert_eq!(settings, [""; 0], "{mount}");
         assert!(
-            plan.findings[0].reasons.iter().any(|reason| reason.contains(name)),
+            found(&plan, "outage").reasons.iter().any(|reason| reason.contains(name)),
             "{}",
             plan.to_text(false)
         );
