@@ -229,7 +229,15 @@ pub(crate) fn rank(findings: &mut [ReportedFinding], runs: &Runs<'_>) {
     for finding in findings.iter_mut() {
         finding.is_accepted = runs.prepared.accepted.has(finding.service.as_deref(), finding.code);
     }
-    findings.sort_by_key(|finding| (finding.is_accepted, !finding.is_new, Reverse(finding.level)));
+    // Data in danger matters more than an outage of its service, also if the harm is not certain.
+    let is_danger =
+        |finding: &&ReportedFinding| finding.topic() == Some(Topic::Data) && finding.level == Level::Warning;
+    let endangered: BTreeSet<_> =
+        findings.iter().filter(is_danger).map(|finding| finding.service.clone()).collect();
+    findings.sort_by_key(|finding| {
+        let yields = finding.is_about_requests() && endangered.contains(&finding.service);
+        (finding.is_accepted, !finding.is_new, Reverse(if yields { Level::Warning } else { finding.level }))
+    });
     // A reason that several findings of a service share is given once.
     let mut given = BTreeSet::new();
     for finding in findings {

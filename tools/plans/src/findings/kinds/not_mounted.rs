@@ -5,8 +5,9 @@ use sim_core::model::{ContainerSpec, FileKind};
 use crate::findings::commands::{self, file_name};
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::contains;
+use crate::findings::versions::is_same_repository;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::words::{list, plain};
+use crate::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "not-mounted",
@@ -85,7 +86,18 @@ fn gone<'a>(service: &Deployed<'a>, now: &[Provided<'_>]) -> Vec<Provided<'a>> {
     gone.retain(|old| {
         !has(now, &old.target) && !data.contains(&old.target) && !service.is_unknown(&old.target)
     });
+    // Another image may have the files built in.
+    if service.images().is_some_and(|(old, new)| !is_same_repository(old, new)) {
+        gone.retain(|old| contains(SECRETS, &old.target));
+    }
     gone
+}
+
+/// True if the files still declare a secret.
+fn is_declared(service: &Deployed<'_>, secret: &str) -> bool {
+    let keys = ["secrets", key(&service.prepared.deploy.stack, secret)].map(str::to_owned);
+    let line = |keys| service.prepared.stack.location(keys).map(|at| (at.line, at.mark));
+    line(&keys[..]) != line(&keys[..1])
 }
 
 fn named(service: &Deployed<'_>) -> Option<ReportedFinding> {
@@ -151,7 +163,9 @@ fn named(service: &Deployed<'_>) -> Option<ReportedFinding> {
 fn lost(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let (old, new) = (service.old_container()?, service.container());
     let (had, now) = (provided(old), provided(new));
-    let gone = gone(service, &now);
+    let mut gone = gone(service, &now);
+    // No image has a secret of its own to fall back on, so one that goes with its declaration goes on purpose.
+    gone.retain(|old| old.kind != FileKind::Secret.name() || is_declared(service, old.source));
     let first = gone.first()?;
     let keeps_variables =
         commands::variables(old).all(|(name, _)| commands::variables(new).any(|(own, _)| own == name));
