@@ -242,7 +242,7 @@ pub(crate) struct PlanArguments {
     /// How the images of the stack behave: a file with the key `images` of a scenario
     #[arg(long, value_name = "FILE")]
     pub(crate) images: Option<PathBuf>,
-    /// Requests to the published ports of a service, such as web=200/s; may be repeated [default: 100/s]
+    /// Requests to each port and route of a service, and from each caller, such as web=50/s; may be repeated
     #[arg(long, value_name = "SERVICE=N/s", value_parser = load)]
     pub(crate) load: Vec<(String, u64)>,
     #[command(flatten)]

@@ -14,6 +14,9 @@ use crate::words::{list, plain};
 /// The keys under which a file accepts kinds, at its top or in a service.
 pub(crate) const KEYS: [&str; 2] = ["x-swarm-sim", "accept"];
 
+/// Kinds that files may still accept, although no finding has them.
+const RETIRED: [&str; 1] = ["behind-traefik"];
+
 /// A kind of finding that is accepted. It is written `KIND` or `SERVICE:KIND`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -102,7 +105,7 @@ impl Accepted {
             Accepted { allows_key_in_service: stack.allows_extensions_in_services(), ..Accepted::default() };
         let own = services.map(|service| (Some(service.to_owned()), stack.service_words(service, &KEYS)));
         for (service, words) in std::iter::once((None, stack.words(&KEYS))).chain(own) {
-            for word in words {
+            for word in words.into_iter().filter(|word| !RETIRED.contains(&word.as_str())) {
                 match code(&word) {
                     Ok(code) => accepted.kinds.push(Acceptance { service: service.clone(), code }),
                     Err(error) => accepted.mistakes.push((service.clone(), error)),

@@ -112,8 +112,12 @@ fn prepare(runs: &Runs<'_>, released: &BTreeSet<String>) -> Prepared {
     for spec in deploy.services.iter_mut().map(|create| &mut create.spec) {
         if released.contains(&spec.annotations.name) {
             spec.annotations.labels.entry(STACK_IMAGE_LABEL.to_owned()).or_default().push('+');
-            let digest = &mut Arc::make_mut(&mut spec.task).container.digest;
-            *digest = Some(digest.unwrap_or(0).wrapping_add(1));
+            let container = &mut Arc::make_mut(&mut spec.task).container;
+            container.digest = Some(container.digest.unwrap_or(0).wrapping_add(1));
+            // A reference that has its own digest keeps it, so something else has to differ.
+            if container.image.contains('@') {
+                container.labels.entry(STACK_IMAGE_LABEL.to_owned()).or_default().push('+');
+            }
             assume_same_times(&mut prepared, spec);
         }
     }
@@ -213,8 +217,8 @@ fn is_passing(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
 /// The harm of a run to the users of a service: the time for which all requests would have to fail to lose as many.
 fn harm(run: &ServiceOutcome) -> SimDuration {
     match &run.requests {
-        Some(loss) if loss.is_small() => SimDuration::ZERO,
-        Some(loss) => SimDuration::from_millis(loss.lost * 1_000 / loss.rate.max(1)),
+        Some(loss) if loss.is_small() => loss.silence,
+        Some(loss) => SimDuration::from_millis(loss.lost * 1_000 / loss.rate.max(1)).max(loss.silence),
         None => run.outage(),
     }
 }

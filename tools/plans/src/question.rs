@@ -116,7 +116,7 @@ pub struct Basis {
     pub has_older_files: bool,
     /// True if the time to pull an image is not known.
     pub assumes_pull: bool,
-    /// Requests per second to each published port, if there were any.
+    /// The rates of the requests to services, per second, if there were any.
     pub load: Vec<u64>,
     /// False if the cluster is too large for requests. Then only its tasks were simulated.
     pub has_requests: bool,

@@ -103,7 +103,7 @@ impl Trial<'_> {
         requests::add_to(&mut outcome.services, &streams, &recording, start);
         outcome.refusal = refusal;
         if self.keeps_story {
-            outcome.story = story(recording, first_fact);
+            outcome.story = story(recording, first_fact, start);
             outcome.memory = reserved;
             for (node, after) in outcome.memory.iter_mut().zip(node_memory(&cluster)) {
                 node.after = after.after;
@@ -232,9 +232,13 @@ fn phase(poll: SimDuration, seed: u64) -> SimDuration {
 }
 
 /// The story from the deployment on.
-fn story(mut recording: Recording, first_fact: usize) -> String {
+fn story(mut recording: Recording, first_fact: usize, start: SimTime) -> String {
     recording.facts.drain(..first_fact.min(recording.facts.len()));
     // The plan has its own summary of failed requests.
     recording.facts.retain(|record| !matches!(record.fact, Fact::RequestsFailed(_)));
-    reports::story(&recording).to_string()
+    // Only a part of a story leaves out the remarks on what proxies did earlier.
+    match recording.extended_facts().first().is_some_and(|record| record.time < start) {
+        true => reports::story_between(&recording, start, SimTime::FAR_FUTURE).to_string(),
+        false => reports::story(&recording).to_string(),
+    }
 }

@@ -112,7 +112,9 @@ impl PlanReport {
     fn requests(&self, moving: &[&ServicePlan]) -> Vec<String> {
         let has_finding = |service: &ServicePlan| {
             let own = |finding: &&ReportedFinding| finding.service.as_ref() == Some(&service.name);
-            self.findings.iter().filter(own).any(|finding| finding.is_about_requests())
+            self.findings.iter().filter(own).any(|finding| {
+                finding.is_about_requests() || finding.code == crate::findings::kinds::port_changes::KIND.code
+            })
         };
         let touched = moving.iter().copied().filter(|service| service.action == Action::Update);
         let touched = touched.filter(|service| service.replaced + service.stopped + service.new > 0);

@@ -17,7 +17,7 @@ const KEPT_MAX: usize = 48;
 #[derive(Default)]
 pub(crate) struct Starts {
     /// Further constraints for the first placement of the old tasks, by service.
-    pub(crate) pins: BTreeMap<String, Vec<String>>,
+    pub(super) pins: BTreeMap<String, Vec<String>>,
     kept: Mutex<Vec<Arc<Start>>>,
 }
 

@@ -92,7 +92,7 @@ fn a_port_in_host_mode_moves_with_its_task() {
     let ports = "    ports: [{target: 80, published: 80, mode: host}]\n";
     let text = web(&format!("{ports}    deploy: {{replicas: 2}}\n"));
     let plan = Case::was(&text).plan(&newer(&text));
-    let reasons = &found(&plan, "outage").reasons;
+    let reasons = &found(&plan, "address-moves").reasons;
     assert!(reasons.iter().any(|reason| reason.contains("nodes of running tasks only")), "{reasons:?}");
 }
 

@@ -57,7 +57,7 @@ fn requests_go_through_the_proxy_of_the_stack() {
     says(outage, "up to 20 s before it listens");
     let requests = outage.requests.as_ref().expect("web has got requests");
     assert_eq!(requests.rate, 50);
-    assert!((24..=27).contains(&requests.silence.as_secs()), "{requests:?}");
+    assert!((22..=25).contains(&requests.silence.as_secs()), "{requests:?}");
 }
 
 #[test]
@@ -193,7 +193,8 @@ fn a_first_constraint_is_assumed_to_name_the_node_of_the_data() {
     let text = |deploy: &str| web(&format!("    volumes: ['data:/data']\n{deploy}volumes: {{data: {{}}}}\n"));
     let plan =
         Case::was(&text("")).plan(&text("    deploy: {placement: {constraints: [node.hostname == db1]}}\n"));
-    says(found(&plan, "needs-label"), "stays behind");
+    says(found(&plan, "needs-label"), "node.hostname=db1");
+    assert_eq!(plan.services[0].kept, 1);
     assert!(plan.findings.iter().all(|finding| finding.level < Level::Problem), "{}", plan.to_text(true));
 }
 
@@ -240,7 +241,15 @@ fn too_few_assumed_nodes_are_not_a_problem() {
 }
 
 #[test]
+fn a_restart_of_an_image_with_a_digest_is_standing() {
+    let image = format!("shop/web:1.4@sha256:{}", "ab".repeat(32));
+    let text = format!("services: {{web: {{image: '{image}', ports: ['80:80'], stop_grace_period: 1s}}}}");
+    let plan = Case::was(&text).plan(&text.replace("1s", "2s"));
+    assert!(found(&plan, "outage").reasons.iter().all(|reason| !reason.contains("Before this change")));
+}
+
+#[test]
 fn a_pause_has_its_reason() {
     let plan = Case::was(&web("")).images("  'shop/web:1.5': {missing: true}\n").plan(&newer(&web("")));
-    says(found(&plan, "paused"), "A new task of web fails. Docker says: No such image");
+    says(found(&plan, "paused"), "A new task of web fails. Docker says: failed to resolve");
 }

@@ -1,7 +1,6 @@
 //! A constraint asks for a label, a name or a platform of which the old files do not show that a node has it.
 use std::collections::BTreeSet;
 
-use reports::WritableMount;
 use scenarios::suggest::closest;
 
 use crate::assumed::{added, is_assumed, wanted};
@@ -41,25 +40,15 @@ fn new_labels(
     let added: Vec<String> =
         added.iter().map(wanted).filter(|label| !runs.prepared.unknown.is_in(label)).collect();
     let new: Vec<&String> = added.iter().filter(|label| !known.contains(&label.as_str())).collect();
-    let is_pinned = runs.prepared.starts.pins.contains_key(&after.annotations.name);
-    let has_data = is_pinned && seen.before.as_deref().and_then(WritableMount::of).is_some();
-    let text = match new.is_empty() {
-        false => format!("{name} needs a node with {}, which the old file did not need.", list(&new)),
-        true if has_data && !added.is_empty() => format!("{name} now needs a node with {}.", list(&added)),
-        true => return None,
-    };
+    if new.is_empty() {
+        return None;
+    }
+    let text = format!("{name} needs a node with {}, which the old file did not need.", list(&new));
     let mut finding = KIND.finding(Some(name), text).at_keys(&["deploy", "placement", "constraints"]);
     let meant = new.iter().find_map(|label| misspelled(label, known));
     finding.reasons.extend(meant.map(|meant| format!("Did you mean {meant}?")));
-    if !new.is_empty() {
-        let harm = if service.before() > 0 { "its update never ends" } else { "it never starts" };
-        finding.reasons.push(format!("The plan assumes that a node has it. If none does, {harm}."));
-    }
-    if has_data {
-        finding.reasons.push(format!(
-            "If it is not the node that runs {name} now, {name} moves, and what it has written to that node stays behind."
-        ));
-    }
+    let harm = if service.before() > 0 { "its update never ends" } else { "it never starts" };
+    finding.reasons.push(format!("The plan assumes that a node has it. If none does, {harm}."));
     if seen.before.is_none() && meant.is_none() {
         finding.level = Level::Note;
     }
