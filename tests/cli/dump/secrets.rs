@@ -23,7 +23,7 @@ services:
     image: app:1
     entrypoint: [SECRET, -pSECRET]
     command: [SECRET=, /SECRET, --SECRET]
-    environment: { DATABASE_URL: "postgres://app:SECRET@db:5432/SECRET", TOKEN: SECRET-1, MODE: "" }
+    environment: { DATABASE_URL: "postgres://app:SECRET@db:5432/SECRET", TOKEN: SECRET.1, MODE: "" }
     labels: { own: SECRET, caddy.basicauth.admin: SECRET, caddy.reverse_proxy: "http://a:SECRET@web" }
     healthcheck: { test: "curl -u 'a:SECRET b' localhost || exit 1", interval: 1s }
     logging: { driver: splunk, options: { splunk-token: SECRET } }
@@ -135,7 +135,7 @@ fn a_plan_tells_changed_values_from_unchanged_ones() {
     piped.stdin(File::open(stub.0.join("dump.json")).expect("it is written"));
     let piped = finish(piped);
     assert!(piped.stdout.contains("nothing changes"), "{}{}", piped.stdout, piped.stderr);
-    stub.write("stack.yml", &STACK.replace("SECRET-1", "SECRET-2").replace("admin:SECRET", "root:SECRET"));
+    stub.write("stack.yml", &STACK.replace("SECRET.1", "SECRET.2").replace("admin:SECRET", "root:SECRET"));
     let changed = plan(&stub);
     let services = changed["services"].as_array().expect("a list");
     let fields = services.iter().flat_map(|service| service["fields"].as_array().expect("a list"));
@@ -158,6 +158,7 @@ fn values_that_ci_does_not_have_are_taken_to_be_those_of_the_cluster() {
     std::fs::remove_file(stub.0.join("site.conf")).expect("it is there");
     let plan = stub.output("plan -c stack.yml --cluster dump.json --fail-on never");
     let plan = plan.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(!plan.contains("shop_back"), "{plan}");
     assert!(
         plan.contains("nothing changes") && plan.contains("not compared with the dump's digests"),
         "{plan}"

@@ -116,6 +116,18 @@ pub(crate) fn take_unknown(
             value.clone_from(digest);
         });
     }
+    for network in &mut objects.networks {
+        let Some(deployed) = dump.networks.iter().find(|deployed| deployed.name == network.name) else {
+            continue;
+        };
+        for (ours, theirs) in
+            [(&mut network.options, &deployed.options), (&mut network.labels, &deployed.labels)]
+        {
+            for (name, value) in ours.iter_mut().filter(|(_, value)| unknown.has_word(value)) {
+                theirs.get(name).into_iter().for_each(|deployed| value.clone_from(deployed));
+            }
+        }
+    }
     let subjects: Vec<String> = subjects.into_iter().collect();
     let text = format!(
         "Partly unknown, so not compared with the dump's digests and taken to stay: {}.",
