@@ -1,5 +1,6 @@
 //! The command-line arguments of `swarm-sim`.
 mod dump;
+mod audit;
 mod many_runs;
 mod serving;
 mod setup;
@@ -17,6 +18,7 @@ use sim_core::kernel::SimTime;
 use sim_core::kernel::random::seed_range;
 
 pub(crate) use self::dump::DumpArguments;
+pub(crate) use self::audit::{AuditArguments, AuditFailOn, AuditFormat};
 pub(crate) use self::many_runs::{CompareArguments, SizeArguments, SurviveArguments, SweepArguments};
 pub(crate) use self::serving::{ControlArguments, ServeArguments, TlsArguments};
 pub(crate) use self::setup::{CompletionsArguments, ManArguments};
@@ -59,6 +61,8 @@ pub(crate) enum CliCommand {
     Size(SizeArguments),
     /// Show what deploying a stack will do to a cluster and its users
     Plan(PlanArguments),
+    /// Find what will hurt a cluster: lost data, outages, and what helps
+    Audit(AuditArguments),
     /// Read a real cluster through docker, with digests for secret values
     #[command(long_about = "Read a real cluster through docker, with digests for secret values\n\n\
                             It runs the docker client on your PATH, with commands that only read. Values that may be \

@@ -1,4 +1,5 @@
 //! The commands.
+pub(crate) mod audit;
 pub(crate) mod compare;
 pub(crate) mod completions;
 pub(crate) mod conform;

@@ -55,6 +55,7 @@ fn main() -> ExitCode {
         CliCommand::Survive(arguments) => commands::survive::run(&arguments),
         CliCommand::Size(arguments) => commands::size::run(&arguments),
         CliCommand::Plan(arguments) => commands::plan::run(&arguments),
+        CliCommand::Audit(arguments) => commands::audit::run(&arguments),
         CliCommand::Learn(arguments) => commands::learn::run(&arguments),
         CliCommand::List(arguments) => commands::list::run(&arguments),
         CliCommand::Open(arguments) => commands::open::run(&arguments),

@@ -1,8 +1,8 @@
 //! `swarm-sim plan`: what a deployment of a stack will do, before it is done.
 mod git;
-mod names;
+pub(crate) mod names;
 mod older;
-mod variables;
+pub(crate) mod variables;
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};

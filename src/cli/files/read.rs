@@ -55,7 +55,7 @@ fn open_regular(path: &Path) -> io::Result<File> {
 }
 
 /// The first few lines of a regular file; empty if it cannot be read.
-pub(super) fn head(path: &Path) -> String {
+pub(crate) fn head(path: &Path) -> String {
     let mut bytes = Vec::new();
     let _ = open_regular(path).and_then(|file| file.take(512).read_to_end(&mut bytes));
     String::from_utf8_lossy(&bytes).into_owned()

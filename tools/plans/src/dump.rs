@@ -55,6 +55,12 @@ pub fn conceal(mut dump: Dump, digests: &Digests) -> String {
     format!("[\n{}\n]\n", objects.map(|object: Value| object.to_string()).collect::<Vec<_>>().join(",\n"))
 }
 
+/// A dump with numbers in place of values that may be secret.
+pub(crate) fn without_secrets(mut dump: Dump) -> Dump {
+    objects::conceal(&mut dump, &Digests::numbered());
+    dump
+}
+
 /// True if a file, in UTF-8 or UTF-16, begins as [`conceal`] writes it.
 #[must_use]
 pub fn is_concealed(contents: &[u8]) -> bool {

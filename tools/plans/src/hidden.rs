@@ -1,6 +1,7 @@
 //! Keeps values that may be secret out of what a plan quotes from docker. Plans end up in pull requests and CI logs.
 use std::collections::BTreeSet;
 
+use sim_core::model::command::ServiceCreate;
 use sim_core::model::template::{self, TemplateError, TemplateValues};
 use sim_core::model::{ContainerSpec, Labels};
 use stacks::{ErrorKind, StackError, StackFile};
@@ -22,8 +23,12 @@ impl Masks {
         let deploys = std::iter::once(&prepared.deploy).chain(&prepared.was);
         let existing = prepared.setup.initial.existing.services.iter();
         let existing = existing.flat_map(|service| std::iter::once(&service.create).chain(&service.previous));
+        Masks::of_services(deploys.flat_map(|deploy| &deploy.services).chain(existing))
+    }
+
+    pub(crate) fn of_services<'a>(services: impl Iterator<Item = &'a ServiceCreate>) -> Self {
         let mut masks = Masks(BTreeSet::new());
-        for create in deploys.flat_map(|deploy| &deploy.services).chain(existing) {
+        for create in services {
             masks.add(&create.spec.task.container);
         }
         masks

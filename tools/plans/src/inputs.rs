@@ -20,7 +20,7 @@ use stacks::{FileError, Objects, Stack, StackError};
 
 pub(crate) use self::counterpart::provide_unknown;
 pub use self::neighbours::Neighbour;
-pub(crate) use self::reader::read_stack;
+pub(crate) use self::reader::{ReadStack, read_stack};
 pub use self::reader::relative;
 use self::reader::{Reader, Side};
 use crate::assumption::Assumption;

@@ -10,6 +10,7 @@ mod advice;
 mod assumed;
 mod assumption;
 mod baseline;
+pub mod audit;
 mod calls;
 pub mod dump;
 mod fields;

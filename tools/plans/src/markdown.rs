@@ -259,7 +259,7 @@ fn code(value: &str) -> String {
 }
 
 /// Escapes Markdown and HTML, and `@` so that it mentions nobody.
-fn escape(text: &str) -> String {
+pub(crate) fn escape(text: &str) -> String {
     let mut escaped = String::new();
     for c in text.chars() {
         match c {

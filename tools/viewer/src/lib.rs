@@ -20,6 +20,14 @@ pub fn report(run: &str) -> String {
     page(&format!("{{\"run\":{run}}}"))
 }
 
+/// Runs a scenario that refers to no files, and returns the page that shows the run.
+///
+/// # Errors
+/// If the text is not a scenario.
+pub fn report_of(source: RunSource<'_>) -> Result<String, scenarios::ScenarioErrors> {
+    Ok(report(&runs::play(source, &stacks::Client::without_files())?))
+}
+
 /// A page that asks the address it came from to run scenarios. `first` is the answer that it begins with.
 #[must_use]
 pub fn live_page(first: &str) -> String {

@@ -11,15 +11,15 @@ use crate::source::variables;
 type Variables = BTreeMap<String, String>;
 
 /// Files with variables. Later ones override earlier ones, and the environment overrides all.
-pub(super) struct EnvFiles(Vec<StackFile>);
+pub(crate) struct EnvFiles(Vec<StackFile>);
 
 impl EnvFiles {
-    pub(super) fn read(names: &[String]) -> Result<Self, CliError> {
+    pub(crate) fn read(names: &[String]) -> Result<Self, CliError> {
         read_files(names).map(EnvFiles)
     }
 
     /// Their variables and those of the environment.
-    pub(super) fn variables(&self) -> Result<Variables, CliError> {
+    pub(crate) fn variables(&self) -> Result<Variables, CliError> {
         self.parse(true)
     }
 

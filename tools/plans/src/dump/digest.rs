@@ -2,6 +2,9 @@
 //!
 //! Each digest has the salt of its dump, so it can still be compared after the dump was split, joined or imported. With a
 //! key, the salt is followed by `k` and a MAC of nothing, which shows whether a key is the right one.
+use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
+
 use ring::hmac;
 use ring::rand::{SecureRandom, SystemRandom};
 
@@ -23,6 +26,8 @@ pub struct Digests {
     /// The salt, as digests show it.
     salt: String,
     key: hmac::Key,
+    /// If set, each digest is shown as its number in here.
+    numbers: Option<Mutex<BTreeMap<String, usize>>>,
 }
 
 impl Digests {
@@ -38,7 +43,12 @@ impl Digests {
         let mac_key = hmac::Key::new(hmac::HMAC_SHA256, [salt, key.unwrap_or_default()].concat().as_bytes());
         let check = hex(&hmac::sign(&mac_key, &[]).as_ref()[..CHECK_BYTES]);
         let salt = if key.is_some() { format!("{salt}{KEYED}{check}") } else { salt.to_owned() };
-        Digests { salt, key: mac_key }
+        Digests { salt, key: mac_key, numbers: None }
+    }
+
+    /// Numbers in place of digests: `(hidden-7)`. They only tell which values are equal, and are the same in every run.
+    pub(super) fn numbered() -> Self {
+        Digests { numbers: Some(Mutex::default()), ..Digests::new("", None) }
     }
 
     /// Those of an existing dump. None if it was made with a key, and this is another one.
@@ -56,7 +66,11 @@ impl Digests {
         let mut context = hmac::Context::with_key(&self.key);
         context.update(format!("{}:{}", name.len(), name.to_ascii_lowercase()).as_bytes());
         context.update(value.as_ref());
-        format!("{START}{}-{})", self.salt, hex(&context.sign().as_ref()[..MAC_BYTES]))
+        let mac = hex(&context.sign().as_ref()[..MAC_BYTES]);
+        let Some(numbers) = &self.numbers else { return format!("{START}{}-{mac})", self.salt) };
+        let mut numbers = numbers.lock().unwrap_or_else(PoisonError::into_inner);
+        let next = numbers.len() + 1;
+        format!("(hidden-{})", numbers.entry(mac).or_insert(next))
     }
 }
 

@@ -213,7 +213,7 @@ pub(super) fn check_name(name: &str) -> Result<(), StackError> {
 
 /// A stack that is read on its own.
 pub(crate) struct ReadStack {
-    pub(crate) stack: Stack,
+    pub(crate) objects: Objects,
     pub(crate) deploy: StackDeploy,
 }
 
@@ -233,8 +233,8 @@ pub(crate) fn read_stack(
     reader.unknown = RefCell::new(std::mem::take(unknown));
     let read = reader.stack(Side::New, files).and_then(|(stack, settings)| {
         reader.unknown.borrow_mut().settings.extend(settings);
-        let deploy = deploy_of_objects(name, &stack, reader.objects(Side::New, &stack, name)?)?;
-        Ok(ReadStack { stack, deploy })
+        let objects = reader.objects(Side::New, &stack, name)?;
+        Ok(ReadStack { deploy: deploy_of_objects(name, &stack, objects.clone())?, objects })
     });
     *unknown = reader.unknown.into_inner();
     read.map_err(|mut error| {

@@ -14,7 +14,7 @@ pub(crate) enum Refusal {
 }
 
 impl Refusal {
-    pub(super) fn of(details: &CommandDetails) -> Self {
+    pub(crate) fn of(details: &CommandDetails) -> Self {
         Refusal::Errors { errors: details.errors.clone(), done: details.changes.clone() }
     }
 

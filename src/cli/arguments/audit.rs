@@ -1,0 +1,66 @@
+//! The arguments of `swarm-sim audit`.
+use std::path::PathBuf;
+
+use clap::{Args, ValueEnum, ValueHint};
+
+use super::{job_count, whole_number};
+
+#[derive(Args, Debug)]
+pub(crate) struct AuditArguments {
+    /// The files of a dump, or stack files as FILE or NAME=FILE,FILE; - for standard input
+    #[arg(value_name = "DUMP|STACK", required = true, value_hint = ValueHint::FilePath)]
+    pub(crate) files: Vec<String>,
+    /// Number of managers, for stack files [default: 3]
+    #[arg(long, value_name = "N", value_parser = whole_number(1, 99_u16))]
+    pub(crate) managers: Option<u16>,
+    /// Number of workers, for stack files [default: 5]
+    #[arg(long, value_name = "N", value_parser = whole_number(0, 10_000_u16))]
+    pub(crate) workers: Option<u16>,
+    /// File with variables for the stack files; may be repeated
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
+    pub(crate) env_file: Vec<String>,
+    /// How images behave: a file with the key `images` of a scenario
+    #[arg(long, value_name = "FILE")]
+    pub(crate) images: Option<PathBuf>,
+    /// Write the scenario of each row to this folder
+    #[arg(long, value_name = "DIR", value_hint = ValueHint::DirPath)]
+    pub(crate) scenarios: Option<PathBuf>,
+    /// Show all rows, with their commands and cases, and all assumptions
+    #[arg(long)]
+    pub(crate) details: bool,
+    /// Output format
+    #[arg(long, value_enum, default_value_t = AuditFormat::Text)]
+    pub(crate) format: AuditFormat,
+    /// Exit with code 1 from this level on
+    #[arg(long, value_name = "LEVEL", value_enum, default_value_t = AuditFailOn::Problem)]
+    pub(crate) fail_on: AuditFailOn,
+    /// Number of parallel runs [default: number of CPUs]
+    #[arg(long, value_name = "N", value_parser = job_count)]
+    pub(crate) jobs: Option<u16>,
+}
+
+/// A format of an audit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(crate) enum AuditFormat {
+    /// Human-readable text
+    Text,
+    /// A comment for an issue or a pull request
+    Markdown,
+    /// One JSON object
+    Json,
+    /// A page with the runs, in one file
+    Html,
+}
+
+/// The lowest level at which an audit fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(crate) enum AuditFailOn {
+    /// Data or users may be affected
+    Warning,
+    /// Data can be lost, or users stay without an answer
+    Problem,
+    /// Data can be lost
+    Data,
+    /// Exit with code 0 whenever an audit could be made
+    Never,
+}

@@ -1,0 +1,162 @@
+//! `swarm-sim audit`: what will hurt a cluster as it is.
+use std::fs;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::{Path, PathBuf};
+
+use plans::Level;
+use plans::audit::{Audit, AuditOptions, AuditTarget, AuditedStack, Risk};
+use rayon::iter::{IntoParallelRefIterator, ParallelIterator};
+use scenarios::dump::{Dump, DumpError, DumpFile};
+use scenarios::limits::{self, Budget};
+use stacks::{Client, StackFile};
+use viewer::RunSource;
+
+use super::plan::names::{self, NamedStack};
+use super::plan::variables::EnvFiles;
+use super::plan::{client, read_images, refusal};
+use crate::arguments::{AuditArguments, AuditFailOn, AuditFormat};
+use crate::failure::CliError;
+use crate::files::{self, read_input};
+use crate::source::label;
+use crate::{ExitStatus, output, parallel, progress};
+
+/// The most rows whose runs a page has.
+const RUNS_MAX: usize = 12;
+/// The most bytes that they may take together.
+const RUN_BYTES_MAX: usize = 16 << 20;
+
+pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
+    let stacks = names::stacks(&[], &arguments.files, None)?;
+    let files = read(&stacks)?;
+    let mut options = AuditOptions::default();
+    options.managers = arguments.managers.unwrap_or(options.managers);
+    options.workers = arguments.workers.unwrap_or(options.workers);
+    options.images = arguments.images.as_deref().map(read_images).transpose()?;
+    arguments.scenarios.as_deref().map(check_folder).transpose()?;
+    let variables = EnvFiles::read(&arguments.env_file)?.variables()?;
+    let dump = dump(&files, arguments)?;
+    let bar = progress::bar(0, "{pos} trials, {elapsed}");
+    let work = || {
+        let client = |stack: &NamedStack| Client { variables: variables.clone(), ..client(&stack.files[0]) };
+        let clients: Vec<Client<'_>> = stacks.iter().map(client).collect();
+        let audited = stacks.iter().zip(&files).zip(&clients).map(|((stack, files), client)| {
+            AuditedStack::new(stack.name.as_deref().unwrap_or_default(), files, client)
+        });
+        let audited: Vec<AuditedStack<'_>> = audited.collect();
+        let target = dump.as_ref().map_or(AuditTarget::Stacks(&audited), AuditTarget::Dump);
+        let audit = plans::audit::audit(target, &options, &|| bar.inc(1))?;
+        let runs = if arguments.format == AuditFormat::Html { runs(&audit) } else { Vec::new() };
+        Ok((audit, runs))
+    };
+    let result = parallel::run(arguments.jobs, &bar, || catch_unwind(AssertUnwindSafe(work)));
+    let bug = |_| CliError::Bug { run: "please report this with the files of the audit".to_owned() };
+    let (audit, runs) = result.map_err(bug)?.map_err(refusal)?;
+    if let Some(folder) = &arguments.scenarios {
+        write_scenarios(folder, &audit)?;
+    }
+    match arguments.format {
+        AuditFormat::Text => output::print(&audit.to_text(arguments.details))?,
+        AuditFormat::Markdown => output::print_plain(&audit.to_markdown())?,
+        AuditFormat::Json => output::print_plain(&format!("{:#}\n", audit.to_json()))?,
+        AuditFormat::Html => output::print_plain(&audit.to_html(&runs))?,
+    }
+    let fails = |risk: &Risk| match arguments.fail_on {
+        AuditFailOn::Warning => risk.level >= Level::Warning,
+        AuditFailOn::Problem => risk.level == Level::Problem,
+        AuditFailOn::Data => risk.level == Level::Problem && risk.is_of_data,
+        AuditFailOn::Never => false,
+    };
+    Ok(if audit.risks.iter().any(fails) { ExitStatus::Failed } else { ExitStatus::Passed })
+}
+
+/// The files of each argument.
+fn read(stacks: &[NamedStack]) -> Result<Vec<Vec<StackFile>>, CliError> {
+    let mut total = Budget::new(&limits::DUMP_FILES);
+    let mut read = |name: &String| {
+        let contents = read_input(name, &limits::DUMP_FILES)?;
+        total.spend(contents.len())?;
+        if !is_dump(&contents) {
+            limits::STACK_FILE.check(contents.len() as u64)?;
+        }
+        Ok(StackFile { name: label(name).to_owned(), contents })
+    };
+    stacks.iter().map(|stack| stack.files.iter().map(&mut read).collect()).collect()
+}
+
+/// True for JSON that is not a stack file, and for an empty file, as a failed `swarm-sim dump` leaves it.
+fn is_dump(contents: &[u8]) -> bool {
+    let first = contents.iter().find(|byte| byte.is_ascii_graphic());
+    first.is_none_or(|byte| *byte == b'[' || *byte == b'{' && !scenarios::is_stack_file(contents))
+}
+
+/// The dump in the files. None if they are stack files.
+fn dump(files: &[Vec<StackFile>], arguments: &AuditArguments) -> Result<Option<Dump>, CliError> {
+    let (dumps, stacks): (Vec<_>, Vec<_>) = files.iter().flatten().partition(|file| is_dump(&file.contents));
+    let Some(first) = dumps.first() else { return Ok(None) };
+    if let Some(stack) = stacks.first() {
+        let problem = format!("{} is a dump, and {} is not", first.name, stack.name);
+        return Err(CliError::refused(problem, "give a dump or stack files; `swarm-sim plan` takes both"));
+    }
+    if arguments.managers.or(arguments.workers).is_some() || !arguments.env_file.is_empty() {
+        let problem =
+            format!("--managers, --workers and --env-file are for stack files, and {} is a dump", first.name);
+        return Err(CliError::refused(problem, "leave them out"));
+    }
+    let file = |file: &&StackFile| DumpFile { name: file.name.clone(), contents: file.contents.clone() };
+    let dump = Dump::read(&dumps.iter().map(file).collect::<Vec<_>>());
+    dump.map(Some)
+        .map_err(|DumpError { at, problem, help }| CliError::refused(format!("{at}: {problem}"), help))
+}
+
+/// The page of the run of each of the first rows, as long as there is room.
+fn runs(audit: &Audit) -> Vec<Option<String>> {
+    let page = |risk: &Risk| {
+        viewer::report_of(RunSource { text: &risk.scenario, label: &risk.file_name, seed: None }).ok()
+    };
+    let pages: Vec<Option<String>> =
+        audit.risks[..audit.risks.len().min(RUNS_MAX)].par_iter().map(page).collect();
+    let mut room = RUN_BYTES_MAX;
+    let fits = |page: Option<String>| {
+        room = room.checked_sub(page.as_ref()?.len())?;
+        page
+    };
+    pages.into_iter().map(fits).collect()
+}
+
+fn check_folder(folder: &Path) -> Result<(), CliError> {
+    if folder.exists() && !folder.is_dir() {
+        return Err(CliError::refused(
+            format!("{} is not a folder", folder.display()),
+            "choose a folder for the scenarios",
+        ));
+    }
+    Ok(())
+}
+
+/// Replaces the scenarios of an earlier audit. Other files stay as they are.
+fn write_scenarios(folder: &Path, audit: &Audit) -> Result<(), CliError> {
+    let is_own = |path: &Path| !path.is_symlink() && files::head(path).starts_with(Audit::SCENARIO_MARK);
+    let paths: Vec<PathBuf> = audit.risks.iter().map(|risk| folder.join(&risk.file_name)).collect();
+    if let Some(foreign) = paths.iter().find(|path| path.symlink_metadata().is_ok() && !is_own(path)) {
+        let problem = format!("{} exists, and no audit has written it", foreign.display());
+        return Err(CliError::refused(problem, "move it, or choose another folder"));
+    }
+    fs::create_dir_all(folder).map_err(|error| CliError::file(folder, "write", error))?;
+    for (path, risk) in paths.iter().zip(&audit.risks) {
+        files::write(path, &risk.scenario)?;
+    }
+    // A copy under another name is the user's. The name of a scenario is what follows its number.
+    let has_own_name = |path: &Path| {
+        let name = path.file_name().and_then(|name| name.to_str()?.strip_suffix(".yaml")?.split_once('-'));
+        name.is_some_and(|(number, name)| {
+            number.parse::<u16>().is_ok() && files::head(path).contains(&format!("\nname: {name}\n"))
+        })
+    };
+    for entry in fs::read_dir(folder).map_err(|error| CliError::file(folder, "read", error))?.flatten() {
+        let path = entry.path();
+        if !paths.contains(&path) && is_own(&path) && has_own_name(&path) {
+            files::remove(&path)?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,244 @@
+//! What will hurt a cluster as it is: found out by trying faults and bad releases on forks of it.
+//!
+//! The cluster becomes a scenario without secret values (`start`), which is brought up once (`model`). Each of the `events`
+//! happens on a fork (`trial`) and is judged (`harm`). Cases with one cause make a row (`rows`), whose `remedy` is tried on
+//! further forks.
+mod broken;
+mod events;
+mod harm;
+mod html;
+mod json;
+mod markdown;
+mod model;
+mod remedy;
+mod rows;
+mod scenario;
+mod stack_files;
+mod start;
+mod summary;
+mod text;
+mod trial;
+mod wording;
+
+use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
+use scenarios::dump::Dump;
+use scenarios::known_images::ImagesFile;
+use stacks::{Client, StackFile};
+
+use self::events::{Event, Kind};
+use self::harm::{Case, Harm, Length};
+use self::model::Model;
+use self::trial::Outcome;
+use crate::findings::Level;
+use crate::question::PlanError;
+
+/// The cluster that is audited.
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub enum AuditTarget<'a> {
+    /// A real one.
+    Dump(&'a Dump),
+    /// An assumed one with these stacks. [`AuditOptions`] has its size.
+    Stacks(&'a [AuditedStack<'a>]),
+}
+
+/// A stack on an assumed cluster.
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub struct AuditedStack<'a> {
+    /// Its name.
+    pub name: &'a str,
+    /// The files that `docker stack deploy -c` gets.
+    pub files: &'a [StackFile],
+    /// The client that reads them.
+    pub client: &'a Client<'a>,
+}
+
+impl<'a> AuditedStack<'a> {
+    /// The stack of these files.
+    #[must_use]
+    pub fn new(name: &'a str, files: &'a [StackFile], client: &'a Client<'a>) -> Self {
+        AuditedStack { name, files, client }
+    }
+}
+
+/// The settings of an audit.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct AuditOptions {
+    /// The number of managers of an assumed cluster. Default: 3.
+    pub managers: u16,
+    /// The number of its workers. Default: 5.
+    pub workers: u16,
+    /// How images behave. Its entries replace the known images.
+    pub images: Option<ImagesFile>,
+}
+
+impl Default for AuditOptions {
+    fn default() -> Self {
+        AuditOptions { managers: 3, workers: 5, images: None }
+    }
+}
+
+/// What will hurt a cluster.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Audit {
+    /// True if the cluster is assumed, because there is no dump.
+    pub is_assumed: bool,
+    /// The name of the stack, if one is audited alone. Sentences leave it out of the names of services.
+    pub stack: Option<String>,
+    /// The number of its managers.
+    pub managers: usize,
+    /// The number of its workers.
+    pub workers: usize,
+    /// The names of the services that were judged.
+    pub services: Vec<String>,
+    /// Those of them that got no requests, and were judged by their tasks.
+    pub without_requests: Vec<String>,
+    /// The number of forks, those for fixes included.
+    pub trials: usize,
+    /// What hurts, the worst first.
+    pub risks: Vec<Risk>,
+    /// What was tried and did no harm, each as a phrase.
+    pub fine: Vec<String>,
+    /// What the audit has left out or could not know, in sentences.
+    pub caveats: Vec<String>,
+    /// What it assumes about users, images and hosts, in sentences.
+    pub assumptions: Vec<String>,
+}
+
+/// Harm with one cause.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Risk {
+    /// Its cause, for programs: `local-volume`.
+    pub code: &'static str,
+    /// Its severity.
+    pub level: Level,
+    /// True if data is lost or damaged.
+    pub is_of_data: bool,
+    /// True if one of its services has users, or is named by a service that has.
+    pub is_noticed: bool,
+    /// The services that suffer. Empty if only the swarm does.
+    pub services: Vec<String>,
+    /// What happens and when, in one sentence.
+    pub text: String,
+    /// Why, in a sentence or two.
+    pub cause: String,
+    /// What has helped in a trial.
+    pub fix: Option<RiskFix>,
+    /// Why there is no fix. Empty if there is one.
+    pub why_no_fix: String,
+    /// Each event and service that it stands for.
+    pub cases: Vec<RiskCase>,
+    /// A scenario that shows its first case, and expects the harm. It has no values that may be secret.
+    pub scenario: String,
+    /// A file name for the scenario, which no other risk of the audit has.
+    pub file_name: String,
+}
+
+/// A change that was tried against a risk.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct RiskFix {
+    /// The change in words.
+    pub text: String,
+    /// What remained with it.
+    pub remains: String,
+    /// The docker commands that were tried. On an assumed cluster, `NODE` stands for a node.
+    pub commands: Vec<String>,
+}
+
+/// What one event does to one service.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct RiskCase {
+    /// The event, for programs: `loss`, `drain`, `cold-start`, `update`, `broken-image`, `missing-image` or `none`.
+    pub event: &'static str,
+    /// True if the registry is away meanwhile.
+    pub lacks_registry: bool,
+    /// The hosts that it hits; if it hits one, also those that are alike. Empty on an assumed cluster.
+    pub hosts: Vec<String>,
+    /// The zone that they form: `zone=a`.
+    pub zone: Option<String>,
+    /// The service. None for a lost quorum.
+    pub service: Option<String>,
+    /// The harm, for programs: `data-damaged`, `data-lost`, `two-writers`, `down`, `errors` or `no-quorum`.
+    pub harm: &'static str,
+    /// The length of an outage that ends by itself.
+    pub seconds: Option<u64>,
+    /// What ends any other outage: `repair` of the host or registry, or an `operator`.
+    pub until: Option<&'static str>,
+    /// The host names and ports whose requests have failed.
+    pub sites: Vec<String>,
+    /// All this in one sentence.
+    pub text: String,
+}
+
+impl Audit {
+    /// What the scenario of each risk begins with.
+    pub const SCENARIO_MARK: &'static str = "# Written by swarm-sim audit.";
+
+    /// The level of the worst risk.
+    #[must_use]
+    pub fn level(&self) -> Option<Level> {
+        self.risks.iter().map(|risk| risk.level).max()
+    }
+}
+
+/// The events that were tried, and what each has done.
+struct Trials<'a> {
+    model: &'a Model,
+    events: Vec<Event>,
+    outcomes: Vec<Outcome>,
+    /// Called after each trial.
+    tick: &'a (dyn Fn() + Sync),
+}
+
+impl Trials<'_> {
+    /// Tries further events. Returns their cases.
+    fn add(&mut self, events: Vec<Event>) -> Vec<Case> {
+        let (model, tick, first) = (self.model, self.tick, self.events.len());
+        let run = |(index, event): (usize, &Event)| {
+            let outcome = trial::run(model, &model.base, event);
+            tick();
+            (harm::cases(model, (first + index, event), &outcome), outcome)
+        };
+        let (cases, outcomes): (Vec<_>, Vec<_>) =
+            events.par_iter().enumerate().with_max_len(1).map(run).unzip();
+        self.events.extend(events);
+        self.outcomes.extend(outcomes);
+        cases.concat()
+    }
+}
+
+/// Finds out what will hurt a cluster, by trying it. `tick` is called after each trial.
+///
+/// # Errors
+/// If docker refuses a stack, or the cluster cannot be simulated.
+pub fn audit(
+    target: AuditTarget<'_>,
+    options: &AuditOptions,
+    tick: &(dyn Fn() + Sync),
+) -> Result<Audit, PlanError> {
+    let input = match target {
+        AuditTarget::Dump(dump) => start::Input::of_dump(dump)?,
+        AuditTarget::Stacks(stacks) => stack_files::deployed(stacks, options)?,
+    };
+    let model = Model::new(input, options.images.as_ref())?;
+    let mut trials = Trials { model: &model, events: Vec::new(), outcomes: Vec::new(), tick };
+    let mut cases = trials.add(events::all(&model));
+    // A registry only matters where a service has come back on another node.
+    let has_moved = |index: &usize| {
+        let event = &trials.events[*index];
+        let is_back =
+            |case: &Case| case.event == *index && matches!(case.harm, Harm::Down(Length::Seconds(_)));
+        event.kind == Kind::Loss && event.is_of_host() && cases.iter().any(is_back)
+    };
+    let without_registry = |index: usize| Event { lacks_registry: true, ..trials.events[index].clone() };
+    let further = (0..trials.events.len()).filter(has_moved).map(without_registry).collect();
+    cases.extend(trials.add(further));
+    let (rows, fix_trials) = rows::of(&trials, &cases);
+    Ok(summary::audit(&trials, &cases, &rows, fix_trials))
+}

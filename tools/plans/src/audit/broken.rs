@@ -1,0 +1,121 @@
+//! What does not work although nothing has happened.
+use std::collections::{BTreeMap, BTreeSet};
+
+use reports::plural;
+use serde_json::{Value, json};
+
+use super::model::{Model, Site};
+use super::{Risk, RiskCase, scenario, trial};
+use crate::findings::{Finding, Level};
+use crate::words::{list, plain};
+
+pub(super) fn risks(model: &Model) -> Vec<Risk> {
+    let mut by_code: BTreeMap<&str, Vec<&Finding>> = BTreeMap::new();
+    model.unreachable.iter().for_each(|finding| by_code.entry(finding.code).or_default().push(finding));
+    unplaced(model).into_iter().chain(by_code.values().map(|findings| unreachable(model, findings))).collect()
+}
+
+/// Sentences about what is left out because it does not work in the simulation, and may well in reality.
+pub(super) fn caveats(model: &Model) -> Vec<String> {
+    let pending = &model.pending;
+    let idle: Vec<&String> =
+        model.idle.iter().filter(|name| model.is_assumed || !pending.contains(*name)).collect();
+    let unexplained = model.silent_sites.iter().filter(|site| {
+        model.unreachable.iter().all(|finding| finding.service.as_ref() != Some(&site.service))
+    });
+    let silent: Vec<String> = unexplained.map(Site::name).collect::<BTreeSet<_>>().into_iter().collect();
+    let cluster = if model.is_assumed { "on the assumed cluster" } else { "in the simulation" };
+    let idle =
+        (!idle.is_empty()).then(|| format!("Left out, because no task runs {cluster}: {}.", list(&idle)));
+    let silent = (!silent.is_empty())
+        .then(|| format!("Left out, because requests fail {cluster} from the start: {}.", list(&silent)));
+    idle.into_iter().chain(silent).collect()
+}
+
+/// The services of a dump whose tasks find no node.
+fn unplaced(model: &Model) -> Option<Risk> {
+    let pending = &model.pending;
+    let names: Vec<&String> =
+        model.idle.iter().filter(|name| !model.is_assumed && pending.contains(*name)).collect();
+    let now = format!("{}s", model.settled_at);
+    let expectation = json!({ "at": now, "service": names.first()?, "running": 0, "pending": { "min": 1 } });
+    let text = |names: &[&String]| {
+        format!("Broken already: {} {} no task.", list(names), plural(names.len() as u64, "has", "have"))
+    };
+    let cases = names.iter().map(|name| case(name, Vec::new(), text(&[*name]))).collect();
+    let cause = "No node meets the constraints and has the resources. `swarm-sim why` lists the nodes in the scenario.";
+    Some(risk(model, "no-node", (text(&names), cause.to_owned()), cases, (Vec::new(), vec![expectation])))
+}
+
+/// Findings of one kind about routes, networks and ports. They come from rules, which requests may have confirmed.
+fn unreachable(model: &Model, findings: &[&Finding]) -> Risk {
+    let silent = |finding: &Finding| {
+        model.silent_sites.iter().find(|site| finding.service.as_ref() == Some(&site.service))
+    };
+    let first = findings.iter().find(|finding| silent(finding).is_some()).unwrap_or(&findings[0]);
+    let others = findings.iter().filter(|finding| !std::ptr::eq(**finding, *first));
+    let cases = std::iter::once(first).chain(others).map(|finding| {
+        let sites = silent(finding).map(Site::name).into_iter().collect();
+        case(finding.service.as_deref().unwrap_or_default(), sites, finding.text.clone())
+    });
+    let cases: Vec<RiskCase> = cases.collect();
+    let (start, seconds) = (model.settled_at, trial::probe_seconds(model));
+    let (mut cause, timeline, expectations) = match silent(first) {
+        Some(site) => (
+            format!("Requests to {} fail in the simulation.", site.name()),
+            vec![scenario::traffic(site, &model.services[&site.entry].hosts, start, seconds)],
+            vec![
+                json!({ "at": format!("{}s", start + seconds), "traffic": site.source, "failed": { "min": 1 } }),
+            ],
+        ),
+        None => ("The settings show it; no request was sent.".to_owned(), Vec::new(), Vec::new()),
+    };
+    let others: Vec<&String> = cases[1..].iter().flat_map(|case| &case.service).collect();
+    cause.extend(
+        (!others.is_empty()).then(|| format!(" There is a mistake of this kind in {}, too.", list(&others))),
+    );
+    let texts = (format!("Broken already: {}", first.text), cause);
+    let why_no_fix = format!("Not tried: {}", first.reasons.join(" "));
+    Risk { why_no_fix, ..risk(model, first.code, texts, cases, (timeline, expectations)) }
+}
+
+fn case(service: &str, sites: Vec<String>, text: String) -> RiskCase {
+    RiskCase {
+        event: "none",
+        lacks_registry: false,
+        hosts: Vec::new(),
+        zone: None,
+        service: Some(service.to_owned()),
+        harm: "down",
+        seconds: None,
+        until: Some("operator"),
+        sites,
+        text,
+    }
+}
+
+fn risk(
+    model: &Model,
+    code: &'static str,
+    (text, cause): (String, String),
+    cases: Vec<RiskCase>,
+    (timeline, expectations): (Vec<Value>, Vec<Value>),
+) -> Risk {
+    let services: BTreeSet<String> = cases.iter().flat_map(|case| case.service.clone()).collect();
+    Risk {
+        code,
+        level: Level::Problem,
+        is_of_data: false,
+        is_noticed: services
+            .iter()
+            .any(|name| model.services.get(name).is_some_and(|service| service.is_noticed)),
+        services: services.into_iter().collect(),
+        scenario: scenario::as_it_is(model, code, &plain(&cases[0].text), timeline, &expectations),
+        text,
+        cause,
+        fix: None,
+        why_no_fix: "No fix tried.".to_owned(),
+        cases,
+        file_name: String::new(),
+    }
+}

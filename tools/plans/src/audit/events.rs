@@ -1,0 +1,230 @@
+//! What an audit lets happen to a cluster.
+use std::collections::{BTreeMap, BTreeSet};
+
+use scenarios::shell::quote;
+use serde_json::{Value, json};
+use sim_core::model::image::ImageReference;
+use sim_core::model::setup::image_name;
+use sim_core::model::{Availability, constraint};
+
+use super::model::{Host, Model};
+
+/// Node labels that name a zone, also after a prefix such as `topology.kubernetes.io/`.
+const ZONE_LABELS: [&str; 8] =
+    ["zone", "az", "availability_zone", "availability-zone", "datacenter", "dc", "rack", "region"];
+
+/// A kind of event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Kind {
+    /// Nothing happens.
+    Nothing,
+    /// Hosts lose power, and come back when the cluster has settled.
+    Loss,
+    /// Nodes are drained, and become active again when the cluster has settled.
+    Drain,
+    /// All hosts lose power, and start together.
+    ColdStart,
+    /// The tasks of services with data are replaced.
+    Update,
+    /// Services get an image that exits with an error.
+    BrokenImage,
+    /// Services get a tag that does not exist.
+    MissingImage,
+}
+
+impl Kind {
+    /// The tag of the image that it deploys.
+    pub(super) fn bad_tag(self) -> Option<&'static str> {
+        match self {
+            Kind::BrokenImage => Some("broken"),
+            Kind::MissingImage => Some("missing"),
+            Kind::Nothing | Kind::Loss | Kind::Drain | Kind::ColdStart | Kind::Update => None,
+        }
+    }
+}
+
+/// The hosts with one value of a node label.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Zone {
+    pub(super) label: String,
+    pub(super) value: String,
+}
+
+/// Something that is tried on a fork.
+#[derive(Clone, Debug)]
+pub(super) struct Event {
+    pub(super) kind: Kind,
+    /// The hosts that it hits.
+    pub(super) hosts: Vec<String>,
+    /// Hosts with the same role and tasks as its only host, for which it stands.
+    pub(super) alike: Vec<String>,
+    pub(super) zone: Option<Zone>,
+    /// The services that it updates.
+    pub(super) services: Vec<String>,
+    /// True if all registries are away meanwhile.
+    pub(super) lacks_registry: bool,
+}
+
+/// An entry of a timeline.
+#[derive(Clone, Debug)]
+pub(super) enum Step {
+    Fault(Value),
+    Docker(String),
+}
+
+impl Event {
+    pub(super) fn of(kind: Kind) -> Self {
+        let (hosts, alike, services) = Default::default();
+        Event { kind, hosts, alike, zone: None, services, lacks_registry: false }
+    }
+
+    /// True if it hits a single host.
+    pub(super) fn is_of_host(&self) -> bool {
+        matches!(self.kind, Kind::Loss | Kind::Drain) && self.zone.is_none()
+    }
+
+    /// True if `other` is a smaller event that this one contains: what that does is not news here.
+    pub(super) fn contains(&self, other: &Event) -> bool {
+        let hits = |host: &String| self.hosts.contains(host);
+        match (self.lacks_registry, &self.zone) {
+            _ if other.lacks_registry || other.kind != self.kind => false,
+            (true, _) => other.hosts == self.hosts,
+            (false, Some(_)) => other.is_of_host() && other.hosts.iter().chain(&other.alike).any(hits),
+            (false, None) => false,
+        }
+    }
+
+    /// What brings it about.
+    pub(super) fn steps(&self, model: &Model) -> Vec<Step> {
+        let mut steps = self.registries(model, "away");
+        let update = |service: &String, flags: &str| Step::Docker(update_line(service, flags));
+        match self.kind {
+            Kind::Nothing => {}
+            Kind::Loss | Kind::ColdStart => steps.push(Step::Fault(json!({ "crash": self.hosts }))),
+            Kind::Drain => steps.extend(self.availability(model, "drain")),
+            Kind::Update => steps.extend(self.services.iter().map(|service| update(service, "--force"))),
+            Kind::BrokenImage | Kind::MissingImage => {
+                for service in &self.services {
+                    let image = bad_image(&model.services[service].spec.task.container.image, self.kind);
+                    steps.push(update(service, &format!("--image {}", quote(&image))));
+                }
+            }
+        }
+        steps
+    }
+
+    /// What ends it. Empty if only an operator can.
+    pub(super) fn repairs(&self, model: &Model) -> Vec<Step> {
+        match self.kind {
+            _ if self.lacks_registry => self.registries(model, "well"),
+            Kind::Loss => vec![self.restart()],
+            Kind::Drain => self.availability(model, "active"),
+            Kind::Nothing | Kind::ColdStart | Kind::Update | Kind::BrokenImage | Kind::MissingImage => {
+                Vec::new()
+            }
+        }
+    }
+
+    /// Switches its hosts on again.
+    pub(super) fn restart(&self) -> Step {
+        Step::Fault(json!({ "restart": self.hosts }))
+    }
+
+    fn availability(&self, model: &Model, availability: &str) -> Vec<Step> {
+        let is_hit =
+            |host: &&Host| host.availability == Availability::Active && self.hosts.contains(&host.name);
+        let line =
+            |host: &Host| format!("node update --availability {availability} {}", quote(&host.argument));
+        model.hosts.iter().filter(is_hit).map(|host| Step::Docker(line(host))).collect()
+    }
+
+    fn registries(&self, model: &Model, state: &str) -> Vec<Step> {
+        let images = model.services.values().map(|service| &service.spec.task.container.image);
+        let images = images.filter(|_| self.lacks_registry).filter_map(|image| ImageReference::parse(image));
+        let names: BTreeSet<&str> = images.map(ImageReference::registry).collect();
+        names.into_iter().map(|name| Step::Fault(json!({ "registry": name, "is": state }))).collect()
+    }
+}
+
+/// The command that updates a service without waiting for its tasks.
+pub(super) fn update_line(service: &str, flags: &str) -> String {
+    format!("service update --detach {flags} {}", quote(service))
+}
+
+/// The reference that a bad release deploys in place of an image.
+pub(super) fn bad_image(image: &str, kind: Kind) -> String {
+    format!("{}:{}", image_name(image), kind.bad_tag().unwrap_or_default())
+}
+
+/// All events but the loss of a host without a registry, which is only tried where tasks have moved.
+pub(super) fn all(model: &Model) -> Vec<Event> {
+    let mut events = Vec::new();
+    let hosts = alike_hosts(model).into_iter().map(|mut hosts| (None, hosts.split_off(1), hosts));
+    let zones = zones(model).into_iter().map(|(zone, hosts)| (Some(zone), Vec::new(), hosts));
+    for (zone, alike, hosts) in hosts.chain(zones) {
+        let loss = Event { hosts, alike, zone, ..Event::of(Kind::Loss) };
+        let drain = Event { kind: Kind::Drain, ..loss.clone() };
+        events.push(loss);
+        events.extend((!drain.steps(model).is_empty()).then_some(drain));
+    }
+    let everywhere: Vec<String> = model.hosts.iter().map(|host| host.name.clone()).collect();
+    for lacks_registry in [false, true] {
+        events.push(Event { hosts: everywhere.clone(), lacks_registry, ..Event::of(Kind::ColdStart) });
+    }
+    let names = |wanted: &dyn Fn(&super::model::Service) -> bool| -> Vec<String> {
+        let own = model.services.iter().filter(|(_, service)| service.is_judged && wanted(service));
+        own.map(|(name, _)| name.clone()).collect()
+    };
+    let mut update = |kind, services: Vec<String>| {
+        events.extend((!services.is_empty()).then(|| Event { services, ..Event::of(kind) }));
+    };
+    update(Kind::Update, names(&|service| service.has_data));
+    for kind in [Kind::BrokenImage, Kind::MissingImage] {
+        // A broken proxy would hide what the services behind it do. Others do not affect each other.
+        update(kind, names(&|service| service.is_proxy));
+        update(kind, names(&|service| !service.is_proxy));
+    }
+    events
+}
+
+/// The hosts in groups with the same role and the same tasks. The leader is alone.
+fn alike_hosts(model: &Model) -> Vec<Vec<String>> {
+    let mut tasks: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    for (name, service) in &model.services {
+        service.hosts.iter().for_each(|host| tasks.entry(host).or_default().push(name));
+    }
+    let (mut groups, mut places) = (Vec::<Vec<String>>::new(), BTreeMap::new());
+    for host in &model.hosts {
+        let is_leader = model.leader.as_ref() == Some(&host.name);
+        let is_active = host.availability == Availability::Active;
+        let key = (is_leader, host.is_manager, is_active, tasks.remove(host.name.as_str()));
+        let place = *places.entry(key).or_insert(groups.len());
+        groups.resize_with(groups.len().max(place + 1), Vec::new);
+        groups[place].push(host.name.clone());
+    }
+    groups
+}
+
+/// The zones with several hosts, but not all. An assumed cluster has none.
+fn zones(model: &Model) -> Vec<(Zone, Vec<String>)> {
+    let placements = model.services.values().flat_map(|service| &service.spec.task.placement);
+    let preferences = placements.flat_map(|placement| &placement.preferences);
+    let spread: BTreeSet<&str> =
+        preferences.filter_map(|key| constraint::label_name(key, "node.labels.")).collect();
+    let is_zone = |label: &str| {
+        let last = label.rsplit(['.', '/']).next().unwrap_or_default().to_lowercase();
+        spread.contains(label) || ZONE_LABELS.contains(&last.as_str())
+    };
+    let mut zones: BTreeMap<Zone, Vec<String>> = BTreeMap::new();
+    for host in model.hosts.iter().filter(|_| !model.is_assumed) {
+        for (label, value) in host.labels.iter().filter(|(label, _)| is_zone(label)) {
+            let zone = Zone { label: label.clone(), value: value.clone() };
+            zones.entry(zone).or_default().push(host.name.clone());
+        }
+    }
+    let mut seen = BTreeSet::new();
+    let is_new = |(_, hosts): &(Zone, Vec<String>)| {
+        (2..model.hosts.len()).contains(&hosts.len()) && seen.insert(hosts.clone())
+    };
+    zones.into_iter().filter(is_new).collect()
+}

@@ -1,0 +1,339 @@
+//! Judges what an event has done to each service, and why.
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use sim_core::DataNote;
+use sim_core::model::setup::SecondWriter;
+use sim_core::model::{DataEvent, Storage};
+
+use super::events::{Event, Kind};
+use super::model::{Model, Service};
+use super::trial::{LAST_SECONDS, Outcome, PATIENCE, Second};
+
+/// How long an outage lasts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Length {
+    Seconds(u64),
+    /// Until the host or the registry is back.
+    UntilRepair,
+    /// Until an operator acts.
+    Forever,
+}
+
+/// What is suffered. The worse is the greater.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Harm {
+    /// A part of the requests fail.
+    Errors(Length),
+    /// The managers cannot change anything.
+    NoQuorum,
+    /// No task runs, or nearly all requests fail.
+    Down(Length),
+    /// Two tasks have one copy of data open, and what that does is not known.
+    TwoWriters,
+    /// A task starts without the data of its predecessor.
+    DataLost,
+    /// Two tasks write to data that does not allow for it.
+    DataDamaged,
+}
+
+impl Harm {
+    pub(super) fn is_of_data(self) -> bool {
+        self >= Harm::TwoWriters
+    }
+
+    /// The same without a number of seconds.
+    pub(super) fn class(self) -> Harm {
+        match self {
+            Harm::Errors(Length::Seconds(_)) => Harm::Errors(Length::Seconds(0)),
+            Harm::Down(Length::Seconds(_)) => Harm::Down(Length::Seconds(0)),
+            Harm::Errors(_)
+            | Harm::Down(_)
+            | Harm::NoQuorum
+            | Harm::TwoWriters
+            | Harm::DataLost
+            | Harm::DataDamaged => self,
+        }
+    }
+}
+
+/// Why a service suffers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Cause {
+    LocalVolume,
+    HostPath,
+    InContainer,
+    FolderPerHostname,
+    StartFirst,
+    SharedByReplicas,
+    /// Its constraints leave no other node.
+    Tied,
+    /// They do, but the scheduler finds none.
+    NoRoom,
+    NoQuorum,
+    NoImage,
+    HostPort,
+    NotRestarted,
+    SingleReplica,
+    /// All its tasks are on the hosts that are hit.
+    Together,
+    /// Requests go to a task that has ended, or does not listen yet.
+    StaleRoute,
+    NoRollback,
+    SlowRollback,
+    /// None of the others.
+    Unknown,
+}
+
+/// What a scenario can check to show a harm. Seconds count from the start of the event.
+#[derive(Clone, Debug)]
+pub(super) enum Proof {
+    Data,
+    NoLeader,
+    NoTask(Range<usize>),
+    /// Requests to a site fail.
+    Requests {
+        site: usize,
+        seconds: Range<usize>,
+        failed: u64,
+    },
+}
+
+/// What one event does to one service, or to the swarm.
+#[derive(Clone, Debug)]
+pub(super) struct Case {
+    /// The index of the event.
+    pub(super) event: usize,
+    pub(super) service: Option<String>,
+    pub(super) harm: Harm,
+    pub(super) cause: Cause,
+    pub(super) proof: Proof,
+    /// The sites whose requests fail.
+    pub(super) sites: Vec<usize>,
+    /// The volume or path with the data.
+    pub(super) place: String,
+}
+
+/// An outage, and the seconds that show it.
+struct Outage {
+    harm: Harm,
+    seconds: Range<usize>,
+    failed: u64,
+}
+
+/// All cases of an event.
+pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Outcome) -> Vec<Case> {
+    let case = |service: Option<&String>, harm, cause, proof| Case {
+        event: index,
+        service: service.cloned(),
+        harm,
+        cause,
+        proof,
+        sites: Vec::new(),
+        place: String::new(),
+    };
+    let mut cases = Vec::new();
+    if !outcome.has_quorum && model.hosts.len() > 1 {
+        cases.push(case(None, Harm::NoQuorum, Cause::NoQuorum, Proof::NoLeader));
+    }
+    let mut failing = failing_sites(model, event, outcome);
+    for (name, service) in model.services.iter().filter(|(_, service)| service.is_judged) {
+        if !event.services.is_empty() && !event.services.contains(name) {
+            continue;
+        }
+        // A broken program writes nothing, and where the old one comes back is what an update shows.
+        let data = data_harm(name, service, outcome).filter(|_| event.kind.bad_tag().is_none());
+        if let Some((harm, cause, note)) = &data {
+            let place = note.fact.copy.source.to_string();
+            cases.push(Case { place, ..case(Some(name), *harm, *cause, Proof::Data) });
+        }
+        let sites = failing.remove(name.as_str()).unwrap_or_default();
+        let of_requests = sites.iter().max_by_key(|(_, outage)| outage.harm).map(|(site, outage)| {
+            (
+                outage.harm,
+                Proof::Requests { site: *site, seconds: outage.seconds.clone(), failed: outage.failed },
+            )
+        });
+        let of_tasks = task_outage(name, outcome).map(|outage| (outage.harm, Proof::NoTask(outage.seconds)));
+        let has_no_gap = of_tasks.is_none();
+        let worst = match (of_requests, of_tasks) {
+            (Some(requests), Some(tasks)) if tasks.0.class() > requests.0.class() => Some(tasks),
+            (requests, tasks) => requests.or(tasks),
+        };
+        let Some((harm, proof)) = worst else { continue };
+        // A program that is restarted again and again gets requests each time, unless a health check keeps them away.
+        let is_looping = event.kind == Kind::BrokenImage
+            && !service.rolls_back()
+            && service.spec.task.container.health.is_none();
+        let harm = match harm {
+            Harm::Errors(Length::Seconds(seconds)) if is_looping && seconds > LAST_SECONDS as u64 => {
+                Harm::Errors(Length::Forever)
+            }
+            // A few requests in a row can all meet the one replica that is lost.
+            Harm::Down(length @ Length::Seconds(_)) if has_no_gap && !event.hosts.is_empty() => {
+                Harm::Errors(length)
+            }
+            // The host does not come back in this event, and the registry has not been the reason.
+            Harm::Down(Length::Forever) | Harm::Errors(Length::Forever)
+                if event.lacks_registry && event.kind == Kind::Loss =>
+            {
+                continue;
+            }
+            other => other,
+        };
+        let is_short = matches!(harm, Harm::Down(Length::Seconds(_)) | Harm::Errors(Length::Seconds(_)));
+        // An update is what plans are for, and no setting keeps a service up while all hosts are off.
+        let is_expected = event.kind == Kind::Update || event.kind == Kind::ColdStart && is_short;
+        if !is_expected && (data.is_none() || !is_short || service.is_proxy) {
+            let cause = cause(name, service, harm, event, outcome);
+            let sites = sites.iter().filter(|(_, outage)| outage.harm.class() == harm.class());
+            cases.push(Case {
+                sites: sites.map(|(site, _)| *site).collect(),
+                ..case(Some(name), harm, cause, proof)
+            });
+        }
+    }
+    cases
+}
+
+/// The seconds until the last service and site was up again. None if one stays down.
+pub(super) fn time_to_recover(model: &Model, outcome: &Outcome) -> Option<u64> {
+    let judged = model.services.iter().filter(|(_, service)| service.is_judged);
+    let of_tasks = judged.filter_map(|(name, _)| task_outage(name, outcome));
+    let of_sites = outcome.visits.iter().filter_map(|visits| outage(&visits.seconds, outcome));
+    let end = |outage: Outage| {
+        let is_over =
+            matches!(outage.harm, Harm::Down(Length::Seconds(_)) | Harm::Errors(Length::Seconds(_)));
+        is_over.then_some(outage.seconds.end as u64)
+    };
+    of_tasks.chain(of_sites).try_fold(0, |latest, outage| Some(end(outage)?.max(latest)))
+}
+
+/// The sites with failed requests, by the service that is to blame: the proxy if it is down, or if it has lost a task
+/// and the service behind it has not.
+fn failing_sites<'a>(
+    model: &'a Model,
+    event: &Event,
+    outcome: &Outcome,
+) -> BTreeMap<&'a str, Vec<(usize, Outage)>> {
+    let mut failing: BTreeMap<&str, Vec<(usize, Outage)>> = BTreeMap::new();
+    let is_hit = |name: &String| {
+        event.services.contains(name)
+            || model.services[name].hosts.iter().any(|host| event.hosts.contains(host))
+    };
+    for visits in &outcome.visits {
+        let (site, Some(outage)) = (&model.sites[visits.site], outage(&visits.seconds, outcome)) else {
+            continue;
+        };
+        let of_proxy = task_outage(&site.entry, outcome).map(|outage| outage.harm.class());
+        let of_service = task_outage(&site.service, outcome).map(|outage| outage.harm.class());
+        let has_moved =
+            site.is_host_port && is_hit(&site.entry) && Some(outage.harm.class()) > of_service.max(of_proxy);
+        let is_proxy = of_proxy.is_some() && (of_proxy >= of_service || has_moved)
+            || is_hit(&site.entry) && !is_hit(&site.service);
+        failing
+            .entry(if is_proxy { &site.entry } else { &site.service })
+            .or_default()
+            .push((visits.site, outage));
+    }
+    failing
+}
+
+fn task_outage(service: &str, outcome: &Outcome) -> Option<Outage> {
+    let counts = outcome.running.get(service).filter(|counts| counts.contains(&0))?;
+    let seconds: Vec<Second> =
+        counts.iter().map(|count| Second { tried: 1, failed: u64::from(*count == 0) }).collect();
+    let outage = outage(&seconds, outcome)?;
+    // Tasks that come and go serve nobody in between.
+    let harm = if let Harm::Errors(length) = outage.harm { Harm::Down(length) } else { outage.harm };
+    Some(Outage { harm, ..outage })
+}
+
+/// The outage in a series of seconds.
+fn outage(seconds: &[Second], outcome: &Outcome) -> Option<Outage> {
+    let has_failures = |second: &Second| second.failed > 0;
+    let first = seconds.iter().position(has_failures)?;
+    let last = seconds.iter().rposition(has_failures)?;
+    // The last seconds before an end, if failures go on until then. Requests of its last moments may be answered after it.
+    let lasting = |end: usize| {
+        let end = end.min(seconds.len()).saturating_sub(PATIENCE as usize);
+        let window = end.saturating_sub(LAST_SECONDS)..end;
+        let is_amiss = |range: Range<usize>| seconds[range].iter().any(has_failures);
+        (is_amiss(end.saturating_sub(3)..end) && is_amiss(window.start..end.saturating_sub(LAST_SECONDS / 2)))
+            .then_some(window)
+    };
+    let at_end = lasting(outcome.length).filter(|_| !outcome.is_well).map(|window| (Length::Forever, window));
+    let at_repair = outcome.repaired_at.and_then(lasting).map(|window| (Length::UntilRepair, window));
+    let until = outcome.repaired_at.filter(|repair| first < *repair).map_or(last + 1, |repair| {
+        seconds[..repair.min(seconds.len())].iter().rposition(has_failures).map_or(repair, |last| last + 1)
+    });
+    let short = (Length::Seconds((until - first) as u64), first..until);
+    let judge = |(length, window): (Length, Range<usize>)| {
+        let (tried, failed) =
+            seconds[window.clone()].iter().fold((0, 0), |sum, one| (sum.0 + one.tried, sum.1 + one.failed));
+        let is_total = failed * 4 >= tried * 3 && tried >= 2 * seconds[first].tried;
+        Outage {
+            harm: if is_total { Harm::Down(length) } else { Harm::Errors(length) },
+            seconds: window,
+            failed,
+        }
+    };
+    let worst = at_end.into_iter().chain(at_repair).map(judge).max_by_key(|outage| outage.harm);
+    worst.or_else(|| Some(judge(short)))
+}
+
+/// The worst that has happened to the data of a service.
+pub(super) fn data_harm<'a>(
+    name: &str,
+    service: &Service,
+    outcome: &'a Outcome,
+) -> Option<(Harm, Cause, &'a DataNote)> {
+    let judge = |note: &'a DataNote| {
+        let own = &note.fact.copy;
+        if let DataEvent::SecondWriter { outcome, .. } = &note.fact.event {
+            let harm = match outcome {
+                Some(SecondWriter::Damages) => Harm::DataDamaged,
+                Some(_) => return None,
+                None => Harm::TwoWriters,
+            };
+            let is_update = service.starts_first() && service.hosts.windows(2).all(|pair| pair[0] != pair[1]);
+            return Some((harm, if is_update { Cause::StartFirst } else { Cause::SharedByReplicas }, note));
+        }
+        let left = &note.fact.event.left()?.copy;
+        let cause = match left.storage {
+            Storage::AnonymousVolume | Storage::Container => Cause::InContainer,
+            _ if left.folder != own.folder || left.host == own.host => Cause::FolderPerHostname,
+            Storage::HostPath => Cause::HostPath,
+            _ => Cause::LocalVolume,
+        };
+        Some((Harm::DataLost, cause, note))
+    };
+    let notes = outcome.data.iter().filter(|(owner, _)| owner == name).filter_map(|(_, note)| judge(note));
+    notes.max_by_key(|(harm, cause, note)| (*harm, note.certainty, std::cmp::Reverse(*cause)))
+}
+
+fn cause(name: &str, service: &Service, harm: Harm, event: &Event, outcome: &Outcome) -> Cause {
+    let is_hit = |host: &String| event.hosts.contains(host);
+    let is_lasting = matches!(harm, Harm::Down(Length::UntilRepair | Length::Forever));
+    match harm {
+        Harm::Errors(Length::Seconds(_)) if event.kind.bad_tag().is_none() => Cause::StaleRoute,
+        _ if event.kind.bad_tag().is_some() && service.rolls_back() => Cause::SlowRollback,
+        _ if event.kind.bad_tag().is_some() => Cause::NoRollback,
+        Harm::Errors(_) if !outcome.has_quorum => Cause::NoQuorum,
+        Harm::Errors(_) => Cause::StaleRoute,
+        Harm::Down(Length::Forever)
+            if service.has_host_port() && task_outage(name, outcome).is_none_or(|own| own.harm < harm) =>
+        {
+            Cause::HostPort
+        }
+        Harm::Down(Length::Forever) if !service.is_always_restarted() => Cause::NotRestarted,
+        Harm::Down(Length::UntilRepair) if event.lacks_registry => Cause::NoImage,
+        Harm::Down(Length::UntilRepair) if service.eligible.iter().all(is_hit) => Cause::Tied,
+        _ if is_lasting && !outcome.has_quorum => Cause::NoQuorum,
+        _ if is_lasting && outcome.pending.contains(name) => Cause::NoRoom,
+        _ if is_lasting => Cause::Unknown,
+        _ if !service.hosts.iter().all(is_hit) => Cause::StaleRoute,
+        _ if service.hosts.len() == 1 => Cause::SingleReplica,
+        _ => Cause::Together,
+    }
+}

@@ -1,0 +1,59 @@
+//! An audit for programs.
+use serde_json::{Value, json};
+
+use super::{Audit, Risk, RiskCase};
+
+impl Audit {
+    /// The audit as one JSON object. Times are nanoseconds, as in plans.
+    #[must_use]
+    pub fn to_json(&self) -> Value {
+        json!({
+            "schema": "swarm-sim/audit/1",
+            "verdict": self.level().filter(|level| *level > crate::findings::Level::Note).map_or("fine", |level| level.name()),
+            "based_on": {
+                "assumed_cluster": self.is_assumed,
+                "stack": self.stack,
+                "managers": self.managers,
+                "workers": self.workers,
+                "services": self.services,
+                "without_requests": self.without_requests,
+                "trials": self.trials,
+                "caveats": self.caveats,
+                "assumptions": self.assumptions,
+            },
+            "risks": self.risks.iter().map(risk).collect::<Vec<_>>(),
+            "fine": self.fine,
+        })
+    }
+}
+
+fn risk(risk: &Risk) -> Value {
+    json!({
+        "code": risk.code,
+        "level": risk.level.name(),
+        "data": risk.is_of_data,
+        "noticed": risk.is_noticed,
+        "services": risk.services,
+        "text": risk.text,
+        "cause": risk.cause,
+        "fix": risk.fix.as_ref().map(|fix| json!({ "text": fix.text, "remains": fix.remains, "commands": fix.commands })),
+        "why_no_fix": risk.fix.is_none().then_some(&risk.why_no_fix),
+        "cases": risk.cases.iter().map(case).collect::<Vec<_>>(),
+        "scenario": { "file": risk.file_name, "text": risk.scenario },
+    })
+}
+
+fn case(case: &RiskCase) -> Value {
+    json!({
+        "event": case.event,
+        "registry_away": case.lacks_registry,
+        "hosts": case.hosts,
+        "zone": case.zone,
+        "service": case.service,
+        "harm": case.harm,
+        "lasts": case.seconds.map(|seconds| seconds * 1_000_000_000),
+        "until": case.until,
+        "sites": case.sites,
+        "text": case.text,
+    })
+}

@@ -1,0 +1,244 @@
+//! What may help against a cause, as docker commands. Nothing here starts a second task of a service with data, or moves one.
+use std::collections::BTreeSet;
+
+use scenarios::shell::quote;
+use sim_core::model::spec::MountKind;
+use sim_core::model::{Availability, ServiceMode};
+
+use super::events::{Event, Kind, update_line};
+use super::harm::{Case, Cause};
+use super::model::{Host, Model, Service};
+
+/// The most managers that are advised.
+const MANAGERS_MAX: usize = 7;
+
+/// A change that is worth a trial, or why there is none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Remedy {
+    /// A constraint for the node on which it runs.
+    Pin,
+    /// That, and a named volume.
+    Volume,
+    /// That, and a host name of its own.
+    Hostname,
+    StopFirst,
+    SecondReplica,
+    /// That, without the constraints that tie it to a node.
+    Loosen,
+    /// Its tasks on other nodes, or in other zones.
+    Spread,
+    Promote,
+    Restart,
+    Rollback,
+    /// That, and a constraint, so that the old version comes back to its data.
+    PinnedRollback,
+    /// A rollback, and `start-first`.
+    RollbackStartFirst,
+    Withheld(Reason),
+}
+
+/// Why nothing is tried.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Reason {
+    HasData,
+    /// Each replica has data of its own.
+    DataPerReplica,
+    /// It may be a scheduler or the like, which must not run twice.
+    MayRunOnce,
+    /// It mounts files or devices of its node.
+    NeedsItsNode,
+    NoneKnown,
+}
+
+impl Remedy {
+    pub(super) fn against(model: &Model, case: &Case) -> Self {
+        let Some(service) = case.service.as_ref().map(|name| &model.services[name]) else {
+            return Remedy::Promote;
+        };
+        let is_single = service.spec.mode == ServiceMode::Replicated { replicas: 1 };
+        let single = |remedy| if is_single { remedy } else { Remedy::Withheld(Reason::DataPerReplica) };
+        let more_tasks = |remedy| match service.why_not_twice() {
+            Some(reason) => Remedy::Withheld(reason),
+            None if service.spec.mode == ServiceMode::Global => Remedy::Withheld(Reason::NoneKnown),
+            None => remedy,
+        };
+        let can_start_first =
+            service.why_not_twice().is_none() && !service.has_host_port() && !service.starts_first();
+        match case.cause {
+            Cause::LocalVolume | Cause::HostPath => single(Remedy::Pin),
+            Cause::InContainer => single(Remedy::Volume),
+            Cause::FolderPerHostname => single(Remedy::Hostname),
+            Cause::StartFirst => Remedy::StopFirst,
+            Cause::HostPort if is_single => Remedy::Pin,
+            Cause::NoQuorum => Remedy::Promote,
+            Cause::NotRestarted => Remedy::Restart,
+            Cause::Tied if model.hosts.len() == 1 => Remedy::Withheld(Reason::NoneKnown),
+            Cause::Tied if !service.has_data && service.reads_its_node() => {
+                Remedy::Withheld(Reason::NeedsItsNode)
+            }
+            Cause::Tied if service.loosened().0.is_empty() => more_tasks(Remedy::Withheld(Reason::NoneKnown)),
+            Cause::Tied => more_tasks(Remedy::Loosen),
+            Cause::SingleReplica | Cause::NoImage | Cause::NoRoom if is_single => {
+                more_tasks(Remedy::SecondReplica)
+            }
+            Cause::Together if service.has_data => Remedy::Withheld(Reason::HasData),
+            Cause::Together => Remedy::Spread,
+            Cause::NoRollback | Cause::SlowRollback if can_start_first => Remedy::RollbackStartFirst,
+            Cause::NoRollback if service.can_leave_data => single(Remedy::PinnedRollback),
+            Cause::NoRollback => Remedy::Rollback,
+            Cause::SlowRollback => more_tasks(Remedy::Withheld(Reason::NoneKnown)),
+            Cause::SharedByReplicas => Remedy::Withheld(Reason::DataPerReplica),
+            Cause::HostPort
+            | Cause::SingleReplica
+            | Cause::NoImage
+            | Cause::NoRoom
+            | Cause::StaleRoute
+            | Cause::Unknown => Remedy::Withheld(Reason::NoneKnown),
+        }
+    }
+
+    /// True if the data has to be copied by hand when it is applied.
+    pub(super) fn leaves_data_behind(self) -> bool {
+        matches!(self, Remedy::Volume | Remedy::Hostname)
+    }
+
+    /// The command that applies it to a service.
+    pub(super) fn command(self, model: &Model, name: &str, event: &Event) -> Option<String> {
+        let service = &model.services[name];
+        let host = model.hosts.iter().find(|host| service.hosts.first() == Some(&host.name))?;
+        let pin = match service.eligible.len() {
+            1 if self != Remedy::Pin => String::new(),
+            _ => format!(" --constraint-add {}", quote(&host.constraint)),
+        };
+        let flags = match self {
+            Remedy::Pin => pin,
+            Remedy::Volume => {
+                let data = model.setup.extensions().data_of(&service.spec.task.container.image)?;
+                let mounts = &service.spec.task.container.mounts;
+                let is_kept = |path: &&String| {
+                    mounts.iter().any(|mount| mount.target == **path && !mount.source.is_empty())
+                };
+                let mount = |(index, path): (usize, &String)| {
+                    let number = if index == 0 { String::new() } else { (index + 1).to_string() };
+                    format!(" --mount-add {}", quote(&format!("source={name}_data{number},target={path}")))
+                };
+                let hostname =
+                    if data.per_hostname { format!(" --hostname {}", hostname(name)) } else { String::new() };
+                data.paths
+                    .iter()
+                    .filter(|path| !is_kept(path))
+                    .enumerate()
+                    .map(mount)
+                    .chain([hostname, pin])
+                    .collect()
+            }
+            Remedy::Hostname => format!("--hostname {}{pin}", hostname(name)),
+            Remedy::StopFirst => "--update-order stop-first --rollback-order stop-first".to_owned(),
+            Remedy::SecondReplica => "--replicas 2".to_owned(),
+            Remedy::Loosen => {
+                let (dropped, needs_manager) = service.loosened();
+                let mut flags: String =
+                    dropped.iter().map(|text| format!("--constraint-rm {} ", quote(text))).collect();
+                flags.push_str(if needs_manager { "--constraint-add node.role==manager " } else { "" });
+                flags + if service.hosts.len() == 1 { "--replicas 2" } else { "--force" }
+            }
+            Remedy::Spread => match &event.zone {
+                Some(zone) => format!(
+                    "--placement-pref-add {} --force",
+                    quote(&format!("spread=node.labels.{}", zone.label))
+                ),
+                None => "--force".to_owned(),
+            },
+            Remedy::Restart => "--restart-condition any --restart-max-attempts 0".to_owned(),
+            Remedy::Rollback => "--update-failure-action rollback".to_owned(),
+            Remedy::PinnedRollback => format!("--update-failure-action rollback{pin}"),
+            Remedy::RollbackStartFirst => {
+                "--update-failure-action rollback --update-order start-first --rollback-order start-first"
+                    .to_owned()
+            }
+            Remedy::Promote | Remedy::Withheld(_) => return None,
+        };
+        // Any update may replace the task.
+        let is_adrift = service.can_leave_data
+            && service.hosts.len() == 1
+            && matches!(self, Remedy::StopFirst | Remedy::Restart);
+        let pin = is_adrift.then(|| format!(" --constraint-add {}", quote(&host.constraint)));
+        Some(update_line(name, &format!("{}{}", flags.trim(), pin.unwrap_or_default())))
+    }
+}
+
+fn hostname(service: &str) -> String {
+    service.replace(|c: char| !c.is_ascii_alphanumeric(), "-")
+}
+
+/// The fewest workers whose promotion keeps the quorum through each of these losses. Workers whose tasks ask for a role
+/// are left alone, because those would move.
+pub(super) fn workers_to_promote<'a>(model: &'a Model, events: &[Event]) -> Option<Vec<&'a Host>> {
+    let asks_for_role = |service: &&Service| {
+        service.spec.task.constraints().iter().any(|constraint| constraint.key() == "node.role")
+    };
+    let bound: BTreeSet<&String> =
+        model.services.values().filter(asks_for_role).flat_map(|service| &service.hosts).collect();
+    let zones: Vec<&Event> =
+        events.iter().filter(|event| event.kind == Kind::Loss && event.zone.is_some()).collect();
+    let mut managers: Vec<&Host> = model.hosts.iter().filter(|host| host.is_manager).collect();
+    let (existing, down) = (managers.len(), model.managers - managers.len());
+    let in_zone = |zone: &Event, managers: &[&Host]| {
+        managers.iter().filter(|host| zone.hosts.contains(&host.name)).count()
+    };
+    while managers.len() + down < MANAGERS_MAX {
+        let is_free = |host: &&Host| {
+            host.availability == Availability::Active
+                && !bound.contains(&host.name)
+                && managers.iter().all(|known| known.name != host.name)
+        };
+        let crowding = |host: &&Host| {
+            zones
+                .iter()
+                .filter(|zone| zone.hosts.contains(&host.name))
+                .map(|zone| in_zone(zone, &managers))
+                .sum::<usize>()
+        };
+        let next = model.hosts.iter().filter(is_free).min_by_key(crowding)?;
+        managers.push(next);
+        let most_lost = zones.iter().map(|zone| in_zone(zone, &managers)).max().unwrap_or(0).max(1);
+        let total = managers.len() + down;
+        if total % 2 == 1 && (managers.len() - most_lost) * 2 > total {
+            return Some(managers.split_off(existing));
+        }
+    }
+    None
+}
+
+impl Service {
+    /// Why two of its tasks should not run at once, if they do not already.
+    fn why_not_twice(&self) -> Option<Reason> {
+        let serves = self.is_proxy || self.has_users || !self.callers.is_empty() || self.hosts.len() > 1;
+        match (self.has_data, serves && !self.runs_once) {
+            (true, _) => Some(Reason::HasData),
+            (false, false) => Some(Reason::MayRunOnce),
+            (false, true) => None,
+        }
+    }
+
+    /// True if it mounts something of its node that other nodes may not have.
+    fn reads_its_node(&self) -> bool {
+        self.spec.task.container.mounts.iter().any(|mount| match mount.kind {
+            MountKind::Bind => !sim_core::cannot_hold_data(&mount.source),
+            MountKind::Volume | MountKind::Cluster => true,
+            MountKind::Tmpfs | MountKind::NamedPipe => false,
+        })
+    }
+
+    /// The constraints that name nodes or their labels, and whether it needs a new one for managers without them.
+    pub(super) fn loosened(&self) -> (Vec<&String>, bool) {
+        let texts = self.spec.task.placement.iter().flat_map(|placement| &placement.constraints);
+        let is_general = |text: &&String| {
+            ["node.role", "node.platform"].iter().any(|key| text.trim_start().starts_with(key))
+        };
+        let (kept, dropped): (Vec<&String>, Vec<&String>) = texts.partition(is_general);
+        let has_socket =
+            self.spec.task.container.mounts.iter().any(|mount| mount.source.ends_with("docker.sock"));
+        (dropped, has_socket && kept.iter().all(|text| !text.contains("node.role")))
+    }
+}

@@ -1,0 +1,132 @@
+//! The scenario that shows a case: the cluster, the users and steps of its trial, and the harm as an expectation.
+use scenarios::edit::yaml;
+use serde_json::{Value, json};
+
+use super::events::{Step, bad_image};
+use super::harm::{Case, Harm, Proof};
+use super::model::Model;
+use super::trial::{Outcome, PATIENCE, RATE};
+use super::{Audit, Trials};
+
+/// The most sites that get requests in a scenario.
+const SITES_MAX: usize = 8;
+
+/// The scenario of a case.
+pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str) -> String {
+    let (model, event, outcome) = (trials.model, &trials.events[case.event], &trials.outcomes[case.event]);
+    let at = |second: usize| format!("{}s", outcome.start + second as u64);
+    let mut timeline = users(model, case, outcome);
+    let release = case.service.as_ref().filter(|_| event.kind.bad_tag().is_some());
+    let bad_image =
+        release.map(|name| bad_image(&model.services[name].spec.task.container.image, event.kind));
+    let released = release.and_then(|name| event.services.iter().position(|own| own == name));
+    for (index, (time, step)) in outcome.timeline.iter().enumerate() {
+        let (seconds, nanos) = (time.as_nanos() / 1_000_000_000, time.as_nanos() % 1_000_000_000);
+        let time =
+            format!("{}s", format!("{seconds}.{nanos:09}").trim_end_matches('0').trim_end_matches('.'));
+        // Of the bad releases that were tried together, one is enough.
+        timeline.extend(released.is_none_or(|own| own == index).then(|| match step {
+            Step::Fault(fault) => json!({ "at": time, "fault": fault }),
+            Step::Docker(line) => json!({ "at": time, "docker": line }),
+        }));
+    }
+    let whole = [at(0), at(outcome.length)];
+    let expectation = match &case.proof {
+        Proof::Data if case.harm == Harm::TwoWriters => {
+            let tasks = case.service.as_ref().map_or(1, |name| model.services[name].hosts.len());
+            json!({ "sometimes": whole, "service": case.service, "alive": { "min": tasks.max(2) } })
+        }
+        Proof::Data => {
+            let state = if case.harm == Harm::DataDamaged { "damaged" } else { "lost" };
+            json!({ "sometimes": whole, "service": case.service, "data": state })
+        }
+        Proof::NoLeader => {
+            json!({ "at": at(outcome.repaired_at.unwrap_or(outcome.length) - 1), "cluster": { "leader": "none" } })
+        }
+        Proof::NoTask(seconds) => {
+            json!({ "sometimes": [at(seconds.start), at(seconds.end + 1)], "service": case.service, "alive": 0 })
+        }
+        Proof::Requests { site, seconds, failed } => {
+            // Other users change which task gets a request, and other releases the time of a command.
+            let (over, least) = match case.harm {
+                Harm::Down(_) => ([at(seconds.start), at(seconds.end)], (failed / 2).max(1)),
+                Harm::Errors(_) | Harm::NoQuorum | Harm::TwoWriters | Harm::DataLost | Harm::DataDamaged => {
+                    (whole, 1)
+                }
+            };
+            json!({ "over": over, "traffic": model.sites[*site].source, "failed": { "min": least } })
+        }
+    };
+    let end = at(outcome.length + PATIENCE as usize + 1);
+    write(model, (name, about), bad_image.as_deref(), timeline, &end, &[expectation])
+}
+
+/// The scenario in which nothing happens but this timeline.
+pub(super) fn as_it_is(
+    model: &Model,
+    name: &str,
+    about: &str,
+    timeline: Vec<Value>,
+    expectations: &[Value],
+) -> String {
+    let end = model.settled_at + super::trial::probe_seconds(model) + PATIENCE;
+    write(model, (name, about), None, timeline, &format!("{end}s"), expectations)
+}
+
+/// An entry of the timeline that sends requests to a site.
+pub(super) fn traffic(site: &super::model::Site, through: &[String], start: u64, seconds: u64) -> Value {
+    let mut traffic = json!({
+        "name": site.source,
+        "to": format!("{}:{}", site.entry, site.port),
+        "through": through,
+        "rate": format!("{RATE}/s"),
+        "timeout": format!("{PATIENCE}s"),
+        "connect_timeout": format!("{PATIENCE}s"),
+        "for": format!("{seconds}s"),
+    });
+    if let Some(url) = &site.url {
+        (traffic["host"], traffic["path"]) = (url.host.as_str().into(), url.path.as_str().into());
+    }
+    json!({ "at": format!("{start}s"), "traffic": traffic })
+}
+
+/// The users that suffer in a case. If only some requests fail, all users take part, because they share load balancers.
+fn users(model: &Model, case: &Case, outcome: &Outcome) -> Vec<Value> {
+    let shown = |site: usize| match case.proof {
+        _ if matches!(case.harm, Harm::Errors(_)) => true,
+        Proof::Requests { site: own, .. } => {
+            own == site || case.sites.iter().take(SITES_MAX).any(|other| *other == site)
+        }
+        Proof::Data | Proof::NoLeader | Proof::NoTask(_) => {
+            Some(&model.sites[site].service) == case.service.as_ref()
+        }
+    };
+    let visits = outcome.visits.iter().filter(|visits| shown(visits.site));
+    visits
+        .map(|visits| {
+            traffic(&model.sites[visits.site], &visits.through, outcome.start, outcome.length as u64)
+        })
+        .collect()
+}
+
+fn write(
+    model: &Model,
+    (name, about): (&str, &str),
+    bad_image: Option<&str>,
+    timeline: Vec<Value>,
+    until: &str,
+    expectations: &[Value],
+) -> String {
+    let timeline: Vec<Value> = model.start.timeline.iter().cloned().chain(timeline).collect();
+    let cluster = if model.is_assumed { "The cluster is assumed" } else { "The cluster is that of the dump" };
+    format!(
+        "{} {cluster}, without values that may be secret.\n# The next audit replaces this file: rename it before you edit it. It expects the harm.\n\
+         name: {}\nabout: {}\n{}until: {until}\n{}{}",
+        Audit::SCENARIO_MARK,
+        yaml::scalar(name),
+        yaml::scalar(about),
+        yaml::entry("timeline", &timeline.into()),
+        yaml::entry("expect", &json!(expectations)),
+        model.start.text(&|image| Some(image) == bad_image),
+    )
+}

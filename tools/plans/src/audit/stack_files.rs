@@ -1,0 +1,200 @@
+//! Deploys stack files to an assumed cluster, and describes the result as a dump would.
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use scenarios::cluster::secs;
+use scenarios::dump::{Dump, DumpedNetwork, DumpedNode, DumpedService, DumpedTask};
+use scenarios::{Cluster, known_images};
+use serde_json::json;
+use sim_core::kernel::SimTime;
+use sim_core::model::command::{ServiceCreate, StackCommand, StackDeploy};
+use sim_core::model::setup::{HostSetup, SwarmPart};
+use sim_core::model::{DockerCommand, FileSpec, ServiceSpec, Setup, TaskState};
+use sim_core::record::Keep;
+use stacks::api;
+
+use super::start::{Input, parse};
+use super::{AuditOptions, AuditedStack};
+use crate::assumed::{self, is_same, provide_prerequisites};
+use crate::inputs::{ReadStack, read_stack};
+use crate::question::PlanError;
+use crate::unknown::Unknown;
+use crate::words::key;
+
+/// The cluster after the stacks have been deployed in their order.
+pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> Result<Input, PlanError> {
+    let mut unknown = Unknown::default();
+    let mut read: Vec<ReadStack> = Vec::new();
+    let mut uncertain = BTreeSet::new();
+    for AuditedStack { name, files, client } in stacks {
+        if read.iter().any(|known| known.deploy.stack == *name) {
+            let help = "give each stack a name of its own".to_owned();
+            return Err(PlanError::Refused { problem: format!("two stacks are named {name}"), help });
+        }
+        unknown.settings.clear();
+        let stack = read_stack(name, files, client, &mut unknown)?;
+        let names = stack.objects.services.iter().map(|service| &service.name);
+        uncertain.extend(names.filter(|own| unknown.is_setting(key(name, own), "deploy.replicas")).cloned());
+        read.push(stack);
+    }
+    let AuditOptions { managers, workers, images } = options;
+    let mut setup =
+        parse(&format!("name: cluster\ncluster:\n  managers: {managers}\n  workers: {workers}\n"))?;
+    let Some(all) = merged(&read) else {
+        let help = "give a stack file with `services`, or a dump".to_owned();
+        return Err(PlanError::Refused { problem: "there are no services to audit".to_owned(), help });
+    };
+    let mut assumptions = Vec::new();
+    provide_prerequisites(&mut setup, &all, None, &mut assumptions);
+    let specs: Vec<ServiceSpec> = all.services.iter().map(|create| create.spec.clone()).collect();
+    if let Some(images) = images {
+        images.add_to(&mut setup, &specs).map_err(PlanError::Cluster)?;
+    }
+    let described: BTreeSet<String> = setup.images.listed.keys().cloned().collect();
+    known_images::describe(&mut setup, &specs, &|image| described.contains(image));
+    assumptions.extend(assumed::proxy(&mut setup, &[&all]));
+    (setup.until, setup.without_gossip) = (SimTime::FAR_FUTURE, true);
+    let setup = Arc::new(setup);
+    let cluster = deploy(&setup, &read, &unknown)?;
+    let mut input = Input::new(Dump::default(), true);
+    input.dump.nodes = setup.hosts.values().map(node).collect();
+    let own = read.iter().flat_map(|stack| &stack.objects.networks).cloned();
+    let external = all.external_networks.iter().map(|name| api::NetworkSpec {
+        name: name.clone(),
+        attachable: true,
+        ..api::NetworkSpec::default()
+    });
+    let mut names = BTreeSet::new();
+    input.dump.networks =
+        own.chain(external).filter(|spec| names.insert(spec.name.clone())).map(network).collect();
+    for service in &setup.initial.existing.services {
+        let image = &service.create.spec.task.container.image;
+        let kind = setup.extensions().proxy_of(image).map(|proxy| proxy.kind.name());
+        input.images.insert(image.clone(), json!({ "proxy": kind }));
+    }
+    let proxies = setup.initial.existing.services.iter().map(|service| proxy(&service.create));
+    let services = read.iter().flat_map(|stack| &stack.objects.services).cloned().chain(proxies);
+    // Jobs have ended by the time that anything happens.
+    for spec in services.filter(|spec| spec.mode.replicated_job.is_none() && spec.mode.global_job.is_none()) {
+        input.dump.tasks.extend(tasks(&cluster, &spec));
+        input.dump.services.push(DumpedService { id: spec.name.clone(), spec, ..DumpedService::default() });
+    }
+    input.assumptions = assumptions.into_iter().map(|assumption| assumption.text).collect();
+    let stack = (stacks.len() == 1).then_some(all.stack);
+    Ok(Input { stack, unknown, uncertain, ..input })
+}
+
+/// All stacks as one. None if they have no services.
+fn merged(read: &[ReadStack]) -> Option<StackDeploy> {
+    let mut all = read.first()?.deploy.clone();
+    for ReadStack { deploy, .. } in &read[1..] {
+        all.networks.extend(deploy.networks.iter().cloned());
+        all.external_networks.extend(deploy.external_networks.iter().cloned());
+        all.services.extend(deploy.services.iter().cloned());
+        all.files.extend(deploy.files.iter().cloned());
+    }
+    let is_own = |file: &FileSpec, stack: &ReadStack| stack.deploy.files.iter().any(|own| is_same(own, file));
+    // A secret that another stack uses must exist from the start, whichever is deployed first.
+    let is_shared = |file: &FileSpec| {
+        let mut services =
+            read.iter().filter(|stack| !is_own(file, stack)).flat_map(|stack| &stack.deploy.services);
+        services.any(|create| {
+            create.spec.task.container.files(file.kind).iter().any(|used| used.name == file.annotations.name)
+        })
+    };
+    all.files.retain(|file| !is_shared(file));
+    (!all.services.is_empty()).then_some(all)
+}
+
+/// Lets the scheduler place the tasks of all stacks.
+fn deploy(setup: &Arc<Setup>, read: &[ReadStack], unknown: &Unknown) -> Result<Cluster, PlanError> {
+    let mut cluster = Cluster::new(Arc::clone(setup), 0, Keep::Nothing);
+    let existing = &setup.initial.existing;
+    for ReadStack { deploy, .. } in read {
+        let mut deploy = deploy.clone();
+        let exists = |name: &str| cluster.store().is_some_and(|store| store.network_by_name(name).is_some());
+        let is_provided = |name: &str| existing.networks.iter().any(|known| known.annotations.name == name);
+        deploy.networks.retain(|own| !exists(&own.annotations.name) && !is_provided(&own.annotations.name));
+        deploy.files.retain(|own| !existing.files.iter().any(|known| is_same(own, known)));
+        let stack = deploy.stack.clone();
+        let command = DockerCommand::Stack(StackCommand::Deploy(Box::new(deploy)));
+        if cluster.run_command(None, &format!("stack deploy {stack}"), command).is_err() {
+            let refusal = crate::trial::Refusal::of(cluster.last_command_details());
+            let mut problem = format!("docker refuses the stack {stack}: {refusal}");
+            let services = read.iter().flat_map(|stack| &stack.deploy.services);
+            crate::hidden::Masks::of_services(services).apply(&mut problem);
+            let help = refusal.remedy().unwrap_or("`swarm-sim plan -c FILE` says more").to_owned();
+            return Err(PlanError::Refused { problem: unknown.show(&problem), help });
+        }
+        cluster.run_for(secs(1));
+    }
+    Ok(cluster)
+}
+
+fn node(host: &HostSetup) -> DumpedNode {
+    let mut node = DumpedNode { id: host.name.clone(), ..DumpedNode::default() };
+    node.spec.role = if host.part == SwarmPart::Manager { "manager" } else { "worker" }.to_owned();
+    node.spec.labels = host.labels.iter().map(|(name, value)| (name.clone(), value.clone())).collect();
+    let description = &mut node.description;
+    description.hostname = host.hostname.clone().unwrap_or_else(|| host.name.clone());
+    description.engine.labels =
+        host.engine_labels.iter().map(|(name, value)| (name.clone(), value.clone())).collect();
+    description.resources.nano_cpus = host.resources.nano_cpus;
+    description.resources.memory_bytes = host.resources.memory_bytes;
+    description.platform.os.clone_from(&host.platform.os);
+    description.platform.architecture.clone_from(&host.platform.architecture);
+    for (kind, name) in &host.plugins {
+        description.engine.plugins.push(Default::default());
+        if let Some(plugin) = description.engine.plugins.last_mut() {
+            (plugin.r#type, plugin.name) = (kind.clone(), name.clone());
+        }
+    }
+    node
+}
+
+fn network(spec: api::NetworkSpec) -> DumpedNetwork {
+    let api::NetworkSpec { name, driver, options, labels, ipam, internal, attachable } = spec;
+    let (id, scope, ipam) = (name.clone(), "swarm".to_owned(), ipam.unwrap_or_default());
+    DumpedNetwork { id, name, scope, driver, ingress: false, internal, attachable, labels, options, ipam }
+}
+
+/// The spec of an assumed proxy.
+fn proxy(create: &ServiceCreate) -> api::ServiceSpec {
+    let mut spec =
+        api::ServiceSpec { name: create.spec.annotations.name.clone(), ..api::ServiceSpec::default() };
+    spec.labels =
+        create.spec.annotations.labels.iter().map(|(key, value)| (key.clone(), value.clone())).collect();
+    spec.mode.global = Some(api::Global::default());
+    let (task, own) = (&mut spec.task_template, &create.spec.task);
+    task.container_spec.image.clone_from(&own.container.image);
+    task.container_spec.args.clone_from(&own.container.args);
+    task.placement.constraints = own.placement.iter().flat_map(|own| own.constraints.clone()).collect();
+    let attachment = |name: &String| api::NetworkAttachment { target: name.clone(), ..Default::default() };
+    task.networks = create.networks.iter().map(|network| attachment(&network.network)).collect();
+    let port = |port: crate::users::Port| api::PortConfig {
+        protocol: "tcp".to_owned(),
+        target_port: port.target.into(),
+        published_port: port.published.into(),
+        publish_mode: "host".to_owned(),
+    };
+    spec.endpoint_spec.ports = crate::users::published_ports(&create.spec).into_iter().map(port).collect();
+    spec
+}
+
+/// The tasks of a service that have a node, as if they ran.
+fn tasks(cluster: &Cluster, spec: &api::ServiceSpec) -> Vec<DumpedTask> {
+    let placed = cluster.tasks(&spec.name).into_iter().filter(|task| task.desired <= TaskState::Running);
+    let task = |(host, slot): (String, u32)| {
+        let mut task = DumpedTask {
+            spec: spec.task_template.clone(),
+            service_id: spec.name.clone(),
+            node_id: host,
+            slot: if spec.mode.global.is_some() { 0 } else { slot },
+            desired_state: "running".to_owned(),
+            ..DumpedTask::default()
+        };
+        "running".clone_into(&mut task.status.state);
+        task
+    };
+    placed.filter_map(|task| task.host).zip(1..).map(task).collect()
+}

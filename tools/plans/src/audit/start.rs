@@ -1,0 +1,190 @@
+//! The scenario from which all trials and all written scenarios start. It has no values that may be secret, so that a file
+//! shows exactly what was tried.
+use std::collections::{BTreeMap, BTreeSet};
+
+use scenarios::dump::{Dump, DumpedNode, DumpedService, DumpedTask, Values};
+use scenarios::edit::{self, yaml};
+use scenarios::known_images::{self, ImagesFile};
+use scenarios::{Scenario, ScenarioOptions};
+use serde_json::{Map, Value, json};
+use sim_core::model::setup::image_name;
+use sim_core::model::{ServiceSpec, Setup, TaskState};
+use stacks::api;
+
+use super::events::{Kind, bad_image};
+use crate::dump::without_secrets;
+use crate::question::PlanError;
+use crate::unknown::Unknown;
+use crate::words::list;
+
+/// A cluster as its inputs describe it.
+pub(super) struct Input {
+    pub(super) dump: Dump,
+    pub(super) is_assumed: bool,
+    /// The name of the stack, if it has only one.
+    pub(super) stack: Option<String>,
+    /// Entries of `images` for assumed proxies, whose services have the same names.
+    pub(super) images: Map<String, Value>,
+    pub(super) unknown: Unknown,
+    /// The services whose number of replicas is unknown.
+    pub(super) uncertain: BTreeSet<String>,
+    pub(super) caveats: Vec<String>,
+    pub(super) assumptions: Vec<String>,
+}
+
+impl Input {
+    pub(super) fn new(dump: Dump, is_assumed: bool) -> Self {
+        let (images, unknown, uncertain, caveats, assumptions) = Default::default();
+        Input { dump, is_assumed, stack: None, images, unknown, uncertain, caveats, assumptions }
+    }
+
+    pub(super) fn is_assumed_proxy(&self, service: &str) -> bool {
+        self.images.contains_key(service)
+    }
+
+    pub(super) fn of_dump(dump: &Dump) -> Result<Self, PlanError> {
+        let lacks = |what: &str| PlanError::Refused {
+            problem: format!("the dump has no {what}"),
+            help: "an audit needs the nodes, services and tasks: `swarm-sim dump` writes them all".to_owned(),
+        };
+        if !dump.nodes.iter().any(DumpedNode::is_manager) {
+            return Err(lacks("manager"));
+        }
+        if dump.services.is_empty() {
+            return Err(lacks("services"));
+        }
+        let mut input = Input::new(dump.clone(), false);
+        // The first manager leads.
+        input
+            .dump
+            .nodes
+            .sort_by_key(|node| !node.manager_status.as_ref().is_some_and(|status| status.leader));
+        let ran: BTreeSet<&String> = (dump.tasks.iter())
+            .filter(|task| task.is_running() || task.status.state == "complete")
+            .map(|task| &task.service_id)
+            .collect();
+        let is_wanted = |spec: &api::ServiceSpec| {
+            spec.mode.global.is_some()
+                || spec.mode.replicated.as_ref().is_some_and(|mode| mode.replicas != Some(0))
+        };
+        let idle =
+            dump.services.iter().filter(|service| is_wanted(&service.spec) && !ran.contains(&service.id));
+        let idle: Vec<&String> = idle.map(|service| &service.spec.name).collect();
+        if !idle.is_empty() {
+            let text = format!(
+                "The dump has no running task of {}, so the nodes for that are assumed.",
+                list(&idle)
+            );
+            input.caveats.push(text);
+        }
+        Ok(input)
+    }
+}
+
+/// The keys that all scenarios of an audit share.
+pub(super) struct Start {
+    cluster: Value,
+    images: Map<String, Value>,
+    /// The images of bad releases.
+    bad_images: Map<String, Value>,
+    /// The entries of the timeline that keep nodes down.
+    pub(super) timeline: Vec<Value>,
+    /// The references that known images describe.
+    pub(super) known_images: Vec<String>,
+}
+
+impl Start {
+    /// Also returns the set-up with all values.
+    pub(super) fn of(input: &Input, own: Option<&ImagesFile>) -> Result<(Self, Setup), PlanError> {
+        let whole = parse(&input.dump.to_scenario(Values::Keep).text)?;
+        let mut dump = input.dump.clone();
+        // Nothing is rolled back by hand, and no config is read.
+        dump.services.iter_mut().for_each(|service| service.previous_spec = None);
+        dump.configs.iter_mut().for_each(|config| config.data.clear());
+        let is_assumed = |service: &DumpedService| input.is_assumed_proxy(&service.spec.name);
+        let proxies: Vec<DumpedService> =
+            dump.services.extract_if(.., |service| is_assumed(service)).collect();
+        let tasks: Vec<DumpedTask> =
+            dump.tasks.extract_if(.., |task| input.is_assumed_proxy(&task.service_id)).collect();
+        let mut dump = without_secrets(dump);
+        dump.services.extend(proxies);
+        dump.tasks.extend(tasks);
+        let mut file =
+            with_single_dollars(edit::value(&dump.to_scenario(Values::Keep).text).unwrap_or_default());
+        let mut start = Start {
+            cluster: file["cluster"].take(),
+            images: Map::new(),
+            bad_images: Map::new(),
+            timeline: file["timeline"].as_array().cloned().unwrap_or_default(),
+            known_images: Vec::new(),
+        };
+        let mut own = own.map_or(Value::Null, |own| with_single_dollars(own.entries().into()));
+        for (name, entry) in &input.images {
+            own[name] = entry.clone();
+        }
+        start.describe_images(&whole, &own, &file["images"]);
+        Ok((start, whole))
+    }
+
+    /// Gives each image an entry. Only the nodes of its tasks have it.
+    fn describe_images(&mut self, setup: &Setup, own: &Value, dumped: &Value) {
+        let services = &setup.initial.existing.services;
+        let specs: Vec<ServiceSpec> = services.iter().map(|service| service.create.spec.clone()).collect();
+        let known = known_images::entries(&specs);
+        let mut hosts: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+        for service in services {
+            let tasks = service.tasks.iter().filter(|task| task.state != TaskState::Rejected);
+            let names = tasks.filter_map(|task| setup.hosts.get(task.host)).map(|host| host.name.as_str());
+            hosts.entry(&service.create.spec.task.container.image).or_default().extend(names);
+        }
+        for (image, hosts) in hosts {
+            let written = own.get(image).or(own.get(image_name(image)));
+            self.known_images
+                .extend((written.is_none() && known.contains_key(image)).then(|| image.to_owned()));
+            let mut entry =
+                written.or(known.get(image)).and_then(Value::as_object).cloned().unwrap_or_default();
+            if let Some(pull) = dumped[image_name(image)].get("pull") {
+                entry.entry("pull").or_insert(pull.clone());
+            }
+            entry.entry("cached").or_insert(if hosts.is_empty() { json!("none") } else { json!(hosts) });
+            let mut broken = json!({ "cached": "none", "exit": { "code": 1, "after": "1s" } });
+            for key in ["health", "pull"].into_iter().filter(|key| entry.contains_key(*key)) {
+                broken[key] = entry[key].clone();
+            }
+            self.bad_images.insert(bad_image(image, Kind::BrokenImage), broken);
+            self.bad_images.insert(bad_image(image, Kind::MissingImage), json!({ "missing": true }));
+            self.images.insert(image.to_owned(), entry.into());
+        }
+    }
+
+    /// The keys `cluster` and `images`, with the images of bad releases that `is_used` chooses.
+    pub(super) fn text(&self, is_used: &dyn Fn(&str) -> bool) -> String {
+        let mut images = self.images.clone();
+        for (name, entry) in self.bad_images.iter().filter(|(name, _)| is_used(name)) {
+            images.entry(name).or_insert(entry.clone());
+        }
+        yaml::entry("cluster", &self.cluster) + &yaml::entry("images", &images.into())
+    }
+
+    /// The set-up for all trials.
+    pub(super) fn setup(&self) -> Result<Setup, PlanError> {
+        let timeline = yaml::entry("timeline", &json!(self.timeline));
+        parse(&format!("name: audit\n{}{timeline}", self.text(&|_| true)))
+    }
+}
+
+pub(super) fn parse(text: &str) -> Result<Setup, PlanError> {
+    Ok(Scenario::parse(text, "the cluster", &ScenarioOptions::default()).map_err(PlanError::Cluster)?.setup)
+}
+
+/// The texts of a scenario as they are meant. Writing them doubles the dollar signs again.
+fn with_single_dollars(value: Value) -> Value {
+    match value {
+        Value::String(text) => text.replace("$$", "$").into(),
+        Value::Array(items) => items.into_iter().map(with_single_dollars).collect(),
+        Value::Object(fields) => {
+            Value::Object(fields.into_iter().map(|(key, value)| (key, with_single_dollars(value))).collect())
+        }
+        Value::Null | Value::Bool(_) | Value::Number(_) => value,
+    }
+}

@@ -1,0 +1,248 @@
+//! Puts the rows, what is broken already, what is fine and what is assumed into an [`Audit`].
+use std::collections::BTreeSet;
+
+use reports::{counted, plural};
+use scenarios::known_images;
+use sim_core::kernel::SimDuration;
+use sim_core::model::ServiceSpec;
+
+use super::events::{Event, Kind};
+use super::harm::{self, Case, Harm, Length};
+use super::model::{Model, NODES_WITH_REQUESTS};
+use super::rows::{self, Row};
+use super::trial::{self, PATIENCE, RATE};
+use super::wording::{self, Wording};
+use super::{Audit, Risk, RiskCase, RiskFix, Trials, scenario};
+use crate::inputs::shown;
+use crate::words::{key, list, plain, span};
+
+/// The most unknown values that the caveats name.
+const UNKNOWN_MAX: usize = 4;
+
+pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trials: usize) -> Audit {
+    let model = trials.model;
+    let restored = |text: &String| plain(&model.input.unknown.show(text));
+    let shown = |text: &String| as_in_files(&restored(text), model.input.stack.as_deref());
+    let of_data = rows.iter().take_while(|row| row.harm().is_of_data()).count();
+    let mut risks: Vec<Risk> = rows.iter().map(|row| risk(trials, row)).collect();
+    risks.splice(of_data..of_data, super::broken::risks(model));
+    for (index, risk) in risks.iter_mut().enumerate() {
+        risk.file_name = format!("{:02}-{}.yaml", index + 1, risk.code);
+        risk.fix.iter_mut().flat_map(|fix| &mut fix.commands).for_each(|line| *line = restored(line));
+        let fix = risk.fix.iter_mut().map(|fix| &mut fix.text);
+        let cases =
+            risk.cases.iter_mut().flat_map(|case| std::iter::once(&mut case.text).chain(&mut case.sites));
+        let texts =
+            [&mut risk.text, &mut risk.cause, &mut risk.why_no_fix].into_iter().chain(fix).chain(cases);
+        texts.for_each(|text| *text = shown(text));
+    }
+    let services: Vec<String> =
+        model.services.iter().filter(|(_, own)| own.is_judged).map(|(name, _)| name.clone()).collect();
+    let visited: BTreeSet<&String> =
+        model.sites.iter().flat_map(|site| [&site.service, &site.entry]).collect();
+    Audit {
+        is_assumed: model.is_assumed,
+        stack: model.input.stack.clone(),
+        managers: model.managers,
+        workers: model.setup.hosts.len() - model.managers,
+        without_requests: services.iter().filter(|name| !visited.contains(name)).cloned().collect(),
+        services,
+        trials: trials.events.len() + fix_trials,
+        risks,
+        fine: fine(trials, cases).iter().map(shown).collect(),
+        caveats: caveats(trials).iter().map(shown).collect(),
+        assumptions: assumptions(model).iter().map(shown).collect(),
+    }
+}
+
+/// A sentence with the names that the files of a stack have: `web` for `shop_web`.
+pub(super) fn as_in_files(text: &str, stack: Option<&str>) -> String {
+    let Some(stack) = stack else { return text.to_owned() };
+    text.split(' ').map(|word| key(stack, word)).collect::<Vec<_>>().join(" ")
+}
+
+fn risk(trials: &Trials<'_>, row: &Row) -> Risk {
+    let (model, wording) = (trials.model, Wording::new(trials, row));
+    let command = |line: &String| {
+        let mut line = format!("docker {line}");
+        for host in model.hosts.iter().filter(|_| model.is_assumed) {
+            line = line.replace(&format!("{} ", host.constraint), "node.hostname==NODE ");
+            line = line.replace(&format!("{}' ", host.constraint), "node.hostname==NODE' ");
+            if line.ends_with(&format!("promote {}", host.argument)) {
+                "docker node promote NODE".clone_into(&mut line);
+            }
+        }
+        line
+    };
+    let fix = row.fix.as_ref().map(|fix| RiskFix {
+        text: wording.remedy(Some(fix)),
+        remains: wording.remains(fix),
+        commands: fix.commands.iter().map(command).collect(),
+    });
+    let mut cases: Vec<RiskCase> = row.cases.iter().map(|own| case(trials, own, wording.case(own))).collect();
+    let mut seen = BTreeSet::new();
+    cases.retain(|case| seen.insert(case.text.clone()));
+    Risk {
+        code: row.cause.code(),
+        level: row.level(model),
+        is_of_data: row.harm().is_of_data(),
+        is_noticed: row.is_noticed(model),
+        services: row.services().iter().map(|(name, _)| (*name).to_owned()).collect(),
+        text: wording.text(),
+        cause: wording.cause(),
+        why_no_fix: if fix.is_some() { String::new() } else { wording.why_no_fix() },
+        fix,
+        scenario: scenario::of_case(trials, &row.cases[0], row.cause.code(), &plain(&cases[0].text)),
+        cases,
+        file_name: String::new(),
+    }
+}
+
+fn case(trials: &Trials<'_>, case: &Case, text: String) -> RiskCase {
+    let (model, event) = (trials.model, &trials.events[case.event]);
+    let (harm, length) = match case.harm {
+        Harm::Errors(length) => ("errors", Some(length)),
+        Harm::NoQuorum => ("no-quorum", Some(Length::UntilRepair)),
+        Harm::Down(length) => ("down", Some(length)),
+        Harm::TwoWriters => ("two-writers", None),
+        Harm::DataLost => ("data-lost", None),
+        Harm::DataDamaged => ("data-damaged", None),
+    };
+    let (seconds, until) = match length {
+        Some(Length::Seconds(seconds)) => (Some(seconds), None),
+        Some(Length::UntilRepair) => (None, Some("repair")),
+        Some(Length::Forever) => (None, Some("operator")),
+        None => (None, None),
+    };
+    RiskCase {
+        event: match event.kind {
+            Kind::Nothing => "none",
+            Kind::Loss => "loss",
+            Kind::Drain => "drain",
+            Kind::ColdStart => "cold-start",
+            Kind::Update => "update",
+            Kind::BrokenImage => "broken-image",
+            Kind::MissingImage => "missing-image",
+        },
+        lacks_registry: event.lacks_registry,
+        hosts: event.hosts.iter().chain(&event.alike).filter(|_| !model.is_assumed).cloned().collect(),
+        zone: wording::zone(event),
+        service: case.service.clone(),
+        harm,
+        seconds,
+        until,
+        sites: case.sites.iter().map(|site| model.sites[*site].name()).collect(),
+        text,
+    }
+}
+
+/// The events without a case.
+fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
+    let (model, events) = (trials.model, &trials.events);
+    let refused =
+        trials.outcomes.iter().enumerate().filter(|(_, outcome)| outcome.is_refused).map(|(index, _)| index);
+    let harmful: BTreeSet<usize> = cases.iter().map(|case| case.event).chain(refused).collect();
+    let of_kind = |kind: Kind| {
+        events.iter().enumerate().filter(move |(_, event)| event.kind == kind && !event.lacks_registry)
+    };
+    let harmless = |kind, is_of_host: bool| {
+        let own = of_kind(kind)
+            .filter(|(index, event)| !harmful.contains(index) && event.is_of_host() == is_of_host);
+        let names = |(_, event): (usize, &Event)| match wording::zone(event) {
+            Some(zone) => vec![zone],
+            None => event.hosts.iter().chain(&event.alike).cloned().collect(),
+        };
+        own.flat_map(names).collect::<Vec<String>>()
+    };
+    let mut fine = Vec::new();
+    let (lost, mut drained) = (harmless(Kind::Loss, true), harmless(Kind::Drain, true));
+    drained.retain(|host| !lost.contains(host));
+    let hosts = |names: &[String], is_rest: bool| match names {
+        _ if names.len() == model.hosts.len() => "any node".to_owned(),
+        _ if is_rest && names.len() + lost.len() == model.hosts.len() => "any node".to_owned(),
+        _ if model.is_assumed => "any other node".to_owned(),
+        _ => list(names),
+    };
+    fine.extend((!lost.is_empty()).then(|| format!("the loss of {}", hosts(&lost, false))));
+    let is_told = !model.is_assumed || drained.len() + lost.len() == model.hosts.len();
+    fine.extend((!drained.is_empty() && is_told).then(|| format!("a drain of {}", hosts(&drained, true))));
+    let zones = harmless(Kind::Loss, false);
+    fine.extend((!zones.is_empty()).then(|| format!("the loss of {}", list(&zones))));
+    let leader = of_kind(Kind::Loss)
+        .find(|(_, event)| event.is_of_host() && event.hosts.first() == model.leader.as_ref());
+    let leader = leader.map(|(index, _)| &trials.outcomes[index]).filter(|outcome| outcome.has_quorum);
+    let seconds = |count| span(SimDuration::from_secs(count));
+    fine.extend(leader.map(|outcome| format!("a new leader is elected in {}", seconds(outcome.leaderless))));
+    let cold = of_kind(Kind::ColdStart).find(|(index, _)| !harmful.contains(index));
+    let took = cold.and_then(|(index, _)| harm::time_to_recover(model, &trials.outcomes[index]));
+    fine.extend(
+        took.map(|took| format!("a cold start takes {}", seconds(took.saturating_sub(trial::DARK_FOR)))),
+    );
+    let needs_registry = rows::news(events, cases).iter().any(|case| events[case.event].lacks_registry);
+    fine.extend((!needs_registry).then(|| "a registry that is away adds no harm".to_owned()));
+    let hurt: BTreeSet<&String> = cases
+        .iter()
+        .filter(|case| events[case.event].kind.bad_tag().is_some())
+        .flat_map(|case| &case.service)
+        .collect();
+    let safe: Vec<&String> = of_kind(Kind::BrokenImage)
+        .filter(|(index, _)| !trials.outcomes[*index].is_refused)
+        .flat_map(|(_, event)| &event.services)
+        .filter(|name| !hurt.contains(name))
+        .collect();
+    fine.extend((!safe.is_empty()).then(|| format!("a bad release of {}", list(&safe))));
+    fine
+}
+
+fn caveats(trials: &Trials<'_>) -> Vec<String> {
+    let model = trials.model;
+    let mut caveats = model.input.caveats.clone();
+    let down: Vec<&String> = (model.setup.hosts.values().map(|host| &host.name))
+        .filter(|name| model.hosts.iter().all(|up| up.name != **name))
+        .collect();
+    caveats.extend(
+        (!down.is_empty())
+            .then(|| format!("{} {} down already.", list(&down), plural(down.len() as u64, "is", "are"))),
+    );
+    caveats.extend(super::broken::caveats(model));
+    let unknown = model.input.unknown.all().len();
+    caveats.extend(match unknown {
+        0..=UNKNOWN_MAX => unknown_sentence(model),
+        _ => Some(format!("{unknown} variables or files are unknown (--env-file sets variables).")),
+    });
+    if model.setup.without_gossip {
+        caveats.push(format!("With more than {NODES_WITH_REQUESTS} nodes, no requests are sent."));
+    }
+    let losses = trials.events.iter().filter(|event| event.kind == Kind::Loss && !event.lacks_registry);
+    let skipped = losses.map(|event| event.alike.len() as u64).sum::<u64>();
+    if skipped > 0 && !model.is_assumed {
+        caveats.push(format!(
+            "Not tried: {} with the same role and tasks as one that was.",
+            counted(skipped, "host")
+        ));
+    }
+    if trials.outcomes.iter().any(|outcome| outcome.is_refused) {
+        caveats.push(
+            "Docker refused a command of a trial, so some drains or releases were not tried.".to_owned(),
+        );
+    }
+    caveats
+}
+
+fn unknown_sentence(model: &Model) -> Option<String> {
+    shown::summary(&model.input.unknown, false).map(|unknown| unknown.text)
+}
+
+fn assumptions(model: &Model) -> Vec<String> {
+    let mut assumptions = model.input.assumptions.clone();
+    assumptions.extend(unknown_sentence(model).filter(|_| model.input.unknown.all().len() > UNKNOWN_MAX));
+    if !model.sites.is_empty() {
+        assumptions.push(format!(
+            "Users send {RATE} requests per second to each site, wait {PATIENCE} s, and avoid a lost node if another one has the port."
+        ));
+    }
+    assumptions.push("Nodes have only the images of their own tasks, and a pull takes 5 s unless the inputs say otherwise.".to_owned());
+    let specs: Vec<ServiceSpec> = model.services.values().map(|service| (*service.spec).clone()).collect();
+    assumptions.extend(known_images::sentence(&model.setup, &model.start.known_images, &specs));
+    assumptions
+}

@@ -1,0 +1,457 @@
+//! The sentences of a row.
+use std::collections::BTreeSet;
+
+use reports::{counted, plural};
+use sim_core::kernel::SimDuration;
+
+use super::Trials;
+use super::events::{Event, Kind};
+use super::harm::{Case, Cause, Harm, Length, Proof};
+use super::model::Model;
+use super::remedy::{Reason, Remedy};
+use super::rows::{Family, Fix, Row};
+use crate::words::{list, span};
+
+/// Puts a row into words.
+pub(super) struct Wording<'a> {
+    model: &'a Model,
+    events: &'a [Event],
+    row: &'a Row,
+    services: Vec<(&'a str, &'a Case)>,
+}
+
+impl Cause {
+    /// Its name for programs.
+    pub(super) fn code(self) -> &'static str {
+        match self {
+            Cause::LocalVolume => "local-volume",
+            Cause::HostPath => "host-path",
+            Cause::InContainer => "data-in-container",
+            Cause::FolderPerHostname => "folder-per-hostname",
+            Cause::StartFirst => "start-first-with-data",
+            Cause::SharedByReplicas => "replicas-share-data",
+            Cause::Tied => "tied-to-node",
+            Cause::NoRoom => "no-room",
+            Cause::NoQuorum => "no-quorum",
+            Cause::NoImage => "image-not-on-node",
+            Cause::HostPort => "host-port-moves",
+            Cause::NotRestarted => "not-restarted",
+            Cause::SingleReplica => "single-replica",
+            Cause::Together => "replicas-together",
+            Cause::StaleRoute => "stale-route",
+            Cause::NoRollback => "no-rollback",
+            Cause::SlowRollback => "slow-rollback",
+            Cause::Unknown => "other",
+        }
+    }
+}
+
+impl<'a> Wording<'a> {
+    pub(super) fn new(trials: &'a Trials<'a>, row: &'a Row) -> Self {
+        Wording { model: trials.model, events: &trials.events, row, services: row.services() }
+    }
+
+    /// The singular or the plural, by the number of services.
+    fn form(&self, one: &'a str, several: &'a str) -> &'a str {
+        if self.services.len() > 1 { several } else { one }
+    }
+
+    /// The hosts whose own loss or drain does it, for one service or for all.
+    fn hosts(&self, service: Option<&str>) -> BTreeSet<&'a str> {
+        let cases =
+            self.row.cases.iter().filter(|case| service.is_none() || case.service.as_deref() == service);
+        let events = cases.map(|case| &self.events[case.event]).filter(|event| event.is_of_host());
+        events.flat_map(|event| event.hosts.iter().chain(&event.alike)).map(String::as_str).collect()
+    }
+
+    /// True if each service suffers from the same hosts.
+    fn has_common_hosts(&self) -> bool {
+        let all = self.hosts(None);
+        self.row.cause == Cause::NoQuorum
+            || self.services.iter().all(|(name, _)| self.hosts(Some(name)) == all)
+    }
+
+    /// `If worker-2 fails, db starts with an empty volume.`
+    pub(super) fn text(&self) -> String {
+        format!("If {}, {}.", self.condition(), self.effect())
+    }
+
+    fn condition(&self) -> String {
+        let events: Vec<&Event> = self.row.cases.iter().map(|case| &self.events[case.event]).collect();
+        let has = |kind: Kind, of_host: bool| {
+            events.iter().any(|event| event.kind == kind && event.is_of_host() == of_host)
+        };
+        let verbs = |of_host| match (has(Kind::Loss, of_host), has(Kind::Drain, of_host)) {
+            (true, true) => Some("fails or is drained"),
+            (true, false) => Some("fails"),
+            (false, true) => Some("is drained"),
+            (false, false) => None,
+        };
+        let mut parts: Vec<String> =
+            verbs(true).map(|verbs| format!("{} {verbs}", self.node())).into_iter().collect();
+        let zones: BTreeSet<String> = events.iter().filter_map(|event| zone(event)).collect();
+        parts.extend(
+            verbs(false).map(|verbs| format!("{} {verbs}", any_of(&zones.iter().collect::<Vec<_>>()))),
+        );
+        // A node that fails is enough to name.
+        let is_open = parts.is_empty();
+        if has(Kind::ColdStart, false) && is_open {
+            parts.push("all hosts restart".to_owned());
+        }
+        if has(Kind::Update, false) && (is_open || self.row.cause == Cause::InContainer) {
+            parts.push("the service is updated".to_owned());
+        }
+        let release = match self.services.as_slice() {
+            [(proxy, _)] if self.sites_behind_proxy().is_some() => format!("a release of {proxy}"),
+            _ => "a release".to_owned(),
+        };
+        match (has(Kind::BrokenImage, false), has(Kind::MissingImage, false)) {
+            (true, true) => parts.push(format!("{release} is bad")),
+            (true, false) => parts.push(format!("{release} exits at its start")),
+            (false, true) => parts.push(format!("the tag of {release} is missing")),
+            (false, false) => {}
+        }
+        let meanwhile = if self.row.family == Family::Registry { " while the registry is away" } else { "" };
+        format!("{}{meanwhile}", parts.join(", or "))
+    }
+
+    fn node(&self) -> String {
+        let hosts: Vec<&str> = self.hosts(None).into_iter().collect();
+        let is_single = self.services.iter().all(|(name, _)| self.hosts(Some(name)).len() <= 1);
+        match self.services.as_slice() {
+            _ if !self.model.is_assumed && self.has_common_hosts() => any_of(&hosts),
+            _ if self.row.cause == Cause::NoQuorum && self.model.managers == 1 => "the manager".to_owned(),
+            _ if self.row.cause == Cause::NoQuorum => "a manager".to_owned(),
+            [(name, _)] => format!("{} node of {name}", if is_single { "the" } else { "a" }),
+            _ if is_single => "their node".to_owned(),
+            _ => "one of their nodes".to_owned(),
+        }
+    }
+
+    /// The services, with their nodes if those differ.
+    fn names(&self) -> String {
+        let with_host = |(name, _): &(&str, &Case)| match self
+            .hosts(Some(name))
+            .into_iter()
+            .collect::<Vec<_>>()
+            .as_slice()
+        {
+            [host] if !self.model.is_assumed && !self.has_common_hosts() => format!("{name} ({host})"),
+            _ => (*name).to_owned(),
+        };
+        list(&self.services.iter().map(with_host).collect::<Vec<_>>())
+    }
+
+    fn effect(&self) -> String {
+        let (harm, case) = (self.row.harm(), &self.row.cases[0]);
+        let is_named = self.services.len() == 1 && self.model.is_assumed && !self.hosts(None).is_empty();
+        let names =
+            if is_named && self.row.cause != Cause::NoQuorum { "it".to_owned() } else { self.names() };
+        let length = |length| self.length(length, &self.events[case.event]);
+        match harm {
+            _ if self.row.cause == Cause::NoQuorum => {
+                let stays = match harm {
+                    Harm::Down(_) => format!(", and {names} {} down", self.form("is", "are")),
+                    Harm::Errors(_)
+                    | Harm::NoQuorum
+                    | Harm::TwoWriters
+                    | Harm::DataLost
+                    | Harm::DataDamaged => String::new(),
+                };
+                format!("the swarm has no quorum{stays} until it is back")
+            }
+            Harm::Down(until) => match self.sites_behind_proxy() {
+                Some(sites) => format!("{sites} down {}", length(until)),
+                None => format!("{names} {} {}", self.outage_verb(), length(until)),
+            },
+            Harm::Errors(until) => format!("some requests to {names} fail {}", length(until)),
+            Harm::DataLost if self.row.cause == Cause::InContainer => {
+                format!("{names} {} data", self.form("loses its", "lose their"))
+            }
+            Harm::DataLost if self.row.cause == Cause::HostPath => {
+                format!(
+                    "{names} {} data, unless the path is shared",
+                    self.form("starts without its", "start without their")
+                )
+            }
+            Harm::DataLost => {
+                format!("{names} {} data", self.form("starts without its", "start without their"))
+            }
+            Harm::DataDamaged => {
+                format!("two tasks of {names} write to the same files, which damages the data")
+            }
+            Harm::TwoWriters | Harm::NoQuorum => {
+                format!("two tasks of {names} write to the same files at once")
+            }
+        }
+    }
+
+    fn outage_verb(&self) -> &'a str {
+        match self.services.iter().any(|(_, case)| matches!(case.proof, Proof::Requests { .. })) {
+            true => self.form("is down", "are down"),
+            false => self.form("has no task", "have no task"),
+        }
+    }
+
+    /// `all 12 sites behind edge_proxy are`, if the row is about one proxy.
+    fn sites_behind_proxy(&self) -> Option<String> {
+        let [(name, case)] = self.services.as_slice() else { return None };
+        let routed = |site: &&super::model::Site| site.entry == *name && site.url.is_some();
+        let all: BTreeSet<String> = self.model.sites.iter().filter(routed).map(|site| site.name()).collect();
+        let hit: BTreeSet<String> = case
+            .sites
+            .iter()
+            .map(|site| &self.model.sites[*site])
+            .filter(routed)
+            .map(|site| site.name())
+            .collect();
+        Some(match hit.len() {
+            0 => return None,
+            1 => format!("{} behind {name} is", hit.first()?),
+            count if count == all.len() && count > 2 => format!("all {count} sites behind {name} are"),
+            count => format!("{count} sites behind {name} are"),
+        })
+    }
+
+    fn length(&self, length: Length, event: &Event) -> String {
+        let is_uniform = self.row.cases.iter().all(|case| case.harm == self.row.harm());
+        match length {
+            Length::Seconds(seconds) if !is_uniform => {
+                format!("for up to {}", span(SimDuration::from_secs(seconds)))
+            }
+            Length::Seconds(_) | Length::UntilRepair | Length::Forever => how_long(length, event),
+        }
+    }
+
+    pub(super) fn cause(&self) -> String {
+        let (it, its) = (self.form("it", "them"), self.form("Its", "Their"));
+        let place = |noun: &str| match self.services.as_slice() {
+            [(_, case)] => format!("Its {noun} {} is", case.place),
+            _ => format!("Their {noun}s are"),
+        };
+        let is_zone = self.events[self.row.cases[0].event].zone.is_some();
+        let mut text = match self.row.cause {
+            Cause::LocalVolume => format!("{} local, and nothing keeps {it} on that node", place("volume")),
+            Cause::HostPath => {
+                format!("{} on the host, and nothing keeps {it} on that node", place("folder"))
+            }
+            Cause::InContainer => {
+                let remark = if self.row.level(self.model) == crate::findings::Level::Problem {
+                    ""
+                } else {
+                    ", which is fine only for a cache"
+                };
+                format!("No named volume holds the data, so each new task starts empty{remark}")
+            }
+            Cause::FolderPerHostname => {
+                "The data folder is named after the container's host name, which changes".to_owned()
+            }
+            Cause::StartFirst => {
+                "With start-first, the new task opens the data while the old one runs".to_owned()
+            }
+            Cause::SharedByReplicas => "Several replicas open one copy of the data".to_owned(),
+            Cause::Tied => self.tie(),
+            Cause::NoRoom => format!("No other node has the memory, CPU, port or replica slot for {it}"),
+            Cause::NoQuorum => format!(
+                "{} the loss: no task is replaced, and no deployment works",
+                match self.model.managers {
+                    1 => "A single manager cannot survive".to_owned(),
+                    count => format!("Too few of the {count} managers remain after"),
+                }
+            ),
+            Cause::NoImage if self.model.is_assumed => "The new node has to pull the image".to_owned(),
+            Cause::NoImage => {
+                "The new node has to pull the image (assumed, as it has run no task of it)".to_owned()
+            }
+            Cause::HostPort => {
+                format!("{its} port is in host mode: the task moves, and users keep asking the old node")
+            }
+            Cause::NotRestarted => format!("{its} restart_policy does not replace the task"),
+            Cause::SingleReplica => {
+                format!("{} one replica, which has to start elsewhere", self.form("It has", "Each has"))
+            }
+            Cause::Together => format!(
+                "All {} replicas are {}",
+                its.to_lowercase(),
+                if is_zone { "in that zone" } else { "on one node" }
+            ),
+            Cause::StaleRoute => "Requests go to a lost task until Swarm or the proxy notices".to_owned(),
+            Cause::NoRollback => "The update stops old tasks, and nothing rolls it back".to_owned(),
+            Cause::SlowRollback => "The old task is gone before the update is rolled back".to_owned(),
+            Cause::Unknown => "`swarm-sim why` explains it in the scenario".to_owned(),
+        };
+        text.push_str(&self.assumption());
+        text.push('.');
+        if let ([(name, _)], false) = (self.services.as_slice(), self.row.family == Family::Data) {
+            let callers: Vec<&String> = self.model.services[*name].callers.iter().collect();
+            let depend = plural(callers.len() as u64, "depends", "depend");
+            text.extend((!callers.is_empty()).then(|| format!(" {} {depend} on it.", list(&callers))));
+        }
+        text
+    }
+
+    fn tie(&self) -> String {
+        let constraints = |name: &str| {
+            self.model.services[name]
+                .spec
+                .task
+                .placement
+                .iter()
+                .flat_map(|own| own.constraints.clone())
+                .collect::<Vec<_>>()
+        };
+        let all: BTreeSet<Vec<String>> = self.services.iter().map(|(name, _)| constraints(name)).collect();
+        let it = self.form("it", "them");
+        match all.first().filter(|_| all.len() == 1) {
+            Some(none) if none.is_empty() => "There is no other active node".to_owned(),
+            Some(common) => format!("Only there can a task meet {}", list(common)),
+            None => format!("Constraints tie {it} there"),
+        }
+    }
+
+    /// What a cause rests on in an assumed cluster, in parentheses.
+    fn assumption(&self) -> String {
+        let wants_manager = |(name, _): &(&str, &Case)| {
+            let constraints = self.model.services[*name].spec.task.constraints();
+            constraints
+                .iter()
+                .any(|constraint| constraint.key() == "node.role" && constraint.value() == "manager")
+        };
+        let moves = matches!(self.row.cause, Cause::LocalVolume | Cause::HostPath | Cause::HostPort);
+        match self.row.cause {
+            _ if self.services.iter().any(|(name, _)| self.model.input.uncertain.contains(*name)) => {
+                " (assumed, as the replicas are unknown)".to_owned()
+            }
+            Cause::Tied if self.row.rests_on_assumption => {
+                " (assumed: no other node has the label)".to_owned()
+            }
+            _ if self.row.rests_on_assumption => " (on the assumed nodes)".to_owned(),
+            _ if self.model.is_assumed && moves && self.services.iter().any(wants_manager) => {
+                format!(" (assumed: {})", counted(self.model.managers as u64, "manager"))
+            }
+            _ => String::new(),
+        }
+    }
+
+    /// The remedy as an instruction, without a full stop.
+    pub(super) fn remedy(&self, fix: Option<&Fix>) -> String {
+        let it = self.form("it", "each");
+        let pin = match self.services.as_slice() {
+            [(name, _)] if !self.model.is_assumed => {
+                format!("pin it to {}", self.model.services[*name].hosts[0])
+            }
+            _ if self.row.cause != Cause::HostPort => format!("pin {it} to the node that has its data"),
+            _ => format!("pin {it} to its node"),
+        };
+        let is_adrift = self.services.iter().any(|(name, _)| self.model.services[*name].can_leave_data);
+        let and_pin = if is_adrift { format!(", and {pin}") } else { String::new() };
+        match self.row.remedy {
+            Remedy::Pin => pin,
+            Remedy::Volume => {
+                format!("back up the data, mount a named volume, restore it, and pin {it} to its node")
+            }
+            Remedy::Hostname => {
+                format!("back up the data, set a hostname, restore it, and pin {it} to its node")
+            }
+            Remedy::StopFirst => format!("order: stop-first{and_pin}"),
+            Remedy::SecondReplica => format!("replicas: 2, if {it} can run twice"),
+            Remedy::Loosen => format!(
+                "if nothing needs {it} on that node, drop that constraint and run at least 2 replicas"
+            ),
+            Remedy::Spread => match &self.events[self.row.cases[0].event].zone {
+                Some(zone) => format!("spread {it} over node.labels.{}, and update with --force", zone.label),
+                None => "spread the replicas with an update with --force".to_owned(),
+            },
+            Remedy::Promote => {
+                let pinned = fix.map_or(&[][..], |fix| &fix.pinned);
+                let first = if pinned.is_empty() {
+                    String::new()
+                } else {
+                    format!("pin {}, which could then move, and ", list(pinned))
+                };
+                let count = fix.map(|fix| counted((fix.commands.len() - pinned.len()) as u64, "worker"));
+                format!("{first}promote {}", count.unwrap_or_else(|| "workers".to_owned()))
+            }
+            Remedy::Restart => format!("restart_policy with condition: any and no max_attempts{and_pin}"),
+            Remedy::PinnedRollback => format!("failure_action: rollback, and {pin}"),
+            Remedy::Rollback => "failure_action: rollback".to_owned(),
+            Remedy::RollbackStartFirst => {
+                format!("failure_action: rollback and order: start-first, if {it} can run twice")
+            }
+            Remedy::Withheld(_) => String::new(),
+        }
+    }
+
+    /// What remains with a fix, without a full stop.
+    pub(super) fn remains(&self, fix: &Fix) -> String {
+        let event = &self.events[self.row.cases[0].event];
+        let gain = match (self.row.family, self.row.remedy) {
+            (Family::Data, _) if self.row.harm() == Harm::DataLost => Some("no data lost"),
+            (Family::Data, _) => Some("one writer at a time"),
+            (_, Remedy::Promote) => Some("the quorum holds"),
+            _ => None,
+        };
+        let time = |length| match length {
+            Length::Seconds(seconds) => format!("for up to {}", span(SimDuration::from_secs(seconds))),
+            Length::UntilRepair | Length::Forever => how_long(length, event),
+        };
+        let had_requests = self.services.iter().all(|(name, _)| {
+            self.model.sites.iter().any(|site| site.service == *name || site.entry == *name)
+        });
+        let rest = match fix.remains {
+            Some(Harm::Down(length)) => Some(format!("down {}", time(length))),
+            Some(Harm::Errors(length)) => Some(format!("some requests fail {}", time(length))),
+            _ if gain.is_some() => None,
+            _ => Some(if had_requests { "no request fails" } else { "a task runs all the time" }.to_owned()),
+        };
+        gain.map(str::to_owned).into_iter().chain(rest).collect::<Vec<_>>().join(", ")
+    }
+
+    pub(super) fn why_no_fix(&self) -> String {
+        let (it, has) = (self.form("it", "they"), self.form("it has", "they have"));
+        match self.row.remedy {
+            Remedy::Withheld(Reason::HasData) => format!("No safe fix: {has} data, so only a replicated set-up of the program helps."),
+            Remedy::Withheld(Reason::DataPerReplica) => {
+                "No fix tried: Swarm cannot pin single replicas. Give each a pinned service and a volume of its own.".to_owned()
+            }
+            Remedy::Withheld(Reason::MayRunOnce) => format!("No fix tried: nothing shows that {it} can run twice."),
+            Remedy::Withheld(Reason::NeedsItsNode) => format!("No fix tried: {has} mounts that other nodes may lack."),
+            Remedy::Withheld(Reason::NoneKnown) => "No fix found.".to_owned(),
+            Remedy::Promote => "No fix found: no promotion of a worker keeps the quorum safely.".to_owned(),
+            _ => format!("No fix found. This did not help: {}.", self.remedy(None)),
+        }
+    }
+
+    /// One case as a sentence.
+    pub(super) fn case(&self, case: &Case) -> String {
+        let row = Row { cases: vec![case.clone()], fix: None, ..*self.row };
+        let row = Row {
+            cause: if case.service.is_some() && row.cause == Cause::NoQuorum {
+                Cause::Unknown
+            } else {
+                row.cause
+            },
+            ..row
+        };
+        Wording { model: self.model, events: self.events, services: row.services(), row: &row }.text()
+    }
+}
+
+/// `zone=a`, if the event hits a zone.
+pub(super) fn zone(event: &Event) -> Option<String> {
+    event.zone.as_ref().map(|zone| format!("{}={}", zone.label, zone.value))
+}
+
+fn any_of<S: AsRef<str>>(names: &[S]) -> String {
+    if names.len() == 1 { list(names) } else { format!("any of {}", list(names)) }
+}
+
+fn how_long(length: Length, event: &Event) -> String {
+    match length {
+        Length::Seconds(seconds) => format!("for about {}", span(SimDuration::from_secs(seconds))),
+        Length::UntilRepair if event.lacks_registry => "until the registry is back".to_owned(),
+        Length::UntilRepair if event.zone.is_some() => "until the nodes are back".to_owned(),
+        Length::UntilRepair => "until the node is back".to_owned(),
+        Length::Forever => "until someone acts".to_owned(),
+    }
+}
