@@ -195,10 +195,11 @@ fn a_refusal_names_what_an_editor_or_a_chat_did_to_the_file() {
     ];
     for (contents, place, cause) in cases {
         fs::write(folder.join("s.yml"), contents).expect("written");
-        for line in ["run s.yml", "plan -c s.yml"] {
-            let error = refusal(&folder, line);
-            assert!(error.contains(place) && error.contains(cause), "{line}: {error}");
-        }
+        let error = refusal(&folder, "run s.yml");
+        assert!(error.contains(place) && error.contains(cause), "{error}");
+        let ran = run(&folder, &["plan", "-c", "s.yml", "--format", "markdown"]);
+        let (line, _) = place.rsplit_once(':').expect("it has a column");
+        assert!(ran.code == 1 && ran.stdout.contains(line) && ran.stdout.contains(cause), "{ran:?}");
     }
     assert_eq!(stack_error("x-a: !!binary |\n  aGVs\n  bG8=\n"), "");
 }

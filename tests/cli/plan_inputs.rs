@@ -363,6 +363,25 @@ fn several_stacks_have_names_of_their_own_and_do_not_stop_each_other() {
 }
 
 #[test]
+fn a_service_needs_a_network_of_the_proxy_in_another_stack() {
+    let proxy = "services: {traefik: {image: 'traefik:v3.4', command: [--providers.swarm], networks: [public]}}\n\
+                 networks: {public: {}}";
+    let shop = |network| {
+        format!(
+            "services:\n  web:\n    image: web:1\n    networks: [edge]\n    deploy:\n      labels:\n        \
+             - traefik.enable=true\n        - traefik.http.routers.web.rule=Host(`shop.example`)\n        \
+             - traefik.http.services.web.loadbalancer.server.port=80\nnetworks: {{edge: {{external: true, name: {network}}}}}"
+        )
+    };
+    let project = Project::new("proxy", &[("proxy.yml", proxy), ("shop.yml", &shop("proxy_public"))]);
+    for (network, is_apart) in [("traefik_public", false), ("backend", true)] {
+        let set = project.write(&[("shop.yml", &shop(network))]).json("--was git:HEAD shop.yml proxy.yml");
+        let found = finding(&set["plans"][0], "proxy-in-other-stack");
+        assert_eq!(found.map(|finding| &finding["new"]), is_apart.then_some(&json!(true)), "{set:#}");
+    }
+}
+
+#[test]
 fn a_new_scenario_finds_its_stack_wherever_it_is_saved() {
     let project = Project::new("new", &[("deploy/stack.yml", SITE), ("deploy/site.conf", "one")]);
     let arguments = ["new", "deploy/stack.yml", "--managers", "1", "--workers", "0"];

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use scenarios::known_images;
 use sim_core::model::command::StackDeploy;
+use sim_core::model::setup::ProxyKind;
 use sim_core::model::{FileKind, FileSpec, NetworkSpec, ServiceSpec, Setup};
 
 pub(crate) use self::nodes::{added, as_simulated, as_written, is_assumed, wanted};
@@ -19,8 +20,16 @@ pub(crate) fn is_same(left: &FileSpec, right: &FileSpec) -> bool {
 
 /// True if a service runs a known proxy that asks an engine for the labels of services.
 fn polls_engine(spec: &ServiceSpec) -> bool {
-    let known = known_images::of_reference(&spec.task.container.image);
-    known.is_some_and(|image| matches!(image.name(), "traefik" | "caddy-docker-proxy"))
+    polling_kind(spec).is_some()
+}
+
+/// The kind of such a proxy.
+pub(crate) fn polling_kind(spec: &ServiceSpec) -> Option<ProxyKind> {
+    match known_images::of_reference(&spec.task.container.image)?.name() {
+        "traefik" => Some(ProxyKind::Traefik),
+        "caddy-docker-proxy" => Some(ProxyKind::Caddy),
+        _ => None,
+    }
 }
 
 /// Gives a synthetic cluster what the new and the old files require: labels, plugins and resources of nodes, and external

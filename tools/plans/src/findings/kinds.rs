@@ -30,6 +30,7 @@ pub(crate) mod placeholder_check;
 pub(crate) mod port_changes;
 pub(crate) mod port_exposed;
 pub(crate) mod port_in_other_stack;
+pub(crate) mod proxy_in_other_stack;
 pub(crate) mod proxy_network;
 pub(crate) mod proxy_settings;
 pub(crate) mod refused;
@@ -69,6 +70,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &no_route::KIND,
     &route_conflict::KIND,
     &proxy_network::KIND,
+    &proxy_in_other_stack::KIND,
     &wrong_port::KIND,
     &peer_unreachable::KIND,
     &cut_off::KIND,

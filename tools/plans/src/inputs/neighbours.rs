@@ -3,10 +3,12 @@ use std::collections::BTreeMap;
 
 use scenarios::dump::Dump;
 use sim_core::model::PortConfig;
+use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::image_name;
 use stacks::{Client, STACK_LABEL, StackFile};
 
 use super::read_stack;
+use crate::assumed::polling_kind;
 use crate::unknown::Unknown;
 use crate::words::key;
 
@@ -16,6 +18,9 @@ pub struct Neighbour {
     pub(crate) stack: String,
     /// Its published ports, each with its service.
     pub(crate) ports: Vec<(String, PortConfig)>,
+    /// Its proxies that read the labels of services.
+    pub(crate) proxies: Vec<ServiceCreate>,
+    pub(crate) unknown: Unknown,
     /// The image of each service without its tag. None if it is unknown.
     images: BTreeMap<String, Option<String>>,
 }
@@ -35,7 +40,9 @@ impl Neighbour {
             let known = all.filter(|port| port.published_port != 0 && !unknown.is_port(port.published_port));
             ports.extend(known.map(|port| (service.to_owned(), port.clone())));
         }
-        Some(Neighbour { stack: name.to_owned(), ports, images })
+        let proxies =
+            deploy.services.into_iter().filter(|create| polling_kind(&create.spec).is_some()).collect();
+        Some(Neighbour { stack: name.to_owned(), ports, proxies, unknown, images })
     }
 
     /// If a dump has no stack of its name, takes that of the only other one that has most of its services with their images.
