@@ -11,7 +11,7 @@ use sim_core::model::setup::ProxyKind;
 use sim_core::model::{FileKind, FileSpec, NetworkSpec, ServiceSpec, Setup};
 
 pub(crate) use self::nodes::{added, as_simulated, as_written, is_assumed, wanted};
-pub(crate) use self::proxy::{is_proxy, proxy};
+pub(crate) use self::proxy::{is_proxy, proxy, proxy_name};
 use crate::assumption::Assumption;
 
 pub(crate) fn is_same(left: &FileSpec, right: &FileSpec) -> bool {

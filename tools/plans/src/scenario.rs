@@ -182,8 +182,10 @@ fn assumed_keys(host: &HostSetup) -> String {
     let labels =
         |labels: &Labels| table(labels.iter().map(|(name, value)| (name.clone(), scalar(value))).collect());
     let mut plugins: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    // Scenario files have no key for network plugins.
     host.plugins
         .iter()
+        .filter(|(kind, _)| kind != "Network")
         .for_each(|(kind, name)| plugins.entry(kind.to_lowercase()).or_default().push(scalar(name)));
     let generic = host.resources.generic.iter().filter_map(|resource| match resource {
         GenericResource::Discrete { kind, value } => Some((kind.clone(), value.to_string())),

@@ -7,12 +7,11 @@ use scenarios::advice::{
 };
 use scenarios::known_images;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
-use sim_core::model::{HostId, ServiceSpec, Setup, UpdateOrder};
+use sim_core::model::{HostId, RestartCondition, ServiceSpec, Setup, UpdateOrder};
 
 use super::edit::quoted;
 use super::{LABELS, Setting, keys_of};
 use crate::plan::Runs;
-use crate::plan::runs_once;
 use crate::users::{Source, Users};
 use crate::words::key;
 
@@ -273,7 +272,8 @@ pub(super) fn must_run_once(spec: &ServiceSpec) -> bool {
     let container = &spec.task.container;
     let mut texts = [&container.image].into_iter().chain(&container.command).chain(&container.args);
     let stack = spec.annotations.labels.get(stacks::STACK_LABEL).map_or("", String::as_str);
-    runs_once(spec)
+    spec.mode.is_job()
+        || spec.task.restart.is_some_and(|policy| policy.condition == RestartCondition::None)
         || has_word(key(stack, &spec.annotations.name), &SINGLETON_WORDS)
         || texts.any(|text| has_word(text, &SINGLETON_WORDS))
 }

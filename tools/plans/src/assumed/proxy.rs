@@ -29,6 +29,11 @@ pub(crate) fn is_proxy(spec: &ServiceSpec) -> bool {
     spec.annotations.name.starts_with(PREFIX) && spec.task.container.image == spec.annotations.name
 }
 
+/// What sentences call an assumed proxy.
+pub(crate) fn proxy_name(kind: ProxyKind) -> &'static str {
+    if kind == ProxyKind::Traefik { "Traefik" } else { "Caddy" }
+}
+
 /// Makes the proxies of a dump work as proxies, and adds each kind of proxy that labels ask for and that is missing. Its
 /// images must have been described. `deploys` are the new files, and then the old ones.
 ///
@@ -81,7 +86,7 @@ pub(crate) fn proxy(setup: &mut Setup, deploys: &[&StackDeploy]) -> Vec<Assumpti
             create.spec.annotations.labels = missing_middlewares(&own, &others);
         }
         let poll = span(poll_interval(&program, &create.spec.task.container).unwrap_or_default());
-        let name = if kind == ProxyKind::Traefik { "Traefik" } else { "caddy-docker-proxy" };
+        let name = proxy_name(kind);
         let on = plain(&list(&networks.iter().collect::<Vec<_>>()));
         let subjects: BTreeSet<&str> =
             routed.iter().map(|own| key(stack, &own.spec.annotations.name)).collect();

@@ -2,6 +2,7 @@
 use reports::proxy_sentence;
 use sim_core::model::{Failure, HostId, ProxyProblem, PublishMode, ServiceMode, UpdateOrder};
 
+use crate::assumed::proxy_name;
 use crate::plan::{Action, Runs, ServicePlan};
 use crate::trial::{Cause, Obstacle, ServiceOutcome, WayOutcome};
 use crate::users::{Route, Way};
@@ -73,7 +74,7 @@ pub(super) fn of_loss(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutc
 
 /// The part of a proxy in failed requests.
 fn at_proxy(stack: &str, service: &ServicePlan, route: &Route, way: &WayOutcome) -> Vec<String> {
-    let proxy = plain(if route.is_assumed { route.kind.name() } else { key(stack, &route.proxy) });
+    let proxy = plain(if route.is_assumed { proxy_name(route.kind) } else { key(stack, &route.proxy) });
     let poll = span(route.poll);
     let mut reasons = Vec::new();
     if route.poll.is_zero() {
