@@ -19,7 +19,7 @@ fn stack(image: &str, keys: &str) -> String {
 }
 
 fn plan(name: &str, old: &str, new: &str) -> String {
-    let command = ["plan", "-c", "new.yml", "--was", "old.yml", "--stack", "shop"];
+    let command = ["plan", "-c", "new.yml", "--was", "old.yml", "--stack", "shop", "--details"];
     output(name, &[("old.yml", old), ("new.yml", new)], &command)
 }
 

@@ -83,6 +83,10 @@ fn files_that_a_service_names_or_loses() {
     );
     let linked = format!("{socket}, command: -H unix:///run/docker.sock");
     assert_absent("not-mounted", &[(&format!("{variable}, secrets: [key]"), ""), ("", &linked)]);
+    assert_found("not-mounted", &[("secrets: [key]", "", "no longer gets the secret key")]);
+    let without =
+        Case::was(&stack("secrets: [key]")).plan(&stack("").replace("secrets: {key:", "secrets: {other:"));
+    assert!(without.findings.iter().all(|finding| finding.code != "not-mounted"));
     assert_found(
         "path-of-client",
         &[("", "volumes: ['./site.conf:/etc/site.conf:ro']", "mounts ./site.conf")],

@@ -59,7 +59,7 @@ fn effect(service: &Deployed<'_>, key: &str, is_added: bool) -> Option<(Level, &
     if let Some((_, effect)) = MATTER.into_iter().find(|(known, _)| *known == key) {
         return Some((KIND.level, effect));
     }
-    // Despite its warning, the client takes `restart` if there is no `restart_policy`.
+    // Despite its warning, the client takes `restart` unless `restart_policy` is set.
     let keeps_policy = service.before.is_some_and(|before| before.task.restart == service.after.task.restart);
     match key {
         // Most files have some of these, so they are only worth a line when they are added.
