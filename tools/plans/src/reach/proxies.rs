@@ -5,7 +5,7 @@ use scenarios::known_images;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ProxyKind, ProxySetup, image_name};
 use sim_core::model::{ContainerSpec, ProxyProblem};
-use sim_core::proxy::{Declared, DeclaredPort, DeclaredRoute, Notice, ProxySettings, Reviewer, RouteKind};
+use sim_core::proxy::{Declared, DeclaredPort, Notice, ProxySettings, Reviewer, RouteKind};
 
 use super::{Layout, full_name, labels, networks};
 use crate::plan::replicas;
@@ -66,7 +66,9 @@ impl Routed<'_> {
     /// The ports that its routes lead to. Others only keep Traefik from skipping the service.
     pub(crate) fn used_ports(&self) -> impl Iterator<Item = &DeclaredPort> {
         let Declared { routes, ports, .. } = &self.declared;
-        ports.iter().filter(|port| routes.iter().any(|route| leads_to(route, &port.name)))
+        let used: BTreeSet<&str> =
+            routes.iter().filter_map(|route| in_labels(route.service.as_ref()?)).collect();
+        ports.iter().filter(move |port| used.contains(port.name.as_str()))
     }
 
     /// `Requests for a.example and b.example`, or `Requests` if its rules name no host.
@@ -87,10 +89,6 @@ pub(crate) fn in_labels(reference: &str) -> Option<&str> {
         None => Some(reference),
         Some((name, provider)) => matches!(provider, "swarm" | "docker").then_some(name),
     }
-}
-
-fn leads_to(route: &DeclaredRoute, service: &str) -> bool {
-    route.service.as_deref().and_then(in_labels) == Some(service)
 }
 
 /// The proxy that a service runs. Many people build an image of their own, to add plugins.

@@ -234,6 +234,15 @@ fn a_network_label_gives_away_the_name_of_the_stack() {
 }
 
 #[test]
+fn a_dump_shows_that_a_middleware_does_not_exist() {
+    let old = edited(&stack(&[TRAEFIK, WEB]), "edge: {external: true}", "edge: {}");
+    let case = Case::runs(&old, &[("proxy", &["m1"]), ("web", &["w1"])]);
+    assert_eq!(codes(&case.plan(&old)), [""; 0]);
+    let plan = case.plan(&edited(&old, ENABLE, &and("http.routers.web.middlewares=auth")));
+    assert_eq!(found(&plan, "no-route").level, Problem);
+}
+
+#[test]
 fn routes_that_change() {
     let old = edited(&stack(&[WEB]), ENABLE, &and("http.routers.web.tls=true"));
     assert_found(

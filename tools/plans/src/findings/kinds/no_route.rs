@@ -227,6 +227,14 @@ impl Case<'_> {
     fn missing_reference(&self, missing: &str) -> Option<(Level, String)> {
         let Case { layout, routed, proxy, .. } = self;
         let missing = missing.to_ascii_lowercase();
+        let first = missing.split(',').next().unwrap_or_default().trim();
+        let known = &proxy.settings.entry_points;
+        let is_lacking = !known.is_empty() && known.iter().all(|name| name != first);
+        if is_lacking && self.routes().iter().any(|route| route.entry_points.iter().any(|name| name == first))
+        {
+            let remedy = format!("Its entry points are {}: use one of them.", list(known));
+            return proxy.is_known.then_some((Level::Problem, remedy));
+        }
         let names = |reference: &String| in_labels(reference) == Some(&missing);
         if self.routes().iter().any(|route| route.service.iter().any(names)) {
             // The service that defines it may be skipped for a reason of its own.
@@ -242,12 +250,6 @@ impl Case<'_> {
             );
             let is_known = !own.iter().any(|name| layout.is_unknown(name));
             return is_known.then_some((if is_certain { Level::Problem } else { Level::Warning }, remedy));
-        }
-        let first = missing.split(',').next().unwrap_or_default().trim();
-        if self.routes().iter().any(|route| route.entry_points.iter().any(|name| name == first)) {
-            let remedy =
-                format!("Its entry points are {}: use one of them.", list(&proxy.settings.entry_points));
-            return proxy.is_known.then_some((Level::Problem, remedy));
         }
         let remedy = format!("Define it under traefik.http.middlewares.{missing}, or correct the name.");
         layout.is_whole.then_some((Level::Problem, remedy))

@@ -117,9 +117,8 @@ fn same_names(layout: &Layout<'_>) -> Vec<ReportedFinding> {
 fn same_rules(layout: &Layout<'_>) -> Vec<ReportedFinding> {
     let mut by_rule: BTreeMap<_, Vec<(&Routed<'_>, &DeclaredRoute)>> = BTreeMap::new();
     for routed in layout.routed.iter().filter(|routed| routed.is_meant()) {
-        let leads_here = |route: &&DeclaredRoute| {
-            routed.used_ports().any(|port| route.service.as_ref() == Some(&port.name))
-        };
+        let own: BTreeSet<&String> = routed.used_ports().map(|port| &port.name).collect();
+        let leads_here = |route: &&DeclaredRoute| route.service.iter().any(|name| own.contains(name));
         for route in routed.declared.routes.iter().filter(leads_here) {
             let Some(url) = route.urls.first().filter(|url| !url.host.is_empty()) else { continue };
             if route.kind == RouteKind::Http && !layout.is_unknown(&route.rule) {
