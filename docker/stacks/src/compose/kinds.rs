@@ -56,7 +56,7 @@ impl Part for Count {
     }
 }
 
-/// The address in the short form of a port. The client drops it, so it is no key and is not printed.
+/// The address in the short form of a port. The client drops it, so it is neither a key nor printed.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct HostAddress(pub(crate) String);
 
