@@ -59,6 +59,7 @@ impl Setting {
     }
 }
 
+const LATE_LABEL: &str = "Traefik reads lbswarm only at its next poll: deploy that label before the release.";
 const LABELS: &str = "deploy.labels.";
 
 fn keys_of(path: &str) -> Vec<&str> {
@@ -116,6 +117,9 @@ pub(crate) fn add_to(
                         if finding.diff.is_none() {
                             finding.reasons.extend(explain_missing_diff(files, patch.err(), remedy));
                         }
+                    }
+                    if remedy.steps.iter().any(|step| step.label().is_some()) {
+                        finding.reasons.push(LATE_LABEL.to_owned());
                     }
                     applied.push(AppliedAdvice {
                         service: remedy.name.clone(),

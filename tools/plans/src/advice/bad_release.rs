@@ -11,6 +11,8 @@ use crate::findings::{Evidence, ReportedFinding, full_name};
 use crate::plan;
 use crate::what_if::{self, WhatIf};
 
+/// A plan that can afford fewer runs than these does without the three of this trial.
+const RUNS_MIN: usize = 6;
 /// The options that decide what a bad release does.
 const OPTIONS: [ServiceOption; 3] =
     [ServiceOption::UpdateOrder, ServiceOption::HealthTest, ServiceOption::UpdateFailureAction];
@@ -32,7 +34,7 @@ pub(crate) fn against_bad_release(
         .map(|case| case.service.as_str())
         .collect();
     names.dedup();
-    if names.is_empty() {
+    if names.is_empty() || runs.outcomes.len() < RUNS_MIN {
         return BTreeMap::new();
     }
     let drafter = Drafter::new(runs);

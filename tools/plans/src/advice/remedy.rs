@@ -12,7 +12,7 @@ use sim_core::model::{HostId, RestartCondition, ServiceSpec, Setup, UpdateOrder}
 use super::edit::quoted;
 use super::{LABELS, Setting, keys_of};
 use crate::plan::Runs;
-use crate::users::{Source, Users};
+use crate::users::{Route, Source, Users};
 use crate::words::key;
 
 /// Words in the name, image or command of a program of which only one may run.
@@ -55,6 +55,8 @@ pub(super) struct Remedy {
     pub(super) name: String,
     pub(super) rules: Vec<&'static Rule>,
     pub(super) steps: Vec<Step>,
+    /// True if requests reach the service through a proxy, so that their fate depends on when that polls.
+    pub(super) is_behind_proxy: bool,
     /// The service with all of them.
     spec: ServiceSpec,
 }
@@ -144,6 +146,11 @@ pub(super) fn sets(rule: &Rule, option: ServiceOption) -> bool {
     rule.options.contains(&option)
 }
 
+/// True for the rule that takes the polls of a proxy out of an update.
+pub(super) fn sets_label(rule: &Rule) -> bool {
+    sets(rule, ServiceOption::TraefikSwarmVirtualIp)
+}
+
 /// Applies rules to the services of a deployment.
 pub(super) struct Drafter<'a> {
     pub(super) runs: &'a Runs<'a>,
@@ -184,7 +191,7 @@ impl<'a> Drafter<'a> {
                 // Settings without a test are those of a check in the image.
                 spec.task.container.health.is_none() && (starts_slowly || symptom == Symptom::BadRelease)
             } else {
-                true
+                !sets_label(rule) || self.routes(service).next().is_some()
             };
             is_safe && (rule.symptom == Some(symptom) || is_for_outage && symptom == Symptom::BadRelease)
         };
@@ -205,10 +212,13 @@ impl<'a> Drafter<'a> {
             || texts.any(|text| has_word(text, &DATABASE_WORDS) || prepared.unknown.is_in(text))
     }
 
+    fn routes(&self, service: &str) -> impl Iterator<Item = &Route> {
+        self.sources.iter().filter(move |source| source.service == service).filter_map(Source::route)
+    }
+
     /// The image of the proxy in front of a service, unless it is assumed.
     fn proxy_image(&self, service: &str) -> Option<&'a str> {
-        let own = self.sources.iter().filter(|source| source.service == service);
-        let route = own.filter_map(Source::route).find(|route| !route.is_assumed)?;
+        let route = self.routes(service).find(|route| !route.is_assumed)?;
         let existing =
             self.runs.prepared.setup.initial.existing.services.iter().map(|service| &service.create);
         let mut all = self.create(&route.proxy).into_iter().chain(existing);
@@ -250,7 +260,15 @@ impl<'a> Drafter<'a> {
             )
         });
         let name = key(&prepared.deploy.stack, service).to_owned();
-        Some(Remedy { service: service.to_owned(), name, rules: rules.to_vec(), steps, spec })
+        let is_behind_proxy = self.routes(service).next().is_some();
+        Some(Remedy {
+            is_behind_proxy,
+            service: service.to_owned(),
+            name,
+            rules: rules.to_vec(),
+            steps,
+            spec,
+        })
     }
 }
 

@@ -1,15 +1,18 @@
 //! Finds the fewest rules that save the requests of each service. Every run tries a remedy for all services at once.
 //!
 //! Behind a proxy, no rule helps alone. So the search starts with all that apply, and takes away those that are not needed.
+use std::ops::RangeInclusive;
+
 use scenarios::advice::{Rule, ServiceOption, Symptom};
 use sim_core::kernel::SimDuration;
 
-use super::remedy::{Drafter, Remedy, sets, with_remedies};
+use super::remedy::{Drafter, Remedy, sets, sets_label, with_remedies};
 use crate::plan::Runs;
 use crate::trial::{End, Outcome, Trial};
 
 /// The most runs with each remedy.
 const RUNS_MAX: usize = 3;
+const RUNS_BEHIND_PROXY_MAX: usize = 5;
 /// A remedy gets one run for this many of the plan, which has fewer the more they cost.
 const RUNS_PER_TRY: usize = 4;
 
@@ -64,8 +67,13 @@ impl Impact {
 }
 
 /// The seeds with which a remedy is tried.
-pub(super) fn seeds(runs: &Runs<'_>) -> impl Iterator<Item = u64> + use<> {
+fn seeds(runs: &Runs<'_>) -> RangeInclusive<u64> {
     1..=(runs.outcomes.len() / RUNS_PER_TRY).clamp(1, RUNS_MAX) as u64
+}
+
+/// The seeds of the last trial. Each has the polls of proxies at another time.
+pub(super) fn last_seeds(runs: &Runs<'_>, has_proxy: bool) -> RangeInclusive<u64> {
+    if has_proxy { 1..=(runs.outcomes.len() / 2).clamp(2, RUNS_BEHIND_PROXY_MAX) as u64 } else { seeds(runs) }
 }
 
 /// The search for one service.
@@ -142,10 +150,11 @@ pub(super) fn against_outage(drafter: &Drafter<'_>, services: &[&str]) -> Vec<Se
     searches
 }
 
-/// The order in which rules are taken away. A health check that the user would have to write goes first.
+/// The order in which rules are taken away. A health check that the user would have to write goes first. The label
+/// for the proxy stays: a few runs can do without it, if their polls happen to come at the right moment.
 fn least_wanted_first(remedy: Option<&Remedy>) -> Vec<&'static Rule> {
     let Some(remedy) = remedy else { return Vec::new() };
-    let mut rules: Vec<&Rule> = remedy.rules.iter().rev().copied().collect();
+    let mut rules: Vec<&Rule> = remedy.rules.iter().rev().copied().filter(|rule| !sets_label(rule)).collect();
     rules.sort_by_key(|rule| remedy.is_complete() || !sets(rule, ServiceOption::HealthTest));
     rules
 }

@@ -4,7 +4,7 @@ use sim_core::model::command::StackDeploy;
 use super::Advice;
 use super::files::{Edited, Files, Patch, Unwritten};
 use super::remedy::{Remedy, with_remedies};
-use super::search::{Impact, seeds};
+use super::search::{Impact, last_seeds};
 use crate::findings::{Evidence, ReportedFinding, Topic};
 use crate::plan::{self, Runs};
 use crate::question::Prepared;
@@ -56,7 +56,8 @@ pub(super) fn together(
         }
         let remedies = tried.iter().map(|(index, _)| candidates[*index].remedy);
         let prepared = prepare(evidence.runs.prepared, files, edited.as_ref(), remedies);
-        let runs = run(evidence.runs, &prepared, seeds(evidence.runs));
+        let has_proxy = tried.iter().any(|(index, _)| candidates[*index].remedy.is_behind_proxy);
+        let runs = run(evidence.runs, &prepared, last_seeds(evidence.runs, has_proxy));
         let added = added_findings(evidence, findings, &runs);
         let is_about = |finding: &ReportedFinding, index: usize| {
             finding.service.as_ref() == Some(&candidates[index].remedy.name)
