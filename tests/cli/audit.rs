@@ -214,6 +214,15 @@ fn a_route_that_fails_from_the_start_is_broken_already() {
 }
 
 #[test]
+fn a_service_that_gives_up_stays_down_after_the_registry_is_back() {
+    let stack = "services: { web: { image: app, ports: ['80:80'], deploy: { restart_policy: { max_attempts: 2 } } } }";
+    let audit = audited(&with_file("registry", "s.yml", stack), &["s.yml", "--workers", "0"]);
+    let risk = risk(&audit, "not-restarted", "s_web");
+    assert_has(&risk["text"], "while the registry is away, it is down until someone acts");
+    assert_eq!(risk["fix"]["remains"], "down until the registry is back");
+}
+
+#[test]
 fn a_promotion_does_not_set_data_adrift() {
     let text = dump(&["m1:a", "w1:a", "w2:a"], &[("db", database(), &["m1"])]);
     let audit = audited(&with_file("promotion", "dump.json", &text), &["dump.json"]);

@@ -40,7 +40,9 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
         let client = |stack: &NamedStack| Client { variables: variables.clone(), ..client(&stack.files[0]) };
         let clients: Vec<Client<'_>> = stacks.iter().map(client).collect();
         let audited = stacks.iter().zip(&files).zip(&clients).map(|((stack, files), client)| {
-            AuditedStack::new(stack.name.as_deref().unwrap_or_default(), files, client)
+            let mut audited = AuditedStack::new(stack.name.as_deref().unwrap_or_default(), files, client);
+            audited.is_name_guessed = stack.is_guessed;
+            audited
         });
         let audited: Vec<AuditedStack<'_>> = audited.collect();
         let target = dump.as_ref().map_or(AuditTarget::Stacks(&audited), AuditTarget::Dump);

@@ -52,13 +52,15 @@ pub struct AuditedStack<'a> {
     pub files: &'a [StackFile],
     /// The client that reads them.
     pub client: &'a Client<'a>,
+    /// True if the name is a guess, which its labels may correct. Default: false.
+    pub is_name_guessed: bool,
 }
 
 impl<'a> AuditedStack<'a> {
     /// The stack of these files.
     #[must_use]
     pub fn new(name: &'a str, files: &'a [StackFile], client: &'a Client<'a>) -> Self {
-        AuditedStack { name, files, client }
+        AuditedStack { name, files, client, is_name_guessed: false }
     }
 }
 

@@ -125,7 +125,7 @@ pub struct Basis {
 }
 
 /// The longest name that managers accept for a service.
-const NAME_MAX: usize = 63;
+pub(crate) const NAME_MAX: usize = 63;
 
 /// Requests are simulated in clusters of up to this many nodes. In larger ones they would take minutes.
 const NODES_WITH_REQUESTS: usize = 200;

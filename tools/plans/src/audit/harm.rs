@@ -161,6 +161,8 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
             (requests, tasks) => requests.or(tasks),
         };
         let Some((harm, proof)) = worst else { continue };
+        let waits_for_host =
+            outcome.pending.contains(name) || service.eligible.iter().all(|host| event.hosts.contains(host));
         // A program that is restarted again and again gets requests each time, unless a health check keeps them away.
         let is_looping = event.kind == Kind::BrokenImage
             && !service.rolls_back()
@@ -173,9 +175,9 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
             Harm::Down(length @ Length::Seconds(_)) if has_no_gap && !event.hosts.is_empty() => {
                 Harm::Errors(length)
             }
-            // The host does not come back in this event, and the registry has not been the reason.
+            // The host does not come back in this event, and the registry is not the reason.
             Harm::Down(Length::Forever) | Harm::Errors(Length::Forever)
-                if event.lacks_registry && event.kind == Kind::Loss =>
+                if event.lacks_registry && event.kind == Kind::Loss && waits_for_host =>
             {
                 continue;
             }

@@ -9,7 +9,7 @@ use serde_json::json;
 use sim_core::kernel::SimTime;
 use sim_core::model::command::{ServiceCreate, StackCommand, StackDeploy};
 use sim_core::model::setup::{HostSetup, SwarmPart};
-use sim_core::model::{DockerCommand, FileSpec, ServiceSpec, Setup, TaskState};
+use sim_core::model::{DockerCommand, FileSpec, GenericResource, ServiceSpec, Setup, TaskState};
 use sim_core::record::Keep;
 use stacks::api;
 
@@ -17,7 +17,8 @@ use super::start::{Input, parse};
 use super::{AuditOptions, AuditedStack};
 use crate::assumed::{self, is_same, provide_prerequisites};
 use crate::inputs::{ReadStack, read_stack};
-use crate::question::PlanError;
+use crate::question::{NAME_MAX, PlanError};
+use crate::reach::labels::stack_in_labels;
 use crate::unknown::Unknown;
 use crate::words::key;
 
@@ -26,13 +27,15 @@ pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> R
     let mut unknown = Unknown::default();
     let mut read: Vec<ReadStack> = Vec::new();
     let mut uncertain = BTreeSet::new();
-    for AuditedStack { name, files, client } in stacks {
+    for audited in stacks {
+        unknown.settings.clear();
+        let stack = read_named(audited, &mut unknown)?;
+        let name = &stack.deploy.stack;
         if read.iter().any(|known| known.deploy.stack == *name) {
             let help = "give each stack a name of its own".to_owned();
             return Err(PlanError::Refused { problem: format!("two stacks are named {name}"), help });
         }
-        unknown.settings.clear();
-        let stack = read_stack(name, files, client, &mut unknown)?;
+
         let names = stack.objects.services.iter().map(|service| &service.name);
         uncertain.extend(names.filter(|own| unknown.is_setting(key(name, own), "deploy.replicas")).cloned());
         read.push(stack);
@@ -82,6 +85,20 @@ pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> R
     input.assumptions = assumptions.into_iter().map(|assumption| assumption.text).collect();
     let stack = (stacks.len() == 1).then_some(all.stack);
     Ok(Input { stack, unknown, uncertain, ..input })
+}
+
+/// Reads a stack. A name that is only a guess gives way to the one in its labels, and to the names of its services.
+fn read_named(audited: &AuditedStack<'_>, unknown: &mut Unknown) -> Result<ReadStack, PlanError> {
+    let AuditedStack { name, files, client, is_name_guessed } = *audited;
+    let stack = read_stack(name, files, client, unknown)?;
+    let longest = stack.objects.services.iter().map(|service| key(name, &service.name).len()).max();
+    let room = NAME_MAX.saturating_sub(longest.unwrap_or(0) + 1).max(1);
+    let in_labels = stack_in_labels(name, &stack.objects).filter(|other| !unknown.is_in(other));
+    let better = in_labels.unwrap_or_else(|| name.chars().take(room).collect());
+    if !is_name_guessed || better == name {
+        return Ok(stack);
+    }
+    Ok(read_stack(&better, files, client, unknown)?)
 }
 
 /// All stacks as one. None if they have no services.
@@ -141,6 +158,14 @@ fn node(host: &HostSetup) -> DumpedNode {
         host.engine_labels.iter().map(|(name, value)| (name.clone(), value.clone())).collect();
     description.resources.nano_cpus = host.resources.nano_cpus;
     description.resources.memory_bytes = host.resources.memory_bytes;
+    let generic = host.resources.generic.iter().filter_map(|resource| match resource {
+        GenericResource::Discrete { kind, value } => {
+            Some(api::DiscreteResource { kind: kind.clone(), value: *value })
+        }
+        GenericResource::Named { .. } => None,
+    });
+    let generic = generic.map(|amount| api::GenericResource { discrete_resource_spec: Some(amount) }.into());
+    description.resources.generic_resources = generic.collect();
     description.platform.os.clone_from(&host.platform.os);
     description.platform.architecture.clone_from(&host.platform.architecture);
     for (kind, name) in &host.plugins {

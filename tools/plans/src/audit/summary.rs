@@ -179,7 +179,9 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
         took.map(|took| format!("a cold start takes {}", seconds(took.saturating_sub(trial::DARK_FOR)))),
     );
     let needs_registry = rows::news(events, cases).iter().any(|case| events[case.event].lacks_registry);
-    fine.extend((!needs_registry).then(|| "a registry that is away adds no harm".to_owned()));
+    // A service that moves without its data is not tried again without the registry.
+    let is_open = cases.iter().any(|case| case.harm == Harm::DataLost);
+    fine.extend((!needs_registry && !is_open).then(|| "a registry that is away adds no harm".to_owned()));
     let hurt: BTreeSet<&String> = cases
         .iter()
         .filter(|case| events[case.event].kind.bad_tag().is_some())

@@ -266,7 +266,7 @@ impl<'a> Wording<'a> {
             Cause::HostPort => {
                 format!("{its} port is in host mode: the task moves, and users keep asking the old node")
             }
-            Cause::NotRestarted => format!("{its} restart_policy does not replace the task"),
+            Cause::NotRestarted => format!("{its} restart_policy gives up, so the task is not replaced"),
             Cause::SingleReplica => {
                 format!("{} one replica, which has to start elsewhere", self.form("It has", "Each has"))
             }
@@ -282,6 +282,19 @@ impl<'a> Wording<'a> {
         };
         text.push_str(&self.assumption());
         text.push('.');
+        let event = &self.events[self.row.cases[0].event];
+        let is_short =
+            matches!(self.row.harm(), Harm::Down(Length::Seconds(_)) | Harm::Errors(Length::Seconds(_)));
+        if is_short
+            && event.kind == Kind::Loss
+            && self.model.leader.iter().any(|leader| event.hosts.contains(leader))
+        {
+            text.push_str(if self.model.is_assumed {
+                " That time is for a node that is also the leader."
+            } else {
+                " That time includes the election of a new leader."
+            });
+        }
         if let ([(name, _)], false) = (self.services.as_slice(), self.row.family == Family::Data) {
             let callers: Vec<&String> = self.model.services[*name].callers.iter().collect();
             let depend = plural(callers.len() as u64, "depends", "depend");
