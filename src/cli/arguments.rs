@@ -1,6 +1,6 @@
 //! The command-line arguments of `swarm-sim`.
-mod dump;
 mod audit;
+mod dump;
 mod many_runs;
 mod serving;
 mod setup;
@@ -17,8 +17,8 @@ use scenarios::{limits, units};
 use sim_core::kernel::SimTime;
 use sim_core::kernel::random::seed_range;
 
-pub(crate) use self::dump::DumpArguments;
 pub(crate) use self::audit::{AuditArguments, AuditFailOn, AuditFormat};
+pub(crate) use self::dump::DumpArguments;
 pub(crate) use self::many_runs::{CompareArguments, SizeArguments, SurviveArguments, SweepArguments};
 pub(crate) use self::serving::{ControlArguments, ServeArguments, TlsArguments};
 pub(crate) use self::setup::{CompletionsArguments, ManArguments};

@@ -175,7 +175,10 @@ const AUDIT: Page = page(
     &[
         ("Audit the cluster that docker is connected to", "swarm-sim dump | swarm-sim audit -"),
         ("Audit a stack on three assumed nodes", "swarm-sim audit docker-stack.yml --managers 1 --workers 2"),
-        ("Write a page on which each run can be watched", "swarm-sim audit dump.json --format html > audit.html"),
+        (
+            "Write a page on which each run can be watched",
+            "swarm-sim audit dump.json --format html > audit.html",
+        ),
     ],
 );
 

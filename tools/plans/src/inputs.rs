@@ -20,8 +20,8 @@ use stacks::{FileError, Objects, Stack, StackError};
 
 pub(crate) use self::counterpart::provide_unknown;
 pub use self::neighbours::Neighbour;
-pub(crate) use self::reader::{ReadStack, read_stack};
 pub use self::reader::relative;
+pub(crate) use self::reader::{ReadStack, read_stack};
 use self::reader::{Reader, Side};
 use crate::assumption::Assumption;
 use crate::dump::{name_predefined_networks, recognize, take_unknown};

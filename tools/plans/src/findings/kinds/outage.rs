@@ -19,7 +19,11 @@ pub(super) fn outage(
     service: &ServicePlan,
     seen: &[&ServiceOutcome],
 ) -> Option<ReportedFinding> {
-    if !is_meant_to_answer(service, seen) {
+    // The tasks of a program that cannot read its data run again and again, so their gaps say nothing.
+    let is_unmeasured = |run: &&ServiceOutcome| {
+        run.requests.is_none() && run.data.iter().any(|(note, _)| note.fact.event.ends_the_program())
+    };
+    if !is_meant_to_answer(service, seen) || seen.iter().any(is_unmeasured) {
         return None;
     }
     let affected: Vec<&ServiceOutcome> = seen.iter().copied().filter(|run| !run.outage().is_zero()).collect();
