@@ -59,7 +59,6 @@ impl Setting {
     }
 }
 
-const LATE_LABEL: &str = "Traefik reads lbswarm only at its next poll: deploy that label before the release.";
 const LABELS: &str = "deploy.labels.";
 
 fn keys_of(path: &str) -> Vec<&str> {
@@ -87,6 +86,8 @@ struct Case {
     before: Option<Impact>,
     alternatives: Vec<Remedy>,
     alone: Vec<(String, SimDuration)>,
+    /// What remains if the label for the proxy is deployed before the release.
+    with_label_first: Option<Impact>,
 }
 
 /// Gives advice to each finding that is not accepted, if any helps. With `is_for_files`, advice is left out unless it can be
@@ -118,9 +119,9 @@ pub(crate) fn add_to(
                             finding.reasons.extend(explain_missing_diff(files, patch.err(), remedy));
                         }
                     }
-                    if remedy.steps.iter().any(|step| step.label().is_some()) {
-                        finding.reasons.push(LATE_LABEL.to_owned());
-                    }
+                    finding
+                        .reasons
+                        .extend(case.with_label_first.filter(|_| remedy.has_label()).map(explain_late_label));
                     applied.push(AppliedAdvice {
                         service: remedy.name.clone(),
                         settings: advice.settings.clone(),
@@ -175,15 +176,38 @@ fn cases(findings: &[ReportedFinding], runs: &Runs<'_>) -> Vec<Case> {
     for (finding, service) in &stuck {
         let rules = drafter.rules(service, Symptom::Unschedulable);
         let alternatives = rules.into_iter().filter_map(|rule| drafter.remedy(service, &[rule])).collect();
-        cases.push(Case { finding: *finding, before: None, alternatives, alone: Vec::new() });
+        cases.push(Case {
+            finding: *finding,
+            before: None,
+            alternatives,
+            alone: Vec::new(),
+            with_label_first: None,
+        });
     }
     let services: Vec<&str> = losing.iter().map(|(_, service)| service.as_str()).collect();
     for ((finding, service), search) in losing.iter().zip(search::against_outage(&drafter, &services)) {
         let before = Some(Impact::worst_of(&runs.outcomes, service));
         let alternatives = search.best().cloned().into_iter().collect();
-        cases.push(Case { finding: *finding, before, alternatives, alone: search.alone() });
+        cases.push(Case {
+            finding: *finding,
+            before,
+            alternatives,
+            alone: search.alone(),
+            with_label_first: Some(search.best_impact()),
+        });
     }
     cases
+}
+
+fn explain_late_label(impact: Impact) -> String {
+    let result = if impact.loses_requests() {
+        "at most half as many requests fail"
+    } else {
+        "hardly any request fails"
+    };
+    format!(
+        "Traefik reads lbswarm only at its next poll. With that label deployed before the release, {result} (tried)."
+    )
 }
 
 /// Says what the settings of advice without a diff leave open.

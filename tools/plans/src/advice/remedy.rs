@@ -96,6 +96,10 @@ impl Remedy {
             || crate::plan::replicas(&self.spec) != Some(1)
     }
 
+    pub(super) fn has_label(&self) -> bool {
+        self.rules.iter().any(|rule| sets_label(rule))
+    }
+
     pub(super) fn settings(&self) -> Vec<Setting> {
         let setting = |step: &Step| Setting {
             path: step.option.stack_key().to_owned(),

@@ -2,12 +2,14 @@
 //!
 //! Behind a proxy, no rule helps alone. So the search starts with all that apply, and takes away those that are not needed.
 use std::ops::RangeInclusive;
+use std::sync::Arc;
 
 use scenarios::advice::{Rule, ServiceOption, Symptom};
 use sim_core::kernel::SimDuration;
 
 use super::remedy::{Drafter, Remedy, sets, sets_label, with_remedies};
-use crate::plan::Runs;
+use crate::plan::{self, Runs};
+use crate::question::Prepared;
 use crate::trial::{End, Outcome, Trial};
 
 /// The most runs with each remedy.
@@ -52,6 +54,11 @@ impl Impact {
             && self.failed_requests * 2 <= before.failed_requests
     }
 
+    /// True if the service converges, with fewer failed requests and no longer outage.
+    pub(super) fn is_below(self, before: Impact) -> bool {
+        self.is_about(before) && self.failed_requests < before.failed_requests
+    }
+
     /// True if it is at most a tenth worse.
     fn is_about(self, other: Impact) -> bool {
         !self.is_stuck
@@ -92,7 +99,7 @@ impl Search {
 
     /// The outage with each of several rules alone, if all of them were tried so.
     pub(super) fn alone(&self) -> Vec<(String, SimDuration)> {
-        let rules = self.best().map_or(&[][..], |best| &best.rules);
+        let rules = self.best().filter(|best| !best.has_label()).map_or(&[][..], |best| &best.rules);
         let alone =
             |rule: &&'static Rule| Some((rule.name.to_owned(), self.tried[self.find(&[rule])?].1.outage));
         rules.iter().map(alone).collect::<Option<Vec<_>>>().filter(|all| all.len() > 1).unwrap_or_default()
@@ -106,7 +113,7 @@ impl Search {
         self.tried.iter().position(|(remedy, _)| is_same(&remedy.rules))
     }
 
-    fn best_impact(&self) -> Impact {
+    pub(super) fn best_impact(&self) -> Impact {
         self.best.map_or(self.before, |index| self.tried[index].1)
     }
 }
@@ -122,6 +129,7 @@ pub(super) fn against_outage(drafter: &Drafter<'_>, services: &[&str]) -> Vec<Se
     let mut searches: Vec<Search> = services.iter().map(search).collect();
     let all: Vec<Vec<&Rule>> =
         services.iter().map(|service| drafter.rules(service, Symptom::Outage)).collect();
+    let start_of_runs = with_labels_deployed(drafter, services, &all);
     // The two ways to overlap tasks are alternatives, and the nodes may have room for neither.
     let (order, replicas) = (ServiceOption::UpdateOrder, ServiceOption::Replicas);
     for left_out in [&[replicas][..], &[order], &[order, replicas]] {
@@ -132,7 +140,9 @@ pub(super) fn against_outage(drafter: &Drafter<'_>, services: &[&str]) -> Vec<Se
             rules.filter(|_| is_open).collect()
         };
         let starts = searches.iter().zip(&all).map(start).collect();
-        try_all(drafter, &mut searches, starts, |search, impact| impact.halves(search.before));
+        try_all(drafter, &start_of_runs, &mut searches, starts, |search, impact| {
+            impact.halves(search.before)
+        });
     }
     let orders: Vec<Vec<&Rule>> = searches.iter().map(|search| least_wanted_first(search.best())).collect();
     for round in 0..orders.iter().map(Vec::len).max().unwrap_or(0) {
@@ -143,11 +153,31 @@ pub(super) fn against_outage(drafter: &Drafter<'_>, services: &[&str]) -> Vec<Se
             _ => Vec::new(),
         };
         let smaller = searches.iter().zip(&orders).map(smaller).collect();
-        try_all(drafter, &mut searches, smaller, |search, impact| {
+        try_all(drafter, &start_of_runs, &mut searches, smaller, |search, impact| {
             impact.is_about(search.best_impact()) && impact.halves(search.before)
         });
     }
     searches
+}
+
+/// The plan with the labels for the proxy deployed beforehand. The deployment that adds one ends tasks before the proxy has
+/// read it, which would hide what it does for all later ones.
+fn with_labels_deployed(drafter: &Drafter<'_>, services: &[&str], rules: &[Vec<&'static Rule>]) -> Prepared {
+    let label = |(service, rules): (&&str, &Vec<&'static Rule>)| {
+        drafter.remedy(service, &[*rules.iter().find(|rule| sets_label(rule))?])
+    };
+    let labels: Vec<Remedy> = services.iter().zip(rules).filter_map(label).collect();
+    let mut prepared = drafter.runs.prepared.clone();
+    if let Some(was) = &mut prepared.was {
+        *was = with_remedies(was, &labels);
+    } else {
+        for label in &labels {
+            let existing = &mut Arc::make_mut(&mut prepared.setup).initial.existing.services;
+            let specs = existing.iter_mut().map(|service| &mut service.create.spec);
+            specs.filter(|spec| spec.annotations.name == label.service).for_each(|spec| label.apply_to(spec));
+        }
+    }
+    prepared
 }
 
 /// The order in which rules are taken away. A health check that the user would have to write goes first. The label
@@ -163,6 +193,7 @@ fn least_wanted_first(remedy: Option<&Remedy>) -> Vec<&'static Rule> {
 /// meanwhile, since others may depend on it.
 fn try_all(
     drafter: &Drafter<'_>,
+    prepared: &Prepared,
     searches: &mut [Search],
     rules: Vec<Vec<&'static Rule>>,
     is_taken: impl Fn(&Search, Impact) -> bool,
@@ -179,8 +210,9 @@ fn try_all(
     let all =
         remedies.iter().zip(&*searches).filter_map(|(remedy, search)| remedy.as_ref().or(search.best()));
     let deploy = with_remedies(&runs.prepared.deploy, all);
-    let outcomes =
-        runs.all(seeds(runs).map(|seed| Trial { deploy: deploy.clone(), ..runs.trial(seed) }).collect());
+    let outcomes = runs.all(
+        seeds(runs).map(|seed| Trial { deploy: deploy.clone(), ..plan::trial(prepared, seed) }).collect(),
+    );
     for (search, remedy) in searches.iter_mut().zip(remedies) {
         let Some(remedy) = remedy else { continue };
         let impact = Impact::worst_of(&outcomes, &search.service);

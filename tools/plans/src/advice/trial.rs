@@ -69,7 +69,10 @@ pub(super) fn together(
         for (index, _) in &tried {
             let Candidate { remedy, before } = candidates[*index];
             let impact = Impact::worst_of(&runs.outcomes, &remedy.service);
-            let helps = before.map_or(!impact.is_stuck, |before| impact.halves(before));
+            let helps = before.map_or(!impact.is_stuck, |before| {
+                // The search has seen it halve the impact once the proxy has read its label.
+                if remedy.has_label() { impact.is_below(before) } else { impact.halves(before) }
+            });
             match added.iter().find(|finding| is_about(finding, *index)).or(of_others) {
                 _ if !helps => {}
                 Some(finding) => verdicts[*index] = Verdict::Brings(finding.text.clone()),
