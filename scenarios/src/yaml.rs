@@ -176,7 +176,9 @@ impl Builder {
                     && matches!(text.as_ref(), "" | "~" | "null" | "Null" | "NULL");
                 let mut text = text.into_owned();
                 // The line break at the end of a block does not belong to a text of one line, such as a name.
-                if text.find('\n') == text.len().checked_sub(1) {
+                // `!!str "a\n"` keeps it.
+                let is_exact = is_text && style == ScalarStyle::DoubleQuoted;
+                if !is_exact && text.find('\n') == text.len().checked_sub(1) {
                     text.pop();
                 }
                 let size = Size { bytes: text.len(), ..Size::EMPTY };

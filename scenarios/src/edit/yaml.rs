@@ -118,7 +118,9 @@ pub fn scalar(text: &str) -> String {
         }
         _ => c.to_string(),
     };
-    Value::String(text.replace('$', "$$")).to_string().chars().map(escape).collect()
+    let quoted: String = Value::String(text.replace('$', "$$")).to_string().chars().map(escape).collect();
+    // Without the tag, a text of one line loses its line break.
+    if text.find('\n').is_some_and(|at| at + 1 == text.len()) { format!("!!str {quoted}") } else { quoted }
 }
 
 #[cfg(test)]

@@ -18,7 +18,13 @@ const KEYS: [(&str, &[&str]); 31] = [
         &["serve --port 80", "[sh, -c, 'a=1 run; sleep 1000']", "[--token=x, '', /a.conf]", "sleep 3"],
     ),
     ("entrypoint", &["[/start.sh]", "[]"]),
-    ("environment", &["{Z: 1, A: '', DB_HOST: s0}", "['B=$$x y', 'A={{.Task.Slot}}', 'URL=http://s1:80/é']"]),
+    (
+        "environment",
+        &[
+            r#"{Z: 1, A: '', DB_HOST: s0, LINE: "a\n"}"#,
+            "['B=$$x y', 'A={{.Task.Slot}}', 'URL=http://s1:80/é']",
+        ],
+    ),
     ("labels", &["{a: b, c: ''}", "[caddy=a.test]"]),
     ("hostname", &["one", "'{{.Node.Hostname}}'"]),
     ("user", &["'1000:1000'"]),
