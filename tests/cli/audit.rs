@@ -143,9 +143,10 @@ services:
     image: postgres:16
     volumes: ['data:/var/lib/postgresql/data']
     deploy: { update_config: { order: start-first }, placement: { constraints: [node.hostname == db] } }
-  shared: { image: app, volumes: ['nfs:/files'] }
+  shared: { image: app, volumes: ['nfs:/files', 'sockets:/run/app'] }
 volumes:
   data: {}
+  sockets: {}
   nfs: { driver_opts: { type: nfs, o: 'addr=10.0.0.9', device: ':/files' } }
 ";
     let audit = audited(&with_file("data", "s.yml", stack), &["s.yml", "--workers", "1"]);

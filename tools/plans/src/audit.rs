@@ -86,7 +86,7 @@ impl Default for AuditOptions {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Audit {
-    /// True if the cluster is assumed, because there is no dump.
+    /// True if the cluster is assumed for stack files.
     pub is_assumed: bool,
     /// The name of the stack, if one is audited alone. Sentences leave it out of the names of services.
     pub stack: Option<String>,
@@ -130,7 +130,7 @@ pub struct Risk {
     pub cause: String,
     /// What has helped in a trial.
     pub fix: Option<RiskFix>,
-    /// Why there is no fix. Empty if there is one.
+    /// Why it has no fix. Empty if it has one.
     pub why_no_fix: String,
     /// Each event and service that it stands for.
     pub cases: Vec<RiskCase>,

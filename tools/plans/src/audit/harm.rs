@@ -1,14 +1,19 @@
 //! Judges what an event has done to each service, and why.
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::path::Path;
 
 use sim_core::DataNote;
 use sim_core::model::setup::SecondWriter;
-use sim_core::model::{DataEvent, Storage};
+use sim_core::model::spec::Mount;
+use sim_core::model::{DataCertainty, DataEvent, Storage};
 
 use super::events::{Event, Kind};
 use super::model::{Model, Service};
 use super::trial::{LAST_SECONDS, Outcome, PATIENCE, Second};
+
+/// Folders of a container for sockets, caches and temporary files. A volume there holds nothing that has to last.
+const SCRATCH_FOLDERS: [&str; 5] = ["/run", "/var/run", "/tmp", "/var/tmp", "/var/cache"];
 
 /// How long an outage lasts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -181,7 +186,12 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
             {
                 continue;
             }
-            other => other,
+            Harm::Errors(_)
+            | Harm::Down(_)
+            | Harm::NoQuorum
+            | Harm::TwoWriters
+            | Harm::DataLost
+            | Harm::DataDamaged => harm,
         };
         let is_short = matches!(harm, Harm::Down(Length::Seconds(_)) | Harm::Errors(Length::Seconds(_)));
         // An update is what plans are for, and no setting keeps a service up while all hosts are off.
@@ -292,6 +302,13 @@ pub(super) fn data_harm<'a>(
 ) -> Option<(Harm, Cause, &'a DataNote)> {
     let judge = |note: &'a DataNote| {
         let own = &note.fact.copy;
+        let mut mounts =
+            service.spec.task.container.mounts.iter().filter(|mount| mount.source == *own.source);
+        let is_scratch =
+            |mount: &Mount| SCRATCH_FOLDERS.iter().any(|folder| Path::new(&mount.target).starts_with(folder));
+        if note.certainty != DataCertainty::Declared && mounts.any(is_scratch) {
+            return None;
+        }
         if let DataEvent::SecondWriter { outcome, .. } = &note.fact.event {
             let harm = match outcome {
                 Some(SecondWriter::Damages) => Harm::DataDamaged,
@@ -306,7 +323,9 @@ pub(super) fn data_harm<'a>(
             Storage::AnonymousVolume | Storage::Container => Cause::InContainer,
             _ if left.folder != own.folder || left.host == own.host => Cause::FolderPerHostname,
             Storage::HostPath => Cause::HostPath,
-            _ => Cause::LocalVolume,
+            Storage::NamedVolume | Storage::NetworkShare | Storage::SharedFolder | Storage::Plugin | _ => {
+                Cause::LocalVolume
+            }
         };
         Some((Harm::DataLost, cause, note))
     };
@@ -336,6 +355,8 @@ fn cause(name: &str, service: &Service, harm: Harm, event: &Event, outcome: &Out
         _ if is_lasting => Cause::Unknown,
         _ if !service.hosts.iter().all(is_hit) => Cause::StaleRoute,
         _ if service.hosts.len() == 1 => Cause::SingleReplica,
-        _ => Cause::Together,
+        Harm::Down(_) | Harm::NoQuorum | Harm::TwoWriters | Harm::DataLost | Harm::DataDamaged => {
+            Cause::Together
+        }
     }
 }

@@ -10,7 +10,7 @@ const COMMENT_MAX: usize = 65_536;
 const LINES_MAX: usize = 50;
 
 impl Audit {
-    /// The audit as Markdown that fits into a comment. Commands and cases are folded, and left out where there is no room.
+    /// The audit as Markdown that fits into a comment. Commands and cases are folded, and left out if they do not fit.
     #[must_use]
     pub fn to_markdown(&self) -> String {
         let mut text = format!("<!-- swarm-sim audit -->\n### Audit of {}\n\n", escape(&self.headline()));

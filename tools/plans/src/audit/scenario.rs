@@ -44,7 +44,10 @@ pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str)
             json!({ "at": at(outcome.repaired_at.unwrap_or(outcome.length) - 1), "cluster": { "leader": "none" } })
         }
         Proof::NoTask(seconds) => {
-            json!({ "sometimes": [at(seconds.start), at(seconds.end + 1)], "service": case.service, "alive": 0 })
+            let id = case.service.as_ref().map(|name| model.services[name].id);
+            let is_gone = |second| id.is_some_and(|id| outcome.without_containers.contains(&(id, second)));
+            let count = if seconds.clone().any(is_gone) { "alive" } else { "running" };
+            json!({ "sometimes": [at(seconds.start), at(seconds.end + 1)], "service": case.service, count: 0 })
         }
         Proof::Requests { site, seconds, failed } => {
             // Other users change which task gets a request, and other releases the time of a command.

@@ -61,6 +61,8 @@ pub(super) struct Outcome {
     pub(super) timeline: Vec<(SimTime, Step)>,
     /// The number of tasks of each service that ran, in each second.
     pub(super) running: BTreeMap<String, Vec<u64>>,
+    /// The seconds in which a service had no container at all, not even one that is starting.
+    pub(super) without_containers: BTreeSet<(ServiceId, usize)>,
     pub(super) visits: Vec<Visits>,
     /// What tasks have found in their volumes, each with its service.
     pub(super) data: Vec<(String, DataNote)>,
@@ -179,6 +181,7 @@ impl<'a> Trial<'a> {
             is_well: true,
             timeline: Vec::new(),
             running,
+            without_containers: BTreeSet::new(),
             visits: Vec::new(),
             data: Vec::new(),
             has_quorum: true,
@@ -242,6 +245,9 @@ impl<'a> Trial<'a> {
             self.cluster.run_for(end.since(self.cluster.now()));
         }
         for (service, counts) in self.model.services.values().zip(self.outcome.running.values_mut()) {
+            if self.cluster.objects().alive_of_service(service.id) == 0 {
+                self.outcome.without_containers.insert((service.id, counts.len()));
+            }
             counts.push(running(&self.cluster, service.id));
         }
         self.outcome.leaderless += u64::from(self.cluster.leader().is_none());

@@ -331,18 +331,16 @@ impl<'a> Wording<'a> {
                 .any(|constraint| constraint.key() == "node.role" && constraint.value() == "manager")
         };
         let moves = matches!(self.row.cause, Cause::LocalVolume | Cause::HostPath | Cause::HostPort);
-        match self.row.cause {
-            _ if self.services.iter().any(|(name, _)| self.model.input.uncertain.contains(*name)) => {
-                " (assumed, as the replicas are unknown)".to_owned()
-            }
-            Cause::Tied if self.row.rests_on_assumption => {
-                " (assumed: no other node has the label)".to_owned()
-            }
-            _ if self.row.rests_on_assumption => " (on the assumed nodes)".to_owned(),
-            _ if self.model.is_assumed && moves && self.services.iter().any(wants_manager) => {
-                format!(" (assumed: {})", counted(self.model.managers as u64, "manager"))
-            }
-            _ => String::new(),
+        if self.services.iter().any(|(name, _)| self.model.input.uncertain.contains(*name)) {
+            " (assumed, as the replicas are unknown)".to_owned()
+        } else if self.row.rests_on_assumption && self.row.cause == Cause::Tied {
+            " (assumed: no other node has the label)".to_owned()
+        } else if self.row.rests_on_assumption {
+            " (on the assumed nodes)".to_owned()
+        } else if self.model.is_assumed && moves && self.services.iter().any(wants_manager) {
+            format!(" (assumed: {})", counted(self.model.managers as u64, "manager"))
+        } else {
+            String::new()
         }
     }
 
@@ -431,7 +429,7 @@ impl<'a> Wording<'a> {
             Remedy::Withheld(Reason::NeedsItsNode) => format!("No fix tried: {has} mounts that other nodes may lack."),
             Remedy::Withheld(Reason::NoneKnown) => "No fix found.".to_owned(),
             Remedy::Promote => "No fix found: no promotion of a worker keeps the quorum safely.".to_owned(),
-            _ => format!("No fix found. This did not help: {}.", self.remedy(None)),
+            Remedy::Pin | Remedy::Volume | Remedy::Hostname | Remedy::StopFirst | Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread | Remedy::Restart | Remedy::Rollback | Remedy::PinnedRollback | Remedy::RollbackStartFirst => format!("No fix found. This did not help: {}.", self.remedy(None)),
         }
     }
 
