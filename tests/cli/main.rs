@@ -18,6 +18,7 @@ mod limits;
 mod list;
 mod losses;
 mod new;
+mod news;
 mod open;
 mod plan;
 mod plan_inputs;

@@ -241,7 +241,7 @@ fn explain_missing_advice(finding: &mut Finding, runs: &Runs<'_>) {
     }
     let is_lasting = worst.requests.as_ref().map_or(worst.is_down, |requests| requests.is_lasting);
     if finding.code == kinds::outage::KIND.code && finding.advice.is_empty() && !is_lasting {
-        let accept = "If the outage is intended, write `x-swarm-sim: {accept: [outage]}` in the service.";
-        finding.reasons.push(accept.to_owned());
+        let hint = runs.prepared.accepted.hint(&name, finding.code);
+        finding.reasons.push(format!("If the outage is intended, {hint}."));
     }
 }

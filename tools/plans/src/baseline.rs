@@ -69,9 +69,7 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
                 false => !standing.iter().any(|old| covers(old, finding, &baseline)),
             };
         }
-        let depends_on_seed = |finding: &ReportedFinding| {
-            matches!(finding.topic(), Some(Topic::Data | Topic::Rollout | Topic::Requests))
-        };
+        let depends_on_seed = |finding: &ReportedFinding| finding.topic() != Some(Topic::Settings);
         if count == all || !findings.iter().any(|finding| is_open(finding) && depends_on_seed(finding)) {
             break;
         }

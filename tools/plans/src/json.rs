@@ -48,9 +48,10 @@ impl PlanReport {
         if basis.cluster.is_none() {
             assumed.push("cluster");
         }
-        for assumption in &self.assumptions {
-            if !assumed.contains(&assumption.code) {
-                assumed.push(assumption.code);
+        let start = (!self.known_images.is_empty()).then_some("start");
+        for code in self.assumptions.iter().map(|assumption| assumption.code).chain(start) {
+            if !assumed.contains(&code) {
+                assumed.push(code);
             }
         }
         json!({

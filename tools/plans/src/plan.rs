@@ -3,10 +3,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
-use scenarios::known_images::ImagesFile;
+use scenarios::known_images::{self, ImagesFile};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::{OnStop, Ties, image_name};
-use sim_core::model::{NetworkId, RestartCondition, ServiceMode, ServiceSpec};
+use sim_core::model::{NetworkId, ServiceMode, ServiceSpec};
 
 use crate::accept::Acceptance;
 use crate::advice;
@@ -355,7 +355,10 @@ pub fn plan_report(
     let known_images = prepared.known_images.clone();
     let start = |text| Assumption { code: "start", subjects: known_images.clone(), text };
     let mut assumptions = prepared.assumptions.clone();
-    assumptions.extend(prepared.known_images_sentence().map(start));
+    let is_started =
+        |image: &&String| plan.services.iter().any(|service| service.image == **image && !service.stays());
+    let started = known_images.iter().filter(is_started);
+    assumptions.extend(known_images::sentence(&prepared.setup, started, &prepared.specs()).map(start));
     let names = |has: &dyn Fn(&ServicePlan) -> bool| -> BTreeSet<String> {
         plan.services.iter().filter(|service| has(service)).map(|service| service.name.clone()).collect()
     };
@@ -465,11 +468,4 @@ pub(crate) fn replicas(spec: &ServiceSpec) -> Option<u64> {
         ServiceMode::Replicated { replicas } => Some(replicas),
         ServiceMode::Global | ServiceMode::GlobalJob | ServiceMode::ReplicatedJob { .. } => None,
     }
-}
-
-/// True for a job, and for a service without a port whose tasks are never restarted.
-pub(crate) fn runs_once(spec: &ServiceSpec) -> bool {
-    let is_job = matches!(spec.mode, ServiceMode::GlobalJob | ServiceMode::ReplicatedJob { .. });
-    let has_port = spec.endpoint.iter().any(|endpoint| !endpoint.ports.is_empty());
-    is_job || !has_port && spec.task.restart.is_some_and(|policy| policy.condition == RestartCondition::None)
 }

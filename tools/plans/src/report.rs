@@ -62,9 +62,9 @@ impl PlanReport {
         self.findings.iter().filter(|finding| !finding.is_new && !finding.is_accepted)
     }
 
-    /// True if anything changes, or there is a new finding.
+    /// True if anything changes, docker refuses the stack, or there is a new finding.
     pub(crate) fn has_news(&self) -> bool {
-        self.plan.changes() || self.news().next().is_some()
+        self.plan.changes() || self.is_refused() || self.news().next().is_some()
     }
 
     pub(crate) fn is_refused(&self) -> bool {

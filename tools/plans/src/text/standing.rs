@@ -9,7 +9,7 @@ use crate::findings::{Level, ReportedFinding, Topic, kinds};
 use crate::plan::{Action, ServicePlan};
 use crate::report::PlanReport;
 use crate::what_if::{self, WhatIf};
-use crate::words::{full_list, span};
+use crate::words::{full_list, list, span};
 
 /// The most standing findings of one part that get their sentence. Others are named by kind and service.
 const SENTENCES_MAX: usize = 2;
@@ -20,12 +20,20 @@ pub(super) fn line(report: &PlanReport) -> Option<String> {
         report.standing().partition(|finding| finding.is_passing);
     let (data, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
         others.into_iter().partition(|finding| finding.topic() == Some(Topic::Data));
-    let parts = [
+    let is_data_first = data.iter().any(|finding| finding.level == Level::Problem);
+    let opening = if data.is_empty() { "As before" } else { "Also as before" };
+    let advised: Vec<&ReportedFinding> =
+        report.standing().filter(|finding| !finding.advice.is_empty()).collect();
+    let mut parts = [
         (!passing.is_empty()).then(|| format!("As with any update: {}.", interruptions(report, &passing))),
         remedies(&passing),
         part(report, "As before, data is at risk", &data),
-        part(report, "As before", &others),
+        part(report, opening, &others),
+        (!advised.is_empty()).then(|| format!("--details has a tried fix for {}.", list(&names(&advised)))),
     ];
+    if is_data_first {
+        parts.swap(0, 1);
+    }
     let parts: Vec<String> = parts.into_iter().flatten().collect();
     (!parts.is_empty()).then(|| parts.join(" "))
 }
@@ -85,18 +93,20 @@ fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
     clauses.join("; ")
 }
 
-/// Sentences for the worst findings about services that change, and the kinds of the others.
+/// A sentence for each of the worst kinds, and the names of the others.
 fn part(report: &PlanReport, opening: &str, findings: &[&ReportedFinding]) -> Option<String> {
-    let (mut sentences, mut others) = (Vec::new(), Vec::new());
+    let (mut told, mut others): (Vec<&ReportedFinding>, _) = (Vec::new(), Vec::new());
     for &finding in findings {
-        let changes =
-            report.service(finding.service.as_deref()).is_some_and(|own| own.action == Action::Update);
-        let matters = finding.level == Level::Problem || changes && finding.topic() == Some(Topic::Data);
-        match matters && sentences.len() < SENTENCES_MAX {
-            true => sentences.push(sentence(report, finding)),
+        let service = report.service(finding.service.as_deref());
+        let is_at_stake =
+            service.is_none_or(|own| own.action == Action::Update && finding.topic() == Some(Topic::Data));
+        let has_room = told.len() < SENTENCES_MAX && told.iter().all(|other| other.code != finding.code);
+        match has_room && (finding.level == Level::Problem || is_at_stake) {
+            true => told.push(finding),
             false => others.push(finding),
         }
     }
+    let mut sentences: Vec<String> = told.iter().map(|finding| sentence(report, finding)).collect();
     if !others.is_empty() {
         let also = if sentences.is_empty() { "" } else { "Also " };
         sentences.push(format!("{also}{}.", by_kind(&others)));

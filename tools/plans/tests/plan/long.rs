@@ -18,7 +18,7 @@ fn long_plan(services: usize) -> Plan {
         plan.findings.push(plans::Finding { service: Some(name.clone()), text, ..finding.clone() });
         plan.services.push(plans::ServicePlan { name, ..service.clone() });
     }
-    plan.story = plan.story.repeat(200);
+    plan.story = plan.story.repeat(400);
     plan
 }
 
@@ -28,15 +28,18 @@ fn markdown_shortens_fields_and_details_and_keeps_the_findings() {
     assert!(markdown.len() < 65_536);
     assert!((0..45).all(|number| markdown.contains(&format!("No task of service-number-{number} runs."))));
     assert_eq!(markdown.matches("<br>and 20 more |").count(), 45);
-    assert!(markdown.contains("```\n\nLeft out: ") && markdown.ends_with("</sub>\n"), "{markdown}");
+    assert!(markdown.contains("Left out to fit: the story") && markdown.ends_with("</sub>\n"), "{markdown}");
 }
 
 #[test]
-fn markdown_counts_the_findings_that_do_not_fit() {
-    let markdown = long_plan(2_000).to_markdown();
-    assert!(markdown.len() < 65_536);
-    // The title repeats the first one.
-    let shown = markdown.matches("No task of service-number-").count() - 1;
-    assert!(markdown.contains(&format!("**Left out: {} more findings.**", 2_000 - shown)), "{markdown}");
-    assert!(markdown.contains(" more | | |\n") && markdown.ends_with("</sub>\n"));
+fn markdown_drops_detail_in_steps_and_names_each_finding() {
+    for (services, form) in
+        [(600, "- **Problem**: No task of service-number-7 runs."), (2_000, "`outage`, 2000 times: ")]
+    {
+        let markdown = long_plan(services).to_markdown();
+        assert!(markdown.len() < 65_536 && markdown.contains(form), "{markdown}");
+        assert!((0..services).all(|number| markdown.contains(&format!(" service-number-{number}"))));
+    }
+    let markdown = long_plan(4_000).to_markdown();
+    assert!(markdown.len() < 65_536 && markdown.contains("`outage`, 4000 times: "), "{markdown}");
 }

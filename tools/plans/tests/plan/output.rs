@@ -1,5 +1,6 @@
 //! Plans as people read them.
 use expect_test::{Expect, expect};
+use plans::PlanSet;
 
 use crate::world::Case;
 
@@ -30,7 +31,7 @@ const TIMES: &str = "  shop/web: {pull: 12s, server: {listens_after: 3s}}
 ";
 
 fn check(case: &Case, text: &str, expected: Expect) {
-    expected.assert_eq(&case.plan(text).to_text(false).to_string());
+    expected.assert_eq(&case.report(text).to_text(false).to_string());
 }
 
 #[test]
@@ -79,8 +80,26 @@ fn a_harmless_update() {
 }
 
 #[test]
+fn a_new_image_for_a_single_replica() {
+    check(&Case::runs(STACK, PLACES), &STACK.replace("api:1.4", "api:1.5"), expect![[""]]);
+}
+
+#[test]
+fn several_stacks() {
+    let (case, text) = (Case::was(STACK), STACK.replace("api:1.4", "api:1.5"));
+    let mut set = PlanSet::new(vec![case.report(STACK), case.report(&text)]);
+    "wiki".clone_into(&mut set.reports[0].plan.stack);
+    expect![[""]].assert_eq(&set.to_text(false).to_string());
+    let markdown = set.to_markdown();
+    let start = "<!-- swarm-sim plans -->\n### 1 of 2 stacks changes\n#### shop: no new problem\n";
+    assert!(markdown.starts_with(start) && markdown.contains("\nUnchanged: wiki"), "{markdown}");
+    assert_eq!(set.to_json()["plans"][1]["stack"], "shop");
+}
+
+#[test]
 fn an_update_that_loses_requests() {
-    let case = Case::runs(STACK, PLACES).images(TIMES);
+    let safe = "healthcheck: {test: curl localhost, interval: 5s}\n    deploy: {update_config: {order: start-first}, ";
+    let case = Case::runs(&STACK.replacen("deploy: {", safe, 1), PLACES).images(TIMES);
     let text = STACK.replace("api:1.4", "api:1.5");
     check(
         &case,
@@ -153,7 +172,7 @@ fn an_update_that_loses_requests() {
         </details>
 
         <sub>Based on cluster.json, 20 runs, 100 requests/s to each published port.</sub>
-    "#]].assert_eq(&case.plan(&text).to_markdown());
+    "#]].assert_eq(&case.report(&text).to_markdown());
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! A small cluster, the stacks that run on it, and questions about them.
 use std::collections::BTreeMap;
 
-use plans::{Advice, Finding, Plan, PlanError, Question, Target, plan};
+use plans::{Advice, Finding, Plan, PlanError, PlanOptions, PlanReport, Question, Target, plan_report};
 use scenarios::dump::{Dump, DumpFile};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Value, json};
@@ -72,6 +72,15 @@ impl Case {
     }
 
     pub(crate) fn try_plan(&self, text: &str) -> Result<Plan, PlanError> {
+        self.try_report(text).map(|report| report.plan)
+    }
+
+    /// The same with what is new.
+    pub(crate) fn report(&self, text: &str) -> PlanReport {
+        self.try_report(text).unwrap_or_else(|error| panic!("{error}"))
+    }
+
+    fn try_report(&self, text: &str) -> Result<PlanReport, PlanError> {
         let texts: Vec<&str> =
             std::iter::once(text).chain(self.overrides.iter().map(String::as_str)).collect();
         let client = Client { files: &|path| Ok(path.as_bytes().to_vec()), ..Client::without_files() };
@@ -96,7 +105,7 @@ impl Case {
             prune: self.prune,
             now: None,
         };
-        plan(&question, &|| ())
+        plan_report(&question, &PlanOptions::default(), &|| ())
     }
 
     /// What happens if one also follows an advice for a service.
