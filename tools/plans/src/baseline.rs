@@ -86,10 +86,14 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
     }
 }
 
-/// False for what only this very change can cause.
+/// False for what only this very change can cause, and for an update of a running service that fails.
 fn may_be_standing(finding: &ReportedFinding, evidence: &Evidence<'_>) -> bool {
-    let comes_or_goes = |service: &ServicePlan| !matches!(service.action, Action::Update | Action::None);
-    finding.topic() != Some(Topic::Refusal) && !service_of(finding, evidence).is_some_and(comes_or_goes)
+    let is_failure = finding.topic() == Some(Topic::Rollout) && finding.level == Level::Problem;
+    let is_news = |service: &ServicePlan| {
+        !matches!(service.action, Action::Update | Action::None)
+            || is_failure && is_touched(service) && service.before() > 0
+    };
+    finding.topic() != Some(Topic::Refusal) && !service_of(finding, evidence).is_some_and(is_news)
 }
 
 fn service_of<'a>(finding: &ReportedFinding, evidence: &Evidence<'a>) -> Option<&'a ServicePlan> {

@@ -258,8 +258,23 @@ fn code(value: &str) -> String {
     format!("`{}`", shortened(value).replace('`', "'").replace('|', "\\|"))
 }
 
-/// Escapes Markdown and HTML, and `@` so that it mentions nobody.
+/// Escapes a sentence, but keeps its code spans if they are harmless however they are parsed.
 pub(crate) fn escape(text: &str) -> String {
+    let parts: Vec<&str> = text.split('`').collect();
+    let is_plain_span = |pair: &[&str]| {
+        (pair[0].ends_with([' ', '(']) && !pair[1].is_empty())
+            && !pair[1].contains(['<', '@', '|', '\\', '('])
+    };
+    if parts.len().is_multiple_of(2) || !parts.chunks_exact(2).all(is_plain_span) {
+        return escape_all(text);
+    }
+    let part =
+        |(index, part): (usize, &&str)| if index % 2 == 1 { format!("`{part}`") } else { escape_all(part) };
+    parts.iter().enumerate().map(part).collect()
+}
+
+/// Escapes Markdown and HTML, and `@` so that it mentions nobody.
+fn escape_all(text: &str) -> String {
     let mut escaped = String::new();
     for c in text.chars() {
         match c {
@@ -285,6 +300,8 @@ mod tests {
     #[test]
     fn what_users_write_stays_text() {
         assert_eq!(escape("<b>*a*</b> @all"), "&lt;b&gt;\\*a\\*&lt;/b&gt; &#64;all");
+        assert_eq!(escape("pass `--a_b` to x_y"), "pass `--a_b` to x\\_y");
+        assert_eq!(escape("a `<b>`"), "a \\`&lt;b&gt;\\`");
         assert_eq!(code("a`b|c"), "`a'b\\|c`");
         assert_eq!(longest_run("a ``` b ` c", '`'), 3);
     }

@@ -15,7 +15,9 @@ fn long_plan(services: usize) -> Plan {
     for number in 0..services {
         let name = format!("service-number-{number}");
         let text = format!("No task of {name} runs.");
-        plan.findings.push(plans::Finding { service: Some(name.clone()), text, ..finding.clone() });
+        let reasons =
+            vec![format!("The reason of number {number} is its own, and takes many more words to explain.")];
+        plan.findings.push(plans::Finding { service: Some(name.clone()), text, reasons, ..finding.clone() });
         plan.services.push(plans::ServicePlan { name, ..service.clone() });
     }
     plan.story = plan.story.repeat(400);

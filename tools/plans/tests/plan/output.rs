@@ -49,14 +49,22 @@ fn a_first_deployment() {
               + web     3 tasks       on w1, w2 and w3
                                       port 80
 
+            WARNING  db does not get POSTGRES_PASSWORD: postgres:16 exits if it starts without data.
+              [docker-stack.yml:15]
+
             WARNING  db can run on w1 only: no other node has node.labels.disk == ssd. If w1 fails, db stays
-              down.
+              down. [docker-stack.yml:15]
 
             WARNING  other was removed from the files but is still running. `--prune` removes it.
+              [docker-stack.yml:2]
 
-            It takes 11 s.
+            NOTE  Swarm ignores `depends_on` of api: it starts at once, and does not wait for its
+              dependencies. [docker-stack.yml:12]
 
-            Based on cluster.json, 20 runs, 5 s to pull an image and programs that listen at once (assumed).
+            It takes 11 s (assumed pull and start times).
+
+            Based on cluster.json, 20 runs. Assumed: a pull takes 5 s, and unknown programs listen at once.
+            Known images, with ports and data as in their docs and an assumed time to start: postgres:16 (5 s).
         "#]],
     );
 }
@@ -73,15 +81,32 @@ fn a_harmless_update() {
               ~ web   3 of 3 tasks replaced, one by one   image  shop/web:1.4 -> shop/web:1.5
 
             No problem found. It takes 58 s, and at least 2 of 3 tasks run all the time. No request fails.
+            If the new image is missing or broken: web is left with 2 of 3 tasks until someone acts.
 
-            Based on cluster.json, 15 runs, 100 requests/s to each published port.
+            Based on cluster.json, 15 runs, 100 requests/s.
         "#]],
     );
 }
 
 #[test]
 fn a_new_image_for_a_single_replica() {
-    check(&Case::runs(STACK, PLACES), &STACK.replace("api:1.4", "api:1.5"), expect![[""]]);
+    check(
+        &Case::runs(STACK, PLACES),
+        &STACK.replace("api:1.4", "api:1.5"),
+        expect![[r#"
+        shop: 1 service changes, 2 stay as they are.
+
+          ~ api   1 of 1 task replaced   image  shop/api:1.4 -> shop/api:1.5
+
+        No new problem. It takes 11 s (assumed pull and start times).
+        As with any update: api restarts (one replica; down at least as long as it takes to start).
+        --details has a tried fix for api.
+        If the new image is missing or broken: api is down until someone acts.
+
+        Based on cluster.json, 20 runs, 100 requests/s. Assumed: a pull takes 5 s, and unknown programs
+        listen at once.
+    "#]],
+    );
 }
 
 #[test]
@@ -89,7 +114,24 @@ fn several_stacks() {
     let (case, text) = (Case::was(STACK), STACK.replace("api:1.4", "api:1.5"));
     let mut set = PlanSet::new(vec![case.report(STACK), case.report(&text)]);
     "wiki".clone_into(&mut set.reports[0].plan.stack);
-    expect![[""]].assert_eq(&set.to_text(false).to_string());
+    expect![[r#"
+        1 of 2 stacks changes.
+
+        shop: 1 service changes, 2 stay as they are.
+
+          ~ api   1 of 1 task replaced   image  shop/api:1.4 -> shop/api:1.5
+
+        No new problem. It takes 11 s (assumed pull and start times).
+        As with any update: api restarts (one replica; down at least as long as it takes to start).
+        --details has a tried fix for api.
+        If the new image is missing or broken: api is down until someone acts.
+
+        Unchanged: wiki.
+
+        Based on 3 managers and 3 workers (assumed; --cluster reads yours), 40 runs, 100 requests/s.
+        Assumed: a pull takes 5 s, and unknown programs listen at once.
+    "#]]
+    .assert_eq(&set.to_text(false).to_string());
     let markdown = set.to_markdown();
     let start = "<!-- swarm-sim plans -->\n### 1 of 2 stacks changes\n#### shop: no new problem\n";
     assert!(markdown.starts_with(start) && markdown.contains("\nUnchanged: wiki"), "{markdown}");
@@ -108,23 +150,30 @@ fn an_update_that_loses_requests() {
             shop: 1 service changes, 2 stay as they are.
 
               ~ api   1 of 1 task replaced   image  shop/api:1.4 -> shop/api:1.5
+                                             deploy.update_config.order  start-first -> stop-first
+                                             healthcheck.interval  removed (was 5s)
+                                             healthcheck.test  removed
 
-            PROBLEM  api does not answer for 17 to 18 s.
+            PROBLEM  api does not answer for 17 to 18 s. [docker-stack.yml:10]
               Its only task stops before the new one starts. Without a health check the new one gets requests
-              6 s before it listens.
+              6 s before it listens. Before this change, an update loses no request. The settings for api have
+              to be added by hand: only you know a command that checks it.
               Add to services.api (tried: no request fails, the update takes 28 s instead of 18 s):
 
                   healthcheck:
                     test: [CMD, your-check]   # succeeds when the service answers
                     interval: 5s
+                    start_period: 60s
                   deploy:
                     update_config:
                       order: start-first
 
-              Both are needed: with healthcheck alone, all requests fail for 22 s; with order alone, all
-              requests fail for 5 s.
+              Both are needed: with order alone, all requests fail for 5 s; with healthcheck alone, all requests
+              fail for 22 s.
 
-            Based on cluster.json, 20 runs, 100 requests/s to each published port.
+            WARNING  api loses healthcheck.test: the file does not have it. [docker-stack.yml:10]
+
+            Based on cluster.json, 20 runs, 100 requests/s.
         "#]],
     );
     expect![[r#"
@@ -132,21 +181,24 @@ fn an_update_that_loses_requests() {
         ### shop: api does not answer for 17 to 18 s
         | service | tasks | change |
         |---|---|---|
-        | api | 1 of 1 task replaced | `image` `shop/api:1.4` → `shop/api:1.5` |
+        | api | 1 of 1 task replaced | `image` `shop/api:1.4` → `shop/api:1.5`<br>`deploy.update_config.order` `start-first` → `stop-first`<br>`healthcheck.interval` removed (was `5s`)<br>`healthcheck.test` removed |
 
-        **Problem.** api does not answer for 17 to 18 s. Its only task stops before the new one starts. Without a health check the new one gets requests 6 s before it listens.
+        **Problem** (`docker-stack.yml:10`): api does not answer for 17 to 18 s. Its only task stops before the new one starts. Without a health check the new one gets requests 6 s before it listens. Before this change, an update loses no request. The settings for api have to be added by hand: only you know a command that checks it.
 
-        Add to `services.api` (tried: no request fails):
+        Add to services.api (tried: no request fails, the update takes 28 s instead of 18 s):
         ```yaml
         healthcheck:
           test: [CMD, your-check]   # succeeds when the service answers
           interval: 5s
+          start_period: 60s
         deploy:
           update_config:
             order: start-first
         ```
 
-        <details><summary>What if · second by second</summary>
+        **Warning** (`docker-stack.yml:10`): api loses healthcheck.test: the file does not have it.
+
+        <details><summary>Details</summary>
 
         ```text
           what if                                      running tasks   failed requests     the update
@@ -160,7 +212,7 @@ fn an_update_that_loses_requests() {
                        | Updating service shop_api (id: ujw9vkw7huzpufxad8fkwo8gb)
                        | Updating service shop_db (id: gqse7egpw7rjgoh2ujd7h06sy)
                        | Updating service shop_web (id: prg71a9jxtzigvx01kpirgu1p)
-           10.005 s  shop_api is being updated (new image)
+           10.005 s  shop_api is being updated (new image and health check)
            10.010 s    shop_api.1 is replaced
            10.066 s    the new shop_api.1 goes to w2
            10.166 s    the new shop_api.1 pulls its image
@@ -171,7 +223,7 @@ fn an_update_that_loses_requests() {
 
         </details>
 
-        <sub>Based on cluster.json, 20 runs, 100 requests/s to each published port.</sub>
+        <sub>Based on cluster.json, 20 runs, 100 requests/s.</sub>
     "#]].assert_eq(&case.report(&text).to_markdown());
 }
 
@@ -186,17 +238,11 @@ fn an_update_that_never_ends() {
 
               ~ web   0 of 3 tasks replaced   image  shop/web:1.4 -> shop/web:1.5
 
-            PROBLEM  The update of web never ends. All its tasks keep running.
-              Each new task starts before an old one stops (start-first), and no node can take one more:
+            No new problem.
+            As before: The update of web never ends. All its tasks keep running. --details has a tried fix for
+            web.
 
-                  w1, w2 and w3   needs 5 GiB, 3 GiB free of 8 GiB
-                  m1, m2 and m3   needs node.role==worker, has 'MANAGER'
-
-              Either of these under services.web helps (tried):
-                  deploy.update_config.order: stop-first     done after 47 s, no request fails
-                  deploy.resources.reservations.memory: 3g   done after 37 s, no request fails
-
-            Based on cluster.json, 11 runs, 100 requests/s to each published port.
+            Based on cluster.json, 11 runs, 100 requests/s.
         "#]],
     );
 }
@@ -216,13 +262,13 @@ fn a_scale_by_hand_that_is_undone() {
 
               ~ web   5 of 8 tasks stopped   deploy.replicas  8 -> 3
 
-            WARNING  36 % of the requests to web fail from 5 s on, without end.
+            WARNING  36 % of the requests to web fail from 5 s on, without end. [docker-stack.yml:3]
 
-            WARNING  This undoes the last change of web, which may have been made by hand: deploy.replicas goes
-              back from 8 to 3.
+            WARNING  This undoes the last change of web, which may have been made by hand: deploy.replicas
+              goes back from 8 to 3. [docker-stack.yml:3]
               To keep it, write deploy.replicas: 8.
 
-            Based on cluster.json, 20 runs, 100 and 200 requests/s to each published port.
+            Based on cluster.json, 20 runs, 100 and 200 requests/s.
         "#]],
     );
 }
