@@ -6,7 +6,7 @@ use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterato
 use scenarios::known_images::{self, ImagesFile};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::{OnStop, Ties, image_name};
-use sim_core::model::{NetworkId, ServiceMode, ServiceSpec};
+use sim_core::model::{NetworkId, RestartCondition, ServiceMode, ServiceSpec};
 
 use crate::accept::Acceptance;
 use crate::advice;
@@ -468,4 +468,11 @@ pub(crate) fn replicas(spec: &ServiceSpec) -> Option<u64> {
         ServiceMode::Replicated { replicas } => Some(replicas),
         ServiceMode::Global | ServiceMode::GlobalJob | ServiceMode::ReplicatedJob { .. } => None,
     }
+}
+
+/// True for a job, and for a service without a port whose tasks are never restarted.
+pub(crate) fn runs_once(spec: &ServiceSpec) -> bool {
+    let is_job = matches!(spec.mode, ServiceMode::GlobalJob | ServiceMode::ReplicatedJob { .. });
+    let has_port = spec.endpoint.iter().any(|endpoint| !endpoint.ports.is_empty());
+    is_job || !has_port && spec.task.restart.is_some_and(|policy| policy.condition == RestartCondition::None)
 }

@@ -7,9 +7,8 @@ use sim_core::model::setup::{Exit, ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec};
 
 use crate::findings::full_name;
-use crate::plan::{Action, Runs, ServicePlan};
+use crate::plan::{Action, Runs, ServicePlan, runs_once};
 use crate::trial::{End, Outcome, RequestLoss, Trial};
-use crate::users::runs_once;
 use crate::words::span;
 
 /// What happens to a service in such a case.
