@@ -94,18 +94,19 @@ fn a_new_image_for_a_single_replica() {
         &Case::runs(STACK, PLACES),
         &STACK.replace("api:1.4", "api:1.5"),
         expect![[r#"
-        shop: 1 service changes, 2 stay as they are.
+            shop: 1 service changes, 2 stay as they are.
 
-          ~ api   1 of 1 task replaced   image  shop/api:1.4 -> shop/api:1.5
+              ~ api   1 of 1 task replaced   image  shop/api:1.4 -> shop/api:1.5
 
-        No new problem. It takes 11 s (assumed pull and start times).
-        As with any update: api restarts (one replica; down at least as long as it takes to start).
-        --details has a tried fix for api.
-        If the new image is missing or broken: api is down until someone acts.
+            No new problem. It takes 11 s (assumed pull and start times).
+            As with any update: api restarts (one replica; down at least as long as it takes to start). Tried:
+            with start-first, no request to api fails (--details, --fix). --details has a tried fix for api.
+            If the new image is missing or broken: api is down until someone acts. Tried: with a health check
+            and start-first, api then loses no request.
 
-        Based on cluster.json, 20 runs, 100 requests/s. Assumed: a pull takes 5 s, and unknown programs
-        listen at once.
-    "#]],
+            Based on cluster.json, 20 runs, 100 requests/s. Assumed: a pull takes 5 s, and unknown programs
+            listen at once.
+        "#]],
     );
 }
 
@@ -122,14 +123,16 @@ fn several_stacks() {
           ~ api   1 of 1 task replaced   image  shop/api:1.4 -> shop/api:1.5
 
         No new problem. It takes 11 s (assumed pull and start times).
-        As with any update: api restarts (one replica; down at least as long as it takes to start).
-        --details has a tried fix for api.
-        If the new image is missing or broken: api is down until someone acts.
+        As with any update: api restarts (one replica; down at least as long as it takes to start). Tried:
+        with start-first, no request to api fails (--details, --fix). --details has a tried fix for api.
+        If the new image is missing or broken: api is down until someone acts. Tried: with a health check
+        and start-first, api then loses no request.
 
         Unchanged: wiki.
 
         Based on 3 managers and 3 workers (assumed; --cluster reads yours), 40 runs, 100 requests/s.
-        Assumed: a pull takes 5 s, and unknown programs listen at once.
+        Assumed: a pull takes 5 s, and unknown programs listen at once. As few nodes as possible are assumed
+        to have disk=ssd.
     "#]]
     .assert_eq(&set.to_text(false).to_string());
     let markdown = set.to_markdown();
@@ -238,9 +241,27 @@ fn an_update_that_never_ends() {
 
               ~ web   0 of 3 tasks replaced   image  shop/web:1.4 -> shop/web:1.5
 
-            No new problem.
-            As before: The update of web never ends. All its tasks keep running. --details has a tried fix for
-            web.
+            PROBLEM  The update of web never ends. All its tasks keep running. [docker-stack.yml:3]
+              Each new task starts before an old one stops (start-first), and no node can take one more:
+
+                  w1, w2 and w3   needs 5 GiB, 3 GiB free of 8 GiB
+                  m1, m2 and m3   needs node.role==worker, has 'MANAGER'
+
+              Either of these under services.web helps (tried):
+                  deploy.update_config.order: stop-first     done after 47 s, no request fails
+                  deploy.resources.reservations.memory: 3g   done after 37 s, no request fails
+
+              The first of them:
+
+            --- a/docker-stack.yml
+            +++ b/docker-stack.yml
+            @@ -8,5 +8,5 @@
+                   replicas: 3
+                   resources: {reservations: {memory: 5g}}
+            -      update_config: {order: start-first}
+            +      update_config: {order: stop-first}
+                   placement: {constraints: [node.role == worker]}
+               api:
 
             Based on cluster.json, 11 runs, 100 requests/s.
         "#]],
@@ -262,7 +283,7 @@ fn a_scale_by_hand_that_is_undone() {
 
               ~ web   5 of 8 tasks stopped   deploy.replicas  8 -> 3
 
-            WARNING  36 % of the requests to web fail from 5 s on, without end. [docker-stack.yml:3]
+            WARNING  37 % of the requests to web fail from 5 s on, without end. [docker-stack.yml:3]
 
             WARNING  This undoes the last change of web, which may have been made by hand: deploy.replicas
               goes back from 8 to 3. [docker-stack.yml:3]
