@@ -112,6 +112,18 @@ fn a_standing_danger_to_data_is_named_and_lost_data_is_new() {
 }
 
 #[test]
+fn an_update_that_does_not_complete_is_new_although_any_would_fail() {
+    let old = format!(
+        "{WORKER}    deploy: {{replicas: 3, update_config: {{order: start-first}}, placement: {{max_replicas_per_node: 1}}}}\n"
+    );
+    Change::new("stuck", &old, &bumped(&old)).says(
+        "--fail-on new",
+        1,
+        "PROBLEM The update of worker never ends",
+    );
+}
+
+#[test]
 fn jobs_have_no_outage() {
     for (name, deploy) in [("job", "mode: replicated-job"), ("once", "restart_policy: {condition: none}")] {
         let old = format!("{WORKER}    deploy: {{{deploy}}}\n");

@@ -12,7 +12,7 @@ use sim_core::model::{HostId, ServiceSpec};
 
 use crate::accept::Accepted;
 use crate::fields::{Change, Field};
-use crate::findings::{Evidence, Level, ReportedFinding, Topic, full_name};
+use crate::findings::{Evidence, Level, ReportedFinding, Topic, full_name, kinds};
 use crate::inputs::Gaps;
 use crate::plan::{self, Action, Runs, ServicePlan};
 use crate::question::Prepared;
@@ -88,10 +88,12 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
 
 /// False for what only this very change can cause, and for an update of a running service that fails.
 fn may_be_standing(finding: &ReportedFinding, evidence: &Evidence<'_>) -> bool {
-    let is_failure = finding.topic() == Some(Topic::Rollout) && finding.level == Level::Problem;
+    let is_failure = finding.level == Level::Problem
+        && (matches!(finding.topic(), Some(Topic::Rollout | Topic::Requests))
+            || finding.code == kinds::data_unusable::KIND.code);
     let is_news = |service: &ServicePlan| {
         !matches!(service.action, Action::Update | Action::None)
-            || is_failure && is_touched(service) && service.before() > 0
+            || is_failure && !service.converges && is_touched(service) && service.before() > 0
     };
     finding.topic() != Some(Topic::Refusal) && !service_of(finding, evidence).is_some_and(is_news)
 }
@@ -218,11 +220,14 @@ fn is_passing(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
 
 /// The harm of a run to the users of a service: the time for which all requests would have to fail to lose as many.
 fn harm(run: &ServiceOutcome) -> SimDuration {
-    match &run.requests {
-        Some(loss) if loss.is_small() => loss.silence,
-        Some(loss) => SimDuration::from_millis(loss.lost * 1_000 / loss.rate.max(1)).max(loss.silence),
-        None => run.outage(),
-    }
+    let losses = run.requests.iter().filter(|loss| !loss.is_small());
+    let times = losses.map(|loss| SimDuration::from_millis(loss.lost * 1_000 / loss.rate.max(1)));
+    times.fold(downtime(run), SimDuration::max)
+}
+
+/// How long a service does not answer or has no task. Its callers may be away at the same time, and so notice nothing.
+fn downtime(run: &ServiceOutcome) -> SimDuration {
+    run.down.map_or(SimDuration::ZERO, |(_, length)| length).max(run.outage())
 }
 
 /// True if the settings of the change make a passing harm clearly worse than it is in every run of the baseline.
@@ -257,8 +262,8 @@ fn changes_rollout(service: &ServicePlan, runs: &Runs<'_>) -> bool {
 
 /// What makes a passing harm news.
 fn with_old_settings(finding: &ReportedFinding, baseline: &Runs<'_>) -> Option<String> {
-    let worst = seen(finding, baseline).into_iter().max_by_key(|run| (run.outage(), harm(run)))?;
-    let result = match (&worst.requests, worst.outage()) {
+    let worst = seen(finding, baseline).into_iter().max_by_key(|run| (downtime(run), harm(run)))?;
+    let result = match (&worst.requests, downtime(worst)) {
         (_, outage) if !outage.is_zero() => format!("takes it down for {}", span(outage)),
         (None, _) => "always leaves a task running".to_owned(),
         (Some(loss), _) if loss.lost == 0 => "loses no request".to_owned(),

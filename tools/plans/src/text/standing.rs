@@ -9,7 +9,7 @@ use crate::findings::{Level, ReportedFinding, Topic, kinds};
 use crate::plan::{Action, ServicePlan};
 use crate::report::PlanReport;
 use crate::what_if::{self, WhatIf};
-use crate::words::{full_list, list, span};
+use crate::words::{full_list, span};
 
 /// The most standing findings of one part that get their sentence. Others are named by kind and service.
 const SENTENCES_MAX: usize = 2;
@@ -22,17 +22,14 @@ pub(super) fn line(report: &PlanReport) -> Option<String> {
         others.into_iter().partition(|finding| finding.topic() == Some(Topic::Data));
     let is_data_first = data.iter().any(|finding| finding.level == Level::Problem);
     let opening = if data.is_empty() { "As before" } else { "Also as before" };
-    let advised: Vec<&ReportedFinding> =
-        report.standing().filter(|finding| !finding.advice.is_empty()).collect();
     let mut parts = [
         (!passing.is_empty()).then(|| format!("As with any update: {}.", interruptions(report, &passing))),
         remedies(&passing),
         part(report, "As before, data is at risk", &data),
         part(report, opening, &others),
-        (!advised.is_empty()).then(|| format!("--details has a tried fix for {}.", list(&names(&advised)))),
     ];
     if is_data_first {
-        parts.swap(0, 1);
+        parts[..3].rotate_right(1);
     }
     let parts: Vec<String> = parts.into_iter().flatten().collect();
     (!parts.is_empty()).then(|| parts.join(" "))

@@ -2,7 +2,7 @@
 use reports::{counted, plural};
 
 use super::standing;
-use crate::findings::{Level, ReportedFinding};
+use crate::findings::{Level, ReportedFinding, Topic};
 use crate::plan::{Action, ServicePlan};
 use crate::report::{PlanReport, PlanSet};
 use crate::words::{full_list, list, plain, spans};
