@@ -114,7 +114,8 @@ fn a_standing_danger_to_data_is_named_and_lost_data_is_new() {
 #[test]
 fn an_update_that_does_not_complete_is_new_although_any_would_fail() {
     let old = format!(
-        "{WORKER}    deploy: {{replicas: 3, update_config: {{order: start-first}}, placement: {{max_replicas_per_node: 1}}}}\n"
+        "{WORKER}    ports: [{{published: 80, target: 80, mode: host}}]\n    \
+         deploy: {{mode: global, update_config: {{order: start-first}}}}\n"
     );
     Change::new("stuck", &old, &bumped(&old)).says(
         "--fail-on new",

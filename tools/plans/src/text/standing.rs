@@ -95,8 +95,8 @@ fn part(report: &PlanReport, opening: &str, findings: &[&ReportedFinding]) -> Op
     let (mut told, mut others): (Vec<&ReportedFinding>, _) = (Vec::new(), Vec::new());
     for &finding in findings {
         let service = report.service(finding.service.as_deref());
-        let is_at_stake =
-            service.is_none_or(|own| own.action == Action::Update && finding.topic() == Some(Topic::Data));
+        let is_grave = matches!(finding.topic(), Some(Topic::Data | Topic::Rollout));
+        let is_at_stake = service.is_none_or(|own| own.action == Action::Update && is_grave);
         let has_room = told.len() < SENTENCES_MAX && told.iter().all(|other| other.code != finding.code);
         match has_room && (finding.level == Level::Problem || is_at_stake) {
             true => told.push(finding),

@@ -2,7 +2,7 @@
 use reports::{counted, plural};
 
 use super::standing;
-use crate::findings::{Level, ReportedFinding, Topic};
+use crate::findings::{Level, ReportedFinding, Topic, kinds};
 use crate::plan::{Action, ServicePlan};
 use crate::report::{PlanReport, PlanSet};
 use crate::words::{full_list, list, plain, spans};
@@ -113,7 +113,11 @@ impl PlanReport {
         let has_finding = |service: &ServicePlan| {
             let own = |finding: &&ReportedFinding| finding.service.as_ref() == Some(&service.name);
             self.findings.iter().filter(own).any(|finding| {
-                finding.is_about_requests() || finding.code == crate::findings::kinds::port_changes::KIND.code
+                // Requests that had no way to the service were sent, but say nothing about its update.
+                finding.is_about_requests()
+                    || finding.code == kinds::port_changes::KIND.code
+                    || finding.topic() == Some(Topic::Reachability)
+                        && !self.was_sent_requests(Some(&service.name))
             })
         };
         let touched = moving.iter().copied().filter(|service| service.action == Action::Update);

@@ -100,7 +100,7 @@ fn a_new_image_for_a_single_replica() {
 
             No new problem. It takes 11 s (assumed pull and start times).
             As with any update: api restarts (one replica; down at least as long as it takes to start). Tried:
-            with start-first, no request to api fails (--details, --fix). --details has a tried fix for api.
+            with start-first, no request to api fails (--details, --fix).
             If the new image is missing or broken: api is down until someone acts. Tried: with a health check
             and start-first, api then loses no request.
 
@@ -124,7 +124,7 @@ fn several_stacks() {
 
         No new problem. It takes 11 s (assumed pull and start times).
         As with any update: api restarts (one replica; down at least as long as it takes to start). Tried:
-        with start-first, no request to api fails (--details, --fix). --details has a tried fix for api.
+        with start-first, no request to api fails (--details, --fix).
         If the new image is missing or broken: api is down until someone acts. Tried: with a health check
         and start-first, api then loses no request.
 
