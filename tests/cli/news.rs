@@ -181,6 +181,7 @@ fn lists_show_what_differs_and_json_has_null_for_what_is_absent() {
 #[test]
 fn sarif_has_rules_places_and_what_is_new() {
     let change = Change::new("sarif", WORKER, &format!("{}    privileged: true\n", bumped(WORKER)));
+    fs::create_dir_all(change.0.join(".git")).expect("it can be made");
     let log = change.json("sarif --accept outage");
     let (rules, results) = (&log["runs"][0]["tool"]["driver"]["rules"], &log["runs"][0]["results"]);
     let facts = |result: &Value| {
@@ -199,4 +200,18 @@ fn sarif_has_rules_places_and_what_is_new() {
     assert_eq!(facts(&results[0]), json!(["key-ignored", "warning", "new", "new.yml", 4, null]));
     assert_eq!(facts(&results[1]), json!(["outage", "note", "unchanged", "new.yml", 2, "accepted"]));
     assert!(!rules.to_string().contains("]("), "{rules}");
+}
+
+#[test]
+fn sarif_has_a_place_in_the_repository_for_a_finding_about_the_whole_stack() {
+    let root = folder("news-sarif-root");
+    for name in [".git", "stacks"] {
+        fs::create_dir_all(root.join(name)).expect("it can be made");
+    }
+    let refused = format!("{WORKER}    deploy: {{placement: {{constraints: [node.role = manager]}}}}\n");
+    fs::write(root.join("stacks/my shop.yml"), refused).expect("it can be written");
+    let ran = run(&root.join("stacks"), &["plan", "-c", "my shop.yml", "--format", "sarif"]);
+    let log: Value = serde_json::from_str(&ran.stdout).expect("it is JSON");
+    let place = &log["runs"][0]["results"][0]["locations"][0]["physicalLocation"];
+    assert_eq!(place["artifactLocation"]["uri"], "stacks/my%20shop.yml", "{}", ran.stdout);
 }

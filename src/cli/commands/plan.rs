@@ -2,6 +2,7 @@
 mod git;
 pub(crate) mod names;
 mod older;
+mod sarif;
 pub(crate) mod variables;
 
 use std::collections::BTreeMap;
@@ -96,7 +97,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         PlanFormat::Text => output::print(&set.to_text(arguments.details))?,
         PlanFormat::Markdown => output::print_plain(&set.to_markdown())?,
         PlanFormat::Json => output::print_plain(&format!("{:#}\n", set.to_json()))?,
-        PlanFormat::Sarif => output::print_plain(&format!("{:#}\n", set.to_sarif()))?,
+        PlanFormat::Sarif => output::print_plain(&format!("{:#}\n", sarif::of(&set)))?,
     }
     let has_failed = set.reports.iter().any(|report| fails(report, arguments.fail_on));
     Ok(if has_failed { ExitStatus::Failed } else { ExitStatus::Passed })

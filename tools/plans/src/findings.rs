@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use std::ops::{Deref, DerefMut};
 
 use sim_core::kernel::SimDuration;
-use stacks::Location;
+use stacks::{Location, Stack};
 
 use self::kinds::KINDS;
 use crate::advice::Advice;
@@ -105,6 +105,14 @@ impl ReportedFinding {
     pub(crate) fn at_keys(mut self, keys: &[&str]) -> Self {
         self.keys.extend(keys.iter().map(|key| (*key).to_owned()));
         self
+    }
+
+    /// Finds its line. One that is about no key of the files gets the line with `services`.
+    pub(crate) fn locate(&mut self, stack: &Stack) {
+        self.at = stack.location(&self.keys).or_else(|| {
+            self.keys = vec!["services".to_owned()];
+            stack.location(&self.keys)
+        });
     }
 
     /// Sets what tells it from other findings of its kind and service.

@@ -328,7 +328,7 @@ pub fn plan_report(
     findings::rank(&mut findings, &runs);
     for finding in &mut findings {
         masks.apply_to_finding(finding);
-        finding.at = prepared.stack.location(&finding.keys);
+        finding.locate(&prepared.stack);
     }
     let mut basis = prepared.basis.clone();
     basis.assumes_pull = services.iter().any(|service| has_unknown_pull_time(&prepared, service));

@@ -9,8 +9,7 @@ use crate::report::{PlanReport, PlanSet};
 use crate::text::findings::sentence;
 
 impl PlanSet {
-    /// The findings of all stacks as one SARIF log. Files have the names with which they were given, so the plan is to be
-    /// made at the root of the repository.
+    /// The findings of all stacks as one SARIF log. Files have the names that the findings have for them.
     #[must_use]
     pub fn to_sarif(&self) -> Value {
         let results = self.reports.iter().flat_map(results);

@@ -123,9 +123,13 @@ pub(crate) fn sentence(report: &PlanReport, finding: &ReportedFinding) -> String
     }
 }
 
-/// `stack.yml:31`
+/// `stack.yml:31`. None if it is about the whole stack.
 pub(crate) fn place(finding: &ReportedFinding) -> Option<String> {
-    finding.at.as_ref().map(|at| format!("{}:{}", plain(&at.file), at.line))
+    finding
+        .at
+        .as_ref()
+        .filter(|_| finding.keys != ["services"])
+        .map(|at| format!("{}:{}", plain(&at.file), at.line))
 }
 
 fn headline(report: &PlanReport, finding: &ReportedFinding, text: &mut Text) {
