@@ -5,7 +5,7 @@ use scenarios::shell::quote;
 use serde_json::{Value, json};
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
-use sim_core::model::{Availability, constraint};
+use sim_core::model::{Availability, ServiceMode, constraint};
 
 use super::model::{Host, Model};
 
@@ -180,9 +180,12 @@ pub(super) fn all(model: &Model) -> Vec<Event> {
     };
     update(Kind::Update, names(&|service| service.has_data));
     for kind in [Kind::BrokenImage, Kind::MissingImage] {
-        // A broken proxy would hide what the services behind it do. Others do not affect each other.
-        update(kind, names(&|service| service.is_proxy));
-        update(kind, names(&|service| !service.is_proxy));
+        // A broken proxy would hide what the services behind it do. A task that fails on a node can make
+        // the paused update of a global service go on there. Others do not affect each other.
+        let is_alone =
+            |service: &super::model::Service| service.is_proxy || service.spec.mode == ServiceMode::Global;
+        names(&is_alone).into_iter().for_each(|name| update(kind, vec![name]));
+        update(kind, names(&|service| !is_alone(service)));
     }
     events
 }

@@ -170,12 +170,14 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
             outcome.pending.contains(name) || service.eligible.iter().all(|host| event.hosts.contains(host));
         // A program that is restarted again and again gets requests each time, unless a health check keeps them away.
         let is_looping = event.kind == Kind::BrokenImage
-            && !service.rolls_back()
+            && !outcome.rolled_back.contains(&service.id)
             && service.spec.task.container.health.is_none();
         let harm = match harm {
             Harm::Errors(Length::Seconds(seconds)) if is_looping && seconds > LAST_SECONDS as u64 => {
                 Harm::Errors(Length::Forever)
             }
+            // No old task is left, and the new ones only take turns.
+            Harm::Down(Length::Seconds(_)) if is_looping && !has_no_gap => Harm::Down(Length::Forever),
             // A few requests in a row can all meet the one replica that is lost.
             Harm::Down(length @ Length::Seconds(_)) if has_no_gap && !event.hosts.is_empty() => {
                 Harm::Errors(length)

@@ -16,15 +16,18 @@ pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str)
     let (model, event, outcome) = (trials.model, &trials.events[case.event], &trials.outcomes[case.event]);
     let at = |second: usize| format!("{}s", outcome.start + second as u64);
     let mut timeline = users(model, case, outcome);
-    let release = case.service.as_ref().filter(|_| event.kind.bad_tag().is_some());
-    let bad_image =
-        release.map(|name| bad_image(&model.services[name].spec.task.container.image, event.kind));
-    let released = release.and_then(|name| event.services.iter().position(|own| own == name));
+    // With several tasks, the time of each release decides how far it gets, so the file has all that were tried together.
+    let is_alone = |name: &&String| event.kind.bad_tag().is_some() && model.services[*name].hosts.len() == 1;
+    let alone = case.service.as_ref().filter(is_alone);
+    let released = alone.and_then(|name| event.services.iter().position(|own| own == name));
+    let bad_images: Vec<String> = (event.services.iter())
+        .filter(|name| event.kind.bad_tag().is_some() && alone.is_none_or(|alone| alone == *name))
+        .map(|name| bad_image(&model.services[name].spec.task.container.image, event.kind))
+        .collect();
     for (index, (time, step)) in outcome.timeline.iter().enumerate() {
         let (seconds, nanos) = (time.as_nanos() / 1_000_000_000, time.as_nanos() % 1_000_000_000);
         let time =
             format!("{}s", format!("{seconds}.{nanos:09}").trim_end_matches('0').trim_end_matches('.'));
-        // Of the bad releases that were tried together, one is enough.
         timeline.extend(released.is_none_or(|own| own == index).then(|| match step {
             Step::Fault(fault) => json!({ "at": time, "fault": fault }),
             Step::Docker(line) => json!({ "at": time, "docker": line }),
@@ -61,7 +64,7 @@ pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str)
         }
     };
     let end = at(outcome.length + PATIENCE as usize + 1);
-    write(model, (name, about), bad_image.as_deref(), timeline, &end, &[expectation])
+    write(model, (name, about), &bad_images, timeline, &end, &[expectation])
 }
 
 /// The scenario in which nothing happens but this timeline.
@@ -73,7 +76,7 @@ pub(super) fn as_it_is(
     expectations: &[Value],
 ) -> String {
     let end = model.settled_at + super::trial::probe_seconds(model) + PATIENCE;
-    write(model, (name, about), None, timeline, &format!("{end}s"), expectations)
+    write(model, (name, about), &[], timeline, &format!("{end}s"), expectations)
 }
 
 /// An entry of the timeline that sends requests to a site.
@@ -115,7 +118,7 @@ fn users(model: &Model, case: &Case, outcome: &Outcome) -> Vec<Value> {
 fn write(
     model: &Model,
     (name, about): (&str, &str),
-    bad_image: Option<&str>,
+    bad_images: &[String],
     timeline: Vec<Value>,
     until: &str,
     expectations: &[Value],
@@ -130,6 +133,6 @@ fn write(
         yaml::scalar(about),
         yaml::entry("timeline", &timeline.into()),
         yaml::entry("expect", &json!(expectations)),
-        model.start.text(&|image| Some(image) == bad_image),
+        model.start.text(&|image| bad_images.iter().any(|bad| bad == image)),
     )
 }

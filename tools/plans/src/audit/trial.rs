@@ -72,6 +72,8 @@ pub(super) struct Outcome {
     pub(super) leaderless: u64,
     /// The services with a task that had no node then.
     pub(super) pending: BTreeSet<String>,
+    /// The services whose update was rolled back.
+    pub(super) rolled_back: BTreeSet<ServiceId>,
     /// True if docker has refused a command.
     pub(super) is_refused: bool,
 }
@@ -187,6 +189,7 @@ impl<'a> Trial<'a> {
             has_quorum: true,
             leaderless: 0,
             pending: BTreeSet::new(),
+            rolled_back: BTreeSet::new(),
             is_refused: false,
         };
         Trial { model, cluster, sources: Vec::new(), hits_hosts: false, outcome }
@@ -321,6 +324,9 @@ impl<'a> Trial<'a> {
             visits.seconds = seconds.map(|(_, counts)| second(counts)).collect();
         }
         let objects = self.cluster.objects();
+        let rolled_back =
+            objects.services().filter(|(_, entry)| entry.update == Some(UpdateState::RollbackCompleted));
+        self.outcome.rolled_back = rolled_back.map(|(id, _)| id).collect();
         for note in &self.cluster.volumes().notes()[first_note..] {
             let service = objects.task(note.fact.task).and_then(|task| objects.service(task.service?));
             self.outcome.data.extend(service.map(|service| (service.name.clone(), note.clone())));
