@@ -100,6 +100,15 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         PlanFormat::Sarif => output::print_plain(&format!("{:#}\n", sarif::of(&set)))?,
     }
     let has_failed = set.reports.iter().any(|report| fails(report, arguments.fail_on));
+    let has_new_problem = set.reports.iter().any(PlanReport::has_new_problem);
+    if has_failed
+        && !has_new_problem
+        && (arguments.format, arguments.fail_on) == (PlanFormat::Text, FailOn::Problem)
+    {
+        output::print_remark(
+            "The exit code is 1 for a standing problem. `--fail-on new` counts only new ones.",
+        );
+    }
     Ok(if has_failed { ExitStatus::Failed } else { ExitStatus::Passed })
 }
 

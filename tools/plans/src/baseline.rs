@@ -79,6 +79,9 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
         if !finding.is_new && evidence.services.iter().all(ServicePlan::stays) {
             finding.level = Level::Note;
         }
+        if !finding.is_new && finding.level == Level::Problem && finding.topic() == Some(Topic::Data) {
+            finding.reasons.push("Any update of the old files does that too.".to_owned());
+        }
         if is_open(finding) && finding.is_passing {
             let comparison = with_old_settings(finding, &baseline);
             finding.reasons.extend(comparison);

@@ -96,6 +96,8 @@ pub(crate) struct Gaps {
     /// Why docker refuses the old files.
     pub(crate) old_refusal: Option<String>,
     pub(crate) missing: Vec<MissingFile>,
+    /// Configs and secrets that get another file under the same name, although one of the two is missing.
+    pub(crate) uncompared: Vec<String>,
 }
 
 /// A file that only the new side needs for a config, and that is neither there nor ignored.
@@ -141,7 +143,7 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
         name = other;
     }
     let mut new = Draft { stack, objects, settings };
-    let mut gaps = Gaps { old_refusal: inputs.old_refusal.clone(), missing: Vec::new() };
+    let mut gaps = Gaps { old_refusal: inputs.old_refusal.clone(), ..Gaps::default() };
     let mut old = None;
     if !question.was.is_empty() && gaps.old_refusal.is_none() {
         let before = reader.unknown.borrow().clone();
@@ -159,7 +161,7 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
     gaps.missing = missing_files(question, inputs, &name, (&new, old.as_ref()), &unknown);
     let mut assumptions = Vec::new();
     if let Some(old) = &mut old {
-        assumptions.extend(counterpart::align(&mut new, old, &mut unknown));
+        assumptions.extend(counterpart::align(&mut new, old, &mut unknown, &mut gaps.uncompared));
         unknown.old_settings.clone_from(&old.settings);
     }
     let images = shown::unknown_tags(&new.objects, old.as_ref().map(|old| &old.objects), &name, &unknown);

@@ -279,7 +279,7 @@ pub fn plan_report(
 ) -> Result<PlanReport, PlanError> {
     let mut prepared = match question.prepare(options.images.as_ref(), &options.inputs) {
         Err(PlanError::Stack(error)) if options.inputs.reports_refusals => {
-            return Ok(inputs::refusal::report(question, &options.inputs, &error));
+            return Ok(inputs::refusal::report(question, &error));
         }
         prepared => prepared?,
     };

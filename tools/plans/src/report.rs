@@ -49,17 +49,24 @@ impl PlanReport {
     /// True if the change brings about a problem that is not accepted.
     #[must_use]
     pub fn has_new_problem(&self) -> bool {
-        self.news().any(|finding| finding.level == Level::Problem)
+        self.news().any(|finding| finding.is_new && finding.level == Level::Problem)
     }
 
-    /// The findings that the change brings about and that are not accepted, the worst first.
+    /// True for a finding that is printed in full: a new one, or certain harm that this very deployment does to data.
+    fn is_news(&self, finding: &ReportedFinding) -> bool {
+        let is_updated = || self.service(finding.service.as_deref()).is_some_and(|own| own.replaced > 0);
+        finding.is_new
+            || finding.level == Level::Problem && finding.topic() == Some(Topic::Data) && is_updated()
+    }
+
+    /// The findings that a plan leads with and that are not accepted, the worst first.
     pub(crate) fn news(&self) -> impl Iterator<Item = &ReportedFinding> {
-        self.findings.iter().filter(|finding| finding.is_new && !finding.is_accepted)
+        self.findings.iter().filter(|finding| self.is_news(finding) && !finding.is_accepted)
     }
 
-    /// The findings that any update of the old files has too and that are not accepted, the worst first.
+    /// The other findings that are not accepted, the worst first.
     pub(crate) fn standing(&self) -> impl Iterator<Item = &ReportedFinding> {
-        self.findings.iter().filter(|finding| !finding.is_new && !finding.is_accepted)
+        self.findings.iter().filter(|finding| !self.is_news(finding) && !finding.is_accepted)
     }
 
     /// True if anything changes, docker refuses the stack, or there is a new finding.

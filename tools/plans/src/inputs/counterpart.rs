@@ -17,8 +17,14 @@ use crate::words::{key, list};
 /// The keys that tell the items of a list of objects apart.
 const IDENTITIES: [&str; 3] = ["Target", "SecretName", "ConfigName"];
 
-/// Aligns the old and the new files.
-pub(super) fn align(new: &mut Draft, old: &mut Draft, unknown: &mut Unknown) -> Option<Assumption> {
+/// Aligns the old and the new files. `uncompared` gets the configs and secrets that have another file on each side, of
+/// which one is missing.
+pub(super) fn align(
+    new: &mut Draft,
+    old: &mut Draft,
+    unknown: &mut Unknown,
+    uncompared: &mut Vec<String>,
+) -> Option<Assumption> {
     if unknown.is_empty() {
         return None;
     }
@@ -38,7 +44,10 @@ pub(super) fn align(new: &mut Draft, old: &mut Draft, unknown: &mut Unknown) -> 
     for (name, data) in configs.chain(new.objects.secrets.iter_mut().map(|spec| (&spec.name, &mut spec.data)))
     {
         let old = before.get(name).filter(|old| unknown.file_with(old).or(unknown.file_with(data)).is_some());
-        old.into_iter().for_each(|old| data.clone_from(old));
+        if let Some(old) = old.filter(|old| **old != data) {
+            data.clone_from(old);
+            uncompared.extend((!unknown.has_word(name)).then(|| name.clone()));
+        }
     }
     rename_edited(&mut new.objects, unknown, |name, data, _| before.get(name).is_some_and(|old| *old != data))
 }

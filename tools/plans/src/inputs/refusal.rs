@@ -103,25 +103,8 @@ pub(super) fn unreadable(mut error: StackError) -> PlanError {
 }
 
 /// The answer for new files that the client refuses. Nothing is simulated.
-pub(crate) fn report(question: &Question<'_>, inputs: &Inputs, error: &StackError) -> PlanReport {
-    let mut finding = finding(error, question.client);
-    // Old files with the very same mistake were not deployed as they are either.
-    let old = Question { files: question.was, was: &[], ..question.clone() };
-    let is_same = |other: &StackError| {
-        let line = |error: &StackError| error.at.as_ref().map(|at| at.excerpt.clone());
-        let words = |error: &StackError| error.message.replace(|c: char| c.is_ascii_digit(), "");
-        other.kind != ErrorKind::File && (line(other), words(other)) == (line(error), words(error))
-    };
-    if !old.files.is_empty()
-        && matches!(super::read(&old, inputs), Err(PlanError::Stack(other)) if is_same(&other))
-    {
-        finding.is_new = false;
-        // Of standing findings, only the sentence is printed.
-        let line = error.at.as_ref().map(|at| format!("See line {}.", at.line));
-        let parts =
-            std::iter::once(finding.text.clone()).chain(line).chain(std::mem::take(&mut finding.reasons));
-        finding.text = parts.collect::<Vec<_>>().join(" ");
-    }
+pub(crate) fn report(question: &Question<'_>, error: &StackError) -> PlanReport {
+    let finding = finding(error, question.client);
     let mut report =
         without_runs(question, question.stack.map_or_else(|| question.folder_name(), str::to_owned));
     report.plan.findings.push(finding.finding.clone());

@@ -15,7 +15,7 @@ use crate::words::{key, list, plain};
 /// The code of the assumption that lists all that is unknown.
 const CODE: &str = "unknown";
 /// How many unknown values the line names. JSON has all.
-const NAMES_MAX: usize = 12;
+const NAMES_MAX: usize = 6;
 
 /// The line that lists all that is unknown. `has_before` is false for a first deployment.
 pub(crate) fn summary(unknown: &Unknown, has_before: bool) -> Option<Assumption> {
@@ -81,12 +81,8 @@ pub(super) fn unknown_tags(
         }
     }
     let tags: Vec<String> = tags.into_iter().collect();
-    let (changes, it) = if tags.len() == 1 { ("changes", "it was") } else { ("change", "they were") };
-    let text = format!(
-        "{} probably {changes} with each deployment, which replaces the tasks of {}; {it} taken to stay the same.",
-        list(&tags),
-        list(&subjects)
-    );
+    let changes = if tags.len() == 1 { "changes" } else { "change" };
+    let text = format!("If {} {changes}, the tasks of {} are replaced.", list(&tags), list(&subjects));
     (!subjects.is_empty()).then_some(Assumption { code: "unknown-tag", subjects, text })
 }
 

@@ -20,29 +20,26 @@ pub(super) fn line(report: &PlanReport) -> Option<String> {
         report.standing().partition(|finding| finding.is_passing);
     let (data, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
         others.into_iter().partition(|finding| finding.topic() == Some(Topic::Data));
-    let is_data_first = data.iter().any(|finding| finding.level == Level::Problem);
     let opening = if data.is_empty() { "As before" } else { "Also as before" };
-    let mut parts = [
+    let parts = [
         (!passing.is_empty()).then(|| format!("As with any update: {}.", interruptions(report, &passing))),
         remedies(&passing),
         part(report, "As before, data is at risk", &data),
         part(report, opening, &others),
     ];
-    if is_data_first {
-        parts[..3].rotate_right(1);
-    }
     let parts: Vec<String> = parts.into_iter().flatten().collect();
     (!parts.is_empty()).then(|| parts.join(" "))
 }
 
-/// What was tried against interruptions and helps.
+/// What was tried against interruptions and saves all requests.
 fn remedies(findings: &[&ReportedFinding]) -> Option<String> {
-    let advised = || findings.iter().filter_map(|finding| Some((finding.advice.first()?, *finding)));
-    let remedies =
-        advised().map(|(advice, finding)| ((in_short(&advice.settings), advice.lost == 0), finding));
-    let clause = |((settings, saves_all), own): ((String, bool), Vec<&ReportedFinding>)| {
-        let (how_many, fail) = if saves_all { ("no request", "fails") } else { ("fewer requests", "fail") };
-        format!("with {settings}, {how_many} to {} {fail}", full_list(&names(&own)))
+    let advised = || {
+        let advised = findings.iter().filter_map(|finding| Some((finding.advice.first()?, *finding)));
+        advised.filter(|(advice, _)| advice.lost == 0)
+    };
+    let remedies = advised().map(|(advice, finding)| (in_short(&advice.settings), finding));
+    let clause = |(settings, own): (String, Vec<&ReportedFinding>)| {
+        format!("with {settings}, no request to {} fails", full_list(&names(&own)))
     };
     let clauses: Vec<String> = grouped(remedies).into_iter().map(clause).collect();
     let flags =

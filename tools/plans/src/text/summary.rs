@@ -53,7 +53,7 @@ impl PlanReport {
         let accepted: Vec<&ReportedFinding> =
             self.findings.iter().filter(|finding| finding.is_accepted).collect();
         let accepted = (!accepted.is_empty()).then(|| format!("Accepted: {}.", standing::by_kind(&accepted)));
-        let is_calm = !self.has_new_problem();
+        let is_calm = self.news().all(|finding| finding.level != Level::Problem);
         let summary =
             (is_calm && self.plan.changes()).then(|| self.summary()).filter(|line| !line.is_empty());
         let bad_release = standing::bad_release(self).filter(|_| is_calm);

@@ -43,6 +43,8 @@ pub(super) fn splitmix64(seed: u64, number: u64) -> u64 {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
 
     #[test]

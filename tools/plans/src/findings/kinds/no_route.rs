@@ -84,6 +84,7 @@ impl Case<'_> {
         self.finding(Level::Warning, label, label, (text, format!("Write {meant}.")))
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
     fn misplaced(&self) -> Option<ReportedFinding> {
         let Case { routed, proxy, name, .. } = self;
         if !self.routes().is_empty() || routed.misplaced.routes.is_empty() {
@@ -130,6 +131,7 @@ impl Case<'_> {
     }
 
     /// What the proxy itself logs.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
     fn noticed(&self, notice: &Notice) -> Option<ReportedFinding> {
         let Case { layout, routed, proxy, name, .. } = self;
         let (problem, about) = (notice.problem, notice.name.as_str());

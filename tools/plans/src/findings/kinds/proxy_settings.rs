@@ -70,6 +70,7 @@ struct Case<'a> {
 }
 
 impl Case<'_> {
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
     fn noticed(&self, notice: &Notice) -> Option<Flaw> {
         let Case { layout, proxy, name, .. } = self;
         let (problem, about) = (notice.problem, notice.name.as_str());
@@ -222,6 +223,7 @@ impl Case<'_> {
     }
 
     /// What the proxy had, and what services that the plan does not know may rely on.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
     fn takes_away(&self) -> Option<Flaw> {
         let Case { layout, proxy, service, .. } = self;
         let (old, old_service) = self.old.and_then(|old| Some((old, old.service?)))?;

@@ -5,7 +5,7 @@ use sim_core::model::details::{self, ObjectChange};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
 use crate::plan::Runs;
 use crate::trial::Refusal;
-use crate::words::plain;
+use crate::words::{key, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "refused",
@@ -25,7 +25,11 @@ fn refusal(runs: &Runs<'_>) -> Option<ReportedFinding> {
     let text =
         format!("Docker refuses the deployment{often}: {}.", plain(first.to_string().trim_end_matches('.')));
     let mut finding = KIND.finding(None, text);
-    if let Refusal::Errors { done, .. } = first {
+    if let Refusal::Errors { errors, done } = first {
+        if let Some(attempt) = errors.iter().find_map(|error| error.attempt.as_ref()) {
+            let section = format!("{}s", attempt.kind);
+            finding = finding.at_keys(&[&section, key(&runs.prepared.deploy.stack, &attempt.name)]);
+        }
         finding.reasons.push(done_by_then(done));
     }
     finding.reasons.extend(first.remedy().map(|remedy| format!("To avoid it, {remedy}.")));

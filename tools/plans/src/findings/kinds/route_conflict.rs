@@ -68,6 +68,7 @@ fn are_alike(rivals: &[&Routed<'_>]) -> bool {
     images.collect::<BTreeSet<_>>().len() == 1
 }
 
+#[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
 fn same_names(layout: &Layout<'_>) -> Vec<ReportedFinding> {
     let mut conflicts: BTreeMap<(ProxyProblem, &str), Vec<&Routed<'_>>> = BTreeMap::new();
     for routed in layout.routed.iter().filter(|routed| routed.is_meant()) {
