@@ -81,7 +81,7 @@ mariadb:
     - MYSQL_ROOT_PASSWORD
     - MYSQL_ALLOW_EMPTY_PASSWORD
     - MYSQL_RANDOM_ROOT_PASSWORD
-  least_mib: "64"
+  least_mib: "192" # the buffer pool alone may take 128
   image:
     server: { ports: [3306], listens_after: 10s }
     data:

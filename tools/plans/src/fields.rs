@@ -272,7 +272,9 @@ impl Settings {
             let access = if mount.read_only { " (read only)" } else { "" };
             // Options of a volume driver can be secret, paths are not.
             let source = if mount.source.is_empty() { mount.kind.name() } else { &mount.source };
-            self.set(&format!("volumes.{}", mount.target), format!("{source}{access}"));
+            let folder = mount.options.other.get("volume-subpath").filter(|folder| !folder.is_empty());
+            let folder = folder.map(|folder| format!(" (subpath {folder})")).unwrap_or_default();
+            self.set(&format!("volumes.{}", mount.target), format!("{source}{folder}{access}"));
             if mount.kind == MountKind::Volume {
                 self.pairs("volume_options", &mount.options.driver);
             }

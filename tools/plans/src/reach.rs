@@ -170,6 +170,11 @@ impl<'a> Layout<'a> {
         self.unknown.is_in(text) || crate::dump::has_digest(text)
     }
 
+    /// True if two values differ, whatever their unknown parts are.
+    pub(crate) fn differ(&self, left: &str, right: &str) -> bool {
+        ![left, right].into_iter().any(crate::dump::has_digest) && self.unknown.differ(left, right)
+    }
+
     /// The name of a service in findings.
     pub(crate) fn name(&self, service: &ServiceCreate) -> String {
         self.short(full_name(service))

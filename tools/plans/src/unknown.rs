@@ -162,13 +162,7 @@ impl Unknown {
 
     /// A text as the files have it: with `${TAG}` for its stand-in.
     pub(crate) fn show(&self, text: &str) -> String {
-        let mut text = text.to_owned();
-        let ports: Vec<_> =
-            numbers(&text).filter_map(|(at, port)| Some((at, self.ports.get(&port)?))).collect();
-        for (at, meaning) in ports.into_iter().rev() {
-            text.replace_range(at..at + 5, meaning);
-        }
-        let text = self.unfitted(&text);
+        let text = self.with_words(text);
         let (mut shown, mut done) = (String::new(), 0);
         for (at, missing) in self.words_in(&text).filter_map(|(at, meaning)| Some((at, meaning.missing()?))) {
             shown.push_str(text.get(done..at).unwrap_or_default());
@@ -195,6 +189,52 @@ impl Unknown {
         let rest = text.strip_prefix(first).and_then(|rest| rest.strip_suffix(&pattern[done..]));
         rest.and_then(|rest| middle.iter().try_fold(rest, |rest, part| Some(rest.split_once(part)?.1)))
             .is_some()
+    }
+
+    /// True if two texts differ whatever the values of what is unknown: `old.${DOMAIN}` and `new.${DOMAIN}`.
+    pub(crate) fn differ(&self, left: &str, right: &str) -> bool {
+        let (left, right) = (self.with_words(left), self.with_words(right));
+        let (left, right) = (self.symbols(&left), self.symbols(&right));
+        let (mut left, mut right) = (&left[..], &right[..]);
+        loop {
+            (left, right) = match (left, right) {
+                ([one, left @ ..], [other, right @ ..]) if one == other => (left, right),
+                ([left @ .., one], [right @ .., other]) if one == other => (left, right),
+                _ => break,
+            };
+        }
+        let is_known = |symbol: &&str| !self.is_word(symbol);
+        match (left.iter().all(is_known), right.iter().all(is_known)) {
+            (_, true) => !self.matches(&left.concat(), &right.concat()),
+            (true, false) => !self.matches(&right.concat(), &left.concat()),
+            (false, false) => [left.first().zip(right.first()), left.last().zip(right.last())]
+                .into_iter()
+                .flatten()
+                .any(|(one, other)| is_known(one) && is_known(other)),
+        }
+    }
+
+    /// The characters of a text, with each word as one.
+    fn symbols<'t>(&self, mut text: &'t str) -> Vec<&'t str> {
+        let mut symbols = Vec::new();
+        while let Some(first) = text.chars().next() {
+            let (symbol, rest) =
+                text.split_at(if self.starts_with_word(text) { LENGTH } else { first.len_utf8() });
+            symbols.push(symbol);
+            text = rest;
+        }
+        symbols
+    }
+
+    /// A text whose only stand-ins are the words for what is missing.
+    fn with_words(&self, text: &str) -> String {
+        let mut text = text.to_owned();
+        let ports: Vec<_> =
+            numbers(&text).filter_map(|(at, port)| Some((at, self.ports.get(&port)?))).collect();
+        for (at, meaning) in ports.into_iter().rev() {
+            text.replace_range(at..at + 5, meaning);
+        }
+        self.unfitted(&text)
     }
 
     /// A text without what was added to make it valid.

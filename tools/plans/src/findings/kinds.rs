@@ -45,6 +45,8 @@ pub(crate) mod stays_behind;
 pub(crate) mod stops_at_once;
 pub(crate) mod two_on_one_volume;
 pub(crate) mod undoes_manual_change;
+pub(crate) mod user_changes;
+pub(crate) mod variable_ignored;
 pub(crate) mod variable_missing;
 pub(crate) mod variable_suspect;
 pub(crate) mod volume_left_behind;
@@ -94,6 +96,8 @@ pub(crate) const KINDS: &[&Kind] = &[
     &not_mounted::KIND,
     &path_of_client::KIND,
     &image_suspect::KIND,
+    &user_changes::KIND,
+    &variable_ignored::KIND,
     &variable_missing::KIND,
     &variable_suspect::KIND,
     &command_suspect::KIND,

@@ -13,6 +13,8 @@ use crate::words::plain;
 
 /// The endings of single files that hold data, and not settings.
 const DATA_FILES: [&str; 4] = [".db", ".sqlite", ".sqlite3", "/acme.json"];
+/// How the paths in `/dev` begin that can hold data: shared memory and disks.
+const STORAGE_DEVICES: [&str; 8] = ["shm", "disk", "mapper", "md", "nvme", "sd", "vd", "xvd"];
 
 /// A place whose files outlast a task. Displayed as `the volume shop_data`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -107,7 +109,34 @@ pub(super) fn is_same_volume(left: &Mount, right: &Mount) -> bool {
         && left.source == right.source
 }
 
+/// True for a device such as a GPU or a serial port.
+fn is_device(mount: &Mount) -> bool {
+    let name = mount.source.strip_prefix("/dev/").filter(|_| mount.kind == MountKind::Bind);
+    name.is_some_and(|name| !STORAGE_DEVICES.iter().any(|start| name.starts_with(start)))
+}
+
 impl<'a> Deployed<'a> {
+    /// True if some values of what is unknown make two places one.
+    pub(super) fn may_be_same(&self, left: &Place, right: &Place) -> bool {
+        // The value of a variable may end with a slash.
+        let differ = |left: &str, right: &str| match self.is_unknown(left) || self.is_unknown(right) {
+            true => self.prepared.unknown.differ(&left.replace('/', ""), &right.replace('/', "")),
+            false => left != right,
+        };
+        left.is_local() == right.is_local()
+            && !differ(&left.source, &right.source)
+            && !differ(&left.folder, &right.folder)
+    }
+
+    /// The mounts with data that it has before and after the deployment, as they are afterwards.
+    pub(super) fn lasting_mounts(&self) -> Vec<Kept<'a>> {
+        let before = self.before.filter(|_| self.plan.before() > 0);
+        let old = before.map(|spec| self.data_mounts(spec)).unwrap_or_default();
+        let mut mounts = self.data_mounts(self.after);
+        mounts.retain(|new| old.iter().any(|old| old.place == new.place));
+        mounts
+    }
+
     /// The place behind a mount. None if its files end with the task.
     pub(super) fn place(&self, mount: &Mount) -> Option<Place> {
         let (storage, source) = mount.place(&self.prepared.setup);
@@ -171,8 +200,11 @@ impl<'a> Deployed<'a> {
         let kept = |mount: &'a Mount| {
             Some(Kept { mount, place: self.place(mount)?, is_declared: declared.contains(&mount) })
         };
-        let mut mounts: Vec<Kept<'a>> =
-            WritableMount::all(spec).map(WritableMount::mount).filter_map(kept).collect();
+        let mut mounts: Vec<Kept<'a>> = WritableMount::all(spec)
+            .map(WritableMount::mount)
+            .filter(|mount| !is_device(mount))
+            .filter_map(kept)
+            .collect();
         mounts.sort_by_key(|kept| !kept.is_declared);
         mounts
     }

@@ -57,11 +57,13 @@ pub(super) fn shown(reference: &str) -> String {
 }
 
 impl<'a> Deployed<'a> {
-    /// The old and the new image, if their names or tags differ and both are known.
+    /// The old and the new image, if their names or tags are known to differ.
     pub(super) fn images(&self) -> Option<(&'a str, &'a str)> {
         let (old, new) = (self.old_container()?.image.as_str(), self.container().image.as_str());
         let is_same = is_same_repository(old, new) && tag_of(old) == tag_of(new);
-        (!is_same && !self.is_unknown(old) && !self.is_unknown(new)).then_some((old, new))
+        // The registry of both may be unknown.
+        let compared = if is_same_repository(old, new) { [tag_of(old), tag_of(new)] } else { [old, new] };
+        (!is_same && !compared.iter().any(|text| self.is_unknown(text))).then_some((old, new))
     }
 
     /// The old and the new version, if the tag of its image changes.

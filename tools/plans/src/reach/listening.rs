@@ -1,6 +1,6 @@
 //! What shows on which ports the program of a service listens.
 use sim_core::model::command::ServiceCreate;
-use sim_core::model::{FileReference, HostId, PortConfig, TransportProtocol};
+use sim_core::model::{ContainerSpec, FileReference, HostId, PortConfig, ServiceSpec, TransportProtocol};
 
 use super::{Layout, variable};
 
@@ -40,8 +40,7 @@ pub(crate) fn of_settings(service: &ServiceCreate) -> Vec<(u16, &'static str)> {
     let container = &service.spec.task.container;
     let of_variable = |name: &'static str| Some((variable(service, name)?.parse().ok()?, name));
     let mut ports: Vec<(u16, &str)> = PORT_VARIABLES.into_iter().filter_map(of_variable).collect();
-    let command = [&container.command[..], &container.args[..]].concat().join(" ");
-    ports.extend(after(&command, &["0.0.0.0:", "--port=", "--port "]).map(|port| (port, "its command")));
+    ports.extend(of_command(container));
     let check = container.health.as_ref().map(|check| check.test.join(" ")).unwrap_or_default();
     ports.extend(after(&check, &["localhost:", "127.0.0.1:"]).map(|port| (port, "its health check")));
     if ["//localhost/", "//127.0.0.1/"].iter().any(|url| format!("{check}/").contains(&format!("http:{url}")))
@@ -49,6 +48,54 @@ pub(crate) fn of_settings(service: &ServiceCreate) -> Vec<(u16, &'static str)> {
         ports.push((80, "its health check"));
     }
     ports
+}
+
+fn of_command(container: &ContainerSpec) -> Vec<(u16, &'static str)> {
+    let command = [&container.command[..], &container.args[..]].concat().join(" ");
+    after(&command, &["0.0.0.0:", "--port=", "--port "]).map(|port| (port, "its command")).collect()
+}
+
+/// The ports in the command, and in variables that seem to be about the program itself, each with its setting.
+fn own_ports(container: &ContainerSpec) -> Vec<(u16, &str)> {
+    let variables = || container.env.iter().filter_map(|variable| variable.split_once('='));
+    let is_for_peer = |name: &str| {
+        let prefix = name.strip_suffix("PORT").filter(|prefix| !prefix.is_empty());
+        let is_host = |other: &str| {
+            matches!(
+                prefix.and_then(|prefix| other.strip_prefix(prefix)),
+                Some("HOST" | "HOSTNAME" | "SERVER")
+            )
+        };
+        variables().any(|(other, value)| is_host(other) && value != "0.0.0.0")
+    };
+    let mut ports: Vec<(u16, &str)> = of_command(container);
+    for (name, value) in variables() {
+        let is_port = name.split(['_', '.']).any(|word| word.eq_ignore_ascii_case("port"));
+        let number = match value.rsplit_once(':') {
+            Some(("" | "0.0.0.0" | "http://0.0.0.0" | "http://+" | "http://*", number)) => Some(number),
+            Some(_) | None => {
+                Some(value).filter(|value| is_port && value.parse::<u16>().is_ok() && !is_for_peer(name))
+            }
+        };
+        ports.extend(number.and_then(|number| number.parse().ok()).map(|port| (port, name)));
+    }
+    ports
+}
+
+/// If a setting has moved the program away from a port: that in words, and the new port.
+pub(crate) fn moved(old: &ServiceSpec, new: &ServiceSpec, port: u16) -> Option<(String, u16)> {
+    let (before, now) = (own_ports(&old.task.container), own_ports(&new.task.container));
+    // Programs are also told their published port, for the links that they make.
+    let is_announced = |number: u16| {
+        let mut published = new.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+        published.any(|own| (own.published_port, own.target_port) == (number, port))
+    };
+    let is_successor = |(number, setting): &&(u16, &str)| {
+        before.contains(&(port, setting)) && (!is_announced(*number) || *setting == "PORT")
+    };
+    let (number, setting) =
+        now.iter().find(is_successor).filter(|_| now.iter().all(|(own, _)| *own != port))?;
+    Some((format!("{setting} changes from {port} to {number}"), *number))
 }
 
 /// The numbers that follow one of some marks.

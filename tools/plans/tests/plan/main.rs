@@ -4,6 +4,7 @@ mod advice;
 mod data;
 mod fixes;
 mod long;
+mod one_sided;
 mod output;
 mod reach;
 mod rules;

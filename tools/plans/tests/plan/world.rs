@@ -26,6 +26,7 @@ pub(crate) struct Case {
     overrides: Vec<String>,
     load: BTreeMap<String, u64>,
     prune: bool,
+    is_tolerant: bool,
 }
 
 pub(crate) fn files(texts: &[&str]) -> Vec<StackFile> {
@@ -63,6 +64,12 @@ impl Case {
 
     pub(crate) fn prune(mut self) -> Self {
         self.prune = true;
+        self
+    }
+
+    /// Takes unset variables for unknown, as the command does.
+    pub(crate) fn tolerant(mut self) -> Self {
+        self.is_tolerant = true;
         self
     }
 
@@ -105,7 +112,11 @@ impl Case {
             prune: self.prune,
             now: None,
         };
-        plan_report(&question, &PlanOptions::default(), &|| ())
+        let mut options = PlanOptions::default();
+        if self.is_tolerant {
+            options.inputs = plans::Inputs::tolerant();
+        }
+        plan_report(&question, &options, &|| ())
     }
 
     /// What happens if one also follows an advice for a service.

@@ -5,7 +5,8 @@ use crate::findings::commands::{self, file_name};
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::versions::shown;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::words::list;
+use crate::reach::listening;
+use crate::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "check-fails",
@@ -20,13 +21,11 @@ const LOCAL_HOSTS: [&str; 3] = ["localhost:", "127.0.0.1:", "0.0.0.0:"];
 
 fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let (command, has_shell) = commands::check(service.container())?;
-    if command.iter().any(|word| service.is_unknown(word)) {
-        return None;
-    }
     let (subject, level, what) = syntax(command, has_shell)
         .map(|(level, what)| ("syntax", level, what))
         .or_else(|| Some(("program", KIND.level, missing_program(service, command, has_shell)?)))
         .or_else(|| Some(("program", KIND.level, curl_for_wget(service)?)))
+        .or_else(|| Some(("address", KIND.level, localhost_for_address(service)?)))
         .or_else(|| Some(("name", KIND.level, own_name(service)?)))
         .or_else(|| Some(("port", KIND.level, other_port(service)?)))?;
     let text = format!("The health check of {} {what}.", service.name);
@@ -79,6 +78,18 @@ fn curl_for_wget(service: &Deployed<'_>) -> Option<String> {
     (switches && service.known_image().is_none() && service.images().is_none()).then(|| what.to_owned())
 }
 
+/// The `wget` of BusyBox tries only the first address of a name.
+fn localhost_for_address(service: &Deployed<'_>) -> Option<String> {
+    let line = |container| Some(commands::check(container)?.0.join(" "));
+    let (old, new) = (line(service.old_container()?)?, line(service.container())?);
+    let what = "asks localhost in place of 127.0.0.1. The wget of Alpine takes that for ::1, where many programs do not listen";
+    (old.contains("127.0.0.1")
+        && !old.contains("localhost")
+        && new.contains("wget")
+        && new.contains("localhost"))
+    .then(|| what.to_owned())
+}
+
 fn own_name(service: &Deployed<'_>) -> Option<String> {
     let names = [service.name, &service.after.annotations.name];
     let hosts = reports::hosts_of_check(service.after);
@@ -89,6 +100,11 @@ fn own_name(service: &Deployed<'_>) -> Option<String> {
 
 fn other_port(service: &Deployed<'_>) -> Option<String> {
     let (container, asked) = (service.container(), port_of_check(service.after)?);
+    let is_unknown = |port: u16| service.prepared.unknown.is_port(port);
+    let moved = service.before.and_then(|before| listening::moved(before, service.after, asked));
+    if let Some((why, _)) = moved.filter(|(_, port)| !is_unknown(*port) && !is_unknown(asked)) {
+        return Some(format!("asks port {asked}, but {}", plain(&why)));
+    }
     let values = commands::variables(container).map(|(_, value)| value).chain(commands::words(container));
     let mut numbers = values.flat_map(|value| value.split(|c: char| !c.is_ascii_digit()));
     if numbers.any(|number| number.parse() == Ok(asked)) {
@@ -110,7 +126,7 @@ fn other_port(service: &Deployed<'_>) -> Option<String> {
     ports.sort_unstable();
     ports.dedup();
     let texts: Vec<String> = ports.iter().map(u16::to_string).collect();
-    (!ports.is_empty() && !ports.contains(&asked))
+    (!ports.is_empty() && !ports.contains(&asked) && !ports.iter().copied().chain([asked]).any(is_unknown))
         .then(|| format!("asks port {asked}, but its container is known to listen on {} only", list(&texts)))
 }
 

@@ -5,7 +5,7 @@ use scenarios::known_images::{self, tag_of};
 use sim_core::model::setup::image_name;
 
 use super::{data_not_checked, data_unusable};
-use crate::findings::commands::file_name;
+use crate::findings::commands::{self, file_name};
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::versions::{Version, is_same_repository, shown};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
@@ -15,7 +15,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "image-suspect",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a service gets an older version, a moving tag in place of a version, a tag that is spelled in another way, or a name without its owner; or it keeps a tag that others with its image leave",
+    meaning: "a service gets an older version, a moving tag in place of a version, a tag that is spelled in another way, a name without its owner, or the image of another service; or it keeps a tag that others with its image leave",
     find,
 };
 
@@ -27,9 +27,33 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let services = deployed::all(evidence);
     let moved: Vec<(&str, (&str, &str))> =
         services.iter().filter_map(|service| Some((service.name, service.images()?))).collect();
-    let findings =
-        services.iter().filter_map(|service| new_tag(service).or_else(|| left_behind(service, &moved)));
+    let findings = services.iter().filter_map(|service| {
+        of_sibling(service, &services).or_else(|| new_tag(service)).or_else(|| left_behind(service, &moved))
+    });
     findings.map(|finding| finding.at_keys(&["image"])).collect()
+}
+
+/// A service leaves the image that is named after it for that of another service, and runs it in the same way.
+fn of_sibling(service: &Deployed<'_>, services: &[Deployed<'_>]) -> Option<ReportedFinding> {
+    let (old, new) = (&service.old_container()?.image, &service.container().image);
+    let is_named_after = |image: &str, name: &str| {
+        let program = file_name(image_name(image.split('@').next().unwrap_or(image)));
+        program.contains(name) || name.contains(program)
+    };
+    if !is_named_after(old, service.name)
+        || is_named_after(new, service.name)
+        || service.known_image().is_some()
+    {
+        return None;
+    }
+    let owner = services.iter().find(|other| {
+        is_same_repository(&other.container().image, new)
+            && is_named_after(new, other.name)
+            && commands::words(other.container()) == commands::words(service.container())
+    })?;
+    let text =
+        format!("{} goes from {} to {}, the image of {}.", service.name, shown(old), shown(new), owner.name);
+    Some(service.finding(&KIND, text, &["Both have the same command, so they run the same program."]))
 }
 
 fn new_tag(service: &Deployed<'_>) -> Option<ReportedFinding> {

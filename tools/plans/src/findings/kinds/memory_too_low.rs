@@ -1,4 +1,6 @@
 //! A memory limit is below what the program takes.
+use sim_core::model::ServiceSpec;
+
 use crate::findings::commands;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::versions::shown;
@@ -9,16 +11,34 @@ pub(crate) const KIND: Kind = Kind {
     code: "memory-too-low",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a memory limit leaves no room beside the Java heap, or is below the assumed need of a known image",
+    meaning: "a memory limit leaves no room beside the Java heap, is below the assumed need of a known image, or is cut to half or less",
     find: |evidence| deployed::each(evidence, find),
 };
 
+const SETTING: &str = "deploy.resources.limits.memory";
+
 fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let limit = limit_of(service.after).filter(|_| !service.is_unknown_setting(SETTING))?;
+    let finding = below_need(service, limit).or_else(|| cut(service, limit))?;
+    Some(finding.at_keys(&["deploy", "resources", "limits", "memory"]))
+}
+
+fn limit_of(spec: &ServiceSpec) -> Option<i64> {
+    Some(spec.task.resources.as_ref()?.limits.as_ref()?.memory_bytes).filter(|limit| *limit > 0)
+}
+
+fn cut(service: &Deployed<'_>, limit: i64) -> Option<ReportedFinding> {
+    let mut unknown = service.prepared.unknown.old_settings.iter();
+    let is_known = !unknown.any(|setting| setting.service == service.name && setting.path == SETTING);
+    let old = limit_of(service.before?).filter(|old| is_known && limit <= old / 2)?;
+    let text =
+        format!("The memory limit of {} falls from {} to {}.", service.name, memory(old), memory(limit));
+    let why = "At its limit, a program is killed. Check what it takes at its start and under load (`docker stats`).";
+    Some(service.finding(&KIND, text, &[why]).about("cut"))
+}
+
+fn below_need(service: &Deployed<'_>, limit: i64) -> Option<ReportedFinding> {
     let container = service.container();
-    let limit = service.after.task.resources.as_ref()?.limits.as_ref()?.memory_bytes;
-    if limit <= 0 || service.is_unknown_setting("deploy.resources.limits.memory") {
-        return None;
-    }
     let values = commands::variables(container).map(|(_, value)| value).chain(commands::words(container));
     let heap = values.flat_map(str::split_whitespace).filter_map(heap).max();
     let least = || service.known_image()?.least_memory(&container.image).filter(|least| limit < *least);
@@ -31,8 +51,7 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         ),
     };
     let text = format!("{} has a memory limit of {}, but {need}.", service.name, memory(limit));
-    let keys = ["deploy", "resources", "limits", "memory"];
-    Some(service.finding(&KIND, text, &["At its limit, a program is killed."]).at_keys(&keys))
+    Some(service.finding(&KIND, text, &["At its limit, a program is killed."]))
 }
 
 /// The bytes of `-Xmx2g`.

@@ -66,18 +66,22 @@ fn lost(
         now.iter().any(|route| route.kind != RouteKind::Stream && route.may_match(url))
             || urls_after.contains(&shown(url))
     };
-    let gone: BTreeSet<String> =
-        routes(old).flat_map(|route| &route.urls).filter(|url| !is_served(url)).map(shown).collect();
-    let added: BTreeSet<String> = now
-        .iter()
-        .flat_map(|route| &route.urls)
-        .map(shown)
-        .filter(|url| !urls_before.contains(url))
-        .collect();
+    let added: Vec<&RequestUrl> =
+        now.iter().flat_map(|route| &route.urls).filter(|url| !urls_before.contains(&shown(url))).collect();
     // What is unknown may be what was written out before, and the other way round.
-    let may_be_same = !added.is_empty() && gone.iter().chain(&added).any(|url| layout.is_unknown(url));
+    let may_be_same = |old: &RequestUrl, new: &RequestUrl| match old.host == new.host {
+        true => !layout.differ(&old.path, &new.path),
+        false if old.host.is_empty() || new.host.is_empty() => {
+            layout.is_unknown(&shown(old)) || layout.is_unknown(&shown(new))
+        }
+        false => !layout.differ(&old.host, &new.host),
+    };
+    let is_gone = |url: &&RequestUrl| !is_served(url) && !added.iter().any(|new| may_be_same(url, new));
+    let gone: BTreeSet<String> =
+        routes(old).flat_map(|route| &route.urls).filter(is_gone).map(shown).collect();
+    let added: BTreeSet<String> = added.into_iter().map(shown).collect();
     let label = now.first().map_or_else(String::new, |route| route.label.clone());
-    if !gone.is_empty() && !may_be_same {
+    if !gone.is_empty() {
         let text = format!("Requests for {} no longer reach {name}.", list(&Vec::from_iter(gone)));
         let remedy = match (added.is_empty(), new.is_some_and(|new| !new.is_meant())) {
             (_, true) => "traefik.enable is false now.".to_owned(),

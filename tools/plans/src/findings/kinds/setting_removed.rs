@@ -37,7 +37,8 @@ fn removed_settings(service: &ServicePlan, seen: &ServiceOutcome) -> Option<Repo
     let empty: Vec<String> = variables(after, true).into_iter().filter(|name| had.contains(name)).collect();
     let mut texts = Vec::new();
     if !gone.is_empty() {
-        texts.push(format!("{name} loses {}: the file does not have it.", list(&gone)));
+        let them = plural(gone.len() as u64, "it", "them");
+        texts.push(format!("{name} loses {}: the file does not have {them}.", list(&gone)));
     }
     if !empty.is_empty() {
         let (is, it) = if empty.len() == 1 { ("is", "it") } else { ("are", "they") };

@@ -91,7 +91,7 @@ fn compare(service: &Deployed<'_>, old: &Kept<'_>, new: Option<&Kept<'_>>, path:
         return loss(text, "If the program writes there, remove `ro`.")
             .filter(|_| new.mount.read_only && !old.mount.read_only);
     }
-    if [had, &new.place].iter().any(|place| service.is_unknown(&place.source)) {
+    if service.may_be_same(had, &new.place) {
         return None;
     }
     let instead = match is_new_volume(service, new.mount, &new.place) {
@@ -115,7 +115,7 @@ fn first_mount(service: &Deployed<'_>, new: &Kept<'_>) -> Option<Loss> {
 }
 
 /// True if the stack creates a local volume that no service has had.
-fn is_new_volume(service: &Deployed<'_>, mount: &Mount, place: &Place) -> bool {
+pub(super) fn is_new_volume(service: &Deployed<'_>, mount: &Mount, place: &Place) -> bool {
     let prepared = service.prepared;
     let running = prepared.setup.initial.existing.services.iter().map(|existing| &existing.create);
     let all = running.chain(prepared.was.iter().flat_map(|was| &was.services));

@@ -1,16 +1,19 @@
 //! The name or the value of an environment variable looks like a mistake.
 use std::collections::BTreeSet;
 
+use scenarios::known_images::tag_of;
+
 use crate::findings::commands;
 use crate::findings::deployed::{self, Deployed};
+use crate::findings::versions::{Version, shown};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::words::plain;
+use crate::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "variable-suspect",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "the name of a variable has a typo, a space or the form of a mount, or its value keeps its quotes",
+    meaning: "the name of a variable has a typo, a space or the form of a mount, or it changes while the version of the image does not; or a value keeps its quotes",
     find,
 };
 
@@ -35,15 +38,13 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
 
 fn of_service(service: &Deployed<'_>, known: &BTreeSet<String>) -> Vec<ReportedFinding> {
     let finding = |entry: &String| {
-        let (name, value) = entry.split_once('=').unwrap_or((entry, ""));
+        let name = entry.split('=').next().unwrap_or_default();
         // What follows the name in a malformed entry may be its value.
         let start = plain(name.split([':', ' ']).next().unwrap_or_default());
         let what = if name.contains(":/") && !entry.contains('=') {
             "has the form of a mount: is the line `volumes:` missing above it?".to_owned()
         } else if name.contains(' ') || name.contains(':') && !entry.contains('=') {
             "has a space or a colon in its name: write NAME=value.".to_owned()
-        } else if keeps_quotes(value) {
-            "has quotes as a part of its value: docker keeps those after `=`.".to_owned()
         } else if service.is_unknown(name) {
             return None;
         } else {
@@ -56,7 +57,59 @@ fn of_service(service: &Deployed<'_>, known: &BTreeSet<String>) -> Vec<ReportedF
     let has_twin = |entry: &&String| {
         corrected(entry.split('=').next().unwrap_or_default(), known).is_some_and(|name| is_set(&name))
     };
-    service.container().env.iter().filter(|entry| !has_twin(entry)).filter_map(finding).collect()
+    let mut findings: Vec<_> =
+        service.container().env.iter().filter(|entry| !has_twin(entry)).filter_map(finding).collect();
+    if findings.is_empty() {
+        findings.extend(renamed(service, known));
+    }
+    findings.extend(quoted(service));
+    findings
+}
+
+/// The values that keep their quotes. If the change adds some, only those.
+fn quoted(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let names = |container| -> Vec<String> {
+        commands::variables(container)
+            .filter(|(_, value)| keeps_quotes(value))
+            .map(|(name, _)| plain(name))
+            .collect()
+    };
+    let (all, old) = (names(service.container()), service.old_container().map(names).unwrap_or_default());
+    let added: Vec<String> = all.iter().filter(|name| !old.contains(name)).cloned().collect();
+    let (listed, subject) = if added.is_empty() { (all, "quotes") } else { (added, "new quotes") };
+    let (first, name) = (listed.first()?, service.name);
+    let what = match listed.len() {
+        1 => format!("The variable {first} of {name} has quotes as a part of its value"),
+        _ => format!("The variables {} of {name} have quotes as a part of their values", list(&listed)),
+    };
+    let text = format!("{what}: docker keeps those after `=`.");
+    Some(service.finding(&KIND, text, &[]).at_keys(&["environment", first]).about(subject))
+}
+
+/// A value gets another name, although the program that reads it stays the same.
+fn renamed(service: &Deployed<'_>, known: &BTreeSet<String>) -> Option<ReportedFinding> {
+    let (old, new) = (service.old_container()?, service.container());
+    // Scripts and files of settings may read variables too.
+    let has_other_readers = !new.configs.is_empty() || commands::words(old) != commands::words(new);
+    let is_fixed = Version::of(&new.image).is_some() && !service.is_unknown(tag_of(&new.image));
+    if has_other_readers || !is_fixed || shown(&old.image) != shown(&new.image) {
+        return None;
+    }
+    let only_in = |one, other| -> Vec<(&str, &str)> {
+        let names: BTreeSet<&str> = commands::variables(other).map(|(name, _)| name).collect();
+        commands::variables(one).filter(|(name, _)| !names.contains(name)).collect()
+    };
+    let (gone, added) = (only_in(old, new), only_in(new, old));
+    let (from, to) = gone.iter().find_map(|(from, value)| {
+        // Switches and small numbers are equal by chance.
+        let is_telling =
+            value.len() > "false".len() && corrected(from, known).is_none() && !from.contains([' ', ':']);
+        added.iter().find(|(_, same)| is_telling && same == value).map(|(to, _)| (plain(from), plain(to)))
+    })?;
+    let text =
+        format!("The variable {from} of {} is now called {to}, but its image stays the same.", service.name);
+    let why = format!("Check that {} reads the new name.", shown(&new.image));
+    Some(service.finding(&KIND, text, &[&why]).at_keys(&["environment", &to]).about(&to))
 }
 
 fn keeps_quotes(value: &str) -> bool {

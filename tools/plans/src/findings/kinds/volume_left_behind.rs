@@ -2,6 +2,7 @@
 use sim_core::model::constraint::{Constraint, Operator};
 use sim_core::model::{ServiceSpec, Storage};
 
+use super::starts_without_data::is_new_volume;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::{Kept, is_external};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
@@ -95,7 +96,8 @@ fn unpinned(service: &Deployed<'_>, kept: &Kept<'_>, tasks: u64) -> Option<(Repo
     }
     let name = service.name;
     let text = format!("{name} may start on another node than its data in {}: nothing pins it.", kept.place);
-    let remedy = match (tasks, service.before) {
+    let before = service.before.filter(|_| !is_new_volume(service, kept.mount, &kept.place));
+    let remedy = match (tasks, before) {
         (1, None) => format!("Pin {name} to one node, with a constraint on node.hostname."),
         (1, Some(_)) => format!(
             "Pin {name} to the node that has the data now ({}), with a constraint on node.hostname.",
@@ -106,7 +108,7 @@ fn unpinned(service: &Deployed<'_>, kept: &Kept<'_>, tasks: u64) -> Option<(Repo
         ),
     };
     let finding = service.finding(&KIND, text, &[&remedy]).at_keys(&["volumes", &kept.mount.target]);
-    Some((finding, service.plan.replaced > 0))
+    Some((finding, before.is_some() && service.plan.replaced > 0))
 }
 
 fn nodes_with_data(service: &Deployed<'_>) -> String {

@@ -14,7 +14,7 @@ pub(crate) const KIND: Kind = Kind {
     level: Level::Problem,
     topic: Topic::Reachability,
     meaning: "a label, a published port or the variable of another service names a port on which the program does not listen, \
-              or the port changes and the program does not",
+              or the port changes on one side only",
     find: |evidence| reach::in_plan(evidence, check),
 };
 
@@ -46,6 +46,30 @@ fn objection(service: &ServiceCreate, port: u16, layout: &Layout<'_>) -> Option<
     let known = known?;
     let ports = list(&known.iter().map(u16::to_string).collect::<Vec<_>>());
     Some((level, format!("its image listens on {ports}"), known[0]))
+}
+
+/// The same for a port that the deployment takes from the program.
+fn left(
+    service: &ServiceCreate,
+    old: Option<&ServiceCreate>,
+    port: u16,
+    layout: &Layout<'_>,
+) -> Option<(Level, String, u16)> {
+    let old =
+        old.filter(|_| !listening::of_image(service, layout).is_some_and(|ports| ports.contains(&port)))?;
+    let of_target = || {
+        let was = listening::published(old).find(|own| own.target_port == port && own.published_port > 0)?;
+        let now = listening::published(service)
+            .find(|own| (own.published_port, own.protocol) == (was.published_port, was.protocol))?;
+        let stays = listening::published(service).any(|own| own.target_port == port)
+            || listening::mentions(service, port)
+            || listening::is_same_program(old, service);
+        (!stays).then(|| {
+            (format!("the target of its published port changes to {}", now.target_port), now.target_port)
+        })
+    };
+    let (why, meant) = listening::moved(&old.spec, &service.spec, port).or_else(of_target)?;
+    (!layout.unknown.is_port(meant) && !layout.unknown.is_port(port)).then_some((Level::Warning, why, meant))
 }
 
 /// True if something shows that a service listens on a port.
@@ -84,19 +108,25 @@ fn of_labels(routed: &Routed<'_>, old: Option<&Routed<'_>>, layout: &Layout<'_>)
                 (Level::Warning, format!("it was {was}, and neither its image nor its settings change"), was)
             })
         };
-        let (level, why, meant) = objection(service, port, layout).or_else(of_settings).or_else(of_change)?;
+        let sure = objection(service, port, layout)
+            .or_else(of_settings)
+            .or_else(|| left(service, old.map(|old| old.service), port, layout));
+        let may_be_repair = sure.is_none();
+        let (level, why, meant) = sure.or_else(of_change)?;
         let text = format!("The labels send requests to port {port} of {name}, but {why}.");
-        let remedy = format!(
-            "{} get 502 unless it listens on {port}. Otherwise write {meant} in {}.",
-            routed.requests(),
-            declared.label
-        );
+        let (requests, label) = (routed.requests(), &declared.label);
+        let remedy = match may_be_repair {
+            true => format!(
+                "{requests} get 502 on one of the two ports. If they fail now, this is the repair. If they work, write {meant} in {label}."
+            ),
+            false => format!("{requests} get 502 unless it listens on {port}. Otherwise write {meant} in {label}."),
+        };
         let keys = ["deploy", "labels", &declared.label];
         Some(layout.finding(&KIND, level, service, &keys, (text, remedy)).about(&format!("label {port}")))
     })
 }
 
-/// A published port that leads to another port of the same program, or whose two numbers are swapped.
+/// A published port that leads to another port of the same program, or to one that the program leaves, or whose two numbers are swapped.
 fn of_ports(service: &ServiceCreate, before: &Layout<'_>, layout: &Layout<'_>) -> Option<ReportedFinding> {
     let old = before.service(full_name(service)).filter(|old| listening::is_same_program(old, service));
     listening::published(service).filter(|port| port.protocol == TransportProtocol::Tcp).find_map(|port| {
@@ -114,7 +144,10 @@ fn of_ports(service: &ServiceCreate, before: &Layout<'_>, layout: &Layout<'_>) -
                 format!("it was {was}, and neither its image nor its settings change"),
                 format!("{published}:{was}"),
             ),
-            _ => return None,
+            Some(_) | None => {
+                let (_, why, meant) = left(service, before.service(full_name(service)), target, layout)?;
+                (why, format!("{published}:{meant}"))
+            }
         };
         let text = format!("Port {published} leads to port {target} of {}, but {why}.", layout.name(service));
         let remedy = format!(
@@ -146,7 +179,9 @@ fn of_call(
             .filter(|_| is_same && !ports.contains(&port) && !is_confirmed(callee, port, layout))?;
         Some((Level::Warning, format!("it was {was}, and {} does not change", layout.name(callee)), was))
     };
-    let (level, why, meant) = objection(callee, port, layout).or_else(of_change)?;
+    let (level, why, meant) = objection(callee, port, layout)
+        .or_else(of_change)
+        .or_else(|| left(callee, before.service(full_name(callee)), port, layout))?;
     let text = format!("{} names port {port} of {}, but {why}.", call.place(layout), layout.name(callee));
     let remedy = format!(
         "Services reach each other on the port of the container: write {meant}, unless it listens on {port}."

@@ -1,0 +1,31 @@
+//! A service gets another user, and its files keep their owner.
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::words::plain;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "user-changes",
+    level: Level::Warning,
+    topic: Topic::Settings,
+    meaning: "a service with data in a local volume or host path gets another `user` than root, who may not own the files",
+    find: |evidence| deployed::each(evidence, find),
+};
+
+fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let [old, new] = [service.old_container()?, service.container()]
+        .map(|container| container.user.split(':').next().unwrap_or_default());
+    if ["", "0", "root"].contains(&new) || !service.prepared.unknown.differ(old, new) {
+        return None;
+    }
+    let kept = service.lasting_mounts().into_iter().find(|kept| kept.place.is_local())?;
+    let writer =
+        if old.is_empty() { "the user of its image".to_owned() } else { format!("user {}", plain(old)) };
+    let text = format!(
+        "{} now runs as user {}, but {writer} has written its files in {}.",
+        service.name,
+        plain(new),
+        kept.place
+    );
+    let why = "Docker does not change their owner. Check that the new user may write there.";
+    Some(service.finding(&KIND, text, &[why]).at_keys(&["user"]))
+}

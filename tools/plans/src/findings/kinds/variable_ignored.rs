@@ -1,0 +1,126 @@
+//! A variable changes that an image reads only when it creates its data.
+use sim_core::model::ContainerSpec;
+use sim_core::model::setup::image_name;
+
+use crate::dump::has_digest;
+use crate::findings::commands::{self, file_name};
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::places::{Place, contains};
+use crate::findings::versions::shown;
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::words::list;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "variable-ignored",
+    level: Level::Warning,
+    topic: Topic::Settings,
+    meaning: "a user, password or database name changes that the image reads only when it starts without data, such as `POSTGRES_PASSWORD`",
+    find: |evidence| deployed::each(evidence, find),
+};
+
+/// Images that set up their data in the same way.
+struct Family {
+    /// The last parts of their names.
+    images: &'static str,
+    /// The folder that has their data, or a folder with it.
+    folder: &'static str,
+    /// What they read only then. Each may also end in `_FILE`.
+    variables: &'static str,
+}
+
+const FAMILIES: [Family; 6] = [
+    Family {
+        images: "postgres postgis pgvector pgvecto-rs timescaledb",
+        folder: "/var/lib/postgresql",
+        variables: "POSTGRES_DB POSTGRES_USER POSTGRES_PASSWORD POSTGRES_INITDB_ARGS POSTGRES_HOST_AUTH_METHOD",
+    },
+    Family {
+        images: "mysql mariadb percona percona-server",
+        folder: "/var/lib/mysql",
+        variables: "MYSQL_DATABASE MYSQL_USER MYSQL_PASSWORD MYSQL_ROOT_PASSWORD MYSQL_ROOT_HOST MARIADB_DATABASE \
+                    MARIADB_USER MARIADB_PASSWORD MARIADB_ROOT_PASSWORD MARIADB_ROOT_HOST",
+    },
+    Family {
+        images: "mongo percona-server-mongodb",
+        folder: "/data/db",
+        variables: "MONGO_INITDB_DATABASE MONGO_INITDB_ROOT_USERNAME MONGO_INITDB_ROOT_PASSWORD",
+    },
+    Family {
+        images: "rabbitmq",
+        folder: "/var/lib/rabbitmq",
+        variables: "RABBITMQ_DEFAULT_USER RABBITMQ_DEFAULT_PASS RABBITMQ_DEFAULT_VHOST",
+    },
+    Family {
+        images: "influxdb",
+        folder: "/var/lib/influxdb2",
+        variables: "DOCKER_INFLUXDB_INIT_USERNAME DOCKER_INFLUXDB_INIT_PASSWORD DOCKER_INFLUXDB_INIT_ORG \
+                    DOCKER_INFLUXDB_INIT_BUCKET DOCKER_INFLUXDB_INIT_RETENTION DOCKER_INFLUXDB_INIT_ADMIN_TOKEN",
+    },
+    Family {
+        images: "grafana grafana-oss grafana-enterprise",
+        folder: "/var/lib/grafana",
+        variables: "GF_SECURITY_ADMIN_USER GF_SECURITY_ADMIN_PASSWORD",
+    },
+];
+
+fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let (old, new) = (service.old_container()?, service.container());
+    let image = shown(&new.image);
+    let is_own =
+        |family: &&Family| family.images.split(' ').any(|name| name == file_name(image_name(&image)));
+    // Another entry point may apply the variables at each start.
+    let family = FAMILIES.iter().find(is_own).filter(|_| new.command.is_empty())?;
+    let place = lasting_data(service, family)?;
+    let names =
+        family.variables.split_whitespace().flat_map(|name| [name.to_owned(), format!("{name}_FILE")]);
+    let changed: Vec<String> = names.filter(|name| changes(service, old, name)).collect();
+    let (first, name) = (changed.first()?, service.name);
+    let (change, them) = if changed.len() == 1 { ("changes", "it") } else { ("change", "them") };
+    let text = format!(
+        "{} of {name} {change}, but {image} reads {them} only when it starts without data.",
+        list(&changed)
+    );
+    let why = format!(
+        "What is in {place} stays as it is, and clients with a new name or password fail. Make the same change inside {name}, \
+         unless you have done so."
+    );
+    Some(service.finding(&KIND, text, &[&why]).at_keys(&["environment", first]))
+}
+
+/// Where the new task finds the data of the old one.
+fn lasting_data(service: &Deployed<'_>, family: &Family) -> Option<Place> {
+    let (old, new) = (service.old_container()?, service.container());
+    let is_per_hostname = service.behaviour(service.after).is_some_and(|data| data.per_hostname);
+    let keeps_hostname =
+        old.hostname == new.hostname && !new.hostname.is_empty() && !new.hostname.contains(".Task.ID");
+    if is_per_hostname && !keeps_hostname || value(old, "PGDATA") != value(new, "PGDATA") {
+        return None;
+    }
+    let is_described = !service.data_paths(service.after).is_empty();
+    let mut mounts = service.lasting_mounts().into_iter();
+    let kept = mounts
+        .find(|kept| kept.is_declared || !is_described && contains(family.folder, &kept.mount.target))?;
+    Some(kept.place)
+}
+
+fn value<'a>(container: &'a ContainerSpec, name: &str) -> Option<&'a str> {
+    commands::variables(container).find(|(own, _)| *own == name).map(|(_, value)| value)
+}
+
+/// The value of a variable, or the name of the secret if it names the file of one.
+fn source<'a>(container: &'a ContainerSpec, name: &str) -> Option<&'a str> {
+    let value = value(container, name)?;
+    if !name.ends_with("_FILE") {
+        return Some(value);
+    }
+    let mut secrets = container.secrets.iter();
+    let secret = secrets
+        .find(|secret| secret.target.as_ref().is_some_and(|own| file_name(&own.name) == file_name(value)));
+    secret.map(|secret| secret.name.as_str())
+}
+
+fn changes(service: &Deployed<'_>, old: &ContainerSpec, name: &str) -> bool {
+    source(old, name).zip(source(service.container(), name)).is_some_and(|(old, new)| {
+        !(has_digest(old) && service.is_unknown(new)) && service.prepared.unknown.differ(old, new)
+    })
+}
