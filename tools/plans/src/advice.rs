@@ -20,10 +20,12 @@ pub(crate) use self::files::Files;
 use self::files::{Edited, Unwritten};
 use self::remedy::{Drafter, Remedy, must_run_once};
 use self::search::Impact;
-use self::trial::{Candidate, Verdict};
+use self::trial::{Candidate, Goal, Verdict};
+use crate::findings::data::{is_overlap, is_overlap_in_update};
 use crate::findings::{Evidence, Finding, Level, ReportedFinding, full_name, kinds};
 use crate::fix::{AppliedAdvice, FixedFiles};
 use crate::plan::Runs;
+use crate::trial::End;
 use crate::words::full_list;
 
 /// Settings that help together.
@@ -53,6 +55,11 @@ pub struct Setting {
 }
 
 impl Setting {
+    /// True if it sets a label of the service.
+    pub(crate) fn is_label(&self) -> bool {
+        self.path.starts_with(LABELS)
+    }
+
     /// Its keys below the service. The name of a label is one key, although it has dots.
     pub(crate) fn keys(&self) -> Vec<&str> {
         keys_of(&self.path)
@@ -82,8 +89,7 @@ pub(crate) fn in_short(settings: &[Setting]) -> String {
 struct Case {
     /// Its index.
     finding: usize,
-    /// The impact that a remedy has to halve. None if the service only has to converge.
-    before: Option<Impact>,
+    goal: Goal,
     alternatives: Vec<Remedy>,
     alone: Vec<(String, SimDuration)>,
     /// What remains if the label for the proxy is deployed before the release.
@@ -105,7 +111,7 @@ pub(crate) fn add_to(
         let cases: Vec<&Case> = cases.iter().filter(|case| round < case.alternatives.len()).collect();
         let candidates: Vec<Candidate<'_>> = cases
             .iter()
-            .map(|case| Candidate { remedy: &case.alternatives[round], before: case.before })
+            .map(|case| Candidate { remedy: &case.alternatives[round], goal: case.goal })
             .collect();
         let tried = trial::together(evidence, findings, files, &candidates, is_for_files);
         let mut applied = Vec::new();
@@ -139,6 +145,12 @@ pub(crate) fn add_to(
         let result = |edited: Edited| FixedFiles { files: edited.files, applied, version: edited.version };
         fixed = fixed.or(tried.edited.filter(|_| is_for_files).map(result));
     }
+    for finding in findings.iter_mut().filter(|own| own.advice.is_empty() && is_overlap_in_update(own, runs))
+    {
+        let untried =
+            "With `order: stop-first`, the old task ends before the new one starts, at the price of a pause.";
+        finding.reasons.push(untried.to_owned());
+    }
     findings
         .iter_mut()
         .filter(|finding| finding.is_about_requests())
@@ -152,23 +164,33 @@ pub(crate) fn in_words(settings: &[Setting]) -> String {
     settings.collect::<Vec<_>>().join(", ")
 }
 
-/// At most one for each service. A task without a node comes first, since it is the cause of any outage.
+/// At most one for each service. A task without a node comes first, since it is the cause of any outage. Requests are not
+/// saved for a service whose tasks share data.
 fn cases(findings: &[ReportedFinding], runs: &Runs<'_>) -> Vec<Case> {
-    let (mut stuck, mut losing) = (Vec::new(), Vec::new());
+    let (mut stuck, mut losing, mut sharing) = (Vec::new(), Vec::new(), Vec::new());
+    let overlaps: Vec<&ReportedFinding> = findings.iter().filter(|own| is_overlap(own, runs)).collect();
     for (index, finding) in findings.iter().enumerate() {
         let Some(name) = finding.service.as_deref() else { continue };
         let service = full_name(runs, name);
-        let is_known = stuck.iter().chain(&losing).any(|(_, known)| *known == service);
+        let is_known = stuck.iter().chain(&losing).chain(&sharing).any(|(_, known)| *known == service);
         if is_known || finding.level == Level::Note || runs.prepared.accepts(name, finding.code) {
             continue;
         }
         if !finding.nodes.is_empty() {
             stuck.push((index, service));
+        } else if overlaps.iter().any(|overlap| overlap.service == finding.service) {
+            // Only an update that replaces tasks shows what stop-first costs.
+            let is_updated = runs
+                .of(&service)
+                .any(|run| run.replaced > 0 || matches!(run.end, End::Paused | End::RolledBack));
+            if is_updated && is_overlap_in_update(finding, runs) {
+                sharing.push((index, service));
+            }
         } else if finding.is_about_requests() && Impact::worst_of(&runs.outcomes, &service).loses_requests() {
             losing.push((index, service));
         }
     }
-    if stuck.is_empty() && losing.is_empty() {
+    if stuck.is_empty() && losing.is_empty() && sharing.is_empty() {
         return Vec::new();
     }
     let drafter = Drafter::new(runs);
@@ -178,19 +200,28 @@ fn cases(findings: &[ReportedFinding], runs: &Runs<'_>) -> Vec<Case> {
         let alternatives = rules.into_iter().filter_map(|rule| drafter.remedy(service, &[rule])).collect();
         cases.push(Case {
             finding: *finding,
-            before: None,
+            goal: Goal::Convergence,
             alternatives,
+            alone: Vec::new(),
+            with_label_first: None,
+        });
+    }
+    for (finding, service) in &sharing {
+        cases.push(Case {
+            finding: *finding,
+            goal: Goal::OneWriter,
+            alternatives: drafter.stop_first(service).into_iter().collect(),
             alone: Vec::new(),
             with_label_first: None,
         });
     }
     let services: Vec<&str> = losing.iter().map(|(_, service)| service.as_str()).collect();
     for ((finding, service), search) in losing.iter().zip(search::against_outage(&drafter, &services)) {
-        let before = Some(Impact::worst_of(&runs.outcomes, service));
+        let goal = Goal::Half(Impact::worst_of(&runs.outcomes, service));
         let alternatives = search.best().cloned().into_iter().collect();
         cases.push(Case {
             finding: *finding,
-            before,
+            goal,
             alternatives,
             alone: search.alone(),
             with_label_first: Some(search.best_impact()),
@@ -206,7 +237,7 @@ fn explain_late_label(impact: Impact) -> String {
         "hardly any request fails"
     };
     format!(
-        "Traefik reads lbswarm only at its next poll. With that label deployed before the release, {result} (tried)."
+        "Traefik reads lbswarm only at its next poll, so deploy that label first, on its own: then {result} (tried)."
     )
 }
 

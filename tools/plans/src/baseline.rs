@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use scenarios::advice::keeps_data;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{ResolveImage, STACK_IMAGE_LABEL, StackDeploy};
 use sim_core::model::setup::{ImageProfile, ImageSetup};
@@ -12,6 +13,7 @@ use sim_core::model::{HostId, ServiceSpec};
 
 use crate::accept::Accepted;
 use crate::fields::{Change, Field};
+use crate::findings::data::is_overlap_in_update;
 use crate::findings::{Evidence, Level, ReportedFinding, Topic, full_name, kinds};
 use crate::inputs::Gaps;
 use crate::plan::{self, Action, Runs, ServicePlan};
@@ -55,6 +57,7 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
     let prepared = prepare(runs, &released);
     let mut baseline = Runs { prepared: &prepared, outcomes: Vec::new(), tick: runs.tick };
     let all = if released.is_empty() { 1 } else { runs.outcomes.len() };
+    let mut standing = Vec::new();
     for count in [FIRST_RUNS.min(all), all] {
         let seeds = baseline.outcomes.len() as u64 + 1..=count as u64;
         let mut outcomes = baseline.all(seeds.map(|seed| baseline.trial(seed)).collect());
@@ -62,7 +65,7 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
         let services = outcomes.iter_mut().flat_map(|outcome| outcome.services.values_mut());
         services.for_each(|service| service.previous = None);
         baseline.outcomes.extend(outcomes);
-        let standing = findings_of(&baseline, &released);
+        standing = findings_of(&baseline, &released);
         for finding in findings.iter_mut().filter(|finding| is_open(finding)) {
             finding.is_new = match finding.is_passing {
                 true => is_worsened(finding, evidence, &baseline),
@@ -77,6 +80,7 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
     for finding in findings {
         // A deployment that changes nothing does no harm, so what is standing must not decide its verdict.
         if !finding.is_new && evidence.services.iter().all(ServicePlan::stays) {
+            finding.is_dormant = finding.level != Level::Note;
             finding.level = Level::Note;
         }
         if !finding.is_new && finding.level == Level::Problem && finding.topic() == Some(Topic::Data) {
@@ -85,8 +89,34 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
         if is_open(finding) && finding.is_passing {
             let comparison = with_old_settings(finding, &baseline);
             finding.reasons.extend(comparison);
+            let is_own = |old: &&ReportedFinding| old.service == finding.service;
+            let had_overlap = standing.iter().filter(is_own).any(|old| is_overlap_in_update(old, &baseline));
+            if had_overlap && only_stops_first(finding, evidence) {
+                excuse(finding);
+            }
         }
     }
+}
+
+/// True if a service with data changes its update order, and neither has fewer tasks nor replaces more at once.
+fn only_stops_first(finding: &ReportedFinding, evidence: &Evidence<'_>) -> bool {
+    let Some(service) = service_of(finding, evidence) else { return false };
+    let changes = |path: &str| service.fields.iter().any(|field| field.path == path);
+    let specs = seen(finding, evidence.runs).into_iter().filter_map(|run| run.after.as_ref());
+    changes("deploy.update_config.order")
+        && service.stopped == 0
+        && (service.before() == 1 || !changes("deploy.update_config.parallelism"))
+        && specs.take(1).any(|spec| keeps_data(&evidence.runs.prepared.setup, spec))
+}
+
+/// Makes a note of the pause that keeps two tasks off the same data.
+fn excuse(finding: &mut ReportedFinding) {
+    let until = finding.until.as_ref().map(|until| format!(", {until}")).unwrap_or_default();
+    finding.text = format!(
+        "With stop-first, the old and the new task no longer write at once. A pause is the price of safe data. {}{until}.",
+        finding.text.trim_end_matches('.')
+    );
+    finding.level = Level::Note;
 }
 
 /// False for what only this very change can cause, and for an update of a running service that fails.

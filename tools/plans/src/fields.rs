@@ -53,8 +53,13 @@ impl Change {
 pub(crate) struct Items<'a> {
     pub(crate) added: Vec<&'a str>,
     pub(crate) removed: Vec<&'a str>,
+    /// Those of the removed ones that are added again with [`RENEWED`].
+    pub(crate) edited: Vec<&'a str>,
     pub(crate) kept: usize,
 }
+
+/// What follows the name of a config or secret whose unknown part is taken to change with its content.
+pub(crate) const RENEWED: &str = " (new)";
 
 impl Field {
     /// Its printable values before and after, each if it exists.
@@ -74,6 +79,11 @@ impl Field {
         let items = Items {
             added: new.difference(&old).copied().collect(),
             removed: old.difference(&new).copied().collect(),
+            edited: old
+                .difference(&new)
+                .copied()
+                .filter(|old| new.contains(&*format!("{old}{RENEWED}")))
+                .collect(),
             kept: old.intersection(&new).count(),
         };
         // An item may only have been repeated.

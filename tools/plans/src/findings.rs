@@ -1,7 +1,7 @@
 //! What a deployment does to the users of the services, and what else an operator should know before it.
 mod causes;
 mod commands;
-mod data;
+pub(crate) mod data;
 mod deployed;
 pub(crate) mod kinds;
 mod places;
@@ -94,6 +94,10 @@ pub struct ReportedFinding {
     pub diff: Option<String>,
     /// True if it is about requests that fail, or a service that is down, only while tasks are replaced.
     pub(crate) is_passing: bool,
+    /// What ends such a harm, in a few words: `until Traefik's next poll`.
+    pub(crate) until: Option<String>,
+    /// True if it is a note only because the deployment changes nothing.
+    pub(crate) is_dormant: bool,
     /// The keys that lead to that line, from the top of the file.
     pub(crate) keys: Vec<String>,
     /// What tells it from other findings of its kind and service, such as a port or the name of a volume.
@@ -131,6 +135,8 @@ impl From<Finding> for ReportedFinding {
             at: None,
             diff: None,
             is_passing: false,
+            until: None,
+            is_dormant: false,
             keys,
             subject: String::new(),
         }

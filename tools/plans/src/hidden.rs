@@ -2,10 +2,13 @@
 use std::collections::BTreeSet;
 
 use sim_core::model::command::ServiceCreate;
+use sim_core::model::spec::MountKind;
 use sim_core::model::template::{self, TemplateError, TemplateValues};
-use sim_core::model::{ContainerSpec, Labels};
+use sim_core::model::{ContainerSpec, ExtendedFact, Labels, ProxyFact, ProxyProblem, Setup};
+use sim_core::record::Recording;
 use stacks::{ErrorKind, StackError, StackFile};
 
+use crate::dump::{readable_place, readable_setting};
 use crate::findings::Finding;
 use crate::question::Prepared;
 use crate::words::plain;
@@ -23,7 +26,35 @@ impl Masks {
         let deploys = std::iter::once(&prepared.deploy).chain(&prepared.was);
         let existing = prepared.setup.initial.existing.services.iter();
         let existing = existing.flat_map(|service| std::iter::once(&service.create).chain(&service.previous));
-        Masks::of_services(deploys.flat_map(|deploy| &deploy.services).chain(existing))
+        let services = deploys.flat_map(|deploy| &deploy.services).chain(existing);
+        let mut masks = Masks::of_services(services.clone());
+        services.for_each(|create| masks.add_places(&create.spec.task.container, &prepared.setup));
+        masks
+    }
+
+    /// The values that the proxies of a run have complained about. Other complaints quote only names.
+    pub(crate) fn of_proxies(recording: &Recording) -> Self {
+        let mut masks = Masks(BTreeSet::new());
+        for record in recording.extended_facts() {
+            if let ExtendedFact::Proxy(ProxyFact::Notices { problem, name, .. }) = &record.fact
+                && [ProxyProblem::InvalidValue, ProxyProblem::NotSimulated].contains(problem)
+            {
+                let shown = plain(&readable_setting(name, HIDDEN));
+                masks.0.insert((format!("\"{name}\""), format!("\"{shown}\"")));
+            }
+        }
+        masks
+    }
+
+    /// The paths and addresses that come from the options of volume drivers.
+    fn add_places(&mut self, container: &ContainerSpec, setup: &Setup) {
+        for mount in container.mounts.iter().filter(|mount| mount.kind == MountKind::Volume) {
+            let (_, place) = mount.place(setup);
+            let readable = readable_place(&place);
+            if place != mount.source && readable != place {
+                self.0.insert((place.clone(), format!("{readable}{HIDDEN}")));
+            }
+        }
     }
 
     pub(crate) fn of_services<'a>(services: impl Iterator<Item = &'a ServiceCreate>) -> Self {

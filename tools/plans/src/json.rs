@@ -73,6 +73,7 @@ impl PlanReport {
                 "known_images": self.known_images,
             },
             "services": plan.services.iter().map(|own| service(self, own)).collect::<Vec<_>>(),
+            "intended_services": self.intended.iter().map(|own| service(self, own)).collect::<Vec<_>>(),
             "new_networks": plan.new_networks,
             "ignored_keys": plan.ignored_keys,
             "findings": self.findings.iter().map(|own| finding(self, own)).collect::<Vec<_>>(),

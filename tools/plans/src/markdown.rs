@@ -5,8 +5,8 @@ use crate::fields::Field;
 use crate::findings::{Level, ReportedFinding};
 use crate::plan::{Action, Plan, ServicePlan};
 use crate::report::{PlanReport, PlanSet};
-use crate::text::findings::{Group, own_reasons, place, sentence, yaml};
-use crate::text::services::{FIELDS_MAX, SERVICES_MAX};
+use crate::text::findings::{Group, folded, own_reasons, place, sentence, yaml};
+use crate::text::services::{FIELDS_MAX, INTENDED, SERVICES_MAX};
 use crate::text::standing::grouped;
 use crate::text::{basis, details, summary};
 use crate::words::{list, plain};
@@ -85,7 +85,7 @@ impl PlanSet {
 
 /// The most detailed comment that fits.
 fn comment(head: &str, reports: &[&PlanReport], most: Detail, body: impl Fn(Detail) -> String) -> String {
-    let sentences = basis::sentences(reports);
+    let sentences = basis::sentences(reports, false);
     let mut last: Vec<String> =
         sentences.iter().take(SENTENCES_MAX).map(|own| escape(&shortened(own))).collect();
     if sentences.len() > SENTENCES_MAX {
@@ -115,7 +115,8 @@ fn comment(head: &str, reports: &[&PlanReport], most: Detail, body: impl Fn(Deta
 /// The verdict.
 fn title(report: &PlanReport) -> String {
     let (plan, stack) = (&report.plan, escape(&shortened(&plain(&report.plan.stack))));
-    let problem = report.news().find(|finding| finding.level == Level::Problem);
+    let news = folded(report, report.news());
+    let problem = news.iter().find(|finding| finding.level == Level::Problem);
     match (problem, report.all_clear()) {
         (Some(finding), _) => {
             format!("{stack}: {}", escape(&shortened(sentence(report, finding).trim_end_matches('.'))))
@@ -126,8 +127,9 @@ fn title(report: &PlanReport) -> String {
 }
 
 fn body(report: &PlanReport, detail: Detail) -> String {
-    let mut text = if detail >= Detail::Table { table(&report.plan) } else { String::new() };
-    let news: Vec<&ReportedFinding> = report.news().collect();
+    let mut text = if detail >= Detail::Table { table(report) } else { String::new() };
+    let news = folded(report, report.news());
+    let news: Vec<&ReportedFinding> = news.iter().collect();
     if detail >= Detail::Reasons {
         text.extend(Group::all(&news).iter().map(|group| paragraph(report, group)));
     } else {
@@ -178,13 +180,13 @@ fn kinds(reports: &[&PlanReport], names_max: usize) -> String {
 }
 
 /// The services that change.
-fn table(plan: &Plan) -> String {
-    let listed: Vec<&ServicePlan> =
-        plan.services.iter().filter(|service| service.action != Action::None).collect();
+fn table(report: &PlanReport) -> String {
+    let listed = report.changed_services();
     if listed.is_empty() {
         return String::new();
     }
-    let mut text = "| service | tasks | change |\n|---|---|---|\n".to_owned();
+    let mut text = if report.intended.is_empty() { String::new() } else { format!("{INTENDED}\n\n") };
+    text.push_str("| service | tasks | change |\n|---|---|---|\n");
     for service in listed.iter().take(SERVICES_MAX) {
         let change = match service.action {
             Action::Create => escape(&service.placement_lines().join("; ")),

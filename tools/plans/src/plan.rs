@@ -13,6 +13,7 @@ use crate::advice;
 use crate::assumption::Assumption;
 use crate::baseline;
 use crate::fields::{Field, differences};
+use crate::findings::kinds::refused;
 use crate::findings::{self, Evidence, Finding, Level};
 use crate::hidden::Masks;
 use crate::inputs::{self, Inputs};
@@ -371,6 +372,7 @@ pub fn plan_report(
     let mut report = PlanReport {
         findings,
         fixed,
+        intended: refused::intended(&runs),
         against_bad_release,
         known_images,
         assumptions,

@@ -5,7 +5,7 @@ use crate::advice::Setting;
 use crate::assumption::Assumption;
 use crate::findings::{Level, ReportedFinding, Topic};
 use crate::fix::FixedFiles;
-use crate::plan::{Plan, ServicePlan, Verdict};
+use crate::plan::{Action, Plan, ServicePlan, Verdict};
 
 /// The answer of [`plan_report`](crate::plan_report). All formats are printed from it.
 #[derive(Clone, Debug)]
@@ -17,6 +17,8 @@ pub struct PlanReport {
     pub findings: Vec<ReportedFinding>,
     /// The images of the stack that were described by [known images](scenarios::known_images).
     pub known_images: Vec<String>,
+    /// If docker refuses an edited config or secret: what the rest of the files would do to the services.
+    pub(crate) intended: Vec<ServicePlan>,
     /// The settings with which a service loses no requests if its new image is missing or broken.
     pub(crate) against_bad_release: BTreeMap<String, Vec<Setting>>,
     /// The files with its advice, if they were asked for and any can be written.
@@ -38,6 +40,7 @@ impl PlanReport {
             findings: plan.findings.iter().cloned().map(ReportedFinding::from).collect(),
             known_images: Vec::new(),
             fixed: None,
+            intended: Vec::new(),
             against_bad_release: BTreeMap::new(),
             assumptions: Vec::new(),
             requested: None,
@@ -72,6 +75,12 @@ impl PlanReport {
     /// True if anything changes, docker refuses the stack, or there is a new finding.
     pub(crate) fn has_news(&self) -> bool {
         self.plan.changes() || self.is_refused() || self.news().next().is_some()
+    }
+
+    /// The rows of its table.
+    pub(crate) fn changed_services(&self) -> Vec<&ServicePlan> {
+        let all = if self.intended.is_empty() { &self.plan.services } else { &self.intended };
+        all.iter().filter(|service| service.action != Action::None).collect()
     }
 
     pub(crate) fn is_refused(&self) -> bool {

@@ -28,7 +28,7 @@ impl PlanReport {
     #[must_use]
     pub fn to_text(&self, with_details: bool) -> Text {
         let mut text = self.body(with_details);
-        last_lines(&mut text, &[self]);
+        last_lines(&mut text, &[self], with_details);
         text
     }
 
@@ -36,7 +36,7 @@ impl PlanReport {
         let mut text = Text::new();
         text.push(Tone::Heading, self.heading());
         text.end_line();
-        services::table(&self.plan, with_details, &mut text);
+        services::table(self, with_details, &mut text);
         findings::print(self, &self.news().collect::<Vec<_>>(), with_details, &mut text);
         let lines = self.closing_lines();
         if !lines.is_empty() {
@@ -74,13 +74,13 @@ impl PlanSet {
             text.end_line();
             paragraph(&mut text, &line, 0);
         }
-        last_lines(&mut text, &self.reports.iter().collect::<Vec<_>>());
+        last_lines(&mut text, &self.reports.iter().collect::<Vec<_>>(), with_details);
         text
     }
 }
 
-fn last_lines(text: &mut Text, reports: &[&PlanReport]) {
-    let lines = wrap(&basis::sentences(reports).join(" "), WIDTH);
+fn last_lines(text: &mut Text, reports: &[&PlanReport], with_details: bool) {
+    let lines = wrap(&basis::sentences(reports, with_details).join(" "), WIDTH);
     if !lines.is_empty() {
         text.end_line();
     }

@@ -29,6 +29,7 @@ pub(crate) use self::start::Starts;
 pub(crate) use self::traffic::Asked;
 use self::traffic::Senders;
 use crate::assumed;
+use crate::hidden::Masks;
 use crate::words::belongs;
 
 /// How long a service must have all its tasks before it counts as converged.
@@ -237,8 +238,10 @@ fn story(mut recording: Recording, first_fact: usize, start: SimTime) -> String 
     // The plan has its own summary of failed requests.
     recording.facts.retain(|record| !matches!(record.fact, Fact::RequestsFailed(_)));
     // Only a part of a story leaves out the remarks on what proxies did earlier.
-    match recording.extended_facts().first().is_some_and(|record| record.time < start) {
+    let mut story = match recording.extended_facts().first().is_some_and(|record| record.time < start) {
         true => reports::story_between(&recording, start, SimTime::FAR_FUTURE).to_string(),
         false => reports::story(&recording).to_string(),
-    }
+    };
+    Masks::of_proxies(&recording).apply(&mut story);
+    story
 }

@@ -185,6 +185,12 @@ impl<'a> Drafter<'a> {
         let image = &spec.task.container.image;
         let starts_slowly = !setup.images.profile(image, HostId(0)).server.listens_after.is_zero()
             || !setup.extensions().needs_of(image).start.is_empty();
+        // Any other advice would keep two tasks on the data, perhaps for longer.
+        let overlaps =
+            spec.update.unwrap_or_default().order == UpdateOrder::StartFirst && keeps_data(setup, spec);
+        if overlaps && symptom != Symptom::Unschedulable {
+            return Vec::new();
+        }
         let is_worth_trying = |rule: &&Rule| {
             let is_for_outage = rule.symptom == Some(Symptom::Outage);
             let is_safe = if rule.data_risk == DataRisk::Concurrency {
@@ -200,6 +206,13 @@ impl<'a> Drafter<'a> {
             is_safe && (rule.symptom == Some(symptom) || is_for_outage && symptom == Symptom::BadRelease)
         };
         RULES.iter().filter(is_worth_trying).filter(|rule| self.remedy(service, &[rule]).is_some()).collect()
+    }
+
+    /// The remedy that stops each old task first. None if the service does that already.
+    pub(super) fn stop_first(&self, service: &str) -> Option<Remedy> {
+        let mut rules = self.rules(service, Symptom::Unschedulable);
+        rules.retain(|rule| sets(rule, ServiceOption::UpdateOrder));
+        self.remedy(service, &[*rules.first()?])
     }
 
     /// True if a service may use a database, whose schema a new version can change.

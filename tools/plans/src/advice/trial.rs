@@ -5,7 +5,8 @@ use super::Advice;
 use super::files::{Edited, Files, Patch, Unwritten};
 use super::remedy::{Remedy, with_remedies};
 use super::search::{Impact, last_seeds};
-use crate::findings::{Evidence, ReportedFinding, Topic};
+use crate::findings::data::is_overlap;
+use crate::findings::{Evidence, Level, ReportedFinding, Topic};
 use crate::plan::{self, Runs};
 use crate::question::Prepared;
 use crate::trial::ServiceOutcome;
@@ -16,8 +17,18 @@ const ATTEMPTS_MAX: usize = 3;
 /// A remedy on trial.
 pub(super) struct Candidate<'a> {
     pub(super) remedy: &'a Remedy,
-    /// The impact that it has to halve. None if the service only has to converge.
-    pub(super) before: Option<Impact>,
+    pub(super) goal: Goal,
+}
+
+/// What a remedy has to achieve.
+#[derive(Clone, Copy)]
+pub(super) enum Goal {
+    /// The service converges.
+    Convergence,
+    /// It halves this impact.
+    Half(Impact),
+    /// No two tasks have the same data open. Failed requests are the price.
+    OneWriter,
 }
 
 /// What has become of a remedy.
@@ -58,21 +69,31 @@ pub(super) fn together(
         let prepared = prepare(evidence.runs.prepared, files, edited.as_ref(), remedies);
         let has_proxy = tried.iter().any(|(index, _)| candidates[*index].remedy.is_behind_proxy);
         let runs = run(evidence.runs, &prepared, last_seeds(evidence.runs, has_proxy));
-        let added = added_findings(evidence, findings, &runs);
         let is_about = |finding: &ReportedFinding, index: usize| {
             finding.service.as_ref() == Some(&candidates[index].remedy.name)
         };
+        let mut added = findings_of(evidence, &runs);
+        let overlapping: Vec<String> =
+            added.iter().filter(|own| is_overlap(own, &runs)).filter_map(|own| own.service.clone()).collect();
+        let is_price = |finding: &ReportedFinding| {
+            let mut own = tried.iter().map(|(index, _)| *index).filter(|index| is_about(finding, *index));
+            finding.is_about_requests() && own.any(|index| matches!(candidates[index].goal, Goal::OneWriter))
+        };
+        added.retain(|finding| !is_known(finding, findings) && !is_price(finding));
         // Any of the remedies may have caused a finding about another service.
         let of_others =
             added.iter().find(|finding| tried.iter().all(|(index, _)| !is_about(finding, *index)));
         open.clear();
         for (index, _) in &tried {
-            let Candidate { remedy, before } = candidates[*index];
+            let Candidate { remedy, goal } = candidates[*index];
             let impact = Impact::worst_of(&runs.outcomes, &remedy.service);
-            let helps = before.map_or(!impact.is_stuck, |before| {
+            let helps = match goal {
+                Goal::Convergence => !impact.is_stuck,
                 // The search has seen it halve the impact once the proxy has read its label.
-                if remedy.has_label() { impact.is_below(before) } else { impact.halves(before) }
-            });
+                Goal::Half(before) if remedy.has_label() => impact.is_below(before),
+                Goal::Half(before) => impact.halves(before),
+                Goal::OneWriter => !impact.is_stuck && !overlapping.contains(&remedy.name),
+            };
             match added.iter().find(|finding| is_about(finding, *index)).or(of_others) {
                 _ if !helps => {}
                 Some(finding) => verdicts[*index] = Verdict::Brings(finding.text.clone()),
@@ -116,21 +137,27 @@ pub(super) fn run<'a>(runs: &Runs<'a>, prepared: &'a Prepared, seeds: impl Itera
     other
 }
 
-/// The findings of other runs that the plan does not have. What remains of a loss of requests is not another finding.
+fn findings_of(evidence: &Evidence<'_>, runs: &Runs<'_>) -> Vec<ReportedFinding> {
+    Evidence { runs, services: &plan::services(runs), is_new: evidence.is_new }.findings()
+}
+
+/// The findings of other runs that the plan does not have.
 pub(super) fn added_findings(
     evidence: &Evidence<'_>,
     known: &[ReportedFinding],
     runs: &Runs<'_>,
 ) -> Vec<ReportedFinding> {
-    let mut findings = Evidence { runs, services: &plan::services(runs), is_new: evidence.is_new }.findings();
-    let covers = |old: &ReportedFinding, new: &ReportedFinding| {
+    findings_of(evidence, runs).into_iter().filter(|new| !is_known(new, known)).collect()
+}
+
+/// True if the plan has a finding of other runs. What remains of a loss of requests is not another finding.
+fn is_known(new: &ReportedFinding, known: &[ReportedFinding]) -> bool {
+    known.iter().filter(|old| old.service == new.service).any(|old| {
         let is_same = (old.code, &old.subject) == (new.code, &new.subject);
-        let is_remainder =
-            old.is_about_requests() && new.topic() == Some(Topic::Requests) && new.level < old.level;
-        old.service == new.service && (is_same && new.level <= old.level || is_remainder)
-    };
-    findings.retain(|new| !known.iter().any(|old| covers(old, new)));
-    findings
+        let is_excused = old.is_passing && old.level == Level::Note;
+        let is_remainder = is_excused || old.is_about_requests() && new.level < old.level;
+        is_same && new.level <= old.level || new.topic() == Some(Topic::Requests) && is_remainder
+    })
 }
 
 /// A remedy with the worst that its runs have shown.

@@ -220,7 +220,12 @@ fn volume_option(name: &str, value: &str, digest: &str) -> Option<String> {
 
 /// True for a path or an address without a login or options. It may have a template.
 fn is_place(value: &str) -> bool {
-    value.chars().all(|c| c.is_alphanumeric() || "/:._-{} ".contains(c))
+    readable_place(value) == value
+}
+
+/// The beginning of a path or an address, up to where a login or options may begin.
+pub(crate) fn readable_place(value: &str) -> &str {
+    &value[..value.find(|c: char| !c.is_alphanumeric() && !"/:._-{} ".contains(c)).unwrap_or(value.len())]
 }
 
 /// The readable beginning of the error of a task, with its exit code.

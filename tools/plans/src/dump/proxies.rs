@@ -156,6 +156,21 @@ pub(crate) fn is_readable_label(name: &str, value: &str) -> bool {
     Readers::default().label(name, value, HIDDEN).is_some_and(|shown| shown == value)
 }
 
+/// What a proxy quotes of a flag, a label or a rule, with `hidden` in place of what may be secret.
+pub(crate) fn readable_setting(text: &str, hidden: &str) -> String {
+    if let Some((name, value)) = text.strip_prefix("--").and_then(|flag| flag.split_once('=')) {
+        return format!("--{name}={}", if is_readable_flag(name, value) { value } else { hidden });
+    }
+    let is_name = text.chars().all(|c| c.is_ascii_alphanumeric() || "._-@[]".contains(c))
+        && (["traefik.", "caddy", "labels.", "docker.", "--"].iter().any(|start| text.starts_with(start))
+            || ["@file", "@docker", "@swarm", "@internal"].iter().any(|end| text.ends_with(end))
+            || text == "lbswarm");
+    match is_name {
+        true => text.to_owned(),
+        false => rule(text, hidden).map_or_else(|| hidden.to_owned(), |rule| rule.replace(HIDDEN, hidden)),
+    }
+}
+
 /// A rule without the arguments of other functions than [`RULE_FUNCTIONS`]. None if it is not made of functions.
 fn rule(text: &str, digest: &str) -> Option<String> {
     let (mut shown, mut rest, mut digest, mut is_readable) = (String::new(), text, Some(digest), false);

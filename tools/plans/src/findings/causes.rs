@@ -1,10 +1,11 @@
 //! The causes of findings, in the terms of the stack file.
 use reports::proxy_sentence;
+use sim_core::kernel::SimDuration;
 use sim_core::model::{Failure, HostId, ProxyProblem, PublishMode, ServiceMode, UpdateOrder};
 
 use crate::assumed::proxy_name;
 use crate::plan::{Action, Runs, ServicePlan};
-use crate::trial::{Cause, Obstacle, ServiceOutcome, WayOutcome};
+use crate::trial::{Cause, End, Obstacle, ServiceOutcome, WayOutcome};
 use crate::users::{Route, Way};
 use crate::words::{key, list, plain, span};
 
@@ -37,8 +38,48 @@ pub(super) fn of_outage(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOu
             update.parallelism
         ));
     }
+    reasons.extend(wait_for_check(runs, seen).map(|wait| {
+        format!(
+            "A new task counts as running only after its first health check, which comes after {} (healthcheck.interval).",
+            span(wait)
+        )
+    }));
     reasons.extend(of_loss(runs, service, seen));
     reasons
+}
+
+/// The interval of a health check, if waiting for the first one is most of the time without a task.
+fn wait_for_check(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<SimDuration> {
+    const DEFAULT_INTERVAL: SimDuration = SimDuration::from_secs(30);
+    let container = &seen.after.as_ref().filter(|_| seen.end == End::Converged)?.task.container;
+    let image = runs.prepared.setup.images.profile(&container.image, HostId(0));
+    let checks = || container.health.iter().chain(&image.health.check);
+    let is_on = checks().find_map(|check| check.test.first()).is_some_and(|kind| kind != "NONE");
+    // In a start period, checks have another interval.
+    let has_start_period = checks().any(|check| check.start_period.is_some_and(|period| !period.is_zero()));
+    let interval = checks().find_map(|check| check.interval.filter(|interval| !interval.is_zero()));
+    let (interval, (_, down)) = (interval.unwrap_or(DEFAULT_INTERVAL), seen.down?);
+    (is_on && !has_start_period && interval <= down && down < interval.times(2)).then_some(interval)
+}
+
+/// What users wait for, in a few words.
+pub(super) fn until(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<String> {
+    if let Some(wait) = wait_for_check(runs, seen) {
+        return Some(format!("until the first health check, after {}", span(wait)));
+    }
+    let way = seen.worst_way();
+    let route = way.and_then(|way| way.source.route()).filter(|route| !route.poll.is_zero());
+    match (way.and_then(|way| way.causes.first()), route) {
+        (Some(Cause::StillListed | Cause::NotListed), Some(route)) => {
+            Some(format!("until {}'s next poll", name_of_proxy(&runs.prepared.deploy.stack, route)))
+        }
+        (Some(Cause::Other(Failure::NotListening)), _) => Some("until the new task listens".to_owned()),
+        _ => seen.down.map(|_| "until a new task runs".to_owned()),
+    }
+}
+
+fn name_of_proxy(stack: &str, route: &Route) -> String {
+    plain(if route.is_assumed { proxy_name(route.kind) } else { key(stack, &route.proxy) })
 }
 
 /// Which requests fail, and why.
@@ -74,7 +115,7 @@ pub(super) fn of_loss(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutc
 
 /// The part of a proxy in failed requests.
 fn at_proxy(stack: &str, service: &ServicePlan, route: &Route, way: &WayOutcome) -> Vec<String> {
-    let proxy = plain(if route.is_assumed { proxy_name(route.kind) } else { key(stack, &route.proxy) });
+    let proxy = name_of_proxy(stack, route);
     let poll = span(route.poll);
     let mut reasons = Vec::new();
     if route.poll.is_zero() {

@@ -1,9 +1,11 @@
 //! What the runs have shown about the data of a service.
 use sim_core::DataNote;
-use sim_core::model::DataCertainty;
+use sim_core::model::setup::SecondWriter;
+use sim_core::model::{DataCertainty, DataEvent, UpdateOrder};
 
-use super::{Kind, ReportedFinding, how_often};
-use crate::plan::ServicePlan;
+use super::kinds::{data_damaged, data_unusable, two_on_one_volume};
+use super::{Kind, ReportedFinding, full_name, how_often};
+use crate::plan::{Runs, ServicePlan};
 use crate::trial::ServiceOutcome;
 
 /// What the new tasks have found in their volumes, in all runs.
@@ -18,6 +20,28 @@ fn is_about_data(note: &DataNote) -> bool {
 /// True if a run has shown this harm.
 pub(super) fn has_shown(seen: &[&ServiceOutcome], harm: fn(&DataNote) -> Option<&'static str>) -> bool {
     notes(seen).any(|note| harm(note).is_some())
+}
+
+/// True for a finding about several tasks that have the same data open.
+pub(crate) fn is_overlap(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
+    let is_locked = |note: &DataNote| {
+        matches!(note.fact.event, DataEvent::SecondWriter { outcome: Some(SecondWriter::Fails), .. })
+    };
+    let has_met_lock = |name: &String| {
+        runs.of(&full_name(runs, name)).flat_map(|run| &run.data).any(|(note, _)| is_locked(note))
+    };
+    [two_on_one_volume::KIND.code, data_damaged::KIND.code].contains(&finding.code)
+        || finding.code == data_unusable::KIND.code && finding.service.as_ref().is_some_and(has_met_lock)
+}
+
+/// True if `start-first` causes such an overlap, or may do so.
+pub(crate) fn is_overlap_in_update(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
+    let name = full_name(runs, finding.service.as_deref().unwrap_or_default());
+    let specs = runs.prepared.deploy.services.iter().map(|create| &create.spec);
+    let mut own = specs.filter(|spec| spec.annotations.name == name);
+    is_overlap(finding, runs)
+        && finding.subject != two_on_one_volume::REPLICAS
+        && own.any(|spec| spec.update.unwrap_or_default().order == UpdateOrder::StartFirst)
 }
 
 /// A finding for a harm that a run has shown. The first such run gives the details. `harm` says what the service does.

@@ -97,7 +97,7 @@ fn rename_edited(
     let edited: Vec<String> = edited.map(|(name, _)| name.clone()).collect();
     let subjects: Vec<String> = edited.iter().map(|name| unknown.show(name)).collect();
     let renamed = |name: String| {
-        let new = unknown.fitted("", &format!("{name} (new)"), "");
+        let new = unknown.fitted("", &format!("{name}{}", crate::fields::RENEWED), "");
         (name, new)
     };
     rename(objects, &edited.into_iter().map(renamed).collect());

@@ -111,7 +111,10 @@ pub(crate) fn restore(report: &mut PlanReport, unknown: &Unknown) {
     }
     let show = |text: &mut String| *text = unknown.show(text);
     let plan = &mut report.plan;
-    plan.services.iter_mut().for_each(|service| restore_service(service, unknown));
+    plan.services
+        .iter_mut()
+        .chain(&mut report.intended)
+        .for_each(|service| restore_service(service, unknown));
     let reported = report.findings.iter_mut().map(|reported| &mut reported.finding);
     plan.findings.iter_mut().chain(reported).for_each(|finding| restore_finding(finding, unknown));
     report.findings.iter_mut().filter_map(|finding| finding.at.as_mut()).for_each(|at| show(&mut at.excerpt));

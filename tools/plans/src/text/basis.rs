@@ -3,30 +3,109 @@ use std::collections::BTreeSet;
 
 use reports::counted;
 
+use crate::assumption::Assumption;
+use crate::findings::{Level, ReportedFinding, Topic};
+use crate::inputs::shown::merged;
 use crate::report::PlanReport;
 use crate::words::{list, plain};
 
-/// What plans for one cluster rest on. Each sentence is there once.
-pub(crate) fn sentences(reports: &[&PlanReport]) -> Vec<String> {
+/// The most characters of the names of unknown values without details.
+const NAMES_WIDTH: usize = 45;
+
+/// What plans for one cluster rest on. Each sentence is there once. Without details, there are only the unknowns and the
+/// assumptions that bear on a printed figure or finding.
+pub(crate) fn sentences(reports: &[&PlanReport], with_details: bool) -> Vec<String> {
     let tried: Vec<&PlanReport> =
         reports.iter().copied().filter(|report| report.plan.basis.runs > 0).collect();
-    let mut sentences: Vec<String> = inputs(&tried).into_iter().collect();
-    if tried.iter().any(|report| report.plan.basis.assumes_pull) {
+    let assumes_pull = tried.iter().any(|report| report.plan.basis.assumes_pull);
+    let assumptions = merged(reports);
+    let mut sentences: Vec<String> = Vec::new();
+    if with_details {
         let has_known_images = tried.iter().any(|report| !report.known_images.is_empty());
         let programs = if has_known_images { "unknown programs" } else { "programs" };
-        sentences.push(format!("Assumed: a pull takes 5 s, and {programs} listen at once."));
+        sentences.extend(inputs(&tried));
+        sentences.extend(
+            assumes_pull.then(|| format!("Assumed: a pull takes 5 s, and {programs} listen at once.")),
+        );
+        sentences.extend(assumptions.into_iter().map(|assumption| assumption.text));
+        return distinct(sentences);
     }
+    let says_something = |report: &&PlanReport| {
+        report.plan.changes() || report.is_refused() || report.news().any(|own| own.level != Level::Note)
+    };
+    let has_answer = reports.iter().any(says_something);
+    sentences.extend(inputs(&tried).filter(|_| has_answer));
+    sentences.extend(assumptions.iter().filter_map(unknown));
+    let printed = reports
+        .iter()
+        .flat_map(|report| report.news().chain(report.standing().filter(|finding| finding.is_passing)));
+    let printed: Vec<&ReportedFinding> = printed.collect();
+    let pull = assumes_pull.then(|| "pulls take 5 s".to_owned());
+    let phrases = pull.into_iter().chain(assumptions.iter().filter_map(|own| phrase(own, reports, &printed)));
+    let phrases = distinct(phrases.collect());
+    if has_answer && !phrases.is_empty() {
+        sentences.push(format!("Assumed: {} (--details).", phrases.join("; ")));
+    }
+    distinct(sentences)
+}
+
+fn distinct(mut texts: Vec<String>) -> Vec<String> {
     let mut seen = BTreeSet::new();
-    let texts = crate::inputs::shown::merged(reports).into_iter().map(|assumption| assumption.text);
-    sentences.extend(texts.filter(|text| seen.insert(text.clone())));
-    sentences
+    texts.retain(|text| seen.insert(text.clone()));
+    texts
+}
+
+/// The sentence of an assumption about what the inputs leave open. None for other assumptions.
+fn unknown(assumption: &Assumption) -> Option<String> {
+    let names = &assumption.subjects;
+    let width = |count: &usize| names[..*count].iter().map(|name| name.len() + 2).sum::<usize>();
+    let shown = (2..=names.len()).take_while(|count| width(count) <= NAMES_WIDTH).last().unwrap_or(1);
+    match assumption.code {
+        "unknown" if shown < names.len() => {
+            Some(format!("Unknown: {} and {} more.", names[..shown].join(", "), names.len() - shown))
+        }
+        "unknown" | "unknown-tag" | "uncompared-values" => Some(assumption.text.clone()),
+        _ => None,
+    }
+}
+
+/// An assumption in a few words. None unless something that is printed depends on it.
+fn phrase(assumption: &Assumption, reports: &[&PlanReport], printed: &[&ReportedFinding]) -> Option<String> {
+    let subjects = &assumption.subjects;
+    let about = |topic: Topic| printed.iter().filter(move |finding| finding.topic() == Some(topic));
+    let lacks_node = printed.iter().any(|finding| !finding.nodes.is_empty());
+    let those = |is_meant: &dyn Fn(&String) -> bool| {
+        let names: Vec<&String> = subjects.iter().filter(|name| is_meant(name)).collect();
+        (!names.is_empty()).then(|| list(&names))
+    };
+    match assumption.code {
+        "start" => {
+            let services = || reports.iter().flat_map(|report| &report.plan.services);
+            let images = those(&|image| services().any(|own| own.image == *image && !own.stays()))?;
+            Some(format!("the usual behaviour of {images}"))
+        }
+        "calls" => {
+            let called = those(&|name| about(Topic::Requests).any(|own| own.service.as_ref() == Some(name)))?;
+            Some(format!("calls to {called}"))
+        }
+        "proxy" => (about(Topic::Requests).chain(about(Topic::Reachability)).next())
+            .map(|_| "a proxy in another stack".to_owned()),
+        "node-labels" if lacks_node => Some(format!("few nodes with {}", list(subjects))),
+        "resources" if lacks_node => Some(format!("nodes with {}", list(subjects))),
+        "placement" => Some(format!("the nodes of {} meet the new constraints", list(subjects))),
+        "unknown-name" => Some("edited configs and secrets get new names".to_owned()),
+        "unknown-replicas" => Some(format!("one replica of {}", list(subjects))),
+        _ => None,
+    }
 }
 
 /// None if nothing was simulated.
 fn inputs(reports: &[&PlanReport]) -> Option<String> {
     let bases = || reports.iter().map(|report| &report.plan.basis);
     let first = bases().next()?;
-    let cluster = match (&first.cluster, first.age_seconds) {
+    let dump =
+        first.cluster.as_deref().map(|name| if name == "-" { "the dump on standard input" } else { name });
+    let cluster = match (dump, first.age_seconds) {
         (Some(name), Some(age)) => format!("{} ({} old)", plain(name), format_age(age)),
         (Some(name), None) => plain(name),
         (None, _) => {
@@ -36,10 +115,6 @@ fn inputs(reports: &[&PlanReport]) -> Option<String> {
         }
     };
     let mut parts = vec![cluster, counted(bases().map(|basis| basis.runs as u64).sum(), "run")];
-    let rates: BTreeSet<u64> = bases().flat_map(|basis| basis.load.iter().copied()).collect();
-    if !rates.is_empty() {
-        parts.push(format!("{} requests/s", list(&rates.iter().map(u64::to_string).collect::<Vec<_>>())));
-    }
     if !first.has_requests {
         parts.push("no requests, because the cluster is large".to_owned());
     }

@@ -4,7 +4,7 @@ use reports::{Table, Text, Tone, counted, plural};
 use super::paragraph;
 use super::standing::by_kind;
 use crate::advice::{Advice, Setting};
-use crate::findings::{Level, ReportedFinding};
+use crate::findings::{Level, ReportedFinding, Topic, kinds};
 use crate::report::PlanReport;
 use crate::words::{WIDTH, list, plain, span, wrap};
 
@@ -47,33 +47,71 @@ impl<'a> Group<'a> {
         let finding = self.0[0];
         let were_sent = self.0.iter().all(|finding| report.was_sent_requests(finding.service.as_deref()));
         let service = finding.service.as_deref().unwrap_or_default();
+        let is_price = finding.topic() == Some(Topic::Data);
+        let impact =
+            |advice| if is_price { price(advice, were_sent) } else { remaining_impact(advice, were_sent) };
+        // A proxy reads a label too late for the deployment that brings it.
+        let has_label = advice.settings.iter().any(Setting::is_label) && advice.lost > 0;
+        let tried = if has_label { "tried in one deployment with this change" } else { "tried" };
         if self.0.len() > 1 {
             let all = self.0.iter().flat_map(|finding| &finding.advice);
             let worst = all.max_by_key(|advice| (advice.silence, advice.lost)).unwrap_or(advice);
-            return format!("Add to each of them (tried: {}):", remaining_impact(worst, were_sent));
+            return format!("Add to each of them ({tried}: {}):", impact(worst));
         }
         let before = report.plan.services.iter().find(|plan| plan.name == service && plan.converges);
         let (before, took) = (before.map(|plan| span(plan.took.1)), span(advice.took));
         let instead = before.filter(|before| *before != took).map(|before| format!(" instead of {before}"));
-        let result = format!(
-            "{}, the update takes {took}{}",
-            remaining_impact(advice, were_sent),
-            instead.unwrap_or_default()
-        );
+        let result = format!("{}, the update takes {took}{}", impact(advice), instead.unwrap_or_default());
         match finding.diff {
-            Some(_) => format!("This helps (tried: {result}):"),
-            None => format!("Add to services.{service} (tried: {result}):"),
+            Some(_) if is_price => format!("This keeps the tasks apart ({tried}: {result}):"),
+            Some(_) => format!("This helps ({tried}: {result}):"),
+            None => format!("Add to services.{service} ({tried}: {result}):"),
         }
     }
+}
+
+/// The findings to print. Failed requests that only follow from a failed update are a reason of the finding about that.
+pub(crate) fn folded<'a>(
+    report: &PlanReport,
+    findings: impl Iterator<Item = &'a ReportedFinding>,
+) -> Vec<ReportedFinding> {
+    let has_failed = |finding: &ReportedFinding| {
+        report.service(finding.service.as_deref()).is_some_and(|service| !service.converges)
+    };
+    let mut all: Vec<ReportedFinding> = findings.cloned().collect();
+    for index in (0..all.len()).rev() {
+        let effect = &all[index];
+        if !effect.is_about_requests() || !effect.advice.is_empty() || !has_failed(effect) {
+            continue;
+        }
+        let is_cause = |other: &ReportedFinding| {
+            (other.topic() == Some(Topic::Rollout) || other.code == kinds::data_unusable::KIND.code)
+                && other.service == effect.service
+                && other.level >= effect.level
+        };
+        if let Some(cause) = all.iter().position(is_cause) {
+            let harm = format!("{}.", first_sentence(&effect.text));
+            all[cause].reasons.insert(0, harm);
+            all.remove(index);
+        }
+    }
+    all
+}
+
+/// The first sentence of a text, without its full stop.
+pub(super) fn first_sentence(text: &str) -> &str {
+    text.split_once(". ").map_or(text, |(first, _)| first).trim_end_matches('.')
 }
 
 /// Prints findings, each group after an empty line.
 pub(super) fn print(report: &PlanReport, findings: &[&ReportedFinding], with_details: bool, text: &mut Text) {
     let (groups_max, members_max) =
         if with_details { (usize::MAX, usize::MAX) } else { (GROUPS_MAX, MEMBERS_MAX) };
+    let findings = folded(report, findings.iter().copied());
+    let findings: Vec<&ReportedFinding> = findings.iter().collect();
     let mut left_out: Vec<&ReportedFinding> = Vec::new();
     let mut follows_note = false;
-    for (index, mut group) in Group::all(findings).into_iter().enumerate() {
+    for (index, mut group) in Group::all(&findings).into_iter().enumerate() {
         if index >= groups_max {
             left_out.extend(group.0);
             continue;
@@ -243,6 +281,15 @@ fn remaining_impact(advice: &Advice, were_sent: bool) -> String {
         (_, true, lost) => format!("{} {}", counted(lost, "request"), plural(lost, "fails", "fail")),
         (true, false, _) => format!("all requests still fail for {}", span(advice.silence)),
         (false, false, _) => format!("it is still down for {}", span(advice.silence)),
+    }
+}
+
+/// What a piece of advice that protects data costs.
+fn price(advice: &Advice, were_sent: bool) -> String {
+    match (advice.silence.is_zero(), were_sent) {
+        (true, _) => remaining_impact(advice, were_sent),
+        (false, true) => format!("all requests then fail for {}", span(advice.silence)),
+        (false, false) => format!("it is then down for {}", span(advice.silence)),
     }
 }
 

@@ -1,8 +1,9 @@
 //! The table of the services that change.
-use reports::{Table, Text, Tone, counted};
+use reports::{Table, Text, Tone, counted, plural};
 
-use crate::fields::{Change, Field};
-use crate::plan::{Action, Plan, ServicePlan};
+use crate::fields::{Change, Field, RENEWED};
+use crate::plan::{Action, ServicePlan};
+use crate::report::PlanReport;
 use crate::words::{WIDTH, list};
 
 /// How many settings of a service are listed without details.
@@ -10,10 +11,12 @@ pub(crate) const FIELDS_MAX: usize = 6;
 /// How many services are listed without details.
 pub(crate) const SERVICES_MAX: usize = 60;
 
-pub(super) fn table(plan: &Plan, with_details: bool, text: &mut Text) {
+/// What introduces the table if docker refuses the deployment.
+pub(crate) const INTENDED: &str = "If docker accepted the files, this would change:";
+
+pub(super) fn table(report: &PlanReport, with_details: bool, text: &mut Text) {
     const GAP: usize = 3;
-    let changed: Vec<&ServicePlan> =
-        plan.services.iter().filter(|service| service.action != Action::None).collect();
+    let changed = report.changed_services();
     if changed.is_empty() {
         return;
     }
@@ -49,6 +52,10 @@ pub(super) fn table(plan: &Plan, with_details: bool, text: &mut Text) {
             counted((changed.len() - listed.len()) as u64, "more service")
         ));
     }
+    if !report.intended.is_empty() {
+        text.plain(INTENDED);
+        text.end_line();
+    }
     text.end_line();
     text.append(table.to_text());
 }
@@ -63,9 +70,13 @@ impl ServicePlan {
             Action::Orphan => return format!("{} kept", counted(self.kept, "task")),
             Action::Update | Action::None => {}
         }
+        if !self.converges && self.stopped > 0 && self.replaced + self.new == 0 {
+            let stop = plural(self.stopped, "stops", "stop");
+            return format!("{} of {} {stop}, no new one runs", self.stopped, counted(all, "task"));
+        }
         let mut parts = Vec::new();
         let has_new_task_spec = self.fields.iter().any(|field| field.replaces_tasks);
-        if self.replaced > 0 || has_new_task_spec {
+        if self.replaced > 0 || has_new_task_spec && self.stopped == 0 {
             let pace = match self.parallelism {
                 _ if all < 2 || !has_new_task_spec || self.replaced == 0 => String::new(),
                 1 => ", one by one".to_owned(),
@@ -126,12 +137,17 @@ impl Field {
     /// `web:1.4 -> web:1.5`, `added: s_golf`, or just `changed`. `value` formats each value.
     pub(crate) fn description(&self, arrow: &str, value: fn(&str) -> String) -> String {
         let Some((old, new)) = &self.values else { return self.change.name().to_owned() };
-        match (self.change, self.items().filter(|items| items.kept > 0)) {
+        match (self.change, self.items().filter(|items| items.kept + items.edited.len() > 0)) {
             (Change::Added, _) => format!("added: {}", value(new)),
             (Change::Removed, _) => format!("removed (was {})", value(old)),
             (Change::Changed, None) => format!("{} {arrow} {}", value(old), value(new)),
             (Change::Changed, Some(items)) => {
-                let parts = [("added", items.added), ("removed", items.removed)];
+                let is_other =
+                    |item: &&str| !items.edited.contains(&item.strip_suffix(RENEWED).unwrap_or(item));
+                let [added, removed] =
+                    [&items.added, &items.removed].map(|all| all.iter().copied().filter(is_other).collect());
+                let parts: [(&str, Vec<&str>); 3] =
+                    [("new content", items.edited.clone()), ("added", added), ("removed", removed)];
                 let parts = parts.iter().filter(|(_, items)| !items.is_empty());
                 let parts = parts.map(|(verb, items)| format!("{verb}: {}", value(&items.join(", "))));
                 parts.collect::<Vec<_>>().join("; ")

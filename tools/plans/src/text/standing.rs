@@ -2,62 +2,61 @@
 use reports::{counted, plural};
 use sim_core::kernel::SimDuration;
 
-use super::findings::sentence;
+use super::findings::first_sentence;
 use super::summary::ASSUMED_TIMES;
 use crate::advice::in_short;
 use crate::findings::{Level, ReportedFinding, Topic, kinds};
-use crate::plan::{Action, ServicePlan};
+use crate::plan::ServicePlan;
 use crate::report::PlanReport;
 use crate::what_if::{self, WhatIf};
-use crate::words::{full_list, span};
+use crate::words::{full_list, list, span};
 
-/// The most standing findings of one part that get their sentence. Others are named by kind and service.
-const SENTENCES_MAX: usize = 2;
+/// The most kinds of standing findings that one part of the line names.
+const KINDS_MAX: usize = 3;
 
-/// All standing findings together. None if there are none.
+/// The standing findings that matter for this change. None if there are none.
 pub(super) fn line(report: &PlanReport) -> Option<String> {
+    let matters = |finding: &&ReportedFinding| finding.level != Level::Note || finding.is_dormant;
     let (passing, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
-        report.standing().partition(|finding| finding.is_passing);
-    let (data, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
+        report.standing().filter(matters).partition(|finding| finding.is_passing);
+    let (data, mut others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
         others.into_iter().partition(|finding| finding.topic() == Some(Topic::Data));
+    let changes = report.plan.changes();
+    others.retain(|own| report.service(own.service.as_deref()).map_or(changes, |service| !service.stays()));
     let opening = if data.is_empty() { "As before" } else { "Also as before" };
     let parts = [
         (!passing.is_empty()).then(|| format!("As with any update: {}.", interruptions(report, &passing))),
         remedies(&passing),
-        part(report, "As before, data is at risk", &data),
-        part(report, opening, &others),
+        part("As before, data is at risk", &data, if changes { KINDS_MAX } else { 1 }),
+        part(opening, &others, KINDS_MAX),
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
-    (!parts.is_empty()).then(|| parts.join(" "))
+    let has_diff = passing.iter().chain(&data).any(|finding| finding.diff.is_some());
+    let flags = if has_diff { "--details, --fix" } else { "--details" };
+    (!parts.is_empty()).then(|| format!("{} ({flags})", parts.join(" ")))
 }
 
 /// What was tried against interruptions and saves all requests.
 fn remedies(findings: &[&ReportedFinding]) -> Option<String> {
-    let advised = || {
-        let advised = findings.iter().filter_map(|finding| Some((finding.advice.first()?, *finding)));
-        advised.filter(|(advice, _)| advice.lost == 0)
-    };
-    let remedies = advised().map(|(advice, finding)| (in_short(&advice.settings), finding));
+    let advised = findings.iter().filter_map(|finding| Some((finding.advice.first()?, *finding)));
+    let remedies = advised
+        .filter(|(advice, _)| advice.lost == 0)
+        .map(|(advice, finding)| (in_short(&advice.settings), finding));
     let clause = |(settings, own): (String, Vec<&ReportedFinding>)| {
-        format!("with {settings}, no request to {} fails", full_list(&names(&own)))
+        format!("with {settings}, no request to {} fails", list(&names(&own)))
     };
     let clauses: Vec<String> = grouped(remedies).into_iter().map(clause).collect();
-    let flags =
-        if advised().any(|(_, finding)| finding.diff.is_some()) { "--details, --fix" } else { "--details" };
-    (!clauses.is_empty()).then(|| format!("Tried: {} ({flags}).", clauses.join("; ")))
+    (!clauses.is_empty()).then(|| format!("Tried: {}.", clauses.join("; ")))
 }
 
 /// `db and worker restart (...); some requests to web fail`
 fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
-    let is_outage = |finding: &&ReportedFinding| finding.code == kinds::outage::KIND.code;
     let is_restart = |finding: &&ReportedFinding| {
         let service = report.service(finding.service.as_deref());
         service.is_some_and(|service| service.before() == 1 && service.replaced == 1 && service.fewest == 0)
     };
     let (restarts, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
         findings.iter().copied().partition(is_restart);
-    let (outages, losses): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
-        others.into_iter().partition(is_outage);
     let up_to = |findings: &[&ReportedFinding]| {
         let times = findings.iter().filter_map(|finding| finding.times);
         let longest = times.map(|(from, to)| to.as_nanos().saturating_sub(from.as_nanos())).max();
@@ -75,36 +74,39 @@ fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
             true => format!("at least as long as {they} to start"),
             false => up_to(&restarts),
         };
-        clauses.push(format!("{} {verb} (one replica{each}; down {time})", full_list(&names(&restarts))));
+        clauses.push(format!("{} {verb} (one replica{each}; down {time})", list(&names(&restarts))));
     }
-    if !outages.is_empty() {
-        let is = plural(names(&outages).len() as u64, "is", "are");
-        clauses.push(format!("{} {is} down {}", full_list(&names(&outages)), up_to(&outages)));
-    }
-    if !losses.is_empty() {
-        clauses.push(format!("some requests to {} fail {}", full_list(&names(&losses)), up_to(&losses)));
+    let kind = |finding: &ReportedFinding| {
+        let is_measured = report.was_sent_requests(finding.service.as_deref());
+        (finding.code == kinds::outage::KIND.code, is_measured, finding.until.clone())
+    };
+    for ((is_outage, is_measured, until), own) in grouped(others.into_iter().map(|own| (kind(own), own))) {
+        let (services, time) = (list(&names(&own)), up_to(&own));
+        let until = until.map(|until| format!(", {until}")).unwrap_or_default();
+        clauses.push(match (is_outage, is_measured) {
+            (true, true) => format!("requests to {services} fail {time}{until}"),
+            (true, false) => format!("no task of {services} runs {time}{until}"),
+            (false, _) => format!("some requests to {services} fail {time}{until}"),
+        });
     }
     clauses.join("; ")
 }
 
-/// A sentence for each of the worst kinds, and the names of the others.
-fn part(report: &PlanReport, opening: &str, findings: &[&ReportedFinding]) -> Option<String> {
-    let (mut told, mut others): (Vec<&ReportedFinding>, _) = (Vec::new(), Vec::new());
-    for &finding in findings {
-        let service = report.service(finding.service.as_deref());
-        let is_grave = matches!(finding.topic(), Some(Topic::Data | Topic::Rollout));
-        let is_at_stake = service.is_none_or(|own| own.action == Action::Update && is_grave);
-        let has_room = told.len() < SENTENCES_MAX && told.iter().all(|other| other.code != finding.code);
-        match has_room && (finding.level == Level::Problem || is_at_stake) {
-            true => told.push(finding),
-            false => others.push(finding),
-        }
-    }
-    let mut sentences: Vec<String> = told.iter().map(|finding| sentence(report, finding)).collect();
-    if !others.is_empty() {
-        let also = if sentences.is_empty() { "" } else { "Also " };
-        sentences.push(format!("{also}{}.", by_kind(&others)));
-    }
+/// The first finding of each of the worst kinds in short, and the number of the others.
+fn part(opening: &str, findings: &[&ReportedFinding], kinds_max: usize) -> Option<String> {
+    let kinds = grouped(findings.iter().map(|finding| (finding.code, *finding)));
+    let sentence = |(_, own): &(&str, Vec<&ReportedFinding>)| {
+        let first = first_sentence(&own[0].text);
+        let first = first.split_once(": ").map_or(first, |(start, _)| start);
+        let more =
+            if own.len() > 1 { format!(", and {} more like it", own.len() - 1) } else { String::new() };
+        let remedy = own[0].advice.first().filter(|_| own.len() == 1 && own[0].topic() == Some(Topic::Data));
+        let remedy = remedy.map(|advice| format!("; {} prevents that", in_short(&advice.settings)));
+        format!("{first}{more}{}.", remedy.unwrap_or_default())
+    };
+    let mut sentences: Vec<String> = kinds.iter().take(kinds_max).map(sentence).collect();
+    let rest: u64 = kinds.iter().skip(kinds_max).map(|(_, own)| own.len() as u64).sum();
+    sentences.extend((rest > 0).then(|| format!("And {}.", counted(rest, "other finding"))));
     (!sentences.is_empty()).then(|| format!("{opening}: {}", sentences.join(" ")))
 }
 

@@ -5,7 +5,7 @@ use super::standing;
 use crate::findings::{Level, ReportedFinding, Topic, kinds};
 use crate::plan::{Action, ServicePlan};
 use crate::report::{PlanReport, PlanSet};
-use crate::words::{full_list, list, plain, spans};
+use crate::words::{full_list, list, plain, span, spans};
 
 /// What follows a figure that rests on times which no input gives.
 pub(super) const ASSUMED_TIMES: &str = "(assumed pull and start times)";
@@ -16,7 +16,7 @@ impl PlanReport {
         let plan = &self.plan;
         let stack = plain(&plan.stack);
         let number = |action| plan.services.iter().filter(|service| service.action == action).count() as u64;
-        if self.is_refused() && !plan.changes() {
+        if self.is_refused() && (!plan.changes() || !self.intended.is_empty()) {
             return format!("{stack} cannot be deployed.");
         }
         if plan.is_new {
@@ -77,7 +77,9 @@ impl PlanReport {
         let least = moving.iter().map(|service| service.took.0).max().unwrap_or_default();
         let most = moving.iter().map(|service| service.took.1).max().unwrap_or_default();
         let is_assumed = moving.iter().any(|service| self.assumed_times.contains(&service.name));
-        let time = format!("{} {}", spans(least, most), if is_assumed { ASSUMED_TIMES } else { "" });
+        let is_open = least.as_secs() == 0 && most.as_secs() > 0;
+        let range = if is_open { format!("up to {}", span(most)) } else { spans(least, most) };
+        let time = format!("{range} {}", if is_assumed { ASSUMED_TIMES } else { "" });
         let time = time.trim_end();
         let converges = moving.iter().all(|service| service.converges);
         if self.plan.is_new && converges {

@@ -14,6 +14,7 @@ use super::progress::{
 };
 use super::{NodeMemory, Obstacle, Refusal, RequestLoss, Trial, WayOutcome};
 use crate::assumed::as_written;
+use crate::fields::differences;
 use crate::plan::runs_once;
 use crate::words::belongs;
 
@@ -256,7 +257,12 @@ impl Deployed<'_> {
 
         // The deployment is not to blame for a service that was stuck before and that it leaves alone.
         let after = as_written(&service.spec);
-        let is_untouched = before.is_some_and(|before| !before.has_converged && before.spec == after);
+        // Docker may have stored the same settings with other defaults or another digest.
+        let is_same = |old: &ServiceSpec| {
+            *old == *after
+                || gone + added == 0 && differences(old, &after, &|id| format!("{id:?}")).is_empty()
+        };
+        let is_untouched = before.is_some_and(|before| !before.has_converged && is_same(&before.spec));
         let end = if is_untouched { End::Converged } else { self.end(service, store) };
         let eligible = || eligible_nodes(service, store, self.trial.seed);
         let (fewest, down) = counts.since(service.id, self.start, self.cluster.now());

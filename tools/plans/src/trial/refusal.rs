@@ -2,7 +2,9 @@
 use std::fmt;
 
 use sim_core::model::ConstraintError;
-use sim_core::model::details::{CommandDetails, DockerError, ErrorReason, ObjectChange};
+use sim_core::model::details::{
+    Action, CommandDetails, DockerError, ErrorKind, ErrorReason, ObjectChange, ObjectKind,
+};
 
 /// A deployment that docker has given up. Displayed as docker's errors, without the prefixes of the daemon and of gRPC.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,6 +18,15 @@ pub(crate) enum Refusal {
 impl Refusal {
     pub(crate) fn of(details: &CommandDetails) -> Self {
         Refusal::Errors { errors: details.errors.clone(), done: details.changes.clone() }
+    }
+
+    /// The update of a config or secret that docker has refused, since only their labels can change.
+    pub(crate) fn edit(&self) -> Option<&ObjectChange> {
+        let Refusal::Errors { errors, .. } = self else { return None };
+        let invalid = errors.iter().filter(|error| error.kind == ErrorKind::Invalid);
+        let mut attempts = invalid.filter_map(|error| error.attempt.as_ref());
+        attempts
+            .find(|attempt| attempt.action == Action::Update && matches!(attempt.kind, ObjectKind::File(_)))
     }
 
     /// What to do about it, if docker's message does not say.

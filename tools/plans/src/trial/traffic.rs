@@ -96,8 +96,13 @@ impl Senders {
             if is_needed && (*count <= WAYS_MAX || matches!(source.way, Way::Port(_))) {
                 let heir = successor.filter(|_| !kept.contains(&(address(source), &source.service)));
                 let service = heir.map_or(&source.service, |heir| &heir.service).clone();
+                let mut way = source.way.clone();
+                // The proxy sends the same requests to the port that the new labels name.
+                if let (Way::Route(route), Some(new)) = (&mut way, successor.and_then(|new| new.route())) {
+                    route.target = new.target;
+                }
                 senders.push(Sender {
-                    source: Source { service, way: source.way.clone() },
+                    source: Source { service, way },
                     former: source.service.clone(),
                     asked: if successor.is_some() { Asked::Always } else { Asked::Before },
                 });

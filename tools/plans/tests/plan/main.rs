@@ -7,6 +7,7 @@ mod long;
 mod one_sided;
 mod output;
 mod reach;
+mod reading;
 mod rules;
 mod secrets;
 mod settings;

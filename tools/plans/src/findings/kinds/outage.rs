@@ -46,6 +46,7 @@ pub(super) fn outage(
     };
     let mut finding = KIND.finding(Some(name), text);
     finding.reasons = causes::of_outage(runs, service, worst);
+    finding.until = causes::until(runs, worst);
     rollout::mark_assumed_nodes(&mut finding, runs, worst);
     finding.times = Some((from, from + worst.outage()));
     finding.requests.clone_from(&worst.requests);

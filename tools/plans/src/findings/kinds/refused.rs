@@ -1,11 +1,15 @@
 //! Docker gives up.
+use std::collections::BTreeMap;
+
 use reports::counted;
+use sim_core::model::FileSpec;
 use sim_core::model::details::{self, ObjectChange};
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
-use crate::plan::Runs;
+use crate::plan::{self, Runs, ServicePlan};
+use crate::question::Prepared;
 use crate::trial::Refusal;
-use crate::words::{key, plain};
+use crate::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "refused",
@@ -32,8 +36,43 @@ fn refusal(runs: &Runs<'_>) -> Option<ReportedFinding> {
         }
         finding.reasons.push(done_by_then(done));
     }
+    if let Some(edit) = first.edit() {
+        let (kind, stack) = (edit.kind, &runs.prepared.deploy.stack);
+        finding.reasons.push(format!(
+            "The content of a {kind} cannot change. Give it a new name, such as `name: {}_v2`; the services that use it then get \
+             new tasks.",
+            plain(&edit.name)
+        ));
+        let others = edited(runs.prepared).into_iter().filter(|name| **name != edit.name);
+        let others: Vec<String> = others.map(|name| plain(key(stack, name))).collect();
+        finding.reasons.extend((!others.is_empty()).then(|| format!("Do the same for {}.", list(&others))));
+    }
     finding.reasons.extend(first.remedy().map(|remedy| format!("To avoid it, {remedy}.")));
     Some(finding)
+}
+
+/// The names of the configs and secrets that exist with another content.
+fn edited(prepared: &Prepared) -> Vec<&String> {
+    let old = prepared.was.iter().flat_map(|was| &was.files).chain(&prepared.setup.initial.existing.files);
+    let old: BTreeMap<_, _> =
+        old.map(|file| ((file.kind.name(), &file.annotations.name), &file.data)).collect();
+    let is_edited = |file: &&FileSpec| {
+        old.get(&(file.kind.name(), &file.annotations.name))
+            .is_some_and(|data| !data.is_empty() && **data != file.data)
+    };
+    prepared.deploy.files.iter().filter(is_edited).map(|file| &file.annotations.name).collect()
+}
+
+/// The services that would change without the edits of configs and secrets, if docker refuses one of these.
+pub(crate) fn intended(runs: &Runs<'_>) -> Vec<ServicePlan> {
+    if runs.outcomes[0].refusal.as_ref().and_then(Refusal::edit).is_none() {
+        return Vec::new();
+    }
+    let (edited, mut trial) = (edited(runs.prepared), runs.trial(1));
+    trial.deploy.files.retain(|file| !edited.contains(&&file.annotations.name));
+    let other = Runs { prepared: runs.prepared, outcomes: runs.all(vec![trial]), tick: runs.tick };
+    let services = if other.outcomes[0].refusal.is_none() { plan::services(&other) } else { Vec::new() };
+    services.into_iter().filter(|service| !service.stays()).collect()
 }
 
 /// What docker has done before it gives up, in the order of its first step of each kind.

@@ -35,6 +35,7 @@ fn failed_requests(
     let text = format!("{percent} % of the requests to {name} fail {when}{often}.");
     let mut finding = KIND.finding(Some(name), text);
     finding.reasons = causes::of_loss(runs, service, worst);
+    finding.until = causes::until(runs, worst);
     finding.times = Some(requests.span);
     finding.requests = Some(requests.clone());
     Some(finding)

@@ -18,6 +18,9 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
+/// The subject of a finding about tasks that run side by side for good.
+pub(crate) const REPLICAS: &str = "replicas";
+
 fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let (name, spec, nodes) = (service.name, service.after, service.seen[0].eligible as u64);
     let tasks =
@@ -48,7 +51,7 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let (kept, mut finding) = if let Some(kept) = service.data_mounts(spec).into_iter().find(is_crowded) {
         let text =
             format!("Several tasks of {name} write to {} at once, for as long as they run.", kept.place);
-        (kept, service.finding(&KIND, text, &[]).at_keys(&["deploy", "replicas"]).about("replicas"))
+        (kept, service.finding(&KIND, text, &[]).at_keys(&["deploy", "replicas"]).about(REPLICAS))
     } else if spec.update.unwrap_or_default().order == UpdateOrder::StartFirst {
         let kept = service.writable_mounts(spec).into_iter().find(can_meet)?;
         let text = format!(
