@@ -24,7 +24,7 @@ fn database(tag: &str) -> String {
 fn every_command_names_them() {
     let folder = with_files("known-named", &[("stack.yml", &database("16"))]);
     let commands: [&[&str]; 7] = [
-        &["plan", "-c", "stack.yml"],
+        &["plan", "-c", "stack.yml", "--details"],
         &["run", "stack.yml"],
         &["new", "--stack", "stack.yml"],
         &["why", "stack.yml", "leader"],

@@ -107,7 +107,7 @@ fn a_standing_danger_to_data_is_named_and_lost_data_is_new() {
     change.says("--fail-on new", 0, "data is at risk: db may start on another node than its data");
     assert!(Change::new("renamed", old, &old.replace("['data:", "['other:")).is_new("starts-without-data"));
     let unchanged = Change::new("unchanged", old, old);
-    unchanged.says("--fail-on change", 0, "volume-left-behind (db)");
+    unchanged.says("--fail-on change", 0, "data is at risk: db may start on another node than its data");
     assert_eq!(unchanged.json("json")["verdict"], "unchanged");
 }
 

@@ -58,7 +58,7 @@ pub(crate) struct Items<'a> {
     pub(crate) kept: usize,
 }
 
-/// What follows the name of a config or secret whose unknown part is taken to change with its content.
+/// What follows the name of a config or secret that is taken to get a new name with its new content.
 pub(crate) const RENEWED: &str = " (new)";
 
 impl Field {

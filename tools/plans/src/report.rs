@@ -17,7 +17,7 @@ pub struct PlanReport {
     pub findings: Vec<ReportedFinding>,
     /// The images of the stack that were described by [known images](scenarios::known_images).
     pub known_images: Vec<String>,
-    /// If docker refuses an edited config or secret: what the rest of the files would do to the services.
+    /// If docker refuses an edited config or secret: what the files would do to the services if it had a new name.
     pub(crate) intended: Vec<ServicePlan>,
     /// The settings with which a service loses no requests if its new image is missing or broken.
     pub(crate) against_bad_release: BTreeMap<String, Vec<Setting>>,

@@ -71,15 +71,11 @@ pub(super) fn until(runs: &Runs<'_>, seen: &ServiceOutcome) -> Option<String> {
     let route = way.and_then(|way| way.source.route()).filter(|route| !route.poll.is_zero());
     match (way.and_then(|way| way.causes.first()), route) {
         (Some(Cause::StillListed | Cause::NotListed), Some(route)) => {
-            Some(format!("until {}'s next poll", name_of_proxy(&runs.prepared.deploy.stack, route)))
+            Some(format!("until {}'s next poll", proxy_name(route.kind)))
         }
         (Some(Cause::Other(Failure::NotListening)), _) => Some("until the new task listens".to_owned()),
         _ => seen.down.map(|_| "until a new task runs".to_owned()),
     }
-}
-
-fn name_of_proxy(stack: &str, route: &Route) -> String {
-    plain(if route.is_assumed { proxy_name(route.kind) } else { key(stack, &route.proxy) })
 }
 
 /// Which requests fail, and why.
@@ -115,7 +111,7 @@ pub(super) fn of_loss(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutc
 
 /// The part of a proxy in failed requests.
 fn at_proxy(stack: &str, service: &ServicePlan, route: &Route, way: &WayOutcome) -> Vec<String> {
-    let proxy = name_of_proxy(stack, route);
+    let proxy = plain(if route.is_assumed { proxy_name(route.kind) } else { key(stack, &route.proxy) });
     let poll = span(route.poll);
     let mut reasons = Vec::new();
     if route.poll.is_zero() {

@@ -12,7 +12,7 @@ pub(crate) const FIELDS_MAX: usize = 6;
 pub(crate) const SERVICES_MAX: usize = 60;
 
 /// What introduces the table if docker refuses the deployment.
-pub(crate) const INTENDED: &str = "If docker accepted the files, this would change:";
+pub(crate) const INTENDED: &str = "With new names for the edited configs or secrets, this would change:";
 
 pub(super) fn table(report: &PlanReport, with_details: bool, text: &mut Text) {
     const GAP: usize = 3;

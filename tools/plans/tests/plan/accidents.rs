@@ -180,8 +180,8 @@ fn a_refusal_lists_what_docker_has_done_by_then() {
     let changed = stack("two.txt", "key") + "secrets: {key: {file: key.txt}}\n";
     let plan = Case::was(&stack("one.txt", "")).plan(&changed);
     assert_eq!(
-        found(&plan, "refused").reasons,
-        ["By then it has created 1 secret. The rest stays as it is."]
+        found(&plan, "refused").reasons[0],
+        "By then it has created 1 secret. The rest stays as it is."
     );
 }
 

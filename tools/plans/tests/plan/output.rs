@@ -63,8 +63,8 @@ fn a_first_deployment() {
 
             It takes 11 s (assumed pull and start times).
 
-            Based on cluster.json, 20 runs. Assumed: a pull takes 5 s, and unknown programs listen at once.
-            Known images, with ports and data as in their docs and an assumed time to start: postgres:16 (5 s).
+            Based on cluster.json, 20 runs. Assumed: pulls take 5 s; the usual behaviour of postgres:16
+            (--details).
         "#]],
     );
 }
@@ -83,7 +83,7 @@ fn a_harmless_update() {
             No problem found. It takes 58 s, and at least 2 of 3 tasks run all the time. No request fails.
             If the new image is missing or broken: web is left with 2 of 3 tasks until someone acts.
 
-            Based on cluster.json, 15 runs, 100 requests/s.
+            Based on cluster.json, 15 runs.
         "#]],
     );
 }
@@ -100,12 +100,11 @@ fn a_new_image_for_a_single_replica() {
 
             No new problem. It takes 11 s (assumed pull and start times).
             As with any update: api restarts (one replica; down at least as long as it takes to start). Tried:
-            with start-first, no request to api fails (--details, --fix).
+            with start-first, no request to api fails. (--details, --fix)
             If the new image is missing or broken: api is down until someone acts. Tried: with a health check
             and start-first, api then loses no request.
 
-            Based on cluster.json, 20 runs, 100 requests/s. Assumed: a pull takes 5 s, and unknown programs
-            listen at once.
+            Based on cluster.json, 20 runs. Assumed: pulls take 5 s (--details).
         "#]],
     );
 }
@@ -124,15 +123,14 @@ fn several_stacks() {
 
         No new problem. It takes 11 s (assumed pull and start times).
         As with any update: api restarts (one replica; down at least as long as it takes to start). Tried:
-        with start-first, no request to api fails (--details, --fix).
+        with start-first, no request to api fails. (--details, --fix)
         If the new image is missing or broken: api is down until someone acts. Tried: with a health check
         and start-first, api then loses no request.
 
         Unchanged: wiki.
 
-        Based on 3 managers and 3 workers (assumed; --cluster reads yours), 40 runs, 100 requests/s.
-        Assumed: a pull takes 5 s, and unknown programs listen at once. As few nodes as possible are assumed
-        to have disk=ssd.
+        Based on 3 managers and 3 workers (assumed; --cluster reads yours), 40 runs. Assumed: pulls take 5 s
+        (--details).
     "#]]
     .assert_eq(&set.to_text(false).to_string());
     let markdown = set.to_markdown();
@@ -176,7 +174,7 @@ fn an_update_that_loses_requests() {
 
             WARNING  api loses healthcheck.test: the file does not have it. [docker-stack.yml:10]
 
-            Based on cluster.json, 20 runs, 100 requests/s.
+            Based on cluster.json, 20 runs.
         "#]],
     );
     expect![[r#"
@@ -226,7 +224,7 @@ fn an_update_that_loses_requests() {
 
         </details>
 
-        <sub>Based on cluster.json, 20 runs, 100 requests/s.</sub>
+        <sub>Based on cluster.json, 20 runs.</sub>
     "#]].assert_eq(&case.report(&text).to_markdown());
 }
 
@@ -263,7 +261,7 @@ fn an_update_that_never_ends() {
                    placement: {constraints: [node.role == worker]}
                api:
 
-            Based on cluster.json, 11 runs, 100 requests/s.
+            Based on cluster.json, 11 runs.
         "#]],
     );
 }
@@ -289,7 +287,7 @@ fn a_scale_by_hand_that_is_undone() {
               goes back from 8 to 3. [docker-stack.yml:3]
               To keep it, write deploy.replicas: 8.
 
-            Based on cluster.json, 20 runs, 100 and 200 requests/s.
+            Based on cluster.json, 20 runs.
         "#]],
     );
 }

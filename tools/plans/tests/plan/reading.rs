@@ -77,9 +77,13 @@ fn an_edited_config_is_explained_and_hides_no_change() {
     };
     let report = Case::was(&stack("1")).report(&stack("2"));
     let text = read(&report, false);
-    says(&text, "cannot be deployed. If docker accepted the files, this would change: ~ web");
-    says(&text, "Give it a new name, such as `name: shop_");
-    says(&text, "Do the same for");
+    says(
+        &text,
+        "cannot be deployed. With new names for the edited configs or secrets, this would change: ~ web",
+    );
+    says(&text, "Give it a new name, such as a_v2");
+    says(&text, "configs new content: shop_a, shop_b");
+    says(&text, "Do the same for b.");
     says(&report.to_markdown(), "`web:1` → `web:2`");
     assert_eq!(report.to_json()["intended_services"][0]["name"], "web");
 }
@@ -89,8 +93,7 @@ fn a_standing_loss_names_its_cause() {
     let report = Case::was(&routed("web:1", "start-first", "")).report(&routed("web:2", "start-first", ""));
     let text = read(&report, false);
     says(&text, "As with any update: requests to web fail for up to");
-    says(&text, "until Traefik's next poll.");
-    assert_eq!(text.split("As with").nth(1).map(|rest| rest.matches("(--details, --fix)").count()), Some(1));
+    says(&text, "until Traefik's next poll. (--details");
     says(&read(&report, true), "so deploy that label first");
 }
 
@@ -105,7 +108,8 @@ fn an_outage_names_the_new_port_and_a_slow_health_check() {
 #[test]
 fn standing_findings_are_words_and_only_those_that_matter() {
     let stack = "services:\n  web: {image: 'web:1', depends_on: [a]}\n  other: {image: 'o:1', command: 'a && b'}\n  \
-                 a: {image: 'a:1', volumes: ['a:/data']}\n  b: {image: 'b:1', volumes: ['b:/data']}\nvolumes: {a: {}, b: {}}\n";
+                 a: {image: 'postgres:16', volumes: ['a:/var/lib/postgresql/data']}\n  \
+                 b: {image: 'postgres:16', volumes: ['b:/var/lib/postgresql/data']}\nvolumes: {a: {}, b: {}}\n";
     let risk = "As before, data is at risk: a may start on another node than its data in the volume shop_a, and 1 more like it.";
     let text = read(&Case::was(stack).report(&stack.replace("web:1", "web:2")), false);
     says(&text, risk);

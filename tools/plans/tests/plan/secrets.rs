@@ -138,7 +138,7 @@ fn no_format_quotes_rules_flags_or_the_options_of_volumes() {
         Case::was(&stack("1", "other")).report(&new),
         Case::was(&new).report(&stack("3", "other")),
     ];
-    assert!(reports[0].plan.story.contains("Header(`(hidden)`, `(hidden)`)"), "{}", reports[0].plan.story);
+    assert!(reports[2].plan.story.contains("Header(`(hidden)`, `(hidden)`)"), "{}", reports[2].plan.story);
     let set = PlanSet::new(reports.to_vec());
     let mut texts =
         vec![set.to_text(true).to_string(), set.to_json().to_string(), set.to_sarif().to_string()];

@@ -1,10 +1,12 @@
 //! Docker gives up.
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use reports::counted;
 use sim_core::model::FileSpec;
 use sim_core::model::details::{self, ObjectChange};
 
+use crate::fields::RENEWED;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
 use crate::plan::{self, Runs, ServicePlan};
 use crate::question::Prepared;
@@ -39,9 +41,9 @@ fn refusal(runs: &Runs<'_>) -> Option<ReportedFinding> {
     if let Some(edit) = first.edit() {
         let (kind, stack) = (edit.kind, &runs.prepared.deploy.stack);
         finding.reasons.push(format!(
-            "The content of a {kind} cannot change. Give it a new name, such as `name: {}_v2`; the services that use it then get \
+            "The content of a {kind} cannot change. Give it a new name, such as {}_v2; the services that use it then get \
              new tasks.",
-            plain(&edit.name)
+            plain(key(stack, &edit.name))
         ));
         let others = edited(runs.prepared).into_iter().filter(|name| **name != edit.name);
         let others: Vec<String> = others.map(|name| plain(key(stack, name))).collect();
@@ -63,16 +65,32 @@ fn edited(prepared: &Prepared) -> Vec<&String> {
     prepared.deploy.files.iter().filter(is_edited).map(|file| &file.annotations.name).collect()
 }
 
-/// The services that would change without the edits of configs and secrets, if docker refuses one of these.
+/// The services that would change if edited configs and secrets had new names. None unless docker refuses such an edit.
 pub(crate) fn intended(runs: &Runs<'_>) -> Vec<ServicePlan> {
     if runs.outcomes[0].refusal.as_ref().and_then(Refusal::edit).is_none() {
         return Vec::new();
     }
-    let (edited, mut trial) = (edited(runs.prepared), runs.trial(1));
-    trial.deploy.files.retain(|file| !edited.contains(&&file.annotations.name));
+    // A longer name might exceed docker's limit.
+    let renamed = |(index, name)| (name, format!("edited-{index}-file"));
+    let names: BTreeMap<&String, String> =
+        edited(runs.prepared).into_iter().enumerate().map(renamed).collect();
+    let rename = |name: &mut String| names.get(&*name).cloned().into_iter().for_each(|new| *name = new);
+    let mut trial = runs.trial(1);
+    trial.deploy.files.iter_mut().for_each(|file| rename(&mut file.annotations.name));
+    for create in &mut trial.deploy.services {
+        let container = &mut Arc::make_mut(&mut create.spec.task).container;
+        container.configs.iter_mut().chain(&mut container.secrets).for_each(|file| rename(&mut file.name));
+    }
     let other = Runs { prepared: runs.prepared, outcomes: runs.all(vec![trial]), tick: runs.tick };
-    let services = if other.outcomes[0].refusal.is_none() { plan::services(&other) } else { Vec::new() };
-    services.into_iter().filter(|service| !service.stays()).collect()
+    let mut services = if other.outcomes[0].refusal.is_none() { plan::services(&other) } else { Vec::new() };
+    services.retain(|service| !service.stays());
+    let fields = services.iter_mut().flat_map(|service| &mut service.fields);
+    for (_, value) in fields.filter_map(|field| field.values.as_mut()) {
+        for (old, new) in &names {
+            *value = value.replace(new, &format!("{}{RENEWED}", plain(old)));
+        }
+    }
+    services
 }
 
 /// What docker has done before it gives up, in the order of its first step of each kind.
