@@ -108,9 +108,9 @@ fn an_outage_names_the_new_port_and_a_slow_health_check() {
 #[test]
 fn standing_findings_are_words_and_only_those_that_matter() {
     let stack = "services:\n  web: {image: 'web:1', depends_on: [a]}\n  other: {image: 'o:1', command: 'a && b'}\n  \
-                 a: {image: 'postgres:16', volumes: ['a:/var/lib/postgresql/data']}\n  \
-                 b: {image: 'postgres:16', volumes: ['b:/var/lib/postgresql/data']}\nvolumes: {a: {}, b: {}}\n";
-    let risk = "As before, data is at risk: a may start on another node than its data in the volume shop_a, and 1 more like it.";
+                 a: {image: 'postgres:16', volumes: ['one:/var/lib/postgresql/data']}\n  \
+                 b: {image: 'postgres:16', volumes: ['two:/var/lib/postgresql/data']}\nvolumes: {one: {}, two: {}}\n";
+    let risk = "As before, data is at risk: a may start on another node than its data in the volume shop_one, and 1 more like it.";
     let text = read(&Case::was(stack).report(&stack.replace("web:1", "web:2")), false);
     says(&text, risk);
     assert!(!text.contains("depends_on") && !text.contains("command"), "{text}");
