@@ -51,6 +51,7 @@ pub mod storm;
 #[doc(hidden)]
 pub mod ties;
 mod yaml;
+pub mod zones;
 
 pub use cluster::Cluster;
 pub use compat::root::*;

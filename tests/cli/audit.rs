@@ -1,4 +1,7 @@
 //! `swarm-sim audit`.
+mod fixes;
+mod rows;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -91,6 +94,18 @@ fn dump(nodes: &[&str], services: &[(&str, Value, &[&str])]) -> String {
     json!(objects).to_string()
 }
 
+/// A dump with earlier tasks of a service, each with its node, state and error.
+fn with_ended_tasks(dump: &str, (name, spec): (&str, &Value), tasks: &[(&str, &str, &str)]) -> String {
+    let mut objects: Vec<Value> = serde_json::from_str(dump).expect("a list");
+    objects.extend(tasks.iter().map(|(node, state, error)| {
+        json!({
+            "ServiceID": name, "NodeID": node, "Slot": 1, "Spec": spec["TaskTemplate"],
+            "DesiredState": "shutdown", "Status": { "State": state, "Err": error },
+        })
+    }));
+    json!(objects).to_string()
+}
+
 fn database() -> Value {
     let mount = json!({ "Type": "volume", "Source": "data", "Target": "/var/lib/postgresql/data" });
     json!({ "TaskTemplate": { "ContainerSpec": { "Image": "postgres:16", "Mounts": [mount] } } })
@@ -176,7 +191,7 @@ fn a_dump_names_its_hosts_and_zones() {
     let audit = audited(&folder, &["dump.json"]);
     assert_eq!(risk(&audit, "local-volume", "db")["fix"]["text"], "pin it to w1");
     assert_has(&risk(&audit, "replicas-together", "web")["text"], "If zone=c fails");
-    assert_has(&risk(&audit, "stale-route", "web")["text"], "any of w3 and w4");
+    assert_has(&risk(&audit, "stale-route", "web")["text"], "If w3 or w4 fails");
     assert_has(&risk(&audit, "no-node", "lost")["text"], "Broken already");
     let quorum =
         risks(&audit).iter().find(|risk| risk["code"] == "no-quorum").expect("zone a has two managers");
@@ -229,7 +244,7 @@ fn a_promotion_does_not_set_data_adrift() {
     let audit = audited(&with_file("promotion", "dump.json", &text), &["dump.json"]);
     assert_eq!(
         risk(&audit, "no-quorum", "db")["fix"]["text"],
-        "pin db, which could then move, and promote 2 workers"
+        "pin db, which could then move, and promote 2 workers (run the commands of row 1 first)"
     );
 }
 
@@ -288,11 +303,17 @@ fn scenarios_replace_only_those_of_an_audit() {
 fn bad_input_is_explained() {
     let folder = with_file("input", "dump.json", &dump(&["m1:a"], &[]));
     fs::write(folder.join("a.yml"), "services: { web: { image: app, ports: ['80:80'] } }").expect("written");
+    let bad = "services: { web: { image: app, deploy: { placement: { constraints: [node.role] } } } }";
+    fs::write(folder.join("bad.yml"), bad).expect("written");
+    for (name, host) in [("web.json", "m1"), ("later.json", "w1")] {
+        fs::write(folder.join(name), dump(&["m1:a", "w1:a"], &[("web", web(), &[host])])).expect("written");
+    }
     for (arguments, message) in [
         (&["dump.json"][..], "the dump has no services"),
         (&["dump.json", "a.yml"], "is a dump, and a.yml is not"),
         (&["dump.json", "--workers", "2"], "are for stack files"),
-        (&["one=a.yml", "two=a.yml"], "docker refuses the stack two"),
+        (&["bad.yml"], "docker refuses the stack bad"),
+        (&["web.json", "later.json"], "web.json and later.json are two dumps"),
         (&["a.yml", "--scenarios", "a.yml"], "is not a folder"),
     ] {
         let ran = run(&folder, &[&["audit"], arguments].concat());

@@ -354,7 +354,7 @@ fn service_table(
     for task in sorted {
         let node = names.nodes.get(task.node_id.as_str());
         let (Some(node), true) = (node, task.is_running() || task.has_ended()) else {
-            unsettled += 1;
+            unsettled += usize::from(!task.has_ended());
             continue;
         };
         let next = if is_numbered { written_tasks.len() as u32 + 1 } else { 0 };

@@ -1,4 +1,5 @@
 //! `swarm-sim audit`: what will hurt a cluster as it is.
+use std::collections::BTreeMap;
 use std::fs;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
@@ -105,9 +106,34 @@ fn dump(files: &[Vec<StackFile>], arguments: &AuditArguments) -> Result<Option<D
         return Err(CliError::refused(problem, "leave them out"));
     }
     let file = |file: &&StackFile| DumpFile { name: file.name.clone(), contents: file.contents.clone() };
-    let dump = Dump::read(&dumps.iter().map(file).collect::<Vec<_>>());
+    let files: Vec<DumpFile> = dumps.iter().map(file).collect();
+    check_one_snapshot(&files)?;
+    let dump = Dump::read(&files);
     dump.map(Some)
         .map_err(|DumpError { at, problem, help }| CliError::refused(format!("{at}: {problem}"), help))
+}
+
+/// Refuses files that are not parts of one dump: two whole ones, or two with the same service.
+fn check_one_snapshot(files: &[DumpFile]) -> Result<(), CliError> {
+    let refusal = |one: &str, other: &str| {
+        let problem = format!("{one} and {other} are two dumps, not parts of one");
+        Err(CliError::refused(problem, "audit each of them alone"))
+    };
+    let mut whole = files.iter().filter(|file| plans::dump::is_concealed(&file.contents));
+    if let (Some(one), Some(other)) = (whole.next(), whole.next()) {
+        return refusal(&one.name, &other.name);
+    }
+    let mut owners = BTreeMap::new();
+    for file in files.iter().filter(|_| files.len() > 1) {
+        // A part with tasks or networks only is not a dump by itself.
+        let Ok(part) = Dump::read(std::slice::from_ref(file)) else { continue };
+        for service in part.services {
+            if let Some(owner) = owners.insert(service.spec.name, &file.name) {
+                return refusal(owner, &file.name);
+            }
+        }
+    }
+    Ok(())
 }
 
 /// The page of the run of each of the first rows, as long as there is room.

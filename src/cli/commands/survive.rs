@@ -38,11 +38,13 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     let setting = ties.map(|ties| ("settings.ties".to_owned(), edit::ties_name(ties).to_owned()));
     let options = ScenarioOptions { sets: setting.into_iter().collect(), ..ScenarioOptions::default() };
     let scenario = source.parse(&options).map_err(invalid)?;
-    let mut used = scenario.setup.hosts.values().map(|host| host.zone);
-    let first = used.next();
-    if *zones && used.all(|zone| Some(zone) == first) {
+    // The labels of the nodes of a stack file are made up.
+    if *zones && (source.is_stack || scenarios::zones::hosts(&scenario.setup).len() < 2) {
         let problem = format!("all hosts of {file} are in one zone");
-        return Err(CliError::refused(problem, "give them a `zone` in the scenario, or leave out --zones"));
+        return Err(CliError::refused(
+            problem,
+            "give them a `zone` in the scenario or a node label `zone`, or leave out --zones",
+        ));
     }
     let unit = if *zones { Unit::Zone } else { Unit::Host };
     let work = || Survival::new(&scenario, unit, seeds.clone(), *orders);

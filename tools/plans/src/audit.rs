@@ -2,9 +2,11 @@
 //!
 //! The cluster becomes a scenario without secret values (`start`), which is brought up once (`model`). Each of the `events`
 //! happens on a fork (`trial`) and is judged (`harm`). Cases with one cause make a row (`rows`), whose `remedy` is tried on
-//! further forks.
+//! further forks (`fix`).
 mod broken;
+mod dead;
 mod events;
+mod fix;
 mod harm;
 mod html;
 mod json;
@@ -148,7 +150,8 @@ pub struct RiskFix {
     pub text: String,
     /// What remained with it.
     pub remains: String,
-    /// The docker commands that were tried. On an assumed cluster, `NODE` stands for a node.
+    /// The docker commands that were tried, without constraints that an earlier risk adds. On an assumed cluster, `NODE`
+    /// stands for a node. Empty if they would lose the data that is there now.
     pub commands: Vec<String>,
 }
 
@@ -218,7 +221,7 @@ impl Trials<'_> {
 /// Finds out what will hurt a cluster, by trying it. `tick` is called after each trial.
 ///
 /// # Errors
-/// If docker refuses a stack, or the cluster cannot be simulated.
+/// If docker refuses all stacks, or the cluster cannot be simulated.
 pub fn audit(
     target: AuditTarget<'_>,
     options: &AuditOptions,

@@ -75,7 +75,10 @@ pub(crate) fn of(services: &[&ServiceCreate]) -> Vec<Call> {
     let mut calls: Vec<Call> = Vec::new();
     for caller in services {
         let (first, container) = (calls.len(), &caller.spec.task.container);
-        for (variable, host, port) in hosts(container) {
+        let addresses = hosts(container).into_iter().map(|found| (found, true));
+        for ((variable, host, port), is_address) in
+            addresses.chain(namesakes(container).map(|found| (found, false)))
+        {
             let name = host.strip_prefix("tasks.").unwrap_or(host).to_ascii_lowercase();
             let is_local = container.hostname == host
                 || container.hosts.iter().any(|line| line.split([' ', ':']).any(|word| word == host));
@@ -84,7 +87,9 @@ pub(crate) fn of(services: &[&ServiceCreate]) -> Vec<Call> {
                 continue;
             };
 
-            if calls[first..].iter().all(|known| known.host != host || known.port != port) {
+            let is_new =
+                calls[first..].iter().all(|known| known.host != host || is_address && known.port != port);
+            if is_new && (is_address || resolves) {
                 calls.push(Call {
                     caller: caller.spec.annotations.name.clone(),
                     variable: variable.to_owned(),
@@ -111,6 +116,16 @@ pub(crate) fn hosts(container: &ContainerSpec) -> Vec<(&str, &str, Option<u16>)>
         );
     }
     hosts
+}
+
+/// The variables whose value is their own name, as in `DB=db`. That is a host only if it resolves.
+fn namesakes(container: &ContainerSpec) -> impl Iterator<Item = (&str, &str, Option<u16>)> {
+    let variables = container.env.iter().filter_map(|variable| variable.split_once('='));
+    let is_namesake = |(variable, value): &(&str, &str)| {
+        variable.eq_ignore_ascii_case(value)
+            && !NO_ADDRESS_WORDS.iter().any(|word| word.eq_ignore_ascii_case(variable))
+    };
+    variables.filter(is_namesake).map(|(variable, value)| (variable, value, None))
 }
 
 /// The service that a caller means by a name, and whether the name resolves. None if it means itself, or none of these.

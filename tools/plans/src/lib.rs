@@ -12,6 +12,7 @@ mod assumption;
 pub mod audit;
 mod baseline;
 mod calls;
+mod data_nodes;
 pub mod dump;
 mod fields;
 mod findings;

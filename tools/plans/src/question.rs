@@ -16,6 +16,7 @@ use stacks::{Client, Stack, StackError, StackFile};
 use crate::accept::Accepted;
 use crate::assumed::{self, is_same, provide_prerequisites};
 use crate::assumption::Assumption;
+use crate::data_nodes::{self, DataNodes};
 use crate::inputs::{self, Gaps, Inputs, Neighbour, Sides};
 use crate::trial::Starts;
 use crate::unknown::Unknown;
@@ -159,6 +160,8 @@ pub(crate) struct Prepared {
     /// The stand-ins for unset variables, placeholders and missing files.
     pub(crate) unknown: Unknown,
     pub(crate) gaps: Gaps,
+    /// The nodes with the data of each service of the dump.
+    pub(crate) data_nodes: BTreeMap<String, DataNodes>,
     /// The stacks that are planned together with it.
     pub(crate) neighbours: Arc<[Neighbour]>,
     pub(crate) basis: Basis,
@@ -281,6 +284,10 @@ impl Question<'_> {
             assumptions,
             unknown,
             gaps,
+            data_nodes: match self.cluster {
+                Target::Dump { dump, .. } => data_nodes::of(dump),
+                Target::Nodes { .. } => BTreeMap::new(),
+            },
             neighbours: Arc::clone(&inputs.neighbours),
             stack: Arc::new(stack),
             setup: Arc::new(setup),

@@ -67,6 +67,28 @@ pub(crate) fn of_services(
     CHECKS.iter().flat_map(|check| check(&layout, &layout)).collect()
 }
 
+/// The routes that the labels of these services ask for, each as its service and its host name, or else its own name.
+pub(crate) fn routes(
+    services: &[&ServiceCreate],
+    setup: &Setup,
+    unknown: &Unknown,
+) -> BTreeSet<(String, String)> {
+    let layout = Layout::new("", services.to_vec(), false, setup, unknown);
+    let mut routes = BTreeSet::new();
+    for routed in layout.routed.iter().filter(|routed| routed.is_meant()) {
+        for route in &routed.declared.routes {
+            let mut names: Vec<String> = route.urls.iter().map(|url| url.host.clone()).collect();
+            names.retain(|host| !host.is_empty());
+            // A rule that also asks for a header or the like has no URLs.
+            let host = route.rule.split_once("Host(`").and_then(|(_, rest)| rest.split_once('`'));
+            let host = host.map(|(host, _)| format!(" for {host}")).unwrap_or_default();
+            names.extend(names.is_empty().then(|| format!("the route {}{host}", route.name)));
+            routes.extend(names.into_iter().map(|name| (full_name(routed.service).to_owned(), name)));
+        }
+    }
+    routes
+}
+
 /// The findings of a check for a deployment, with what the runs add. Of other stacks, only what the deployment brings about counts.
 pub(crate) fn in_plan(evidence: &Evidence<'_>, check: Check) -> Vec<ReportedFinding> {
     let prepared = evidence.runs.prepared;

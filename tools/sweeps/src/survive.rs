@@ -453,13 +453,9 @@ pub(crate) fn running_on(cluster: &Cluster, service: &str) -> BTreeSet<String> {
 
 /// The hosts of each failure domain, by its name.
 fn failure_domains(scenario: &Scenario, unit: Unit) -> BTreeMap<String, Vec<String>> {
-    let mut domains: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for host in scenario.setup.hosts.values() {
-        let name = match unit {
-            Unit::Host => host.name.clone(),
-            Unit::Zone => scenario.setup.zones.get(host.zone).cloned().unwrap_or_default(),
-        };
-        domains.entry(name).or_default().push(host.name.clone());
+    let hosts = scenario.setup.hosts.values();
+    match unit {
+        Unit::Host => hosts.map(|host| (host.name.clone(), vec![host.name.clone()])).collect(),
+        Unit::Zone => scenarios::zones::hosts(&scenario.setup),
     }
-    domains
 }

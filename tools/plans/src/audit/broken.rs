@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use reports::plural;
 use serde_json::{Value, json};
 
+use super::dead::Death;
 use super::model::{Model, Site};
 use super::{Risk, RiskCase, scenario, trial};
 use crate::findings::{Finding, Level};
@@ -12,39 +13,63 @@ use crate::words::{list, plain};
 pub(super) fn risks(model: &Model) -> Vec<Risk> {
     let mut by_code: BTreeMap<&str, Vec<&Finding>> = BTreeMap::new();
     model.unreachable.iter().for_each(|finding| by_code.entry(finding.code).or_default().push(finding));
-    unplaced(model).into_iter().chain(by_code.values().map(|findings| unreachable(model, findings))).collect()
+    let mut by_death: BTreeMap<&Death, Vec<&String>> = BTreeMap::new();
+    model.dead.iter().for_each(|(name, death)| by_death.entry(death).or_default().push(name));
+    let refused = model.input.refused.iter().map(|(stack, reason)| refused(model, stack, reason));
+    let dead = by_death.iter().map(|(death, names)| dead(model, death, names));
+    refused.chain(dead).chain(by_code.values().map(|findings| unreachable(model, findings))).collect()
 }
 
 /// Sentences about what is left out because it does not work in the simulation, and may well in reality.
 pub(super) fn caveats(model: &Model) -> Vec<String> {
-    let pending = &model.pending;
-    let idle: Vec<&String> =
-        model.idle.iter().filter(|name| model.is_assumed || !pending.contains(*name)).collect();
+    let idle = &model.idle;
     let unexplained = model.silent_sites.iter().filter(|site| {
         model.unreachable.iter().all(|finding| finding.service.as_ref() != Some(&site.service))
     });
     let silent: Vec<String> = unexplained.map(Site::name).collect::<BTreeSet<_>>().into_iter().collect();
     let cluster = if model.is_assumed { "on the assumed cluster" } else { "in the simulation" };
     let idle =
-        (!idle.is_empty()).then(|| format!("Left out, because no task runs {cluster}: {}.", list(&idle)));
+        (!idle.is_empty()).then(|| format!("Left out, because no task runs {cluster}: {}.", list(idle)));
     let silent = (!silent.is_empty())
         .then(|| format!("Left out, because requests fail {cluster} from the start: {}.", list(&silent)));
-    idle.into_iter().chain(silent).collect()
+    let is_judged = |name: &String| model.services.get(name).is_some_and(|service| service.is_judged);
+    let placed: Vec<&String> = model.input.without_tasks.iter().filter(|name| is_judged(name)).collect();
+    let placed = (!placed.is_empty()).then(|| {
+        format!("The dump has no running task of {}, so the nodes for that are assumed.", list(&placed))
+    });
+    let sites = model.sites.iter().chain(&model.silent_sites);
+    let asked: BTreeSet<(String, String)> = sites.map(|site| (site.service.clone(), site.name())).collect();
+    let unasked = model.routes.difference(&asked).filter(|(service, _)| is_judged(service));
+    let unasked: Vec<String> = unasked.map(|(service, route)| format!("{route} of {service}")).collect();
+    let unasked = (!unasked.is_empty() && !model.setup.without_gossip).then(|| {
+        format!("No requests were sent to {}: the rule or the proxy is not simulated.", list(&unasked))
+    });
+    [placed, idle, silent, unasked].into_iter().flatten().collect()
 }
 
-/// The services of a dump whose tasks find no node.
-fn unplaced(model: &Model) -> Option<Risk> {
-    let pending = &model.pending;
-    let names: Vec<&String> =
-        model.idle.iter().filter(|name| !model.is_assumed && pending.contains(*name)).collect();
-    let now = format!("{}s", model.settled_at);
-    let expectation = json!({ "at": now, "service": names.first()?, "running": 0, "pending": { "min": 1 } });
+/// A stack that cannot be deployed.
+fn refused(model: &Model, stack: &str, reason: &str) -> Risk {
+    let text = format!("Broken already: docker refuses the stack {stack}, which the audit leaves out.");
+    let cases = vec![RiskCase { service: None, ..case(stack, Vec::new(), text.clone()) }];
+    let cause = format!("Docker says: {}.", reason.trim_end_matches('.'));
+    risk(model, "refused", (text, cause), cases, (Vec::new(), Vec::new()))
+}
+
+/// The services that have no task for one reason.
+fn dead(model: &Model, death: &Death, names: &[&String]) -> Risk {
     let text = |names: &[&String]| {
         format!("Broken already: {} {} no task.", list(names), plural(names.len() as u64, "has", "have"))
     };
     let cases = names.iter().map(|name| case(name, Vec::new(), text(&[*name]))).collect();
-    let cause = "No node meets the constraints and has the resources. `swarm-sim why` lists the nodes in the scenario.";
-    Some(risk(model, "no-node", (text(&names), cause.to_owned()), cases, (Vec::new(), vec![expectation])))
+    let now = format!("{}s", model.settled_at);
+    let expectation = death.is_simulated.then(|| json!({ "at": now, "service": names[0], "running": 0 }));
+    let (code, what) =
+        if death.is_pending { ("no-node", "The task is pending") } else { ("tasks-fail", "New tasks fail") };
+    let cause = match death.error.as_str() {
+        "" => format!("{what}. `docker service ps --no-trunc` shows the error."),
+        error => format!("{what}: {error}."),
+    };
+    risk(model, code, (text(names), cause), cases, (Vec::new(), expectation.into_iter().collect()))
 }
 
 /// Findings of one kind about routes, networks and ports. They come from rules, which requests may have confirmed.

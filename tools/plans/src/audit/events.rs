@@ -5,13 +5,9 @@ use scenarios::shell::quote;
 use serde_json::{Value, json};
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
-use sim_core::model::{Availability, ServiceMode, constraint};
+use sim_core::model::{Availability, ServiceMode};
 
 use super::model::{Host, Model};
-
-/// Node labels that name a zone, also after a prefix such as `topology.kubernetes.io/`.
-const ZONE_LABELS: [&str; 8] =
-    ["zone", "az", "availability_zone", "availability-zone", "datacenter", "dc", "rack", "region"];
 
 /// A kind of event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -61,6 +57,8 @@ pub(super) struct Event {
     pub(super) zone: Option<Zone>,
     /// The services that it updates.
     pub(super) services: Vec<String>,
+    /// The nodes that take no new tasks meanwhile.
+    pub(super) paused: Vec<String>,
     /// True if all registries are away meanwhile.
     pub(super) lacks_registry: bool,
 }
@@ -74,8 +72,8 @@ pub(super) enum Step {
 
 impl Event {
     pub(super) fn of(kind: Kind) -> Self {
-        let (hosts, alike, services) = Default::default();
-        Event { kind, hosts, alike, zone: None, services, lacks_registry: false }
+        let (hosts, alike, services, paused) = Default::default();
+        Event { kind, hosts, alike, zone: None, services, paused, lacks_registry: false }
     }
 
     /// True if it hits a single host.
@@ -98,10 +96,11 @@ impl Event {
     pub(super) fn steps(&self, model: &Model) -> Vec<Step> {
         let mut steps = self.registries(model, "away");
         let update = |service: &String, flags: &str| Step::Docker(update_line(service, flags));
+        steps.extend(availability(model, &self.paused, "pause"));
         match self.kind {
             Kind::Nothing => {}
             Kind::Loss | Kind::ColdStart => steps.push(Step::Fault(json!({ "crash": self.hosts }))),
-            Kind::Drain => steps.extend(self.availability(model, "drain")),
+            Kind::Drain => steps.extend(availability(model, &self.hosts, "drain")),
             Kind::Update => steps.extend(self.services.iter().map(|service| update(service, "--force"))),
             Kind::BrokenImage | Kind::MissingImage => {
                 for service in &self.services {
@@ -118,7 +117,7 @@ impl Event {
         match self.kind {
             _ if self.lacks_registry => self.registries(model, "well"),
             Kind::Loss => vec![self.restart()],
-            Kind::Drain => self.availability(model, "active"),
+            Kind::Drain => availability(model, &self.hosts, "active"),
             Kind::Nothing | Kind::ColdStart | Kind::Update | Kind::BrokenImage | Kind::MissingImage => {
                 Vec::new()
             }
@@ -130,20 +129,19 @@ impl Event {
         Step::Fault(json!({ "restart": self.hosts }))
     }
 
-    fn availability(&self, model: &Model, availability: &str) -> Vec<Step> {
-        let is_hit =
-            |host: &&Host| host.availability == Availability::Active && self.hosts.contains(&host.name);
-        let line =
-            |host: &Host| format!("node update --availability {availability} {}", quote(&host.argument));
-        model.hosts.iter().filter(is_hit).map(|host| Step::Docker(line(host))).collect()
-    }
-
     fn registries(&self, model: &Model, state: &str) -> Vec<Step> {
         let images = model.services.values().map(|service| &service.spec.task.container.image);
         let images = images.filter(|_| self.lacks_registry).filter_map(|image| ImageReference::parse(image));
         let names: BTreeSet<&str> = images.map(ImageReference::registry).collect();
         names.into_iter().map(|name| Step::Fault(json!({ "registry": name, "is": state }))).collect()
     }
+}
+
+/// The commands that set the availability of those of these hosts that are active at first.
+fn availability(model: &Model, hosts: &[String], availability: &str) -> Vec<Step> {
+    let is_hit = |host: &&Host| host.availability == Availability::Active && hosts.contains(&host.name);
+    let line = |host: &Host| format!("node update --availability {availability} {}", quote(&host.argument));
+    model.hosts.iter().filter(is_hit).map(|host| Step::Docker(line(host))).collect()
 }
 
 /// The command that updates a service without waiting for its tasks.
@@ -187,6 +185,12 @@ pub(super) fn all(model: &Model) -> Vec<Event> {
         names(&is_alone).into_iter().for_each(|name| update(kind, vec![name]));
         update(kind, names(&|service| !is_alone(service)));
     }
+    // The scheduler prefers another node for the new task, which hides what happens if the two tasks meet.
+    for name in names(&|service| service.can_leave_data && service.starts_first()) {
+        let service = &model.services[&name];
+        let paused = service.eligible.iter().filter(|host| !service.hosts.contains(host)).cloned().collect();
+        events.push(Event { services: vec![name], paused, ..Event::of(Kind::Update) });
+    }
     events
 }
 
@@ -210,17 +214,10 @@ fn alike_hosts(model: &Model) -> Vec<Vec<String>> {
 
 /// The zones with several hosts, but not all. An assumed cluster has none.
 fn zones(model: &Model) -> Vec<(Zone, Vec<String>)> {
-    let placements = model.services.values().flat_map(|service| &service.spec.task.placement);
-    let preferences = placements.flat_map(|placement| &placement.preferences);
-    let spread: BTreeSet<&str> =
-        preferences.filter_map(|key| constraint::label_name(key, "node.labels.")).collect();
-    let is_zone = |label: &str| {
-        let last = label.rsplit(['.', '/']).next().unwrap_or_default().to_lowercase();
-        spread.contains(label) || ZONE_LABELS.contains(&last.as_str())
-    };
+    let labels = scenarios::zones::labels(&model.setup);
     let mut zones: BTreeMap<Zone, Vec<String>> = BTreeMap::new();
     for host in model.hosts.iter().filter(|_| !model.is_assumed) {
-        for (label, value) in host.labels.iter().filter(|(label, _)| is_zone(label)) {
+        for (label, value) in host.labels.iter().filter(|(label, _)| labels.contains(&label.as_str())) {
             let zone = Zone { label: label.clone(), value: value.clone() };
             zones.entry(zone).or_default().push(host.name.clone());
         }

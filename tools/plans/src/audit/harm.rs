@@ -210,17 +210,28 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
     cases
 }
 
-/// The seconds until the last service and site was up again. None if one stays down.
-pub(super) fn time_to_recover(model: &Model, outcome: &Outcome) -> Option<u64> {
+/// True if the cases show that a service loses its data whenever its task is replaced.
+pub(super) fn loses_data_on_restart(cases: &[Case], service: &str) -> bool {
+    let is_own = |case: &&Case| case.service.as_deref() == Some(service);
+    cases
+        .iter()
+        .filter(is_own)
+        .any(|case| matches!(case.cause, Cause::InContainer | Cause::FolderPerHostname))
+}
+
+/// The seconds until all services had tasks again, and until no request failed any more. None if one stays down.
+pub(super) fn time_to_recover(model: &Model, outcome: &Outcome) -> Option<(u64, u64)> {
     let judged = model.services.iter().filter(|(_, service)| service.is_judged);
-    let of_tasks = judged.filter_map(|(name, _)| task_outage(name, outcome));
-    let of_sites = outcome.visits.iter().filter_map(|visits| outage(&visits.seconds, outcome));
+    let mut of_tasks = judged.filter_map(|(name, _)| task_outage(name, outcome));
+    let mut of_sites = outcome.visits.iter().filter_map(|visits| outage(&visits.seconds, outcome));
     let end = |outage: Outage| {
         let is_over =
             matches!(outage.harm, Harm::Down(Length::Seconds(_)) | Harm::Errors(Length::Seconds(_)));
         is_over.then_some(outage.seconds.end as u64)
     };
-    of_tasks.chain(of_sites).try_fold(0, |latest, outage| Some(end(outage)?.max(latest)))
+    let later = |latest: u64, outage| Some(end(outage)?.max(latest));
+    let tasks = of_tasks.try_fold(0, later)?;
+    Some((tasks, of_sites.try_fold(tasks, later)?))
 }
 
 /// The sites with failed requests, by the service that is to blame: the proxy if it is down, or if it has lost a task

@@ -50,7 +50,7 @@ fn row(number: usize, risk: &Risk, run: Option<&str>, page: &mut String) {
         );
         fold("Watch the run", &format!("<template>{frame}</template>"));
     }
-    if let Some(fix) = &risk.fix {
+    if let Some(fix) = risk.fix.as_ref().filter(|fix| !fix.commands.is_empty()) {
         fold("Commands that were tried", &format!("<pre>{}</pre>", escape(&fix.commands.join("\n"))));
     }
     if risk.cases.len() > 1 {

@@ -46,7 +46,7 @@ fn details(number: usize, risk: &Risk) -> String {
     {
         let _ = writeln!(text, "- {line}");
     }
-    if let Some(fix) = &risk.fix {
+    if let Some(fix) = risk.fix.as_ref().filter(|fix| !fix.commands.is_empty()) {
         let rest = more(fix.commands.len()).map(|more| format!("# {more}"));
         // Each line begins with `docker`, so none can end the block.
         let lines: Vec<String> = fix.commands.iter().take(LINES_MAX).cloned().chain(rest).collect();

@@ -15,8 +15,10 @@ use sim_core::model::{
 };
 use sim_core::record::Keep;
 
+use super::dead::{self, Death};
 use super::start::{Input, Start};
 use super::trial::{self, Base};
+use crate::data_nodes;
 use crate::findings::{Finding, Level};
 use crate::plan::runs_once;
 use crate::question::PlanError;
@@ -40,8 +42,6 @@ pub(super) struct Model {
     pub(super) base: Base,
     /// The second of the run in which it had settled.
     pub(super) settled_at: u64,
-    /// The services with a task that finds no node.
-    pub(super) pending: BTreeSet<String>,
     pub(super) is_assumed: bool,
     /// The hosts that are up.
     pub(super) hosts: Vec<Host>,
@@ -53,7 +53,11 @@ pub(super) struct Model {
     pub(super) sites: Vec<Site>,
     /// Those that do not, although nothing has happened.
     pub(super) silent_sites: Vec<Site>,
-    /// The services that should run and have no task.
+    /// The routes that labels ask for, each as its service and its name.
+    pub(super) routes: BTreeSet<(String, String)>,
+    /// The services that should run and are known to have no task.
+    pub(super) dead: BTreeMap<String, Death>,
+    /// Those that have none in the simulation, and may well have one in reality.
     pub(super) idle: Vec<String>,
     /// The problems with routes, networks and ports that the settings show.
     pub(super) unreachable: Vec<Finding>,
@@ -85,6 +89,8 @@ pub(super) struct Service {
     pub(super) has_data: bool,
     /// True if a new task could start on another node than its volume or folder.
     pub(super) can_leave_data: bool,
+    /// Where it runs and ran, if the dump does not show that its node is the one with its data.
+    pub(super) unclear_data: Option<String>,
     /// True if its image is a database or the like, whose data is never meant to be lost.
     pub(super) is_database: bool,
     /// True if its name, image or mounts suggest that two of its tasks would get in each other's way.
@@ -121,6 +127,13 @@ impl Site {
 impl Service {
     pub(super) fn starts_first(&self) -> bool {
         self.spec.update.unwrap_or_default().order == UpdateOrder::StartFirst
+    }
+
+    /// True if a constraint names its node.
+    pub(super) fn is_pinned(&self) -> bool {
+        self.spec.task.constraints().iter().any(|own| {
+            matches!(own.key(), "node.hostname" | "node.id") && own.operator() == constraint::Operator::Equal
+        })
     }
 
     pub(super) fn rolls_back(&self) -> bool {
@@ -179,6 +192,8 @@ impl Model {
             services: services(&cluster, &setup),
             sites: Vec::new(),
             silent_sites: Vec::new(),
+            routes: reach::routes(&own, &setup, &input.unknown),
+            dead: BTreeMap::new(),
             idle: Vec::new(),
             unreachable,
             input,
@@ -186,7 +201,6 @@ impl Model {
             setup,
             base: Base::new(cluster.fork()),
             settled_at: cluster.now().as_nanos() / 1_000_000_000,
-            pending: trial::pending(&cluster),
             leader,
             delay,
         };
@@ -201,10 +215,10 @@ impl Model {
             model.keep_answering_sites();
         }
         model.find_users(&cluster, &whole);
+        model.find_dead(&cluster);
+        model.find_unclear_data();
         model.sites.retain(|_| !is_large);
-        if model.services.values().all(|service| !service.is_judged)
-            && (model.is_assumed || model.pending.is_empty())
-        {
+        if model.services.values().all(|service| !service.is_judged) && model.dead.is_empty() {
             return Err(PlanError::Refused {
 problem: "there is nothing to audit, because no service keeps a task running".to_owned(),
 help: "jobs, one-time tasks and services without replicas are left out; `swarm-sim run` shows why a task does not start".to_owned(),
@@ -261,6 +275,40 @@ help: "jobs, one-time tasks and services without replicas are left out; `swarm-s
             let is_done = tasks.is_empty() || tasks.iter().any(|task| task.state == TaskState::Complete);
             service.is_judged = lasts && is_own && trial::running(cluster, service.id) > 0;
             self.idle.extend((lasts && is_own && !is_done && !service.is_judged).then(|| name.clone()));
+        }
+    }
+
+    /// Finds the services that have no task as it is. They are not judged, even if the simulation can run them.
+    fn find_dead(&mut self, cluster: &Cluster) {
+        let mut dumped = dead::in_dump(&self.input.dump);
+        for (name, service) in &mut self.services {
+            let dumped = dumped.remove(name);
+            let death = match self.idle.contains(name) {
+                true => dead::in_simulation(cluster, service.id, dumped.as_ref()),
+                false => dumped.filter(|_| service.is_judged),
+            };
+            // Assumed nodes and unknown values prove nothing.
+            let is_known = |death: &Death| {
+                !(self.is_assumed && death.is_pending || self.input.unknown.is_in(&death.error))
+            };
+            if let Some(death) = death.filter(is_known) {
+                service.is_judged = false;
+                self.dead.insert(name.clone(), death);
+            }
+        }
+        self.idle.retain(|name| !self.dead.contains_key(name));
+    }
+
+    fn find_unclear_data(&mut self) {
+        let hosts = self.setup.hosts.values();
+        let hostnames: BTreeMap<&String, &String> =
+            hosts.map(|host| (&host.name, host.hostname.as_ref().unwrap_or(&host.name))).collect();
+        for (name, nodes) in data_nodes::of(&self.input.dump).into_iter().filter(|_| !self.is_assumed) {
+            let Some(service) = self.services.get_mut(&name).filter(|service| service.can_leave_data) else {
+                continue;
+            };
+            let has_stayed = service.hosts.iter().all(|host| nodes.now.contains(hostnames[host]));
+            service.unclear_data = (!nodes.is_certain() || !has_stayed).then(|| nodes.history(&name));
         }
     }
 }
@@ -345,6 +393,7 @@ fn services(cluster: &Cluster, setup: &Setup) -> BTreeMap<String, Service> {
             spec: Arc::clone(spec),
             hosts,
             eligible,
+            unclear_data: None,
             is_judged: false,
             is_proxy,
             has_data: keeps_data(setup, spec),

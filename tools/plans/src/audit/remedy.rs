@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 
 use scenarios::shell::quote;
 use sim_core::model::spec::MountKind;
-use sim_core::model::{Availability, ServiceMode};
+use sim_core::model::{Availability, ServiceMode, UpdateOrder};
 
 use super::events::{Event, Kind, update_line};
 use super::harm::{Case, Cause};
@@ -11,6 +11,26 @@ use super::model::{Host, Model, Service};
 
 /// The most managers that are advised.
 const MANAGERS_MAX: usize = 7;
+/// The flags that keep an old and a new task from running at once.
+const STOP_FIRST: &str = "--update-order stop-first --rollback-order stop-first";
+
+/// An update of a service.
+#[derive(Clone, Debug)]
+pub(super) struct Change {
+    pub(super) service: String,
+    flags: Vec<String>,
+    /// The constraint that keeps it on its node.
+    pub(super) pin: Option<String>,
+}
+
+impl Change {
+    /// None if it changes nothing.
+    pub(super) fn command(&self) -> Option<String> {
+        let pin = self.pin.iter().map(|constraint| format!("--constraint-add {}", quote(constraint)));
+        let flags: Vec<String> = self.flags.iter().cloned().chain(pin).collect();
+        (!flags.is_empty()).then(|| update_line(&self.service, &flags.join(" ")))
+    }
+}
 
 /// A change that is worth a trial, or why there is none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -47,14 +67,31 @@ pub(super) enum Reason {
     MayRunOnce,
     /// It mounts files or devices of its node.
     NeedsItsNode,
+    /// Any update may replace its task, and its data would go with that.
+    LosesDataOnRestart,
+    /// It needs a pin, and another node may have its data.
+    UnclearData,
     NoneKnown,
 }
 
 impl Remedy {
-    pub(super) fn against(model: &Model, case: &Case) -> Self {
-        let Some(service) = case.service.as_ref().map(|name| &model.services[name]) else {
-            return Remedy::Promote;
-        };
+    /// What is tried against one of all these cases.
+    pub(super) fn against(model: &Model, all: &[Case], case: &Case) -> Self {
+        let Some(name) = &case.service else { return Remedy::Promote };
+        let service = &model.services[name];
+        let remedy = Remedy::for_cause(model, service, case);
+        if matches!(remedy, Remedy::Promote | Remedy::Withheld(_)) || remedy.leaves_data_behind() {
+            remedy
+        } else if super::harm::loses_data_on_restart(all, name) {
+            Remedy::Withheld(Reason::LosesDataOnRestart)
+        } else if remedy.pins(service) && service.unclear_data.is_some() {
+            Remedy::Withheld(Reason::UnclearData)
+        } else {
+            remedy
+        }
+    }
+
+    fn for_cause(model: &Model, service: &Service, case: &Case) -> Self {
         let is_single = service.spec.mode == ServiceMode::Replicated { replicas: 1 };
         let single = |remedy| if is_single { remedy } else { Remedy::Withheld(Reason::DataPerReplica) };
         let more_tasks = |remedy| match service.why_not_twice() {
@@ -71,6 +108,7 @@ impl Remedy {
             Cause::StartFirst => Remedy::StopFirst,
             Cause::HostPort if is_single => Remedy::Pin,
             Cause::NoQuorum => Remedy::Promote,
+            Cause::NotRestarted if service.can_leave_data => single(Remedy::Restart),
             Cause::NotRestarted => Remedy::Restart,
             Cause::Tied if model.hosts.len() == 1 => Remedy::Withheld(Reason::NoneKnown),
             Cause::Tied if !service.has_data && service.reads_its_node() => {
@@ -97,21 +135,23 @@ impl Remedy {
         }
     }
 
-    /// True if the data has to be copied by hand when it is applied.
+    /// True if the data has to be copied by hand when it is applied. Its commands are never shown.
     pub(super) fn leaves_data_behind(self) -> bool {
         matches!(self, Remedy::Volume | Remedy::Hostname)
     }
 
-    /// The command that applies it to a service.
-    pub(super) fn command(self, model: &Model, name: &str, event: &Event) -> Option<String> {
+    /// True if it ties a service to its node. Any update may replace a task, so one that could leave its data needs that.
+    pub(super) fn pins(self, service: &Service) -> bool {
+        let is_part = matches!(self, Remedy::Pin | Remedy::PinnedRollback) || self.leaves_data_behind();
+        !service.is_pinned() && (is_part || service.can_leave_data && service.hosts.len() == 1)
+    }
+
+    /// The update that applies it to a service.
+    pub(super) fn change(self, model: &Model, name: &str, event: &Event) -> Option<Change> {
         let service = &model.services[name];
         let host = model.hosts.iter().find(|host| service.hosts.first() == Some(&host.name))?;
-        let pin = match service.eligible.len() {
-            1 if self != Remedy::Pin => String::new(),
-            _ => format!(" --constraint-add {}", quote(&host.constraint)),
-        };
         let flags = match self {
-            Remedy::Pin => pin,
+            Remedy::Pin | Remedy::StopFirst => String::new(),
             Remedy::Volume => {
                 let data = model.setup.extensions().data_of(&service.spec.task.container.image)?;
                 let mounts = &service.spec.task.container.mounts;
@@ -129,11 +169,10 @@ impl Remedy {
                     .filter(|path| !is_kept(path))
                     .enumerate()
                     .map(mount)
-                    .chain([hostname, pin])
+                    .chain([hostname])
                     .collect()
             }
-            Remedy::Hostname => format!("--hostname {}{pin}", hostname(name)),
-            Remedy::StopFirst => "--update-order stop-first --rollback-order stop-first".to_owned(),
+            Remedy::Hostname => format!("--hostname {}", hostname(name)),
             Remedy::SecondReplica => "--replicas 2".to_owned(),
             Remedy::Loosen => {
                 let (dropped, needs_manager) = service.loosened();
@@ -150,20 +189,23 @@ impl Remedy {
                 None => "--force".to_owned(),
             },
             Remedy::Restart => "--restart-condition any --restart-max-attempts 0".to_owned(),
-            Remedy::Rollback => "--update-failure-action rollback".to_owned(),
-            Remedy::PinnedRollback => format!("--update-failure-action rollback{pin}"),
+            Remedy::Rollback | Remedy::PinnedRollback => "--update-failure-action rollback".to_owned(),
             Remedy::RollbackStartFirst => {
                 "--update-failure-action rollback --update-order start-first --rollback-order start-first"
                     .to_owned()
             }
             Remedy::Promote | Remedy::Withheld(_) => return None,
         };
-        // Any update may replace the task.
-        let is_adrift = service.can_leave_data
-            && service.hosts.len() == 1
-            && matches!(self, Remedy::StopFirst | Remedy::Restart);
-        let pin = is_adrift.then(|| format!(" --constraint-add {}", quote(&host.constraint)));
-        Some(update_line(name, &format!("{}{}", flags.trim(), pin.unwrap_or_default())))
+        let order = (self == Remedy::StopFirst || self.adds_stop_first(service)).then_some(STOP_FIRST);
+        let flags = [flags.trim()].into_iter().filter(|flags| !flags.is_empty()).chain(order);
+        let pin = self.pins(service).then(|| host.constraint.clone());
+        Some(Change { service: name.to_owned(), flags: flags.map(str::to_owned).collect(), pin })
+    }
+
+    /// True if the old and the new task of a service would meet on its data with it, unless the old one stops first.
+    pub(super) fn adds_stop_first(self, service: &Service) -> bool {
+        service.overlaps_on_data()
+            && (self.pins(service) || self.leaves_data_behind() || self == Remedy::Restart)
     }
 }
 
@@ -211,6 +253,12 @@ pub(super) fn workers_to_promote<'a>(model: &'a Model, events: &[Event]) -> Opti
 }
 
 impl Service {
+    /// True if it has data, and an update or a rollback starts a task before the old one stops.
+    pub(super) fn overlaps_on_data(&self) -> bool {
+        let rollback = self.spec.rollback.unwrap_or_default().order;
+        self.has_data && (self.starts_first() || rollback == UpdateOrder::StartFirst)
+    }
+
     /// Why two of its tasks should not run at once, if they do not already.
     fn why_not_twice(&self) -> Option<Reason> {
         let serves = self.is_proxy || self.has_users || !self.callers.is_empty() || self.hosts.len() > 1;

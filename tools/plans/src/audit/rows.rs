@@ -2,15 +2,15 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, IntoParallelRefIterator, ParallelIterator};
-use scenarios::shell::quote;
+use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
 use sim_core::model::constraint;
 
+use super::Trials;
 use super::events::{Event, Kind};
-use super::harm::{self, Case, Cause, Harm, Length};
+use super::fix::{self, Fix};
+use super::harm::{Case, Cause, Harm, Length};
 use super::model::{Model, Service};
-use super::remedy::{Remedy, workers_to_promote};
-use super::{Trials, trial};
+use super::remedy::{Reason, Remedy};
 use crate::findings::Level;
 
 /// The events that a row is about.
@@ -35,16 +35,8 @@ pub(super) struct Row {
     /// The worst first.
     pub(super) cases: Vec<Case>,
     pub(super) fix: Option<Fix>,
-}
-
-/// A remedy that has helped.
-#[derive(Clone)]
-pub(super) struct Fix {
-    pub(super) commands: Vec<String>,
-    /// The services with data that it pins besides.
-    pub(super) pinned: Vec<String>,
-    /// The worst that remains.
-    pub(super) remains: Option<Harm>,
+    /// The same outage while the registry is away, if it has the same remedy.
+    pub(super) without_registry: Option<Box<Row>>,
 }
 
 impl Row {
@@ -70,7 +62,9 @@ impl Row {
             Harm::DataLost if self.cause == Cause::HostPath => Level::Warning,
             Harm::DataLost if self.cause == Cause::InContainer && !is_database => Level::Warning,
             Harm::DataLost | Harm::DataDamaged => Level::Problem,
-            Harm::Down(Length::Seconds(_)) if !self.is_noticed(model) => Level::Note,
+            Harm::Down(Length::Seconds(_)) if !self.is_noticed(model) && self.without_registry.is_none() => {
+                Level::Note
+            }
             Harm::Errors(Length::Seconds(_)) => Level::Note,
             Harm::Down(Length::UntilRepair | Length::Forever) if is_certain && self.is_noticed(model) => {
                 Level::Problem
@@ -83,16 +77,19 @@ impl Row {
 /// The rows, the worst first, and the number of trials for their fixes.
 pub(super) fn of(trials: &Trials<'_>, cases: &[Case]) -> (Vec<Row>, usize) {
     let model = trials.model;
-    let tried: Vec<(Vec<Row>, usize)> =
-        merged(trials, cases).into_par_iter().with_max_len(1).map(|row| with_fix(trials, row)).collect();
+    let tried: Vec<(Vec<Row>, usize)> = merged(trials, cases)
+        .into_par_iter()
+        .with_max_len(1)
+        .map(|row| fix::tried(trials, cases, row))
+        .collect();
     let count = tried.iter().map(|(_, count)| count).sum();
-    let mut rows: Vec<Row> = tried.into_iter().flat_map(|(rows, _)| rows).collect();
+    let mut rows = joined(trials, tried.into_iter().flat_map(|(rows, _)| rows).collect());
     rows.sort_by_cached_key(|row| {
         let (harm, level) = (row.harm(), row.level(model));
         let is_lasting = harm >= Harm::Down(Length::UntilRepair);
         let is_noticed = row.is_noticed(model) && !harm.is_of_data() && harm > Harm::NoQuorum;
         let is_proxy = row.services().iter().any(|(name, _)| model.services[*name].is_proxy);
-        let weight = (harm.is_of_data(), level, is_noticed || row.cause == Cause::NoQuorum && is_lasting);
+        let weight = (level, harm.is_of_data(), is_noticed || row.cause == Cause::NoQuorum && is_lasting);
         let is_single_fault = row.family != Family::Registry;
         (
             Reverse((weight, is_single_fault, is_lasting)),
@@ -126,9 +123,9 @@ pub(super) fn news<'a>(events: &[Event], cases: &'a [Case]) -> Vec<&'a Case> {
     cases.iter().filter(|case| !is_known(case)).collect()
 }
 
-fn merged(trials: &Trials<'_>, cases: &[Case]) -> Vec<Row> {
+fn merged(trials: &Trials<'_>, all: &[Case]) -> Vec<Row> {
     let (model, events) = (trials.model, &trials.events);
-    let mut cases = news(events, cases);
+    let mut cases = news(events, all);
     let is_noticed = |case: &Case| case.service.as_ref().is_some_and(|name| model.services[name].is_noticed);
     cases.sort_by_key(|case| {
         (Reverse((case.harm.class(), is_noticed(case), case.harm)), events[case.event].kind)
@@ -141,7 +138,7 @@ fn merged(trials: &Trials<'_>, cases: &[Case]) -> Vec<Row> {
         if *worst.entry((&case.service, family, cause)).or_insert(class) != class {
             continue;
         }
-        let remedy = Remedy::against(model, case);
+        let remedy = Remedy::against(model, all, case);
         let service =
             case.service.as_ref().map(|name| &model.services[name]).filter(|_| cause != Cause::NoQuorum);
         let is_uncertain = case.service.as_ref().is_some_and(|name| model.input.uncertain.contains(name));
@@ -158,7 +155,15 @@ fn merged(trials: &Trials<'_>, cases: &[Case]) -> Vec<Row> {
             };
             (class, is_apart)
         });
-        let row = || Row { family, cause, remedy, rests_on_assumption, cases: Vec::new(), fix: None };
+        let row = || Row {
+            family,
+            cause,
+            remedy,
+            rests_on_assumption,
+            cases: Vec::new(),
+            fix: None,
+            without_registry: None,
+        };
         rows.entry((family, cause, remedy, rests_on_assumption, kind))
             .or_insert_with(row)
             .cases
@@ -178,92 +183,41 @@ fn depends_on_nodes(service: &Service, cause: Cause) -> bool {
         || matches!(cause, Cause::NoRoom | Cause::Together)
 }
 
-/// Tries the remedy of a row. Returns the part that it helps and the rest, and the number of trials.
-fn with_fix(trials: &Trials<'_>, row: Row) -> (Vec<Row>, usize) {
-    let model = trials.model;
-    let mut commands: BTreeMap<Option<&str>, Vec<String>> = BTreeMap::new();
-    let mut pinned = Vec::new();
-    let mut events: BTreeSet<usize> = BTreeSet::new();
-    if row.remedy == Remedy::Promote {
-        events.extend(row.cases.iter().map(|case| case.event));
-        commands.extend(promotion(trials, &events, &mut pinned).map(|lines| (None, lines)));
-    } else {
-        for (name, case) in row.services() {
-            let command = row.remedy.command(model, name, &trials.events[case.event]);
-            commands.extend(command.map(|command| (Some(name), vec![command])));
-            // Both kinds of a bad release are tried, and otherwise the worst event of each service.
-            let is_tried = |other: &&Case| other.event == case.event || row.family == Family::Release;
-            events.extend(row.cases.iter().filter(is_tried).map(|case| case.event));
-        }
-    }
-    if commands.is_empty() {
-        return (vec![row], 0);
-    }
-    let (fixed, applied) = trial::prepare(model, &commands.values().flatten().cloned().collect::<Vec<_>>());
-    let run = |index: &usize| {
-        let mut event = trials.events[*index].clone();
-        event.services.retain(|name| commands.contains_key(&Some(name.as_str())));
-        let outcome = trial::run(model, &fixed, &event);
-        (trials.tick)();
-        harm::cases(model, (*index, &event), &outcome)
+/// Joins rows that tell one story: all that is tied to the same hosts and has no remedy, and an outage with and without
+/// the registry.
+fn joined(trials: &Trials<'_>, rows: Vec<Row>) -> Vec<Row> {
+    let hosts = |row: &Row| -> BTreeSet<&String> {
+        row.cases.iter().flat_map(|case| &trials.events[case.event].hosts).collect()
     };
-    let after: Vec<Case> =
-        events.iter().copied().collect::<Vec<_>>().par_iter().with_max_len(1).flat_map_iter(run).collect();
-    // What remains for a service, or for the whole swarm. None if the remedy has not helped it.
-    let remains = |name: Option<&str>| {
-        let concerns = |case: &&Case| name.is_none() || case.service.as_deref() == name;
-        let before = row.cases.iter().filter(concerns).map(|case| case.harm).max()?;
-        let is_own = |case: &&Case| name.is_some() || row.cases.iter().any(|own| own.service == case.service);
-        let worst = after.iter().filter(concerns).filter(is_own).map(|case| case.harm).max();
-        let mut services = model.services.iter().filter(|(own, _)| name.is_none_or(|name| name == *own));
-        let loses_data = services.any(|(own, service)| harm::data_harm(own, service, &applied).is_some());
-        let is_safe =
-            (!loses_data || row.remedy.leaves_data_behind()) && worst.is_none_or(|harm| !harm.is_of_data());
-        let helps = match (name, before, worst) {
-            (None, ..) => after.iter().all(|case| case.harm != Harm::NoQuorum),
-            (_, Harm::Down(Length::Seconds(before)), Some(Harm::Down(Length::Seconds(after)))) => {
-                after * 2 <= before
+    let is_stuck = |row: &Row| row.cause == Cause::Tied && matches!(row.remedy, Remedy::Withheld(_));
+    let shares_hosts = |known: &Row, row: &Row| {
+        is_stuck(known) && is_stuck(row) && known.family == row.family && hosts(known) == hosts(row)
+    };
+    let lacks_registry = |known: &Row, row: &Row| {
+        let is_known = |case: &Case| known.cases.iter().any(|own| own.service == case.service);
+        (known.cause, row.cause) == (Cause::SingleReplica, Cause::NoImage)
+            && (known.remedy, known.fix.is_some()) == (row.remedy, row.fix.is_some())
+            && known.without_registry.is_none()
+            && row.cases.iter().all(is_known)
+    };
+    let mut joined: Vec<Row> = Vec::new();
+    for row in rows {
+        let fits = |known: &&mut Row| {
+            known.rests_on_assumption == row.rests_on_assumption
+                && (shares_hosts(known, &row) || lacks_registry(known, &row))
+        };
+        match joined.iter_mut().find(fits) {
+            Some(known) if row.cause == Cause::NoImage => known.without_registry = Some(Box::new(row)),
+            Some(known) => {
+                known.remedy =
+                    if known.remedy == row.remedy { row.remedy } else { Remedy::Withheld(Reason::NoneKnown) };
+                known.cases.extend(row.cases);
+                let is_proxy =
+                    |case: &Case| case.service.iter().any(|name| trials.model.services[name].is_proxy);
+                known.cases.sort_by_key(|case| !is_proxy(case));
             }
-            (Some(_), ..) => worst.is_none_or(|harm| harm.class() < before.class()),
-        };
-        (commands.contains_key(&name) && !applied.is_refused && is_safe && helps).then_some(worst)
-    };
-    let subject = |case: &Case| case.service.clone().filter(|_| row.remedy != Remedy::Promote);
-    let subjects: BTreeSet<Option<String>> = row.cases.iter().map(subject).collect();
-    let helped: BTreeMap<Option<String>, Option<Harm>> =
-        subjects.into_iter().filter_map(|name| remains(name.as_deref()).map(|harm| (name, harm))).collect();
-    let (fixed, open): (Vec<Case>, Vec<Case>) =
-        row.cases.iter().cloned().partition(|case| helped.contains_key(&subject(case)));
-    let fix = Fix {
-        commands: helped.keys().flat_map(|name| commands[&name.as_deref()].clone()).collect(),
-        pinned,
-        remains: helped.values().copied().max().flatten(),
-    };
-    let parts = [Row { cases: fixed, fix: Some(fix), ..row.clone() }, Row { cases: open, ..row.clone() }];
-    (parts.into_iter().filter(|row| !row.cases.is_empty()).collect(), events.len() + 1)
-}
-
-/// The commands that add managers. A swarm that keeps its quorum moves tasks, so services with data are pinned first.
-fn promotion(trials: &Trials<'_>, events: &BTreeSet<usize>, pinned: &mut Vec<String>) -> Option<Vec<String>> {
-    let model = trials.model;
-    let workers = workers_to_promote(model, &trials.events)?;
-    let mut commands = Vec::new();
-    for (name, service) in
-        model.services.iter().filter(|(_, service)| service.has_data && service.hosts.len() == 1)
-    {
-        let mut hits = events.iter().map(|index| &trials.events[*index]);
-        let Some(event) =
-            hits.find(|event| event.hosts.iter().chain(&event.alike).any(|host| *host == service.hosts[0]))
-        else {
-            continue;
-        };
-        let has_role =
-            service.spec.task.constraints().iter().any(|constraint| constraint.key() == "node.role");
-        if service.is_judged && (service.eligible.len() > 1 || has_role) {
-            commands.extend(Remedy::Pin.command(model, name, event));
-            pinned.push(name.clone());
+            None => joined.push(row),
         }
     }
-    commands.extend(workers.iter().map(|host| format!("node promote {}", quote(&host.argument))));
-    Some(commands)
+    joined
 }

@@ -22,14 +22,22 @@ use crate::reach::labels::stack_in_labels;
 use crate::unknown::Unknown;
 use crate::words::key;
 
-/// The cluster after the stacks have been deployed in their order.
+/// The cluster after the stacks have been deployed in their order. A stack that docker refuses is left out, unless no
+/// other one remains.
 pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> Result<Input, PlanError> {
     let mut unknown = Unknown::default();
     let mut read: Vec<ReadStack> = Vec::new();
     let mut uncertain = BTreeSet::new();
-    for audited in stacks {
+    let mut refused = Vec::new();
+    for (index, audited) in stacks.iter().enumerate() {
         unknown.settings.clear();
-        let stack = read_named(audited, &mut unknown)?;
+        let stack = match read_named(audited, &mut unknown) {
+            Err(PlanError::Stack(error)) if !read.is_empty() || index + 1 < stacks.len() => {
+                refused.push((audited.name.to_owned(), error.to_string()));
+                continue;
+            }
+            other => other?,
+        };
         let name = &stack.deploy.stack;
         if read.iter().any(|known| known.deploy.stack == *name) {
             let help = "give each stack a name of its own".to_owned();
@@ -40,10 +48,43 @@ pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> R
         uncertain.extend(names.filter(|own| unknown.is_setting(key(name, own), "deploy.replicas")).cloned());
         read.push(stack);
     }
+    loop {
+        let (setup, assumptions) = assumed_cluster(&read, options)?;
+        match deploy(&setup, &read, &unknown) {
+            Ok(cluster) => {
+                let stack = (stacks.len() == 1).then(|| read[0].deploy.stack.clone());
+                let input = described(&cluster, &setup, &read);
+                return Ok(Input { stack, unknown, uncertain, refused, assumptions, ..input });
+            }
+            Err(Refused { index, reason, help }) => {
+                let stack = read.remove(index).deploy.stack;
+                if read.is_empty() {
+                    let problem = format!("docker refuses the stack {stack}: {reason}");
+                    return Err(PlanError::Refused { problem, help });
+                }
+                refused.push((stack, reason));
+            }
+        }
+    }
+}
+
+/// A deployment that docker has given up.
+struct Refused {
+    /// The place of its stack.
+    index: usize,
+    reason: String,
+    help: String,
+}
+
+/// A cluster with all that the stacks need, and what that assumes.
+fn assumed_cluster(
+    read: &[ReadStack],
+    options: &AuditOptions,
+) -> Result<(Arc<Setup>, Vec<String>), PlanError> {
     let AuditOptions { managers, workers, images } = options;
     let mut setup =
         parse(&format!("name: cluster\ncluster:\n  managers: {managers}\n  workers: {workers}\n"))?;
-    let Some(all) = merged(&read) else {
+    let Some(all) = merged(read) else {
         let help = "give a stack file with `services`, or a dump".to_owned();
         return Err(PlanError::Refused { problem: "there are no services to audit".to_owned(), help });
     };
@@ -57,16 +98,18 @@ pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> R
     known_images::describe(&mut setup, &specs, &|image| described.contains(image));
     assumptions.extend(assumed::proxy(&mut setup, &[&all]));
     (setup.until, setup.without_gossip) = (SimTime::FAR_FUTURE, true);
-    let setup = Arc::new(setup);
-    let cluster = deploy(&setup, &read, &unknown)?;
+    Ok((Arc::new(setup), assumptions.into_iter().map(|assumption| assumption.text).collect()))
+}
+
+/// The cluster as a dump.
+fn described(cluster: &Cluster, setup: &Setup, read: &[ReadStack]) -> Input {
     let mut input = Input::new(Dump::default(), true);
     input.dump.nodes = setup.hosts.values().map(node).collect();
     let own = read.iter().flat_map(|stack| &stack.objects.networks).cloned();
-    let external = all.external_networks.iter().map(|name| api::NetworkSpec {
-        name: name.clone(),
-        attachable: true,
-        ..api::NetworkSpec::default()
-    });
+    let external = read
+        .iter()
+        .flat_map(|stack| &stack.deploy.external_networks)
+        .map(|name| api::NetworkSpec { name: name.clone(), attachable: true, ..api::NetworkSpec::default() });
     let mut names = BTreeSet::new();
     input.dump.networks =
         own.chain(external).filter(|spec| names.insert(spec.name.clone())).map(network).collect();
@@ -79,12 +122,10 @@ pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> R
     let services = read.iter().flat_map(|stack| &stack.objects.services).cloned().chain(proxies);
     // Jobs have ended by the time that anything happens.
     for spec in services.filter(|spec| spec.mode.replicated_job.is_none() && spec.mode.global_job.is_none()) {
-        input.dump.tasks.extend(tasks(&cluster, &spec));
+        input.dump.tasks.extend(tasks(cluster, &spec));
         input.dump.services.push(DumpedService { id: spec.name.clone(), spec, ..DumpedService::default() });
     }
-    input.assumptions = assumptions.into_iter().map(|assumption| assumption.text).collect();
-    let stack = (stacks.len() == 1).then_some(all.stack);
-    Ok(Input { stack, unknown, uncertain, ..input })
+    input
 }
 
 /// Reads a stack. A name that is only a guess gives way to the one in its labels, and to the names of its services.
@@ -124,10 +165,10 @@ fn merged(read: &[ReadStack]) -> Option<StackDeploy> {
 }
 
 /// Lets the scheduler place the tasks of all stacks.
-fn deploy(setup: &Arc<Setup>, read: &[ReadStack], unknown: &Unknown) -> Result<Cluster, PlanError> {
+fn deploy(setup: &Arc<Setup>, read: &[ReadStack], unknown: &Unknown) -> Result<Cluster, Refused> {
     let mut cluster = Cluster::new(Arc::clone(setup), 0, Keep::Nothing);
     let existing = &setup.initial.existing;
-    for ReadStack { deploy, .. } in read {
+    for (index, ReadStack { deploy, .. }) in read.iter().enumerate() {
         let mut deploy = deploy.clone();
         let exists = |name: &str| cluster.store().is_some_and(|store| store.network_by_name(name).is_some());
         let is_provided = |name: &str| existing.networks.iter().any(|known| known.annotations.name == name);
@@ -137,14 +178,15 @@ fn deploy(setup: &Arc<Setup>, read: &[ReadStack], unknown: &Unknown) -> Result<C
         let command = DockerCommand::Stack(StackCommand::Deploy(Box::new(deploy)));
         if cluster.run_command(None, &format!("stack deploy {stack}"), command).is_err() {
             let refusal = crate::trial::Refusal::of(cluster.last_command_details());
-            let mut problem = format!("docker refuses the stack {stack}: {refusal}");
+            let mut reason = refusal.to_string();
             let services = read.iter().flat_map(|stack| &stack.deploy.services);
-            crate::hidden::Masks::of_services(services).apply(&mut problem);
+            crate::hidden::Masks::of_services(services).apply(&mut reason);
             let help = refusal.remedy().unwrap_or("`swarm-sim plan -c FILE` says more").to_owned();
-            return Err(PlanError::Refused { problem: unknown.show(&problem), help });
+            return Err(Refused { index, reason: unknown.show(&reason), help });
         }
         cluster.run_for(secs(1));
     }
+    super::trial::bring_up(&mut cluster);
     Ok(cluster)
 }
 
@@ -206,9 +248,12 @@ fn proxy(create: &ServiceCreate) -> api::ServiceSpec {
     spec
 }
 
-/// The tasks of a service that have a node, as if they ran.
+/// The tasks of a service that have a node and have not been rejected or ended, as if they ran.
 fn tasks(cluster: &Cluster, spec: &api::ServiceSpec) -> Vec<DumpedTask> {
-    let placed = cluster.tasks(&spec.name).into_iter().filter(|task| task.desired <= TaskState::Running);
+    let placed = cluster
+        .tasks(&spec.name)
+        .into_iter()
+        .filter(|task| task.desired == TaskState::Running && task.state <= TaskState::Running);
     let task = |(host, slot): (String, u32)| {
         let mut task = DumpedTask {
             spec: spec.task_template.clone(),

@@ -15,7 +15,6 @@ use super::events::{Kind, bad_image};
 use crate::dump::without_secrets;
 use crate::question::PlanError;
 use crate::unknown::Unknown;
-use crate::words::list;
 
 /// A cluster as its inputs describe it.
 pub(super) struct Input {
@@ -28,14 +27,27 @@ pub(super) struct Input {
     pub(super) unknown: Unknown,
     /// The services whose number of replicas is unknown.
     pub(super) uncertain: BTreeSet<String>,
-    pub(super) caveats: Vec<String>,
+    /// The stacks that docker refuses, each with its reason.
+    pub(super) refused: Vec<(String, String)>,
+    /// The services that should run and have no running task in the dump.
+    pub(super) without_tasks: Vec<String>,
     pub(super) assumptions: Vec<String>,
 }
 
 impl Input {
     pub(super) fn new(dump: Dump, is_assumed: bool) -> Self {
-        let (images, unknown, uncertain, caveats, assumptions) = Default::default();
-        Input { dump, is_assumed, stack: None, images, unknown, uncertain, caveats, assumptions }
+        let (images, unknown, uncertain, refused, without_tasks, assumptions) = Default::default();
+        Input {
+            dump,
+            is_assumed,
+            stack: None,
+            images,
+            unknown,
+            uncertain,
+            refused,
+            without_tasks,
+            assumptions,
+        }
     }
 
     pub(super) fn is_assumed_proxy(&self, service: &str) -> bool {
@@ -69,14 +81,7 @@ impl Input {
         };
         let idle =
             dump.services.iter().filter(|service| is_wanted(&service.spec) && !ran.contains(&service.id));
-        let idle: Vec<&String> = idle.map(|service| &service.spec.name).collect();
-        if !idle.is_empty() {
-            let text = format!(
-                "The dump has no running task of {}, so the nodes for that are assumed.",
-                list(&idle)
-            );
-            input.caveats.push(text);
-        }
+        input.without_tasks = idle.map(|service| service.spec.name.clone()).collect();
         Ok(input)
     }
 }

@@ -1,5 +1,5 @@
 //! Puts the rows, what is broken already, what is fine and what is assumed into an [`Audit`].
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use reports::{counted, plural};
 use scenarios::known_images;
@@ -7,25 +7,35 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::ServiceSpec;
 
 use super::events::{Event, Kind};
+use super::fix::Fix;
 use super::harm::{self, Case, Harm, Length};
 use super::model::{Model, NODES_WITH_REQUESTS};
 use super::rows::{self, Row};
 use super::trial::{self, PATIENCE, RATE};
 use super::wording::{self, Wording};
 use super::{Audit, Risk, RiskCase, RiskFix, Trials, scenario};
+use crate::findings::Level;
 use crate::inputs::shown;
 use crate::words::{key, list, plain, span};
 
 /// The most unknown values that the caveats name.
 const UNKNOWN_MAX: usize = 4;
+/// The seconds that gossip needs to spread the addresses of new tasks, unless a node misses them.
+const GOSSIP_TIME: u64 = 10;
 
 pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trials: usize) -> Audit {
     let model = trials.model;
     let restored = |text: &String| plain(&model.input.unknown.show(text));
     let shown = |text: &String| as_in_files(&restored(text), model.input.stack.as_deref());
-    let of_data = rows.iter().take_while(|row| row.harm().is_of_data()).count();
-    let mut risks: Vec<Risk> = rows.iter().map(|row| risk(trials, row)).collect();
-    risks.splice(of_data..of_data, super::broken::risks(model));
+    let is_first = |row: &&Row| row.harm().is_of_data() && row.level(model) == Level::Problem;
+    let (first, rest) = rows.split_at(rows.iter().take_while(is_first).count());
+    let (mut risks, mut pins) = (Vec::new(), BTreeMap::new());
+    for (rows, broken) in [(first, super::broken::risks(model)), (rest, Vec::new())] {
+        for row in rows {
+            risks.push(risk(trials, row, (risks.len() + 1, &mut pins)));
+        }
+        risks.extend(broken);
+    }
     for (index, risk) in risks.iter_mut().enumerate() {
         risk.file_name = format!("{:02}-{}.yaml", index + 1, risk.code);
         risk.fix.iter_mut().flat_map(|fix| &mut fix.commands).for_each(|line| *line = restored(line));
@@ -61,7 +71,23 @@ pub(super) fn as_in_files(text: &str, stack: Option<&str>) -> String {
     text.split(' ').map(|word| key(stack, word)).collect::<Vec<_>>().join(" ")
 }
 
-fn risk(trials: &Trials<'_>, row: &Row) -> Risk {
+/// The number of the row whose commands pin each service.
+type Pins = BTreeMap<String, usize>;
+
+/// A fix without the pins of earlier rows, which docker would add a second time, and the numbers of those rows.
+fn without_earlier_pins(fix: &Fix, (number, pins): (usize, &mut Pins)) -> (Fix, BTreeSet<usize>) {
+    let (mut fix, mut earlier) = (fix.clone(), BTreeSet::new());
+    for change in fix.changes.iter_mut().filter(|change| change.pin.is_some()) {
+        let first = *pins.entry(change.service.clone()).or_insert(number);
+        if first != number {
+            change.pin = None;
+            earlier.insert(first);
+        }
+    }
+    (fix, earlier)
+}
+
+fn risk(trials: &Trials<'_>, row: &Row, place: (usize, &mut Pins)) -> Risk {
     let (model, wording) = (trials.model, Wording::new(trials, row));
     let command = |line: &String| {
         let mut line = format!("docker {line}");
@@ -74,12 +100,30 @@ fn risk(trials: &Trials<'_>, row: &Row) -> Risk {
         }
         line
     };
-    let fix = row.fix.as_ref().map(|fix| RiskFix {
-        text: wording.remedy(Some(fix)),
-        remains: wording.remains(fix),
-        commands: fix.commands.iter().map(command).collect(),
+    let fix = row.fix.as_ref().map(|fix| {
+        let (shown, earlier) = if row.remedy.leaves_data_behind() {
+            Default::default()
+        } else {
+            without_earlier_pins(fix, place)
+        };
+        let numbers: Vec<String> = earlier.iter().map(usize::to_string).collect();
+        let after = match numbers.len() as u64 {
+            0 => String::new(),
+            count => {
+                format!(" (run the commands of {} {} first)", plural(count, "row", "rows"), list(&numbers))
+            }
+        };
+        RiskFix {
+            text: wording.remedy(Some(fix)) + &after,
+            remains: wording.remains(fix),
+            commands: shown.commands().iter().map(command).collect(),
+        }
     });
-    let mut cases: Vec<RiskCase> = row.cases.iter().map(|own| case(trials, own, wording.case(own))).collect();
+    let mut cases: Vec<RiskCase> = Vec::new();
+    for row in std::iter::once(row).chain(row.without_registry.as_deref()) {
+        let wording = Wording::new(trials, row);
+        cases.extend(row.cases.iter().map(|own| case(trials, own, wording.case(own))));
+    }
     let mut seen = BTreeSet::new();
     cases.retain(|case| seen.insert(case.text.clone()));
     Risk {
@@ -175,9 +219,15 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     fine.extend(leader.map(|outcome| format!("a new leader is elected in {}", seconds(outcome.leaderless))));
     let cold = of_kind(Kind::ColdStart).find(|(index, _)| !harmful.contains(index));
     let took = cold.and_then(|(index, _)| harm::time_to_recover(model, &trials.outcomes[index]));
-    fine.extend(
-        took.map(|took| format!("a cold start takes {}", seconds(took.saturating_sub(trial::DARK_FOR)))),
-    );
+    fine.extend(took.map(|(tasks, requests)| {
+        let is_late = requests > tasks + model.delay + GOSSIP_TIME;
+        match [tasks, requests].map(|took| seconds(took.saturating_sub(trial::DARK_FOR))) {
+            [tasks, requests] if is_late => format!(
+                "tasks run {tasks} after a cold start (some requests failed for {requests}, which varies widely from run to run)"
+            ),
+            [_, requests] => format!("a cold start takes {requests}"),
+        }
+    }));
     let needs_registry = rows::news(events, cases).iter().any(|case| events[case.event].lacks_registry);
     // A service that moves without its data is not tried again without the registry.
     let is_open = cases.iter().any(|case| case.harm == Harm::DataLost);
@@ -198,7 +248,7 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
 
 fn caveats(trials: &Trials<'_>) -> Vec<String> {
     let model = trials.model;
-    let mut caveats = model.input.caveats.clone();
+    let mut caveats = Vec::new();
     let down: Vec<&String> = (model.setup.hosts.values().map(|host| &host.name))
         .filter(|name| model.hosts.iter().all(|up| up.name != **name))
         .collect();
@@ -207,6 +257,7 @@ fn caveats(trials: &Trials<'_>) -> Vec<String> {
             .then(|| format!("{} {} down already.", list(&down), plural(down.len() as u64, "is", "are"))),
     );
     caveats.extend(super::broken::caveats(model));
+    caveats.extend(unchecked_data(model));
     let unknown = model.input.unknown.all().len();
     caveats.extend(match unknown {
         0..=UNKNOWN_MAX => unknown_sentence(model),
@@ -229,6 +280,19 @@ fn caveats(trials: &Trials<'_>) -> Vec<String> {
         );
     }
     caveats
+}
+
+/// The services that may keep data in their containers unnoticed. Those whose names suggest it come first.
+fn unchecked_data(model: &Model) -> Option<String> {
+    let mut unchecked: Vec<_> =
+        model.services.iter().filter(|(_, own)| own.is_judged && !own.has_data).collect();
+    unchecked.retain(|(_, service)| {
+        let image = &service.spec.task.container.image;
+        known_images::of_reference(image).is_none() && model.setup.extensions().data_of(image).is_none()
+    });
+    unchecked.sort_by_key(|(_, service)| !service.runs_once);
+    let names: Vec<&String> = unchecked.into_iter().map(|(name, _)| name).collect();
+    (!names.is_empty()).then(|| format!("Not checked for data (unknown image, no volume): {}.", list(&names)))
 }
 
 fn unknown_sentence(model: &Model) -> Option<String> {

@@ -1,4 +1,6 @@
 //! The sentences of a row.
+mod remedy;
+
 use std::collections::BTreeSet;
 
 use reports::{counted, plural};
@@ -8,8 +10,7 @@ use super::Trials;
 use super::events::{Event, Kind};
 use super::harm::{Case, Cause, Harm, Length, Proof};
 use super::model::Model;
-use super::remedy::{Reason, Remedy};
-use super::rows::{Family, Fix, Row};
+use super::rows::{Family, Row};
 use crate::words::{list, span};
 
 /// Puts a row into words.
@@ -99,7 +100,9 @@ impl<'a> Wording<'a> {
             parts.push("all hosts restart".to_owned());
         }
         if has(Kind::Update, false) && (is_open || self.row.cause == Cause::InContainer) {
-            parts.push("the service is updated".to_owned());
+            let is_forced = events.iter().all(|event| event.kind != Kind::Update || !event.paused.is_empty());
+            let meanwhile = if is_forced { " while no other node can take its task" } else { "" };
+            parts.push(format!("the service is updated{meanwhile}"));
         }
         let release = match self.services.as_slice() {
             [(proxy, _)] if self.sites_behind_proxy().is_some() => format!("a release of {proxy}"),
@@ -160,7 +163,7 @@ impl<'a> Wording<'a> {
                 };
                 format!("the swarm has no quorum{stays} until it is back")
             }
-            Harm::Down(until) => match self.sites_behind_proxy() {
+            Harm::Down(until) => match self.sites_behind_proxy().filter(|_| self.services.len() == 1) {
                 Some(sites) => format!("{sites} down {}", length(until)),
                 None => format!("{names} {} {}", self.outage_verb(), length(until)),
             },
@@ -193,9 +196,9 @@ impl<'a> Wording<'a> {
         }
     }
 
-    /// `all 12 sites behind edge_proxy are`, if the row is about one proxy.
+    /// `all 12 sites behind edge_proxy are`, if the first service of the row is a proxy.
     fn sites_behind_proxy(&self) -> Option<String> {
-        let [(name, case)] = self.services.as_slice() else { return None };
+        let (name, case) = self.services.first()?;
         let routed = |site: &&super::model::Site| site.entry == *name && site.url.is_some();
         let all: BTreeSet<String> = self.model.sites.iter().filter(routed).map(|site| site.name()).collect();
         let hit: BTreeSet<String> = case
@@ -295,6 +298,18 @@ impl<'a> Wording<'a> {
                 " That time includes the election of a new leader."
             });
         }
+        if self.services.len() > 1 && self.row.cause == Cause::Tied {
+            text.extend(self.sites_behind_proxy().map(|sites| format!(" So {sites} down, too.")));
+        }
+        if let Some(row) = &self.row.without_registry {
+            let names: Vec<&str> = row.services().into_iter().map(|(name, _)| name).collect();
+            let whom = if names.len() == self.services.len() {
+                String::new()
+            } else {
+                format!(" for {}", list(&names))
+            };
+            text.push_str(&format!(" If the registry is away, the outage lasts{whom} until that is back (assumed: the new node lacks the image)."));
+        }
         if let ([(name, _)], false) = (self.services.as_slice(), self.row.family == Family::Data) {
             let callers: Vec<&String> = self.model.services[*name].callers.iter().collect();
             let depend = plural(callers.len() as u64, "depends", "depend");
@@ -344,98 +359,9 @@ impl<'a> Wording<'a> {
         }
     }
 
-    /// The remedy as an instruction, without a full stop.
-    pub(super) fn remedy(&self, fix: Option<&Fix>) -> String {
-        let it = self.form("it", "each");
-        let pin = match self.services.as_slice() {
-            [(name, _)] if !self.model.is_assumed => {
-                format!("pin it to {}", self.model.services[*name].hosts[0])
-            }
-            _ if self.row.cause != Cause::HostPort => format!("pin {it} to the node that has its data"),
-            _ => format!("pin {it} to its node"),
-        };
-        let is_adrift = self.services.iter().any(|(name, _)| self.model.services[*name].can_leave_data);
-        let and_pin = if is_adrift { format!(", and {pin}") } else { String::new() };
-        match self.row.remedy {
-            Remedy::Pin => pin,
-            Remedy::Volume => {
-                format!("back up the data, mount a named volume, restore it, and pin {it} to its node")
-            }
-            Remedy::Hostname => {
-                format!("back up the data, set a hostname, restore it, and pin {it} to its node")
-            }
-            Remedy::StopFirst => format!("order: stop-first{and_pin}"),
-            Remedy::SecondReplica => format!("replicas: 2, if {it} can run twice"),
-            Remedy::Loosen => format!(
-                "if nothing needs {it} on that node, drop that constraint and run at least 2 replicas"
-            ),
-            Remedy::Spread => match &self.events[self.row.cases[0].event].zone {
-                Some(zone) => format!("spread {it} over node.labels.{}, and update with --force", zone.label),
-                None => "spread the replicas with an update with --force".to_owned(),
-            },
-            Remedy::Promote => {
-                let pinned = fix.map_or(&[][..], |fix| &fix.pinned);
-                let first = if pinned.is_empty() {
-                    String::new()
-                } else {
-                    format!("pin {}, which could then move, and ", list(pinned))
-                };
-                let count = fix.map(|fix| counted((fix.commands.len() - pinned.len()) as u64, "worker"));
-                format!("{first}promote {}", count.unwrap_or_else(|| "workers".to_owned()))
-            }
-            Remedy::Restart => format!("restart_policy with condition: any and no max_attempts{and_pin}"),
-            Remedy::PinnedRollback => format!("failure_action: rollback, and {pin}"),
-            Remedy::Rollback => "failure_action: rollback".to_owned(),
-            Remedy::RollbackStartFirst => {
-                format!("failure_action: rollback and order: start-first, if {it} can run twice")
-            }
-            Remedy::Withheld(_) => String::new(),
-        }
-    }
-
-    /// What remains with a fix, without a full stop.
-    pub(super) fn remains(&self, fix: &Fix) -> String {
-        let event = &self.events[self.row.cases[0].event];
-        let gain = match (self.row.family, self.row.remedy) {
-            (Family::Data, _) if self.row.harm() == Harm::DataLost => Some("no data lost"),
-            (Family::Data, _) => Some("one writer at a time"),
-            (_, Remedy::Promote) => Some("the quorum holds"),
-            _ => None,
-        };
-        let time = |length| match length {
-            Length::Seconds(seconds) => format!("for up to {}", span(SimDuration::from_secs(seconds))),
-            Length::UntilRepair | Length::Forever => how_long(length, event),
-        };
-        let had_requests = self.services.iter().all(|(name, _)| {
-            self.model.sites.iter().any(|site| site.service == *name || site.entry == *name)
-        });
-        let rest = match fix.remains {
-            Some(Harm::Down(length)) => Some(format!("down {}", time(length))),
-            Some(Harm::Errors(length)) => Some(format!("some requests fail {}", time(length))),
-            _ if gain.is_some() => None,
-            _ => Some(if had_requests { "no request fails" } else { "a task runs all the time" }.to_owned()),
-        };
-        gain.map(str::to_owned).into_iter().chain(rest).collect::<Vec<_>>().join(", ")
-    }
-
-    pub(super) fn why_no_fix(&self) -> String {
-        let (it, has) = (self.form("it", "they"), self.form("it has", "they have"));
-        match self.row.remedy {
-            Remedy::Withheld(Reason::HasData) => format!("No safe fix: {has} data, so only a replicated set-up of the program helps."),
-            Remedy::Withheld(Reason::DataPerReplica) => {
-                "No fix tried: Swarm cannot pin single replicas. Give each a pinned service and a volume of its own.".to_owned()
-            }
-            Remedy::Withheld(Reason::MayRunOnce) => format!("No fix tried: nothing shows that {it} can run twice."),
-            Remedy::Withheld(Reason::NeedsItsNode) => format!("No fix tried: {has} mounts that other nodes may lack."),
-            Remedy::Withheld(Reason::NoneKnown) => "No fix found.".to_owned(),
-            Remedy::Promote => "No fix found: no promotion of a worker keeps the quorum safely.".to_owned(),
-            Remedy::Pin | Remedy::Volume | Remedy::Hostname | Remedy::StopFirst | Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread | Remedy::Restart | Remedy::Rollback | Remedy::PinnedRollback | Remedy::RollbackStartFirst => format!("No fix found. This did not help: {}.", self.remedy(None)),
-        }
-    }
-
     /// One case as a sentence.
     pub(super) fn case(&self, case: &Case) -> String {
-        let row = Row { cases: vec![case.clone()], fix: None, ..*self.row };
+        let row = Row { cases: vec![case.clone()], fix: None, without_registry: None, ..*self.row };
         let row = Row {
             cause: if case.service.is_some() && row.cause == Cause::NoQuorum {
                 Cause::Unknown
@@ -454,7 +380,12 @@ pub(super) fn zone(event: &Event) -> Option<String> {
 }
 
 fn any_of<S: AsRef<str>>(names: &[S]) -> String {
-    if names.len() == 1 { list(names) } else { format!("any of {}", list(names)) }
+    const NAMES_MAX: usize = 5;
+    match names.iter().map(AsRef::as_ref).collect::<Vec<&str>>().as_slice() {
+        [only] => (*only).to_owned(),
+        [most @ .., last] if names.len() <= NAMES_MAX => format!("{} or {last}", most.join(", ")),
+        _ => format!("any of {}", list(names)),
+    }
 }
 
 fn how_long(length: Length, event: &Event) -> String {

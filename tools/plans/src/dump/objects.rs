@@ -38,11 +38,12 @@ const FILE_SYSTEMS: [&str; 15] = [
 const NETWORK_OPTIONS: [&str; 2] =
     ["com.docker.network.driver.overlay.vxlanid_list", "com.docker.network.driver.mtu"];
 /// Readable beginnings of the errors of tasks. What follows may quote a command or the options of a mount.
-const ERRORS: [&str; 9] = [
+const ERRORS: [&str; 10] = [
     "No such image",
     "assigned node no longer meets constraints",
     "failed to mount local volume",
     "invalid mount config for type \"bind\": bind source path does not exist",
+    "invalid mount target, must be an absolute path",
     "invalid pool request: Pool overlaps with other one on this address space",
     "no suitable node",
     "starting container failed",
@@ -228,8 +229,17 @@ pub(crate) fn readable_place(value: &str) -> &str {
     &value[..value.find(|c: char| !c.is_alphanumeric() && !"/:._-{} ".contains(c)).unwrap_or(value.len())]
 }
 
-/// The readable beginning of the error of a task, with its exit code.
+/// The error of a task without what may be secret.
 fn error(text: &str) -> String {
+    match readable_error(text) {
+        (whole, true) => whole.to_owned(),
+        ("", false) => HIDDEN.to_owned(),
+        (start, false) => format!("{start}: {HIDDEN}"),
+    }
+}
+
+/// The readable beginning of the error of a task, with its exit code, and whether that is all of it.
+pub(crate) fn readable_error(text: &str) -> (&str, bool) {
     let mut kept = 0;
     loop {
         let rest = text[kept..].trim_start_matches([':', ' ']);
@@ -239,9 +249,8 @@ fn error(text: &str) -> String {
         let known = ERRORS.iter().find(|known| rest.starts_with(**known)).map(|known| known.len());
         match known.or(code) {
             Some(length) => kept = text.len() - rest.len() + length,
-            None if rest.is_empty() => return text.to_owned(),
-            None if kept == 0 => return HIDDEN.to_owned(),
-            None => return format!("{}: {HIDDEN}", &text[..kept]),
+            None if rest.is_empty() => return (text, true),
+            None => return (&text[..kept], false),
         }
     }
 }

@@ -3,11 +3,12 @@ use sim_core::model::constraint::{Constraint, Operator};
 use sim_core::model::{ServiceSpec, Storage};
 
 use super::starts_without_data::is_new_volume;
+use crate::data_nodes::{CHECK_COPIES, DataNodes};
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::{Kept, is_external};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::plan::replicas;
-use crate::words::{list, plain};
+use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "volume-left-behind",
@@ -80,11 +81,14 @@ fn moved(service: &Deployed<'_>, kept: &Kept<'_>) -> Option<(ReportedFinding, bo
     let is_certain = has_dump || added.iter().any(contradicts);
     let (name, place, moves) = (service.name, &kept.place, if is_certain { "moves" } else { "may move" });
     let text = format!("The new constraint {moves} {name} away from its data in {place}.");
-    let remedy = format!(
-        "Before you deploy, make sure that the node that has the data now meets it ({}). To move on purpose, stop {name} \
-         and copy the data first.",
-        nodes_with_data(service)
-    );
+    let check = match doubt(service) {
+        Some(doubt) => format!("{doubt}, and make sure that its node meets the constraint"),
+        None => format!(
+            "Before you deploy, make sure that the node that has the data now meets it ({})",
+            nodes_with_data(service)
+        ),
+    };
+    let remedy = format!("{check}. To move on purpose, stop {name} and copy the data first.");
     let finding = service.finding(&KIND, text, &[&remedy]).at_keys(&["deploy", "placement", "constraints"]);
     Some((finding.about("constraint"), is_certain))
 }
@@ -97,9 +101,10 @@ fn unpinned(service: &Deployed<'_>, kept: &Kept<'_>, tasks: u64) -> Option<(Repo
     let name = service.name;
     let text = format!("{name} may start on another node than its data in {}: nothing pins it.", kept.place);
     let before = service.before.filter(|_| !is_new_volume(service, kept.mount, &kept.place));
-    let remedy = match (tasks, before) {
-        (1, None) => format!("Pin {name} to one node, with a constraint on node.hostname."),
-        (1, Some(_)) => format!(
+    let remedy = match (tasks, before, doubt(service)) {
+        (1, None, _) => format!("Pin {name} to one node, with a constraint on node.hostname."),
+        (1, Some(_), Some(doubt)) => format!("{doubt}, and pin {name} to its node."),
+        (1, Some(_), None) => format!(
             "Pin {name} to the node that has the data now ({}), with a constraint on node.hostname.",
             nodes_with_data(service)
         ),
@@ -111,10 +116,19 @@ fn unpinned(service: &Deployed<'_>, kept: &Kept<'_>, tasks: u64) -> Option<(Repo
     Some((finding, before.is_some() && service.plan.replaced > 0))
 }
 
+fn in_dump<'a>(service: &Deployed<'a>) -> Option<&'a DataNodes> {
+    service.prepared.data_nodes.get(&service.after.annotations.name)
+}
+
+/// That the service has run on other nodes, and what to do then.
+fn doubt(service: &Deployed<'_>) -> Option<String> {
+    let nodes = in_dump(service).filter(|nodes| !nodes.earlier.is_empty())?;
+    Some(format!("{}. {CHECK_COPIES}", nodes.history(service.name)))
+}
+
 fn nodes_with_data(service: &Deployed<'_>) -> String {
-    let nodes: Vec<String> = service.seen[0].nodes_before.iter().map(|node| plain(node)).collect();
-    match service.prepared.basis.cluster.is_some() && !nodes.is_empty() {
-        true => list(&nodes),
-        false => "`docker service ps` shows it".to_owned(),
+    match in_dump(service).filter(|nodes| nodes.is_certain()) {
+        Some(nodes) => list(&Vec::from_iter(&nodes.now)),
+        None => "`docker service ps` shows it".to_owned(),
     }
 }

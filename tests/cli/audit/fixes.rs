@@ -1,0 +1,90 @@
+//! No fix of an audit may harm data.
+use std::collections::BTreeSet;
+use std::fs;
+
+use serde_json::{Value, json};
+
+use super::{assert_has, audited, database, dump, risk, risks, with_ended_tasks, with_file};
+use crate::common::run;
+
+const NODES: [&str; 3] = ["m1:a", "w1:a", "w2:a"];
+
+fn commands(audit: &Value) -> Vec<&str> {
+    let lists = risks(audit).iter().filter_map(|risk| risk["fix"]["commands"].as_array());
+    lists.flatten().filter_map(Value::as_str).collect()
+}
+
+#[test]
+fn a_pin_comes_with_stop_first_and_only_once() {
+    let mut db = database();
+    db["UpdateConfig"] = json!({ "Parallelism": 1, "Order": "start-first" });
+    let text = dump(&NODES, &[("db", db, &["w1"]), ("other", database(), &["w2"])]);
+    let audit = audited(&with_file("pin", "dump.json", &text), &["dump.json"]);
+    let writers = risk(&audit, "start-first-with-data", "db");
+    assert_has(&writers["text"], "while no other node can take its task, two tasks of db write");
+    assert_has(&risk(&audit, "local-volume", "db")["fix"]["text"], "with order: stop-first for db");
+    assert_has(
+        &risk(&audit, "no-rollback", "other")["fix"]["text"],
+        "run the commands of rows 1 and 2 first",
+    );
+    let pins: Vec<&str> =
+        commands(&audit).into_iter().filter(|line| line.contains("--constraint-add")).collect();
+    assert_eq!(
+        pins,
+        [
+            "docker service update --detach --update-order stop-first --rollback-order stop-first --constraint-add node.hostname==w1 db",
+            "docker service update --detach --constraint-add node.hostname==w2 other"
+        ]
+    );
+}
+
+#[test]
+fn a_service_that_ran_elsewhere_is_not_pinned_to_its_present_node() {
+    let mut db = database();
+    db["Labels"] = json!({ "com.docker.stack.namespace": "s" });
+    db["TaskTemplate"]["ContainerSpec"]["Mounts"][0]["Source"] = json!("s_data");
+    let text = dump(&NODES, &[("s_db", db.clone(), &["w1"])]);
+    let folder =
+        with_file("moved", "moved.json", &with_ended_tasks(&text, ("s_db", &db), &[("w2", "failed", "")]));
+    let audit = audited(&folder, &["moved.json"]);
+    let why = &risk(&audit, "local-volume", "s_db")["why_no_fix"];
+    assert_has(why, "s_db runs on w1 but ran on w2 before");
+    assert_has(why, "check which copy is the right one");
+    assert!(commands(&audit).iter().all(|line| !line.ends_with("s_db")), "{:?}", commands(&audit));
+
+    let stack = "services: { db: { image: 'postgres:16', volumes: ['data:/var/lib/postgresql/data'] } }\nvolumes: { data: {} }";
+    fs::write(folder.join("s.yml"), stack).expect("written");
+    let plan = |dump| {
+        run(&folder, &["plan", "-c", "s.yml", "--stack", "s", "--cluster", dump, "--format", "json"]).stdout
+    };
+    let said = plan("moved.json");
+    assert!(
+        said.contains("db runs on w1 but ran on w2 before") && !said.contains("has the data now"),
+        "{said}"
+    );
+
+    // A task that was rejected has written nothing.
+    fs::write(folder.join("stayed.json"), with_ended_tasks(&text, ("s_db", &db), &[("w2", "rejected", "")]))
+        .expect("written");
+    assert_eq!(
+        risk(&audited(&folder, &["stayed.json"]), "local-volume", "s_db")["fix"]["text"],
+        "pin it to w1"
+    );
+    assert!(plan("stayed.json").contains("has the data now (w1)"));
+}
+
+#[test]
+fn no_command_touches_a_service_that_a_restart_empties() {
+    let image = |image: &str| json!({ "TaskTemplate": { "ContainerSpec": { "Image": image } } });
+    let mut queue = image("rabbitmq:4");
+    queue["TaskTemplate"]["ContainerSpec"]["Mounts"] =
+        json!([{ "Type": "volume", "Source": "queue", "Target": "/var/lib/rabbitmq" }]);
+    let text = dump(&NODES, &[("db", image("postgres:16"), &["m1"]), ("queue", queue, &["w1"])]);
+    let audit = audited(&with_file("empty", "dump.json", &text), &["dump.json"]);
+    let fix = &risk(&audit, "data-in-container", "db")["fix"];
+    assert_has(&fix["text"], "back up the data first, as the change starts it empty");
+    assert_has(&fix["remains"], "data from after the change is kept");
+    assert_has(&risk(&audit, "no-rollback", "queue")["why_no_fix"], "any update may restart");
+    let lines: BTreeSet<&str> = commands(&audit).into_iter().collect();
+    assert_eq!(lines, BTreeSet::from(["docker node promote w1", "docker node promote w2"]));
+}

@@ -1,0 +1,158 @@
+//! What is broken already, what was not checked, and rows that tell one story.
+use std::fs;
+
+use serde_json::{Value, json};
+
+use super::{SHOP, assert_has, audited, database, dump, risk, risks, web, with_ended_tasks, with_file};
+use crate::common::run;
+
+fn codes_of<'a>(audit: &'a Value, service: &str) -> Vec<&'a str> {
+    let has = |risk: &&Value| risk["services"].as_array().is_some_and(|all| all.contains(&json!(service)));
+    risks(audit).iter().filter(has).filter_map(|risk| risk["code"].as_str()).collect()
+}
+
+#[test]
+fn the_tasks_of_a_dead_service_give_its_cause() {
+    let with =
+        |mount: Value| json!({ "TaskTemplate": { "ContainerSpec": { "Image": "app", "Mounts": [mount] } } });
+    let relative = with(json!({ "Type": "volume", "Target": "x:/y" }));
+    let driver = json!({ "DriverConfig": { "Name": "vieux/sshfs" } });
+    let plugin = with(json!({ "Type": "volume", "Source": "ssh", "Target": "/y", "VolumeOptions": driver }));
+    let services: [(&str, Value, &[&str]); 4] = [
+        ("web", web(), &["m1"]),
+        ("relative", relative, &[]),
+        ("plugin", plugin, &[]),
+        ("db", database(), &[]),
+    ];
+    let exit = ("w1", "failed", "task: non-zero exit (1): hunter2");
+    let text = with_ended_tasks(&dump(&["m1:a", "w1:a"], &services), ("db", &database()), &[exit, exit]);
+    let audit = audited(&with_file("dead", "dump.json", &text), &["dump.json"]);
+    assert_has(&risk(&audit, "tasks-fail", "relative")["cause"], "invalid mount target");
+    assert_has(&risk(&audit, "no-node", "plugin")["cause"], "missing plugin");
+    assert_eq!(risk(&audit, "tasks-fail", "db")["cause"], "New tasks fail: task: non-zero exit (1).");
+    assert_eq!(codes_of(&audit, "db"), ["tasks-fail"]);
+    assert!(!audit.to_string().contains("hunter2"));
+}
+
+#[test]
+fn a_service_of_a_stack_file_that_never_runs_has_one_row() {
+    let stack = "services: { web: { image: app }, queue: { image: 'redis:7', volumes: ['q:/data'] } }\nvolumes: { q: {} }";
+    let audit = audited(&with_file("never", "s.yml", stack), &["s.yml", "--workers", "0"]);
+    assert_eq!(codes_of(&audit, "s_queue"), ["tasks-fail"]);
+}
+
+#[test]
+fn what_was_not_checked_is_named() {
+    let hook =
+        "        - traefik.http.routers.hook.rule=Host(`hook.example`) && Header(`X-Key`, `hunter2`)\n  db:";
+    let folder = with_file("unchecked", "s.yml", &SHOP.replacen("  db:", hook, 1));
+    let audit = audited(&folder, &["s.yml", "--workers", "0"]);
+    let caveats = json!(audit["based_on"]["caveats"].to_string());
+    assert_has(&caveats, "No requests were sent to the route hook for hook.example of web");
+    assert_has(&caveats, "Not checked for data (unknown image, no volume): web.");
+    assert!(!audit.to_string().contains("hunter2"));
+}
+
+#[test]
+fn a_variable_with_the_name_of_a_service_counts_as_a_call() {
+    for (variable, is_noticed) in [("DB", true), ("POSTGRES_DB", false)] {
+        let stack = format!(
+            "services: {{ app: {{ image: app, ports: ['80:80'], environment: {{ {variable}: db }} }}, db: {{ image: 'postgres:16' }} }}"
+        );
+        let audit = audited(&with_file(variable, "s.yml", &stack), &["s.yml", "--workers", "0"]);
+        assert_eq!(risk(&audit, "data-in-container", "s_db")["noticed"], is_noticed, "{variable}");
+    }
+}
+
+#[test]
+fn rows_are_ranked_by_level_and_do_not_repeat_each_other() {
+    let on_manager = |mut spec: Value| {
+        spec["TaskTemplate"]["Placement"] = json!({ "Constraints": ["node.role==manager"] });
+        spec
+    };
+    let image = |image: &str| json!({ "TaskTemplate": { "ContainerSpec": { "Image": image } } });
+    let services: [(&str, Value, &[&str]); 4] = [
+        ("web", on_manager(web()), &["m1"]),
+        ("db", on_manager(database()), &["m1"]),
+        ("cache", image("redis:7"), &["w1"]),
+        ("worker", image("worker"), &["w2"]),
+    ];
+    let text = dump(&["m1:a", "w1:a", "w2:a"], &services);
+    let audit = audited(&with_file("noise", "dump.json", &text), &["dump.json"]);
+    assert!(risks(&audit).is_sorted_by_key(|risk| risk["level"] != "problem"));
+    assert_eq!(risk(&audit, "data-in-container", "cache")["level"], "warning");
+    assert_eq!(risk(&audit, "tied-to-node", "web"), risk(&audit, "tied-to-node", "db"));
+    assert_has(&risk(&audit, "single-replica", "worker")["cause"], "If the registry is away");
+    assert!(!codes_of(&audit, "worker").contains(&"image-not-on-node"));
+}
+
+#[test]
+fn replicas_that_exist_are_not_advised() {
+    let mut web = web();
+    web["TaskTemplate"]["Placement"] = json!({ "Constraints": ["node.labels.zone==a"] });
+    let text = dump(&["m1:b", "w1:a", "w2:a", "w3:c"], &[("web", web, &["w1", "w2"])]);
+    let audit = audited(&with_file("replicas", "dump.json", &text), &["dump.json"]);
+    assert_eq!(
+        risk(&audit, "tied-to-node", "web")["fix"]["text"],
+        "if nothing needs it there, drop that constraint"
+    );
+}
+
+#[test]
+fn a_node_that_misses_the_gossip_of_a_cold_start_is_told_apart() {
+    let stack = "services: { web: { image: app, ports: ['80:80'], deploy: { replicas: 3 } } }";
+    let audit = audited(&with_file("cold", "s.yml", stack), &["s.yml"]);
+    assert_has(&json!(audit["fine"].to_string()), "which varies widely from run to run");
+}
+
+#[test]
+fn stacks_share_a_proxy_in_any_order_and_a_refused_one_is_a_row() {
+    let edge = "
+services:
+  proxy:
+    image: traefik:v3.4
+    command: [--providers.swarm, --providers.swarm.exposedByDefault=false, --entrypoints.web.address=:80]
+    ports: ['80:80']
+    networks: [public]
+    volumes: ['/var/run/docker.sock:/var/run/docker.sock:ro']
+    deploy: { placement: { constraints: [node.role == manager] } }
+networks: { public: {} }";
+    let folder = with_file("stacks", "edge.yml", edge);
+    let site = |name: &str| {
+        format!(
+            "services: {{ web: {{ image: app, networks: [edge_public], deploy: {{ labels: [traefik.enable=true,
+            'traefik.http.routers.{name}.rule=Host(`{name}.example`)', traefik.http.services.{name}.loadbalancer.server.port=80] }} }} }}
+networks: {{ edge_public: {{ external: true }} }}"
+        )
+    };
+    let others = [
+        ("shop.yml", site("shop")),
+        ("wiki.yml", site("wiki")),
+        ("port.yml", "services: { web: { image: app, ports: ['80:80'] } }".to_owned()),
+        ("typo.yml", "services: { web: { image: app, prots: [] } }".to_owned()),
+    ];
+    others.iter().for_each(|(name, text)| fs::write(folder.join(name), text).expect("written"));
+    let audit =
+        audited(&folder, &["typo.yml", "shop.yml", "edge.yml", "port.yml", "wiki.yml", "--workers", "0"]);
+    assert_eq!(audit["based_on"]["services"], json!(["edge_proxy", "shop_web", "wiki_web"]));
+    assert_eq!(audit["based_on"]["without_requests"], json!([]));
+    assert_eq!(
+        risk(&audit, "no-rollback", "edge_proxy")["cases"][0]["sites"],
+        json!(["shop.example", "wiki.example"])
+    );
+    let refused: Vec<&Value> = risks(&audit).iter().filter(|risk| risk["code"] == "refused").collect();
+    assert_has(&refused[0]["cause"], "prots");
+    assert_has(&refused[1]["text"], "docker refuses the stack port");
+}
+
+#[test]
+fn survive_takes_the_zones_of_a_dump_from_its_labels() {
+    let text = dump(&["m1:a", "m2:b", "m3:c"], &[("web", web(), &["m1", "m2"])]);
+    let text = with_ended_tasks(&text, ("web", &web()), &[("", "shutdown", "")]);
+    let folder = with_file("zones", "dump.json", &text);
+    let imported = run(&folder, &["import", "dump.json"]);
+    assert!(!imported.stderr.contains("without a node"), "{}", imported.stderr);
+    fs::write(folder.join("cluster.yaml"), imported.stdout).expect("written");
+    let ran = run(&folder, &["survive", "cluster.yaml", "--zones", "--seeds", "0..1"]);
+    assert!(ran.code == 0 && ran.stdout.contains("zone=a"), "{}{}", ran.stdout, ran.stderr);
+}

@@ -1,0 +1,164 @@
+//! The sentences about the remedy of a row.
+use std::collections::BTreeSet;
+
+use reports::counted;
+use sim_core::kernel::SimDuration;
+
+use super::{Wording, how_long};
+use crate::audit::fix::Fix;
+use crate::audit::harm::{Cause, Harm, Length};
+use crate::audit::model::Service;
+use crate::audit::remedy::{Reason, Remedy};
+use crate::audit::rows::Family;
+use crate::data_nodes::CHECK_COPIES;
+use crate::words::{list, span};
+
+impl Wording<'_> {
+    /// The services of the row that meet a condition.
+    fn those(&self, meets: impl Fn(&Service) -> bool) -> Vec<&str> {
+        self.services
+            .iter()
+            .map(|(name, _)| *name)
+            .filter(|name| meets(&self.model.services[*name]))
+            .collect()
+    }
+
+    /// ` with order: stop-first`, for some services of the row.
+    fn with_stop_first(&self, names: &[&str]) -> String {
+        match names.len() {
+            0 => String::new(),
+            count if count == self.services.len() && self.row.remedy != Remedy::Promote => {
+                " with order: stop-first".to_owned()
+            }
+            _ => format!(", with order: stop-first for {}", list(names)),
+        }
+    }
+
+    /// The folders in which the image keeps its data, if the row is about one service.
+    fn data_paths(&self) -> String {
+        let images =
+            self.services.iter().map(|(name, _)| &self.model.services[*name].spec.task.container.image);
+        let data = images.filter_map(|image| self.model.setup.extensions().data_of(image));
+        let paths: BTreeSet<&String> = data.flat_map(|data| &data.paths).collect();
+        if paths.is_empty() || self.services.len() > 1 {
+            String::new()
+        } else {
+            format!(" at {}", list(&Vec::from_iter(paths)))
+        }
+    }
+
+    /// The remedy as an instruction, without a full stop.
+    pub(in crate::audit) fn remedy(&self, fix: Option<&Fix>) -> String {
+        let it = self.form("it", "each");
+        let remedy = self.row.remedy;
+        let pinned = self.those(|service| remedy.pins(service));
+        let whom = if pinned.len() == self.services.len() { it.to_owned() } else { list(&pinned) };
+        let node = match pinned.as_slice() {
+            [name] if !self.model.is_assumed => self.model.services[*name].hosts[0].as_str(),
+            _ if self.row.cause == Cause::HostPort || remedy.leaves_data_behind() => "its node",
+            _ => "the node that has its data",
+        };
+        let order = self.with_stop_first(
+            &self.those(|service| remedy != Remedy::StopFirst && remedy.adds_stop_first(service)),
+        );
+        let pin = format!("pin {whom} to {node}{order}");
+        let and_pin = if pinned.is_empty() { order.clone() } else { format!(", and {pin}") };
+        let by_hand = |change: &str| {
+            let and_pin = if pinned.is_empty() { order.clone() } else { format!(", {pin}") };
+            format!(
+                "back up the data first, as the change starts {it} empty. Then {change}{and_pin}, and restore the data"
+            )
+        };
+        match remedy {
+            Remedy::Pin => pin,
+            Remedy::Volume => by_hand(&format!("mount a named volume{}", self.data_paths())),
+            Remedy::Hostname => by_hand("set a hostname"),
+            Remedy::StopFirst => format!("order: stop-first{and_pin}"),
+            Remedy::SecondReplica => format!("replicas: 2, if {it} can run twice"),
+            Remedy::Loosen => {
+                let is_single = !self.those(|service| service.hosts.len() == 1).is_empty();
+                let more = if is_single { " and run at least 2 replicas" } else { "" };
+                format!("if nothing needs {it} there, drop that constraint{more}")
+            }
+            Remedy::Spread => match &self.events[self.row.cases[0].event].zone {
+                Some(zone) => format!("spread {it} over node.labels.{}, and update with --force", zone.label),
+                None => "spread the replicas with an update with --force".to_owned(),
+            },
+            Remedy::Promote => {
+                let changes = fix.iter().flat_map(|fix| &fix.changes);
+                let pinned: Vec<&str> = changes.map(|change| change.service.as_str()).collect();
+                let mut overlapping = pinned.clone();
+                overlapping.retain(|name| self.model.services[*name].overlaps_on_data());
+                let first = match pinned.is_empty() {
+                    true => String::new(),
+                    false => format!(
+                        "pin {}, which could then move{}, and ",
+                        list(&pinned),
+                        self.with_stop_first(&overlapping)
+                    ),
+                };
+                let count = fix.map(|fix| counted(fix.promoted.len() as u64, "worker"));
+                format!("{first}promote {}", count.unwrap_or_else(|| "workers".to_owned()))
+            }
+            Remedy::Restart => format!(
+                "restart_policy with condition: any and no max_attempts, which restarts {it}{and_pin}"
+            ),
+            Remedy::PinnedRollback => format!("failure_action: rollback{and_pin}"),
+            Remedy::Rollback => "failure_action: rollback".to_owned(),
+            Remedy::RollbackStartFirst => {
+                format!("failure_action: rollback and order: start-first, if {it} can run twice")
+            }
+            Remedy::Withheld(_) => String::new(),
+        }
+    }
+
+    /// What remains with a fix, without a full stop.
+    pub(in crate::audit) fn remains(&self, fix: &Fix) -> String {
+        let event = &self.events[self.row.cases[0].event];
+        let gain = match (self.row.family, self.row.remedy) {
+            (_, Remedy::Volume | Remedy::Hostname) => Some("data from after the change is kept"),
+            (Family::Data, _) if self.row.harm() == Harm::DataLost => Some("no data lost"),
+            (Family::Data, _) => Some("one writer at a time"),
+            (_, Remedy::Promote) => Some("the quorum holds"),
+            _ => None,
+        };
+        let time = |length| match length {
+            Length::Seconds(seconds) => format!("for up to {}", span(SimDuration::from_secs(seconds))),
+            Length::UntilRepair | Length::Forever => how_long(length, event),
+        };
+        let had_requests = self.services.iter().all(|(name, _)| {
+            self.model.sites.iter().any(|site| site.service == *name || site.entry == *name)
+        });
+        let rest = match fix.remains {
+            Some(Harm::Down(length)) => Some(format!("down {}", time(length))),
+            Some(Harm::Errors(length)) => Some(format!("some requests fail {}", time(length))),
+            _ if gain.is_some() => None,
+            _ => Some(if had_requests { "no request fails" } else { "a task runs all the time" }.to_owned()),
+        };
+        gain.map(str::to_owned).into_iter().chain(rest).collect::<Vec<_>>().join(", ")
+    }
+
+    pub(in crate::audit) fn why_no_fix(&self) -> String {
+        let (it, has) = (self.form("it", "they"), self.form("it has", "they have"));
+        match self.row.remedy {
+            Remedy::Withheld(Reason::HasData) => format!("No safe fix: {has} data, so only a replicated set-up of the program helps."),
+            Remedy::Withheld(Reason::DataPerReplica) => {
+                "No fix tried: Swarm cannot pin single replicas. Give each a pinned service and a volume of its own.".to_owned()
+            }
+            Remedy::Withheld(Reason::MayRunOnce) => format!("No fix tried: nothing shows that {it} can run twice."),
+            Remedy::Withheld(Reason::NeedsItsNode) => format!("No fix tried: {has} mounts that other nodes may lack."),
+            Remedy::Withheld(Reason::LosesDataOnRestart) => {
+                format!("No fix tried: any update may restart {} empty. Save the data first.", self.form("it", "them"))
+            }
+            Remedy::Withheld(Reason::UnclearData) => {
+                let histories: Vec<&str> = self.services.iter().filter_map(|(name, _)| self.model.services[*name].unclear_data.as_deref()).collect();
+                let order = self.with_stop_first(&self.those(Service::overlaps_on_data));
+                format!("No command, because {}. {CHECK_COPIES}, and pin {} to that node{order}.", list(&histories), self.form("it", "each"))
+            }
+            Remedy::Withheld(Reason::NoneKnown) => "No fix found.".to_owned(),
+            Remedy::Promote => "No fix found: no promotion of a worker keeps the quorum safely.".to_owned(),
+            Remedy::Volume | Remedy::Hostname => format!("Not confirmed by a trial: {}.", self.remedy(None)),
+            Remedy::Pin | Remedy::StopFirst | Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread | Remedy::Restart | Remedy::Rollback | Remedy::PinnedRollback | Remedy::RollbackStartFirst => format!("No fix found. This did not help, or harmed data: {}.", self.remedy(None)),
+        }
+    }
+}
