@@ -13,6 +13,7 @@ pub trait StandIns {
 }
 
 /// Where a value stands in the files of a stack.
+#[non_exhaustive]
 pub struct Place<'a> {
     /// The keys that lead to it, with `[]` for an item of a list.
     pub keys: &'a [String],

@@ -16,6 +16,7 @@ pub struct Written {
 
 /// The kind and content of a node.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub enum Form {
     /// A single value.
     Scalar {

@@ -66,6 +66,7 @@ pub struct Declared {
 
 /// The kind of labels that ask for a route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
 pub enum RouteKind {
     /// An HTTP router of Traefik, or a site of Caddy.
     Http,

@@ -75,6 +75,7 @@ impl<'a> Document<'a> {
                     keys.pop();
                 }
             }
+            _ => hide(node, lines),
         }
     }
 
@@ -180,7 +181,7 @@ impl<'a> Document<'a> {
         let (_, merged) = self.own(map, MERGE_KEY)?;
         match self.form(merged) {
             Form::List(maps) => maps.iter().find_map(|map| self.get(*map, key)),
-            Form::Map(_) | Form::Alias(_) | Form::Scalar { .. } => self.get(merged, key),
+            Form::Map(_) | Form::Alias(_) | Form::Scalar { .. } | _ => self.get(merged, key),
         }
     }
 
@@ -198,6 +199,7 @@ impl<'a> Document<'a> {
             Form::Scalar { .. } | Form::Alias(_) => return Some(self.text[..head.end].trim_end().len()),
             Form::List(items) => items.iter().rev().find_map(|item| self.end(*item)),
             Form::Map(entries) => entries.last().and_then(|entry| self.entry_end(*entry)),
+            _ => return None,
         };
         if !self.is_flow(node) {
             return last;
@@ -220,11 +222,11 @@ impl<'a> Document<'a> {
     pub(super) fn ends_with_block_scalar(&self, node: usize) -> bool {
         match self.form(node) {
             Form::Scalar { is_plain, .. } => !is_plain && !self.source(node).ends_with(['"', '\'']),
-            Form::Alias(_) => false,
             Form::List(items) => items.last().is_some_and(|item| self.ends_with_block_scalar(*item)),
             Form::Map(entries) => {
                 entries.last().is_some_and(|(_, value)| self.ends_with_block_scalar(*value))
             }
+            Form::Alias(_) | _ => false,
         }
     }
 }

@@ -143,7 +143,7 @@ impl Editor<'_> {
                 let new = self.extend(Some(document.resolve(value)), new)?;
                 self.replace(map, (key, value), &new)
             }
-            (Form::Map(_) | Form::List(_) | Form::Scalar { .. } | Form::Alias(_), _) => None,
+            _ => None,
         }
     }
 
@@ -244,7 +244,7 @@ impl Editor<'_> {
                 }
                 Some(New::Map(entries))
             }
-            (Form::Map(_) | Form::List(_) | Form::Scalar { .. } | Form::Alias(_), _) => None,
+            _ => None,
         }
     }
 
@@ -259,7 +259,6 @@ impl Editor<'_> {
             return New::Value(format!("*{anchor}"));
         }
         match document.form(node) {
-            Form::Alias(_) => New::Value(source.to_owned()),
             Form::List(items) => New::List(items.iter().map(|item| self.copy(*item)).collect()),
             Form::Map(entries) => New::Map(entries.iter().map(|entry| self.copy_entry(*entry)).collect()),
             Form::Scalar { text, .. } => {
@@ -267,6 +266,7 @@ impl Editor<'_> {
                     !may_be_shown(&self.keys.iter().map(String::as_str).collect::<Vec<_>>());
                 New::Value(if source.contains('\n') { quoted(text) } else { source.to_owned() })
             }
+            Form::Alias(_) | _ => New::Value(source.to_owned()),
         }
     }
 

@@ -183,7 +183,7 @@ pub(super) fn review<'a>(layout: &Layout<'a>) -> (Vec<Proxy<'a>>, Vec<Routed<'a>
             let has_typo = proxy.kind == ProxyKind::Traefik && labels::misspelt(own).is_some();
             let (kind, notices) = (proxy.kind, Vec::new());
             (asks(&declared) || asks(&misplaced) || has_typo)
-                .then(|| (index, Routed { service, kind, proxy: place, declared, misplaced, notices }))
+                .then_some((index, Routed { service, kind, proxy: place, declared, misplaced, notices }))
         };
         let routed: Vec<(usize, Routed<'a>)> =
             layout.services.iter().enumerate().filter_map(asking).collect();
