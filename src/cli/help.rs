@@ -119,8 +119,8 @@ mod tests {
     }
 
     /// Parses the call of the program in a line for the shell, and returns its command.
-    fn parse(line: &str) -> String {
-        let call = &line[line.find(PROGRAM).expect("the example calls the program")..];
+    fn parse(line: &str, start: usize) -> String {
+        let call = &line[start..];
         let call = call.split(['|', '>', ')']).next().expect("a split has a first part");
         let matches = command().try_get_matches_from(call.split_whitespace());
         let matches = matches.unwrap_or_else(|error| panic!("{line}\n{error}"));
@@ -128,16 +128,21 @@ mod tests {
         matches.subcommand_name().expect("a command is required").to_owned()
     }
 
+    /// The commands of all calls of the program in an example.
+    fn commands(line: &str) -> Vec<String> {
+        line.match_indices(&format!("{PROGRAM} ")).map(|(start, _)| parse(line, start)).collect()
+    }
+
     #[test]
     fn every_command_has_examples_that_the_parser_accepts() {
         for page in GROUPS.iter().flat_map(|group| group.commands) {
             assert!(!page.examples.is_empty(), "{} has no example", page.command);
             for (_, line) in page.examples {
-                assert_eq!(parse(line), page.command, "{line}");
+                assert!(commands(line).iter().any(|command| command == page.command), "{line}");
             }
         }
         for (_, line) in FIRST_EXAMPLES {
-            parse(line);
+            assert!(!commands(line).is_empty(), "{line}");
         }
     }
 

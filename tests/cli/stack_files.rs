@@ -72,6 +72,8 @@ fn a_stack_whose_tasks_find_no_node_fails() {
     fs::write(folder.join("stack.yml"), stack).expect("written");
     let tested = run(&folder, &["test", "stack.yml"]);
     assert!(tested.code == 1 && tested.stdout.contains("running 2"), "{}{}", tested.stdout, tested.stderr);
+    let planned = run(&folder, &["plan", "-c", "stack.yml"]).stdout;
+    assert!(planned.contains("WARNING  Each task of web needs a node with 999g of memory free"), "{planned}");
 }
 
 #[test]

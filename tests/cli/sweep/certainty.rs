@@ -108,13 +108,17 @@ fn assumed_labels_are_named() {
 
 #[test]
 fn a_service_that_cannot_run_is_named_with_its_error() {
-    let stack = "services: { web: { image: web }, db: { image: db, volumes: ['data:/data'] } }\n\
+    let stack = "services: { web: { image: web, volumes: ['data:/data'] }, \
+                 db: { image: db, deploy: { resources: { reservations: { memory: 9g } } } } }\n\
                  volumes: { data: { driver: rexray/ebs } }\n";
-    let folder = with_file("missing-plugin", stack);
+    let folder = with_file("too-large", stack);
     for arguments in ["size s.yaml --most 2", "survive s.yaml --seeds 0..1 --orders 1"] {
         let said = printed(&folder, arguments);
-        assert!(said.contains("_db runs 0 of 1 task: no suitable node (missing plugin on "), "{said}");
-        assert!(!said.contains("memory") && !said.contains("_web runs"), "{said}");
+        assert!(
+            said.contains("_db runs 0 of 1 task: no suitable node (insufficient resources on "),
+            "{said}"
+        );
+        assert!(said.contains("plugins of the stack: rexray/ebs") && !said.contains("_web runs"), "{said}");
     }
 }
 

@@ -10,6 +10,7 @@ use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::ProxyKind;
 use sim_core::model::{FileKind, FileSpec, NetworkSpec, ServiceSpec, Setup};
 
+pub(crate) use self::equipment::{NodeSize, usual_resources};
 pub(crate) use self::nodes::{added, as_simulated, as_written, is_assumed, wanted};
 pub(crate) use self::proxy::{is_proxy, proxy, proxy_name};
 use crate::assumption::Assumption;
@@ -38,12 +39,13 @@ pub(crate) fn provide_prerequisites(
     setup: &mut Setup,
     deploy: &StackDeploy,
     was: Option<&StackDeploy>,
+    size: NodeSize,
     assumptions: &mut Vec<Assumption>,
 ) -> BTreeMap<String, Vec<String>> {
     let deploys: Vec<&StackDeploy> = std::iter::once(deploy).chain(was).collect();
     let pins = nodes::meet_constraints(setup, deploy, was, assumptions);
     assumptions.extend(equipment::install_plugins(setup, &deploys));
-    assumptions.extend(equipment::enlarge(setup, &deploys));
+    assumptions.extend(equipment::enlarge(setup, &deploys, size));
     for deploy in deploys {
         provide_objects(setup, deploy, |_| true);
     }

@@ -10,6 +10,7 @@ use sim_core::model::{NetworkId, RestartCondition, ServiceMode, ServiceSpec};
 
 use crate::accept::Acceptance;
 use crate::advice;
+use crate::assumed::NodeSize;
 use crate::assumption::Assumption;
 use crate::baseline;
 use crate::fields::{Field, differences};
@@ -278,7 +279,7 @@ pub fn plan_report(
     options: &PlanOptions,
     tick: &(dyn Fn() + Sync),
 ) -> Result<PlanReport, PlanError> {
-    let mut prepared = match question.prepare(options.images.as_ref(), &options.inputs) {
+    let mut prepared = match question.prepare(options.images.as_ref(), &options.inputs, NodeSize::AsNeeded) {
         Err(PlanError::Stack(error)) if options.inputs.reports_refusals => {
             return Ok(inputs::refusal::report(question, &error));
         }

@@ -14,7 +14,7 @@ use sim_core::model::{FileSpec, ServiceSpec, Setup};
 use stacks::{Client, Stack, StackError, StackFile};
 
 use crate::accept::Accepted;
-use crate::assumed::{self, is_same, provide_prerequisites};
+use crate::assumed::{self, NodeSize, is_same, provide_prerequisites};
 use crate::assumption::Assumption;
 use crate::data_nodes::{self, DataNodes};
 use crate::inputs::{self, Gaps, Inputs, Neighbour, Sides};
@@ -189,6 +189,7 @@ impl Question<'_> {
         &self,
         images: Option<&ImagesFile>,
         inputs: &Inputs,
+        size: NodeSize,
     ) -> Result<Prepared, PlanError> {
         let Sides { stack, deploy, was, was_stack, dump, unknown, gaps, mut assumptions } =
             inputs::read(self, inputs)?;
@@ -206,7 +207,7 @@ impl Question<'_> {
         let mut setup = self.cluster(&mut basis, dump.as_ref(), &[Some(&deploy), was.as_ref()])?;
         let pins = match self.cluster {
             Target::Nodes { .. } => {
-                provide_prerequisites(&mut setup, &deploy, was.as_ref(), &mut assumptions)
+                provide_prerequisites(&mut setup, &deploy, was.as_ref(), size, &mut assumptions)
             }
             Target::Dump { .. } => BTreeMap::new(),
         };

@@ -10,12 +10,13 @@ use sim_core::model::setup::{HostSetup, RequestUrl, SwarmPart, image_name};
 use sim_core::model::spec::ServiceMode;
 use sim_core::model::{GenericResource, Labels, Setup};
 
+use crate::assumed::NodeSize;
 use crate::inputs::Inputs;
 use crate::plan::trial;
 use crate::question::{PlanError, Prepared, Question};
 use crate::trial::End;
 use crate::users::{Route, Source, Users, label_proxy, published_ports};
-use crate::words::{cpus, key, memory};
+use crate::words::{cpus, key};
 
 /// How long users send requests after the deployment.
 const TRAFFIC_SECONDS: u64 = 30;
@@ -50,7 +51,7 @@ pub fn first_scenario_with(
     paths: &[String],
     images: Option<&ImagesFile>,
 ) -> Result<FirstScenario, PlanError> {
-    let prepared = question.prepare(images, &Inputs::default())?;
+    let prepared = question.prepare(images, &Inputs::default(), NodeSize::Usual)?;
     let known_images = prepared.known_images_sentence();
     let stack = &prepared.deploy.stack;
     let outcome = trial(&prepared, 1).run();
@@ -196,7 +197,6 @@ fn assumed_keys(host: &HostSetup) -> String {
     let keys = [
         ("hostname", host.hostname.as_deref().map(scalar)),
         ("cpus", (own.nano_cpus > usual.resources.nano_cpus).then(|| cpus(own.nano_cpus))),
-        ("memory", (own.memory_bytes > usual.resources.memory_bytes).then(|| memory(own.memory_bytes))),
         ("generic", table(generic.collect())),
         ("platform", (host.platform != usual.platform).then(|| scalar(&platform))),
         (

@@ -1,5 +1,5 @@
 //! What the cluster that was generated for a stack takes for granted.
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios::{Scenario, known_images};
 
@@ -10,8 +10,18 @@ use crate::format::{list, printable};
 pub fn assumptions(scenario: &Scenario) -> Option<String> {
     let setup = &scenario.setup;
     let images = known_images::sentence(setup, setup.images.listed.keys(), &known_images::services_of(setup));
-    let lines: Vec<String> = assumed_labels(scenario).into_iter().chain(images).collect();
+    let lines: Vec<String> =
+        assumed_labels(scenario).into_iter().chain(assumed_plugins(scenario)).chain(images).collect();
     (!lines.is_empty()).then(|| lines.join("\n"))
+}
+
+/// A sentence with the plugins that the nodes were given. None if there are none.
+fn assumed_plugins(scenario: &Scenario) -> Option<String> {
+    let all = scenario.setup.hosts.values().flat_map(|host| &host.plugins);
+    let names: BTreeSet<String> = all.map(|(_, name)| printable(name)).collect();
+    let names: Vec<String> = names.into_iter().collect();
+    (!names.is_empty())
+        .then(|| format!("Every node is assumed to have the plugins of the stack: {}.", list(&names, "and")))
 }
 
 /// A sentence with the labels and hostnames that the nodes were given to meet the constraints of a stack. None if there

@@ -1,9 +1,10 @@
 //! The plugins and resources of the nodes of a cluster without a dump: each has what the stack needs.
 use std::collections::{BTreeMap, BTreeSet};
+use std::net::Ipv4Addr;
 
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::HostSetup;
-use sim_core::model::{GenericResource, Resources, ServiceSpec, Setup};
+use sim_core::model::{GenericResource, Resources, ServiceSpec, Setup, ZoneId};
 
 use super::nodes::eligible;
 use crate::assumption::Assumption;
@@ -34,13 +35,28 @@ pub(super) fn install_plugins(setup: &mut Setup, deploys: &[&StackDeploy]) -> Op
     (!subjects.is_empty()).then_some(Assumption { code: "plugins", subjects, text })
 }
 
-/// Enlarges the nodes until the largest limit of CPUs and all reservations fit.
-pub(super) fn enlarge(setup: &mut Setup, deploys: &[&StackDeploy]) -> Option<Assumption> {
-    let usual = setup.hosts.values().next()?.resources.clone();
+/// Whether assumed nodes grow with the reservations of CPU and memory.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum NodeSize {
+    /// They do not, because the question is whether the stack fits.
+    Usual,
+    /// They do, because the stack is taken to run already.
+    AsNeeded,
+}
+
+/// What a host has unless a scenario says otherwise.
+pub(crate) fn usual_resources() -> Resources {
+    HostSetup::new("", ZoneId(0), Ipv4Addr::UNSPECIFIED).resources
+}
+
+/// Enlarges the nodes until the largest limit of CPUs and the reservations fit.
+pub(super) fn enlarge(setup: &mut Setup, deploys: &[&StackDeploy], size: NodeSize) -> Option<Assumption> {
+    let usual = usual_resources();
     let limits = specs(deploys).filter_map(|spec| spec.task.resources.as_ref()?.limits.as_ref());
     let largest = limits.map(|limits| limits.nano_cpus).max().unwrap_or(0);
     let needed = |amount: &dyn Fn(&Resources) -> i64| {
-        deploys.iter().map(|deploy| needed_on_one_node(setup, deploy, amount)).max().unwrap_or(0)
+        let counted = deploys.iter().filter(|_| size == NodeSize::AsNeeded);
+        counted.map(|deploy| needed_on_one_node(setup, deploy, amount)).max().unwrap_or(0)
     };
     let round_up = |amount: i64, unit: i64| amount.saturating_add(unit - 1) / unit * unit;
     let nano_cpus = round_up(needed(&|reserved| reserved.nano_cpus).max(largest), CPU).max(usual.nano_cpus);

@@ -89,7 +89,7 @@ fn assumed_cluster(
         return Err(PlanError::Refused { problem: "there are no services to audit".to_owned(), help });
     };
     let mut assumptions = Vec::new();
-    provide_prerequisites(&mut setup, &all, None, &mut assumptions);
+    provide_prerequisites(&mut setup, &all, None, assumed::NodeSize::AsNeeded, &mut assumptions);
     let specs: Vec<ServiceSpec> = all.services.iter().map(|create| create.spec.clone()).collect();
     if let Some(images) = images {
         images.add_to(&mut setup, &specs).map_err(PlanError::Cluster)?;

@@ -17,6 +17,7 @@ pub(crate) mod key_ignored;
 pub(crate) mod memory_too_low;
 pub(crate) mod must_exist;
 pub(crate) mod needs_label;
+pub(crate) mod needs_room;
 pub(crate) mod never_converges;
 pub(crate) mod no_route;
 pub(crate) mod not_mounted;
@@ -67,7 +68,6 @@ pub(crate) const KINDS: &[&Kind] = &[
     &two_on_one_volume::KIND,
     &data_not_checked::KIND,
     &port_in_other_stack::KIND,
-    &placeholder_check::KIND,
     &proxy_settings::KIND,
     &no_route::KIND,
     &route_conflict::KIND,
@@ -80,6 +80,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &port_exposed::KIND,
     &port_changes::KIND,
     &address_moves::KIND,
+    &placeholder_check::KIND,
     &never_converges::KIND,
     &paused::KIND,
     &rolled_back::KIND,
@@ -88,6 +89,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &check_too_strict::KIND,
     &stops_at_once::KIND,
     &needs_label::KIND,
+    &needs_room::KIND,
     &outage::KIND,
     &requests_lost::KIND,
     &old_files_invalid::KIND,
