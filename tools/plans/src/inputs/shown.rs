@@ -48,7 +48,7 @@ pub(crate) fn merged(reports: &[&PlanReport]) -> Vec<Assumption> {
 }
 
 /// `count` includes what has no name.
-fn listing(names: &[String], count: usize, has_before: bool) -> String {
+pub(crate) fn listing(names: &[String], count: usize, has_before: bool) -> String {
     let mut names: Vec<String> = names.iter().take(NAMES_MAX).cloned().collect();
     match count - names.len() {
         0 => {}

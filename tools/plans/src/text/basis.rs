@@ -5,7 +5,7 @@ use reports::counted;
 
 use crate::assumption::Assumption;
 use crate::findings::{Level, ReportedFinding, Topic};
-use crate::inputs::shown::merged;
+use crate::inputs::shown::{listing, merged};
 use crate::report::PlanReport;
 use crate::words::{list, plain};
 
@@ -35,7 +35,8 @@ pub(crate) fn sentences(reports: &[&PlanReport], with_details: bool) -> Vec<Stri
     };
     let has_answer = reports.iter().any(says_something);
     sentences.extend(inputs(&tried).filter(|_| has_answer));
-    sentences.extend(assumptions.iter().filter_map(unknown));
+    let has_before = reports.iter().any(|report| !report.plan.is_new);
+    sentences.extend(assumptions.iter().filter_map(|own| unknown(own, has_before)));
     let printed = reports
         .iter()
         .flat_map(|report| report.news().chain(report.standing().filter(|finding| finding.is_passing)));
@@ -56,13 +57,13 @@ fn distinct(mut texts: Vec<String>) -> Vec<String> {
 }
 
 /// The sentence of an assumption about what the inputs leave open. None for other assumptions.
-fn unknown(assumption: &Assumption) -> Option<String> {
+fn unknown(assumption: &Assumption, has_before: bool) -> Option<String> {
     let names = &assumption.subjects;
     let width = |count: &usize| names[..*count].iter().map(|name| name.len() + 2).sum::<usize>();
     let shown = (2..=names.len()).take_while(|count| width(count) <= NAMES_WIDTH).last().unwrap_or(1);
     match assumption.code {
         "unknown" if shown < names.len() => {
-            Some(format!("Unknown: {} and {} more.", names[..shown].join(", "), names.len() - shown))
+            Some(format!("{}.", listing(&names[..shown], names.len(), has_before)))
         }
         "unknown" | "unknown-tag" | "uncompared-values" => Some(assumption.text.clone()),
         _ => None,
