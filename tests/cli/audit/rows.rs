@@ -45,10 +45,12 @@ fn a_service_of_a_stack_file_that_never_runs_has_one_row() {
 fn what_was_not_checked_is_named() {
     let hook =
         "        - traefik.http.routers.hook.rule=Host(`hook.example`) && Header(`X-Key`, `hunter2`)\n  db:";
-    let folder = with_file("unchecked", "s.yml", &SHOP.replacen("  db:", hook, 1));
+    let stack =
+        SHOP.replacen("  db:", hook, 1).replace("`shop.example`)", "`shop.example`) || Host(`www.example`)");
+    let folder = with_file("unchecked", "s.yml", &stack);
     let audit = audited(&folder, &["s.yml", "--workers", "0"]);
     let caveats = json!(audit["based_on"]["caveats"].to_string());
-    assert_has(&caveats, "No requests were sent to the route hook for hook.example of web");
+    assert_has(&caveats, "No requests were sent to the route hook for hook.example of web:");
     assert_has(&caveats, "Not checked for data (unknown image, no volume): web.");
     assert!(!audit.to_string().contains("hunter2"));
 }

@@ -67,12 +67,12 @@ pub(crate) fn of_services(
     CHECKS.iter().flat_map(|check| check(&layout, &layout)).collect()
 }
 
-/// The routes that the labels of these services ask for, each as its service and its host name, or else its own name.
+/// The routes that the labels of these services ask for, each as its service and its host names, or else its own name.
 pub(crate) fn routes(
     services: &[&ServiceCreate],
     setup: &Setup,
     unknown: &Unknown,
-) -> BTreeSet<(String, String)> {
+) -> BTreeSet<(String, Vec<String>)> {
     let layout = Layout::new("", services.to_vec(), false, setup, unknown);
     let mut routes = BTreeSet::new();
     for routed in layout.routed.iter().filter(|routed| routed.is_meant()) {
@@ -83,7 +83,7 @@ pub(crate) fn routes(
             let host = route.rule.split_once("Host(`").and_then(|(_, rest)| rest.split_once('`'));
             let host = host.map(|(host, _)| format!(" for {host}")).unwrap_or_default();
             names.extend(names.is_empty().then(|| format!("the route {}{host}", route.name)));
-            routes.extend(names.into_iter().map(|name| (full_name(routed.service).to_owned(), name)));
+            routes.insert((full_name(routed.service).to_owned(), names));
         }
     }
     routes

@@ -39,8 +39,13 @@ pub(super) fn caveats(model: &Model) -> Vec<String> {
     });
     let sites = model.sites.iter().chain(&model.silent_sites);
     let asked: BTreeSet<(String, String)> = sites.map(|site| (site.service.clone(), site.name())).collect();
-    let unasked = model.routes.difference(&asked).filter(|(service, _)| is_judged(service));
-    let unasked: Vec<String> = unasked.map(|(service, route)| format!("{route} of {service}")).collect();
+    // One host name stands for all of a route.
+    let unasked = model.routes.iter().filter(|(service, names)| {
+        is_judged(service) && names.iter().all(|name| !asked.contains(&(service.clone(), name.clone())))
+    });
+    let unasked: BTreeSet<String> =
+        unasked.map(|(service, names)| format!("{} of {service}", names[0])).collect();
+    let unasked = Vec::from_iter(unasked);
     let unasked = (!unasked.is_empty() && !model.setup.without_gossip).then(|| {
         format!("No requests were sent to {}: the rule or the proxy is not simulated.", list(&unasked))
     });

@@ -53,8 +53,8 @@ pub(super) struct Model {
     pub(super) sites: Vec<Site>,
     /// Those that do not, although nothing has happened.
     pub(super) silent_sites: Vec<Site>,
-    /// The routes that labels ask for, each as its service and its name.
-    pub(super) routes: BTreeSet<(String, String)>,
+    /// The routes that labels ask for, each as its service and its names.
+    pub(super) routes: BTreeSet<(String, Vec<String>)>,
     /// The services that should run and are known to have no task.
     pub(super) dead: BTreeMap<String, Death>,
     /// Those that have none in the simulation, and may well have one in reality.
