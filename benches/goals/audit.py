@@ -1,19 +1,31 @@
-#!/usr/bin/env python3
 """Prints the dump of a cluster with 50 services on 20 nodes in three zones, for the time of an audit.
 
-    python3 benches/goals/audit.py > cluster.json && time swarm-sim audit cluster.json --jobs 2
+python3 benches/goals/audit.py > cluster.json && time swarm-sim audit cluster.json --jobs 2
 """
+
 import json
+from collections.abc import Sequence
+from typing import Any
 
 NODES = [f"manager-{n}" for n in range(1, 4)] + [f"worker-{n}" for n in range(1, 18)]
-objects, placed = [], 0
+objects: list[dict[str, Any]] = []
+placed = 0
 
 
-def network(name):
+def network(name: str) -> None:
     objects.append({"Id": name, "Name": name, "Scope": "swarm", "Driver": "overlay"})
 
 
-def service(name, image, networks, hosts=1, labels=None, ports=(), constraints=(), **container):
+def service(
+    name: str,
+    image: str,
+    networks: list[str],
+    hosts: int | list[str] = 1,
+    labels: dict[str, str] | None = None,
+    ports: Sequence[int] = (),
+    constraints: Sequence[str] = (),
+    **container: Any,
+) -> None:
     """`hosts` is the number of replicas, or the node of each."""
     global placed
     if isinstance(hosts, int):
@@ -23,7 +35,7 @@ def service(name, image, networks, hosts=1, labels=None, ports=(), constraints=(
         "Networks": [{"Target": target, "Aliases": [name.split("_")[1]]} for target in networks],
         "Placement": {"Constraints": list(constraints)},
     }
-    spec = {"Name": name, "TaskTemplate": task, "Mode": {"Replicated": {"Replicas": len(hosts)}}}
+    spec: dict[str, Any] = {"Name": name, "TaskTemplate": task, "Mode": {"Replicated": {"Replicas": len(hosts)}}}
     spec["Labels"] = {"com.docker.stack.namespace": name.split("_")[0], **(labels or {})}
     spec["EndpointSpec"] = {"Ports": [{"Protocol": "tcp", "TargetPort": p, "PublishedPort": p} for p in ports]}
     objects.append({"ID": name, "Spec": spec})
@@ -32,7 +44,7 @@ def service(name, image, networks, hosts=1, labels=None, ports=(), constraints=(
         objects.append({"ServiceID": name, "NodeID": host, "Slot": slot, "Spec": task, **state})
 
 
-def route(name):
+def route(name: str) -> dict[str, str]:
     return {
         "traefik.enable": "true",
         "traefik.swarm.network": "edge",
@@ -47,7 +59,17 @@ for index, name in enumerate(NODES):
 network("edge")
 socket = {"Type": "bind", "Source": "/var/run/docker.sock", "Target": "/var/run/docker.sock"}
 flags = ["--providers.swarm", "--providers.swarm.exposedByDefault=false", "--entrypoints.web.address=:80"]
-service("edge_proxy", "traefik:v3.4", ["edge"], ["manager-1"], None, [80], ["node.hostname==manager-1"], Args=flags, Mounts=[socket])
+service(
+    "edge_proxy",
+    "traefik:v3.4",
+    ["edge"],
+    ["manager-1"],
+    None,
+    [80],
+    ["node.hostname==manager-1"],
+    Args=flags,
+    Mounts=[socket],
+)
 service("edge_status", "edge/status:1.0", ["edge"], 2, ports=[8080])
 for number in range(1, 13):
     app = f"app{number}"

@@ -118,7 +118,7 @@ mod tests {
         assert_eq!(defined, grouped);
     }
 
-    /// Parses the call of the program in a line for the shell, and returns its command.
+    /// Parses the call of the program at a place in a line for the shell, and returns its command.
     fn parse(line: &str, start: usize) -> String {
         let call = &line[start..];
         let call = call.split(['|', '>', ')']).next().expect("a split has a first part");

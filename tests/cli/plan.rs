@@ -5,7 +5,7 @@ use std::path::Path;
 use crate::common::{folder, run};
 use serde_json::Value;
 
-/// The example that the README shows.
+/// A file of the example whose update was measured on real engines.
 fn shop(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/shop").join(name);
     path.to_str().expect("the path is text").to_owned()
@@ -17,11 +17,19 @@ fn readme() -> String {
 
 #[test]
 fn the_readme_shows_a_real_plan() {
-    let arguments =
-        ["-c", &shop("docker-stack.yml"), "--was", &shop("deployed.yml"), "--images", &shop("images.yml")];
-    let ran = run(&folder("readme-plan"), &[&["plan"], &arguments[..]].concat());
+    let line = "plan -c examples/blog/docker-stack.yml --was examples/blog/deployed.yml";
+    let ran = run(Path::new(env!("CARGO_MANIFEST_DIR")), &line.split(' ').collect::<Vec<_>>());
     assert_eq!((ran.code, ran.stderr.as_str()), (1, ""));
-    assert!(readme().contains(&ran.stdout), "README.md does not have this plan:\n{}", ran.stdout);
+    assert!(readme().contains(line) && readme().contains(&ran.stdout), "README.md does not have this plan:\n{}", ran.stdout);
+}
+
+#[test]
+fn the_plan_of_the_shop_has_the_figures_of_real_engines() {
+    let (new, old, images) = (shop("docker-stack.yml"), shop("deployed.yml"), shop("images.yml"));
+    let ran = run(&folder("shop-plan"), &["plan", "-c", &new, "--was", &old, "--images", &images, "--details"]);
+    for figure in ["api does not answer for 17 to 18 s", "no request fails, the update takes 28 s instead of 18 s"] {
+        assert!(ran.stdout.contains(figure), "{}", ran.stdout);
+    }
 }
 
 #[test]
