@@ -29,7 +29,8 @@ def service(
     """`hosts` is the number of replicas, or the node of each."""
     global placed
     if isinstance(hosts, int):
-        hosts, placed = [NODES[3 + (placed + n) % 17] for n in range(hosts)], placed + hosts
+        hosts = [NODES[3 + (placed + n) % 17] for n in range(hosts)]
+        placed += len(hosts)
     task = {
         "ContainerSpec": {"Image": image, **container},
         "Networks": [{"Target": target, "Aliases": [name.split("_")[1]]} for target in networks],

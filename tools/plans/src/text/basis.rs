@@ -34,7 +34,9 @@ pub(crate) fn sentences(reports: &[&PlanReport], with_details: bool) -> Vec<Stri
         report.plan.changes() || report.is_refused() || report.news().any(|own| own.level != Level::Note)
     };
     let has_answer = reports.iter().any(says_something);
-    sentences.extend(inputs(&tried).filter(|_| has_answer));
+    // That nothing changes holds only for the time of a dump.
+    let has_dump = tried.iter().any(|report| report.plan.basis.cluster.is_some());
+    sentences.extend(inputs(&tried).filter(|_| has_answer || has_dump));
     let has_before = reports.iter().any(|report| !report.plan.is_new);
     sentences.extend(assumptions.iter().filter_map(|own| unknown(own, has_before)));
     let printed = reports
