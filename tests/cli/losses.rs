@@ -60,7 +60,9 @@ fn run_and_plan_agree_on_what_is_safe_for_the_same_files() {
   - { at: 20s, docker: stack deploy -c new.yml shop }\n";
         fs::write(folder.join("update.yaml"), scenario).expect("the file can be written");
         let story = run(&folder, &["run", "update.yaml"]).stdout;
-        let plan = run(&folder, &["plan", "-c", "new.yml", "--was", "old.yml", "--stack", "shop"]).stdout;
+        let plan =
+            run(&folder, &["plan", "-c", "new.yml", "--was", "old.yml", "--stack", "shop", "--details"])
+                .stdout;
         for output in [story, plan] {
             let output = output.split_whitespace().collect::<Vec<_>>().join(" ");
             assert_eq!(output.contains("order: start-first"), is_safe, "{name}: {output}");

@@ -20,14 +20,21 @@ fn the_readme_shows_a_real_plan() {
     let line = "plan -c examples/blog/docker-stack.yml --was examples/blog/deployed.yml";
     let ran = run(Path::new(env!("CARGO_MANIFEST_DIR")), &line.split(' ').collect::<Vec<_>>());
     assert_eq!((ran.code, ran.stderr.as_str()), (1, ""));
-    assert!(readme().contains(line) && readme().contains(&ran.stdout), "README.md does not have this plan:\n{}", ran.stdout);
+    assert!(
+        readme().contains(line) && readme().contains(&ran.stdout),
+        "README.md does not have this plan:\n{}",
+        ran.stdout
+    );
 }
 
 #[test]
 fn the_plan_of_the_shop_has_the_figures_of_real_engines() {
     let (new, old, images) = (shop("docker-stack.yml"), shop("deployed.yml"), shop("images.yml"));
-    let ran = run(&folder("shop-plan"), &["plan", "-c", &new, "--was", &old, "--images", &images, "--details"]);
-    for figure in ["api does not answer for 17 to 18 s", "no request fails, the update takes 28 s instead of 18 s"] {
+    let ran =
+        run(&folder("shop-plan"), &["plan", "-c", &new, "--was", &old, "--images", &images, "--details"]);
+    for figure in
+        ["api does not answer for 17 to 18 s", "no request fails, the update takes 28 s instead of 18 s"]
+    {
         assert!(ran.stdout.contains(figure), "{}", ran.stdout);
     }
 }

@@ -23,10 +23,7 @@ fn a_pin_comes_with_stop_first_and_only_once() {
     let writers = risk(&audit, "start-first-with-data", "db");
     assert_has(&writers["text"], "while no other node can take its task, two tasks of db write");
     assert_has(&risk(&audit, "local-volume", "db")["fix"]["text"], "with order: stop-first for db");
-    assert_has(
-        &risk(&audit, "no-rollback", "other")["fix"]["text"],
-        "run the commands of rows 1 and 2 first",
-    );
+    assert_has(&risk(&audit, "no-rollback", "other")["why_no_fix"], "a rollback is not advised");
     let pins: Vec<&str> =
         commands(&audit).into_iter().filter(|line| line.contains("--constraint-add")).collect();
     assert_eq!(
@@ -84,7 +81,7 @@ fn no_command_touches_a_service_that_a_restart_empties() {
     let fix = &risk(&audit, "data-in-container", "db")["fix"];
     assert_has(&fix["text"], "back up the data first, as the change starts it empty");
     assert_has(&fix["remains"], "data from after the change is kept");
-    assert_has(&risk(&audit, "no-rollback", "queue")["why_no_fix"], "any update may restart");
+    assert_has(&risk(&audit, "no-rollback", "queue")["why_no_fix"], "a rollback is not advised");
     let lines: BTreeSet<&str> = commands(&audit).into_iter().collect();
     assert_eq!(lines, BTreeSet::from(["docker node promote w1", "docker node promote w2"]));
 }

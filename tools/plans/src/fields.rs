@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::kernel::SimDuration;
 use sim_core::model::spec::{DEFAULT_MONITOR, DEFAULT_RESTART_DELAY, HealthConfig, Labels, MountKind};
 use sim_core::model::{
-    GenericResource, NetworkId, PublishMode, Resources, RestartCondition, RestartPolicy, ServiceMode,
-    ServiceSpec, TaskSpec, TransportProtocol, UpdateConfig,
+    FileKind, GenericResource, NetworkId, PublishMode, Resources, RestartCondition, RestartPolicy,
+    ServiceMode, ServiceSpec, TaskSpec, TransportProtocol, UpdateConfig,
 };
 
 use crate::words::{cpus, memory, stack_duration};
@@ -101,12 +101,38 @@ const NONE: &str = "none";
 /// The settings of a service by their path in the stack file. Defaults are filled in, so that only real differences show.
 struct Settings(BTreeMap<String, String>);
 
+/// The secrets and configs that a service keeps, but with another path, owner or mode.
+fn moved_files(before: &ServiceSpec, after: &ServiceSpec) -> Vec<Field> {
+    let mut fields = Vec::new();
+    for kind in FileKind::ALL {
+        let [old, new] = [before, after].map(|spec| spec.task.container.files(kind));
+        for file in new
+            .iter()
+            .filter(|file| old.iter().all(|own| (&own.name, &own.target) != (&file.name, &file.target)))
+        {
+            let Some(earlier) = old.iter().find(|own| own.name == file.name) else { continue };
+            let [from, to] = [earlier, file].map(|file| {
+                file.target.as_ref().map_or(NONE.to_owned(), |target| crate::words::plain(&target.name))
+            });
+            let what = if from == to { "permissions" } else { "target" };
+            fields.push(Field {
+                path: crate::words::plain(&format!("{}s.{}.{what}", kind.name(), file.name)),
+                change: Change::Changed,
+                values: (from != to).then_some((from, to)),
+                replaces_tasks: true,
+            });
+        }
+    }
+    fields
+}
+
 /// The settings that differ, in the order in which people look for them: the image first.
 pub(crate) fn differences(
     before: &ServiceSpec,
     after: &ServiceSpec,
     network: &dyn Fn(NetworkId) -> String,
 ) -> Vec<Field> {
+    let moved = moved_files(before, after);
     let (before, after) = (Settings::of(before, network), Settings::of(after, network));
     let paths: BTreeSet<&String> = before.0.keys().chain(after.0.keys()).collect();
     let field = |path: &String| {
@@ -127,6 +153,7 @@ pub(crate) fn differences(
         })
     };
     let mut fields: Vec<Field> = paths.into_iter().filter_map(field).collect();
+    fields.extend(moved);
     fields.sort_by_key(|field| (field.path != "image", field.path != "deploy.replicas"));
     fields
 }

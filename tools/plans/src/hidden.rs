@@ -85,7 +85,9 @@ impl Masks {
             return false;
         };
         let reason = match error {
-            TemplateError::Refused(_) => "what follows `{{` in the value is not a valid template",
+            TemplateError::Refused(_) => {
+                "what follows `{{` in the value is not a valid template, or has an unknown field"
+            }
             TemplateError::NotSimulated(_) => "only values, `index` and `join` are simulated in a template",
         };
         self.0.insert((error.to_string(), reason.to_owned()));

@@ -50,8 +50,6 @@ pub(super) enum Remedy {
     Promote,
     Restart,
     Rollback,
-    /// That, and a constraint, so that the old version comes back to its data.
-    PinnedRollback,
     /// A rollback, and `start-first`.
     RollbackStartFirst,
     Withheld(Reason),
@@ -61,6 +59,8 @@ pub(super) enum Remedy {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Reason {
     HasData,
+    /// The old version may damage data that the new one has migrated.
+    MayMigrateData,
     /// Each replica has data of its own.
     DataPerReplica,
     /// It may be a scheduler or the like, which must not run twice.
@@ -122,7 +122,7 @@ impl Remedy {
             Cause::Together if service.has_data => Remedy::Withheld(Reason::HasData),
             Cause::Together => Remedy::Spread,
             Cause::NoRollback | Cause::SlowRollback if can_start_first => Remedy::RollbackStartFirst,
-            Cause::NoRollback if service.can_leave_data => single(Remedy::PinnedRollback),
+            Cause::NoRollback if service.has_data => Remedy::Withheld(Reason::MayMigrateData),
             Cause::NoRollback => Remedy::Rollback,
             Cause::SlowRollback => more_tasks(Remedy::Withheld(Reason::NoneKnown)),
             Cause::SharedByReplicas => Remedy::Withheld(Reason::DataPerReplica),
@@ -142,7 +142,7 @@ impl Remedy {
 
     /// True if it ties a service to its node. Any update may replace a task, so one that could leave its data needs that.
     pub(super) fn pins(self, service: &Service) -> bool {
-        let is_part = matches!(self, Remedy::Pin | Remedy::PinnedRollback) || self.leaves_data_behind();
+        let is_part = self == Remedy::Pin || self.leaves_data_behind();
         !service.is_pinned() && (is_part || service.can_leave_data && service.hosts.len() == 1)
     }
 
@@ -189,7 +189,7 @@ impl Remedy {
                 None => "--force".to_owned(),
             },
             Remedy::Restart => "--restart-condition any --restart-max-attempts 0".to_owned(),
-            Remedy::Rollback | Remedy::PinnedRollback => "--update-failure-action rollback".to_owned(),
+            Remedy::Rollback => "--update-failure-action rollback".to_owned(),
             Remedy::RollbackStartFirst => {
                 "--update-failure-action rollback --update-order start-first --rollback-order start-first"
                     .to_owned()

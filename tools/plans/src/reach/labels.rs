@@ -16,13 +16,19 @@ const SECTIONS: [(&str, &[&str]); 7] = [
     ("swarm", &["network", "lbswarm"]),
 ];
 
-/// The name of the stack, if a label has the full name of one of its networks with another prefix than `guess`.
+/// The name of the stack, if a label or a flag has the full name of one of its networks with another prefix than `guess`.
 pub(crate) fn stack_in_labels(guess: &str, objects: &Objects) -> Option<String> {
     objects.services.iter().find_map(|service| {
         let is_network = |label: &str| {
             ["traefik.docker.network", "traefik.swarm.network"].contains(&label.to_lowercase().as_str())
         };
-        let (_, named) = service.labels.iter().find(|(label, _)| is_network(label))?;
+        let in_label =
+            service.labels.iter().find(|(label, _)| is_network(label)).map(|(_, named)| named.as_str());
+        let mut flags =
+            service.task_template.container_spec.args.iter().filter_map(|flag| flag.split_once('='));
+        let is_flag =
+            |flag: &str| ["--providers.docker.network", "--providers.swarm.network"].contains(&flag);
+        let named = in_label.or_else(|| flags.find(|(flag, _)| is_flag(flag)).map(|(_, named)| named))?;
         let networks = || service.task_template.networks.iter().map(|network| network.target.as_str());
         let prefix = |network: &str| {
             let short = Some(key(guess, network)).filter(|short| *short != network)?;

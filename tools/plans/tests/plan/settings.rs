@@ -192,3 +192,76 @@ fn a_memory_limit_below_the_heap() {
     };
     assert_found("memory-too-low", &[(&limit("2g"), &limit("512m"), "Java heap")]);
 }
+
+#[test]
+fn quotes_and_dollar_signs_that_nothing_removes() {
+    let (plain, part) = ("command: ['--path=/a']", "has quotes as a part");
+    assert_found(
+        "command-suspect",
+        &[(plain, r#"command: ['--path="/a"']"#, part), (plain, r#"command: ['--path=/a"']"#, part)],
+    );
+    assert_absent(
+        "command-suspect",
+        &[(plain, r#"command: '--path="/a b"'"#), (plain, r#"command: ['--match=a="b"']"#)],
+    );
+    assert_found("variable-suspect", &[("", "environment: ['KEY={$KEY:-x}']", "where `${` may be meant")]);
+}
+
+#[test]
+fn what_takes_the_place_of_a_mount_is_no_loss() {
+    let socket = "volumes: ['/var/run/docker.sock:/var/run/docker.sock']";
+    assert_found("not-mounted", &[(socket, "", "the mount at /var/run/docker.sock")]);
+    assert_absent("not-mounted", &[(socket, "environment: {DOCKER_HOST: 'tcp://engine.example:2375'}")]);
+    let owner = |name: &str| {
+        let mount = |own| if own == name { ", volumes: ['data:/prometheus']" } else { "" };
+        format!(
+            "services: {{a: {{image: prom/prometheus{}}}, b: {{image: prom/prometheus{}}}}}\nvolumes: {{data: {{}}}}",
+            mount("a"),
+            mount("b")
+        )
+    };
+    let plan = Case::was(&owner("a")).plan(&owner("b"));
+    let finding = found(&plan, "starts-without-data");
+    assert!(
+        finding.level == Level::Warning && finding.text.ends_with("which b gets instead."),
+        "{finding:?}"
+    );
+}
+
+#[test]
+fn a_global_service_can_leave_its_data_and_a_config_its_path() {
+    let on = |role| {
+        format!(
+            "volumes: ['files:/data'], deploy: {{mode: global, placement: {{constraints: [node.role=={role}]}}}}"
+        )
+    };
+    assert!(
+        found(&changed(&on("manager"), &on("worker")), "volume-left-behind").text.contains("moves app away")
+    );
+    let plan = changed("configs: [site]", "configs: [{source: site, target: /etc/site}]");
+    assert_eq!(plan.services[0].fields[0].path, "configs.site.target");
+}
+
+#[test]
+fn names_of_hosts_are_doubted_only_with_a_reason() {
+    let stack = |host: &str, aliases: &str| {
+        format!(
+            "services:\n  app: {{image: app, environment: {{JOB_HOST: '{host}'}}, networks: [shared]}}\n  \
+             node-exporter: {{image: exporter, networks: {{shared: {{aliases: [{aliases}]}}}}}}\nnetworks: {{shared: {{external: true}}}}"
+        )
+    };
+    let doubt = |host, aliases| {
+        let plan = Case::was(&stack("example.org", "metrics")).plan(&stack(host, aliases));
+        plan.findings
+            .into_iter()
+            .find(|finding| finding.code == "peer-unreachable")
+            .map(|finding| finding.text)
+    };
+    assert!(doubt("node-exproter", "metrics").is_some_and(|text| text.ends_with("Is node-exporter meant?")));
+    assert_eq!(doubt("mongo-exporter", "metrics"), None);
+    assert_eq!(doubt("node-exporte{{.Task.Slot}}", "metrics"), None);
+    assert_eq!(
+        doubt("example.org", "").as_deref(),
+        Some("node-exporter no longer answers to metrics on shared.")
+    );
+}

@@ -103,10 +103,11 @@ impl Wording<'_> {
             Remedy::Restart => format!(
                 "restart_policy with condition: any and no max_attempts, which restarts {it}{and_pin}"
             ),
-            Remedy::PinnedRollback => format!("failure_action: rollback{and_pin}"),
-            Remedy::Rollback => "failure_action: rollback".to_owned(),
+            Remedy::Rollback => "failure_action: rollback, unless releases migrate a database".to_owned(),
             Remedy::RollbackStartFirst => {
-                format!("failure_action: rollback and order: start-first, if {it} can run twice")
+                format!(
+                    "failure_action: rollback and order: start-first, if {it} can run twice and no release migrates a database"
+                )
             }
             Remedy::Withheld(_) => String::new(),
         }
@@ -142,6 +143,9 @@ impl Wording<'_> {
         let (it, has) = (self.form("it", "they"), self.form("it has", "they have"));
         match self.row.remedy {
             Remedy::Withheld(Reason::HasData) => format!("No safe fix: {has} data, so only a replicated set-up of the program helps."),
+            Remedy::Withheld(Reason::MayMigrateData) => {
+                format!("No safe fix: {has} data that a new version may migrate, so a rollback is not advised. Try releases on a copy.")
+            }
             Remedy::Withheld(Reason::DataPerReplica) => {
                 "No fix tried: Swarm cannot pin single replicas. Give each a pinned service and a volume of its own.".to_owned()
             }
@@ -158,7 +162,7 @@ impl Wording<'_> {
             Remedy::Withheld(Reason::NoneKnown) => "No fix found.".to_owned(),
             Remedy::Promote => "No fix found: no promotion of a worker keeps the quorum safely.".to_owned(),
             Remedy::Volume | Remedy::Hostname => format!("Not confirmed by a trial: {}.", self.remedy(None)),
-            Remedy::Pin | Remedy::StopFirst | Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread | Remedy::Restart | Remedy::Rollback | Remedy::PinnedRollback | Remedy::RollbackStartFirst => format!("No fix found. This did not help, or harmed data: {}.", self.remedy(None)),
+            Remedy::Pin | Remedy::StopFirst | Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread | Remedy::Restart | Remedy::Rollback | Remedy::RollbackStartFirst => format!("No fix found. This did not help, or harmed data: {}.", self.remedy(None)),
         }
     }
 }

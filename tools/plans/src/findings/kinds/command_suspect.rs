@@ -7,13 +7,18 @@ pub(crate) const KIND: Kind = Kind {
     code: "command-suspect",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a command has `&&` or a variable but no shell, or the script of `sh -c` is not one word",
+    meaning: "a command has `&&`, a variable or quotes around the value of a flag but no shell, or the script of `sh -c` is not one word",
     find: |evidence| deployed::each(evidence, find),
 };
 
 fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let container = service.container();
     let words = commands::words(container);
+    if commands::script_at(&words).is_none() && words.iter().any(|word| keeps_quotes(word)) {
+        let text = format!("A flag in the command of {} has quotes as a part of its value.", service.name);
+        let why = "No shell removes them from an item of a list.";
+        return Some(service.finding(&KIND, text, &[why]).at_keys(&["command"]).about("quotes"));
+    }
     let is_set = |name: &&str| commands::variables(container).any(|(own, _)| own == *name);
     let (subject, what) = if let Some(script) = commands::script_at(&words) {
         let is_cut = script + 1 < words.len()
@@ -31,4 +36,15 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let text = format!("The command of {} {what}.", service.name);
     let key = if container.args.is_empty() { "entrypoint" } else { "command" };
     Some(service.finding(&KIND, text, &["Write it as `[sh, -c, 'SCRIPT']`."]).at_keys(&[key]).about(subject))
+}
+
+/// True for `--flag="value"`, and for a flag with a stray quote at its end.
+fn keeps_quotes(word: &str) -> bool {
+    let Some((flag, value)) = word.strip_prefix("--").and_then(|word| word.split_once('=')) else {
+        return false;
+    };
+    let has = |quote: char| {
+        value.ends_with(quote) && value.matches(quote).count() == if value.starts_with(quote) { 2 } else { 1 }
+    };
+    !flag.contains(' ') && (has('"') || has('\''))
 }

@@ -24,14 +24,17 @@ struct Provided<'a> {
     /// `secret`, `config` or `mount`.
     kind: &'static str,
     source: &'a str,
+    /// Its path, with `/run` for `/var/run`.
     target: String,
+    /// Its path as the file has it.
+    written: String,
 }
 
 impl Provided<'_> {
     fn describe(&self) -> String {
         match self.kind {
-            MOUNT => format!("the mount at {}", plain(&self.target)),
-            kind => format!("the {kind} {} at {}", plain(self.source), plain(&self.target)),
+            MOUNT => format!("the mount at {}", plain(&self.written)),
+            kind => format!("the {kind} {} at {}", plain(self.source), plain(&self.written)),
         }
     }
 }
@@ -42,13 +45,18 @@ fn provided(container: &ContainerSpec) -> Vec<Provided<'_>> {
     let mounts =
         container.mounts.iter().filter(|mount| mount.kind != MountKind::Tmpfs && !mount.source.is_empty());
     let mut all: Vec<Provided<'_>> = mounts
-        .map(|mount| Provided { kind: MOUNT, source: &mount.source, target: usual(&mount.target) })
+        .map(|mount| Provided {
+            kind: MOUNT,
+            source: &mount.source,
+            target: usual(&mount.target),
+            written: mount.target.clone(),
+        })
         .collect();
     for (kind, folder) in [(FileKind::Secret, SECRETS), (FileKind::Config, "")] {
         for file in container.files(kind) {
             let Some(target) = file.target.as_ref().map(|target| &target.name) else { continue };
-            let target = if target.starts_with('/') { usual(target) } else { format!("{folder}/{target}") };
-            all.push(Provided { kind: kind.name(), source: &file.name, target });
+            let written = if target.starts_with('/') { target.clone() } else { format!("{folder}/{target}") };
+            all.push(Provided { kind: kind.name(), source: &file.name, target: usual(&written), written });
         }
     }
     all
@@ -166,6 +174,9 @@ fn lost(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let mut gone = gone(service, &now);
     // No image has a secret of its own to fall back on, so one that goes with its declaration goes on purpose.
     gone.retain(|old| old.kind != FileKind::Secret.name() || is_declared(service, old.source));
+    // The program is told where the engine is now.
+    let has_engine = commands::variables(new).any(|(name, _)| name == "DOCKER_HOST");
+    gone.retain(|old| !(has_engine && file_name(&old.target) == "docker.sock"));
     let first = gone.first()?;
     let keeps_variables =
         commands::variables(old).all(|(name, _)| commands::variables(new).any(|(own, _)| own == name));
@@ -184,11 +195,11 @@ fn lost(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let text = match is_moved(first) {
         Some(_) if old.env != new.env => return None,
         Some(moved) => {
-            format!("{name} no longer gets {}: it is at {} now.", first.describe(), plain(&moved.target))
+            format!("{name} no longer gets {}: it is at {} now.", first.describe(), plain(&moved.written))
         }
         None if gone.len() == 1 => format!("{name} no longer gets {}.", first.describe()),
         None => {
-            let targets: Vec<String> = gone.iter().map(|old| plain(&old.target)).collect();
+            let targets: Vec<String> = gone.iter().map(|old| plain(&old.written)).collect();
             format!("{name} no longer gets {}.", list(&targets))
         }
     };

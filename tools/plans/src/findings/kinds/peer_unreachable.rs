@@ -8,14 +8,14 @@ use sim_core::model::spec::{Mount, MountKind};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::reach::mentions::{self, Mention};
 use crate::reach::{self, Layout, full_name, is_private, listening, networks, variable};
-use crate::words::{key, list};
+use crate::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "peer-unreachable",
     level: Level::Problem,
     topic: Topic::Reachability,
     meaning: "the environment or command of a service names one with which it shares no network, one that is gone, a name that \
-              nearly matches, or `localhost`; or a service leaves a network over which others reached it",
+              nearly matches, or `localhost`; or a service leaves a network, or loses an alias, by which others reached it",
     find: |evidence| reach::in_plan(evidence, check),
 };
 
@@ -54,8 +54,14 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
     }
     for service in after.services.iter().filter(|service| !explained.contains(full_name(service))) {
         findings.extend(left_network(service, before, after).or_else(|| missing_socket(service, after)));
+        findings.extend(lost_alias(service, before, after));
     }
     findings
+}
+
+/// True if two names differ by a slip, or by an ending or a beginning.
+fn is_nearly(one: &str, other: &str) -> bool {
+    strsim::damerau_levenshtein(one, other) <= 2 || one.contains(other) || other.contains(one)
 }
 
 fn stack_of(service: &ServiceCreate) -> &str {
@@ -165,10 +171,12 @@ impl Case<'_> {
         let is_closed = layout.is_whole || networks(caller).iter().all(|network| is_private(caller, network));
         let level = if is_closed { Level::Problem } else { Level::Warning };
         let others = || siblings.iter().copied().filter(|other| full_name(other) != full_name(caller));
-        // A container answers to its host name too.
-        if others().any(|other| {
-            other.spec.task.container.hostname.eq_ignore_ascii_case(host) && share_network(other, caller)
-        }) {
+        // A container answers to its host name too, which may be a template.
+        if variable(caller, &mention.setting).is_some_and(|value| value.contains("{{"))
+            || others().any(|other| {
+                other.spec.task.container.hostname.eq_ignore_ascii_case(host) && share_network(other, caller)
+            })
+        {
             return None;
         }
         let doubt = |level, text, meant: &ServiceCreate| {
@@ -214,14 +222,18 @@ impl Case<'_> {
         }
         let names: Vec<&str> = others().map(own_name).filter(|name| name.len() > 3).collect();
         let is_new = self.was.iter().all(|old| old.host != host);
-        let similar = closest(host, &names).filter(|_| is_closed || is_new);
+        let similar = closest(host, &names).filter(|name| (is_closed || is_new) && is_nearly(host, name));
         let similar = similar.and_then(|name| others().find(|other| own_name(other) == name));
         if let Some(other) = self.reached(false).and_then(|old| layout.service(full_name(old))).or(similar) {
             let text = format!(
                 "{place} names a host that no service of the stack has as its name. Is {} meant?",
                 layout.name(other)
             );
-            return doubt(Level::Warning, text, other);
+            return Some((
+                Level::Warning,
+                layout.name(other),
+                (text, format!("If so, write {}.", own_name(other))),
+            ));
         }
         let has_changed = is_new && self.before.service(full_name(caller)).is_some();
         let text = format!("{place} names a host that no service on its networks has as its name.");
@@ -269,6 +281,28 @@ fn left_network(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>
     let remedy =
         format!("If they connect to each other, keep {} in services.{name}.networks.", after.short(network));
     Some(after.finding(&KIND, Level::Warning, service, &["networks"], (text, remedy)).about(network))
+}
+
+/// A service loses a name on a network that other stacks may use.
+fn lost_alias(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>) -> Option<ReportedFinding> {
+    let old = before.service(full_name(service)).filter(|_| !after.is_whole)?;
+    let mut shared = old.networks.iter().filter(|old| !is_private(service, &old.network));
+    let (network, alias) = shared.find_map(|old| {
+        let has = |other: &ServiceCreate, alias: &String| {
+            let mut own =
+                other.networks.iter().filter(|own| own.network == old.network).flat_map(|own| &own.aliases);
+            own.any(|own| own == alias || after.is_unknown(own))
+        };
+        let is_lost = |alias: &&String| {
+            !after.is_unknown(alias) && !after.services.iter().any(|other| has(other, alias))
+        };
+        let alias =
+            old.aliases.iter().find(is_lost).filter(|_| networks(service).contains(&old.network.as_str()))?;
+        Some((&old.network, plain(alias)))
+    })?;
+    let text = format!("{} no longer answers to {alias} on {}.", after.name(service), after.short(network));
+    let remedy = "Keep the alias if a service of another stack uses it.".to_owned();
+    Some(after.finding(&KIND, Level::Warning, service, &["networks"], (text, remedy)).about(&alias))
 }
 
 /// `DOCKER_HOST` names a socket that no mount provides.

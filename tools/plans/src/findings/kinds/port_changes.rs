@@ -14,7 +14,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "port-changes",
     level: Level::Warning,
     topic: Topic::Reachability,
-    meaning: "a published port closes, so its clients have to change. A note if no other port opens",
+    meaning: "a published port closes, so its clients have to change. A note if no other port opens, unless it is 80 or 443",
     find: |evidence| evidence.each_service(changed_ports),
 };
 
@@ -52,7 +52,7 @@ fn changed_ports(
             }
         });
     }
-    if opened.is_empty() {
+    if opened.is_empty() && closed.iter().all(|(number, _)| ![80, 443].contains(number)) {
         finding.level = Level::Note;
     }
     Some(finding)

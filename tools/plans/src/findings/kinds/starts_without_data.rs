@@ -1,12 +1,13 @@
 //! A change of the mounts takes its data from a service.
 use sim_core::model::Storage;
+use sim_core::model::command::ServiceCreate;
 use sim_core::model::spec::Mount;
 
 use crate::findings::commands;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::{Kept, Place, contains, is_external, is_same_volume, mount_at};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::words::plain;
+use crate::words::{key, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "starts-without-data",
@@ -77,6 +78,11 @@ fn compare(service: &Deployed<'_>, old: &Kept<'_>, new: Option<&Kept<'_>>, path:
     let target = new.map_or(path, |new| &new.mount.target).to_owned();
     let loss = |text, remedy| Some(Loss { text, remedy, is_certain: old.is_declared, target });
     let Some(new) = new else {
+        if let Some(heir) = heir(service, old.mount) {
+            let text = format!("{name} no longer sees the data in {had}, which {heir} gets instead.");
+            return loss(text, "Make sure that it runs on the node that has the data.")
+                .map(|loss| Loss { is_certain: false, ..loss });
+        }
         let text = format!(
             "{name} no longer sees the data in {had}; what it writes to {} ends with each task.",
             plain(path)
@@ -99,6 +105,20 @@ fn compare(service: &Deployed<'_>, old: &Kept<'_>, new: Option<&Kept<'_>>, path:
         false => format!("it gets {} instead", new.place),
     };
     loss(format!("{name} no longer sees the data in {had}; {instead}."), KEEP_OR_COPY)
+}
+
+/// The service that mounts a volume in place of this one.
+fn heir(service: &Deployed<'_>, mount: &Mount) -> Option<String> {
+    let prepared = service.prepared;
+    let has_it = |create: &&ServiceCreate| {
+        create.spec.task.container.mounts.iter().any(|own| is_same_volume(own, mount))
+    };
+    let running = prepared.setup.initial.existing.services.iter().map(|existing| &existing.create);
+    let before = running.chain(prepared.was.iter().flat_map(|was| &was.services)).filter(has_it);
+    let had: Vec<&String> = before.map(|create| &create.spec.annotations.name).collect();
+    let mut names =
+        prepared.deploy.services.iter().filter(has_it).map(|create| &create.spec.annotations.name);
+    names.find(|name| !had.contains(name)).map(|name| plain(key(&prepared.deploy.stack, name)))
 }
 
 /// A program that has run without a mount gets one.

@@ -45,6 +45,8 @@ fn of_service(service: &Deployed<'_>, known: &BTreeSet<String>) -> Vec<ReportedF
             "has the form of a mount: is the line `volumes:` missing above it?".to_owned()
         } else if name.contains(' ') || name.contains(':') && !entry.contains('=') {
             "has a space or a colon in its name: write NAME=value.".to_owned()
+        } else if entry.split_once('=').is_some_and(|(_, value)| has_misplaced_dollar(service, name, value)) {
+            "has `{$` where `${` may be meant.".to_owned()
         } else if service.is_unknown(name) {
             return None;
         } else {
@@ -110,6 +112,15 @@ fn renamed(service: &Deployed<'_>, known: &BTreeSet<String>) -> Option<ReportedF
         format!("The variable {from} of {} is now called {to}, but its image stays the same.", service.name);
     let why = format!("Check that {} reads the new name.", shown(&new.image));
     Some(service.finding(&KIND, text, &[&why]).at_keys(&["environment", &to]).about(&to))
+}
+
+/// True if the line of a variable has `{$NAME}`, of which docker keeps the braces.
+fn has_misplaced_dollar(service: &Deployed<'_>, name: &str, value: &str) -> bool {
+    let line = || {
+        service.prepared.stack.location(&["services", service.name, "environment", name].map(str::to_owned))
+    };
+    let has_name = |rest: &str| rest.starts_with(|letter: char| letter.is_ascii_alphabetic());
+    value.starts_with('{') && line().is_some_and(|at| at.excerpt.split("{$").skip(1).any(has_name))
 }
 
 fn keeps_quotes(value: &str) -> bool {

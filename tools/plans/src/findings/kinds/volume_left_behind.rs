@@ -19,16 +19,21 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    let tasks = replicas(service.after).filter(|tasks| *tasks > 0)?;
+    let tasks = replicas(service.after);
+    if tasks == Some(0) || service.after.mode.is_job() {
+        return None;
+    }
     let is_tied = |kept: &Kept<'_>| kept.place.is_local() && !kept.mount.changes_on_purpose();
     let kept = service.data_mounts(service.after).into_iter().find(is_tied)?;
-    let (mut finding, is_at_stake) = moved(service, &kept).or_else(|| unpinned(service, &kept, tasks))?;
+    let (mut finding, is_at_stake) = moved(service, &kept).or_else(|| unpinned(service, &kept, tasks?))?;
     // Neither the files nor a dump say what is behind a path or an external volume.
     if kept.place.storage == Storage::HostPath {
         finding
             .reasons
             .push("If all nodes share the path, as over NFS, accept `volume-left-behind`.".to_owned());
     } else if is_at_stake
+        // A global service may have a copy on each node.
+        && tasks.is_some()
         && kept.is_declared
         && !service.is_cache()
         && !is_external(kept.mount)
