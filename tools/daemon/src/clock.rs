@@ -11,7 +11,7 @@ const SECOND: u64 = 1_000_000_000;
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Clock {
     pub(crate) now: SimTime,
-    /// The real time at virtual time zero, since the beginning of 2026.
+    /// The real time at virtual time zero, since the beginning of 2026. It never changes, so timestamps stay as given.
     pub(crate) epoch: SimDuration,
 }
 
@@ -28,11 +28,17 @@ impl Clock {
         humantime::format_rfc3339_nanos(UNIX_EPOCH + Duration::from_nanos(self.unix_nanos(time))).to_string()
     }
 
+    /// True once virtual time or the clock of clients has reached a time. `real_time` counts from the beginning of 2026.
+    pub(crate) fn has_reached(self, time: SimTime, real_time: SimDuration) -> bool {
+        self.now >= time || real_time.as_nanos().saturating_sub(self.epoch.as_nanos()) >= time.as_nanos()
+    }
+
     /// Parses a Unix time such as `1767225600.25` into virtual time. Times before the run become zero.
     pub(crate) fn parse(self, text: &str) -> Option<SimTime> {
         let (seconds, fraction) = text.split_once('.').unwrap_or((text, ""));
         let fraction = format!("{fraction:0<9}").get(..9)?.parse::<u64>().ok()?;
-        let nanos = seconds.parse::<u64>().ok()?.saturating_mul(SECOND).saturating_add(fraction);
+        let seconds = seconds.parse::<i64>().ok()?.max(0).unsigned_abs();
+        let nanos = seconds.saturating_mul(SECOND).saturating_add(fraction);
         Some(SimTime::from_nanos(nanos.saturating_sub(START * SECOND).saturating_sub(self.epoch.as_nanos())))
     }
 }

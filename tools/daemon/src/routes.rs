@@ -41,18 +41,24 @@ pub enum Reply {
 
 /// Answers a request to the engine of a host.
 pub(crate) fn answer(state: &mut State, cache: &mut ReadCache, host: HostId, request: &Request) -> Reply {
+    let is_silent = Engine::of(state, host).is_err();
     let path = request.segments();
-    let reply = if matches!(request.method.as_str(), "GET" | "HEAD") {
-        match fixed::read(&path) {
-            Some(response) => Ok(Reply::Done(response)),
-            None => read(state, cache, host, request, &path),
-        }
+    let reply = if is_read(request) {
+        read(state, cache, host, request, &path)
     } else {
         let reply = write(state, host, request, &path);
         state.checkpoint();
         reply
     };
-    reply.unwrap_or_else(Reply::Done)
+    let reply = reply.unwrap_or_else(Reply::Done);
+    if is_silent && !matches!(reply, Reply::Pending(_)) {
+        return Reply::Pending(Pending::engine(request));
+    }
+    reply
+}
+
+fn is_read(request: &Request) -> bool {
+    matches!(request.method.as_str(), "GET" | "HEAD")
 }
 
 fn read(
@@ -62,11 +68,12 @@ fn read(
     request: &Request,
     path: &[&str],
 ) -> Result<Reply, Response> {
-    if path == ["events"] {
-        return Events::open(state, host, request).map(Reply::Events);
+    if let Some(response) = fixed::read(path) {
+        return Ok(Reply::Done(response));
     }
     let engine = Engine::of(state, host)?;
     let response = match *path {
+        ["events"] => return Events::open(engine, request).map(Reply::Events),
         [kind @ ("services" | "tasks" | "containers"), name, "logs"] => {
             return logs::open(engine, kind, name, request);
         }

@@ -14,6 +14,8 @@ use crate::stubs::Stubs;
 pub struct Session {
     state: SessionState<Stubs>,
     cache: ReadCache,
+    /// The current real time, since the beginning of 2026.
+    real_time: SimDuration,
 }
 
 impl Session {
@@ -37,7 +39,11 @@ impl Session {
         epoch: SimDuration,
         client: &Client<'_>,
     ) -> Result<Self, ScenarioErrors> {
-        Ok(Session { state: SessionState::new(text, label, epoch, client)?, cache: ReadCache::default() })
+        Ok(Session {
+            state: SessionState::new(text, label, epoch, client)?,
+            cache: ReadCache::default(),
+            real_time: epoch,
+        })
     }
 
     /// The cluster.
@@ -46,9 +52,10 @@ impl Session {
         self.state.cluster()
     }
 
-    /// Sets the current real time, since the beginning of 2026. Clients compare times with their own clock.
+    /// Sets the current real time, since the beginning of 2026. A stream with `until` ends once either real or virtual
+    /// time has reached it. Timestamps do not depend on it.
     pub fn set_real_time(&mut self, now: SimDuration) {
-        self.state.set_real_time(now);
+        self.real_time = now;
     }
 
     /// The names of all hosts, managers first.
@@ -69,7 +76,7 @@ impl Session {
         self.state.advance_to(time);
     }
 
-    /// Answers a request to the engine of a host.
+    /// Answers a request to the engine of a host. While that engine does not run, the request stays pending.
     pub fn answer(&mut self, host: HostId, request: &Request) -> Reply {
         routes::answer(&mut self.state, &mut self.cache, host, request)
     }
@@ -83,13 +90,13 @@ impl Session {
     /// The events since the last call, one JSON object per line. `None` at the end of the stream.
     #[must_use]
     pub fn more_events(&self, events: &mut Events) -> Option<String> {
-        events.poll(&self.state)
+        events.poll(&self.state, self.real_time)
     }
 
     /// The log lines since the last call. `None` at the end of the stream.
     #[must_use]
     pub fn more_logs(&self, logs: &mut Logs) -> Option<Vec<u8>> {
-        logs.poll(&self.state)
+        logs.poll(&self.state, self.real_time)
     }
 
     /// Runs a `ctl` command and returns its output. [`CONTROL_HELP`](crate::CONTROL_HELP) lists the commands; `pause` and

@@ -2,6 +2,7 @@
 //!
 //! Everything that going back must restore is in one [`Moment`], which is only ever copied as a whole.
 mod script;
+mod settle;
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -19,8 +20,6 @@ use stacks::Client;
 use self::script::{Action, Entry, Origin};
 use crate::clock::Clock;
 
-/// The clock that clients see may differ from real time by this much.
-const CLOCK_TOLERANCE: SimDuration = SimDuration::from_secs(1);
 /// The number of checkpoints that are kept.
 const CHECKPOINTS_MAX: usize = 1_000;
 const NANOSECOND: SimDuration = SimDuration::from_nanos(1);
@@ -102,14 +101,6 @@ impl<Extra: Clone + Default> SessionState<Extra> {
 
     pub(crate) fn clock(&self) -> Clock {
         Clock { now: self.cluster().now(), epoch: self.epoch }
-    }
-
-    /// Sets the current real time, since the beginning of 2026.
-    pub(crate) fn set_real_time(&mut self, now: SimDuration) {
-        let epoch = now.as_nanos().saturating_sub(self.cluster().now().as_nanos());
-        if epoch.abs_diff(self.epoch.as_nanos()) > CLOCK_TOLERANCE.as_nanos() {
-            self.epoch = SimDuration::from_nanos(epoch);
-        }
     }
 
     pub(crate) fn run_for(&mut self, span: SimDuration) {

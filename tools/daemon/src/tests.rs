@@ -2,6 +2,7 @@
 mod containers;
 mod history;
 mod layers;
+mod streams;
 
 use scenarios::cluster::{SimDuration, SimTime};
 use scenarios::runner::{NoRunObserver, RunOptions, run};

@@ -1,13 +1,14 @@
 //! The running engine of a host as clients see it: the simulated one together with the stubs.
 use scenarios::Cluster;
 use serde_json::Value;
+use sim_core::kernel::SimTime;
 use sim_core::model::HostId;
 use sim_core::{EngineQuery, EngineView, NetworkSummary, View};
 
 use super::State;
 use crate::clock::Clock;
 use crate::container::Container;
-use crate::http::Response;
+use crate::http::{Request, Response};
 use crate::stubs::Stubs;
 use crate::stubs::images::HostImages;
 use crate::stubs::shell::{Output, Shell};
@@ -41,6 +42,14 @@ impl<'a> Engine<'a> {
     /// The same as a document to which stubs add their part. Values are never read from it: `simulated` has them.
     pub(super) fn document(self, query: &EngineQuery) -> Result<Value, Response> {
         Ok(serde_json::from_slice(&self.answer(query)?.body).expect("the engine answers with JSON"))
+    }
+
+    /// The time in a parameter such as `since`. Absent and `0` mean no limit.
+    pub(super) fn time(self, request: &Request, name: &str) -> Result<Option<SimTime>, Response> {
+        let Some(text) = request.parameter(name).filter(|text| *text != "0") else { return Ok(None) };
+        let problem =
+            || format!("invalid value for {name:?}: {text:?} is not a Unix time such as 1767225600.25");
+        self.clock.parse(text).map(Some).ok_or_else(|| Response::error(400, &problem()))
     }
 
     /// All containers, the newest first.

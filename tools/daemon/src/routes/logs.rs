@@ -1,9 +1,9 @@
 //! The logs of services, tasks and containers, which clients can follow.
-use scenarios::cluster::{CommandFailure, SimTime};
+use scenarios::cluster::{CommandFailure, SimDuration, SimTime};
 use sim_core::client::has_terminal;
 use sim_core::model::command::{ContainerCommand, LogMoment, LogOptions, LogPrefix, ServiceCommand};
-use sim_core::model::details::{LogRecord, LogStream};
-use sim_core::model::{DockerCommand, HostId, TaskId};
+use sim_core::model::details::{DockerError, ErrorKind, LogRecord, LogStream};
+use sim_core::model::{DockerCommand, HostId, NodeState, TaskId};
 
 use super::{Engine, Reply, State};
 use crate::http::{Request, Response, encode_output, stream_type};
@@ -63,12 +63,13 @@ pub(super) fn open(
         details: request.is_set("details") && matches!(source, Source::Service(..)),
         has_terminal,
     };
-    let time = |name| engine.clock.parse(request.parameter(name).filter(|time| *time != "0")?);
-    let (since, until) = (time("since").unwrap_or_default(), time("until"));
+    let (since, until) = (engine.time(request, "since")?.unwrap_or_default(), engine.time(request, "until")?);
     let tail = request.parameter("tail").and_then(|tail| tail.parse().ok());
-    let records = source.read(engine, since, until, tail)?;
-    let backlog = format.encode(&records, engine);
+    let (records, missing) = source.read(engine, since, until, tail)?;
+    let mut backlog = format.encode(&records, engine);
     if !request.is_set("follow") {
+        // The engine reports missing logs at the end of the stream, which a follower never reaches.
+        backlog.extend(missing.iter().flat_map(|error| format.encode_error(error)));
         return Ok(Reply::Done(Response::stream(backlog, has_terminal)));
     }
     let read_until = latest(&records, engine.clock.now);
@@ -90,24 +91,28 @@ impl Logs {
         stream_type(self.format.has_terminal)
     }
 
-    pub(crate) fn poll(&mut self, state: &State) -> Option<Vec<u8>> {
-        let now = state.cluster().now();
-        if !self.backlog.is_empty() || self.polled_at == Some(now) {
+    pub(crate) fn poll(&mut self, state: &State, real_time: SimDuration) -> Option<Vec<u8>> {
+        if !self.backlog.is_empty() {
             return Some(std::mem::take(&mut self.backlog));
+        }
+        let engine = Engine::of(state, self.host).ok()?;
+        let now = engine.clock.now;
+        let is_over = self.until.is_some_and(|until| engine.clock.has_reached(until, real_time));
+        if self.polled_at == Some(now) {
+            return (!is_over).then(Vec::new);
         }
         // The session may have gone back in time.
         if self.polled_at.replace(now).is_some_and(|before| before > now) {
             self.read_until = now;
         }
-        let engine = Engine::of(state, self.host).ok()?;
-        let mut records = self.source.read(engine, self.read_until, self.until, None).ok()?;
+        let (mut records, _) = self.source.read(engine, self.read_until, self.until, None).ok()?;
         records.retain(|record| record.time > self.read_until);
         self.read_until = latest(&records, self.read_until.max(now));
         let has_stopped = match &self.source {
             Source::Container(id) => engine.container(id).is_ok_and(|container| !container.is_running()),
             Source::Service(..) => false,
         };
-        let has_ended = has_stopped || self.until.is_some_and(|until| until < now);
+        let has_ended = has_stopped || is_over;
         (!has_ended || !records.is_empty()).then(|| self.format.encode(&records, engine))
     }
 }
@@ -134,14 +139,15 @@ impl Source {
         })
     }
 
-    /// The lines from `since` to `until`, and of those the last `tail` of each container.
+    /// The lines from `since` to `until`, and of those the last `tail` of each container. The error says which logs of
+    /// a service are missing.
     fn read(
         &self,
         engine: Engine<'_>,
         since: SimTime,
         until: Option<SimTime>,
         tail: Option<usize>,
-    ) -> Result<Vec<LogRecord>, Response> {
+    ) -> Result<(Vec<LogRecord>, Option<DockerError>), Response> {
         let (since, until) = (Some(LogMoment::At(since)), until.map(LogMoment::At));
         let options = LogOptions { since, until, tail, ..LogOptions::default() };
         let command = match self.clone() {
@@ -159,12 +165,17 @@ impl Source {
             return Err(Response::error(500, "context deadline exceeded"));
         }
         let details = cluster.last_command_details();
-        if let Some(error) = details.errors.first() {
-            return Err(error.into());
-        }
+        let missing = match (self, details.errors.first()) {
+            (_, None) => None,
+            // The logs of one task do not depend on other nodes.
+            (Source::Service(_, task), Some(error)) if error.kind == ErrorKind::Other => {
+                task.is_none_or(|task| !is_on_ready_node(task, engine)).then(|| error.clone())
+            }
+            (_, Some(error)) => return Err(error.into()),
+        };
         let is_wanted =
             |record: &&LogRecord| !matches!(self, Source::Service(_, Some(task)) if *task != record.task);
-        Ok(details.logs.iter().filter(is_wanted).cloned().collect())
+        Ok((details.logs.iter().filter(is_wanted).cloned().collect(), missing))
     }
 }
 
@@ -190,6 +201,26 @@ impl Format {
             .flat_map(line)
             .collect()
     }
+
+    /// An error within the stream: as text for a terminal, otherwise as a frame of its own kind.
+    fn encode_error(self, error: &DockerError) -> Vec<u8> {
+        const SYSTEM_ERROR: u8 = 3;
+        // Clients add this prefix themselves.
+        let message = error.api_message.trim_start_matches("error from daemon in stream: ");
+        let text = format!("{message}\n").into_bytes();
+        if self.has_terminal {
+            return text;
+        }
+        let mut frame = encode_output(&text, false);
+        frame[0] = SYSTEM_ERROR;
+        frame
+    }
+}
+
+fn is_on_ready_node(task: TaskId, engine: Engine<'_>) -> bool {
+    let objects = engine.cluster.objects();
+    let node = objects.task(task).and_then(|task| objects.node(task.node?));
+    node.is_some_and(|node| node.state == NodeState::Ready)
 }
 
 /// The time of the latest line, but at least `floor`. The fork that has read them is slightly ahead of the session.

@@ -4,8 +4,8 @@ use serde_json::json;
 use sim_core::model::HostId;
 use sim_core::model::details::CommandDetails;
 
-use super::{Call, Engine, Reply, State};
-use crate::http::Response;
+use super::{Call, Engine, ReadCache, Reply, State, is_read, read};
+use crate::http::{Request, Response};
 use crate::session::{SentCommand, SessionError};
 
 /// An answer that comes within this virtual time is given at once. Clients then see a cluster that is a little ahead.
@@ -20,6 +20,8 @@ enum Awaited {
     Answer(SentCommand, Success),
     /// The exit of the standalone container with this id.
     Exit(String),
+    /// The return of an engine that did not run when this request arrived.
+    Engine(Box<Request>),
 }
 
 /// The response to a command that succeeds.
@@ -45,7 +47,7 @@ impl Call<'_> {
         input: Option<&str>,
         success: Success,
     ) -> Result<Reply, Response> {
-        let command = self.state.send(self.host, line, input, AT_ONCE);
+        let command = self.state.send_and_settle(self.host, line, input, AT_ONCE);
         let command = command.map_err(|SessionError(problem)| Response::error(400, &problem))?;
         let pending = Pending(Awaited::Answer(command, success));
         Ok(pending.result(self.state, self.host)?.map_or(Reply::Pending(pending), Reply::Done))
@@ -57,6 +59,10 @@ impl Pending {
         Pending(Awaited::Exit(container_id))
     }
 
+    pub(super) fn engine(request: &Request) -> Self {
+        Pending(Awaited::Engine(Box::new(request.clone())))
+    }
+
     pub(crate) fn poll(&self, state: &State, host: HostId) -> Option<Response> {
         self.result(state, host).unwrap_or_else(Some)
     }
@@ -64,6 +70,8 @@ impl Pending {
     fn result(&self, state: &State, host: HostId) -> Result<Option<Response>, Response> {
         match &self.0 {
             Awaited::Exit(container) => Ok(state.extra().containers.exit_code(container).map(exit_status)),
+            Awaited::Engine(_) if Engine::of(state, host).is_err() => Ok(None),
+            Awaited::Engine(request) => late_response(state, host, request).map(Some),
             Awaited::Answer(command, success) => {
                 let output =
                     state.output(command).map_err(|SessionError(problem)| Response::error(500, &problem))?;
@@ -96,6 +104,21 @@ impl Success {
             }
         })
     }
+}
+
+/// The response of an engine that has returned. It answers reads; writes and streams are lost.
+fn late_response(state: &State, host: HostId, request: &Request) -> Result<Response, Response> {
+    if is_read(request)
+        && let Reply::Done(response) =
+            read(state, &mut ReadCache::default(), host, request, &request.segments())?
+    {
+        return Ok(response);
+    }
+    let name = state.cluster().objects().names().host(host);
+    Err(Response::error(
+        503,
+        &format!("the engine of {name} did not run when this request arrived: send it again"),
+    ))
 }
 
 /// The response to `docker wait`.

@@ -230,15 +230,6 @@ fn containers_of_clients_obey_as_those_of_docker_do() {
     );
     let three = get(&mut session, "/containers/three/json");
     assert_eq!(three["Config"]["Hostname"].as_str(), three["Id"].as_str().map(|id| &id[..12]));
-    session.control("crash manager-1").expect("the host exists");
-    talk(
-        &mut session,
-        &[
-            ("POST /containers/one/start", 503, "does not run"),
-            ("GET /containers/one/json", 503, "does not run"),
-            ("GET /images/json", 503, "does not run"),
-        ],
-    );
 }
 
 #[test]
