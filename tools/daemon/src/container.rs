@@ -1,4 +1,6 @@
 //! A container as clients see it, whether it belongs to a task or is standalone.
+mod mounts;
+
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
@@ -10,6 +12,7 @@ use sim_core::model::spec::HealthConfig;
 use sim_core::model::{HostId, Labels, NetworkAttachment, Task};
 use sim_core::{TaskContainer, View};
 
+use self::mounts::MountPoint;
 use crate::clock::Clock;
 use crate::http::merge_patch;
 
@@ -39,6 +42,7 @@ pub(crate) struct Container {
     pub(crate) ports: Vec<PublishedPort>,
     pub(crate) network_mode: String,
     pub(crate) endpoints: Vec<Endpoint>,
+    pub(crate) mounts: Vec<MountPoint>,
     /// `None` for a standalone container.
     pub(crate) task: Option<Arc<Task>>,
     /// Further fields of `Config`, which are only shown.
@@ -90,6 +94,7 @@ impl Container {
             has_terminal: has_terminal(spec),
             ports: ports.collect(),
             endpoints: task.networks.iter().map(|network| Endpoint::of_task(network, view.seed())).collect(),
+            mounts: MountPoint::of_task(&task, host, view),
             network_mode: "default".to_owned(),
             host_config: json!({ "NetworkMode": "default" }),
             config,
@@ -141,7 +146,7 @@ impl Container {
             "Command": self.command.join(" "), "Created": clock.unix_seconds(self.created_at),
             "Ports": Value::from_iter(ports), "Labels": self.labels, "State": self.state(), "Status": self.status,
             "HostConfig": { "NetworkMode": self.network_mode },
-            "NetworkSettings": { "Networks": self.networks_json() }, "Mounts": [],
+            "NetworkSettings": { "Networks": self.networks_json() }, "Mounts": self.mounts_json(),
         })
     }
 
@@ -171,9 +176,13 @@ impl Container {
         json!({
             "Id": self.id, "Created": clock.rfc3339(self.created_at), "Path": path, "Args": args, "State": state,
             "Image": image_id, "Name": format!("/{}", self.name), "RestartCount": 0,
-            "HostConfig": self.host_config, "Mounts": [], "Config": config,
+            "HostConfig": self.host_config, "Mounts": self.mounts_json(), "Config": config,
             "NetworkSettings": { "Ports": Map::from_iter(ports), "Networks": self.networks_json() },
         })
+    }
+
+    fn mounts_json(&self) -> Value {
+        self.mounts.iter().map(MountPoint::json).collect()
     }
 
     fn networks_json(&self) -> Value {

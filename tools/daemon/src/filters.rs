@@ -53,6 +53,22 @@ impl Filters {
         self.0.iter().any(|(known, _)| known == name)
     }
 
+    pub(crate) fn values<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
+        self.0.iter().filter(move |(known, _)| known == name).map(|(_, value)| value.as_str())
+    }
+
+    /// Refuses the values of a filter that are not valid.
+    pub(crate) fn check(&self, name: &str, is_valid: impl Fn(&str) -> bool) -> Result<(), Response> {
+        match self.values(name).find(|value| !is_valid(value)) {
+            Some(value) => Err(Response::error(400, &format!("invalid filter '{name}={value}'"))),
+            None => Ok(()),
+        }
+    }
+
+    pub(crate) fn check_boolean(&self, name: &str) -> Result<(), Response> {
+        self.check(name, |value| matches!(value, "true" | "1" | "false" | "0"))
+    }
+
     /// True if an object matches every label, and at least one value of each other filter.
     pub(crate) fn accept(&self, matches: impl Fn(&str, &str) -> bool) -> bool {
         self.0.iter().all(|(name, value)| match name.as_str() {
@@ -67,6 +83,19 @@ pub(crate) fn has_label(labels: &Labels, filter: &str) -> bool {
     match filter.split_once('=') {
         Some((name, value)) => labels.get(name).is_some_and(|label| label == value),
         None => labels.contains_key(filter),
+    }
+}
+
+/// Matches a substring with the optional anchors `^` and `$`. In docker, names of containers begin with a slash.
+pub(crate) fn name_matches(name: &str, pattern: &str) -> bool {
+    let (from_start, pattern) = pattern.strip_prefix('^').map_or((false, pattern), |rest| (true, rest));
+    let pattern = pattern.trim_start_matches('/');
+    let (to_end, pattern) = pattern.strip_suffix('$').map_or((false, pattern), |rest| (true, rest));
+    match (from_start, to_end) {
+        (true, true) => name == pattern,
+        (true, false) => name.starts_with(pattern),
+        (false, true) => name.ends_with(pattern),
+        (false, false) => name.contains(pattern),
     }
 }
 

@@ -15,7 +15,7 @@ pub struct Request {
     pub method: String,
     /// The percent-decoded path without the API version: `/services/web`.
     pub path: String,
-    /// The query parameters.
+    /// The query parameters, and the API version of the path under the name `/version`.
     pub query: Vec<(String, String)>,
     /// The body.
     pub body: String,
@@ -40,6 +40,9 @@ const TEXT: &str = "text/plain; charset=utf-8";
 /// simulated release, as with `DOCKER_MIN_API_VERSION=1.24`.
 pub(crate) const OLDEST_SERVED_API_VERSION: &str = "1.24";
 
+/// The entry of [`Request::query`] that has the API version of the path.
+const VERSION_PARAMETER: &str = "/version";
+
 impl Request {
     /// Parses the target of a request, such as `/v1.50/services?filters=...`.
     ///
@@ -48,17 +51,20 @@ impl Request {
     pub fn new(method: &str, target: &str, body: String) -> Result<Self, Response> {
         let (path, query) = target.split_once('?').unwrap_or((target, ""));
         let mut path = percent_decode_str(path).decode_utf8_lossy().into_owned();
+        let mut versioned = None;
         if let Some((version, rest)) = path.strip_prefix("/v").and_then(|path| path.split_once('/'))
             && parse_version(version).is_some()
         {
             check_version(version)?;
+            versioned = Some((VERSION_PARAMETER.to_owned(), version.to_owned()));
             path = format!("/{rest}");
         }
         let pair = |pair: &str| {
             let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
             (decode_form(name), decode_form(value))
         };
-        let query = query.split('&').filter(|pair| !pair.is_empty()).map(pair).collect();
+        let query = query.split('&').filter(|pair| !pair.is_empty()).map(pair);
+        let query = versioned.into_iter().chain(query).collect();
         Ok(Request { method: method.to_owned(), path, query, body })
     }
 
@@ -76,6 +82,20 @@ impl Request {
     pub(crate) fn is_set(&self, name: &str) -> bool {
         let is_false = |value: &str| ["0", "no", "false", "none"].contains(&value.to_lowercase().as_str());
         self.parameter(name).is_some_and(|value| !is_false(value))
+    }
+
+    /// Parses one of the boolean parameters for which Docker refuses unknown words.
+    pub(crate) fn boolean(&self, name: &str) -> Result<bool, Response> {
+        match self.parameter(name) {
+            Some("1" | "t" | "T" | "true" | "True" | "TRUE") => Ok(true),
+            Some("0" | "f" | "F" | "false" | "False" | "FALSE") | None => Ok(false),
+            Some(value) => Err(Response::error(400, &format!("invalid value for {name}: {value}"))),
+        }
+    }
+
+    /// True if the path has an API version before 1.`minor`.
+    pub(crate) fn predates(&self, minor: u32) -> bool {
+        self.parameter(VERSION_PARAMETER).and_then(parse_version).is_some_and(|version| version < (1, minor))
     }
 
     /// Parses the body. An empty one has the default values.
@@ -141,6 +161,12 @@ pub(crate) fn encode_output(output: &[u8], has_terminal: bool) -> Vec<u8> {
     }
     let length = u32::try_from(output.len()).unwrap_or(u32::MAX);
     [&STDOUT_HEADER[..], &length.to_be_bytes()[..], output].concat()
+}
+
+/// A field of an object in a request, whose name may have any case.
+pub(crate) fn field_mut<'a>(object: &'a mut Value, name: &str) -> Option<&'a mut Value> {
+    let mut fields = object.as_object_mut()?.iter_mut();
+    fields.find(|(known, _)| known.eq_ignore_ascii_case(name)).map(|(_, value)| value)
 }
 
 /// Applies a JSON merge patch (RFC 7386): objects are merged, `null` removes a field, and other values replace.

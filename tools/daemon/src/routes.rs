@@ -1,6 +1,7 @@
 //! The routes of the Engine API: one table for reads, one for writes.
 mod cache;
 mod containers;
+mod disk_usage;
 mod engine;
 mod events;
 mod logs;
@@ -8,8 +9,10 @@ mod networks;
 mod objects;
 mod pending;
 mod swarm;
+mod validation;
+mod versions;
+mod volumes;
 
-use serde_json::json;
 use sim_core::EngineQuery;
 use sim_core::model::{FileKind, HostId};
 
@@ -83,14 +86,20 @@ fn read(
         ["containers", name, "top"] => fixed::top(&engine.container(name)?),
         ["exec", id, "json"] => engine.stubs.execs.get(id)?.inspect(),
         ["images", "json"] => {
-            Response::json(200, &engine.images().list(&Filters::among(request, &images::FILTERS)?))
+            let listed = engine.images().list(&Filters::among(request, &images::FILTERS)?);
+            Response::json(200, &versions::images(request, listed))
         }
-        ["images", ref name @ .., "json"] => engine.images().inspect(&name.join("/"))?,
+        ["images", ref name @ .., "json"] => {
+            Response::json(200, &versions::images(request, engine.images().inspect(&name.join("/"))?))
+        }
         ["networks"] => networks::list(engine, request)?,
         ["networks", name] => networks::inspect(engine, name, request)?,
         ["swarm"] => swarm::inspect(engine)?,
         ["swarm", "unlockkey"] => swarm::unlock_key(engine)?,
-        ["system", "df"] => disk_usage(engine),
+        ["system", "df"] => disk_usage::answer(engine, request)?,
+        ["volumes"] => volumes::list(engine, request)?,
+        ["volumes", name] => volumes::inspect(engine, name)?,
+        ["tasks", name] if name.contains('.') => engine.answer(&EngineQuery::Task(task_id(engine, name)))?,
         // These responses do not contain the current time.
         ["nodes" | "services" | "tasks", ..] => cache.answer(engine, query(request, path)?)?,
         _ => engine.answer(&query(request, path)?)?,
@@ -106,9 +115,9 @@ fn query(request: &Request, path: &[&str]) -> Result<EngineQuery, Response> {
         ["distribution", ref image @ .., "json"] => EngineQuery::Distribution(image.join("/")),
         ["nodes"] => EngineQuery::Nodes(filters()?),
         ["nodes", node] => EngineQuery::Node(node.to_owned()),
-        ["services"] => EngineQuery::Services { filters: filters()?, status: request.is_set("status") },
+        ["services"] => EngineQuery::Services { filters: filters()?, status: request.boolean("status")? },
         ["services", service] => {
-            EngineQuery::Service { service: service.to_owned(), defaults: request.is_set("insertDefaults") }
+            EngineQuery::Service { service: service.to_owned(), defaults: request.boolean("insertDefaults")? }
         }
         ["tasks"] => EngineQuery::Tasks(filters()?),
         ["tasks", task] => EngineQuery::Task(task.to_owned()),
@@ -125,7 +134,7 @@ fn write(state: &mut State, host: HostId, request: &Request, path: &[&str]) -> R
     }
     let call = Call { state, host, request };
     match (request.method.as_str(), path) {
-        ("POST", ["services", "create"]) => objects::create(call, "service", "ID"),
+        ("POST", ["services", "create"]) => objects::create_service(call),
         ("POST", ["services", service, "update"]) => objects::update_service(call, service),
         ("DELETE", ["services", service]) => objects::remove(call, "service rm", service, 200),
         ("POST", [kind @ ("secrets" | "configs"), "create"]) => {
@@ -155,6 +164,9 @@ fn write(state: &mut State, host: HostId, request: &Request, path: &[&str]) -> R
         ("POST", ["exec", id, "start"]) => containers::start_exec(call, id),
         ("POST", ["images", "create"]) => pull_image(call),
         ("DELETE", ["images", name @ ..]) => remove_image(call, &name.join("/")),
+        ("POST", ["volumes", "create"]) => call.engine().and(Err(volumes::not_served("creating"))),
+        ("POST", ["volumes", "prune"]) => volumes::prune(call.engine()?, request).map(Reply::Done),
+        ("DELETE", ["volumes", name]) => volumes::remove(call.engine()?, name, request).map(Reply::Done),
         ("POST", _) => fixed::post(path).map(Reply::Done).ok_or_else(Response::no_such_route),
         _ => Err(Response::no_such_route()),
     }
@@ -178,7 +190,11 @@ impl Call<'_> {
 
     /// Refuses an update that is not based on the current version of its object.
     fn check_version(&self, current: u64) -> Result<(), Response> {
-        match self.request.parameter("version").and_then(|version| version.parse().ok()) == Some(current) {
+        let text = self.request.parameter("version").unwrap_or_default();
+        let invalid = |_| {
+            Response::error(400, &format!("invalid version '{text}': expected the object's Version.Index"))
+        };
+        match text.parse::<u64>().map_err(invalid)? == current {
             true => Ok(()),
             false => Err(Response::error(500, "rpc error: code = Unknown desc = update out of sequence")),
         }
@@ -195,12 +211,17 @@ fn remove_image(call: Call<'_>, reference: &str) -> Result<Reply, Response> {
     call.state.extra_mut().images.remove(call.host, reference, force, &containers).map(Reply::Done)
 }
 
-fn disk_usage(engine: Engine<'_>) -> Response {
-    let usage = json!({
-        "LayersSize": 0, "Images": engine.images().list(&Filters::default()),
-        "Containers": containers::summaries(&engine.containers(), engine.clock), "Volumes": [], "BuildCache": [],
+/// The id in a task's full name, `SERVICE.SLOT.ID` or `SERVICE.NODE.ID`. Any other text stays as it is.
+fn task_id(engine: Engine<'_>, name: &str) -> String {
+    let (seed, id) = (engine.view.seed(), name.rsplit('.').next().unwrap_or(name));
+    let is_its_name = engine.simulated.task(id).is_ok_and(|task| {
+        let place = match (task.slot.0, task.node) {
+            (0, Some(node)) => node.text(seed),
+            (slot, _) => slot.to_string(),
+        };
+        name == format!("{}.{place}.{}", task.service_annotations.name, task.id.text(seed))
     });
-    Response::json(200, &usage)
+    if is_its_name { id } else { name }.to_owned()
 }
 
 /// A command with `--force` if the request has that parameter.

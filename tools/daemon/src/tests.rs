@@ -1,4 +1,5 @@
 //! Sessions as clients have them, and what they leave behind.
+mod answers;
 mod containers;
 mod history;
 mod layers;

@@ -1,4 +1,6 @@
 //! Containers: those of tasks are simulated, standalone ones are stubs.
+use std::ops::RangeInclusive;
+
 use docker_api::ContainerCreateRequest;
 use docker_commands::shell::quote;
 use serde_json::Value;
@@ -7,19 +9,48 @@ use super::pending::{Success, exit_status};
 use super::{Call, Engine, Pending, Reply, objects, with_force};
 use crate::clock::Clock;
 use crate::container::{Container, Endpoint};
-use crate::filters::{Filters, has_label, is_true};
+use crate::filters::{Filters, has_label, is_true, name_matches};
 use crate::http::{Request, Response};
 use crate::stubs::{endpoints, fixed, images};
 
-const FILTERS: [&str; 9] =
-    ["name", "id", "label", "status", "ancestor", "network", "exited", "health", "is-task"];
+const FILTERS: [&str; 15] = [
+    "name",
+    "id",
+    "label",
+    "status",
+    "ancestor",
+    "network",
+    "exited",
+    "health",
+    "is-task",
+    "volume",
+    "publish",
+    "expose",
+    "before",
+    "since",
+    "isolation",
+];
+const STATES: [&str; 7] = ["created", "running", "paused", "restarting", "removing", "exited", "dead"];
 
 pub(super) fn list(engine: Engine<'_>, request: &Request) -> Result<Response, Response> {
     let filters = Filters::among(request, &FILTERS)?;
+    filters.check("status", |state| STATES.contains(&state))?;
+    filters.check("health", |health| ["starting", "healthy", "unhealthy", "none"].contains(&health))?;
+    filters.check("exited", |code| code.parse::<i32>().is_ok())?;
+    filters.check("publish", |ports| port_range(ports).is_some())?;
+    filters.check("expose", |ports| port_range(ports).is_some())?;
+    filters.check_boolean("is-task")?;
     let limit =
         request.parameter("limit").and_then(|limit| limit.parse::<usize>().ok()).filter(|limit| *limit > 0);
     let any_state = request.is_set("all") || limit.is_some() || filters.contains("status");
     let mut containers = engine.containers();
+    let position = |filter: &str| -> Result<Option<usize>, Response> {
+        let named = filters.values(filter).last().map(|reference| engine.container(reference)).transpose()?;
+        Ok(named.and_then(|named| containers.iter().position(|container| container.id == named.id)))
+    };
+    let (since, before) = (position("since")?, position("before")?);
+    containers.truncate(since.unwrap_or(usize::MAX));
+    containers.drain(..before.map_or(0, |before| before + 1).min(containers.len()));
     containers.retain(|container| (any_state || container.is_running()) && matches(container, &filters));
     containers.truncate(limit.unwrap_or(usize::MAX));
     Ok(Response::json(200, &summaries(&containers, engine.clock)))
@@ -92,7 +123,7 @@ pub(super) fn act(mut call: Call<'_>, reference: &str, action: &str) -> Result<R
                     line += &format!(" {flag}={}", quote(value));
                 }
             }
-            call.send(&format!("{line} {}", quote(reference)), None, Success::Empty(204))
+            call.send(&format!("{line} {}", objects::operand(reference)), None, Success::Empty(204))
         }
         (_, None) => engine.container(reference).and(Err(Response::no_such_route())),
     }
@@ -146,20 +177,31 @@ fn matches(container: &Container, filters: &Filters) -> bool {
         "network" => container
             .endpoints
             .iter()
-            .any(|endpoint| endpoint.network_name == value || endpoint.network_id == value),
+            .any(|endpoint| endpoint.network_name == value || endpoint.network_id.starts_with(value)),
+        "volume" => container.mounts.iter().any(|mount| mount.is_called(value)),
+        "publish" | "expose" => has_port(container, filters),
+        // The first two select a part of the list, and only Windows has the third.
+        "before" | "since" | "isolation" => true,
         _ => false,
     })
 }
 
-/// Matches a substring with the optional anchors `^` and `$`. In docker, names begin with a slash.
-fn name_matches(name: &str, pattern: &str) -> bool {
-    let (from_start, pattern) = pattern.strip_prefix('^').map_or((false, pattern), |rest| (true, rest));
-    let pattern = pattern.trim_start_matches('/');
-    let (to_end, pattern) = pattern.strip_suffix('$').map_or((false, pattern), |rest| (true, rest));
-    match (from_start, to_end) {
-        (true, true) => name == pattern,
-        (true, false) => name.starts_with(pattern),
-        (false, true) => name.ends_with(pattern),
-        (false, false) => name.contains(pattern),
-    }
+/// Parses `PORT` or `FIRST-LAST`, with an optional `/PROTOCOL`.
+fn port_range(text: &str) -> Option<(RangeInclusive<u16>, &str)> {
+    let (ports, protocol) = text.split_once('/').unwrap_or((text, "tcp"));
+    let (first, last) = ports.split_once('-').unwrap_or((ports, ports));
+    let range = first.parse().ok()?..=last.parse().ok()?;
+    (!range.is_empty()).then_some((range, protocol))
+}
+
+/// The filters `publish` and `expose` are alternatives to each other.
+fn has_port(container: &Container, filters: &Filters) -> bool {
+    container.ports.iter().any(|port| {
+        [("publish", port.host_port), ("expose", port.container_port)].into_iter().any(|(filter, number)| {
+            let mut ranges = filters.values(filter).filter_map(port_range);
+            ranges.any(|(range, protocol)| {
+                range.contains(&number) && port.protocol.eq_ignore_ascii_case(protocol)
+            })
+        })
+    })
 }

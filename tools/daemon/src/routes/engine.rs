@@ -39,7 +39,7 @@ impl<'a> Engine<'a> {
         ))
     }
 
-    /// The same as a document to which stubs add their part. Values are never read from it: `simulated` has them.
+    /// The same as a document to which stubs add their part.
     pub(super) fn document(self, query: &EngineQuery) -> Result<Value, Response> {
         Ok(serde_json::from_slice(&self.answer(query)?.body).expect("the engine answers with JSON"))
     }

@@ -1,23 +1,52 @@
 //! Networks: those of the swarm are simulated, local ones are stubs.
-use docker_api::{NetworkConnectRequest, NetworkSpec};
+use docker_api::{Network, NetworkConnectRequest, NetworkSpec};
 use docker_commands::shell::quote;
 use serde_json::{Value, json};
 use sim_core::EngineQuery;
 
 use super::pending::{Success, pruned};
-use super::{Call, Engine, Reply, objects};
-use crate::filters::Filters;
-use crate::http::{Request, Response, merge_patch};
+use super::{Call, Engine, Reply, objects, validation};
+use crate::filters::{Filters, has_label, is_true, name_matches};
+use crate::http::{Request, Response, field_mut, merge_patch};
+use crate::stubs::endpoints::PREDEFINED;
+
+const FILTERS: [&str; 7] = ["name", "id", "label", "driver", "scope", "type", "dangling"];
+/// The network that connects an engine's overlays to the outside.
+const GATEWAY_BRIDGE: &str = "docker_gwbridge";
 
 pub(super) fn list(engine: Engine<'_>, request: &Request) -> Result<Response, Response> {
-    let filters = Filters::of(request)?;
-    let mut networks = engine.document(&EngineQuery::Networks(filters.0.clone()))?;
+    let filters = Filters::among(request, &FILTERS)?;
+    filters.check("type", |kind| ["builtin", "custom"].contains(&kind))?;
+    filters.check_boolean("dangling")?;
+    let mut networks = engine.document(&EngineQuery::Networks(Vec::new()))?;
     if let Value::Array(networks) = &mut networks {
-        networks.extend(
-            engine.stubs.networks.matching(engine.host, &filters).map(|local| local.json(engine.clock)),
-        );
+        networks.extend(engine.stubs.networks.on(engine.host).map(|local| local.json(engine.clock)));
+        networks.retain(|network| {
+            matches(engine, &docker_api::from_value(network).expect("it has the API's type"), &filters)
+        });
     }
     Ok(Response::json(200, &networks))
+}
+
+fn matches(engine: Engine<'_>, network: &Network, filters: &Filters) -> bool {
+    let is_builtin = PREDEFINED.contains(&network.name.as_str());
+    // An engine does not know the users of a network of the swarm.
+    let is_used = || {
+        network.scope == "local"
+            && (is_builtin
+                || network.name == GATEWAY_BRIDGE && engine.simulated.membership().role.is_some()
+                || !engine.stubs.containers.attached_json(engine.host, &network.id).is_empty())
+    };
+    filters.accept(|filter, value| match filter {
+        "name" => name_matches(&network.name, value),
+        "id" => network.id.starts_with(value),
+        "label" => has_label(&network.labels, value),
+        "driver" => network.driver == value,
+        "scope" => network.scope == value,
+        "type" => is_builtin == (value == "builtin"),
+        "dangling" => is_true(value) != is_used(),
+        _ => false,
+    })
 }
 
 pub(super) fn inspect(engine: Engine<'_>, reference: &str, request: &Request) -> Result<Response, Response> {
@@ -40,6 +69,7 @@ pub(super) fn inspect(engine: Engine<'_>, reference: &str, request: &Request) ->
 pub(super) fn create(call: Call<'_>) -> Result<Reply, Response> {
     let spec: NetworkSpec = call.request.json()?;
     if spec.driver == "overlay" || spec.scope == "swarm" {
+        validation::network(&spec)?;
         return objects::create(call, "network", "Id");
     }
     let (known, now) = (call.engine()?.simulated.networks(&[])?, call.state.cluster().now());
@@ -61,7 +91,7 @@ pub(super) fn remove(mut call: Call<'_>, reference: &str) -> Result<Reply, Respo
 pub(super) fn prune(mut call: Call<'_>) -> Result<Reply, Response> {
     let filters = Filters::of_prune(call.request)?;
     let engine = call.engine()?;
-    let local = engine.stubs.networks.matching(engine.host, &filters).map(|local| local.summary.clone());
+    let local = engine.stubs.networks.labelled(engine.host, &filters).map(|local| local.summary.clone());
     let of_swarm = engine.simulated.networks(&filters.0)?.into_iter();
     let mut unused: Vec<_> =
         of_swarm.filter(|network| network.is_swarm && !network.ingress).chain(local).collect();
@@ -91,6 +121,14 @@ pub(super) fn connect(mut call: Call<'_>, reference: &str) -> Result<Reply, Resp
 pub(super) fn disconnect(mut call: Call<'_>, reference: &str) -> Result<Reply, Response> {
     let request: NetworkConnectRequest = call.request.json()?;
     let engine = call.engine()?;
+    // Clients disconnect this endpoint before they remove the ingress network. Here it never prevents that.
+    if field_mut(&mut call.request.json()?, "Force").is_some_and(|force| *force == true)
+        && let Ok(network) = engine.network(reference)
+        && network.ingress
+        && request.container == format!("{}-endpoint", network.name)
+    {
+        return Ok(Reply::Done(Response::empty(200)));
+    }
     let (id, network) = (standalone_id(engine, &request.container)?, engine.network(reference)?);
     Ok(Reply::Done(call.stubs().containers.get_mut(&id).disconnect(&network)))
 }

@@ -4,17 +4,36 @@ use docker_commands::shell::quote;
 use sim_core::model::FileKind;
 
 use super::pending::Success;
-use super::{Call, Reply};
+use super::{Call, Reply, validation, versions};
 use crate::http::Response;
 
-/// Creates a service, network, secret or config. The response has its id under `id_key`.
-pub(super) fn create(mut call: Call<'_>, kind: &str, id_key: &'static str) -> Result<Reply, Response> {
+/// Creates a network, secret or config. The response has its id under `id_key`.
+pub(super) fn create(call: Call<'_>, kind: &str, id_key: &'static str) -> Result<Reply, Response> {
+    let request = call.request;
+    create_from(call, kind, id_key, &request.body)
+}
+
+pub(super) fn create_service(call: Call<'_>) -> Result<Reply, Response> {
+    validation::service(&call)?;
+    let spec = versions::service_spec(call.request)?;
+    create_from(call, "service", "ID", &spec)
+}
+
+fn create_from(mut call: Call<'_>, kind: &str, id_key: &'static str, spec: &str) -> Result<Reply, Response> {
+    if spec.trim().is_empty() {
+        return Err(Response::error(400, "invalid JSON: got EOF while reading request body"));
+    }
     let request = call.request;
     // The name in the line is only a caption, and must not look like shell syntax in a saved scenario.
     let name = request.json::<Annotations>()?.name;
     let caption = name.replace(|c: char| !c.is_ascii_alphanumeric() && !"_.".contains(c), "-");
     let line = format!("api {kind} create {}", if caption.is_empty() { "-" } else { &caption });
-    call.send(&line, Some(&request.body), Success::Created(id_key))
+    call.send(&line, Some(spec), Success::Created(id_key))
+}
+
+/// A reference as the last word of a command, which must not be taken for a flag.
+pub(super) fn operand(reference: &str) -> String {
+    format!("{}{}", if reference.starts_with('-') { "-- " } else { "" }, quote(reference))
 }
 
 /// Sends a command such as `service rm`, which succeeds with `status`.
@@ -24,7 +43,7 @@ pub(super) fn remove(
     reference: &str,
     status: u16,
 ) -> Result<Reply, Response> {
-    call.send(&format!("{command} {}", quote(reference)), None, Success::Empty(status))
+    call.send(&format!("{command} {}", operand(reference)), None, Success::Empty(status))
 }
 
 pub(super) fn update_service(mut call: Call<'_>, reference: &str) -> Result<Reply, Response> {
@@ -33,21 +52,32 @@ pub(super) fn update_service(mut call: Call<'_>, reference: &str) -> Result<Repl
     let service = call.engine()?.simulated.service(reference)?;
     call.check_version(service.meta.version)?;
     let name = service.name();
-    if request.parameter("rollback") == Some("previous") {
-        return call.send(&format!("service rollback --detach {name}"), None, Success::Updated);
+    match request.parameter("rollback") {
+        None | Some("none") => {}
+        Some("previous") => {
+            return call.send(&format!("service rollback --detach {name}"), None, Success::Updated);
+        }
+        Some(other) => return Err(Response::error(500, &format!("unrecognized rollback option {other}"))),
     }
-    if !wanted.name.is_empty() && wanted.name != name {
+    validation::service(&call)?;
+    // An engine makes up a name for a spec without one.
+    if wanted.name != name {
         return Err(Response::error(
             501,
             "rpc error: code = Unimplemented desc = renaming services is not supported",
         ));
     }
-    call.send(&format!("api service update {name}"), Some(&request.body), Success::Updated)
+    call.send(
+        &format!("api service update {name}"),
+        Some(&versions::service_spec(request)?),
+        Success::Updated,
+    )
 }
 
 /// The client sends the whole spec of a node. The difference becomes a command.
 pub(super) fn update_node(mut call: Call<'_>, reference: &str) -> Result<Reply, Response> {
     let wanted: NodeSpec = call.request.json()?;
+    validation::node(&wanted)?;
     let node = call.engine()?.simulated.node(reference)?;
     call.check_version(node.meta.version)?;
     let mut flags = String::new();
@@ -55,7 +85,7 @@ pub(super) fn update_node(mut call: Call<'_>, reference: &str) -> Result<Reply, 
         ("--role", &wanted.role, node.spec.desired_role.name()),
         ("--availability", &wanted.availability, node.spec.availability.name()),
     ] {
-        if !wanted.is_empty() && !wanted.eq_ignore_ascii_case(current) {
+        if !wanted.eq_ignore_ascii_case(current) {
             flags += &format!(" {flag} {}", quote(&wanted.to_lowercase()));
         }
     }
@@ -80,8 +110,7 @@ pub(super) fn update_file(call: &Call<'_>, kind: FileKind, reference: &str) -> R
     let file = call.engine()?.simulated.file(kind, reference)?;
     call.check_version(file.meta.version)?;
     if wanted.name != file.name() || (!wanted.data.is_empty() && wanted.data != *file.spec.data) {
-        let problem = "rpc error: code = InvalidArgument desc = only updates to Labels are allowed";
-        return Err(Response::error(400, problem));
+        return Err(validation::invalid_argument("only updates to Labels are allowed"));
     }
     if wanted.labels != file.spec.annotations.labels {
         let problem = format!(

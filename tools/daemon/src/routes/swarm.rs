@@ -83,15 +83,18 @@ pub(super) fn update(mut call: Call<'_>) -> Result<Reply, Response> {
     unchanged.encryption_config.auto_lock_managers = swarm.spec.auto_lock;
     let wanted = call.request.json_over(unchanged)?;
     call.check_version(swarm.meta.version)?;
+    if ![0, engine.stubs.swarm.force_rotate].contains(&wanted.ca_config.force_rotate) {
+        return Err(Response::error(501, "replacing the swarm's root CA is not simulated"));
+    }
     let mut lines = Vec::new();
     let flags = setting_flags(&wanted, &swarm.spec);
     if !flags.is_empty() {
         lines.push(format!("swarm update{flags}"));
     }
-    let rotations = ROTATIONS.into_iter().filter(|(parameter, _)| call.request.is_set(parameter));
-    lines.extend(rotations.map(|(_, line)| line.to_owned()));
-    if ![0, engine.stubs.swarm.force_rotate].contains(&wanted.ca_config.force_rotate) {
-        lines.push("swarm ca --rotate --detach".to_owned());
+    for (parameter, line) in ROTATIONS {
+        if call.request.boolean(parameter)? {
+            lines.push(line.to_owned());
+        }
     }
     let mut reply = Reply::Done(Response::empty(200));
     for line in lines {

@@ -13,7 +13,7 @@ use crate::container::{Container, Endpoint, IPV6_PREFIX_BITS, short_id};
 use crate::http::Response;
 
 /// The predefined networks, which have no DNS names.
-const WITHOUT_DNS: [&str; 3] = ["bridge", "host", "none"];
+pub(crate) const PREDEFINED: [&str; 3] = ["bridge", "host", "none"];
 
 /// The endpoints that a new container asks for, by network.
 pub(crate) fn requested(spec: &ContainerCreateRequest) -> BTreeMap<String, EndpointConfig> {
@@ -127,7 +127,7 @@ impl StandaloneContainers {
             let mut links = own.config.links.iter().flatten().filter_map(|link| link.split_once(':'));
             let name = match links.find(|(_, alias)| *alias == name) {
                 Some((linked, _)) => linked,
-                None if WITHOUT_DNS.contains(&own.network_name.as_str()) => return None,
+                None if PREDEFINED.contains(&own.network_name.as_str()) => return None,
                 None => name,
             };
             self.running(host).find_map(|container| {

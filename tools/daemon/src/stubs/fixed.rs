@@ -1,4 +1,4 @@
-//! Responses that depend on no state: there are no volumes or plugins, and nothing uses disk space or processor time.
+//! Responses that depend on no state: there are no plugins, and nothing uses disk space or processor time.
 use serde_json::json;
 use sim_core::model::version::{API_VERSION, ENGINE_VERSION, GO_VERSION};
 
@@ -15,8 +15,6 @@ pub(crate) fn read(path: &[&str]) -> Option<Response> {
         ["version"] => version(),
         ["plugins"] => Response::json(200, &json!([])),
         ["plugins", name, "json"] => Response::error(404, &format!("plugin {name:?} not found")),
-        ["volumes"] => Response::json(200, &json!({ "Volumes": [], "Warnings": null })),
-        ["volumes", name] => Response::error(404, &format!("get {name}: no such volume")),
         _ => return None,
     })
 }
@@ -29,7 +27,6 @@ pub(crate) fn post(path: &[&str]) -> Option<Response> {
         ["exec", _, "resize"] => Response::empty(200),
         ["images", "prune"] => nothing_pruned("ImagesDeleted"),
         ["build", "prune"] => nothing_pruned("CachesDeleted"),
-        ["volumes", "prune"] => nothing_pruned("VolumesDeleted"),
         _ => return None,
     })
 }

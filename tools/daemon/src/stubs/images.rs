@@ -88,11 +88,11 @@ impl HostImages {
         found.cloned().ok_or_else(|| Response::error(404, &format!("No such image: {name}")))
     }
 
-    pub(crate) fn inspect(&self, reference: &str) -> Result<Response, Response> {
+    pub(crate) fn inspect(&self, reference: &str) -> Result<Value, Response> {
         let mut image = summary_json(&self.find(reference)?);
         let details = json!({ "Created": "2026-01-01T00:00:00Z", "Os": "linux", "Architecture": "amd64", "Config": {} });
         merge_patch(&mut image, details);
-        Ok(Response::json(200, &image))
+        Ok(image)
     }
 }
 

@@ -9,7 +9,7 @@ use sim_core::model::{HostId, Subnet};
 
 use super::{hex_id, unique};
 use crate::clock::Clock;
-use crate::filters::{Filters, has_label, is_true};
+use crate::filters::{Filters, has_label};
 use crate::http::Response;
 
 /// The local networks of all hosts, without the predefined ones.
@@ -31,12 +31,12 @@ pub(crate) struct LocalNetwork {
 }
 
 impl LocalNetworks {
-    fn on(&self, host: HostId) -> impl Iterator<Item = &LocalNetwork> {
+    pub(crate) fn on(&self, host: HostId) -> impl Iterator<Item = &LocalNetwork> {
         self.networks.iter().filter(move |network| network.host == host)
     }
 
-    pub(crate) fn matching(&self, host: HostId, filters: &Filters) -> impl Iterator<Item = &LocalNetwork> {
-        self.on(host).filter(|network| network.matches(filters))
+    pub(crate) fn labelled(&self, host: HostId, labels: &Filters) -> impl Iterator<Item = &LocalNetwork> {
+        self.on(host).filter(|network| labels.accept(|_, label| has_label(&network.spec.labels, label)))
     }
 
     /// A network by its name or full id.
@@ -98,19 +98,6 @@ impl LocalNetworks {
 }
 
 impl LocalNetwork {
-    fn matches(&self, filters: &Filters) -> bool {
-        filters.accept(|filter, value| match filter {
-            "name" => self.summary.name.contains(value),
-            "id" => self.summary.id.starts_with(value),
-            "driver" => self.spec.driver == value,
-            "scope" => value == "local",
-            "type" => value == "custom",
-            "dangling" => is_true(value),
-            "label" => has_label(&self.spec.labels, value),
-            _ => false,
-        })
-    }
-
     /// The network as the API returns it, without its containers.
     pub(crate) fn json(&self, clock: Clock) -> Value {
         let spec = &self.spec;

@@ -6,7 +6,7 @@ use super::{CLUSTER, ask, get, request, session, web};
 use crate::{Reply, Request, Session};
 use scenarios::cluster::{SimDuration, SimTime};
 
-fn talk(session: &mut Session, lines: &[(&str, u16, &str)]) {
+pub(super) fn talk(session: &mut Session, lines: &[(&str, u16, &str)]) {
     for (line, status, part) in lines {
         let (method, rest) = line.split_once(' ').expect("a method and a target");
         let (target, body) = rest.split_once(' ').unwrap_or((rest, "null"));

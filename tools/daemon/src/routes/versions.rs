@@ -1,0 +1,72 @@
+//! What clients of older API versions send and expect.
+use serde_json::Value;
+
+use crate::http::{Request, Response, field_mut};
+
+/// Fields of a service's spec, each with the minor version that introduced it. Engines ignore it in older requests.
+const INTRODUCED: [(u32, &str); 17] = [
+    (40, "TaskTemplate.ContainerSpec.Sysctls"),
+    (40, "TaskTemplate.ContainerSpec.Privileges.CredentialSpec.Config"),
+    (40, "TaskTemplate.Placement.MaxReplicas"),
+    (41, "TaskTemplate.ContainerSpec.CapabilityAdd"),
+    (41, "TaskTemplate.ContainerSpec.CapabilityDrop"),
+    (41, "TaskTemplate.ContainerSpec.Ulimits"),
+    (41, "TaskTemplate.Resources.Limits.Pids"),
+    (41, "Mode.ReplicatedJob"),
+    (41, "Mode.GlobalJob"),
+    (44, "TaskTemplate.ContainerSpec.Privileges.Seccomp"),
+    (44, "TaskTemplate.ContainerSpec.Privileges.AppArmor"),
+    (44, "TaskTemplate.ContainerSpec.Privileges.NoNewPrivileges"),
+    (44, "TaskTemplate.ContainerSpec.Healthcheck.StartInterval"),
+    (46, "TaskTemplate.ContainerSpec.OomScoreAdj"),
+    (46, "TaskTemplate.ContainerSpec.Mounts.TmpfsOptions.Options"),
+    (52, "TaskTemplate.Resources.SwapBytes"),
+    (52, "TaskTemplate.Resources.MemorySwappiness"),
+];
+
+/// The body of a request that has the spec of a service, as the current version writes it.
+pub(super) fn service_spec(request: &Request) -> Result<String, Response> {
+    let sent: Value = request.json()?;
+    let mut spec = sent.clone();
+    for (_, path) in INTRODUCED.iter().filter(|(minor, _)| request.predates(*minor)) {
+        clear(&mut spec, path);
+    }
+    if request.predates(44)
+        && let Some(networks) = field_mut(&mut spec, "Networks").map(Value::take)
+        && let Some(Value::Object(task)) = field_mut(&mut spec, "TaskTemplate")
+        && !networks.is_null()
+    {
+        let is_empty = |list: &Value| list.is_null() || list.as_array().is_some_and(Vec::is_empty);
+        task.retain(|name, list| !(name.eq_ignore_ascii_case("Networks") && is_empty(list)));
+        if !task.keys().any(|name| name.eq_ignore_ascii_case("Networks")) {
+            task.insert("Networks".to_owned(), networks);
+        }
+    }
+    Ok(if spec == sent { request.body.clone() } else { spec.to_string() })
+}
+
+/// Sets the field at a path to `null`, in each item of the lists on the way.
+fn clear(value: &mut Value, path: &str) {
+    if let Value::Array(items) = value {
+        return items.iter_mut().for_each(|item| clear(item, path));
+    }
+    let (name, rest) = path.split_once('.').unwrap_or((path, ""));
+    match field_mut(value, name) {
+        Some(field) if rest.is_empty() => *field = Value::Null,
+        Some(field) => clear(field, rest),
+        None => {}
+    }
+}
+
+/// An image or a list of images in the version of a request.
+pub(super) fn images(request: &Request, images: Value) -> Value {
+    match images {
+        Value::Array(list) => list.into_iter().map(|image| self::images(request, image)).collect(),
+        mut image => {
+            if request.predates(44) {
+                image["VirtualSize"] = image["Size"].clone();
+            }
+            image
+        }
+    }
+}
