@@ -50,7 +50,7 @@ impl Served {
     }
 
     /// The status and body of an answer of the engine.
-    fn ask(&self, line: &str, body: &str) -> (u16, String) {
+    pub(crate) fn ask(&self, line: &str, body: &str) -> (u16, String) {
         let socket = self.docker_host.strip_prefix("unix://").expect("a socket");
         let socket = UnixStream::connect(socket).expect("it listens");
         exchange(socket, line, "Host: docker\r\n", body)

@@ -53,7 +53,7 @@ fn ask(line: &str) -> Result<String, CliError> {
     let (head, body) = answer.split_once("\r\n\r\n").unwrap_or((&answer, ""));
     match head.split(' ').nth(1) {
         Some("200") => Ok(body.to_owned()),
-        Some("400") => {
+        Some("400" | "500") => {
             let (problem, help) = body.split_once('\n').unwrap_or((body, ""));
             Err(CliError::refused(problem, help))
         }

@@ -6,6 +6,7 @@ mod clock;
 mod connections;
 mod listen;
 pub(super) mod origin;
+mod pacing;
 mod routes;
 mod streams;
 pub(super) mod tls;
@@ -33,11 +34,17 @@ struct Served {
 }
 
 impl Served {
+    fn lock(&self) -> MutexGuard<'_, (Session, Clock)> {
+        self.session.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     /// The session at its present time.
     fn now(&self) -> MutexGuard<'_, (Session, Clock)> {
-        let mut guard = self.session.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut guard = self.lock();
         let (session, clock) = &mut *guard;
-        session.advance_to(clock.now());
+        if !clock.is_ahead {
+            pacing::catch_up(session, clock);
+        }
         session.set_real_time(real_time());
         guard
     }
@@ -58,6 +65,7 @@ impl Served {
         let answer = match line.split_whitespace().collect::<Vec<_>>()[..] {
             ["pause"] => {
                 clock.set_speed(0.0);
+                clock.interruptions += 1;
                 Ok("time stands still; `speed 1` resumes it\n".to_owned())
             }
             ["speed", factor] => match factor.parse::<f64>() {
@@ -67,6 +75,11 @@ impl Served {
                 }
                 _ => Err(format!("`{factor}` is not a speed: write a number from 0, such as 60")),
             },
+            ["back", _] => {
+                let answer = session.control(line).map_err(|error| error.to_string());
+                clock.interruptions += u64::from(answer.is_ok());
+                answer
+            }
             _ => session.control(line).map_err(|error| error.to_string()),
         };
         clock.set(session.cluster().now());
@@ -96,8 +109,10 @@ pub(crate) fn run(arguments: &ServeArguments) -> Result<ExitStatus, CliError> {
     let session = session.map_err(|errors| CliError::Scenarios(vec![errors]))?;
     let clock = Clock::new(session.cluster().now(), *speed);
     let served = Arc::new(Served { session: Mutex::new((session, clock)) });
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    // One thread uses the session, so requests, streams and slices of time take turns.
+    let runtime = tokio::runtime::Builder::new_current_thread().max_blocking_threads(1).enable_all().build();
     let runtime = runtime.map_err(|error| CliError::refused(format!("cannot serve: {error}"), ""))?;
+    runtime.spawn(pacing::follow_clock(Arc::clone(&served)));
     let ended = runtime.block_on(listen::until_interrupted(&served, arguments));
     // What a client still waits for may take long.
     runtime.shutdown_background();

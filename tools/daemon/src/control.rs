@@ -28,6 +28,11 @@ type State = SessionState<Stubs>;
 /// Runs a `ctl` command and returns its output. What follows the first line is the standard input of a docker command.
 pub(crate) fn run(state: &mut State, text: &str) -> Result<String, SessionError> {
     let (line, input) = text.split_once('\n').map_or((text, None), |(line, input)| (line, Some(input)));
+    // These do not depend on the present, so they work after a panic of the engine.
+    let needs_engine = !matches!(line.split_whitespace().next(), None | Some("save" | "back" | "help"));
+    if needs_engine {
+        state.check_engine()?;
+    }
     if let Some(command) = line.strip_prefix("docker ") {
         return docker(state, HostId(0), command, input);
     }
@@ -61,6 +66,7 @@ pub(crate) fn run(state: &mut State, text: &str) -> Result<String, SessionError>
         ("help", _) => return Ok(format!("{CONTROL_HELP}\n")),
         _ => return Err(usage_error(verb)),
     }
+    state.check_engine()?;
     Ok(time(state))
 }
 

@@ -49,9 +49,7 @@ pub(crate) fn answer(state: &mut State, cache: &mut ReadCache, host: HostId, req
     let reply = if is_read(request) {
         read(state, cache, host, request, &path)
     } else {
-        let reply = write(state, host, request, &path);
-        state.checkpoint();
-        reply
+        write(state, host, request, &path)
     };
     let reply = reply.unwrap_or_else(Reply::Done);
     if is_silent && !matches!(reply, Reply::Pending(_)) {

@@ -12,7 +12,7 @@ use crate::stubs::Stubs;
 
 /// A cluster that clients talk to.
 pub struct Session {
-    state: SessionState<Stubs>,
+    pub(crate) state: SessionState<Stubs>,
     cache: ReadCache,
     /// The current real time, since the beginning of 2026.
     real_time: SimDuration,
@@ -76,26 +76,43 @@ impl Session {
         self.state.advance_to(time);
     }
 
+    /// What went wrong, if the simulator has panicked. Until the session goes back, time then stands still and requests
+    /// get the status 500. It can still be saved.
+    #[must_use]
+    pub fn failure(&self) -> Option<SessionError> {
+        self.state.check_engine().err()
+    }
+
+    fn failure_response(&self) -> Option<Response> {
+        self.failure().map(|SessionError(problem)| Response::error(500, &problem))
+    }
+
     /// Answers a request to the engine of a host. While that engine does not run, the request stays pending.
     pub fn answer(&mut self, host: HostId, request: &Request) -> Reply {
-        routes::answer(&mut self.state, &mut self.cache, host, request)
+        if let Some(response) = self.failure_response() {
+            return Reply::Done(response);
+        }
+        let reply = routes::answer(&mut self.state, &mut self.cache, host, request);
+        self.failure_response().map_or(reply, Reply::Done)
     }
 
     /// The response to a pending request, if it is ready.
     #[must_use]
     pub fn finished(&self, host: HostId, pending: &Pending) -> Option<Response> {
-        pending.poll(&self.state, host)
+        self.failure_response().or_else(|| pending.poll(&self.state, host))
     }
 
     /// The events since the last call, one JSON object per line. `None` at the end of the stream.
     #[must_use]
     pub fn more_events(&self, events: &mut Events) -> Option<String> {
+        self.state.check_engine().ok()?;
         events.poll(&self.state, self.real_time)
     }
 
     /// The log lines since the last call. `None` at the end of the stream.
     #[must_use]
     pub fn more_logs(&self, logs: &mut Logs) -> Option<Vec<u8>> {
+        self.state.check_engine().ok()?;
         logs.poll(&self.state, self.real_time)
     }
 

@@ -1,12 +1,15 @@
-//! The served cluster, the commands and faults that clients have given it, and the checkpoints to which it can return.
+//! The served cluster, the commands and faults that clients have given it, and the way back to earlier moments.
 //!
-//! Everything that going back must restore is in one [`Moment`], which is only ever copied as a whole.
+//! An earlier moment is a checkpoint on which the script is replayed. Everything that a fork must keep is in one [`Branch`].
+mod checkpoints;
 mod script;
 mod settle;
 
-use std::collections::BTreeMap;
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
 use std::ops::RangeInclusive;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
 use reports::{PageView, Run, ScenarioInfo, page_json};
@@ -17,11 +20,12 @@ use sim_core::model::{CommandId, DockerCommand, Fault, HostId, Stimulus};
 use sim_core::record::Keep;
 use stacks::Client;
 
+use self::checkpoints::{Checkpoints, Moment};
 use self::script::{Action, Entry, Origin};
 use crate::clock::Clock;
 
-/// The number of checkpoints that are kept.
-const CHECKPOINTS_MAX: usize = 1_000;
+/// The number of earlier states outside the simulation that are kept. They cannot be replayed.
+const EXTRAS_MAX: usize = 1_000;
 const NANOSECOND: SimDuration = SimDuration::from_nanos(1);
 
 /// Why a session cannot do what a client asks for.
@@ -43,20 +47,21 @@ pub(crate) struct SessionState<Extra> {
     info: ScenarioInfo,
     /// The real time at virtual time zero, since the beginning of 2026.
     epoch: SimDuration,
-    present: Moment<Extra>,
-    /// Earlier moments that lead to the present, oldest first. Never empty.
-    checkpoints: Vec<Moment<Extra>>,
-    /// For each named fork, the checkpoints that lead to it. The last one is the fork.
-    forks: BTreeMap<String, Vec<Moment<Extra>>>,
+    branch: Branch<Extra>,
+    forks: BTreeMap<String, Branch<Extra>>,
 }
 
+/// A moment with its past.
 #[derive(Clone)]
-struct Moment<Extra> {
-    cluster: Cluster,
+struct Branch<Extra> {
+    present: Moment,
+    checkpoints: Checkpoints,
     /// What clients have done, in order.
     script: Vec<Arc<Entry>>,
-    page: Arc<PageView>,
-    extra: Extra,
+    /// The states outside the simulation, each with the time from which it holds, oldest first. Never empty.
+    extras: VecDeque<(SimTime, Arc<Extra>)>,
+    /// Set if the engine has panicked. The present is then in the middle of an event, and cannot continue.
+    failure: Option<SessionError>,
 }
 
 /// A command that a client has sent.
@@ -78,25 +83,65 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         let origin = Origin::new(text, label, &scenario);
         let info = scenarios::reporting::describe(&scenario, label);
         let cluster = Cluster::new(scenario.setup.into(), scenario.seed, Keep::Facts);
-        let present = Moment { cluster, script: Vec::new(), page: Arc::default(), extra: Extra::default() };
-        let mut state =
-            SessionState { origin, info, epoch, present, checkpoints: Vec::new(), forks: BTreeMap::new() };
-        state.run_for(NANOSECOND);
-        state.checkpoint();
-        Ok(state)
+        let mut present = Moment { cluster, page: PageView::default(), entries: 0 };
+        present.advance_to(SimTime::ZERO + NANOSECOND);
+        let branch = Branch {
+            checkpoints: Checkpoints::new(present.clone()),
+            present,
+            script: Vec::new(),
+            extras: VecDeque::from([(SimTime::ZERO, Arc::default())]),
+            failure: None,
+        };
+        Ok(SessionState { origin, info, epoch, branch, forks: BTreeMap::new() })
     }
 
     pub(crate) fn cluster(&self) -> &Cluster {
-        &self.present.cluster
+        &self.branch.present.cluster
     }
 
     pub(crate) fn extra(&self) -> &Extra {
-        &self.present.extra
+        &self.branch.extras.back().expect("there is always a state").1
     }
 
-    /// Call [`Self::checkpoint`] after a change.
     pub(crate) fn extra_mut(&mut self) -> &mut Extra {
-        &mut self.present.extra
+        let now = self.cluster().now();
+        let extras = &mut self.branch.extras;
+        if let Some((_, earlier)) = extras.back().filter(|(since, _)| *since < now) {
+            extras.push_back((now, Arc::clone(earlier)));
+        }
+        if extras.len() > EXTRAS_MAX {
+            extras.pop_front();
+        }
+        Arc::make_mut(&mut extras.back_mut().expect("there is always a state").1)
+    }
+
+    /// Fails from a panic of the engine until the session goes back.
+    pub(crate) fn check_engine(&self) -> Result<(), SessionError> {
+        self.branch.failure.clone().map_or(Ok(()), Err)
+    }
+
+    /// Changes the present, unless the engine has panicked or does so now.
+    fn simulate<T>(&mut self, change: impl FnOnce(&mut Moment) -> T) -> Result<T, SessionError> {
+        self.check_engine()?;
+        let Branch { present, checkpoints, failure, .. } = &mut self.branch;
+        let outcome = catch_unwind(AssertUnwindSafe(|| change(present))).map_err(|panic| {
+            let text = panic.downcast_ref::<String>().map(String::as_str);
+            let text = text.or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("no message");
+            let error = SessionError(format!(
+                "internal error of the simulator at {}: {text}\n`swarm-sim ctl save FILE` saves the session for a bug \
+                 report, and `swarm-sim ctl back 1m` returns to an earlier moment",
+                present.cluster.now().in_seconds()
+            ));
+            failure.insert(error).clone()
+        })?;
+        checkpoints.offer(present);
+        Ok(outcome)
+    }
+
+    /// Lets the engine panic.
+    #[cfg(test)]
+    pub(crate) fn break_engine(&mut self) {
+        let _ = self.simulate(|present| present.cluster.crash("nowhere"));
     }
 
     pub(crate) fn clock(&self) -> Clock {
@@ -104,16 +149,13 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     }
 
     pub(crate) fn run_for(&mut self, span: SimDuration) {
-        let Moment { cluster, page, .. } = &mut self.present;
-        cluster.run_for(span);
-        Arc::make_mut(page).look(cluster.now(), cluster.simulation().view());
+        self.advance_to(self.cluster().now() + span);
     }
 
     /// Runs up to a time, unless it has passed.
     pub(crate) fn advance_to(&mut self, time: SimTime) {
-        if time > self.cluster().now() {
-            self.run_for(time.since(self.cluster().now()));
-        }
+        // `check_engine` reports a failure.
+        let _ = self.simulate(|present| present.advance_to(time));
     }
 
     /// Sends a command line with its standard input from the client of a host, and waits up to `limit` for the answer.
@@ -128,11 +170,13 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         // Scenario files reject input that no command reads.
         let input = input.filter(|_| self.parse(line, None).as_ref() != Ok(&command)).map(str::to_owned);
         let on = self.cluster().objects().names().host(host).to_owned();
-        let entry = self.record(Action::Docker { on, line: line.to_owned(), input });
-        let id = self.present.cluster.send_command(Some(host), line, command);
-        self.checkpoint();
-        // The caller learns from `output` whether the answer has come.
-        let _ = self.present.cluster.run_until(|cluster| cluster.answer_to(id, entry.at).is_some(), limit);
+        let (line, command) = (line.to_owned(), Box::new(command));
+        let entry = self.record(Action::Docker { host, on, line, input, command })?;
+        let id = self.simulate(|present| entry.apply(present))?.expect("a command has an id");
+        self.simulate(|present| {
+            // The caller learns from `output` whether the answer has come.
+            let _ = present.cluster.run_until(|cluster| cluster.answer_to(id, entry.at).is_some(), limit);
+        })?;
         Ok(SentCommand { id, entry })
     }
 
@@ -141,7 +185,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     /// # Errors
     /// If the session has gone back to before the command. Its id may belong to another command by now.
     pub(crate) fn output(&self, command: &SentCommand) -> Result<Option<CommandOutput>, SessionError> {
-        if !self.present.script.iter().rev().any(|entry| Arc::ptr_eq(entry, &command.entry)) {
+        if !self.branch.script.iter().rev().any(|entry| Arc::ptr_eq(entry, &command.entry)) {
             return Err(SessionError("the cluster has gone back to a time before this request".to_owned()));
         }
         Ok(self.cluster().answer_to(command.id, command.entry.at))
@@ -173,10 +217,8 @@ impl<Extra: Clone + Default> SessionState<Extra> {
                 self.check_task_name(task)?;
             }
         }
-        self.record(Action::Fault(text.to_owned()));
-        self.present.cluster.fault(text).map_err(invalid)?;
-        self.checkpoint();
-        Ok(())
+        let entry = self.record(Action::Fault(text.to_owned()))?;
+        self.simulate(|present| entry.apply(present)).map(drop)
     }
 
     /// Scenario files reject tasks of services that have never existed, so the saved session would not run.
@@ -192,7 +234,8 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     }
 
     /// Adds what a client is about to do to the script.
-    fn record(&mut self, action: Action) -> Arc<Entry> {
+    fn record(&mut self, action: Action) -> Result<Arc<Entry>, SessionError> {
+        self.check_engine()?;
         // In the saved scenario, entries of the original timeline and repairs come first at their instant.
         let now = self.cluster().now();
         let setup = self.cluster().simulation().view().setup();
@@ -208,35 +251,29 @@ impl<Extra: Clone + Default> SessionState<Extra> {
             return self.record(action);
         }
         let entry = Arc::new(Entry { at: now, action });
-        self.present.script.push(Arc::clone(&entry));
-        entry
+        self.branch.script.push(Arc::clone(&entry));
+        Ok(entry)
     }
 
-    /// Keeps the present moment to go back to.
-    pub(crate) fn checkpoint(&mut self) {
-        // Going back finds only the last checkpoint of an instant. The start is kept all the same.
-        let is_same_instant =
-            self.checkpoints.last().is_some_and(|last| last.cluster.now() == self.cluster().now());
-        if is_same_instant && self.checkpoints.len() > 1 {
-            self.checkpoints.pop();
-        } else if self.checkpoints.len() == CHECKPOINTS_MAX {
-            self.checkpoints.remove(0);
-        }
-        self.checkpoints.push(self.present.clone());
-    }
-
-    /// Returns to a time, or to the oldest checkpoint if that is later. What clients did afterwards is undone.
+    /// Returns to a time, or to the oldest state outside the simulation if that is later. What clients did afterwards is
+    /// undone.
     pub(crate) fn back_to(&mut self, time: SimTime) {
-        let last = self.checkpoints.iter().rposition(|moment| moment.cluster.now() <= time).unwrap_or(0);
-        self.checkpoints.truncate(last + 1);
-        self.restore_last_checkpoint();
+        let Branch { present, checkpoints, script, extras, failure } = &mut self.branch;
+        let time = time.max(extras[0].0);
+        extras.retain(|(since, _)| *since <= time);
+        script.retain(|entry| entry.at <= time);
+        checkpoints.forget_after(time);
+        (*present, *failure) = (checkpoints.last_until(time).clone(), None);
+        for entry in script[present.entries..].to_vec() {
+            // `check_engine` reports a failure.
+            let _ = self.simulate(|present| entry.apply(present));
+        }
         self.advance_to(time);
     }
 
     /// Keeps the present moment and its past under a name.
     pub(crate) fn fork(&mut self, name: &str) {
-        self.checkpoint();
-        self.forks.insert(name.to_owned(), self.checkpoints.clone());
+        self.forks.insert(name.to_owned(), self.branch.clone());
     }
 
     pub(crate) fn fork_names(&self) -> impl Iterator<Item = &str> {
@@ -245,24 +282,28 @@ impl<Extra: Clone + Default> SessionState<Extra> {
 
     /// Returns to a named fork. False if there is none with this name.
     pub(crate) fn back_to_fork(&mut self, name: &str) -> bool {
-        let Some(checkpoints) = self.forks.get(name) else { return false };
-        self.checkpoints.clone_from(checkpoints);
-        self.restore_last_checkpoint();
+        let Some(branch) = self.forks.get(name) else { return false };
+        self.branch.clone_from(branch);
         true
-    }
-
-    fn restore_last_checkpoint(&mut self) {
-        self.present = Moment::clone(self.checkpoints.last().expect("there is always a checkpoint"));
     }
 
     /// The answer of `swarm-sim why` for the present moment, without advice.
     pub(crate) fn why(&self, name: &str) -> Result<String, SessionError> {
-        // There is a checkpoint after everything that a client does, so the run goes on by itself from each to the next.
+        let copies = OnceCell::new();
+        // One copy for the start of the span, and one after each entry in it.
         let replay = |span: RangeInclusive<SimTime>| {
-            let times = || self.checkpoints.iter().map(|moment| moment.cluster.now());
-            let first = times().rposition(|time| time <= *span.start()).unwrap_or(0);
-            let moments = self.checkpoints[first..].iter().map(|moment| &moment.cluster);
-            moments.take_while(|cluster| cluster.now() <= *span.end()).collect()
+            let mut moment = self.branch.checkpoints.last_until(*span.start()).clone();
+            let mut clusters = Vec::new();
+            for entry in
+                self.branch.script[moment.entries..].iter().take_while(|entry| entry.at <= *span.end())
+            {
+                if entry.at > *span.start() {
+                    clusters.push(moment.cluster.fork());
+                }
+                entry.apply(&mut moment);
+            }
+            clusters.push(moment.cluster);
+            copies.get_or_init(|| clusters).iter().collect()
         };
         let answer = self.cluster().try_why_with(name, &self.info, replay);
         answer.map(|text| text.to_string()).map_err(|error| SessionError(error.to_string()))
@@ -277,11 +318,11 @@ impl<Extra: Clone + Default> SessionState<Extra> {
             seed: simulation.view().seed(),
             ..ScenarioInfo::default()
         };
-        page_json(&Run::new(&scenario, &recording, simulation), &self.present.page, &[])
+        page_json(&Run::new(&scenario, &recording, simulation), &self.branch.present.page, &[])
     }
 
     /// The text of a scenario that repeats the session so far.
     pub(crate) fn scenario(&self) -> Result<String, ScenarioErrors> {
-        self.origin.with_script(&self.present.script, self.cluster().now())
+        self.origin.with_script(&self.branch.script, self.cluster().now())
     }
 }

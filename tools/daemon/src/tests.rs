@@ -2,6 +2,7 @@
 mod answers;
 mod containers;
 mod history;
+mod lasting;
 mod layers;
 mod streams;
 

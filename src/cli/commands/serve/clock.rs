@@ -8,11 +8,15 @@ pub(super) struct Clock {
     since: Instant,
     at: SimTime,
     speed: f64,
+    /// True while the simulation cannot keep up. Requests then do not wait for it.
+    pub(super) is_ahead: bool,
+    /// How often a client has paused or gone back, which ends the jumps in progress.
+    pub(super) interruptions: u64,
 }
 
 impl Clock {
     pub(super) fn new(at: SimTime, speed: f64) -> Self {
-        Clock { since: Instant::now(), at, speed }
+        Clock { since: Instant::now(), at, speed, is_ahead: false, interruptions: 0 }
     }
 
     pub(super) fn now(&self) -> SimTime {
@@ -26,11 +30,12 @@ impl Clock {
     }
 
     pub(super) fn set_speed(&mut self, speed: f64) {
-        *self = Clock::new(self.now(), speed);
+        self.set(self.now());
+        self.speed = speed;
     }
 
     /// Continues from another virtual time.
     pub(super) fn set(&mut self, at: SimTime) {
-        *self = Clock::new(at, self.speed);
+        (self.since, self.at) = (Instant::now(), at);
     }
 }

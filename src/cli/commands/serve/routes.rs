@@ -15,12 +15,16 @@ use viewer::session_page;
 
 use super::connections::READ_TIMEOUT;
 use super::origin::{Reach, refusal};
-use super::{Served, streams};
+use super::{Served, pacing, streams};
 
 /// The largest body of a request.
 const BODY_MAX: usize = scenarios::limits::API_REQUEST.max as usize;
 /// How often a pending request polls for its response.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
+
+/// The answer after a panic that has left the cluster intact.
+const INTERNAL_ERROR: &str =
+    "internal error of the simulator; `swarm-sim ctl save FILE` saves the session for a bug report";
 
 /// The address of one host.
 #[derive(Clone)]
@@ -87,12 +91,13 @@ async fn answer(State(address): State<Address>, mut request: axum::extract::Requ
         Some(Reply::Pending(pending)) => loop {
             tokio::time::sleep(POLL_INTERVAL).await;
             let asked = pending.clone();
-            if let Some(response) = served.ask(move |session| session.finished(host, &asked)).await.flatten()
-            {
-                return to_http(&response, is_head);
+            match served.ask(move |session| session.finished(host, &asked)).await {
+                Some(Some(response)) => return to_http(&response, is_head),
+                Some(None) => {}
+                None => return to_http(&daemon::Response::error(500, INTERNAL_ERROR), is_head),
             }
         },
-        None => to_http(&daemon::Response::error(500, "internal error of the simulator"), is_head),
+        None => to_http(&daemon::Response::error(500, INTERNAL_ERROR), is_head),
     }
 }
 
@@ -101,11 +106,15 @@ async fn simulator(address: &Address, path: &str, body: String) -> Response {
     let served = Arc::clone(&address.served);
     match path {
         "" => {
-            let line = body.trim().to_owned();
-            match tokio::task::spawn_blocking(move || served.control(&line)).await {
-                Ok(Ok(output)) => output.into_response(),
-                Ok(Err(problem)) => (StatusCode::BAD_REQUEST, problem).into_response(),
-                Err(_) => StatusCode::INTERNAL_SERVER_ERROR.into_response(),
+            let Some(answer) = control(&served, body.trim().to_owned()).await else {
+                return (StatusCode::INTERNAL_SERVER_ERROR, INTERNAL_ERROR).into_response();
+            };
+            match answer {
+                Ok(output) => output.into_response(),
+                Err(problem) if served.ask(|session| session.failure()).await.flatten().is_some() => {
+                    (StatusCode::INTERNAL_SERVER_ERROR, problem).into_response()
+                }
+                Err(problem) => (StatusCode::BAD_REQUEST, problem).into_response(),
             }
         }
         "/" => ([(header::CONTENT_TYPE, "text/html; charset=utf-8")], session_page()).into_response(),
@@ -115,6 +124,17 @@ async fn simulator(address: &Address, path: &str, body: String) -> Response {
         }
         _ => StatusCode::NOT_FOUND.into_response(),
     }
+}
+
+/// Runs a `ctl` command. `None` after a panic.
+async fn control(served: &Arc<Served>, line: String) -> Option<Result<String, String>> {
+    if let ["run", span] = line.split_whitespace().collect::<Vec<_>>()[..]
+        && let Ok(span) = scenarios::units::duration(span)
+    {
+        return pacing::jump(served, span).await;
+    }
+    let served = Arc::clone(served);
+    tokio::task::spawn_blocking(move || served.control(&line)).await.ok()
 }
 
 const SWARM: header::HeaderName = header::HeaderName::from_static("swarm");

@@ -1,9 +1,12 @@
-//! Writes what clients have done into the scenario with which the session began.
+//! What clients have done: it is replayed on checkpoints, and written into the scenario with which the session began.
 use std::sync::Arc;
 
 use scenarios::cluster::SimTime;
 use scenarios::{Scenario, ScenarioErrors, edit};
 use serde_json::json;
+use sim_core::model::{CommandId, DockerCommand, HostId};
+
+use super::checkpoints::Moment;
 
 /// The scenario with which a session began.
 pub(super) struct Origin {
@@ -26,10 +29,27 @@ pub(super) struct Entry {
 
 #[derive(Debug)]
 pub(super) enum Action {
-    /// A command line with its standard input, on the host with this name.
-    Docker { on: String, line: String, input: Option<String> },
+    /// A command line with its standard input and what it means, on the host with this id and name.
+    Docker { host: HostId, on: String, line: String, input: Option<String>, command: Box<DockerCommand> },
     /// A valid fault, as a scenario file has it between the braces after `fault:`.
     Fault(String),
+}
+
+impl Entry {
+    /// Runs up to the time of this entry, and applies it. Returns the id of a command.
+    pub(super) fn apply(&self, moment: &mut Moment) -> Option<CommandId> {
+        moment.advance_to(self.at);
+        moment.entries += 1;
+        match &self.action {
+            Action::Docker { host, line, command, .. } => {
+                Some(moment.cluster.send_command(Some(*host), line, DockerCommand::clone(command)))
+            }
+            Action::Fault(text) => {
+                moment.cluster.fault(text).expect("the script has only valid faults");
+                None
+            }
+        }
+    }
 }
 
 impl Origin {
@@ -52,8 +72,8 @@ impl Origin {
         for entry in script {
             let at = entry.at.to_string();
             let entry = match &entry.action {
-                Action::Docker { on, line, input: None } => json!({ "at": at, "on": on, "docker": line }),
-                Action::Docker { on, line, input } => {
+                Action::Docker { on, line, input: None, .. } => json!({ "at": at, "on": on, "docker": line }),
+                Action::Docker { on, line, input, .. } => {
                     json!({ "at": at, "on": on, "docker": line, "input": input })
                 }
                 Action::Fault(fault) => json!({ "at": at, "fault": edit::value(&format!("{{ {fault} }}")) }),

@@ -11,7 +11,7 @@ use sim_core::model::HostId;
 use super::{CLUSTER, ask, get, session, web};
 use crate::{Reply, Request, Session};
 
-fn control(session: &mut Session, lines: &[&str]) {
+pub(super) fn control(session: &mut Session, lines: &[&str]) {
     for line in lines {
         session.control(line).unwrap_or_else(|error| panic!("{line}: {error}"));
     }
@@ -27,7 +27,7 @@ fn run_saved(session: &Session) -> RunOutcome {
     )
 }
 
-fn assert_saved_has_same_hash(session: &mut Session) {
+pub(super) fn assert_saved_has_same_hash(session: &mut Session) {
     // A run includes its last instant, and a session stops before it, so the session ends at an odd time.
     control(session, &["run 1234567891ns"]);
     let served = session.cluster().simulation().trace_hash();
