@@ -25,6 +25,8 @@ pub struct Events {
     next: usize,
     /// The end of the stream.
     until: Option<SimTime>,
+    /// True for API versions in which events of containers also have `status`, `id` and `from`.
+    has_legacy_fields: bool,
 }
 
 struct Event {
@@ -51,7 +53,13 @@ impl Events {
             Some(_) => facts.partition_point(|fact| fact.time < since.unwrap_or_default()),
             None => facts.len(),
         };
-        Ok(Events { host: engine.host, filters: Filters::of(request)?, next, until })
+        Ok(Events {
+            host: engine.host,
+            filters: Filters::of(request)?,
+            next,
+            until,
+            has_legacy_fields: request.predates(52),
+        })
     }
 
     pub(crate) fn poll(&mut self, state: &State, real_time: SimDuration) -> Option<String> {
@@ -65,7 +73,7 @@ impl Events {
             if let Some(event) =
                 Event::of(record, self.host, &past).filter(|event| event.matches(&self.filters))
             {
-                lines += &format!("{}\n", event.json(record.time, clock));
+                lines += &format!("{}\n", event.json(record.time, clock, self.has_legacy_fields));
             }
         }
         self.next = facts.len();
@@ -195,11 +203,17 @@ impl Event {
         })
     }
 
-    fn json(&self, time: SimTime, clock: Clock) -> Value {
-        json!({
+    fn json(&self, time: SimTime, clock: Clock, has_legacy_fields: bool) -> Value {
+        let mut event = json!({
             "Type": self.kind, "Action": self.action, "Actor": { "ID": self.id, "Attributes": self.all_attributes() },
             "scope": self.scope(), "time": clock.unix_seconds(time), "timeNano": clock.unix_nanos(time),
-        })
+        });
+        if has_legacy_fields && self.kind == "container" {
+            event["status"] = json!(self.action);
+            event["id"] = json!(self.id);
+            event["from"] = json!(self.image.as_deref().unwrap_or_default());
+        }
+        event
     }
 }
 

@@ -13,7 +13,7 @@ const QUIET: SimDuration = SimDuration::from_millis(10);
 const SETTLE_MAX: SimDuration = SimDuration::from_millis(250);
 
 impl<Extra: Clone + Default> SessionState<Extra> {
-    /// The same as [`Self::send`], but after a successful write the managers also finish their own.
+    /// The same as [`Self::send`], but after a write the managers also finish their own.
     pub(crate) fn send_and_settle(
         &mut self,
         host: HostId,
@@ -21,8 +21,9 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         input: Option<&str>,
         limit: SimDuration,
     ) -> Result<SentCommand, SessionError> {
+        let before = self.cluster().simulation().committed_entries();
         let command = self.send(host, line, input, limit)?;
-        let has_written = !self.cluster().command_details(command.id).changes.is_empty();
+        let has_written = self.cluster().simulation().committed_entries() != before;
         let Some(output) = self.output(&command)?.filter(|_| has_written) else { return Ok(command) };
         let (quiet, end) = (QUIET.max(output.took + output.took), self.cluster().now() + SETTLE_MAX);
         loop {

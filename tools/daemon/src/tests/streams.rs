@@ -158,3 +158,18 @@ fn events_have_the_values_of_their_time() {
         events(&mut session, &format!(r#"/events?since={}&filters={{"type":["node"]}}"#, START + 60));
     assert_eq!(values(&of_nodes, "name"), ["worker-1"]);
 }
+
+#[test]
+fn events_of_containers_have_more_fields_in_older_versions() {
+    let mut session = session();
+    control(&mut session, &["docker service create -d --name web --mode global nginx:1", "run 10s"]);
+    let mut first = |version: &str, kind: &str| {
+        events(&mut session, &format!(r#"{version}/events?since=0&filters={{"type":["{kind}"]}}"#)).remove(0)
+    };
+    let old = first("/v1.51", "container");
+    assert_eq!([&old["status"], &old["id"]], [&old["Action"], &old["Actor"]["ID"]]);
+    assert!(old["from"].as_str().unwrap().starts_with("nginx:1"), "{old}");
+    for (version, kind) in [("/v1.52", "container"), ("", "container"), ("/v1.51", "service")] {
+        assert_eq!(first(version, kind).get("status"), None, "{version} {kind}");
+    }
+}
