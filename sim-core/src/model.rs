@@ -18,6 +18,7 @@ pub mod generic;
 pub mod ids;
 pub mod image;
 pub mod network;
+pub mod network_extras;
 pub mod node;
 pub(crate) mod paged;
 pub mod resources;

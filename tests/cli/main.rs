@@ -26,6 +26,7 @@ mod public_reports;
 mod released;
 mod run;
 mod serve;
+mod serve_fields;
 mod serve_pacing;
 mod shell;
 mod stack_files;

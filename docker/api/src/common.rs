@@ -52,6 +52,26 @@ impl<'de> Deserialize<'de> for Version {
     }
 }
 
+/// Bytes that are only stored and shown, and so stay in Base64.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(transparent)]
+pub struct Base64(String);
+
+impl Base64 {
+    /// The encoded text.
+    #[must_use]
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+}
+
+impl FromJson for Base64 {
+    fn read(&mut self, value: &Value, scalars: Scalars) -> Result<(), ReadError> {
+        FromJson::read(&mut Vec::<u8>::new(), value, scalars)?;
+        self.0.read(value, scalars)
+    }
+}
+
 /// A duration in nanoseconds. The client accepts negative ones.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]

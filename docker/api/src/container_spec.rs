@@ -1,5 +1,5 @@
 //! The container of a task: its process, mounts, health check, secrets and configs.
-use crate::{Driver, Nanoseconds, Pairs};
+use crate::{Base64, Driver, Nanoseconds, Pairs};
 
 objects! {
     /// A container.
@@ -68,8 +68,26 @@ objects! {
         "CredentialSpec" credential_spec: Option<CredentialSpec>,
         /// Its labels for SELinux.
         "SELinuxContext" selinux_context: Option<SelinuxContext>,
+        /// Its seccomp profile.
+        "Seccomp" seccomp: Option<Seccomp>,
+        /// Its AppArmor profile.
+        "AppArmor" app_armor: Option<AppArmor>,
         /// True if its processes cannot gain privileges.
         "NoNewPrivileges" no_new_privileges: bool,
+    }
+
+    /// The seccomp profile of a container.
+    struct Seccomp {
+        /// `default`, `unconfined` or `custom`.
+        "Mode" mode: String,
+        /// The custom profile.
+        "Profile" profile: Base64,
+    }
+
+    /// The AppArmor profile of a container.
+    struct AppArmor {
+        /// `default` or `disabled`.
+        "Mode" mode: String,
     }
 
     /// A mount.
@@ -100,6 +118,8 @@ objects! {
         "Propagation" propagation: String,
         /// True if submounts are left out.
         "NonRecursive" non_recursive: bool,
+        /// True if a missing source is created.
+        "CreateMountpoint" create_mountpoint: bool,
         /// True if submounts of a read-only mount stay writable.
         "ReadOnlyNonRecursive" read_only_non_recursive: bool,
         /// True if the mount fails unless submounts can be made read-only.
@@ -124,6 +144,8 @@ objects! {
         "SizeBytes" size_bytes: i64,
         /// Its permissions: `0o1777` is 1023.
         "Mode" mode: u32,
+        /// Options of the file system: each is a name, or a name and a value.
+        "Options" options: Vec<Vec<String>>,
     }
 }
 

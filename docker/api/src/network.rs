@@ -60,12 +60,24 @@ objects! {
         "Attachable" attachable: bool,
         /// True for the network of the routing mesh.
         "Ingress" ingress: bool,
+        /// True if it only holds settings for other networks.
+        "ConfigOnly" config_only: bool,
+        /// The network that holds its settings.
+        "ConfigFrom" config_from: NetworkConfigSource,
+    }
+
+    /// The network from which another one takes its settings.
+    struct NetworkConfigSource {
+        /// Its name; empty for none.
+        "Network" network: String,
     }
 
     /// The IP address management of a network.
     struct Ipam {
         /// The driver.
         "Driver" driver: String,
+        /// Options of the driver.
+        "Options" options: Pairs,
         /// Address pools.
         "Config" config: Vec<IpamPool>,
     }

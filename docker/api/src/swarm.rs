@@ -1,5 +1,5 @@
 //! The swarm and its settings.
-use crate::{Nanoseconds, Pairs, Version};
+use crate::{Driver, Nanoseconds, Pairs, Version};
 
 objects! {
     /// A swarm, as `GET /swarm` returns it.
@@ -56,6 +56,8 @@ objects! {
         "Dispatcher" dispatcher: DispatcherConfig,
         /// Settings of the certificate authority.
         "CAConfig" ca_config: CaConfig,
+        /// Defaults for new tasks.
+        "TaskDefaults" task_defaults: TaskDefaults,
         /// Settings of encryption at rest.
         "EncryptionConfig" encryption_config: EncryptionConfig,
     }
@@ -92,6 +94,26 @@ objects! {
         "NodeCertExpiry" node_cert_expiry: Nanoseconds,
         /// Raising this counter rotates the root certificate.
         "ForceRotate" force_rotate: u64,
+        /// Authorities that sign node certificates instead of the managers.
+        "ExternalCAs" external_cas: Vec<ExternalCa>,
+    }
+
+    /// A certificate authority outside the swarm.
+    struct ExternalCa {
+        /// Its protocol: `cfssl`.
+        "Protocol" protocol: String,
+        /// Where signing requests go.
+        "URL" url: String,
+        /// Options of the protocol.
+        "Options" options: Pairs,
+        /// Its root certificate, in PEM.
+        "CACert" ca_cert: String,
+    }
+
+    /// Defaults for new tasks.
+    struct TaskDefaults {
+        /// The log driver of services that name none.
+        "LogDriver" log_driver: Option<Driver>,
     }
 
     /// Settings of encryption at rest.

@@ -27,7 +27,9 @@ pub fn command(request: &str, body: &str) -> Result<DockerCommand, String> {
         (Some("service"), Some("create")) => DockerCommand::Service(ServiceCommand::Create(service()?)),
         (Some("service"), Some("update")) => DockerCommand::Service(ServiceCommand::Replace(service()?)),
         (Some("network"), Some("create")) => {
-            let mut spec = convert::network(&read(body)?)?;
+            let request: docker_api::NetworkSpec = read(body)?;
+            let mut spec = convert::network(&request)?;
+            convert::network_extras(&request)?.add_to(&mut spec);
             if spec.driver.is_empty() {
                 "overlay".clone_into(&mut spec.driver);
             }

@@ -9,6 +9,7 @@ use super::service_json::{labels_json, meta};
 use super::{DisplayContext, NetworkSummary, SHORT_ID, hex_id};
 use crate::kernel::{SimTime, SortIndirect};
 use crate::model::network::{BRIDGE_SUBNET, GATEWAY_SUBNET};
+use crate::model::network_extras::NetworkExtras;
 use crate::model::{AllocatedSubnet, HostId, Labels, Network, NetworkSpec, NodeId, Subnet};
 use crate::protocol::{ContainerListing, ContainerState, EngineNetworks, JoinedNetwork};
 
@@ -100,12 +101,13 @@ pub(super) fn attachment_json(network: &Network, view: DisplayContext) -> Object
 pub(super) fn network_json(network: &Network, engine: &EngineNetworks, view: DisplayContext) -> Json {
     let NetworkSpec { annotations, options, ingress, attachable, internal, ipam_driver, .. } = &*network.spec;
     let allocated = network.allocated.iter().flatten();
-    let config: Json = allocated
-        .clone()
-        .map(|AllocatedSubnet { subnet, gateway, .. }| subnet_json(*subnet, *gateway))
-        .collect();
-    let vxlans: Vec<String> = allocated.map(|subnet| subnet.vxlan.to_string()).collect();
     let mut options = options.clone();
+    let extras = NetworkExtras::take_from(&mut options);
+    let pool = |(index, AllocatedSubnet { subnet, gateway, .. }): (usize, &AllocatedSubnet)| {
+        pool_json(*subnet, extras.ip_ranges.get(&index).map(String::as_str), *gateway)
+    };
+    let config: Json = allocated.clone().enumerate().map(pool).collect();
+    let vxlans: Vec<String> = allocated.map(|subnet| subnet.vxlan.to_string()).collect();
     if !vxlans.is_empty() {
         options.insert("com.docker.network.driver.overlay.vxlanid_list".to_owned(), vxlans.join(","));
     }
@@ -114,7 +116,9 @@ pub(super) fn network_json(network: &Network, engine: &EngineNetworks, view: Dis
     let null = || Json::Null;
     // A network that was refused its subnet has none of this.
     let (ipam, options): (Object, Json) = if is_allocated {
-        let ipam = Object::new().set("Driver", driver).set("Options", null()).set("Config", config);
+        let ipam_options =
+            if extras.ipam_options.is_empty() { null() } else { labels_json(&extras.ipam_options).into() };
+        let ipam = Object::new().set("Driver", driver).set("Options", ipam_options).set("Config", config);
         (ipam, labels_json(&options).into())
     } else {
         (Object::new().set("Driver", "").set("Options", null()).set("Config", null()), null())
@@ -138,13 +142,13 @@ pub(super) fn network_json(network: &Network, engine: &EngineNetworks, view: Dis
         .set("Scope", "swarm")
         .set("Driver", allocated_driver(network))
         .set("EnableIPv4", true)
-        .set("EnableIPv6", false)
+        .set("EnableIPv6", extras.ipv6)
         .set("IPAM", ipam)
         .set("Internal", *internal)
         .set("Attachable", *attachable)
         .set("Ingress", *ingress)
-        .set("ConfigFrom", Object::new().set("Network", ""))
-        .set("ConfigOnly", false)
+        .set("ConfigFrom", Object::new().set("Network", &extras.config_from))
+        .set("ConfigOnly", extras.config_only)
         .set("Options", options)
         .set("Labels", labels)
         .set_unless_empty("Peers", joined.map_or(Json::Null, |joined| peers(joined, view.seed)))
@@ -233,7 +237,12 @@ pub(super) fn local_network_json(
 }
 
 fn subnet_json(subnet: Subnet, gateway: Ipv4Addr) -> Object {
-    Object::new().set("Subnet", subnet.to_string()).set("Gateway", gateway.to_string())
+    pool_json(subnet, None, gateway)
+}
+
+fn pool_json(subnet: Subnet, range: Option<&str>, gateway: Ipv4Addr) -> Object {
+    let pool = Object::new().set("Subnet", subnet.to_string());
+    range.into_iter().fold(pool, |pool, range| pool.set("IPRange", range)).set("Gateway", gateway.to_string())
 }
 
 /// The address at this index in a subnet, counted from 0.

@@ -9,7 +9,7 @@ use crate::kernel::SimDuration;
 use crate::model::network::VirtualIp;
 use crate::model::spec::{
     ContainerOptions, DEFAULT_MONITOR, DEFAULT_RESTART_DELAY, DnsConfig, HealthConfig, Limits, Mount,
-    MountOptions, Ulimit,
+    MountOptions, SecurityProfiles, Ulimit,
 };
 use crate::model::{
     ContainerSpec, Endpoint, EndpointSpec, FileKind, FileReference, FileTarget, GenericResource, JobStatus,
@@ -158,9 +158,13 @@ fn container_json(
 fn privileges_json(options: &ContainerOptions) -> Object {
     let has_context =
         options.selinux_disabled || options.selinux_labels.iter().any(|label| !label.is_empty());
-    if !has_context && !options.no_new_privileges && options.credential_spec.is_none() {
+    let profiles = options.security_profiles();
+    let has_profile = profiles != SecurityProfiles::default();
+    if !has_context && !has_profile && !options.no_new_privileges && options.credential_spec.is_none() {
         return Object::new();
     }
+    let mode = |mode: &str| Object::new().set_unless_empty("Mode", mode);
+    let seccomp = mode(&profiles.seccomp_mode).set_unless_empty("Profile", &profiles.seccomp_profile);
     let credential_spec = options.credential_spec.as_ref().map_or(Json::Null, |(kind, name)| {
         let source = |wanted: &str| if kind == wanted { name.as_str() } else { "" };
         let sources = Object::new().set("Config", source("config")).set("File", source("file"));
@@ -176,6 +180,8 @@ fn privileges_json(options: &ContainerOptions) -> Object {
     Object::new()
         .set("CredentialSpec", credential_spec)
         .set("SELinuxContext", if has_context { context.into() } else { Json::Null })
+        .set_unless_empty("Seccomp", seccomp)
+        .set_unless_empty("AppArmor", mode(&profiles.apparmor_mode))
         .set("NoNewPrivileges", options.no_new_privileges)
 }
 
@@ -213,15 +219,19 @@ fn mount_json(mount: &Mount) -> Object {
         .set_unless_empty("Labels", labels_json(labels))
         .set_unless_empty("Subpath", other("volume-subpath"))
         .set_unless_empty("DriverConfig", driver);
-    let recursive = other("bind-recursive");
+    let recursive = |value: &str| other("bind-recursive").split(',').any(|set| set == value);
     let bind = Object::new()
         .set_unless_empty("Propagation", other("bind-propagation"))
-        .set_unless_empty("NonRecursive", recursive == "disabled")
-        .set_unless_empty("ReadOnlyNonRecursive", recursive == "writable")
-        .set_unless_empty("ReadOnlyForceRecursive", recursive == "readonly");
+        .set_unless_empty("NonRecursive", recursive("disabled"))
+        .set_unless_empty("CreateMountpoint", other("bind-create-src") == "true")
+        .set_unless_empty("ReadOnlyNonRecursive", recursive("writable"))
+        .set_unless_empty("ReadOnlyForceRecursive", recursive("readonly"));
+    let tmpfs_options: Json =
+        options.tmpfs_options().iter().map(|option| option.iter().collect::<Json>()).collect();
     let tmpfs = Object::new()
         .set_unless_empty("SizeBytes", other("tmpfs-size").parse().unwrap_or(0i64))
-        .set_unless_empty("Mode", other("tmpfs-mode").parse().unwrap_or(0i64));
+        .set_unless_empty("Mode", other("tmpfs-mode").parse().unwrap_or(0i64))
+        .set_unless_empty("Options", tmpfs_options);
     Object::new()
         .set("Type", kind.name())
         .set_unless_empty("Source", source)

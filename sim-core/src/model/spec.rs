@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 pub use self::digest::with_digest;
 pub(crate) use self::digest::{hex_id, pinned_image};
-pub use self::options::{ContainerOptions, Ulimit};
+pub use self::options::{ContainerOptions, SecurityProfiles, Ulimit};
 pub(crate) use self::options::{join_list, split_list};
 use super::constraint::{self, Constraint};
 use super::file::FileReference;

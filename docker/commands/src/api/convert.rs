@@ -7,8 +7,10 @@ use std::sync::Arc;
 use docker_api::{self as api, Nanoseconds};
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{ClientWait, NetworkReference, STACK_IMAGE_LABEL, ServiceCreate};
+use sim_core::model::network_extras::NetworkExtras;
 use sim_core::model::spec::{
-    ContainerOptions, DnsConfig, Driver, HealthConfig, Limits, Mount, MountKind, MountOptions, Ulimit,
+    ContainerOptions, DnsConfig, Driver, HealthConfig, Limits, Mount, MountKind, MountOptions,
+    SecurityProfiles, Ulimit,
 };
 use sim_core::model::{
     Annotations, ContainerSpec, EndpointMode, EndpointSpec, FailureAction, FileKind, FileReference, FileSpec,
@@ -28,11 +30,7 @@ pub fn network(spec: &api::NetworkSpec) -> Result<NetworkSpec, String> {
     let (ipam_driver, pools) =
         spec.ipam.as_ref().map_or((String::new(), &[][..]), |ipam| (ipam.driver.clone(), &ipam.config[..]));
     let subnet = |pool: &api::IpamPool| {
-        let range = pool.subnet.split_once('/');
-        let range = range.and_then(|(address, bits)| {
-            Some(Subnet { address: address.parse().ok()?, prefix_bits: bits.parse().ok()? })
-        });
-        let subnet = range
+        let subnet = address_range(&pool.subnet)
             .ok_or_else(|| format!("invalid subnet {}: expected a range of IPv4 addresses", pool.subnet))?;
         let gateway = match pool.gateway.as_str() {
             "" => None,
@@ -50,6 +48,29 @@ pub fn network(spec: &api::NetworkSpec) -> Result<NetworkSpec, String> {
         ipam_driver,
         subnets: pools.iter().map(subnet).collect::<Result<_, String>>()?,
     })
+}
+
+/// The settings of a network that [`network`] leaves out, because they have no effect in the simulation.
+pub(super) fn network_extras(spec: &api::NetworkSpec) -> Result<NetworkExtras, String> {
+    let mut extras = NetworkExtras::default();
+    extras.ipv6 = spec.enable_ipv6;
+    extras.config_only = spec.config_only;
+    extras.config_from.clone_from(&spec.config_from.network);
+    let Some(ipam) = &spec.ipam else { return Ok(extras) };
+    extras.ipam_options.clone_from(&ipam.options);
+    let ranges = ipam.config.iter().map(|pool| &pool.ip_range).enumerate();
+    for (index, range) in ranges.filter(|(_, range)| !range.is_empty()) {
+        if address_range(range).is_none_or(|range| range.prefix_bits > 32) {
+            return Err(format!("invalid IP range {range}: expected a range of IPv4 addresses"));
+        }
+        extras.ip_ranges.insert(index, range.clone());
+    }
+    Ok(extras)
+}
+
+fn address_range(text: &str) -> Option<Subnet> {
+    let (address, bits) = text.split_once('/')?;
+    Some(Subnet { address: address.parse().ok()?, prefix_bits: bits.parse().ok()? })
 }
 
 /// A secret.
@@ -347,7 +368,22 @@ fn options(spec: &api::ContainerSpec, resources: &api::ResourceRequirements) -> 
         options.selinux_labels = [user, role, r#type, level].map(String::clone);
     }
     options.no_new_privileges = spec.privileges.no_new_privileges;
+    options.set_security_profiles(security_profiles(&spec.privileges));
     options
+}
+
+/// An engine takes an unknown mode for the default.
+fn security_profiles(privileges: &api::Privileges) -> SecurityProfiles {
+    let known = |mode: &str, modes: &[&str]| if modes.contains(&mode) { mode } else { "default" }.to_owned();
+    let mut profiles = SecurityProfiles::default();
+    if let Some(seccomp) = &privileges.seccomp {
+        profiles.seccomp_mode = known(&seccomp.mode, &["unconfined", "custom"]);
+        seccomp.profile.as_str().clone_into(&mut profiles.seccomp_profile);
+    }
+    if let Some(app_armor) = &privileges.app_armor {
+        profiles.apparmor_mode = known(&app_armor.mode, &["disabled"]);
+    }
+    profiles
 }
 
 fn mount(mount: &api::Mount) -> Result<Mount, String> {
@@ -368,29 +404,34 @@ fn mount(mount: &api::Mount) -> Result<Mount, String> {
         (bind.read_only_non_recursive, "writable"),
         (bind.read_only_force_recursive, "readonly"),
     ];
-    let recursion = recursion.into_iter().find(|(is_set, _)| *is_set).map_or("", |(_, value)| value);
+    let recursion: Vec<&str> =
+        recursion.into_iter().filter_map(|(is_set, value)| is_set.then_some(value)).collect();
+    let switch = |is_on: bool| if is_on { "true".to_owned() } else { String::new() };
     let tmpfs = mount.tmpfs_options.clone().unwrap_or_default();
     let number = |number: i64| if number == 0 { String::new() } else { number.to_string() };
     let other = [
-        ("volume-nocopy", if volume.no_copy { "true".to_owned() } else { String::new() }),
+        ("volume-nocopy", switch(volume.no_copy)),
         ("volume-subpath", volume.subpath),
         ("bind-propagation", bind.propagation),
-        ("bind-recursive", recursion.to_owned()),
+        ("bind-recursive", recursion.join(",")),
+        ("bind-create-src", switch(bind.create_mountpoint)),
         ("tmpfs-size", number(tmpfs.size_bytes)),
         ("tmpfs-mode", number(tmpfs.mode.into())),
         ("consistency", mount.consistency.clone()),
     ];
     let other = other.into_iter().filter(|(_, value)| !value.is_empty());
+    let mut options = MountOptions {
+        driver: volume_driver.options,
+        labels: volume.labels,
+        other: other.map(|(name, value)| (name.to_owned(), value)).collect(),
+    };
+    options.set_tmpfs_options(&tmpfs.options);
     Ok(Mount {
         kind,
         source: mount.source.clone(),
         target: mount.target.clone(),
         read_only: mount.read_only,
         driver: volume_driver.name,
-        options: MountOptions {
-            driver: volume_driver.options,
-            labels: volume.labels,
-            other: other.map(|(name, value)| (name.to_owned(), value)).collect(),
-        },
+        options,
     })
 }

@@ -2,8 +2,7 @@
 //!
 //! [`ContainerSpec::other`] stores them as text, which is hashed. This module is the only one that knows that format, in
 //! both directions.
-use super::{ContainerSpec, Labels};
-use crate::kernel::SortIndirect;
+use super::{ContainerSpec, Labels, MountOptions};
 use crate::model::command::STACK_LABEL;
 
 /// The options in [`ContainerSpec::other`]. Texts that mean the same, such as an absent `tty` and `false`, give equal
@@ -45,7 +44,7 @@ pub struct ContainerOptions {
     pub selinux_labels: [String; 4],
     /// True if processes cannot gain privileges.
     pub no_new_privileges: bool,
-    /// Options that a program has stored under other names.
+    /// The security profiles, and options that a program has stored under other names.
     unknown: Labels,
 }
 
@@ -61,6 +60,20 @@ pub struct Ulimit {
     pub hard: i64,
 }
 
+/// The seccomp and AppArmor profiles of a container. Empty texts stand for absent values.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SecurityProfiles {
+    /// `default`, `unconfined` or `custom`.
+    pub seccomp_mode: String,
+    /// The custom seccomp profile, in Base64.
+    pub seccomp_profile: String,
+    /// `default` or `disabled`.
+    pub apparmor_mode: String,
+}
+
+const SECURITY_PROFILES: [&str; 3] = ["seccomp", "seccomp-profile", "apparmor"];
+const TMPFS_OPTIONS: &str = "tmpfs-options";
 const SELINUX_LABELS: [&str; 4] = ["label=user:", "label=role:", "label=type:", "label=level:"];
 const SELINUX_DISABLED: &str = "label=disable";
 const NO_NEW_PRIVILEGES: &str = "no-new-privileges";
@@ -78,8 +91,8 @@ impl ContainerSpec {
 }
 
 impl ContainerOptions {
-    /// The options of a container as `inspect` shows them: capabilities have their full names and are sorted, and so are
-    /// ulimits.
+    /// The options of a container as `inspect` shows them. Lists keep their order and spelling: only docker's client
+    /// normalizes them, and to SwarmKit another order is a change.
     #[must_use]
     pub fn of(container: &ContainerSpec) -> Self {
         let mut rest = container.other.clone();
@@ -90,9 +103,8 @@ impl ContainerOptions {
             let (name, value) = text.split_once(separator).unwrap_or((text, ""));
             (name.to_owned(), value.to_owned())
         };
-        let mut ulimits: Vec<Ulimit> =
+        let ulimits: Vec<Ulimit> =
             split_list(&take("ulimit")).iter().filter_map(|text| Ulimit::parse(text)).collect();
-        ulimits.sort_indirect_by(|left, right| left.name.cmp(&right.name));
         // `docker service create` always sends `Init`, `docker stack deploy` only if the file has it.
         let init = take("init");
         let absent_init = (!container.labels.contains_key(STACK_LABEL) && init != NOT_SENT).then_some(false);
@@ -107,8 +119,8 @@ impl ContainerOptions {
             swap_bytes: take("memory-swap").parse().ok(),
             swappiness: take("memory-swappiness").parse().ok(),
             groups: split_list(&take("group")),
-            capabilities_added: capabilities(&take("cap-add")),
-            capabilities_dropped: capabilities(&take("cap-drop")),
+            capabilities_added: split_list(&take("cap-add")),
+            capabilities_dropped: split_list(&take("cap-drop")),
             sysctls: split_list(&take("sysctl")).iter().map(|text| pair(text, "=")).collect(),
             ulimits,
             credential_spec: credential_spec.map(|text| pair(&text, "://")),
@@ -153,6 +165,23 @@ impl ContainerOptions {
         text
     }
 
+    /// The seccomp and AppArmor profiles.
+    #[must_use]
+    pub fn security_profiles(&self) -> SecurityProfiles {
+        let [seccomp_mode, seccomp_profile, apparmor_mode] =
+            SECURITY_PROFILES.map(|name| self.unknown.get(name).cloned().unwrap_or_default());
+        SecurityProfiles { seccomp_mode, seccomp_profile, apparmor_mode }
+    }
+
+    /// Replaces the seccomp and AppArmor profiles.
+    pub fn set_security_profiles(&mut self, profiles: SecurityProfiles) {
+        let SecurityProfiles { seccomp_mode, seccomp_profile, apparmor_mode } = profiles;
+        for (name, value) in SECURITY_PROFILES.into_iter().zip([seccomp_mode, seccomp_profile, apparmor_mode])
+        {
+            set_unless_empty(&mut self.unknown, name, value);
+        }
+    }
+
     /// The privileges in the words of `docker run --security-opt`.
     fn security_options(&self) -> Vec<String> {
         let mut options = Vec::new();
@@ -162,6 +191,29 @@ impl ContainerOptions {
         }
         options.extend(self.no_new_privileges.then(|| NO_NEW_PRIVILEGES.to_owned()));
         options
+    }
+}
+
+impl MountOptions {
+    /// The options of a tmpfs file system: each is a name, or a name and a value.
+    #[must_use]
+    pub fn tmpfs_options(&self) -> Vec<Vec<String>> {
+        let options = split_list(self.other.get(TMPFS_OPTIONS).map_or("", String::as_str));
+        options.iter().map(|option| option.splitn(2, '=').map(str::to_owned).collect()).collect()
+    }
+
+    /// Replaces the options of a tmpfs file system.
+    pub fn set_tmpfs_options(&mut self, options: &[Vec<String>]) {
+        let options: Vec<String> = options.iter().map(|option| option.join("=")).collect();
+        set_unless_empty(&mut self.other, TMPFS_OPTIONS, join_list(&options));
+    }
+}
+
+fn set_unless_empty(options: &mut Labels, name: &str, value: String) {
+    if value.is_empty() {
+        options.remove(name);
+    } else {
+        options.insert(name.to_owned(), value);
     }
 }
 
@@ -178,18 +230,6 @@ impl Ulimit {
         let (soft, hard) = numbers.split_once(':').unwrap_or((numbers, numbers));
         Some(Ulimit::new(name, soft.parse().ok()?, hard.parse().ok()?))
     }
-}
-
-/// A list of capabilities, sorted and with their full names.
-fn capabilities(list: &str) -> Vec<String> {
-    let full = |name: &String| {
-        let name = name.to_uppercase();
-        if name == "ALL" || name.starts_with("CAP_") { name } else { format!("CAP_{name}") }
-    };
-    let mut names: Vec<String> = split_list(list).iter().map(full).collect();
-    names.sort_indirect();
-    names.dedup();
-    names
 }
 
 /// Writes a list as a CSV record. Only entries that would be misread are quoted.

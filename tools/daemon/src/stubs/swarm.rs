@@ -4,10 +4,10 @@ use serde_json::{Value, json};
 
 use crate::http::merge_patch;
 
-/// Zero and empty stand for the simulation's own value.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct InertSettings {
-    log_entries_for_slow_followers: u64,
+    /// Zero and empty stand for the simulation's own value.
+    spec: SwarmSpec,
     pub(crate) force_rotate: u64,
 }
 
@@ -18,23 +18,23 @@ impl InertSettings {
         settings
     }
 
-    pub(crate) fn update(&mut self, spec: &SwarmSpec) {
-        self.log_entries_for_slow_followers = spec.raft.log_entries_for_slow_followers;
-        self.force_rotate = spec.ca_config.force_rotate;
+    /// A client sends the whole spec, so what it leaves out returns to its default.
+    pub(crate) fn update(&mut self, wanted: &SwarmSpec) {
+        let spec = &mut self.spec;
+        spec.labels.clone_from(&wanted.labels);
+        spec.task_defaults.clone_from(&wanted.task_defaults);
+        spec.raft.keep_old_snapshots = wanted.raft.keep_old_snapshots;
+        spec.raft.log_entries_for_slow_followers = wanted.raft.log_entries_for_slow_followers;
+        spec.raft.election_tick = wanted.raft.election_tick;
+        spec.raft.heartbeat_tick = wanted.raft.heartbeat_tick;
+        spec.ca_config.external_cas.clone_from(&wanted.ca_config.external_cas);
+        self.force_rotate = wanted.ca_config.force_rotate;
     }
 
     /// Writes the settings that clients have set into a response to `GET /swarm`.
     pub(crate) fn apply(&self, swarm: &mut Value) {
-        let slow_followers = self.log_entries_for_slow_followers;
-        let patches = [
-            (
-                slow_followers != 0,
-                json!({ "Spec": { "Raft": { "LogEntriesForSlowFollowers": slow_followers } } }),
-            ),
-            (self.force_rotate != 0, json!({ "Spec": { "CAConfig": { "ForceRotate": self.force_rotate } } })),
-        ];
-        for (_, patch) in patches.into_iter().filter(|(is_set, _)| *is_set) {
-            merge_patch(swarm, patch);
-        }
+        let mut spec = self.spec.clone();
+        spec.ca_config.force_rotate = self.force_rotate;
+        merge_patch(swarm, json!({ "Spec": spec }));
     }
 }
