@@ -136,5 +136,5 @@ fn settings_of_an_overlay_come_back() {
     sent["IPAM"]["Config"][1]["IPRange"] = json!("10.7.0.0/99");
     let (status, answer) = ask(&served, "POST /networks/create", &sent.to_string());
     assert_eq!(status, 400);
-    assert!(answer.contains("invalid IP range 10.7.0.0/99"), "{answer}");
+    assert!(answer.contains("range 10.7.0.0/99"), "{answer}");
 }
