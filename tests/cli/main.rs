@@ -26,6 +26,7 @@ mod public_reports;
 mod released;
 mod run;
 mod serve;
+mod serve_certificates;
 mod serve_fields;
 mod serve_pacing;
 mod shell;

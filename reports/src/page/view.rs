@@ -61,7 +61,9 @@ impl PageView {
         if now < self.next {
             return;
         }
-        let interval = SimDuration::from_nanos(view.setup().until.as_nanos() / SAMPLES_MAX).max(INTERVAL_MIN);
+        // A run without an end is sampled less often as it gets longer.
+        let end = Some(view.setup().until).filter(|end| *end != SimTime::FAR_FUTURE).unwrap_or(now);
+        let interval = SimDuration::from_nanos(end.as_nanos() / SAMPLES_MAX).max(INTERVAL_MIN);
         self.next = now + interval;
         let ends: Vec<LogEnd> = view
             .raft_members()

@@ -79,21 +79,21 @@ impl Cluster {
     /// # Errors
     /// If nothing has this name.
     pub fn try_why(&self, name: &str) -> Result<Text, QueryError> {
-        self.try_why_with(name, &self.info(), |_| Vec::new())
+        self.try_why_with(name, &self.info(), |_, _| None)
     }
 
     /// The same with the command names of a scenario. To say why a task got its node, it repeats the time in which the
-    /// task waited for one. `checkpoints` returns copies of this cluster that cover a span of time, oldest first: each must
-    /// get to the time of the next one by itself.
+    /// task waited for one. `replay` returns a copy of this cluster at the end of a span of time, having passed it to the
+    /// given function at the start of the span.
     ///
     /// # Errors
     /// If nothing has this name.
     #[doc(hidden)]
-    pub fn try_why_with<'a>(
+    pub fn try_why_with(
         &self,
         name: &str,
         scenario: &ScenarioInfo,
-        checkpoints: impl FnOnce(RangeInclusive<SimTime>) -> Vec<&'a Cluster>,
+        replay: impl FnOnce(RangeInclusive<SimTime>, &dyn Fn(&mut Cluster)) -> Option<Cluster>,
     ) -> Result<Text, QueryError> {
         let recording = self.recording();
         let run = Run::new(scenario, &recording, &self.simulation);
@@ -103,16 +103,10 @@ impl Cluster {
         };
         let request = why(&run, name).map_err(unknown)?.placement_request();
         let mut decisions = self.simulation.explanations().to_vec();
-        if let Some((request, span)) = request {
-            let end = *span.end();
-            let checkpoints = checkpoints(span);
-            let ends = checkpoints.iter().skip(1).map(|next| next.now()).chain([end]);
-            for (checkpoint, until) in checkpoints.iter().zip(ends) {
-                let mut copy = checkpoint.fork();
-                copy.simulation.explain(request.clone());
-                copy.run_for(until.since(copy.now()));
-                decisions.extend_from_slice(copy.simulation.explanations());
-            }
+        if let Some((request, span)) = request
+            && let Some(copy) = replay(span, &|copy: &mut Cluster| copy.simulation.explain(request.clone()))
+        {
+            decisions.extend_from_slice(copy.simulation.explanations());
         }
         let run = Run { placement: Some(PlacementExplanation { task: name, decisions: &decisions }), ..run };
         why(&run, name).map(|answer| answer.text()).map_err(unknown)

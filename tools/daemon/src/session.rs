@@ -5,7 +5,6 @@ mod checkpoints;
 mod script;
 mod settle;
 
-use std::cell::OnceCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
 use std::ops::RangeInclusive;
@@ -82,7 +81,10 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         let scenario = Scenario::parse_beside(text, label, &ScenarioOptions::default(), client)?;
         let origin = Origin::new(text, label, &scenario);
         let info = scenarios::reporting::describe(&scenario, label);
-        let cluster = Cluster::new(scenario.setup.into(), scenario.seed, Keep::Facts);
+        // A session has no end. The engine leaves out what is due after the end, such as the renewal of certificates.
+        let mut setup = scenario.setup;
+        setup.until = SimTime::FAR_FUTURE;
+        let cluster = Cluster::new(setup.into(), scenario.seed, Keep::Facts);
         let mut present = Moment { cluster, page: PageView::default(), entries: 0 };
         present.advance_to(SimTime::ZERO + NANOSECOND);
         let branch = Branch {
@@ -289,24 +291,23 @@ impl<Extra: Clone + Default> SessionState<Extra> {
 
     /// The answer of `swarm-sim why` for the present moment, without advice.
     pub(crate) fn why(&self, name: &str) -> Result<String, SessionError> {
-        let copies = OnceCell::new();
-        // One copy for the start of the span, and one after each entry in it.
-        let replay = |span: RangeInclusive<SimTime>| {
+        let replay = |span: RangeInclusive<SimTime>, prepare: &dyn Fn(&mut Cluster)| {
             let mut moment = self.branch.checkpoints.last_until(*span.start()).clone();
-            let mut clusters = Vec::new();
-            for entry in
-                self.branch.script[moment.entries..].iter().take_while(|entry| entry.at <= *span.end())
-            {
-                if entry.at > *span.start() {
-                    clusters.push(moment.cluster.fork());
-                }
-                entry.apply(&mut moment);
-            }
-            clusters.push(moment.cluster);
-            copies.get_or_init(|| clusters).iter().collect()
+            self.replay(&mut moment, *span.start());
+            prepare(&mut moment.cluster);
+            self.replay(&mut moment, *span.end());
+            Some(moment.cluster)
         };
         let answer = self.cluster().try_why_with(name, &self.info, replay);
         answer.map(|text| text.to_string()).map_err(|error| SessionError(error.to_string()))
+    }
+
+    /// Brings a copy of an earlier moment to a later time.
+    fn replay(&self, moment: &mut Moment, time: SimTime) {
+        for entry in self.branch.script[moment.entries..].iter().take_while(|entry| entry.at <= time) {
+            entry.apply(moment);
+        }
+        moment.advance_to(time);
     }
 
     /// The run so far as JSON for the page.
