@@ -166,7 +166,7 @@ impl Ending {
     }
 
     fn clause(self, names: &[&str]) -> String {
-        let (is, names) = (plural(names.len() as u64, "is", "are"), full_list(names));
+        let (is, names) = (plural(names.len() as u64, "is", "are"), list(names));
         match self {
             Ending::Down => format!("{names} {is} down until someone acts"),
             Ending::RolledBackAfterOutage => format!("{names} {is} down until Swarm has rolled back"),
