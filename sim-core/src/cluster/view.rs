@@ -150,6 +150,13 @@ impl<'a> View<'a> {
         backends.into_iter().map(|backend| backend.task).collect()
     }
 
+    /// True if a host has no power, or its engine is frozen or still starting, so that clients get no refusal either.
+    #[must_use]
+    pub fn is_silent(&self, host: HostId) -> bool {
+        let host = self.cluster.host(host);
+        host.power == Power::Off || host.is_silent()
+    }
+
     /// True if an engine has mistaken its previous process for a newer one, after a restart (spec networking 8.4). It
     /// then considers itself gone, and cannot withdraw what the other nodes know of its tasks.
     #[must_use]

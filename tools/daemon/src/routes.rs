@@ -44,7 +44,7 @@ pub enum Reply {
 
 /// Answers a request to the engine of a host.
 pub(crate) fn answer(state: &mut State, cache: &mut ReadCache, host: HostId, request: &Request) -> Reply {
-    let is_silent = Engine::of(state, host).is_err();
+    let is_silent = state.cluster().simulation().view().is_silent(host);
     let path = request.segments();
     let reply = if is_read(request) {
         read(state, cache, host, request, &path)
@@ -69,10 +69,10 @@ fn read(
     request: &Request,
     path: &[&str],
 ) -> Result<Reply, Response> {
+    let engine = Engine::of(state, host)?;
     if let Some(response) = fixed::read(path) {
         return Ok(Reply::Done(response));
     }
-    let engine = Engine::of(state, host)?;
     let response = match *path {
         ["events"] => return Events::open(engine, request).map(Reply::Events),
         [kind @ ("services" | "tasks" | "containers"), name, "logs"] => {

@@ -266,7 +266,8 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         script.retain(|entry| entry.at <= time);
         checkpoints.forget_after(time);
         (*present, *failure) = (checkpoints.last_until(time).clone(), None);
-        for entry in script[present.entries..].to_vec() {
+        let entries = script[present.entries..].to_vec();
+        for entry in entries {
             // `check_engine` reports a failure.
             let _ = self.simulate(|present| entry.apply(present));
         }

@@ -20,7 +20,7 @@ enum Awaited {
     Answer(SentCommand, Success),
     /// The exit of the standalone container with this id.
     Exit(String),
-    /// The return of an engine that did not run when this request arrived.
+    /// The return of an engine whose host was silent when this request arrived.
     Engine(Box<Request>),
 }
 

@@ -59,6 +59,7 @@ fn clear(value: &mut Value, path: &str) {
 }
 
 /// An image or a list of images in the version of a request.
+#[expect(clippy::wildcard_enum_match_arm, reason = "anything but a list is one image")]
 pub(super) fn images(request: &Request, images: Value) -> Value {
     match images {
         Value::Array(list) => list.into_iter().map(|image| self::images(request, image)).collect(),

@@ -56,6 +56,9 @@ fn a_host_without_power_answers_nothing_until_it_is_back() {
         assert_eq!(session.finished(HostId(0), pending).unwrap().status, *status, "{target}");
     }
     assert_eq!(get(&mut session, "/services"), json!([]));
+    control(&mut session, &["fault kill: manager-1", "run 1s"]);
+    let refused = session.answer(HostId(0), &request("/_ping"));
+    assert!(matches!(refused, Reply::Done(response) if response.status == 503));
 }
 
 #[test]
