@@ -163,7 +163,7 @@ fn write(state: &mut State, host: HostId, request: &Request, path: &[&str]) -> R
         ("POST", ["images", "create"]) => pull_image(call),
         ("DELETE", ["images", name @ ..]) => remove_image(call, &name.join("/")),
         ("POST", ["volumes", "create"]) => call.engine().and(Err(volumes::not_served("creating"))),
-        ("POST", ["volumes", "prune"]) => volumes::prune(call.engine()?, request).map(Reply::Done),
+        ("POST", ["volumes", "prune"]) => call.engine().and(volumes::prune(request)).map(Reply::Done),
         ("DELETE", ["volumes", name]) => volumes::remove(call.engine()?, name, request).map(Reply::Done),
         ("POST", _) => fixed::post(path).map(Reply::Done).ok_or_else(Response::no_such_route),
         _ => Err(Response::no_such_route()),

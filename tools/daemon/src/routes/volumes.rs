@@ -1,6 +1,6 @@
 //! The volumes of the simulated engine. Clients can only read them.
 use serde_json::{Value, json};
-use sim_core::model::{ANONYMOUS_LABEL, Labels, Volume};
+use sim_core::model::{Labels, Volume};
 
 use super::Engine;
 use crate::filters::{Filters, has_label, is_true, name_matches};
@@ -27,17 +27,9 @@ pub(super) fn remove(engine: Engine<'_>, name: &str, request: &Request) -> Resul
     }
 }
 
-/// Succeeds only if nothing has to change.
-pub(super) fn prune(engine: Engine<'_>, request: &Request) -> Result<Response, Response> {
-    let mut filters = Filters::among(request, &["all", "label", "label!"])?;
-    filters.check_boolean("all")?;
-    let all = request.predates(42) || filters.values("all").any(is_true);
-    filters.0.retain(|(name, _)| name == "label");
-    filters.0.extend((!all).then(|| ("label".to_owned(), ANONYMOUS_LABEL.to_owned())));
-    let mut volumes = engine.view.volumes_of_host(engine.host);
-    if volumes.any(|volume| volume.containers.is_empty() && matches(volume, &filters)) {
-        return Err(not_served("removing"));
-    }
+/// Removes nothing, and says so. Scripts that clean up must not fail.
+pub(super) fn prune(request: &Request) -> Result<Response, Response> {
+    Filters::among(request, &["all", "label", "label!"])?.check_boolean("all")?;
     Ok(Response::json(200, &json!({ "VolumesDeleted": null, "SpaceReclaimed": 0 })))
 }
 

@@ -208,7 +208,7 @@ fn containers_show_their_volumes_and_ports() {
             ("DELETE /volumes/spare", 501, "not simulated"),
             ("POST /volumes/create {}", 501, "not simulated"),
             ("POST /volumes/prune", 200, "VolumesDeleted"),
-            (r#"POST /volumes/prune?filters={"all":["true"]}"#, 501, "not simulated"),
+            (r#"POST /volumes/prune?filters={"all":["true"]}"#, 200, r#""VolumesDeleted":null"#),
             (r#"GET /containers/json?filters={"status":["x"]}"#, 400, "invalid filter"),
             (r#"GET /containers/json?filters={"publish":["1:2"]}"#, 400, "invalid filter"),
             (r#"GET /containers/json?filters={"since":["nope"]}"#, 404, "No such container"),
