@@ -177,6 +177,19 @@ impl Cluster {
         Ok(self.parse_with(line, input, client, parse)?.command)
     }
 
+    /// The same for all commands, also those that [`DockerCommand`] has no variant for.
+    ///
+    /// # Errors
+    /// If the line is not understood.
+    pub fn parse_extended_beside(
+        &self,
+        line: &str,
+        input: Option<&str>,
+        client: &Client<'_>,
+    ) -> Result<ParsedCommand, CommandFailure> {
+        self.parse_with(line, input, client, docker::parse_extended)
+    }
+
     fn parse_with(
         &self,
         line: &str,
@@ -208,6 +221,14 @@ impl Cluster {
         let id = client.id;
         self.stimulate(Stimulus::Commands { host, commands: vec![client] });
         id
+    }
+
+    /// The same for the result of [`Cluster::parse_extended_beside`].
+    pub fn send_parsed(&mut self, host: Option<HostId>, line: &str, parsed: ParsedCommand) -> CommandId {
+        if let Some(extended) = parsed.extended {
+            self.simulation.extend_command(CommandId(self.commands), extended);
+        }
+        self.send_command(host, line, parsed.command)
     }
 
     /// Gives a command its id, and the flags of its line for which it has no fields.

@@ -11,6 +11,7 @@ use std::ops::RangeInclusive;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
+use docker_commands::ParsedCommand;
 use reports::{PageView, Run, ScenarioInfo, page_json};
 use scenarios::cluster::{Cluster, CommandFailure, CommandOutput, SimDuration, SimTime};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions};
@@ -194,16 +195,18 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     }
 
     /// Parses a command. It cannot read files of this machine.
-    fn parse(&self, line: &str, input: Option<&str>) -> Result<DockerCommand, SessionError> {
-        let command = self.cluster().parse_command_beside(line, input, &Client::without_files());
-        let mut command = command.map_err(|failure| match failure {
+    fn parse(&self, line: &str, input: Option<&str>) -> Result<ParsedCommand, SessionError> {
+        let parsed = self.cluster().parse_extended_beside(line, input, &Client::without_files());
+        let mut parsed = parsed.map_err(|failure| match failure {
             CommandFailure::Refused { problem, .. } => SessionError(problem),
             CommandFailure::Failed(_) | CommandFailure::NoAnswer => SessionError(failure.to_string()),
         })?;
-        if let (DockerCommand::Swarm(SwarmCommand::Unlock { key }), Some(typed)) = (&mut command, input) {
+        if let (DockerCommand::Swarm(SwarmCommand::Unlock { key }), Some(typed)) =
+            (&mut parsed.command, input)
+        {
             *key = UnlockKey::Text(typed.to_owned());
         }
-        Ok(command)
+        Ok(parsed)
     }
 
     /// Injects a fault, written as in a scenario file. An invalid one changes nothing.

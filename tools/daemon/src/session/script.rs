@@ -1,10 +1,11 @@
 //! What clients have done: it is replayed on checkpoints, and written into the scenario with which the session began.
 use std::sync::Arc;
 
+use docker_commands::ParsedCommand;
 use scenarios::cluster::SimTime;
 use scenarios::{Scenario, ScenarioErrors, edit};
 use serde_json::json;
-use sim_core::model::{CommandId, DockerCommand, HostId};
+use sim_core::model::{CommandId, HostId};
 
 use super::checkpoints::Moment;
 
@@ -30,7 +31,7 @@ pub(super) struct Entry {
 #[derive(Debug)]
 pub(super) enum Action {
     /// A command line with its standard input and what it means, on the host with this id and name.
-    Docker { host: HostId, on: String, line: String, input: Option<String>, command: Box<DockerCommand> },
+    Docker { host: HostId, on: String, line: String, input: Option<String>, command: Box<ParsedCommand> },
     /// A valid fault, as a scenario file has it between the braces after `fault:`.
     Fault(String),
 }
@@ -42,7 +43,7 @@ impl Entry {
         moment.entries += 1;
         match &self.action {
             Action::Docker { host, line, command, .. } => {
-                Some(moment.cluster.send_command(Some(*host), line, DockerCommand::clone(command)))
+                Some(moment.cluster.send_parsed(Some(*host), line, ParsedCommand::clone(command)))
             }
             Action::Fault(text) => {
                 moment.cluster.fault(text).expect("the script has only valid faults");
