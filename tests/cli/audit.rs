@@ -132,7 +132,7 @@ fn a_stack_is_ranked_by_data_and_then_by_its_users() {
     assert_has(&proxy["text"], "shop.example behind proxy is down until the node is back");
     assert_has(&proxy["cause"], "assumed");
     assert_has(&risk(&audit, "single-replica", "shop_web")["fix"]["text"], "replicas: 2");
-    assert_has(&risk(&audit, "no-rollback", "shop_web")["fix"]["text"], "start-first");
+    assert_has(&risk(&audit, "no-rollback", "shop_web")["why_no_fix"], "a rollback is not advised");
     assert_eq!(audit["based_on"]["without_requests"], json!(["shop_db"]));
     assert!(!audit.to_string().contains("hunter2"), "a secret is in the audit");
     for risk in risks(&audit) {

@@ -363,6 +363,19 @@ fn several_stacks_have_names_of_their_own_and_do_not_stop_each_other() {
 }
 
 #[test]
+fn a_service_of_an_unchanged_stack_can_be_named_in_accept() {
+    let project = Project::new("accept", &[("a.yml", WEB), ("b.yml", "services: {db: {image: 'db:1'}}")]);
+    project.write(&[("a.yml", &WEB.replace("web:1", "web:2"))]);
+    let ran = project.plan("a.yml b.yml --was git:HEAD --accept db:outage --fail-on new");
+    says(&ran, "Unchanged: b.");
+    assert_eq!(ran.code, 0);
+    let ran = project.plan("a.yml b.yml --was git:HEAD --accept cache:outage");
+    says(&ran, "there is no service `cache`");
+    says(&ran, "web and db");
+    assert_eq!(ran.code, 2);
+}
+
+#[test]
 fn a_service_needs_a_network_of_the_proxy_in_another_stack() {
     let proxy = "services: {traefik: {image: 'traefik:v3.4', command: [--providers.swarm], networks: [public]}}\n\
                  networks: {public: {}}";

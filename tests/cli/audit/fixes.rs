@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use super::{assert_has, audited, database, dump, risk, risks, with_ended_tasks, with_file};
+use super::{assert_has, audited, database, dump, risk, risks, web, with_ended_tasks, with_file};
 use crate::common::run;
 
 const NODES: [&str; 3] = ["m1:a", "w1:a", "w2:a"];
@@ -84,4 +84,63 @@ fn no_command_touches_a_service_that_a_restart_empties() {
     assert_has(&risk(&audit, "no-rollback", "queue")["why_no_fix"], "a rollback is not advised");
     let lines: BTreeSet<&str> = commands(&audit).into_iter().collect();
     assert_eq!(lines, BTreeSet::from(["docker node promote w1", "docker node promote w2"]));
+}
+
+/// The audit of a stack with a service `web` that has users, these keys, and these services beside it.
+fn audit_of_web(test: &str, keys: &str, others: &str) -> Value {
+    let stack = format!("services: {{ web: {{ image: app, ports: ['80:80'], {keys} }}, {others} }}");
+    audited(&with_file(test, "s.yml", &stack), &["s.yml", "--workers", "0"])
+}
+
+#[test]
+fn no_rollback_is_advised_for_a_service_that_may_use_a_database() {
+    let rolls_back =
+        |audit: &Value| commands(audit).iter().any(|line| line.contains("failure-action rollback"));
+    assert!(rolls_back(&audit_of_web("rollback", "environment: [MODE=fast]", "")));
+    for (keys, others) in [
+        ("environment: ['URL=postgres://outside.example/shop']", ""),
+        ("environment: ['URL=${URL_OF_SOMETHING}']", ""),
+        ("entrypoint: [start, --migrate]", ""),
+        ("", "store: { image: store, volumes: ['/srv/store:/data'] }"),
+    ] {
+        let audit = audit_of_web("rollback", keys, others);
+        assert!(!rolls_back(&audit), "{keys}{others}");
+        assert_has(&risk(&audit, "no-rollback", "s_web")["why_no_fix"], "it may use a database");
+    }
+    let mut concealed = web();
+    concealed["TaskTemplate"]["ContainerSpec"]["Env"] =
+        json!([format!("URL=(digest-00-{})", "0".repeat(32))]);
+    let folder = with_file("rollback-digest", "dump.json", &dump(&NODES, &[("web", concealed, &["w1"])]));
+    assert_has(
+        &risk(&audited(&folder, &["dump.json"]), "no-rollback", "web")["why_no_fix"],
+        "a rollback is not advised",
+    );
+}
+
+#[test]
+fn start_first_is_advised_without_a_rollback_if_that_is_enough() {
+    let keys = "environment: [DB_HOST=outside.example], healthcheck: { test: [CMD, check], interval: 5s }";
+    let fix = risk(&audit_of_web("start-first", keys, ""), "no-rollback", "s_web")["fix"].clone();
+    assert_eq!(fix["text"], "order: start-first, if it can run twice");
+    assert_eq!(fix["remains"], "no request fails");
+}
+
+#[test]
+fn a_migration_or_a_scheduler_gets_no_second_task() {
+    for keys in ["command: [manage, migrate]", "command: celery beat"] {
+        let audit = audit_of_web("once", keys, "");
+        assert_has(
+            &risk(&audit, "single-replica", "s_web")["why_no_fix"],
+            "nothing shows that it can run twice",
+        );
+        assert!(commands(&audit).iter().all(|line| !line.contains("start-first")), "{keys}");
+    }
+}
+
+#[test]
+fn a_migration_is_not_restarted_without_end() {
+    let migrate =
+        "migrate: { image: app, deploy: { restart_policy: { condition: on-failure, max_attempts: 2 } } }";
+    let audit = audit_of_web("migration", "", migrate);
+    assert_has(&risk(&audit, "not-restarted", "s_migrate")["why_no_fix"], "which a restart would repeat");
 }

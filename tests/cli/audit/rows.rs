@@ -158,3 +158,20 @@ fn survive_takes_the_zones_of_a_dump_from_its_labels() {
     let ran = run(&folder, &["survive", "cluster.yaml", "--zones", "--seeds", "0..1"]);
     assert!(ran.code == 0 && ran.stdout.contains("zone=a"), "{}{}", ran.stdout, ran.stderr);
 }
+
+#[test]
+fn a_row_says_if_no_fix_was_tried_and_if_its_length_is_assumed() {
+    let text = dump(&["m1:a", "w1:a", "w2:a"], &[("web", web(), &["m1", "w1", "w2"])]);
+    let audit = audited(&with_file("simulated", "dump.json", &text), &["dump.json"]);
+    assert_has(&risk(&audit, "stale-route", "web")["why_no_fix"], "No fix tried");
+    let release = risk(&audit, "no-rollback", "web");
+    assert_has(&release["text"], "until someone acts (assumed: the crash loop goes on)");
+    assert_eq!(release["cases"][0]["until_assumed"], true);
+
+    let text = dump(&["m1:a"], &[("web", web(), &["m1"])]);
+    let audit = audited(&with_file("observed", "dump.json", &text), &["dump.json"]);
+    assert_eq!(
+        risk(&audit, "no-rollback", "web")["text"],
+        "If a release is bad, web is down until someone acts."
+    );
+}

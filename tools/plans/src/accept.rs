@@ -73,7 +73,9 @@ impl PlanSet {
     /// If none of them has it.
     pub fn check_services(&self, accepted: &[Acceptance]) -> Result<(), PlanError> {
         let services = self.reports.iter().flat_map(|report| &report.plan.services);
-        let known: Vec<&str> = services.map(|service| service.name.as_str()).collect();
+        let skipped = self.reports.iter().flat_map(|report| &report.skipped_services);
+        let known: Vec<&str> =
+            services.map(|service| &service.name).chain(skipped).map(String::as_str).collect();
         let mut named = accepted.iter().filter_map(|kind| kind.service.as_deref());
         match named.find(|service| !known.contains(service)) {
             Some(unknown) if !self.reports.iter().any(PlanReport::is_refused) => Err(PlanError::Refused {

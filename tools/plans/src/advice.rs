@@ -18,13 +18,14 @@ use sim_core::kernel::SimDuration;
 pub(crate) use self::bad_release::against_bad_release;
 pub(crate) use self::files::Files;
 use self::files::{Edited, Unwritten};
-use self::remedy::{Drafter, Remedy, must_run_once};
+use self::remedy::{Drafter, Remedy};
 use self::search::Impact;
 use self::trial::{Candidate, Goal, Verdict};
 use crate::findings::data::{is_overlap, is_overlap_in_update};
 use crate::findings::{Evidence, Finding, Level, ReportedFinding, full_name, kinds};
 use crate::fix::{AppliedAdvice, FixedFiles};
 use crate::plan::Runs;
+use crate::safety::must_run_once;
 use crate::trial::End;
 use crate::words::full_list;
 
@@ -266,7 +267,7 @@ fn explain_missing_advice(finding: &mut Finding, runs: &Runs<'_>) {
             finding.reasons.push(format!("{}.", mount.why_advice_is_withheld(&name)));
         } else if specs().any(|spec| keeps_data(&runs.prepared.setup, spec)) {
             finding.reasons.push(why("keeps data"));
-        } else if specs().any(|spec| must_run_once(spec)) {
+        } else if specs().any(|spec| must_run_once(spec, &runs.prepared.setup)) {
             finding.reasons.push(why("looks like a program that must run only once"));
         }
     }

@@ -175,6 +175,8 @@ pub struct RiskCase {
     pub seconds: Option<u64>,
     /// What ends any other outage: `repair` of the host or registry, or an `operator`.
     pub until: Option<&'static str>,
+    /// True if the trial ended with a crash loop that is assumed to go on, and did not show that the outage lasts.
+    pub is_until_assumed: bool,
     /// The host names and ports whose requests have failed.
     pub sites: Vec<String>,
     /// All this in one sentence.

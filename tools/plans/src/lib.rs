@@ -25,6 +25,7 @@ mod plan;
 mod question;
 mod reach;
 mod report;
+mod safety;
 mod sarif;
 mod scenario;
 mod text;

@@ -129,7 +129,7 @@ pub struct Basis {
 pub(crate) const NAME_MAX: usize = 63;
 
 /// Requests are simulated in clusters of up to this many nodes. In larger ones they would take minutes.
-const NODES_WITH_REQUESTS: usize = 200;
+pub(crate) const NODES_WITH_REQUESTS: usize = 200;
 
 /// Everything that is needed to try the deployment.
 #[derive(Clone)]

@@ -19,6 +19,8 @@ pub struct PlanReport {
     pub known_images: Vec<String>,
     /// If docker refuses an edited config or secret: what the files would do to the services if it had a new name.
     pub(crate) intended: Vec<ServicePlan>,
+    /// The names of the services of an unchanged stack, which was not simulated.
+    pub(crate) skipped_services: Vec<String>,
     /// The settings with which a service loses no requests if its new image is missing or broken.
     pub(crate) against_bad_release: BTreeMap<String, Vec<Setting>>,
     /// The files with its advice, if they were asked for and any can be written.
@@ -41,6 +43,7 @@ impl PlanReport {
             known_images: Vec::new(),
             fixed: None,
             intended: Vec::new(),
+            skipped_services: Vec::new(),
             against_bad_release: BTreeMap::new(),
             assumptions: Vec::new(),
             requested: None,

@@ -37,7 +37,7 @@ const STABLE_FOR: SimDuration = secs(3);
 /// How long a deployment may make no progress before it counts as stuck, besides the time that its tasks need.
 const STALL_TIMEOUT: SimDuration = secs(60);
 /// The time in which managers detect the nodes that are down from the start.
-const DETECTION_TIME: SimDuration = secs(60);
+pub(crate) const DETECTION_TIME: SimDuration = secs(60);
 
 /// A run of a deployment.
 #[derive(Clone)]

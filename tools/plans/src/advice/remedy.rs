@@ -7,44 +7,14 @@ use scenarios::advice::{
 };
 use scenarios::known_images;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
-use sim_core::model::{HostId, RestartCondition, ServiceSpec, Setup, UpdateOrder};
+use sim_core::model::{HostId, ServiceSpec, Setup, UpdateOrder};
 
 use super::edit::quoted;
 use super::{LABELS, Setting, keys_of};
 use crate::plan::Runs;
+use crate::safety::{Databases, must_run_once};
 use crate::users::{Route, Source, Users};
 use crate::words::key;
-
-/// Words in the name, image or command of a program of which only one may run.
-const SINGLETON_WORDS: [&str; 10] = [
-    "beat",
-    "celerybeat",
-    "cron",
-    "crond",
-    "cronjob",
-    "scheduler",
-    "migrate",
-    "migration",
-    "migrations",
-    "ofelia",
-];
-/// Words in the name of a variable or secret, or in a URL, that point to a database.
-const DATABASE_WORDS: [&str; 14] = [
-    "db",
-    "database",
-    "datasource",
-    "dsn",
-    "jdbc",
-    "sql",
-    "mysql",
-    "mariadb",
-    "postgres",
-    "postgresql",
-    "pghost",
-    "mongo",
-    "mongodb",
-    "connectionstrings",
-];
 
 /// Rules that are applied to a service together.
 #[derive(Clone)]
@@ -161,6 +131,7 @@ pub(super) struct Drafter<'a> {
     /// One copy of the cluster for all drafts, since it may be large.
     setup: RefCell<Option<Setup>>,
     sources: Vec<Source>,
+    databases: Databases<'a>,
     /// The deployment without its objects.
     empty: StackDeploy,
 }
@@ -171,7 +142,9 @@ impl<'a> Drafter<'a> {
         let sources = Users::of(&deploy.stack, &deploy.services.iter().collect::<Vec<_>>(), setup).sources;
         let empty =
             StackDeploy { services: Vec::new(), networks: Vec::new(), files: Vec::new(), ..deploy.clone() };
-        Drafter { runs, setup: RefCell::new(None), sources, empty }
+        let existing = setup.initial.existing.services.iter().map(|service| &service.create);
+        let databases = Databases::of(deploy.services.iter().chain(existing), setup, &runs.prepared.unknown);
+        Drafter { runs, setup: RefCell::new(None), sources, databases, empty }
     }
 
     fn create(&self, service: &str) -> Option<&'a ServiceCreate> {
@@ -194,9 +167,9 @@ impl<'a> Drafter<'a> {
         let is_worth_trying = |rule: &&Rule| {
             let is_for_outage = rule.symptom == Some(Symptom::Outage);
             let is_safe = if rule.data_risk == DataRisk::Concurrency {
-                !must_run_once(spec)
+                !must_run_once(spec, setup)
             } else if rule.data_risk == DataRisk::Downgrade {
-                !self.may_migrate_data(create)
+                !self.databases.may_be_migrated_by(create)
             } else if sets(rule, ServiceOption::HealthTest) {
                 // Settings without a test are those of a check in the image.
                 spec.task.container.health.is_none() && (starts_slowly || symptom == Symptom::BadRelease)
@@ -213,20 +186,6 @@ impl<'a> Drafter<'a> {
         let mut rules = self.rules(service, Symptom::Unschedulable);
         rules.retain(|rule| sets(rule, ServiceOption::UpdateOrder));
         self.remedy(service, &[*rules.first()?])
-    }
-
-    /// True if a service may use a database, whose schema a new version can change.
-    fn may_migrate_data(&self, create: &ServiceCreate) -> bool {
-        let (prepared, container) = (self.runs.prepared, &create.spec.task.container);
-        let is_near = |other: &&ServiceCreate| {
-            other.networks.iter().any(|one| create.networks.iter().any(|own| own.network == one.network))
-        };
-        let existing = prepared.setup.initial.existing.services.iter().map(|service| &service.create);
-        let mut neighbours = prepared.deploy.services.iter().chain(existing).filter(is_near);
-        let files = container.secrets.iter().chain(&container.configs).map(|file| &file.name);
-        let mut texts = container.env.iter().chain(files).chain(&container.args);
-        neighbours.any(|other| keeps_data(&prepared.setup, &other.spec))
-            || texts.any(|text| has_word(text, &DATABASE_WORDS) || prepared.unknown.is_in(text))
     }
 
     fn routes(&self, service: &str) -> impl Iterator<Item = &Route> {
@@ -300,20 +259,4 @@ fn use_known_check(step: &mut Step, spec: &mut ServiceSpec) {
     if let Some(health) = &mut Arc::make_mut(&mut spec.task).container.health {
         health.test = vec!["CMD-SHELL".to_owned(), command.to_owned()];
     }
-}
-
-/// True for jobs, one-shots, and what looks like a scheduler or a migration.
-pub(super) fn must_run_once(spec: &ServiceSpec) -> bool {
-    let container = &spec.task.container;
-    let mut texts = [&container.image].into_iter().chain(&container.command).chain(&container.args);
-    let stack = spec.annotations.labels.get(stacks::STACK_LABEL).map_or("", String::as_str);
-    spec.mode.is_job()
-        || spec.task.restart.is_some_and(|policy| policy.condition == RestartCondition::None)
-        || has_word(key(stack, &spec.annotations.name), &SINGLETON_WORDS)
-        || texts.any(|text| has_word(text, &SINGLETON_WORDS))
-}
-
-fn has_word(text: &str, words: &[&str]) -> bool {
-    let mut parts = text.split(|c: char| !c.is_ascii_alphabetic());
-    parts.any(|part| words.iter().any(|word| part.eq_ignore_ascii_case(word)))
 }

@@ -18,6 +18,8 @@ pub(super) struct Fix {
     pub(super) promoted: Vec<String>,
     /// The worst that remains.
     pub(super) remains: Option<Harm>,
+    /// True if that is a crash loop which is assumed to go on.
+    pub(super) is_assumed_to_last: bool,
 }
 
 impl Fix {
@@ -28,8 +30,8 @@ impl Fix {
     }
 }
 
-/// Tries the remedy of a row. `all` are the cases without any remedy. Returns the part of the row that it helps and the
-/// rest, and the number of trials.
+/// Tries the remedy of a row. `all` are the cases without any remedy. Returns the parts of the row that it helps, does
+/// not help and has no command for, and the number of trials.
 pub(super) fn tried(trials: &Trials<'_>, all: &[Case], row: Row) -> (Vec<Row>, usize) {
     let (model, is_for_swarm) = (trials.model, row.remedy == Remedy::Promote);
     let (fix, own_events) = candidate(trials, all, &row);
@@ -93,9 +95,21 @@ pub(super) fn tried(trials: &Trials<'_>, all: &[Case], row: Row) -> (Vec<Row>, u
         subjects.into_iter().filter_map(|name| remains(name.as_ref()).map(|harm| (name, harm))).collect();
     let (fixed, open): (Vec<Case>, Vec<Case>) =
         row.cases.iter().cloned().partition(|case| helped.contains_key(&subject(case)));
-    let mut fix = Fix { remains: helped.values().copied().max().flatten(), ..fix.clone() };
+    let has_command =
+        |name: &String| fix.changes.iter().any(|own| own.service == *name && own.command().is_some());
+    let (failed, untried): (Vec<Case>, Vec<Case>) =
+        open.into_iter().partition(|case| subject(case).as_ref().is_none_or(has_command));
+    let remains = helped.values().copied().max().flatten();
+    let is_assumed_to_last = after.iter().any(|case| {
+        case.is_assumed_to_last && Some(case.harm) == remains && helped.contains_key(&subject(case))
+    });
+    let mut fix = Fix { remains, is_assumed_to_last, ..fix.clone() };
     fix.changes.retain(|change| is_for_swarm || helped.contains_key(&Some(change.service.clone())));
-    let parts = [Row { cases: fixed, fix: Some(fix), ..row.clone() }, Row { cases: open, ..row.clone() }];
+    let parts = [
+        Row { cases: fixed, fix: Some(fix), is_tried: true, ..row.clone() },
+        Row { cases: failed, is_tried: true, ..row.clone() },
+        Row { cases: untried, ..row.clone() },
+    ];
     (parts.into_iter().filter(|row| !row.cases.is_empty()).collect(), events.len() + 1)
 }
 
@@ -141,5 +155,9 @@ fn promotion(trials: &Trials<'_>, all: &[Case], events: &BTreeSet<usize>) -> Opt
             changes.extend(Remedy::Pin.change(model, name, event));
         }
     }
-    Some(Fix { changes, promoted: workers.iter().map(|host| host.argument.clone()).collect(), remains: None })
+    Some(Fix {
+        changes,
+        promoted: workers.iter().map(|host| host.argument.clone()).collect(),
+        ..Fix::default()
+    })
 }

@@ -111,6 +111,8 @@ pub(super) struct Case {
     pub(super) event: usize,
     pub(super) service: Option<String>,
     pub(super) harm: Harm,
+    /// True if the harm lasts only because a crash loop is assumed to go on: in the trial, it paused or ended.
+    pub(super) is_assumed_to_last: bool,
     pub(super) cause: Cause,
     pub(super) proof: Proof,
     /// The sites whose requests fail.
@@ -132,6 +134,7 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
         event: index,
         service: service.cloned(),
         harm,
+        is_assumed_to_last: false,
         cause,
         proof,
         sites: Vec::new(),
@@ -165,15 +168,17 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
             (Some(requests), Some(tasks)) if tasks.0.class() > requests.0.class() => Some(tasks),
             (requests, tasks) => requests.or(tasks),
         };
-        let Some((harm, proof)) = worst else { continue };
+        let Some((observed, proof)) = worst else { continue };
         let waits_for_host =
             outcome.pending.contains(name) || service.eligible.iter().all(|host| event.hosts.contains(host));
         // A program that is restarted again and again gets requests each time, unless a health check keeps them away.
         let is_looping = event.kind == Kind::BrokenImage
             && !outcome.rolled_back.contains(&service.id)
             && service.spec.task.container.health.is_none();
-        let harm = match harm {
-            Harm::Errors(Length::Seconds(seconds)) if is_looping && seconds > LAST_SECONDS as u64 => {
+        let harm = match observed {
+            Harm::Errors(Length::Seconds(seconds))
+                if is_looping && service.retries_forever() && seconds > LAST_SECONDS as u64 =>
+            {
                 Harm::Errors(Length::Forever)
             }
             // No old task is left, and the new ones only take turns.
@@ -193,8 +198,10 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
             | Harm::NoQuorum
             | Harm::TwoWriters
             | Harm::DataLost
-            | Harm::DataDamaged => harm,
+            | Harm::DataDamaged => observed,
         };
+        let is_assumed_to_last =
+            harm != observed && matches!(harm, Harm::Down(Length::Forever) | Harm::Errors(Length::Forever));
         let is_short = matches!(harm, Harm::Down(Length::Seconds(_)) | Harm::Errors(Length::Seconds(_)));
         // An update is what plans are for, and no setting keeps a service up while all hosts are off.
         let is_expected = event.kind == Kind::Update || event.kind == Kind::ColdStart && is_short;
@@ -202,6 +209,7 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
             let cause = cause(name, service, harm, event, outcome);
             let sites = sites.iter().filter(|(_, outage)| outage.harm.class() == harm.class());
             cases.push(Case {
+                is_assumed_to_last,
                 sites: sites.map(|(site, _)| *site).collect(),
                 ..case(Some(name), harm, cause, proof)
             });

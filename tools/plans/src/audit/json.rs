@@ -53,6 +53,7 @@ fn case(case: &RiskCase) -> Value {
         "harm": case.harm,
         "lasts": case.seconds.map(|seconds| seconds * 1_000_000_000),
         "until": case.until,
+        "until_assumed": case.is_until_assumed,
         "sites": case.sites,
         "text": case.text,
     })

@@ -7,8 +7,8 @@ use scenarios::advice::keeps_data;
 use scenarios::cluster::secs;
 use scenarios::known_images::{self, ImagesFile};
 use sim_core::kernel::SimTime;
-use sim_core::model::command::{STACK_LABEL, ServiceCreate};
-use sim_core::model::setup::{RequestUrl, SecondWriter, SwarmPart, image_name};
+use sim_core::model::command::ServiceCreate;
+use sim_core::model::setup::{RequestUrl, SecondWriter, SwarmPart};
 use sim_core::model::{
     Availability, FailureAction, HostId, Labels, NodeState, PublishMode, RestartCondition, ServiceId,
     ServiceSpec, Setup, Storage, TaskState, UpdateOrder, constraint,
@@ -21,19 +21,11 @@ use super::trial::{self, Base};
 use crate::data_nodes;
 use crate::findings::{Finding, Level};
 use crate::plan::runs_once;
-use crate::question::PlanError;
+use crate::question::{NODES_WITH_REQUESTS, PlanError};
 use crate::reach;
+use crate::safety::{Databases, is_migration, must_run_once};
+use crate::trial::DETECTION_TIME;
 use crate::users::{Users, Way, label_proxy};
-
-/// Requests are simulated in clusters of up to this many nodes.
-pub(super) const NODES_WITH_REQUESTS: usize = 200;
-/// The seconds in which managers detect the nodes that are down from the start.
-const DETECTION_TIME: u64 = 60;
-/// Parts of the names of images and services whose program keeps state in memory or runs on a schedule.
-const SINGLE_WORDS: [&str; 15] = [
-    "redis", "valkey", "cache", "mq", "kafka", "nats", "sql", "postgres", "mongo", "maria", "elastic",
-    "etcd", "cron", "beat", "schedul",
-];
 
 pub(super) struct Model {
     pub(super) input: Input,
@@ -93,8 +85,12 @@ pub(super) struct Service {
     pub(super) unclear_data: Option<String>,
     /// True if its image is a database or the like, whose data is never meant to be lost.
     pub(super) is_database: bool,
-    /// True if its name, image or mounts suggest that two of its tasks would get in each other's way.
-    pub(super) runs_once: bool,
+    /// True if two of its tasks may get in each other's way.
+    pub(super) must_run_once: bool,
+    /// True if it looks as if it migrates a database when it starts.
+    pub(super) is_migration: bool,
+    /// True if a new version may migrate data, its own or that of a database.
+    pub(super) may_migrate_data: bool,
     /// True if requests from outside go to it or through it.
     pub(super) has_users: bool,
     /// The services that name it in their environment.
@@ -145,6 +141,12 @@ impl Service {
         ports.any(|port| port.publish_mode == PublishMode::Host)
     }
 
+    /// True if a task that fails is replaced, however often that happens.
+    pub(super) fn retries_forever(&self) -> bool {
+        let mut policy = self.spec.task.restart.iter();
+        policy.all(|policy| policy.condition != RestartCondition::None && policy.max_attempts == 0)
+    }
+
     pub(super) fn is_always_restarted(&self) -> bool {
         let mut policy = self.spec.task.restart.iter();
         policy.all(|policy| policy.condition == RestartCondition::Any && policy.max_attempts == 0)
@@ -170,7 +172,7 @@ impl Model {
         let setup = Arc::new(setup);
         let mut cluster = Cluster::new(Arc::clone(&setup), 0, Keep::Nothing);
         cluster.omit_learned_backends();
-        cluster.run_for(secs(if start.timeline.is_empty() { 1 } else { DETECTION_TIME }));
+        cluster.run_for(if start.timeline.is_empty() { secs(1) } else { DETECTION_TIME });
         trial::bring_up(&mut cluster);
         cluster.run_for(secs(delay + 1));
         let leader = cluster.leader().map(str::to_owned);
@@ -215,6 +217,7 @@ impl Model {
             model.keep_answering_sites();
         }
         model.find_users(&cluster, &whole);
+        model.apply_safety_rules(&whole);
         model.find_dead(&cluster);
         model.find_unclear_data();
         model.sites.retain(|_| !is_large);
@@ -275,6 +278,17 @@ help: "jobs, one-time tasks and services without replicas are left out; `swarm-s
             let is_done = tasks.is_empty() || tasks.iter().any(|task| task.state == TaskState::Complete);
             service.is_judged = lasts && is_own && trial::running(cluster, service.id) > 0;
             self.idle.extend((lasts && is_own && !is_done && !service.is_judged).then(|| name.clone()));
+        }
+    }
+
+    /// Finds out what must not be advised for each service. `whole` has the values of variables and commands.
+    fn apply_safety_rules(&mut self, whole: &Setup) {
+        let databases = Databases::of(creates(whole), &self.setup, &self.input.unknown);
+        for create in creates(whole) {
+            let Some(service) = self.services.get_mut(&create.spec.annotations.name) else { continue };
+            service.must_run_once = must_run_once(&create.spec, &self.setup);
+            service.is_migration = is_migration(&create.spec);
+            service.may_migrate_data = databases.may_be_migrated_by(create);
         }
     }
 
@@ -378,10 +392,6 @@ fn services(cluster: &Cluster, setup: &Setup) -> BTreeMap<String, Service> {
         let is_proxy = label_proxy(spec, setup).is_some();
         let known = known_images::of_reference(&container.image).map(|known| known.name());
         let second_writer = setup.extensions().data_of(&container.image).and_then(|data| data.second_writer);
-        let own_name =
-            crate::words::key(spec.annotations.labels.get(STACK_LABEL).map_or("", String::as_str), name);
-        let words = format!("{own_name} {}", image_name(&container.image)).to_lowercase();
-        let has_socket = container.mounts.iter().any(|mount| mount.source.ends_with("docker.sock"));
         let (hosts, eligible): (_, Vec<String>) =
             (trial::hosts_of(cluster, name), eligible.map(|node| name_of(node.host)).collect());
         let is_local = |storage| matches!(storage, Storage::NamedVolume | Storage::HostPath);
@@ -399,7 +409,9 @@ fn services(cluster: &Cluster, setup: &Setup) -> BTreeMap<String, Service> {
             has_data: keeps_data(setup, spec),
             is_database: second_writer.is_some_and(|writer| writer != SecondWriter::Shares)
                 && !matches!(known, Some("redis" | "valkey")),
-            runs_once: !is_proxy && (has_socket || SINGLE_WORDS.iter().any(|word| words.contains(word))),
+            must_run_once: true,
+            is_migration: true,
+            may_migrate_data: true,
             has_users: false,
             callers: BTreeSet::new(),
             is_noticed: false,

@@ -8,6 +8,7 @@ use sim_core::model::{Availability, ServiceMode, UpdateOrder};
 use super::events::{Event, Kind, update_line};
 use super::harm::{Case, Cause};
 use super::model::{Host, Model, Service};
+use crate::safety::has_engine_socket;
 
 /// The most managers that are advised.
 const MANAGERS_MAX: usize = 7;
@@ -52,6 +53,8 @@ pub(super) enum Remedy {
     Rollback,
     /// A rollback, and `start-first`.
     RollbackStartFirst,
+    /// Only `start-first`, where a rollback is not safe.
+    StartFirst,
     Withheld(Reason),
 }
 
@@ -65,6 +68,8 @@ pub(super) enum Reason {
     DataPerReplica,
     /// It may be a scheduler or the like, which must not run twice.
     MayRunOnce,
+    /// It looks like a migration, which must not be repeated.
+    IsMigration,
     /// It mounts files or devices of its node.
     NeedsItsNode,
     /// Any update may replace its task, and its data would go with that.
@@ -108,6 +113,9 @@ impl Remedy {
             Cause::StartFirst => Remedy::StopFirst,
             Cause::HostPort if is_single => Remedy::Pin,
             Cause::NoQuorum => Remedy::Promote,
+            Cause::NotRestarted if service.is_migration && !service.has_users => {
+                Remedy::Withheld(Reason::IsMigration)
+            }
             Cause::NotRestarted if service.can_leave_data => single(Remedy::Restart),
             Cause::NotRestarted => Remedy::Restart,
             Cause::Tied if model.hosts.len() == 1 => Remedy::Withheld(Reason::NoneKnown),
@@ -121,8 +129,14 @@ impl Remedy {
             }
             Cause::Together if service.has_data => Remedy::Withheld(Reason::HasData),
             Cause::Together => Remedy::Spread,
-            Cause::NoRollback | Cause::SlowRollback if can_start_first => Remedy::RollbackStartFirst,
-            Cause::NoRollback if service.has_data => Remedy::Withheld(Reason::MayMigrateData),
+            Cause::NoRollback | Cause::SlowRollback if can_start_first => {
+                if service.may_migrate_data {
+                    Remedy::StartFirst
+                } else {
+                    Remedy::RollbackStartFirst
+                }
+            }
+            Cause::NoRollback if service.may_migrate_data => Remedy::Withheld(Reason::MayMigrateData),
             Cause::NoRollback => Remedy::Rollback,
             Cause::SlowRollback => more_tasks(Remedy::Withheld(Reason::NoneKnown)),
             Cause::SharedByReplicas => Remedy::Withheld(Reason::DataPerReplica),
@@ -194,6 +208,7 @@ impl Remedy {
                 "--update-failure-action rollback --update-order start-first --rollback-order start-first"
                     .to_owned()
             }
+            Remedy::StartFirst => "--update-order start-first --rollback-order start-first".to_owned(),
             Remedy::Promote | Remedy::Withheld(_) => return None,
         };
         let order = (self == Remedy::StopFirst || self.adds_stop_first(service)).then_some(STOP_FIRST);
@@ -262,7 +277,7 @@ impl Service {
     /// Why two of its tasks should not run at once, if they do not already.
     fn why_not_twice(&self) -> Option<Reason> {
         let serves = self.is_proxy || self.has_users || !self.callers.is_empty() || self.hosts.len() > 1;
-        match (self.has_data, serves && !self.runs_once) {
+        match (self.has_data, serves && !self.must_run_once) {
             (true, _) => Some(Reason::HasData),
             (false, false) => Some(Reason::MayRunOnce),
             (false, true) => None,
@@ -285,8 +300,6 @@ impl Service {
             ["node.role", "node.platform"].iter().any(|key| text.trim_start().starts_with(key))
         };
         let (kept, dropped): (Vec<&String>, Vec<&String>) = texts.partition(is_general);
-        let has_socket =
-            self.spec.task.container.mounts.iter().any(|mount| mount.source.ends_with("docker.sock"));
-        (dropped, has_socket && kept.iter().all(|text| !text.contains("node.role")))
+        (dropped, has_engine_socket(&self.spec) && kept.iter().all(|text| !text.contains("node.role")))
     }
 }

@@ -35,6 +35,8 @@ pub(super) struct Row {
     /// The worst first.
     pub(super) cases: Vec<Case>,
     pub(super) fix: Option<Fix>,
+    /// True if its remedy was simulated for each of its services.
+    pub(super) is_tried: bool,
     /// The same outage while the registry is away, if it has the same remedy.
     pub(super) without_registry: Option<Box<Row>>,
 }
@@ -162,6 +164,7 @@ fn merged(trials: &Trials<'_>, all: &[Case]) -> Vec<Row> {
             rests_on_assumption,
             cases: Vec::new(),
             fix: None,
+            is_tried: false,
             without_registry: None,
         };
         rows.entry((family, cause, remedy, rests_on_assumption, kind))
@@ -196,7 +199,8 @@ fn joined(trials: &Trials<'_>, rows: Vec<Row>) -> Vec<Row> {
     let lacks_registry = |known: &Row, row: &Row| {
         let is_known = |case: &Case| known.cases.iter().any(|own| own.service == case.service);
         (known.cause, row.cause) == (Cause::SingleReplica, Cause::NoImage)
-            && (known.remedy, known.fix.is_some()) == (row.remedy, row.fix.is_some())
+            && (known.remedy, known.is_tried, known.fix.is_some())
+                == (row.remedy, row.is_tried, row.fix.is_some())
             && known.without_registry.is_none()
             && row.cases.iter().all(is_known)
     };

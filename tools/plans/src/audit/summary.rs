@@ -9,13 +9,14 @@ use sim_core::model::ServiceSpec;
 use super::events::{Event, Kind};
 use super::fix::Fix;
 use super::harm::{self, Case, Harm, Length};
-use super::model::{Model, NODES_WITH_REQUESTS};
+use super::model::Model;
 use super::rows::{self, Row};
 use super::trial::{self, PATIENCE, RATE};
 use super::wording::{self, Wording};
 use super::{Audit, Risk, RiskCase, RiskFix, Trials, scenario};
 use crate::findings::Level;
 use crate::inputs::shown;
+use crate::question::NODES_WITH_REQUESTS;
 use crate::words::{key, list, plain, span};
 
 /// The most unknown values that the caveats name.
@@ -175,6 +176,7 @@ fn case(trials: &Trials<'_>, case: &Case, text: String) -> RiskCase {
         harm,
         seconds,
         until,
+        is_until_assumed: case.is_assumed_to_last,
         sites: case.sites.iter().map(|site| model.sites[*site].name()).collect(),
         text,
     }
@@ -290,7 +292,7 @@ fn unchecked_data(model: &Model) -> Option<String> {
         let image = &service.spec.task.container.image;
         known_images::of_reference(image).is_none() && model.setup.extensions().data_of(image).is_none()
     });
-    unchecked.sort_by_key(|(_, service)| !service.runs_once);
+    unchecked.sort_by_key(|(_, service)| !service.must_run_once);
     let names: Vec<&String> = unchecked.into_iter().map(|(name, _)| name).collect();
     (!names.is_empty()).then(|| format!("Not checked for data (unknown image, no volume): {}.", list(&names)))
 }

@@ -13,6 +13,9 @@ use super::model::Model;
 use super::rows::{Family, Row};
 use crate::words::{list, span};
 
+/// What follows a length that no trial has shown.
+const LOOP_ASSUMED: &str = " (assumed: the crash loop goes on)";
+
 /// Puts a row into words.
 pub(super) struct Wording<'a> {
     model: &'a Model,
@@ -221,6 +224,9 @@ impl<'a> Wording<'a> {
         match length {
             Length::Seconds(seconds) if !is_uniform => {
                 format!("for up to {}", span(SimDuration::from_secs(seconds)))
+            }
+            Length::Forever if self.row.cases.iter().any(|case| case.is_assumed_to_last) => {
+                how_long(length, event) + LOOP_ASSUMED
             }
             Length::Seconds(_) | Length::UntilRepair | Length::Forever => how_long(length, event),
         }

@@ -11,7 +11,7 @@ use crate::plan::Plan;
 use crate::question::{Basis, PlanError, Prepared, Question, Target};
 use crate::report::PlanReport;
 use crate::unknown::Unknown;
-use crate::words::plain;
+use crate::words::{key, plain};
 
 /// How many lines of docker's message a finding has.
 const LINES_MAX: usize = 4;
@@ -119,7 +119,11 @@ pub(crate) fn unchanged(question: &Question<'_>, inputs: &Inputs, prepared: &Pre
         question.files.iter().map(|file| &file.contents).eq(question.was.iter().map(|file| &file.contents));
     let is_same =
         has_same_text && StackDeploy { prune: prepared.deploy.prune, ..was.clone() } == prepared.deploy;
-    is_same.then(|| without_runs(question, was.stack.clone()))
+    let names = was.services.iter().map(|create| key(&was.stack, &create.spec.annotations.name).to_owned());
+    is_same.then(|| PlanReport {
+        skipped_services: names.collect(),
+        ..without_runs(question, was.stack.clone())
+    })
 }
 
 fn without_runs(question: &Question<'_>, stack: String) -> PlanReport {

@@ -226,9 +226,18 @@ fn a_line_with_a_secret_is_edited_but_not_shown() {
 
 #[test]
 fn nothing_overlaps_that_must_run_once_or_gets_no_requests() {
-    let once = ["    command: celery beat\n", "    deploy: {restart_policy: {condition: none}}\n"];
+    assert_eq!(Release::of(&[WEB]).advice().0, ["deploy.update_config.order"]);
+    let once = [
+        "    command: celery beat\n",
+        "    deploy: {restart_policy: {condition: none}}\n",
+        "    volumes: ['/var/run/docker.sock:/var/run/docker.sock']\n",
+    ];
     let stacks = once.iter().map(|keys| format!("{WEB}{keys}"));
-    for stack in stacks.chain([WEB.replace("    ports: ['80:80']\n", ""), WEB.replace("shop/web", "redis")]) {
+    for stack in stacks.chain([
+        WEB.replace("    ports: ['80:80']\n", ""),
+        WEB.replace("shop/web", "redis"),
+        WEB.replace("shop/web", "shop/dbmigrator"),
+    ]) {
         let settings = Release::of(&[&stack]).advice().0;
         assert!(settings.iter().all(|path| path.starts_with("healthcheck")), "{stack}: {settings:?}");
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use reports::counted;
 use sim_core::kernel::SimDuration;
 
-use super::{Wording, how_long};
+use super::{LOOP_ASSUMED, Wording, how_long};
 use crate::audit::fix::Fix;
 use crate::audit::harm::{Cause, Harm, Length};
 use crate::audit::model::Service;
@@ -12,6 +12,8 @@ use crate::audit::remedy::{Reason, Remedy};
 use crate::audit::rows::Family;
 use crate::data_nodes::CHECK_COPIES;
 use crate::words::{list, span};
+
+const NONE_KNOWN: &str = "No fix tried: the audit knows no safe one for this.";
 
 impl Wording<'_> {
     /// The services of the row that meet a condition.
@@ -109,6 +111,7 @@ impl Wording<'_> {
                     "failure_action: rollback and order: start-first, if {it} can run twice and no release migrates a database"
                 )
             }
+            Remedy::StartFirst => format!("order: start-first, if {it} can run twice"),
             Remedy::Withheld(_) => String::new(),
         }
     }
@@ -125,6 +128,7 @@ impl Wording<'_> {
         };
         let time = |length| match length {
             Length::Seconds(seconds) => format!("for up to {}", span(SimDuration::from_secs(seconds))),
+            Length::Forever if fix.is_assumed_to_last => how_long(length, event) + LOOP_ASSUMED,
             Length::UntilRepair | Length::Forever => how_long(length, event),
         };
         let had_requests = self.services.iter().all(|(name, _)| {
@@ -141,11 +145,23 @@ impl Wording<'_> {
 
     pub(in crate::audit) fn why_no_fix(&self) -> String {
         let (it, has) = (self.form("it", "they"), self.form("it has", "they have"));
+        let no_rollback = || {
+            let data = match self.those(|service| !service.has_data).is_empty() {
+                true => format!("{has} data"),
+                false => format!("{it} may use a database"),
+            };
+            format!(
+                "{data} that a new version may migrate, so a rollback is not advised. Try releases on a copy."
+            )
+        };
+        let failure = || match self.row.is_tried {
+            true => format!("No fix found. This did not help, or harmed data: {}.", self.remedy(None)),
+            false => NONE_KNOWN.to_owned(),
+        };
         match self.row.remedy {
-            Remedy::Withheld(Reason::HasData) => format!("No safe fix: {has} data, so only a replicated set-up of the program helps."),
-            Remedy::Withheld(Reason::MayMigrateData) => {
-                format!("No safe fix: {has} data that a new version may migrate, so a rollback is not advised. Try releases on a copy.")
-            }
+            Remedy::Withheld(Reason::HasData) => format!("No fix tried: {has} data, so a second task needs a replicated set-up of the program."),
+            Remedy::Withheld(Reason::MayMigrateData) => format!("No fix tried: {}", no_rollback()),
+            Remedy::Withheld(Reason::IsMigration) => format!("No fix tried: {it} may run a migration, which a restart would repeat."),
             Remedy::Withheld(Reason::DataPerReplica) => {
                 "No fix tried: Swarm cannot pin single replicas. Give each a pinned service and a volume of its own.".to_owned()
             }
@@ -159,10 +175,12 @@ impl Wording<'_> {
                 let order = self.with_stop_first(&self.those(Service::overlaps_on_data));
                 format!("No command, because {}. {CHECK_COPIES}, and pin {} to that node{order}.", list(&histories), self.form("it", "each"))
             }
-            Remedy::Withheld(Reason::NoneKnown) => "No fix found.".to_owned(),
-            Remedy::Promote => "No fix found: no promotion of a worker keeps the quorum safely.".to_owned(),
+            Remedy::Withheld(Reason::NoneKnown) => NONE_KNOWN.to_owned(),
+            Remedy::Promote if self.row.is_tried => "No fix found. Promoting workers did not keep the quorum, or harmed data.".to_owned(),
+            Remedy::Promote => "No fix tried: no workers can be promoted safely so that the quorum holds.".to_owned(),
             Remedy::Volume | Remedy::Hostname => format!("Not confirmed by a trial: {}.", self.remedy(None)),
-            Remedy::Pin | Remedy::StopFirst | Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread | Remedy::Restart | Remedy::Rollback | Remedy::RollbackStartFirst => format!("No fix found. This did not help, or harmed data: {}.", self.remedy(None)),
+            Remedy::StartFirst if self.row.cause == Cause::NoRollback && self.row.is_tried => format!("No fix found: start-first did not help, and {}", no_rollback()),
+            Remedy::Pin | Remedy::StopFirst | Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread | Remedy::Restart | Remedy::Rollback | Remedy::RollbackStartFirst | Remedy::StartFirst => failure(),
         }
     }
 }
