@@ -344,6 +344,33 @@ fn a_refusal_quotes_neither_variables_nor_env_files() {
 }
 
 #[test]
+fn a_refusal_hides_the_line_of_an_env_file_and_not_its_name() {
+    let stack = r#"services: {web: {image: web, env_file: "a [b] 'c'.env"}}"#;
+    let project = Project::new("env-line", &[("stack.yml", stack), ("a [b] 'c'.env", "=hunter2")]);
+    says(&project.plan("stack.yml"), "(a [b] 'c'.env): no variable name on line (hidden).");
+}
+
+#[test]
+fn only_a_limit_of_this_program_is_an_error_instead_of_a_refusal() {
+    let deep = format!("x-a: {}{}", "[".repeat(300), "]".repeat(300));
+    let words = "services: {web: {image: web, 'the maximum number of hosts is 65534': 1}}";
+    let secrets: String = (0..9).map(|number| format!("s{number}: {{file: big}}, ")).collect();
+    let many = format!("{WEB}secrets: {{{secrets}}}");
+    let big = "x".repeat(15 << 20);
+    let project = Project::new("limits", &[]);
+    project.write(&[("deep.yml", &deep), ("words.yml", words), ("many.yml", &many), ("big", &big)]);
+    for (file, code, part) in [
+        ("deep.yml", 2, "exceeded max depth"),
+        ("many.yml", 2, "the maximum total size"),
+        ("words.yml", 1, "Docker refuses words.yml"),
+    ] {
+        let ran = project.plan(file);
+        says(&ran, part);
+        assert_eq!(ran.code, code, "{file}");
+    }
+}
+
+#[test]
 fn several_stacks_have_names_of_their_own_and_do_not_stop_each_other() {
     let port = |port| format!("services: {{web: {{image: 'web:1', ports: ['{port}:80']}}}}");
     let files = ["eu/shop/compose.yml", "us/shop/compose.yml", "wiki.compose.yaml", "bad.yml"];

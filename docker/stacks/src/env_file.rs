@@ -2,16 +2,23 @@
 use std::collections::BTreeMap;
 
 use crate::client::{Client, FileError};
+use crate::error::ErrorDetail;
 
 /// The maximum line length.
 const LINE_MAX: usize = 64 << 10;
 
-/// Reads the file at an absolute path. The error is that of the client.
-pub(crate) fn read(path: &str, client: &Client<'_>) -> Result<BTreeMap<String, Option<String>>, String> {
-    let invalid = |problem: String| format!("invalid env file ({path}): {problem}");
+/// The message of the client, and what it quotes.
+type Invalid = (String, Option<ErrorDetail>);
+
+/// Reads the file at an absolute path.
+pub(crate) fn read(path: &str, client: &Client<'_>) -> Result<BTreeMap<String, Option<String>>, Invalid> {
+    let invalid = |problem: String| (format!("invalid env file ({path}): {problem}"), None);
+    let quoting = |before: &str, quotation: String, after: &str| {
+        (invalid(format!("{before} {quotation}{after}")).0, Some(ErrorDetail::Quotation(quotation)))
+    };
     let bytes = client.read(path).map_err(|error| match error {
         FileError::IsFolder => invalid(error.message(path)),
-        FileError::NotFound | FileError::Other(_) => error.message(path),
+        FileError::NotFound | FileError::Other(_) => (error.message(path), None),
     })?;
     let lines = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(&bytes).split(|byte| *byte == b'\n');
     let mut variables = BTreeMap::new();
@@ -21,7 +28,11 @@ pub(crate) fn read(path: &str, client: &Client<'_>) -> Result<BTreeMap<String, O
         }
         let Ok(text) = std::str::from_utf8(line) else {
             let bytes: Vec<String> = line.iter().map(u8::to_string).collect();
-            return Err(invalid(format!("invalid utf8 bytes at line {}: [{}]", index + 1, bytes.join(" "))));
+            return Err(quoting(
+                &format!("invalid utf8 bytes at line {}:", index + 1),
+                format!("[{}]", bytes.join(" ")),
+                "",
+            ));
         };
         let text = text.strip_suffix('\r').unwrap_or(text).trim_start();
         if text.is_empty() || text.starts_with('#') {
@@ -29,10 +40,10 @@ pub(crate) fn read(path: &str, client: &Client<'_>) -> Result<BTreeMap<String, O
         }
         let (name, value) = text.split_once('=').map_or((text, None), |(name, value)| (name, Some(value)));
         if name.is_empty() {
-            return Err(invalid(format!("no variable name on line '{text}'")));
+            return Err(quoting("no variable name on line", format!("'{text}'"), ""));
         }
         if name.contains([' ', '\t']) {
-            return Err(invalid(format!("variable '{name}' contains whitespaces")));
+            return Err(quoting("variable", format!("'{name}'"), " contains whitespaces"));
         }
         // A name without a value takes that of the client, and is left out if the client has none.
         if let Some(value) = value.map(str::to_owned).or_else(|| client.variable(name)) {
@@ -50,6 +61,7 @@ mod tests {
         let variables = BTreeMap::from([("HOME".to_owned(), "/root".to_owned())]);
         let files = |_: &str| Ok(text.as_bytes().to_vec());
         read("/e", &Client { folder: "/".to_owned(), variables, files: &files })
+            .map_err(|(message, _)| message)
     }
 
     #[test]

@@ -1,6 +1,8 @@
 //! Errors in stack files: what the docker client says, where the mistake is, and how to fix it.
 use std::fmt;
 
+use crate::limits::Exceeded;
+
 /// An error in a stack file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StackError {
@@ -12,6 +14,38 @@ pub struct StackError {
     pub at: Option<Box<Location>>,
     /// How to fix it; empty if the message says enough.
     pub help: String,
+}
+
+/// An error in a stack file, with what programs need to know about its message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct DetailedError {
+    /// The error.
+    pub error: StackError,
+    /// None for most errors.
+    pub detail: Option<ErrorDetail>,
+}
+
+/// What the message of an error means or contains.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ErrorDetail {
+    /// The input is above a limit of this program, which says nothing about docker.
+    Limit(Exceeded),
+    /// This passage of the message quotes a line of an env file, or a value that cannot be interpolated.
+    Quotation(String),
+}
+
+impl From<StackError> for DetailedError {
+    fn from(error: StackError) -> Self {
+        DetailedError { error, detail: None }
+    }
+}
+
+impl From<DetailedError> for StackError {
+    fn from(detailed: DetailedError) -> Self {
+        detailed.error
+    }
 }
 
 /// The step at which the client aborts.
@@ -73,6 +107,12 @@ impl ErrorKind {
 }
 
 impl StackError {
+    /// The error with a detail.
+    #[must_use]
+    pub fn with(self, detail: ErrorDetail) -> DetailedError {
+        DetailedError { error: self, detail: Some(detail) }
+    }
+
     /// An error that concerns no location in a file.
     #[must_use]
     pub fn plain(message: String) -> Self {

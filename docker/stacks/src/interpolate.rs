@@ -1,5 +1,5 @@
 //! Interpolates `$NAME` and `${NAME}` in values, with the rules and the quirks of the docker client.
-use crate::error::ErrorKind;
+use crate::error::{ErrorDetail, ErrorKind};
 use crate::go;
 use crate::source::Fault;
 use crate::units;
@@ -64,11 +64,12 @@ pub(crate) fn interpolate(node: &mut Node, path: &Path<'_>, variables: Variables
         }
         Value::Text(text) => {
             let at = node.at;
-            let fault = |message, help: &str| Fault {
+            let fault = |message, quotation, help: &str| Fault {
                 kind: ErrorKind::Interpolation,
                 message,
                 at,
                 help: help.to_owned(),
+                detail: Some(ErrorDetail::Quotation(quotation)),
             };
             let place = || path.joined(|_| "[]".to_owned());
             let new = substitute(text, variables, &|_| None).map_err(|template| {
@@ -77,7 +78,7 @@ pub(crate) fn interpolate(node: &mut Node, path: &Path<'_>, variables: Variables
                     "invalid interpolation format for {place}: {quoted}; you may need to escape any $ with another $"
                 );
                 let is_missing = template != *text;
-                fault(message, if is_missing { "set the variable in the environment of the client" } else { HELP })
+                fault(message, quoted, if is_missing { "set the variable in the environment of the client" } else { HELP })
             })?;
             if new != *text {
                 node.value = cast(new, &place()).map_err(|problem| {
@@ -85,7 +86,7 @@ pub(crate) fn interpolate(node: &mut Node, path: &Path<'_>, variables: Variables
                     let message = format!(
                         "error while interpolating {place}: failed to cast to expected type: {problem}"
                     );
-                    fault(message, "is the variable set in the environment of the client?")
+                    fault(message, problem, "is the variable set in the environment of the client?")
                 })?;
             }
             Ok(())

@@ -34,7 +34,7 @@ pub use deploy::{
     DeployOptions, Deployment, Existing, ExistingNetwork, ExistingObject, Request, ResolveImage, Step, remove,
 };
 pub use docker_api::{Nanoseconds, Version};
-pub use error::{ErrorKind, Location, StackError};
+pub use error::{DetailedError, ErrorDetail, ErrorKind, Location, StackError};
 pub use networking::{BoundPort, IgnoredNetworking};
 pub use stack::{Objects, Stack, StackFile};
 pub use stand_ins::{Place, StandIns};

@@ -7,7 +7,7 @@ use crate::compose::{
     Compose, Environment, Extensions, External, FileObject, Mount, Network, Part, Reader, Service, Volume,
 };
 use crate::env_file;
-use crate::error::{ErrorKind, StackError};
+use crate::error::{DetailedError, ErrorDetail, ErrorKind, StackError};
 use crate::limits::{self, Budget};
 use crate::source::{Fault, Source};
 use crate::stand_ins::{Filler, StandIns};
@@ -23,11 +23,11 @@ pub(crate) fn load(
     client: &Client<'_>,
     stand_ins: Option<&dyn StandIns>,
     warnings: &mut Vec<String>,
-) -> Result<(Compose, Sources), StackError> {
+) -> Result<(Compose, Sources), DetailedError> {
     let sources: Sources = files.iter().map(parse).collect::<Result<_, _>>()?;
     let Some((_, first)) = sources.first() else {
         let message = "Specify a Compose file (with --compose-file)".to_owned();
-        return Err(StackError { kind: ErrorKind::File, message, at: None, help: String::new() });
+        return Err(StackError { kind: ErrorKind::File, message, at: None, help: String::new() }.into());
     };
     let first_version = version(first);
     let mut merged: Option<Compose> = None;
@@ -43,12 +43,15 @@ pub(crate) fn load(
     Ok((merged.unwrap_or_default(), sources))
 }
 
-fn parse(file: &StackFile) -> Result<(Source, Node), StackError> {
-    limits::STACK_FILE.check(file.contents.len() as u64).map_err(|exceeded| StackError {
-        kind: ErrorKind::File,
-        message: format!("{}: {exceeded}", file.name),
-        at: None,
-        help: exceeded.help().to_owned(),
+fn parse(file: &StackFile) -> Result<(Source, Node), DetailedError> {
+    limits::STACK_FILE.check(file.contents.len() as u64).map_err(|exceeded| {
+        StackError {
+            kind: ErrorKind::File,
+            message: format!("{}: {exceeded}", file.name),
+            at: None,
+            help: exceeded.help().to_owned(),
+        }
+        .with(ErrorDetail::Limit(exceeded))
     })?;
     let source = Source::new(&file.name, &file.contents)?;
     let root = yaml::parse(&source.text).map_err(|fault| source.error(fault))?;
@@ -57,7 +60,7 @@ fn parse(file: &StackFile) -> Result<(Source, Node), StackError> {
     }
     let message = "top-level object must be a mapping".to_owned();
     let help = "a stack file begins with a key such as `services:`".to_owned();
-    Err(source.error(Fault { kind: ErrorKind::Yaml, message, at: root.at, help }))
+    Err(source.error(Fault { kind: ErrorKind::Yaml, message, at: root.at, help, detail: None }))
 }
 
 /// The version of the format that a file asks for.
@@ -105,7 +108,7 @@ impl Loader<'_> {
         let own_version = version(file);
         let version_fault = |message: String, help: &str| {
             let at = file.get("version").map_or(file.at, |node| node.at);
-            Fault { kind: ErrorKind::Version, message, at, help: help.to_owned() }
+            Fault { kind: ErrorKind::Version, message, at, help: help.to_owned(), detail: None }
         };
         if own_version != self.version {
             let versions = format!("{} and {own_version}", self.version);
@@ -176,9 +179,9 @@ impl Loader<'_> {
         let mut from_files = BTreeMap::new();
         for name in &service.env_file {
             let path = go::absolute(&self.client.folder, name);
-            let variables = env_file::read(&path, self.client).map_err(|message| {
+            let variables = env_file::read(&path, self.client).map_err(|(message, detail)| {
                 let at = node.get("env_file").map_or(node.at, |node| node.at);
-                Fault { kind: ErrorKind::File, message, at, help: String::new() }
+                Fault { kind: ErrorKind::File, message, at, help: String::new(), detail }
             })?;
             from_files.extend(variables);
         }
@@ -192,7 +195,13 @@ impl Loader<'_> {
         if mount.source.is_empty() {
             let message = "invalid mount config for type \"bind\": field Source must not be empty".to_owned();
             let at = node.get("volumes").map_or(node.at, |node| node.at);
-            return Err(Fault { kind: ErrorKind::Conflict, message, at, help: "add a `source`".to_owned() });
+            return Err(Fault {
+                kind: ErrorKind::Conflict,
+                message,
+                at,
+                help: "add a `source`".to_owned(),
+                detail: None,
+            });
         }
         if mount.source.starts_with('~') {
             match self.client.variable("HOME") {
@@ -241,7 +250,7 @@ impl Loader<'_> {
                 );
                 let at = node.get(setting).map_or(node.at, |node| node.at);
                 let help = format!("an external volume exists already: remove `{setting}`");
-                return Err(Fault { kind: ErrorKind::Conflict, message, at, help });
+                return Err(Fault { kind: ErrorKind::Conflict, message, at, help, detail: None });
             }
             self.move_name("volume", key, node, (&mut volume.name, &mut volume.external), reader)?;
         }
@@ -266,7 +275,13 @@ impl Loader<'_> {
             } else if !object.file.is_empty() {
                 let message =
                     format!("{kind} {key}: {kind}.driver and {kind}.file conflict; only use {kind}.driver");
-                return Err(Fault { kind: ErrorKind::Conflict, message, at: node.at, help: String::new() });
+                return Err(Fault {
+                    kind: ErrorKind::Conflict,
+                    message,
+                    at: node.at,
+                    help: String::new(),
+                    detail: None,
+                });
             }
         }
         Ok(objects)
@@ -291,7 +306,13 @@ impl Loader<'_> {
         if !name.is_empty() {
             let message =
                 format!("{kind} {key}: {kind}.external.name and {kind}.name conflict; only use {kind}.name");
-            return Err(Fault { kind: ErrorKind::Conflict, message, at: node.at, help: String::new() });
+            return Err(Fault {
+                kind: ErrorKind::Conflict,
+                message,
+                at: node.at,
+                help: String::new(),
+                detail: None,
+            });
         }
         let deprecated_since = if kind == "volume" { 4 } else { 5 };
         if self.minor >= Some(deprecated_since) {
@@ -333,5 +354,5 @@ fn check_forbidden(file: &Node) -> Result<(), Fault> {
     let Some(at) = at else { return Ok(()) };
     let found: Vec<String> = found.into_iter().collect();
     let message = format!("Compose file contains unsupported options:\n\n{}\n", found.join("\n\n"));
-    Err(Fault { kind: ErrorKind::Schema, message, at, help: String::new() })
+    Err(Fault { kind: ErrorKind::Schema, message, at, help: String::new(), detail: None })
 }

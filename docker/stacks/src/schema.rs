@@ -140,13 +140,14 @@ pub(crate) fn check(file: &Node, minor: u8) -> Result<(), Fault> {
         message: format!("{} {description}", mismatch.field),
         at: mismatch.at,
         help: mismatch.help.clone(),
+        detail: None,
     })
 }
 
 /// The client converts the file to JSON, which has neither keys such as `1` nor infinite numbers.
 fn check_json(node: &Node) -> Result<(), Fault> {
     let fault = |message: String, at, help: &str| {
-        Err(Fault { kind: ErrorKind::Schema, message, at, help: help.to_owned() })
+        Err(Fault { kind: ErrorKind::Schema, message, at, help: help.to_owned(), detail: None })
     };
     if let Some(key) = node.odd_key() {
         let help = format!("write the key in quotes: '{}'", key.text);

@@ -1,5 +1,5 @@
 //! The text of a stack file, and the positions that errors point at.
-use crate::error::{ErrorKind, Location, StackError};
+use crate::error::{DetailedError, ErrorDetail, ErrorKind, Location, StackError};
 use crate::limits::Exceeded;
 
 /// The maximum number of characters of a line that an error shows.
@@ -24,11 +24,18 @@ pub(crate) struct Fault {
     pub(crate) message: String,
     pub(crate) at: Position,
     pub(crate) help: String,
+    pub(crate) detail: Option<ErrorDetail>,
 }
 
 impl Fault {
     pub(crate) fn of_limit(kind: ErrorKind, exceeded: Exceeded, at: Position) -> Self {
-        Fault { kind, message: exceeded.to_string(), at, help: exceeded.help().to_owned() }
+        Fault {
+            kind,
+            message: exceeded.to_string(),
+            at,
+            help: exceeded.help().to_owned(),
+            detail: Some(ErrorDetail::Limit(exceeded)),
+        }
     }
 }
 
@@ -62,8 +69,8 @@ impl Source {
     }
 
     /// The error with the name of this file and an excerpt.
-    pub(crate) fn error(&self, fault: Fault) -> StackError {
-        let Fault { kind, message, at, mut help } = fault;
+    pub(crate) fn error(&self, fault: Fault) -> DetailedError {
+        let Fault { kind, message, at, mut help, detail } = fault;
         let at = (at.line > 0).then(|| Box::new(self.location(at)));
         if let Some(found) = at.as_ref().and_then(|at| suspicious(&at.excerpt)) {
             let separator = if help.is_empty() { "" } else { "; " };
@@ -73,7 +80,7 @@ impl Source {
         {
             help = if help.is_empty() { hint } else { format!("{hint}; otherwise {help}") };
         }
-        StackError { kind, message, at, help }
+        DetailedError { error: StackError { kind, message, at, help }, detail }
     }
 
     /// A hint at the first key whose colon is followed by something that only looks like a space. Such a line is not

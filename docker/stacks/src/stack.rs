@@ -7,7 +7,7 @@ use crate::api::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 use crate::client::Client;
 use crate::compose::Compose;
 use crate::convert::{Converter, Problem};
-use crate::error::{ErrorKind, Location, StackError};
+use crate::error::{DetailedError, ErrorKind, Location, StackError};
 use crate::load::{self, Sources};
 use crate::source::Position;
 use crate::stand_ins::StandIns;
@@ -52,10 +52,10 @@ impl Stack {
     /// # Errors
     /// If the client refuses a file.
     pub fn read(files: &[StackFile], client: &Client<'_>) -> Result<Self, StackError> {
-        Stack::read_with(files, client, None)
+        Ok(Stack::read_with(files, client, None)?)
     }
 
-    /// Like [`Stack::read`], with stand-ins for what the client does not know.
+    /// Like [`Stack::read`], with stand-ins for what the client does not know, and details of its error.
     ///
     /// # Errors
     /// If the client refuses a file.
@@ -63,7 +63,7 @@ impl Stack {
         files: &[StackFile],
         client: &Client<'_>,
         stand_ins: Option<&dyn StandIns>,
-    ) -> Result<Self, StackError> {
+    ) -> Result<Self, DetailedError> {
         let mut warnings = Vec::new();
         let (compose, sources) =
             client.with_file_budget(|client| load::load(files, client, stand_ins, &mut warnings))?;

@@ -71,11 +71,18 @@ pub(crate) fn syntax(text: &str) -> Option<Vec<syntax::Written>> {
 }
 
 fn fault(at: Position, problem: &str, help: &str) -> Fault {
-    Fault { kind: ErrorKind::Yaml, message: format!("yaml: {problem}"), at, help: help.to_owned() }
+    Fault {
+        kind: ErrorKind::Yaml,
+        message: format!("yaml: {problem}"),
+        at,
+        help: help.to_owned(),
+        detail: None,
+    }
 }
 
 fn too_deep(at: Position) -> Fault {
-    fault(at, &format!("exceeded max depth of {DEPTH_MAX}"), "use less nesting")
+    let message = format!("yaml: exceeded max depth of {DEPTH_MAX}");
+    Fault { message, ..too_large(at, limits::YAML_DEPTH.exceeded()) }
 }
 
 fn too_large(at: Position, exceeded: Exceeded) -> Fault {

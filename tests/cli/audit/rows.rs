@@ -161,10 +161,12 @@ fn survive_takes_the_zones_of_a_dump_from_its_labels() {
 
 #[test]
 fn a_row_says_if_no_fix_was_tried_and_if_its_length_is_assumed() {
-    let text = dump(&["m1:a", "w1:a", "w2:a"], &[("web", web(), &["m1", "w1", "w2"])]);
-    let audit = audited(&with_file("simulated", "dump.json", &text), &["dump.json"]);
-    assert_has(&risk(&audit, "stale-route", "web")["why_no_fix"], "No fix tried");
-    let release = risk(&audit, "no-rollback", "web");
+    let stack = "services: { web: { image: app, networks: [edge], deploy: { replicas: 3, restart_policy: { delay: 1s }, labels: [
+        traefik.enable=true, 'traefik.http.routers.web.rule=Host(`a.example`)', traefik.http.services.web.loadbalancer.server.port=80] } } }
+networks: { edge: { external: true } }";
+    let audit = audited(&with_file("simulated", "s.yml", stack), &["s.yml", "--workers", "0"]);
+    assert_has(&risk(&audit, "stale-route", "s_web")["why_no_fix"], "No fix tried");
+    let release = risk(&audit, "no-rollback", "s_web");
     assert_has(&release["text"], "until someone acts (assumed: the crash loop goes on)");
     assert_eq!(release["cases"][0]["until_assumed"], true);
 

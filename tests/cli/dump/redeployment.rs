@@ -1,4 +1,5 @@
 //! Deploying the file that is deployed changes nothing: generated stacks are served, dumped and planned.
+use std::io::ErrorKind;
 use std::process::Command;
 
 use daemon::{Reply, Request, Session};
@@ -256,7 +257,10 @@ fn the_real_client_deploys_and_dumps_a_served_cluster() {
     let stack = generated(100);
     stub.write("stack.yml", &stack);
     stub.write("site.conf", CONTENT);
-    let Ok(first) = deploy() else { return eprintln!("docker is not installed") };
+    let first = match deploy() {
+        Err(error) if error.kind() == ErrorKind::NotFound => return eprintln!("docker is not installed"),
+        first => first.expect("docker starts"),
+    };
     assert!(first.status.success(), "{}", String::from_utf8_lossy(&first.stderr));
     served.ctl("run 30s");
     let dumped = finish(to_served(command(&served.folder, &["dump", "-o", "dump.json"])));

@@ -96,6 +96,7 @@ fn plan(stub: &Stub) -> Value {
 fn a_dump_has_no_secret_and_keeps_what_is_simulated() {
     let stub = cluster("dump-secrets");
     assert!(stub.read("objects/config").contains(CONFIG_DATA));
+    assert!(stub.read("objects/node").contains("CERTIFICATE"));
     let ran = stub.run("dump");
     let dump = ran.stdout;
     assert!(ran.stderr.contains("`TaskTemplate.FutureField` is not simulated"), "{}", ran.stderr);

@@ -5,7 +5,6 @@
 mod arguments;
 mod digest;
 mod objects;
-mod proxies;
 mod recognize;
 mod unchanged;
 
@@ -13,8 +12,7 @@ use scenarios::dump::Dump;
 use serde_json::{Value, json};
 
 pub use self::digest::{Digests, KEY_VARIABLE};
-pub(crate) use self::objects::{readable_error, readable_place};
-pub(crate) use self::proxies::{is_readable_label, readable_setting};
+pub(crate) use self::objects::readable_error;
 pub(crate) use self::recognize::{has_digest, recognize, take_unknown};
 pub(crate) use self::unchanged::{adopt_defaults, leaves_alone, name_predefined_networks};
 

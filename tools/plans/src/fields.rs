@@ -11,6 +11,7 @@ use sim_core::model::{
     ServiceMode, ServiceSpec, TaskSpec, TransportProtocol, UpdateConfig,
 };
 
+use crate::readable::{is_printable, is_route};
 use crate::words::{cpus, memory, stack_duration};
 
 /// A setting that differs.
@@ -167,43 +168,6 @@ const KEEPS_TASKS: [&str; 6] = [
     "deploy.placement",
     "deploy.endpoint_mode",
 ];
-
-/// True for a label of a proxy if none of its values can be secret.
-fn is_route(path: &str, values: [Option<&String>; 2]) -> bool {
-    let label = path.strip_prefix("deploy.").unwrap_or(path).strip_prefix("labels.");
-    label.is_some_and(|label| {
-        values.into_iter().flatten().all(|value| crate::dump::is_readable_label(label, value))
-    })
-}
-
-/// True for settings whose values cannot be secret.
-pub(crate) fn is_printable(path: &str) -> bool {
-    const EXACT: [&str; 14] = [
-        "image",
-        "ports",
-        "networks",
-        "configs",
-        "secrets",
-        "stop_grace_period",
-        "deploy.replicas",
-        "deploy.mode",
-        "deploy.endpoint_mode",
-        "healthcheck.interval",
-        "healthcheck.timeout",
-        "healthcheck.retries",
-        "healthcheck.start_period",
-        "healthcheck.start_interval",
-    ];
-    const STARTS: [&str; 6] = [
-        "volumes.",
-        "deploy.resources.",
-        "deploy.placement.",
-        "deploy.update_config.",
-        "deploy.rollback_config.",
-        "deploy.restart_policy.",
-    ];
-    EXACT.contains(&path) || STARTS.iter().any(|start| path.starts_with(start))
-}
 
 impl Settings {
     fn of(spec: &ServiceSpec, network: &dyn Fn(NetworkId) -> String) -> Self {

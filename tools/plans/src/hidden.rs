@@ -8,15 +8,11 @@ use sim_core::model::{ContainerSpec, ExtendedFact, Labels, ProxyFact, ProxyProbl
 use sim_core::record::Recording;
 use stacks::{ErrorKind, StackError, StackFile};
 
-use crate::dump::{readable_place, readable_setting};
 use crate::findings::Finding;
 use crate::question::Prepared;
+use crate::readable::proxies::readable_setting;
+use crate::readable::{HIDDEN, is_secret_key, readable_place};
 use crate::words::plain;
-
-pub(crate) const HIDDEN: &str = "(hidden)";
-/// The keys of stack files whose values may be secret. Extensions hold the anchors that they refer to.
-const SECRET_KEYS: [&str; 8] =
-    ["environment", "labels", "command", "entrypoint", "healthcheck", "options", "driver_opts", "x-"];
 
 /// The passages in which docker would quote a value of the services of a plan, and what stands for each.
 pub(crate) struct Masks(BTreeSet<(String, String)>);
@@ -39,7 +35,7 @@ impl Masks {
             if let ExtendedFact::Proxy(ProxyFact::Notices { problem, name, .. }) = &record.fact
                 && [ProxyProblem::InvalidValue, ProxyProblem::NotSimulated].contains(problem)
             {
-                let shown = plain(&readable_setting(name, HIDDEN));
+                let shown = plain(&readable_setting(name));
                 masks.0.insert((format!("\"{name}\""), format!("\"{shown}\"")));
             }
         }
@@ -114,7 +110,16 @@ impl Masks {
 }
 
 /// An error of a stack file without its line and the values that it quotes, if they may be secret.
-pub(crate) fn in_error<'a>(error: &mut StackError, files: impl Iterator<Item = &'a StackFile>) {
+pub(crate) fn in_error<'a>(
+    error: &mut StackError,
+    quotation: Option<&str>,
+    files: impl Iterator<Item = &'a StackFile>,
+) {
+    let redacted = quotation.map(|quotation| error.message.replace(quotation, HIDDEN));
+    // Any line of an env file may be secret.
+    if let Some(message) = redacted.as_ref().filter(|_| error.kind == ErrorKind::File) {
+        error.message.clone_from(message);
+    }
     let Some(at) = &mut error.at else { return };
     let mut files = files.filter(|file| file.name == at.file);
     if !files.any(|file| may_be_secret(&String::from_utf8_lossy(&file.contents).replace('\0', ""), at.line)) {
@@ -122,11 +127,8 @@ pub(crate) fn in_error<'a>(error: &mut StackError, files: impl Iterator<Item = &
     }
     let line = std::mem::replace(&mut at.excerpt, format!("{HIDDEN}: this line may contain a secret"));
     (at.mark, at.width) = (0, HIDDEN.len());
-    if error.kind == ErrorKind::Interpolation
-        && let Some((before, rest)) = error.message.split_once('"')
-        && let Some((_, after)) = rest.rsplit_once('"')
-    {
-        error.message = format!("{before}{HIDDEN}{after}");
+    if let Some(message) = redacted {
+        error.message = message;
     }
     if error.kind == ErrorKind::Yaml {
         error.message = without_quotations(&error.message, &line);
@@ -148,7 +150,7 @@ fn without_quotations(text: &str, line: &str) -> String {
     hidden
 }
 
-/// True if a line, counted from 1, or a line that encloses it has one of [`SECRET_KEYS`]. The file may not be valid YAML,
+/// True if a line, counted from 1, or a line that encloses it has a secret key. The file may not be valid YAML,
 /// so this goes by indentation.
 fn may_be_secret(text: &str, line: usize) -> bool {
     let lines: Vec<&str> = text.lines().take(line).collect();
@@ -161,7 +163,7 @@ fn may_be_secret(text: &str, line: usize) -> bool {
         }
         depth = indent;
         let mut words = line.split([' ', '\t', '{', ',', '"', '\'', ':', '\u{feff}']);
-        if words.any(|word| SECRET_KEYS.iter().any(|key| word.starts_with(key))) {
+        if words.any(is_secret_key) {
             return true;
         }
     }

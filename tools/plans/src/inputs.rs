@@ -16,7 +16,7 @@ use scenarios::deploy_of_objects;
 use scenarios::dump::Dump;
 use sim_core::model::command::StackDeploy;
 use stacks::api::ConfigSpec;
-use stacks::{FileError, Objects, Stack, StackError};
+use stacks::{DetailedError, ErrorDetail, FileError, Objects, Stack};
 
 pub(crate) use self::counterpart::provide_unknown;
 pub use self::neighbours::Neighbour;
@@ -123,10 +123,11 @@ pub(crate) fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, Pl
     reader.require_variables(Side::New, question.files);
     reader.require_variables(Side::Old, question.was);
     let reader = &reader;
-    let failure = |mut error: StackError| {
+    let failure = |error: DetailedError| {
+        let is_limit = matches!(error.detail, Some(ErrorDetail::Limit(_)));
         let files = [question.files, question.was].concat();
-        refusal::make_printable(&mut error, &files, question.client, &reader.unknown.borrow());
-        match inputs.reports_refusals && (reader.has_unreadable_file.get() || refusal::is_limit(&error)) {
+        let error = refusal::printable(error, &files, question.client, &reader.unknown.borrow());
+        match inputs.reports_refusals && (reader.has_unreadable_file.get() || is_limit) {
             true => refusal::unreadable(error),
             false => PlanError::Stack(error),
         }
@@ -218,7 +219,7 @@ fn missing_files(
     new.objects.configs.iter().filter_map(missing).collect()
 }
 
-fn old_draft(reader: &Reader<'_>, question: &Question<'_>, name: &str) -> Result<Draft, StackError> {
+fn old_draft(reader: &Reader<'_>, question: &Question<'_>, name: &str) -> Result<Draft, DetailedError> {
     let (stack, settings) = reader.stack(Side::Old, question.was)?;
     let objects = reader.objects(Side::Old, &stack, name)?;
     deploy_of_objects(name, &stack, objects.clone())?;

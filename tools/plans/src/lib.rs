@@ -24,6 +24,7 @@ mod markdown;
 mod plan;
 mod question;
 mod reach;
+mod readable;
 mod report;
 mod safety;
 mod sarif;

@@ -71,11 +71,11 @@ impl<'a> Databases<'a> {
     }
 }
 
-/// True if two tasks of a service may get in each other's way: it is a job or a one-shot, controls the engine, or looks like
-/// a scheduler, a migration, a cache or a queue.
+/// True if two tasks of a service may get in each other's way: it is a job or a one-shot, or looks like a scheduler, a
+/// migration, a cache or a queue.
 pub(crate) fn must_run_once(spec: &ServiceSpec, setup: &Setup) -> bool {
     let names = format!("{} {}", own_name(spec), image_name(&spec.task.container.image)).to_lowercase();
-    let is_singleton = has_engine_socket(spec) || SINGLETON_PARTS.iter().any(|part| names.contains(part));
+    let is_singleton = SINGLETON_PARTS.iter().any(|part| names.contains(part));
     spec.mode.is_job()
         || spec.task.restart.is_some_and(|policy| policy.condition == RestartCondition::None)
         || is_migration(spec)
@@ -86,11 +86,6 @@ pub(crate) fn must_run_once(spec: &ServiceSpec, setup: &Setup) -> bool {
 /// True if a service looks as if it migrates a database when it starts.
 pub(crate) fn is_migration(spec: &ServiceSpec) -> bool {
     is_named(spec, &MIGRATION_WORDS)
-}
-
-/// True if a service mounts the socket of its engine.
-pub(crate) fn has_engine_socket(spec: &ServiceSpec) -> bool {
-    spec.task.container.mounts.iter().any(|mount| mount.source.ends_with("docker.sock"))
 }
 
 /// True if the name, image or command of a service has one of these words.

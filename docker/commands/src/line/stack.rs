@@ -1,7 +1,7 @@
 //! `docker stack ...`: reads the stack files as the docker client does, and turns them into the objects to deploy.
 use clap::Subcommand;
 use sim_core::model::command::{ClientWait, Listing, ResolveImage, ServiceCreate, StackCommand, StackDeploy};
-use stacks::{Client, Stack, StackError, StackFile, api};
+use stacks::{Client, DetailedError, ErrorDetail, Stack, StackError, StackFile, api};
 
 use super::listing::{ListFlags, TaskFlags};
 use super::{CommandError, STANDARD_INPUT, Surroundings, csv, format};
@@ -150,7 +150,7 @@ pub fn stack_deploy(
         return Err(StackError::plain(format!("invalid stack name: {stack:?}")));
     }
     let read = Stack::read(files, client)?;
-    deploy_of_objects(stack, &read, read.objects(stack, client)?)
+    Ok(deploy_of_objects(stack, &read, read.objects(stack, client)?)?)
 }
 
 /// Like [`stack_deploy`], for files that are read and converted already.
@@ -161,7 +161,7 @@ pub fn deploy_of_objects(
     stack: &str,
     read: &Stack,
     objects: stacks::Objects,
-) -> Result<StackDeploy, StackError> {
+) -> Result<StackDeploy, DetailedError> {
     let service = |spec: &api::ServiceSpec| {
         let create = convert::service(&spec.clone().into());
         create.map_err(|error| StackError::plain(format!("failed to create service {}: {error}", spec.name)))
@@ -189,6 +189,7 @@ pub fn deploy_of_objects(
             let key = name.strip_prefix(&format!("{stack}_")).unwrap_or(name);
             let message = format!("service {key}: {exceeded}");
             read.error_at(&["services", key, "deploy", "replicas"], message, exceeded.help())
+                .with(ErrorDetail::Limit(exceeded))
         })?;
     }
     Ok(deploy)

@@ -5,8 +5,7 @@ use std::ops::Range;
 use stacks::StackFile;
 use stacks::syntax::{self, Form, Written};
 
-use crate::fields::is_printable;
-
+use crate::readable::may_be_shown;
 const BYTE_ORDER_MARK: char = '\u{feff}';
 pub(super) const MERGE_KEY: &str = "<<";
 /// The index of the top of a file.
@@ -228,14 +227,5 @@ impl<'a> Document<'a> {
             }
             Form::Alias(_) | _ => false,
         }
-    }
-}
-
-/// True if the values below these keys, from the top of a file, cannot be secret.
-pub(super) fn may_be_shown(keys: &[&str]) -> bool {
-    match keys {
-        ["version"] | ["services", _, "volumes"] | ["networks" | "volumes", _, "external" | "driver"] => true,
-        ["services", _, below @ ..] => (1..=below.len()).any(|count| is_printable(&below[..count].join("."))),
-        _ => false,
     }
 }

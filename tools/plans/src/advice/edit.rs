@@ -6,7 +6,8 @@ use std::ops::Range;
 use serde_json::Value;
 use stacks::syntax::Form;
 
-use super::document::{Document, MERGE_KEY, ROOT, may_be_shown};
+use super::document::{Document, MERGE_KEY, ROOT};
+use crate::readable::may_be_shown;
 
 /// Text that replaces some bytes of a file.
 #[derive(Clone, Debug)]

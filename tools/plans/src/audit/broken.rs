@@ -119,6 +119,7 @@ fn case(service: &str, sites: Vec<String>, text: String) -> RiskCase {
         harm: "down",
         seconds: None,
         until: Some("operator"),
+        is_until_assumed: false,
         sites,
         text,
     }

@@ -8,7 +8,6 @@ use sim_core::model::{Availability, ServiceMode, UpdateOrder};
 use super::events::{Event, Kind, update_line};
 use super::harm::{Case, Cause};
 use super::model::{Host, Model, Service};
-use crate::safety::has_engine_socket;
 
 /// The most managers that are advised.
 const MANAGERS_MAX: usize = 7;
@@ -277,11 +276,16 @@ impl Service {
     /// Why two of its tasks should not run at once, if they do not already.
     fn why_not_twice(&self) -> Option<Reason> {
         let serves = self.is_proxy || self.has_users || !self.callers.is_empty() || self.hosts.len() > 1;
-        match (self.has_data, serves && !self.must_run_once) {
+        match (self.has_data, serves && !self.must_run_once && (self.is_proxy || !self.has_socket())) {
             (true, _) => Some(Reason::HasData),
             (false, false) => Some(Reason::MayRunOnce),
             (false, true) => None,
         }
+    }
+
+    /// True if it mounts the socket of its engine.
+    fn has_socket(&self) -> bool {
+        self.spec.task.container.mounts.iter().any(|mount| mount.source.ends_with("docker.sock"))
     }
 
     /// True if it mounts something of its node that other nodes may not have.
@@ -300,6 +304,6 @@ impl Service {
             ["node.role", "node.platform"].iter().any(|key| text.trim_start().starts_with(key))
         };
         let (kept, dropped): (Vec<&String>, Vec<&String>) = texts.partition(is_general);
-        (dropped, has_engine_socket(&self.spec) && kept.iter().all(|text| !text.contains("node.role")))
+        (dropped, self.has_socket() && kept.iter().all(|text| !text.contains("node.role")))
     }
 }

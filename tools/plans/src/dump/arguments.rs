@@ -2,8 +2,8 @@
 //! flags, the programs of known images, and the outline of a shell script.
 use scenarios::known_images;
 
-use super::digest::{Digests, HIDDEN};
-use super::proxies;
+use super::digest::Digests;
+use crate::readable::{HIDDEN, proxies};
 
 const SHELLS: [&str; 4] = ["sh", "bash", "ash", "dash"];
 /// Commands whose ends are simulated.

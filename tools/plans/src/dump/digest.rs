@@ -11,9 +11,6 @@ use ring::rand::{SecureRandom, SystemRandom};
 /// The environment variable with a key for the digests. The key is not stored in the dump.
 pub const KEY_VARIABLE: &str = "SWARM_SIM_DUMP_KEY";
 
-/// Stands for further hidden parts of a value, whose digest covers all of it.
-pub(super) const HIDDEN: &str = "(hidden)";
-
 const START: &str = "(digest-";
 const KEYED: char = 'k';
 const SALT_BYTES: usize = 8;

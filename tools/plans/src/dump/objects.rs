@@ -8,9 +8,10 @@ use sim_core::model::command::{STACK_IMAGE_LABEL, STACK_LABEL, ServiceCreate};
 use stacks::api::{Pairs, ServiceSpec, TaskSpec};
 
 use super::arguments;
-use super::digest::{Digests, HIDDEN};
-use super::proxies::{self, Readers};
+use super::digest::Digests;
 use crate::calls;
+use crate::readable::proxies::{self, Readers};
+use crate::readable::{HIDDEN, is_place};
 
 /// The names that digests cover for the content of a config, and for the source of a credential spec.
 pub(super) const CONFIG: &str = "config content";
@@ -217,16 +218,6 @@ fn volume_option(name: &str, value: &str, digest: &str) -> Option<String> {
         }
         _ => None,
     }
-}
-
-/// True for a path or an address without a login or options. It may have a template.
-fn is_place(value: &str) -> bool {
-    readable_place(value) == value
-}
-
-/// The beginning of a path or an address, up to where a login or options may begin.
-pub(crate) fn readable_place(value: &str) -> &str {
-    &value[..value.find(|c: char| !c.is_alphanumeric() && !"/:._-{} ".contains(c)).unwrap_or(value.len())]
 }
 
 /// The error of a task without what may be secret.

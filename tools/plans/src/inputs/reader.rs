@@ -7,7 +7,7 @@ use scenarios::{deploy_of_objects, stack_deploy};
 use sim_core::model::Labels;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::template::{self, TemplateValues};
-use stacks::{Client, FileError, Objects, Stack, StackError, StackFile, StandIns};
+use stacks::{Client, DetailedError, FileError, Objects, Stack, StackError, StackFile, StandIns};
 
 use super::fit::Fitter;
 use super::{Inputs, placeholders};
@@ -54,7 +54,7 @@ impl<'a> Reader<'a> {
         &self,
         side: Side,
         files: &[StackFile],
-    ) -> Result<(Stack, Vec<UnknownSetting>), StackError> {
+    ) -> Result<(Stack, Vec<UnknownSetting>), DetailedError> {
         let filled =
             self.fills_placeholders.then(|| placeholders::filled(files, &mut self.unknown.borrow_mut()));
         let fitter = Fitter { unknown: &self.unknown, settings: RefCell::default() };
@@ -64,8 +64,8 @@ impl<'a> Reader<'a> {
         Ok((stack, fitter.settings.into_inner()))
     }
 
-    pub(super) fn objects(&self, side: Side, stack: &Stack, name: &str) -> Result<Objects, StackError> {
-        self.with_client(side, |client| stack.objects(name, client))
+    pub(super) fn objects(&self, side: Side, stack: &Stack, name: &str) -> Result<Objects, DetailedError> {
+        Ok(self.with_client(side, |client| stack.objects(name, client))?)
     }
 
     fn with_client<R>(&self, side: Side, work: impl FnOnce(&Client<'_>) -> R) -> R {
@@ -78,13 +78,17 @@ impl<'a> Reader<'a> {
             let word = self.unknown.borrow_mut().word(Missing::Variable(name.clone()));
             variables.entry(name.clone()).or_insert(word);
         }
-        let files = |path: &str| {
-            let result = self.file(side, &folder, path);
-            self.has_unreadable_file
-                .set(self.has_unreadable_file.get() || matches!(result, Err(FileError::Other(_))));
-            result
-        };
-        work(&Client { folder: folder.clone(), variables, files: &files })
+        let files = |path: &str| self.file(side, &folder, path);
+        // With the budget inside, a file beyond it counts as unreadable.
+        Client { folder: folder.clone(), variables, files: &files }.with_file_budget(|client| {
+            let files = |path: &str| {
+                let result = (client.files)(path);
+                self.has_unreadable_file
+                    .set(self.has_unreadable_file.get() || matches!(result, Err(FileError::Other(_))));
+                result
+            };
+            work(&Client { files: &files, ..client.clone() })
+        })
     }
 
     fn file(&self, side: Side, folder: &str, path: &str) -> Result<Vec<u8>, FileError> {
@@ -125,7 +129,8 @@ impl<'a> Reader<'a> {
             required: self.required.clone(),
             ..Reader::new(self.client, self.inputs)
         };
-        reader.stack(side, files).and_then(|(stack, _)| reader.objects(side, &stack, "stack"))
+        let (stack, _) = reader.stack(side, files)?;
+        Ok(reader.objects(side, &stack, "stack")?)
     }
 
     /// Finds the unset variables whose empty default makes a value invalid, as in `${USER:-}/web`. They are set where the
@@ -237,8 +242,5 @@ pub(crate) fn read_stack(
         Ok(ReadStack { deploy: deploy_of_objects(name, &stack, objects.clone())?, objects })
     });
     *unknown = reader.unknown.into_inner();
-    read.map_err(|mut error| {
-        super::refusal::make_printable(&mut error, files, client, unknown);
-        error
-    })
+    read.map_err(|error| super::refusal::printable(error, files, client, unknown))
 }

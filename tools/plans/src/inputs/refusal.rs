@@ -1,7 +1,7 @@
 //! Files that docker refuses: errors without secrets, and the plans that need no runs.
 use sim_core::kernel::SimTime;
 use sim_core::model::command::StackDeploy;
-use stacks::{Client, ErrorKind, StackError, StackFile, limits};
+use stacks::{Client, DetailedError, ErrorDetail, ErrorKind, StackError, StackFile};
 
 use super::Inputs;
 use crate::findings::ReportedFinding;
@@ -18,15 +18,18 @@ const LINES_MAX: usize = 4;
 /// Shorter values of variables are no secrets, and occur in messages by chance.
 const SECRET_LENGTH_MIN: usize = 4;
 
-/// Removes stand-ins and values that may be secret from an error.
-pub(super) fn make_printable(
-    error: &mut StackError,
+/// An error without stand-ins and values that may be secret.
+pub(super) fn printable(
+    detailed: DetailedError,
     files: &[StackFile],
     client: &Client<'_>,
     unknown: &Unknown,
-) {
+) -> StackError {
+    let mut error = detailed.error;
+    let quotation =
+        if let Some(ErrorDetail::Quotation(text)) = &detailed.detail { Some(text.as_str()) } else { None };
     let line = error.at.as_ref().map(|at| at.excerpt.clone()).unwrap_or_default();
-    hidden::in_error(error, files.iter());
+    hidden::in_error(&mut error, quotation, files.iter());
     let names = line.split('$').skip(1).map(|rest| rest.trim_start_matches('{'));
     let names = names.filter_map(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next());
     let set = names.filter_map(|name| client.variables.get_key_value(name));
@@ -35,25 +38,12 @@ pub(super) fn make_printable(
             *text = text.replace(value, &format!("${{{name}}}"));
         }
     }
-    // Docker quotes the invalid line of an env file.
-    if error.kind == ErrorKind::File
-        && let Some(start) = error.message.find(" '").or_else(|| error.message.find(" ["))
-        && let Some(end) = error.message.rfind(['\'', ']']).filter(|end| *end > start + 1)
-    {
-        error.message.replace_range(start + 1..=end, hidden::HIDDEN);
-    }
     error.message = unknown.show(&error.message);
     error.help = unknown.show(&error.help);
     if let Some(at) = &mut error.at {
         at.excerpt = unknown.show(&at.excerpt);
     }
-}
-
-/// True if the input is beyond a limit of this program, which says nothing about docker.
-pub(super) fn is_limit(error: &StackError) -> bool {
-    limits::ALL
-        .iter()
-        .any(|limit| error.help == limit.help || error.message.contains(&limit.exceeded().to_string()))
+    error
 }
 
 /// Docker's message on one line. Files are named by their way from the folder of the stack.

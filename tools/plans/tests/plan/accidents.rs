@@ -84,7 +84,8 @@ fn a_published_port_moves_to_host_mode() {
     let text = web("    ports: ['80:80']\n    deploy: {replicas: 3}\n");
     let host = text.replace("'80:80'", "{target: 80, published: 80, mode: host}");
     let plan = Case::was(&text).plan(&host);
-    assert!(plan.verdict() >= Verdict::Warning, "{}", plan.to_text(true));
+    let reasons = &found(&plan, "paused").reasons;
+    assert!(reasons.concat().contains("address already in use"), "{reasons:?}");
 }
 
 #[test]

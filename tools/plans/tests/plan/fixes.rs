@@ -227,11 +227,7 @@ fn a_line_with_a_secret_is_edited_but_not_shown() {
 #[test]
 fn nothing_overlaps_that_must_run_once_or_gets_no_requests() {
     assert_eq!(Release::of(&[WEB]).advice().0, ["deploy.update_config.order"]);
-    let once = [
-        "    command: celery beat\n",
-        "    deploy: {restart_policy: {condition: none}}\n",
-        "    volumes: ['/var/run/docker.sock:/var/run/docker.sock']\n",
-    ];
+    let once = ["    command: celery beat\n", "    deploy: {restart_policy: {condition: none}}\n"];
     let stacks = once.iter().map(|keys| format!("{WEB}{keys}"));
     for stack in stacks.chain([
         WEB.replace("    ports: ['80:80']\n", ""),

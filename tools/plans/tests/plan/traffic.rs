@@ -69,7 +69,8 @@ fn an_assumed_proxy_lists_a_stopped_task_until_its_next_poll() {
     let outage = found(&plan, "outage");
     says(outage, "shop.example -> traefik (assumed) -> web:8000");
     says(outage, "until its next poll, for up to 15 s");
-    says(outage, " to 1");
+    // The length depends on when the proxy polls.
+    assert!(outage.text.contains(" to 1"), "{}", outage.text);
 }
 
 #[test]
@@ -244,8 +245,9 @@ fn too_few_assumed_nodes_are_not_a_problem() {
 fn a_restart_of_an_image_with_a_digest_is_standing() {
     let image = format!("shop/web:1.4@sha256:{}", "ab".repeat(32));
     let text = format!("services: {{web: {{image: '{image}', ports: ['80:80'], stop_grace_period: 1s}}}}");
-    let plan = Case::was(&text).plan(&text.replace("1s", "2s"));
-    assert!(found(&plan, "outage").reasons.iter().all(|reason| !reason.contains("Before this change")));
+    let report = Case::was(&text).report(&text.replace("1s", "2s"));
+    let outage = report.findings.iter().find(|finding| finding.code == "outage").expect("its task restarts");
+    assert!(!outage.is_new, "{}", report.to_text(true));
 }
 
 #[test]

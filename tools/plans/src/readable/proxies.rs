@@ -1,5 +1,5 @@
-//! The flags and labels from which the routes of Traefik and Caddy follow. They stay readable in a dump.
-use super::digest::HIDDEN;
+//! The flags and labels from which the routes of Traefik and Caddy follow. They stay readable in dumps and plans.
+use super::HIDDEN;
 
 /// Flags of Traefik. `*` stands for one name.
 const TRAEFIK_FLAGS: [&str; 19] = [
@@ -71,16 +71,21 @@ fn matches(pattern: &str, name: &str) -> bool {
     pattern.split('.').all(is_part) && parts.next().is_none()
 }
 
+/// True if an address has a login or a query.
+fn has_login(address: &str) -> bool {
+    address.contains(['@', '?'])
+}
+
 /// True if the value of a flag, which is named without dashes, stays readable.
-pub(super) fn is_readable_flag(name: &str, value: &str) -> bool {
+pub(crate) fn is_readable_flag(name: &str, value: &str) -> bool {
     TRAEFIK_FLAGS.iter().any(|flag| matches(flag, name))
         || CADDY_FLAGS.contains(&name)
-        || ENGINE_FLAGS.iter().any(|flag| matches(flag, name)) && !value.contains(['@', '?'])
+        || ENGINE_FLAGS.iter().any(|flag| matches(flag, name)) && !has_login(value)
         || name == "mode" && matches!(value, "server" | "controller" | "standalone")
 }
 
 /// The flag that an environment variable of a proxy stands for.
-pub(super) fn flag_of(variable: &str) -> Option<String> {
+pub(crate) fn flag_of(variable: &str) -> Option<String> {
     let traefik = variable.strip_prefix("TRAEFIK_").map(|name| name.replace('_', "."));
     let caddy =
         variable.strip_prefix("CADDY_").map(|name| name.trim_start_matches("DOCKER_").replace('_', "-"));
@@ -89,7 +94,7 @@ pub(super) fn flag_of(variable: &str) -> Option<String> {
 
 /// What the proxies of a cluster read of labels.
 #[derive(Debug, Default)]
-pub(super) struct Readers {
+pub(crate) struct Readers {
     /// The constraints of Traefik's providers, which select services by any label.
     constraints: Vec<String>,
     /// What Caddy's labels begin with, besides `caddy`.
@@ -98,7 +103,7 @@ pub(super) struct Readers {
 
 impl Readers {
     /// Learns from the arguments and variables of a container.
-    pub(super) fn add(&mut self, container: &stacks::api::ContainerSpec) {
+    pub(crate) fn add(&mut self, container: &stacks::api::ContainerSpec) {
         let line = container.command.iter().chain(&container.args).map(String::as_str).collect::<Vec<_>>();
         let line = line.join(" ");
         let flags = line.split("--").filter_map(|flag| flag.split_once(['=', ' ']));
@@ -114,7 +119,7 @@ impl Readers {
     }
 
     /// The value of a label for a proxy with `digest` in place of what may be secret. None for other labels.
-    pub(super) fn label(&self, name: &str, value: &str, digest: &str) -> Option<String> {
+    pub(crate) fn label(&self, name: &str, value: &str, digest: &str) -> Option<String> {
         if matches("traefik.*.routers.*.rule", name) {
             return rule(value, digest);
         }
@@ -140,13 +145,13 @@ impl Readers {
         let plain = |part: &'_ str| part.trim_matches(|c: char| c.is_ascii_digit() || c == '_').to_owned();
         let parts: Vec<String> = name.split('.').map(plain).collect();
         let Some((block, directives)) = parts.split_first() else { return false };
-        let has_login =
-            value.split_whitespace().any(|word| word.trim_start_matches('@').contains(['@', '?']));
+        // A word that begins with `@` names a matcher.
+        let may_be_secret = value.split_whitespace().any(|word| has_login(word.trim_start_matches('@')));
         // The policy `cookie` is followed by its secret.
         let is_route =
             |last: &String| CADDY_DIRECTIVES.contains(&last.as_str()) && !value.starts_with("cookie");
         (block == "caddy" || self.prefixes.contains(block))
-            && !has_login
+            && !may_be_secret
             && directives.last().is_none_or(is_route)
     }
 }
@@ -156,10 +161,10 @@ pub(crate) fn is_readable_label(name: &str, value: &str) -> bool {
     Readers::default().label(name, value, HIDDEN).is_some_and(|shown| shown == value)
 }
 
-/// What a proxy quotes of a flag, a label or a rule, with `hidden` in place of what may be secret.
-pub(crate) fn readable_setting(text: &str, hidden: &str) -> String {
+/// What a proxy quotes of a flag, a label or a rule, with [`HIDDEN`] in place of what may be secret.
+pub(crate) fn readable_setting(text: &str) -> String {
     if let Some((name, value)) = text.strip_prefix("--").and_then(|flag| flag.split_once('=')) {
-        return format!("--{name}={}", if is_readable_flag(name, value) { value } else { hidden });
+        return format!("--{name}={}", if is_readable_flag(name, value) { value } else { HIDDEN });
     }
     let is_name = text.chars().all(|c| c.is_ascii_alphanumeric() || "._-@[]".contains(c))
         && (["traefik.", "caddy", "labels.", "docker.", "--"].iter().any(|start| text.starts_with(start))
@@ -167,7 +172,7 @@ pub(crate) fn readable_setting(text: &str, hidden: &str) -> String {
             || text == "lbswarm");
     match is_name {
         true => text.to_owned(),
-        false => rule(text, hidden).map_or_else(|| hidden.to_owned(), |rule| rule.replace(HIDDEN, hidden)),
+        false => rule(text, HIDDEN).unwrap_or_else(|| HIDDEN.to_owned()),
     }
 }
 
