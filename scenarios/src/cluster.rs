@@ -288,6 +288,11 @@ impl Cluster {
         Recorder::clone(&self.recorder).finish(&self.simulation)
     }
 
+    /// From now on, keeps what the engines report as `docker events`. The run does not change.
+    pub fn keep_engine_events(&mut self) {
+        self.simulation.keep_engine_events();
+    }
+
     /// The simulation behind the cluster, with its hashes and its read-only view.
     #[must_use]
     pub fn simulation(&self) -> &Simulation {

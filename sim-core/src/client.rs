@@ -9,6 +9,7 @@ mod container;
 mod deploy_order;
 mod engine;
 mod error;
+mod events;
 mod file;
 mod format;
 mod info;
@@ -31,6 +32,7 @@ mod version;
 mod volume;
 mod words;
 
+pub use events::EngineEvent;
 pub use format::format_fields;
 pub use plan::is_simulated;
 pub use summaries::{NetworkSummary, TaskContainer, has_terminal};
@@ -52,6 +54,7 @@ pub(crate) use plan::{Ask, ManagerState, OwnHost};
 pub(crate) use service::service_table;
 pub(crate) use service_pretty::service_pretty;
 pub(crate) use task::{first_tasks, task_table};
+pub(crate) use volume::prune_filter;
 
 use crate::kernel::SimTime;
 use crate::model::spec::hex_id;

@@ -40,7 +40,7 @@ pub mod traffic;
 mod volumes;
 mod worker;
 
-pub use client::{NetworkSummary, TaskContainer};
+pub use client::{EngineEvent, NetworkSummary, TaskContainer};
 pub use cluster::{EngineQuery, EngineRefusal, EngineView, Membership, NamedAddress, RaftMember, View};
 pub use manager::orchestrator::restart::{RestartRefusal, StartWaits};
 pub use manager::orchestrator::update::{SlotWaits, UpdatePhase, UpdateWaits};

@@ -5,6 +5,7 @@ mod cause_index;
 mod container_times;
 mod effects;
 mod entry;
+mod event_log;
 mod generations;
 mod history;
 mod ids;
@@ -31,6 +32,7 @@ pub(crate) use api::{
 pub(crate) use container_times::ContainerTimes;
 pub(crate) use effects::Effects;
 pub(crate) use entry::{ManagerSnapshot, Member, StoreEntry};
+pub(crate) use event_log::{ContainerChange, EventLog, EventSubject, LoggedEvent, LoggedTask};
 pub(crate) use generations::Generations;
 pub(crate) use infrastructure::{FullDisk, Infrastructure};
 pub(crate) use messages::{

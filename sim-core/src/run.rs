@@ -179,6 +179,11 @@ impl Simulation {
         EngineView::new(&self.cluster, host, &self.effects)
     }
 
+    /// From now on, keeps the latest events of the engines for [`EngineView::events`]. The run does not change.
+    pub fn keep_engine_events(&mut self) {
+        self.effects.history.events.get_or_insert_default();
+    }
+
     /// Hash over all facts so far.
     #[must_use]
     pub fn trace_hash(&self) -> u64 {

@@ -38,6 +38,8 @@ pub struct Volumes {
     /// The number of volumes that were ever created.
     created: u64,
     notes: Vec<DataNote>,
+    /// The changes that the log of events has not taken yet.
+    pub(crate) changes: Vec<VolumeChange>,
     /// True once it can affect the run. Until then it only observes, and is not part of the state hash.
     takes_part: bool,
 }
@@ -52,6 +54,16 @@ pub struct DataNote {
     pub fact: DataFact,
     /// How sure it is that the data matters.
     pub certainty: DataCertainty,
+}
+
+/// What happens to a volume, for `docker events`.
+#[derive(Clone, Debug)]
+pub(crate) enum VolumeChange {
+    Create { name: String, driver: String },
+    Destroy { name: String, driver: String },
+    Mount { name: String, driver: String, task: TaskId, target: String, is_writable: bool },
+    Unmount { name: String, driver: String, task: TaskId },
+    Prune,
 }
 
 /// The engine that acts, and the time.
@@ -105,6 +117,7 @@ impl StateDigest for Volumes {
             created,
             starts: _,
             notes: _,
+            changes: _,
             takes_part,
         } = self;
         if *takes_part {

@@ -19,6 +19,7 @@ mod secret;
 mod service;
 mod swarm;
 mod task;
+mod volume;
 
 pub use common::*;
 pub use container::*;
@@ -31,3 +32,4 @@ pub use secret::*;
 pub use service::*;
 pub use swarm::*;
 pub use task::*;
+pub use volume::*;

@@ -40,13 +40,13 @@ pub fn command(request: &str, body: &str) -> Result<DockerCommand, String> {
         _ => {
             return Err(format!(
                 "unknown request `api {request}`: expected `service create`, `service update`, \
-                 `network create`, `secret create` or `config create`, and a name"
+                 `network create`, `volume create`, `secret create` or `config create`, and a name"
             ));
         }
     })
 }
 
-fn read<T: FromJson + Default>(body: &str) -> Result<T, String> {
+pub(crate) fn read<T: FromJson + Default>(body: &str) -> Result<T, String> {
     let invalid = |error: ReadError| format!("invalid JSON: {error}");
     docker_api::from_str::<Option<T>>(body)
         .map_err(invalid)?

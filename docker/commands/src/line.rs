@@ -109,8 +109,12 @@ pub fn parse_simulated(line: &str, surroundings: &Surroundings<'_>) -> Result<Do
 pub fn parse_extended(line: &str, surroundings: &Surroundings<'_>) -> Result<ParsedCommand, CommandError> {
     if let Some(request) = line.strip_prefix("api ") {
         let body = surroundings.read(STANDARD_INPUT)?;
-        let command = crate::api::command(request, &String::from_utf8_lossy(&body));
-        return command.map(ParsedCommand::from).map_err(|problem| CommandError::usage(&problem));
+        let body = String::from_utf8_lossy(&body);
+        let parsed = match request.split(' ').take(2).eq(["volume", "create"]) {
+            true => volume::from_request(&body).map(|command| ExtendedCommand::Volume(command).into()),
+            false => crate::api::command(request, &body).map(ParsedCommand::from),
+        };
+        return parsed.map_err(|problem| CommandError::usage(&problem));
     }
     let parsed = parse(line, surroundings)?;
     match unsupported::by_the_core(&parsed.command) {

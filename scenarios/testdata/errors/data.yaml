@@ -6,7 +6,7 @@ images:
   c: { on: { manager-1: { data: { paths: [ /data ] } } } }
 timeline:
   - { at: 0s, docker: "service create --name db a" }
-  - { at: 1s, docker: "volume prune" }
+  - { at: 1s, docker: "volume update" }
   - { at: 2s, docker: "volume create --sharing all data" }
   - { at: 3s, docker: "volume ls --format {{.Nam}}" }
 expect:

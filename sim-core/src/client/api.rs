@@ -8,13 +8,13 @@ use super::json::{Json, Object};
 use super::natural::natural_order;
 use super::network_json::{attachment_json, local_network_json, local_networks, network_json};
 use super::node_json::node_json;
-use super::service_json::{labels_json, meta, port_json, service_json_with, task_json};
+use super::service_json::{generic_json, labels_json, meta, port_json, service_json_with, task_json};
 use super::words::with_digest;
 use super::{DisplayContext, TaskContainer};
 use crate::kernel::{SimDuration, SortIndirect};
 use crate::model::network::NetworkAttachment;
 use crate::model::setup::SwarmNetworking;
-use crate::model::{Cluster, File, Network, NodeId, NodeRole, Platform, PortConfig, Task};
+use crate::model::{Cluster, File, Network, NodeId, NodeRole, Platform, PortConfig, Task, TaskState};
 use crate::protocol::{
     ApiResponse, ContainerListing, ContainerState, EngineInfo, EngineNetworks, NodeListing, ServiceDetails,
     ServiceListing,
@@ -197,18 +197,17 @@ impl ApiView {
     fn task_object(self, task: &Task) -> Object {
         let seed = self.view.seed;
         let container = task.status.exit_code.map(u64::try_from).map_or(0, |code| code.unwrap_or(1));
-        let is_created = task.status.state >= crate::model::TaskState::Starting;
-        let id = if is_created { container_id(task.id, seed) } else { String::new() };
+        let has_arrived = task.node.is_some() && task.status.state >= TaskState::Ready;
+        let is_rejected = task.status.state == TaskState::Rejected;
+        let id = if is_rejected { String::new() } else { container_id(task.id, seed) };
+        let container = Object::new().set("ContainerID", id).set("PID", 0u64).set("ExitCode", container);
         let ports: Json = task.status.ports.iter().map(port_json).collect();
         let observed = Object::new()
             .set_some("Timestamp", task.status.timestamp)
             .set("State", task.status.state.name().to_lowercase())
             .set("Message", task.status.message.as_ref())
             .set_unless_empty("Err", task.status.err.as_ref())
-            .set(
-                "ContainerStatus",
-                Object::new().set("ContainerID", id).set("PID", 0u64).set("ExitCode", container),
-            )
+            .set_some("ContainerStatus", has_arrived.then_some(container))
             .set("PortStatus", Object::new().set_unless_empty("Ports", ports));
         let attachment = |attachment: &NetworkAttachment| {
             let addresses =
@@ -226,6 +225,10 @@ impl ApiView {
             .set("Status", observed)
             .set("DesiredState", task.desired_state.name().to_lowercase())
             .set("NetworksAttachments", task.networks.iter().map(attachment).collect::<Json>())
+            .set_unless_empty(
+                "GenericResources",
+                task.assigned_generic.iter().map(generic_json).collect::<Json>(),
+            )
             .set_some("JobIteration", task.job_iteration.map(|index| Object::new().set("Index", index)))
     }
 }

@@ -84,6 +84,8 @@ pub(crate) struct CommandRun {
     changes: Vec<ObjectChange>,
     #[digest(skip = "`stdout` has the same as text")]
     logs: Vec<LogRecord>,
+    #[digest(skip = "`stdout` has the same as text")]
+    volumes: Vec<String>,
 }
 
 /// The result of a finished command.
@@ -142,6 +144,7 @@ impl CommandRun {
             errors: Vec::new(),
             changes: Vec::new(),
             logs: Vec::new(),
+            volumes: Vec::new(),
             remarks: String::new(),
         }
     }
@@ -306,8 +309,12 @@ impl CommandRun {
             Ok(EngineResponse::Containers(containers)) => self.containers_answered(&containers, now),
             Ok(EngineResponse::Networks(networks)) => self.engine_networks = networks,
             Ok(EngineResponse::Volumes(volumes)) => self.volumes_answered(&volumes),
-            Ok(EngineResponse::Done(container)) => {
-                let _ = writeln!(self.stdout, "{container}");
+            Ok(EngineResponse::Pruned(names)) => self.volumes_pruned(names),
+            Ok(EngineResponse::Done(name)) => {
+                let _ = writeln!(self.stdout, "{name}");
+                if let Some(ExtendedCommand::Volume(_)) = self.extended.as_deref() {
+                    self.volumes.push(name);
+                }
             }
             Ok(EngineResponse::Info(info)) => {
                 if let DockerCommand::Swarm(SwarmCommand::Unlock { .. }) = *self.command {
@@ -387,7 +394,12 @@ impl CommandRun {
             warnings = image_warning(&tagged.unwrap_or(image));
         }
         let stderr = stderr + &self.remarks + &warnings;
-        let details = CommandDetails { errors: self.errors, changes: self.changes, logs: self.logs };
+        let details = CommandDetails {
+            errors: self.errors,
+            changes: self.changes,
+            logs: self.logs,
+            volumes: self.volumes,
+        };
         Output { exit: u8::from(!details.errors.is_empty()), stdout: self.stdout, stderr, details }
     }
 }

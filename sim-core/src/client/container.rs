@@ -7,7 +7,7 @@ use crate::kernel::{SimTime, SortIndirect};
 use crate::model::command::Listing;
 use crate::model::image::ImageReference;
 use crate::model::spec::{Mount, MountKind};
-use crate::model::{Labels, PortConfig, TaskId};
+use crate::model::{Labels, NodeId, PortConfig, ServiceId, TaskId};
 use crate::protocol::{ContainerListing, ContainerState};
 
 pub(super) const COLUMNS: [(&str, &str); 14] = [
@@ -164,16 +164,27 @@ fn ports(ports: &[PortConfig]) -> String {
 fn labels(container: &ContainerListing, seed: u64) -> Labels {
     let task = &container.task;
     let mut labels = task.spec.container.labels.clone();
-    let text = |id: Option<String>| id.unwrap_or_default();
-    labels.extend([
-        ("com.docker.swarm.node.id".to_owned(), text(task.node.map(|node| node.text(seed)))),
-        ("com.docker.swarm.service.id".to_owned(), text(task.service.map(|service| service.text(seed)))),
-        ("com.docker.swarm.service.name".to_owned(), task.service_annotations.name.clone()),
-        ("com.docker.swarm.task".to_owned(), String::new()),
-        ("com.docker.swarm.task.id".to_owned(), task.id.text(seed)),
-        ("com.docker.swarm.task.name".to_owned(), container.name.clone()),
-    ]);
+    let service = (task.service, task.service_annotations.name.as_str());
+    labels.extend(swarm_labels((task.id, &container.name), service, task.node, seed));
     labels
+}
+
+/// The labels that an engine adds to the container of a task. The task and its service come with their names.
+pub(super) fn swarm_labels(
+    task: (TaskId, &str),
+    service: (Option<ServiceId>, &str),
+    node: Option<NodeId>,
+    seed: u64,
+) -> [(String, String); 6] {
+    [
+        ("node.id", node.map_or(String::new(), |node| node.text(seed))),
+        ("service.id", service.0.map_or(String::new(), |service| service.text(seed))),
+        ("service.name", service.1.to_owned()),
+        ("task", String::new()),
+        ("task.id", task.0.text(seed)),
+        ("task.name", task.1.to_owned()),
+    ]
+    .map(|(name, value)| (format!("com.docker.swarm.{name}"), value))
 }
 
 /// True if a container passes all filters. Values of one key are alternatives, except for labels.

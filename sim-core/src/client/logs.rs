@@ -66,7 +66,7 @@ impl ServiceLog {
         let reasons: Vec<String> = nodes.chain(waiting).collect();
         (!reasons.is_empty()).then(|| {
             format!(
-                "error from daemon in stream: Error grabbing logs: rpc error: code = Unknown desc = warning: incomplete log stream. some logs could not be retrieved for the following reasons: {}",
+                "Error grabbing logs: rpc error: code = Unknown desc = warning: incomplete log stream. some logs could not be retrieved for the following reasons: {}",
                 reasons.join(", ")
             )
         })

@@ -3,7 +3,7 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 use super::DisplayContext;
-use super::container::{container_id, status};
+use super::container::{container_id, status, swarm_labels};
 use super::words::pinned_image;
 use crate::kernel::SimTime;
 use crate::model::spec::ContainerOptions;
@@ -47,16 +47,14 @@ impl TaskContainer {
         let (task, seed, times) = (&listed.task, view.seed, listed.times);
         let spec = &task.spec.container;
         let replica = listed.name.rsplit_once('.').map_or(&*listed.name, |(replica, _)| replica);
-        let added = [
-            ("com.docker.swarm.node.id", task.node.map_or(String::new(), |node| node.text(seed))),
-            ("com.docker.swarm.service.id", task.service.map_or(String::new(), |service| service.text(seed))),
-            ("com.docker.swarm.service.name", task.service_annotations.name.clone()),
-            ("com.docker.swarm.task", String::new()),
-            ("com.docker.swarm.task.id", task.id.text(seed)),
-            ("com.docker.swarm.task.name", format!("{replica}.{}", task.id.text(seed))),
-        ];
+        let name = format!("{replica}.{}", task.id.text(seed));
         let mut labels = spec.labels.clone();
-        labels.extend(added.map(|(name, value)| (name.to_owned(), value)));
+        labels.extend(swarm_labels(
+            (task.id, &name),
+            (task.service, &task.service_annotations.name),
+            task.node,
+            seed,
+        ));
         let started_at = Some(times.started_at.unwrap_or(times.created_at));
         let (started_at, exited) = match listed.state {
             ContainerState::Created => (None, None),

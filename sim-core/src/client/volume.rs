@@ -8,7 +8,7 @@ use super::{Ask, EngineError, calendar};
 use crate::kernel::{SimTime, SortIndirect};
 use crate::model::command::{Listing, VolumeCommand};
 use crate::model::details::ErrorKind;
-use crate::model::{Labels, Volume};
+use crate::model::{ANONYMOUS_LABEL, Labels, Volume};
 use crate::protocol::{HostRequest, VolumeRequest};
 
 /// The columns from `Availability` on are for cluster volumes and `docker system df`.
@@ -33,7 +33,7 @@ pub fn volume_fields(command: &VolumeCommand) -> Vec<&'static str> {
     match command {
         VolumeCommand::List(_) => COLUMNS.iter().map(|(name, _)| *name).collect(),
         VolumeCommand::Inspect { .. } => FIELDS.into(),
-        VolumeCommand::Create(_) | VolumeCommand::Remove { .. } => Vec::new(),
+        VolumeCommand::Create(_) | VolumeCommand::Remove { .. } | VolumeCommand::Prune { .. } => Vec::new(),
     }
 }
 
@@ -42,6 +42,7 @@ pub(super) fn asks(command: &VolumeCommand) -> Vec<Ask> {
     let requests = match command {
         VolumeCommand::Create(spec) => vec![VolumeRequest::Create(Box::new(spec.clone()))],
         VolumeCommand::List(_) | VolumeCommand::Inspect { .. } => vec![VolumeRequest::List],
+        VolumeCommand::Prune { filters, .. } => vec![VolumeRequest::Prune(filters.clone())],
         VolumeCommand::Remove { volumes, force } => {
             volumes.iter().map(|name| VolumeRequest::Remove { name: name.clone(), force: *force }).collect()
         }
@@ -72,6 +73,33 @@ pub(super) fn filtered<'a>(volumes: &'a [Volume], listing: &Listing) -> Result<V
         })
     };
     Ok(volumes.iter().filter(passes).collect())
+}
+
+/// The test by which an engine chooses the volumes of a prune: anonymous ones, unless the filter `all` is true.
+pub(crate) fn prune_filter(filters: &[(String, String)]) -> Result<impl Fn(&Volume) -> bool, EngineError> {
+    let invalid =
+        |problem: String| Err(EngineError::new(ErrorKind::Invalid, format!("invalid filter {problem}")));
+    let values = move |key: &'static str| {
+        filters.iter().filter(move |(name, _)| name == key).map(|(_, value)| value.as_str())
+    };
+    let mut given: Vec<&str> = values("all").collect();
+    given.dedup();
+    let all = match given[..] {
+        ["1" | "t" | "T" | "true" | "True" | "TRUE"] => true,
+        [] | ["0" | "f" | "F" | "false" | "False" | "FALSE"] => false,
+        [value] => return invalid(format!("'all': strconv.ParseBool: parsing {value:?}: invalid syntax")),
+        _ => return invalid(format!("'all=[{}]': only one value is expected", given.join(" "))),
+    };
+    if let Some((key, _)) =
+        filters.iter().find(|(key, _)| !["all", "label", "label!"].contains(&key.as_str()))
+    {
+        return invalid(format!("'{key}'"));
+    }
+    Ok(move |volume: &Volume| {
+        let has = |label: &str| has_label(&volume.spec.labels, label);
+        let is_spared = values("label!").next().is_some() && values("label!").all(has);
+        (all || has(ANONYMOUS_LABEL)) && values("label").all(has) && !is_spared
+    })
 }
 
 /// Volumes as a list, or the error of its template.

@@ -3,12 +3,13 @@ use std::sync::Arc;
 
 use super::{EngineRefusal, Host, SimulatedCluster};
 use crate::client::{
-    ClientError, DisplayContext, EngineError, NetworkSummary, TaskContainer, container_id,
+    ClientError, DisplayContext, EngineError, EngineEvent, NetworkSummary, TaskContainer, container_id,
     find_local_network, local_networks,
 };
-use crate::kernel::SortIndirect;
+use crate::kernel::{SimTime, SortIndirect};
 use crate::manager::Manager;
 use crate::manager::api::{ApiContext, read};
+use crate::manager::orchestrator::task::is_task_dirty;
 use crate::model::details::{ErrorKind, ObjectKind};
 use crate::model::{Cluster, File, FileKind, HostId, Network, Node, NodeId, Service, Task};
 use crate::node::{Engine, add_removed_networks, own_network_answer};
@@ -83,6 +84,21 @@ impl<'a> EngineView<'a> {
         let found = find_container(&listings, reference, |listed| container_id(listed.task.id, self.seed()));
         let found = found.ok_or_else(|| self.refusal(&EngineError::no_such_container(reference).into()))?;
         Ok(TaskContainer::of(found, self.display()))
+    }
+
+    /// The numbers of the events that are kept. All hosts share them. Empty without
+    /// [`Simulation::keep_engine_events`](crate::Simulation::keep_engine_events).
+    #[must_use]
+    pub fn event_numbers(self) -> std::ops::Range<u64> {
+        self.effects.history.events.as_ref().map_or(0..0, |log| log.numbers())
+    }
+
+    /// Its events from a number and a time on, in order of time.
+    pub fn events(self, from: u64, since: SimTime) -> impl Iterator<Item = EngineEvent> + 'a {
+        let logged = self.effects.history.events.iter().flat_map(move |log| log.since(from));
+        logged
+            .filter(move |event| event.host == self.id && event.time >= since)
+            .filter_map(move |event| EngineEvent::of(event, self.seed()))
     }
 
     /// The swarm's settings and tokens.
@@ -177,7 +193,8 @@ impl<'a> EngineView<'a> {
             let store = self.leader()?.store();
             listing.tasks.retain(|task| {
                 let service = task.service.and_then(|service| store.service(service));
-                service.is_none_or(|service| service.spec.task == task.spec)
+                let node = task.node.and_then(|node| store.node(node)).map(|node| &**node);
+                service.is_some_and(|service| !is_task_dirty(service, task, node, self.seed()))
             });
         }
         Ok(listing.tasks)

@@ -18,6 +18,8 @@ pub struct CommandDetails {
     pub changes: Vec<ObjectChange>,
     /// The lines of `docker logs` or `docker service logs`, in the order in which they were printed.
     pub logs: Vec<LogRecord>,
+    /// The names of the volumes that `docker volume` has created or removed, or found as it should leave them.
+    pub volumes: Vec<String>,
 }
 
 /// The details of the finished commands of a run.
@@ -34,7 +36,7 @@ impl DetailsByCommand {
 
     pub(crate) fn get(&self, command: CommandId) -> &CommandDetails {
         static EMPTY: CommandDetails =
-            CommandDetails { errors: Vec::new(), changes: Vec::new(), logs: Vec::new() };
+            CommandDetails { errors: Vec::new(), changes: Vec::new(), logs: Vec::new(), volumes: Vec::new() };
         self.0.get(&command).map_or(&EMPTY, Arc::as_ref)
     }
 }
@@ -137,6 +139,8 @@ pub enum ErrorReason {
     Constraint(ConstraintError),
     /// `docker swarm join` timed out. The attempt continues in the background.
     JoinTimeout,
+    /// Some logs of a service are missing, because their nodes are down or their tasks have no node.
+    LogsIncomplete,
     /// The engine that was asked has no volume with this name.
     VolumeMissing {
         /// The name.

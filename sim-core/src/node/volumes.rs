@@ -1,7 +1,7 @@
 //! The engine's answers to `docker volume` (spec volumes 1).
 use super::SwarmNode;
 use super::requests::EngineAnswer;
-use crate::client::EngineError;
+use crate::client::{EngineError, prune_filter};
 use crate::protocol::{Effects, EngineResponse, VolumeRequest};
 use crate::volumes::VolumeSite;
 
@@ -12,6 +12,12 @@ impl SwarmNode {
         let name = match request {
             VolumeRequest::List => {
                 return Ok(EngineResponse::Volumes(effects.volumes.on_host(host, setup).cloned().collect()));
+            }
+            VolumeRequest::Prune(filters) => {
+                let is_chosen = prune_filter(filters)?;
+                return Ok(EngineResponse::Pruned(
+                    effects.change_volumes(|volumes| volumes.prune(is_chosen, site)),
+                ));
             }
             VolumeRequest::Create(spec) => effects.change_volumes(|volumes| volumes.create(spec, site)),
             VolumeRequest::Remove { name, force } => {

@@ -5,7 +5,7 @@ use super::addresses::AddressBook;
 use super::history::History;
 use super::ids::IdSource;
 use super::outages::Outages;
-use super::{Event, Generations, LogId, NetworkOrder, RpcMessage, Timer};
+use super::{Event, EventSubject, Generations, LogId, NetworkOrder, RpcMessage, Timer};
 use crate::kernel::queue::{EventQueue, TimerId};
 use crate::kernel::trace::LogPlace;
 use crate::kernel::{Shared, SimTime, SortedMap};
@@ -148,7 +148,20 @@ impl Effects {
         {
             self.history.record_extended(self.now, self.cause, ExtendedFact::Data(note.fact.clone()));
         }
+        self.log_volumes();
         result
+    }
+
+    /// Passes the volumes that the acting host has created or removed on to the log of events.
+    pub(crate) fn log_volumes(&mut self) {
+        if self.volumes.changes.is_empty() {
+            return;
+        }
+        for change in std::mem::take(&mut self.volumes.changes) {
+            if let Some(events) = &mut self.history.events {
+                events.add(self.now, self.host, EventSubject::Volume(Box::new(change)));
+            }
+        }
     }
 
     /// Tasks for a fact.
@@ -176,6 +189,9 @@ impl Effects {
     /// Records the changes of a committed entry, unless another manager has applied it before. Returns, for each
     /// change, the fact that causes the reactions to it.
     pub(crate) fn record_commit(&mut self, log_id: LogId, index: u64, changes: &ChangeSet) -> Vec<FactId> {
+        if let Some(events) = &mut self.history.events {
+            events.applied(self.now, self.host, (log_id, index), changes);
+        }
         self.history.record_commit(self.now, (log_id, index), changes)
     }
 

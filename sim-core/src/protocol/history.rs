@@ -1,12 +1,12 @@
 //! What has happened in a run: its trace, and what components need to know of it later.
 use std::sync::Arc;
 
-use super::LogId;
 use super::cause_index::CauseIndex;
 use super::container_times::{ContainerIndex, ContainerTimes};
+use super::{EventLog, LogId};
 use crate::kernel::trace::{LogPlace, Trace};
-use crate::kernel::{SimTime, SortedMap};
-use crate::model::{ExtendedFact, ExtendedRecord, Fact, FactId, HostId, IdMap, NodeId, TaskId};
+use crate::kernel::{Shared, SimTime, SortedMap};
+use crate::model::{ExtendedFact, ExtendedRecord, Fact, FactId, HostId, IdMap, ManagerEvent, NodeId, TaskId};
 use crate::store::{ChangeSet, emit_facts};
 
 /// The history of a run.
@@ -26,6 +26,8 @@ pub(crate) struct History {
     committed: u64,
     /// Number of times that a manager has lost or regained its connection to another one, which no fact records.
     pub(crate) silent_changes: u64,
+    /// What engines report as `docker events`, if that is kept.
+    pub(crate) events: Option<Shared<EventLog>>,
     /// Lists of one task. Every node of a cluster has facts with the same ones.
     lists_of_one: IdMap<TaskId, Arc<[TaskId]>>,
 }
@@ -51,6 +53,10 @@ impl History {
         self.containers.learn(&fact, now);
         if let Fact::NodeCreated { node, host } = fact {
             self.nodes.push((host, node));
+        } else if let Fact::Manager { host, event: ManagerEvent::Started } = fact
+            && let Some(events) = &mut self.events
+        {
+            events.manager_started(host, &self.recorded);
         }
         self.trace.add(now, cause, commit, fact)
     }

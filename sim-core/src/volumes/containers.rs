@@ -5,7 +5,7 @@ use super::uses::{DataUse, uses_of};
 use super::{VolumeSite, Volumes};
 use crate::kernel::SimTime;
 use crate::model::spec::{Mount, MountKind};
-use crate::model::{DataCertainty, DataCopy, DataEvent, HostId, Storage, Task, TaskId, VolumeSpec};
+use crate::model::{DataCertainty, DataCopy, DataEvent, HostId, Storage, Task, TaskId, Volume, VolumeSpec};
 
 /// The file system of a container.
 #[derive(Clone, Debug)]
@@ -59,6 +59,14 @@ impl Volumes {
     /// True if the container of a task has mounts or data.
     pub(crate) fn has_container(&self, task: TaskId) -> bool {
         !self.containers.is_empty() && self.containers.contains_key(&task)
+    }
+
+    /// The volumes of a task's container, each with the position and the target of its mount.
+    pub(crate) fn mounted_by(&self, task: TaskId) -> impl Iterator<Item = (usize, &str, &Volume)> {
+        let mounts = self.containers.get(&task).into_iter().flat_map(|container| &container.mounts);
+        mounts.enumerate().filter_map(|(position, mount)| {
+            Some((position, mount.target.as_str(), self.volumes.get(mount.volume.as_ref()?)?))
+        })
     }
 
     /// Creates the volumes that a new container lacks, and mounts them. `mounts` have their templates expanded.

@@ -1,7 +1,7 @@
 //! Volumes as objects of engines: how they are created, found and removed (spec volumes 1).
 use std::fmt;
 
-use super::{VolumeSite, Volumes};
+use super::{VolumeChange, VolumeSite, Volumes};
 use crate::kernel::SortedSet;
 use crate::model::details::{ErrorKind, ErrorReason};
 use crate::model::setup::Setup;
@@ -159,6 +159,7 @@ impl Volumes {
             LOCAL_DRIVER.clone_into(&mut spec.driver);
         }
         self.created += 1;
+        self.changes.push(VolumeChange::Create { name: spec.name.clone(), driver: spec.driver.clone() });
         let copy = self.copy_of_volume(&spec, site);
         let mut key = (spec.name.clone(), None);
         // Another plugin may have a volume with this name.
@@ -197,9 +198,25 @@ impl Volumes {
         Ok(())
     }
 
+    /// `docker volume prune`: removes the chosen ones among the unused local volumes without options. Returns their names.
+    pub(crate) fn prune(&mut self, is_chosen: impl Fn(&Volume) -> bool, site: VolumeSite<'_>) -> Vec<String> {
+        self.takes_part = true;
+        let unused = self.on_host(site.host, site.setup).filter(|volume| {
+            volume.containers.is_empty()
+                && volume.spec.driver == LOCAL_DRIVER
+                && volume.spec.options.is_empty()
+        });
+        let mut names: Vec<String> =
+            unused.filter(|volume| is_chosen(volume)).map(|volume| volume.spec.name.clone()).collect();
+        names.retain(|name| self.remove(name, false, site).is_ok());
+        self.changes.push(VolumeChange::Prune);
+        names
+    }
+
     /// Removes a volume. Returns the copies that go with it: none if it only points to a folder or a share.
     pub(super) fn take(&mut self, key: &VolumeKey) -> Vec<DataCopy> {
         let Some(volume) = self.volumes.remove(key) else { return Vec::new() };
+        self.changes.push(VolumeChange::Destroy { name: key.0.clone(), driver: volume.spec.driver.clone() });
         if self.shared_on.get(&key.0).copied() == key.1 {
             self.shared_on.remove(&key.0);
         }

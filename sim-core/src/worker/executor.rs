@@ -9,6 +9,7 @@ mod data;
 mod disk;
 mod endpoints;
 mod error;
+mod event_log;
 mod health;
 mod images;
 mod listing;

@@ -28,6 +28,11 @@ impl Clock {
         humantime::format_rfc3339_nanos(UNIX_EPOCH + Duration::from_nanos(self.unix_nanos(time))).to_string()
     }
 
+    pub(crate) fn rfc3339_seconds(self, time: SimTime) -> String {
+        humantime::format_rfc3339_seconds(UNIX_EPOCH + Duration::from_secs(self.unix_seconds(time)))
+            .to_string()
+    }
+
     /// True once virtual time or the clock of clients has reached a time. `real_time` counts from the beginning of 2026.
     pub(crate) fn has_reached(self, time: SimTime, real_time: SimDuration) -> bool {
         self.now >= time || real_time.as_nanos().saturating_sub(self.epoch.as_nanos()) >= time.as_nanos()

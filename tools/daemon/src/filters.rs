@@ -1,7 +1,10 @@
 //! The parameter `filters` of list requests.
-use serde_json::Value;
+mod pattern;
+
+use serde_json::{Map, Value};
 use sim_core::model::Labels;
 
+use self::pattern::Pattern;
 use crate::http::{Request, Response};
 
 /// Pairs of a filter's name and one of its values.
@@ -13,39 +16,45 @@ impl Filters {
     pub(crate) fn of(request: &Request) -> Result<Self, Response> {
         let Some(text) = request.parameter("filters") else { return Ok(Filters::default()) };
         let invalid = || Response::error(400, "invalid filter");
-        let Ok(Value::Object(names)) = serde_json::from_str(text) else { return Err(invalid()) };
+        let names: Option<Map<String, Value>> = serde_json::from_str(text).map_err(|_| invalid())?;
         let mut filters = Vec::new();
-        for (name, values) in names {
-            let values: Vec<String> = match values {
-                Value::Array(list) => list.iter().filter_map(Value::as_str).map(str::to_owned).collect(),
+        for (name, values) in names.unwrap_or_default() {
+            let values: Option<Vec<String>> = match values {
+                Value::Array(list) => list.iter().map(|value| value.as_str().map(str::to_owned)).collect(),
                 Value::Object(set) => {
-                    set.into_iter().filter(|(_, is_set)| *is_set != false).map(|(value, _)| value).collect()
+                    let chosen = set.into_iter().filter(|(_, is_set)| *is_set != false);
+                    chosen.map(|(value, is_set)| is_set.is_boolean().then_some(value)).collect()
                 }
-                Value::String(value) => vec![value],
-                Value::Null | Value::Bool(_) | Value::Number(_) => return Err(invalid()),
+                Value::Null => Some(Vec::new()),
+                Value::String(_) | Value::Bool(_) | Value::Number(_) => None,
             };
-            filters.extend(values.into_iter().map(|value| (name.clone(), value)));
+            filters.extend(values.ok_or_else(invalid)?.into_iter().map(|value| (name.clone(), value)));
         }
         Ok(Filters(filters))
     }
 
-    /// Reads the filters of a request that supports only these.
+    /// Reads the filters of a request that supports only these. The values of `name` are for [`name_matches`].
     pub(crate) fn among(request: &Request, known: &[&str]) -> Result<Self, Response> {
         let filters = Filters::of(request)?;
-        match filters.0.iter().find(|(name, _)| !known.contains(&name.as_str())) {
-            Some((name, _)) => Err(Response::error(400, &format!("invalid filter '{name}'"))),
-            None => Ok(filters),
+        if let Some((name, _)) = filters.0.iter().find(|(name, _)| !known.contains(&name.as_str())) {
+            return Err(Response::error(400, &format!("invalid filter '{name}'")));
         }
+        if let Some(pattern) = filters.values("name").find(|pattern| Pattern::parse(pattern).is_none()) {
+            let problem = format!(
+                "the regular expression in the filter 'name={pattern}' is invalid or not simulated: \
+                 use only ^ $ . * + ? | [...] (...) \\d and \\w, and neither nest nor repeat a group"
+            );
+            return Err(Response::error(501, &problem));
+        }
+        Ok(filters)
     }
 
-    /// Reads the filters of a prune request, of which only `label` is simulated.
+    /// Reads the filters of a request to prune containers or networks.
     pub(crate) fn of_prune(request: &Request) -> Result<Self, Response> {
-        let filters = Filters::of(request)?;
-        match filters.0.iter().find(|(name, _)| name != "label") {
-            Some((name, _)) => {
-                Err(Response::error(501, &format!("the filter {name:?} is not simulated here")))
-            }
-            None => Ok(filters),
+        let filters = Filters::among(request, &["label", "label!", "until"])?;
+        match filters.contains("until") {
+            true => Err(Response::error(501, "the filter \"until\" is not simulated here")),
+            false => Ok(filters),
         }
     }
 
@@ -66,13 +75,17 @@ impl Filters {
     }
 
     pub(crate) fn check_boolean(&self, name: &str) -> Result<(), Response> {
-        self.check(name, |value| matches!(value, "true" | "1" | "false" | "0"))
+        let is_first_true = self.values(name).next().is_some_and(is_true);
+        self.check(name, |value| {
+            matches!(value, "true" | "1" | "false" | "0") && is_true(value) == is_first_true
+        })
     }
 
-    /// True if an object matches every label, and at least one value of each other filter.
+    /// True if an object matches every `label`, not every `label!`, and at least one value of each other filter.
     pub(crate) fn accept(&self, matches: impl Fn(&str, &str) -> bool) -> bool {
         self.0.iter().all(|(name, value)| match name.as_str() {
             "label" => matches(name, value),
+            "label!" => !self.values(name).all(|value| matches(name, value)),
             _ => self.0.iter().any(|(other, value)| other == name && matches(name, value)),
         })
     }
@@ -86,17 +99,9 @@ pub(crate) fn has_label(labels: &Labels, filter: &str) -> bool {
     }
 }
 
-/// Matches a substring with the optional anchors `^` and `$`. In docker, names of containers begin with a slash.
+/// True if a part of the name matches a regular expression.
 pub(crate) fn name_matches(name: &str, pattern: &str) -> bool {
-    let (from_start, pattern) = pattern.strip_prefix('^').map_or((false, pattern), |rest| (true, rest));
-    let pattern = pattern.trim_start_matches('/');
-    let (to_end, pattern) = pattern.strip_suffix('$').map_or((false, pattern), |rest| (true, rest));
-    match (from_start, to_end) {
-        (true, true) => name == pattern,
-        (true, false) => name.starts_with(pattern),
-        (false, true) => name.ends_with(pattern),
-        (false, false) => name.contains(pattern),
-    }
+    Pattern::parse(pattern).is_some_and(|pattern| pattern.matches(name))
 }
 
 /// Parses the value of a boolean filter.

@@ -93,6 +93,14 @@ impl Request {
         }
     }
 
+    pub(crate) fn integer(&self, name: &str) -> Result<Option<i64>, Response> {
+        let parse = |text: &str| {
+            text.parse()
+                .map_err(|_| Response::error(400, &format!("strconv.Atoi: parsing {text:?}: invalid syntax")))
+        };
+        self.parameter(name).map(parse).transpose()
+    }
+
     /// True if the path has an API version before 1.`minor`.
     pub(crate) fn predates(&self, minor: u32) -> bool {
         self.parameter(VERSION_PARAMETER).and_then(parse_version).is_some_and(|version| version < (1, minor))

@@ -80,7 +80,10 @@ fn read(
         }
         ["containers", name, "stats"] => return containers::stats(engine, name, request),
         ["containers", "json"] => containers::list(engine, request)?,
-        ["containers", name, "json"] => containers::inspect(engine, name)?,
+        ["containers", name, "json"] => containers::inspect(engine, name, request)?,
+        ["containers", name, action @ ("archive" | "changes" | "export")] => {
+            return Err(containers::not_simulated(&engine.container(name)?, action));
+        }
         ["containers", name, "top"] => fixed::top(&engine.container(name)?),
         ["exec", id, "json"] => engine.stubs.execs.get(id)?.inspect(),
         ["images", "json"] => {
@@ -99,6 +102,9 @@ fn read(
         ["volumes", name] => volumes::inspect(engine, name)?,
         ["tasks", name] if name.contains('.') => engine.answer(&EngineQuery::Task(task_id(engine, name)))?,
         // These responses do not contain the current time.
+        ["services", ..] if request.predates(25) => {
+            Response::json(200, &versions::oldest_services(engine.document(&query(request, path)?)?))
+        }
         ["nodes" | "services" | "tasks", ..] => cache.answer(engine, query(request, path)?)?,
         _ => engine.answer(&query(request, path)?)?,
     };
@@ -113,7 +119,10 @@ fn query(request: &Request, path: &[&str]) -> Result<EngineQuery, Response> {
         ["distribution", ref image @ .., "json"] => EngineQuery::Distribution(image.join("/")),
         ["nodes"] => EngineQuery::Nodes(filters()?),
         ["nodes", node] => EngineQuery::Node(node.to_owned()),
-        ["services"] => EngineQuery::Services { filters: filters()?, status: request.boolean("status")? },
+        ["services"] => EngineQuery::Services {
+            filters: filters()?,
+            status: !request.predates(41) && request.boolean("status")?,
+        },
         ["services", service] => {
             EngineQuery::Service { service: service.to_owned(), defaults: request.boolean("insertDefaults")? }
         }
@@ -130,12 +139,24 @@ fn write(state: &mut State, host: HostId, request: &Request, path: &[&str]) -> R
     if let ["containers" | "exec" | "images" | "networks", ..] = path {
         Engine::of(state, host)?;
     }
+    // An engine reads these parameters before it looks for the object.
+    if let ("POST", ["services" | "nodes" | "secrets" | "configs", _, "update"]) =
+        (request.method.as_str(), path)
+    {
+        version(request)?;
+        if let Some(source) =
+            request.parameter("registryAuthFrom").filter(|source| !["spec", "previous-spec"].contains(source))
+        {
+            return Err(Response::error(400, &format!("invalid registryAuthFrom '{source}'")));
+        }
+    }
     let call = Call { state, host, request };
     match (request.method.as_str(), path) {
         ("POST", ["services", "create"]) => objects::create_service(call),
         ("POST", ["services", service, "update"]) => objects::update_service(call, service),
         ("DELETE", ["services", service]) => objects::remove(call, "service rm", service, 200),
         ("POST", [kind @ ("secrets" | "configs"), "create"]) => {
+            versions::check_file(request, file_kind(kind))?;
             objects::create(call, file_kind(kind).name(), "ID")
         }
         ("POST", [kind @ ("secrets" | "configs"), file, "update"]) => {
@@ -162,9 +183,10 @@ fn write(state: &mut State, host: HostId, request: &Request, path: &[&str]) -> R
         ("POST", ["exec", id, "start"]) => containers::start_exec(call, id),
         ("POST", ["images", "create"]) => pull_image(call),
         ("DELETE", ["images", name @ ..]) => remove_image(call, &name.join("/")),
-        ("POST", ["volumes", "create"]) => call.engine().and(Err(volumes::not_served("creating"))),
-        ("POST", ["volumes", "prune"]) => call.engine().and(volumes::prune(request)).map(Reply::Done),
-        ("DELETE", ["volumes", name]) => volumes::remove(call.engine()?, name, request).map(Reply::Done),
+        ("POST", ["volumes", "create"]) => volumes::create(call),
+        ("POST", ["volumes", "prune"]) => volumes::prune(call),
+        ("DELETE", ["volumes", name]) => volumes::remove(call, name),
+        ("PUT", ["volumes", _]) => Err(volumes::no_cluster_volumes()),
         ("POST", _) => fixed::post(path).map(Reply::Done).ok_or_else(Response::no_such_route),
         _ => Err(Response::no_such_route()),
     }
@@ -188,15 +210,19 @@ impl Call<'_> {
 
     /// Refuses an update that is not based on the current version of its object.
     fn check_version(&self, current: u64) -> Result<(), Response> {
-        let text = self.request.parameter("version").unwrap_or_default();
-        let invalid = |_| {
-            Response::error(400, &format!("invalid version '{text}': expected the object's Version.Index"))
-        };
-        match text.parse::<u64>().map_err(invalid)? == current {
+        match version(self.request)? == current {
             true => Ok(()),
             false => Err(Response::error(500, "rpc error: code = Unknown desc = update out of sequence")),
         }
     }
+}
+
+/// The version of the object on which an update is based.
+fn version(request: &Request) -> Result<u64, Response> {
+    let text = request.parameter("version").unwrap_or_default();
+    let invalid =
+        |_| Response::error(400, &format!("invalid version '{text}': expected the object's Version.Index"));
+    text.parse().map_err(invalid)
 }
 
 fn pull_image(call: Call<'_>) -> Result<Reply, Response> {

@@ -85,7 +85,8 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         // A session has no end. The engine leaves out what is due after the end, such as the renewal of certificates.
         let mut setup = scenario.setup;
         setup.until = SimTime::FAR_FUTURE;
-        let cluster = Cluster::new(setup.into(), scenario.seed, Keep::Facts);
+        let mut cluster = Cluster::new(setup.into(), scenario.seed, Keep::Facts);
+        cluster.keep_engine_events();
         let mut present = Moment { cluster, page: PageView::default(), entries: 0 };
         present.advance_to(SimTime::ZERO + NANOSECOND);
         let branch = Branch {

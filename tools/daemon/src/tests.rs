@@ -1,10 +1,13 @@
 //! Sessions as clients have them, and what they leave behind.
 mod answers;
 mod containers;
+mod events;
 mod history;
 mod lasting;
 mod layers;
+mod parameters;
 mod streams;
+mod volumes;
 
 use scenarios::cluster::{SimDuration, SimTime};
 use scenarios::runner::{NoRunObserver, RunOptions, run};

@@ -19,7 +19,6 @@ const OF_PLAIN_CONTAINERS: [&str; 4] = ["run", "create", "network connect", "net
 const COMMANDS: &[(&str, &str)] = &[
     ("network prune", "use `network rm` with the names of the networks"),
     ("pull", "use `cached` under `images` to choose the hosts that have an image from the start"),
-    ("volume prune", "use `volume rm` with the names of the volumes"),
     ("volume update", "it is for cluster volumes, which are not simulated"),
     ("plugin", "the plugins of a host are listed under `plugins`"),
     ("image", IMAGES),

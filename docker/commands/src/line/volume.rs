@@ -39,6 +39,24 @@ pub(super) enum VolumeArgs {
         #[arg(required = true, value_name = "VOLUME")]
         volumes: Vec<String>,
     },
+    Prune {
+        #[arg(short, long)]
+        all: bool,
+        #[arg(short, long)]
+        force: bool,
+        #[arg(long, value_parser = values::filter)]
+        filter: Vec<(String, String)>,
+    },
+}
+
+/// The command for the body of `POST /volumes/create`.
+pub(super) fn from_request(body: &str) -> Result<VolumeCommand, String> {
+    let request: docker_api::VolumeCreateRequest = crate::api::read(body)?;
+    let mut spec = VolumeSpec::default();
+    (spec.name, spec.driver) = (request.name, request.driver);
+    (spec.options, spec.labels) =
+        (request.driver_opts.into_iter().collect(), request.labels.into_iter().collect());
+    Ok(VolumeCommand::Create(spec))
 }
 
 impl VolumeArgs {
@@ -72,6 +90,13 @@ impl VolumeArgs {
                     format::check_template(template, false, volume_fields(&command))?;
                 }
                 Ok(command)
+            }
+            VolumeArgs::Prune { all: true, filter, .. } if filter.iter().any(|(key, _)| key == "all") => {
+                Err(CommandError::usage("conflicting options: cannot specify both --all and --filter all=1"))
+            }
+            VolumeArgs::Prune { all, force, filter: mut filters } => {
+                filters.extend(all.then(|| ("all".to_owned(), "true".to_owned())));
+                Ok(VolumeCommand::Prune { filters, force })
             }
             VolumeArgs::Rm { force, volumes } => Ok(VolumeCommand::Remove { volumes, force }),
         }

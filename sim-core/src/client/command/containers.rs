@@ -7,7 +7,7 @@ use crate::client::logs::{ContainerLog, log_text};
 use crate::client::{Ask, DisplayContext, EngineError, has_terminal};
 use crate::kernel::SimTime;
 use crate::model::command::{ContainerCommand, DockerCommand, Listing, ServiceCommand};
-use crate::model::details::{DockerError, ErrorKind, ObjectKind};
+use crate::model::details::{DockerError, ErrorKind, ErrorReason, ObjectKind};
 use crate::model::{ServiceMode, Task};
 use crate::protocol::{ApiError, ApiResponse, ContainerListing, find_container};
 
@@ -104,8 +104,11 @@ impl CommandRun {
         } else if let DockerCommand::Service(ServiceCommand::Logs { options, prefix, .. }) = &*command {
             let of_task = |task: &Task| self.service_log.prefix(task, *prefix, view);
             let text = log_text(&logs, options, of_task, now);
-            let failure = self.service_log.failure(view);
-            self.errors.extend(failure.map(|message| DockerError::of_client(ErrorKind::Other, message)));
+            self.errors.extend(self.service_log.failure(view).map(|message| {
+                let error = DockerError::of_client(ErrorKind::Other, message);
+                DockerError { reason: Some(ErrorReason::LogsIncomplete), ..error }
+                    .with_context("error from daemon in stream")
+            }));
             text
         } else {
             unreachable!("{command:?} prints no logs")

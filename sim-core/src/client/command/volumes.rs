@@ -14,7 +14,23 @@ impl CommandRun {
     pub(crate) fn extend(&mut self, command: Arc<ExtendedCommand>) {
         let ExtendedCommand::Volume(volume) = &*command;
         self.waiting = asks(volume).into();
+        if let VolumeCommand::Prune { filters, force: false } = volume {
+            let which = if filters.iter().any(|(key, _)| key == "all") { "all" } else { "anonymous" };
+            self.stdout = format!(
+                "WARNING! This will remove {which} local volumes not used by at least one container.\n\
+                 Are you sure you want to continue? [y/N] y\n"
+            );
+        }
         self.extended = Some(command);
+    }
+
+    /// Prints the volumes that a prune has removed. No bytes are simulated.
+    pub(super) fn volumes_pruned(&mut self, names: Vec<String>) {
+        if !names.is_empty() {
+            self.stdout += &format!("Deleted Volumes:\n{}\n\n", names.join("\n"));
+        }
+        self.stdout += "Total reclaimed space: 0B\n";
+        self.volumes = names;
     }
 
     /// Prints the volumes of the host.
@@ -36,7 +52,7 @@ impl CommandRun {
                 }
                 self.print_json(found, format, Json::clone);
             }
-            VolumeCommand::Create(_) | VolumeCommand::Remove { .. } => {
+            VolumeCommand::Create(_) | VolumeCommand::Remove { .. } | VolumeCommand::Prune { .. } => {
                 unreachable!("{command:?} lists nothing")
             }
         }

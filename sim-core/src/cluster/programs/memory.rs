@@ -8,7 +8,7 @@ use crate::kernel::{SimDuration, SimTime, StateDigest};
 use crate::model::setup::MemoryUse;
 use crate::model::spec::ContainerOptions;
 use crate::model::{ExtendedFact, FactId, HostId, MemoryShare, OomKill, OomScope, TaskId};
-use crate::protocol::{Effects, Event, ProgramTimer};
+use crate::protocol::{ContainerChange, Effects, Event, ProgramTimer};
 
 /// The time from the start of a process until it has its initial memory.
 const ALLOCATION_TAKES: SimDuration = SimDuration::from_millis(100);
@@ -194,6 +194,12 @@ impl SimulatedCluster {
         }
         let kill = OomKill { task, host, scope, available_bytes, used_bytes, is_child };
         effects.extended_fact(ExtendedFact::OutOfMemory { kill });
+        let (now, agent) = (effects.now(), self.host(host).node.agent.as_ref());
+        if let Some(log) = &mut effects.history.events
+            && let Some(task) = agent.and_then(|agent| agent.task_of_container(task))
+        {
+            log.container(now, host, task, ContainerChange::OutOfMemory);
+        }
         if !is_child {
             return self.end_program(task, EXIT_OF_KILL, effects);
         }

@@ -8,7 +8,8 @@ use crate::model::{ContainerSpec, File, FileId, FileKind, FileReference, FileSpe
 use crate::protocol::{ApiError, FileError, Filters};
 use crate::store::{Store, StoreError, Transaction};
 
-const FILE_FILTERS: [&str; 4] = ["id", "label", "name", "names"];
+const SECRET_FILTERS: [&str; 4] = ["id", "label", "name", "names"];
+const CONFIG_FILTERS: [&str; 3] = ["id", "label", "name"];
 /// The longest name.
 const NAME_LENGTH_MAX: usize = 64;
 
@@ -82,7 +83,8 @@ pub(super) fn list_files(
     filters: &Filters,
     seed: u64,
 ) -> Result<Vec<Arc<File>>, ApiError> {
-    let conditions = Conditions::new(filters, &FILE_FILTERS, seed)?;
+    let known: &[&str] = if kind == FileKind::Secret { &SECRET_FILTERS } else { &CONFIG_FILTERS };
+    let conditions = Conditions::new(filters, known, seed)?;
     let files = store.files().filter(|file| file.spec.kind == kind && conditions.admit_file(file));
     Ok(files.cloned().collect())
 }

@@ -45,4 +45,11 @@ pub enum VolumeCommand {
         /// `--force`: volumes that do not exist are not an error.
         force: bool,
     },
+    /// `prune`.
+    Prune {
+        /// The filters `all`, `label` and `label!`.
+        filters: Vec<(String, String)>,
+        /// `--force`: the user is not asked. The simulated one always agrees.
+        force: bool,
+    },
 }

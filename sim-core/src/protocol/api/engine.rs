@@ -94,6 +94,8 @@ pub(crate) enum VolumeRequest {
     Create(Box<VolumeSpec>),
     /// Remove one. With `force`, it need not exist.
     Remove { name: String, force: bool },
+    /// Remove the unused ones that pass these filters.
+    Prune(Vec<(String, String)>),
 }
 
 /// Names the request without its group. State hashes contain this text.
@@ -127,6 +129,8 @@ pub(crate) enum EngineResponse {
     Networks(EngineNetworks),
     /// The volumes that the engine knows.
     Volumes(Vec<Volume>),
+    /// The names of the volumes that a prune has removed.
+    Pruned(Vec<String>),
     /// What was asked for has happened to this container or volume, as the client named it.
     Done(String),
 }

@@ -13,7 +13,7 @@ use super::ports::HostPorts;
 use crate::kernel::{Digest, SimDuration, StateDigest};
 use crate::model::setup::ImageProfile;
 use crate::model::{ContainerAction, ContainerEvent, Fact, FactId, Task};
-use crate::protocol::{AgentTimer, Effects};
+use crate::protocol::{AgentTimer, ContainerChange, Effects};
 use crate::worker::alarm::Alarm;
 
 /// The exit code of a process that was running when its host lost power.
@@ -66,6 +66,7 @@ impl Owner<'_> {
         let fact = effects.fact(Fact::Container { task: self.task.id, host: self.site.host, event });
         effects.set_cause(fact);
         self.volumes_follow(event, effects);
+        self.log_event(event, effects);
     }
 
     /// Why the process cannot start.
@@ -186,6 +187,7 @@ impl Container {
     /// Stops, restarts or signals the process by hand. A process that is still being started is stopped as soon as it
     /// runs. Without a process, only a restart has an effect. False if nothing happens.
     pub(super) fn act(&mut self, action: ContainerAction, owner: Owner<'_>, effects: &mut Effects) -> bool {
+        owner.log_action(action, effects);
         match (self, action) {
             (Container::Running(process), ContainerAction::Stop(kill_after)) => {
                 process.stop_by_hand(false, kill_after, owner, effects);
@@ -254,6 +256,7 @@ impl Container {
     pub(super) fn kill(&mut self, owner: Owner<'_>, effects: &mut Effects) -> bool {
         let runs = matches!(self, Container::Running(_));
         if runs {
+            owner.log(ContainerChange::Kill, effects);
             self.end(ProcessEnd::BY_FORCE, owner, effects);
         }
         runs
@@ -356,6 +359,13 @@ impl Container {
             | Container::Created
             | Container::Starting { .. }
             | Container::Running(_) => None,
+        }
+    }
+
+    /// Logs that it is removed, unless the engine has not finished creating it.
+    pub(super) fn log_removal(&self, owner: Owner<'_>, effects: &mut Effects) {
+        if self.is_created().is_some() {
+            owner.log(ContainerChange::Destroy, effects);
         }
     }
 

@@ -406,9 +406,10 @@ impl Controller {
     }
 
     /// Removes the container, which has no process. Whoever still waits for it finds none.
-    pub(super) fn remove_container(&mut self, effects: &mut Effects) {
+    pub(super) fn remove_container(&mut self, owner: Owner<'_>, effects: &mut Effects) {
         if let Some(container) = self.container.take() {
             container.cancel_timers(effects);
+            container.log_removal(owner, effects);
         }
     }
 
@@ -421,10 +422,8 @@ impl Controller {
         if let Some(pause) = self.pause.take() {
             pause.cancel(context.effects);
         }
-        if let Some(container) = self.container.take() {
-            container.cancel_timers(context.effects);
-        }
         owner.unmount_volumes(true, context.effects);
+        self.remove_container(owner, context.effects);
         owner.detach(context.effects);
     }
 

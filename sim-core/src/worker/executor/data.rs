@@ -47,6 +47,7 @@ impl Owner<'_> {
         if effects.volumes.has_container(self.task.id) {
             let now = effects.now();
             effects.volumes.remove_container(self.task.id, with_volumes, now);
+            effects.log_volumes();
         }
     }
 

@@ -365,8 +365,9 @@ impl TaskManager {
     /// Removes the container by hand, and kills its process first if there is one.
     pub(super) fn remove_container(&mut self, context: &mut Context<'_>) {
         self.kill_container(true, context);
-        self.controller.remove_container(context.effects);
-        Owner { task: &self.task, site: context.site }.unmount_volumes(false, context.effects);
+        let owner = Owner { task: &self.task, site: context.site };
+        self.controller.remove_container(owner, context.effects);
+        owner.unmount_volumes(false, context.effects);
         self.check_operation(context);
     }
 
@@ -380,7 +381,9 @@ impl TaskManager {
     /// Kills the container process, if there is one, without waiting for the outcome.
     pub(super) fn kill_at_once(&mut self, site: &ExecutorHost, effects: &mut Effects) {
         let Self { task, controller, .. } = self;
-        controller.kill(Owner { task, site }, effects);
+        let owner = Owner { task, site };
+        controller.kill(owner, effects);
+        controller.container().inspect(|container| container.log_removal(owner, effects));
     }
 
     /// The host loses power.

@@ -11,6 +11,7 @@ pub(crate) struct MountPoint {
     /// The path on the host; empty for `tmpfs`.
     source: String,
     destination: String,
+    is_anonymous: bool,
     read_only: bool,
     propagation: String,
 }
@@ -33,8 +34,17 @@ impl MountPoint {
         };
         let point = |kind, source: String, destination: String| {
             let volume = if kind == MountKind::Volume { volume(&source, &destination) } else { None };
+            let is_anonymous = source.is_empty();
             let source = volume.as_ref().map_or(source, Volume::mountpoint);
-            MountPoint { kind, volume, source, destination, read_only: false, propagation: String::new() }
+            MountPoint {
+                kind,
+                volume,
+                source,
+                destination,
+                is_anonymous,
+                read_only: false,
+                propagation: String::new(),
+            }
         };
         let mut points = Vec::new();
         for mount in &spec.mounts {
@@ -63,6 +73,11 @@ impl MountPoint {
     pub(crate) fn is_called(&self, name: &str) -> bool {
         self.destination == name
             || self.volume.as_ref().map_or(&self.source, |volume| &volume.spec.name) == name
+    }
+
+    /// The name of its volume, if that was created for this container.
+    pub(crate) fn anonymous_volume(&self) -> Option<&str> {
+        self.volume.as_ref().filter(|_| self.is_anonymous).map(|volume| volume.spec.name.as_str())
     }
 
     pub(super) fn json(&self) -> Value {

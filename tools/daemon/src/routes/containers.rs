@@ -3,10 +3,10 @@ use std::ops::RangeInclusive;
 
 use docker_api::ContainerCreateRequest;
 use docker_commands::shell::quote;
-use serde_json::Value;
+use serde_json::{Value, json};
 
-use super::pending::{Success, exit_status};
-use super::{Call, Engine, Pending, Reply, objects, with_force};
+use super::pending::{Success, containers_pruned, exit_status};
+use super::{Call, Engine, Pending, Reply, objects, versions, with_force};
 use crate::clock::Clock;
 use crate::container::{Container, Endpoint};
 use crate::filters::{Filters, has_label, is_true, name_matches};
@@ -41,7 +41,7 @@ pub(super) fn list(engine: Engine<'_>, request: &Request) -> Result<Response, Re
     filters.check("expose", |ports| port_range(ports).is_some())?;
     filters.check_boolean("is-task")?;
     let limit =
-        request.parameter("limit").and_then(|limit| limit.parse::<usize>().ok()).filter(|limit| *limit > 0);
+        request.integer("limit")?.and_then(|limit| usize::try_from(limit).ok()).filter(|limit| *limit > 0);
     let any_state = request.is_set("all") || limit.is_some() || filters.contains("status");
     let mut containers = engine.containers();
     let position = |filter: &str| -> Result<Option<usize>, Response> {
@@ -53,16 +53,24 @@ pub(super) fn list(engine: Engine<'_>, request: &Request) -> Result<Response, Re
     containers.drain(..before.map_or(0, |before| before + 1).min(containers.len()));
     containers.retain(|container| (any_state || container.is_running()) && matches(container, &filters));
     containers.truncate(limit.unwrap_or(usize::MAX));
-    Ok(Response::json(200, &summaries(&containers, engine.clock)))
+    Ok(Response::json(200, &summaries(&containers, engine.clock, request)))
 }
 
-pub(super) fn summaries(containers: &[Container], clock: Clock) -> Value {
-    containers.iter().map(|container| container.summary_json(&images::id(&container.image), clock)).collect()
+pub(super) fn summaries(containers: &[Container], clock: Clock, request: &Request) -> Value {
+    let summary = |container: &Container| {
+        let mut summary = container.summary_json(&images::id(&container.image), clock);
+        if !request.predates(52) {
+            summary["Health"] = json!({ "Status": container.health.unwrap_or("none"), "FailingStreak": 0 });
+        }
+        summary
+    };
+    containers.iter().map(summary).collect()
 }
 
-pub(super) fn inspect(engine: Engine<'_>, reference: &str) -> Result<Response, Response> {
+pub(super) fn inspect(engine: Engine<'_>, reference: &str, request: &Request) -> Result<Response, Response> {
     let container = engine.container(reference)?;
-    Ok(Response::json(200, &container.inspect_json(&images::id(&container.image), engine.clock)))
+    let details = container.inspect_json(&images::id(&container.image), engine.clock);
+    Ok(Response::json(200, &versions::container(request, details)))
 }
 
 pub(super) fn stats(engine: Engine<'_>, reference: &str, request: &Request) -> Result<Reply, Response> {
@@ -91,9 +99,19 @@ pub(super) fn create(call: Call<'_>) -> Result<Reply, Response> {
     call.state.extra_mut().containers.create(call.host, call.request, image, connected, now).map(Reply::Done)
 }
 
-pub(super) fn prune(call: Call<'_>) -> Result<Reply, Response> {
-    let labels = Filters::of_prune(call.request)?;
-    Ok(Reply::Done(call.state.extra_mut().containers.prune(call.host, &labels)))
+/// Removes the containers that do not run, also those of tasks.
+pub(super) fn prune(mut call: Call<'_>) -> Result<Reply, Response> {
+    let (labels, host) = (Filters::of_prune(call.request)?, call.host);
+    let ended = call.engine()?.simulated.containers().into_iter().filter(|container| {
+        let is_running = container.started_at.is_some() && container.exited.is_none();
+        !is_running && labels.accept(|_, label| has_label(&container.labels, label))
+    });
+    let of_tasks: Vec<String> = ended.map(|container| container.id).collect();
+    let ids = [call.stubs().containers.prune(host, &labels), of_tasks.clone()].concat();
+    if of_tasks.is_empty() {
+        return Ok(Reply::Done(containers_pruned(&ids)));
+    }
+    call.send(&format!("rm {}", of_tasks.join(" ")), None, Success::ContainersPruned(ids))
 }
 
 pub(super) fn remove(mut call: Call<'_>, reference: &str) -> Result<Reply, Response> {
@@ -102,14 +120,42 @@ pub(super) fn remove(mut call: Call<'_>, reference: &str) -> Result<Reply, Respo
         Some(container) => {
             Ok(Reply::Done(call.stubs().containers.get_mut(&container.id).remove(request.is_set("force"))))
         }
-        None => objects::remove(call, &with_force("rm", request), reference, 204),
+        None => remove_of_task(call, reference),
     }
+}
+
+/// With the parameter `v`, its anonymous volumes go too.
+fn remove_of_task(mut call: Call<'_>, reference: &str) -> Result<Reply, Response> {
+    let container = call.engine()?.container(reference)?;
+    let line = format!("{} {}", with_force("rm", call.request), objects::operand(reference));
+    let reply = call.send(&line, None, Success::Empty(204))?;
+    let volumes: Vec<&str> = container.mounts.iter().filter_map(|mount| mount.anonymous_volume()).collect();
+    if call.request.is_set("v") && !volumes.is_empty() && matches!(reply, Reply::Done(_)) {
+        return call.send(&format!("volume rm {}", volumes.join(" ")), None, Success::Empty(204));
+    }
+    Ok(reply)
+}
+
+/// The response to a request that an engine serves, but the simulation does not.
+pub(super) fn not_simulated(container: &Container, action: &str) -> Response {
+    let kind = if container.task.is_some() { "the container of a task" } else { "a container" };
+    Response::error(501, &format!("`{action}` is not simulated for {kind}"))
 }
 
 /// `POST /containers/ID/ACTION`.
 pub(super) fn act(mut call: Call<'_>, reference: &str, action: &str) -> Result<Reply, Response> {
-    let engine = call.engine()?;
+    const ACTIONS: [&str; 12] = [
+        "attach", "exec", "kill", "pause", "rename", "resize", "restart", "start", "stop", "unpause",
+        "update", "wait",
+    ];
+    if !ACTIONS.contains(&action) {
+        return Err(Response::no_such_route());
+    }
+    let (engine, request) = (call.engine()?, call.request);
+    let timeout = if matches!(action, "stop" | "restart") { request.integer("t")? } else { None };
     match (action, engine.standalone(reference)) {
+        ("stop", _) if !engine.container(reference)?.is_running() => Ok(Reply::Done(Response::empty(304))),
+        ("start", _) if engine.container(reference)?.is_running() => Ok(Reply::Done(Response::empty(304))),
         ("exec", _) => {
             let (container, request) = (engine.container(reference)?, call.request.json()?);
             Ok(Reply::Done(call.stubs().execs.create(&container, request)))
@@ -118,14 +164,15 @@ pub(super) fn act(mut call: Call<'_>, reference: &str, action: &str) -> Result<R
         (_, Some(container)) => act_on_standalone(call, &container, action),
         ("kill" | "stop" | "restart", None) => {
             let mut line = action.to_owned();
-            for (parameter, flag) in [("signal", "--signal"), ("t", "--timeout")] {
-                if let Some(value) = call.request.parameter(parameter) {
-                    line += &format!(" {flag}={}", quote(value));
-                }
+            if let Some(signal) =
+                request.parameter("signal").filter(|_| action == "kill" || !request.predates(42))
+            {
+                line += &format!(" --signal={}", quote(signal));
             }
+            line.extend(timeout.map(|seconds| format!(" --timeout={seconds}")));
             call.send(&format!("{line} {}", objects::operand(reference)), None, Success::Empty(204))
         }
-        (_, None) => engine.container(reference).and(Err(Response::no_such_route())),
+        (_, None) => Err(not_simulated(&engine.container(reference)?, action)),
     }
 }
 
@@ -136,7 +183,6 @@ fn act_on_standalone(call: Call<'_>, container: &Container, action: &str) -> Res
     let output = engine.run(container, &container.command);
     let containers = &mut call.state.extra_mut().containers;
     Ok(Reply::Done(match action {
-        "start" if container.is_running() => Response::empty(304),
         "start" | "restart" => containers.get_mut(id).start(output, now),
         "stop" => containers.get_mut(id).stop(now),
         "kill" => containers.get_mut(id).kill(request.parameter("signal"), now),
@@ -144,17 +190,21 @@ fn act_on_standalone(call: Call<'_>, container: &Container, action: &str) -> Res
         "attach" => {
             Response::output(&output.map_or(Vec::new(), |output| output.bytes), container.has_terminal)
         }
-        "wait" => return Ok(wait(container, request)),
-        _ => Response::no_such_route(),
+        "wait" => return wait(container, request),
+        _ => not_simulated(container, action),
     }))
 }
 
-fn wait(container: &Container, request: &Request) -> Reply {
-    let accepts_stopped = matches!(request.parameter("condition"), None | Some("not-running"));
+fn wait(container: &Container, request: &Request) -> Result<Reply, Response> {
+    let accepts_stopped = match request.parameter("condition").filter(|_| !request.predates(30)) {
+        None | Some("not-running") => true,
+        Some("next-exit" | "removed") => false,
+        Some(other) => return Err(Response::error(400, &format!("invalid condition: {other:?}"))),
+    };
     if accepts_stopped && !container.is_running() {
-        return Reply::Done(exit_status(container.exit_code().unwrap_or(0)));
+        return Ok(Reply::Done(exit_status(container.exit_code().unwrap_or(0))));
     }
-    Reply::Pending(Pending::exit(container.id.clone()))
+    Ok(Reply::Pending(Pending::exit(container.id.clone())))
 }
 
 pub(super) fn start_exec(mut call: Call<'_>, id: &str) -> Result<Reply, Response> {
@@ -166,7 +216,9 @@ pub(super) fn start_exec(mut call: Call<'_>, id: &str) -> Result<Reply, Response
 
 fn matches(container: &Container, filters: &Filters) -> bool {
     filters.accept(|filter, value| match filter {
-        "name" => name_matches(&container.name, value),
+        "name" => {
+            name_matches(&container.name, value) || name_matches(&format!("/{}", container.name), value)
+        }
         "id" => container.id.starts_with(value),
         "label" => has_label(&container.labels, value),
         "status" => container.state() == value,

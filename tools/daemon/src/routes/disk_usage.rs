@@ -61,7 +61,10 @@ fn objects(engine: Engine<'_>, request: &Request) -> [(Value, usize); 4] {
     });
     [
         (versions::images(request, listed), images_in_use),
-        (containers::summaries(&all, engine.clock), all.iter().filter(|one| one.is_running()).count()),
+        (
+            containers::summaries(&all, engine.clock, request),
+            all.iter().filter(|one| one.is_running()).count(),
+        ),
         (documents.collect(), of_host().filter(|volume| !volume.containers.is_empty()).count()),
         (json!([]), 0),
     ]

@@ -2,10 +2,10 @@
 use scenarios::cluster::{CommandFailure, SimDuration, SimTime};
 use sim_core::client::has_terminal;
 use sim_core::model::command::{ContainerCommand, LogMoment, LogOptions, LogPrefix, ServiceCommand};
-use sim_core::model::details::{DockerError, ErrorKind, LogRecord, LogStream};
+use sim_core::model::details::{DockerError, ErrorReason, LogRecord, LogStream};
 use sim_core::model::{DockerCommand, HostId, NodeState, TaskId};
 
-use super::{Engine, Reply, State};
+use super::{Engine, Reply, State, task_id};
 use crate::http::{Request, Response, encode_output, stream_type};
 
 /// Logs that a client follows.
@@ -36,9 +36,10 @@ enum Source {
 struct Format {
     stdout: bool,
     timestamps: bool,
-    /// True if each line names its node, service and task.
+    /// True if each line begins with its attributes: for a service its node, service and task, otherwise none.
     details: bool,
     has_terminal: bool,
+    content_type: &'static str,
 }
 
 /// Answers `GET /KIND/REFERENCE/logs`.
@@ -48,29 +49,47 @@ pub(super) fn open(
     reference: &str,
     request: &Request,
 ) -> Result<Reply, Response> {
-    if let Some(standalone) =
-        engine.stubs.containers.find(engine.host, reference).filter(|_| kind == "containers")
-    {
-        return Ok(Reply::Done(standalone.logs()));
-    }
     if !request.is_set("stdout") && !request.is_set("stderr") {
-        return Err(Response::error(400, "Bad parameters: you must choose at least one stream"));
+        return Err(Response::error(400, "must specify at least one of 'stdout' or 'stderr'"));
     }
-    let (source, has_terminal) = Source::find(engine, kind, reference)?;
-    let format = Format {
+    let is_container = kind == "containers";
+    let since = engine.time(request, "since")?.unwrap_or_default();
+    // Logs of services and tasks do not have these parameters.
+    let until = if is_container { engine.time(request, "until")? } else { None };
+    match request.parameter("format").filter(|_| is_container && !request.predates(54)) {
+        None => {}
+        Some("json") => return Err(Response::error(501, "logs in the format `json` are not simulated")),
+        Some(_) => return Err(Response::error(400, "unsupported log format")),
+    }
+    let format = |has_terminal| Format {
         stdout: request.is_set("stdout"),
         timestamps: request.is_set("timestamps"),
-        details: request.is_set("details") && matches!(source, Source::Service(..)),
+        details: request.is_set("details"),
         has_terminal,
+        content_type: stream_type(has_terminal || request.predates(42)),
     };
-    let (since, until) = (engine.time(request, "since")?.unwrap_or_default(), engine.time(request, "until")?);
-    let tail = request.parameter("tail").and_then(|tail| tail.parse().ok());
+    if let Some(standalone) = engine.stubs.containers.find(engine.host, reference).filter(|_| is_container) {
+        let format = format(standalone.snapshot(engine.clock.now).has_terminal);
+        let output = if format.stdout { standalone.output() } else { &[] };
+        return Ok(format.reply(encode_output(output, format.has_terminal)));
+    }
+    let (source, has_terminal) = Source::find(engine, kind, reference)?;
+    let format = format(has_terminal);
+    let tail = match request.parameter("tail").filter(|tail| *tail != "all").map(str::parse::<i64>) {
+        Some(Err(_)) if !is_container => {
+            return Err(Response::error(500, "tail value must be a positive integer or \"all\""));
+        }
+        Some(Ok(..0)) if !is_container => {
+            return Err(Response::error(500, "negative tail values not supported"));
+        }
+        tail => tail.and_then(|tail| usize::try_from(tail.ok()?).ok()),
+    };
     let (records, missing) = source.read(engine, since, until, tail)?;
-    let mut backlog = format.encode(&records, engine);
+    let mut backlog = format.encode(&records, &source, engine);
     if !request.is_set("follow") {
         // The engine reports missing logs at the end of the stream, which a follower never reaches.
         backlog.extend(missing.iter().flat_map(|error| format.encode_error(error)));
-        return Ok(Reply::Done(Response::stream(backlog, has_terminal)));
+        return Ok(format.reply(backlog));
     }
     let read_until = latest(&records, engine.clock.now);
     Ok(Reply::Logs(Box::new(Logs {
@@ -88,7 +107,7 @@ impl Logs {
     /// The `Content-Type` of the response.
     #[must_use]
     pub fn kind(&self) -> &'static str {
-        stream_type(self.format.has_terminal)
+        self.format.content_type
     }
 
     pub(crate) fn poll(&mut self, state: &State, real_time: SimDuration) -> Option<Vec<u8>> {
@@ -113,7 +132,7 @@ impl Logs {
             Source::Service(..) => false,
         };
         let has_ended = has_stopped || is_over;
-        (!has_ended || !records.is_empty()).then(|| self.format.encode(&records, engine))
+        (!has_ended || !records.is_empty()).then(|| self.format.encode(&records, &self.source, engine))
     }
 }
 
@@ -127,13 +146,17 @@ impl Source {
                 (Source::Service(service.id.text(seed), None), has_terminal(&service.spec.task.container))
             }
             "tasks" => {
-                let task = engine.simulated.task(reference)?;
+                let task = engine.simulated.task(&task_id(engine, reference))?;
                 let orphaned = || Response::error(404, &format!("task {reference} has no service"));
                 let service = task.service.ok_or_else(orphaned)?;
                 (Source::Service(service.text(seed), Some(task.id)), has_terminal(&task.spec.container))
             }
             _ => {
                 let container = engine.container(reference)?;
+                let driver = container.task.as_ref().and_then(|task| task.log_driver.as_ref());
+                if driver.is_some_and(|driver| driver.name == "none") {
+                    return Err(Response::error(501, "configured logging driver does not support reading"));
+                }
                 (Source::Container(container.id), container.has_terminal)
             }
         })
@@ -168,7 +191,7 @@ impl Source {
         let missing = match (self, details.errors.first()) {
             (_, None) => None,
             // The logs of one task do not depend on other nodes.
-            (Source::Service(_, task), Some(error)) if error.kind == ErrorKind::Other => {
+            (Source::Service(_, task), Some(error)) if error.reason == Some(ErrorReason::LogsIncomplete) => {
                 task.is_none_or(|task| !is_on_ready_node(task, engine)).then(|| error.clone())
             }
             (_, Some(error)) => return Err(error.into()),
@@ -180,14 +203,20 @@ impl Source {
 }
 
 impl Format {
-    fn encode(self, records: &[LogRecord], engine: Engine<'_>) -> Vec<u8> {
+    fn reply(self, body: Vec<u8>) -> Reply {
+        Reply::Done(Response { kind: self.content_type, ..Response::stream(body, self.has_terminal) })
+    }
+
+    fn encode(self, records: &[LogRecord], source: &Source, engine: Engine<'_>) -> Vec<u8> {
         let seed = engine.view.seed();
         let line = |record: &LogRecord| {
             let mut line = String::new();
             if self.timestamps {
                 line += &format!("{} ", engine.clock.rfc3339(record.time));
             }
-            if let (true, Some(node), Some(service)) = (self.details, record.node, record.service) {
+            if self.details && matches!(source, Source::Container(_)) {
+                line.push(' ');
+            } else if let (true, Some(node), Some(service)) = (self.details, record.node, record.service) {
                 let (node, service, task) = (node.text(seed), service.text(seed), record.task.text(seed));
                 line += &format!(
                     "com.docker.swarm.node.id={node},com.docker.swarm.service.id={service},com.docker.swarm.task.id={task} "
@@ -205,9 +234,7 @@ impl Format {
     /// An error within the stream: as text for a terminal, otherwise as a frame of its own kind.
     fn encode_error(self, error: &DockerError) -> Vec<u8> {
         const SYSTEM_ERROR: u8 = 3;
-        // Clients add this prefix themselves.
-        let message = error.api_message.trim_start_matches("error from daemon in stream: ");
-        let text = format!("{message}\n").into_bytes();
+        let text = format!("{}\n", error.api_message).into_bytes();
         if self.has_terminal {
             return text;
         }

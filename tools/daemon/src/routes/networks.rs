@@ -39,7 +39,7 @@ fn matches(engine: Engine<'_>, network: &Network, filters: &Filters) -> bool {
     };
     filters.accept(|filter, value| match filter {
         "name" => name_matches(&network.name, value),
-        "id" => network.id.starts_with(value),
+        "id" => name_matches(&network.id, value),
         "label" => has_label(&network.labels, value),
         "driver" => network.driver == value,
         "scope" => network.scope == value,
@@ -92,7 +92,12 @@ pub(super) fn prune(mut call: Call<'_>) -> Result<Reply, Response> {
     let filters = Filters::of_prune(call.request)?;
     let engine = call.engine()?;
     let local = engine.stubs.networks.labelled(engine.host, &filters).map(|local| local.summary.clone());
-    let of_swarm = engine.simulated.networks(&filters.0)?.into_iter();
+    let labelled = |filter| {
+        let labels = filters.values(filter).map(|label| ("label".to_owned(), label.to_owned()));
+        engine.simulated.networks(&labels.collect::<Vec<_>>())
+    };
+    let spared = if filters.contains("label!") { labelled("label!")? } else { Vec::new() };
+    let of_swarm = labelled("label")?.into_iter().filter(|network| !spared.contains(network));
     let mut unused: Vec<_> =
         of_swarm.filter(|network| network.is_swarm && !network.ingress).chain(local).collect();
     unused.retain(|network| engine.stubs.containers.check_unused(engine.host, network).is_ok());

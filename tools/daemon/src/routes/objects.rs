@@ -24,11 +24,14 @@ fn create_from(mut call: Call<'_>, kind: &str, id_key: &'static str, spec: &str)
         return Err(Response::error(400, "invalid JSON: got EOF while reading request body"));
     }
     let request = call.request;
-    // The name in the line is only a caption, and must not look like shell syntax in a saved scenario.
-    let name = request.json::<Annotations>()?.name;
-    let caption = name.replace(|c: char| !c.is_ascii_alphanumeric() && !"_.".contains(c), "-");
-    let line = format!("api {kind} create {}", if caption.is_empty() { "-" } else { &caption });
+    let line = format!("api {kind} create {}", caption(&request.json::<Annotations>()?.name));
     call.send(&line, Some(spec), Success::Created(id_key))
+}
+
+/// The name in the line of a request is only a caption, and must not look like shell syntax in a saved scenario.
+pub(super) fn caption(name: &str) -> String {
+    let name = if name.is_empty() { "-" } else { name };
+    name.replace(|c: char| !c.is_ascii_alphanumeric() && !"_.".contains(c), "-")
 }
 
 /// A reference as the last word of a command, which must not be taken for a flag.

@@ -4,7 +4,7 @@ use serde_json::json;
 use sim_core::model::HostId;
 use sim_core::model::details::CommandDetails;
 
-use super::{Call, Engine, ReadCache, Reply, State, is_read, read};
+use super::{Call, Engine, ReadCache, Reply, State, is_read, read, volumes};
 use crate::http::{Request, Response};
 use crate::session::{SentCommand, SessionError};
 
@@ -37,6 +37,12 @@ pub(super) enum Success {
     NodeId,
     /// 200 with the names of removed networks: these local ones, and those that the command has removed.
     Pruned(Vec<String>),
+    /// 200 with the ids of these containers.
+    ContainersPruned(Vec<String>),
+    /// 201 with the volume.
+    VolumeCreated,
+    /// 200 with the names of the removed volumes.
+    VolumesPruned,
 }
 
 impl Call<'_> {
@@ -95,6 +101,14 @@ impl Success {
                 let id = details.changes.iter().find_map(|change| change.id.as_ref());
                 Response::json(201, &json!({ *key: id, "Warnings": null }))
             }
+            (Success::ContainersPruned(ids), None) => containers_pruned(ids),
+            (Success::VolumeCreated, None) => {
+                let name = details.volumes.first().expect("a volume was created");
+                Response { status: 201, ..volumes::inspect(Engine::of(state, host)?, name)? }
+            }
+            (Success::VolumesPruned, None) => {
+                Response::json(200, &json!({ "VolumesDeleted": details.volumes, "SpaceReclaimed": 0 }))
+            }
             (Success::Empty(status), None) => Response::empty(*status),
             (Success::Updated, None) => Response::json(200, &json!({ "Warnings": null })),
             (Success::NodeId, None) => {
@@ -124,6 +138,11 @@ fn late_response(state: &State, host: HostId, request: &Request) -> Result<Respo
 /// The response to `docker wait`.
 pub(super) fn exit_status(code: i32) -> Response {
     Response::json(200, &json!({ "StatusCode": code }))
+}
+
+/// The response to `docker container prune`.
+pub(super) fn containers_pruned(ids: &[String]) -> Response {
+    Response::json(200, &json!({ "ContainersDeleted": ids, "SpaceReclaimed": 0 }))
 }
 
 /// The response to `docker network prune`.

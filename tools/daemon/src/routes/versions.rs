@@ -1,5 +1,6 @@
 //! What clients of older API versions send and expect.
 use serde_json::Value;
+use sim_core::model::FileKind;
 
 use crate::http::{Request, Response, field_mut};
 
@@ -56,6 +57,51 @@ fn clear(value: &mut Value, path: &str) {
         Some(field) => clear(field, rest),
         None => {}
     }
+}
+
+/// Refuses a new secret or config that the version of its request cannot describe.
+pub(super) fn check_file(request: &Request, kind: FileKind) -> Result<(), Response> {
+    if request.predates(37)
+        && field_mut(&mut request.json()?, "Templating").is_some_and(|driver| !driver.is_null())
+    {
+        let problem = format!("{} templating is not supported before API version 1.37", kind.name());
+        return Err(Response::error(400, &problem));
+    }
+    Ok(())
+}
+
+/// A service or a list of services in version 1.24, which has the networks at the top of a spec.
+pub(super) fn oldest_services(mut services: Value) -> Value {
+    if let Value::Array(list) = services {
+        return list.into_iter().map(oldest_services).collect();
+    }
+    for spec in ["Spec", "PreviousSpec"] {
+        if let Some(networks) = services[spec]["TaskTemplate"].get("Networks").cloned() {
+            services[spec]["Networks"] = networks;
+        }
+    }
+    services
+}
+
+/// The details of a container in the version of a request.
+pub(super) fn container(request: &Request, mut details: Value) -> Value {
+    const OF_BRIDGE: [&str; 8] = [
+        "EndpointID",
+        "Gateway",
+        "GlobalIPv6Address",
+        "GlobalIPv6PrefixLen",
+        "IPAddress",
+        "IPPrefixLen",
+        "IPv6Gateway",
+        "MacAddress",
+    ];
+    let settings = &mut details["NetworkSettings"];
+    if let Some(bridge) = settings["Networks"].get("bridge").filter(|_| request.predates(52)).cloned() {
+        for field in OF_BRIDGE {
+            settings[field] = bridge[field].clone();
+        }
+    }
+    details
 }
 
 /// An image or a list of images in the version of a request.

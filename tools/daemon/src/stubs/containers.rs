@@ -128,7 +128,7 @@ impl StandaloneContainers {
     }
 
     /// Removes the stopped containers of a host that have the labels.
-    pub(crate) fn prune(&mut self, host: HostId, labels: &Filters) -> Response {
+    pub(crate) fn prune(&mut self, host: HostId, labels: &Filters) -> Vec<String> {
         let stopped = self.on(host).map(|standalone| &standalone.container).filter(|container| {
             !container.is_running() && labels.accept(|_, label| has_label(&container.labels, label))
         });
@@ -136,7 +136,7 @@ impl StandaloneContainers {
         for id in &ids {
             self.get_mut(id).is_removed = true;
         }
-        Response::json(200, &json!({ "ContainersDeleted": ids, "SpaceReclaimed": 0 }))
+        ids
     }
 
     fn check_name(&self, host: HostId, name: &str) -> Result<(), Response> {
@@ -166,8 +166,8 @@ impl Standalone {
         container
     }
 
-    pub(crate) fn logs(&self) -> Response {
-        Response::output(&self.output, self.container.has_terminal)
+    pub(crate) fn output(&self) -> &[u8] {
+        &self.output
     }
 
     /// Starts or restarts the container. With the output of a command that the shell knows, it exits at once.

@@ -7,7 +7,7 @@ use super::{CLUSTER, ask, get, request, session, web};
 use crate::clock::START;
 use crate::{Events, Reply, Request, Session};
 
-fn control(session: &mut Session, lines: &[&str]) {
+pub(super) fn control(session: &mut Session, lines: &[&str]) {
     for line in lines {
         session.control(line).unwrap_or_else(|error| panic!("{line}: {error}"));
     }
