@@ -199,6 +199,7 @@ impl Manager {
     }
 
     fn begin(&mut self, effects: &mut Effects) {
+        effects.history.manager_started(self.host);
         self.start_ticking(effects);
         if self.raft.applied_index() == self.raft.commit_index() {
             self.campaign_if_alone();

@@ -6,7 +6,7 @@ use super::container_times::{ContainerIndex, ContainerTimes};
 use super::{EventLog, LogId};
 use crate::kernel::trace::{LogPlace, Trace};
 use crate::kernel::{Shared, SimTime, SortedMap};
-use crate::model::{ExtendedFact, ExtendedRecord, Fact, FactId, HostId, IdMap, ManagerEvent, NodeId, TaskId};
+use crate::model::{ExtendedFact, ExtendedRecord, Fact, FactId, HostId, IdMap, NodeId, TaskId};
 use crate::store::{ChangeSet, emit_facts};
 
 /// The history of a run.
@@ -53,10 +53,6 @@ impl History {
         self.containers.learn(&fact, now);
         if let Fact::NodeCreated { node, host } = fact {
             self.nodes.push((host, node));
-        } else if let Fact::Manager { host, event: ManagerEvent::Started } = fact
-            && let Some(events) = &mut self.events
-        {
-            events.manager_started(host, &self.recorded);
         }
         self.trace.add(now, cause, commit, fact)
     }
@@ -74,6 +70,13 @@ impl History {
                 Arc::clone(self.lists_of_one.get_or_insert_with(task, || Arc::from([task])))
             }
             _ => tasks.collect(),
+        }
+    }
+
+    /// A manager starts. It replays the entries that are committed by now without events.
+    pub(crate) fn manager_started(&mut self, host: HostId) {
+        if let Some(events) = &mut self.events {
+            events.manager_started(host, &self.recorded);
         }
     }
 

@@ -139,17 +139,6 @@ fn write(state: &mut State, host: HostId, request: &Request, path: &[&str]) -> R
     if let ["containers" | "exec" | "images" | "networks", ..] = path {
         Engine::of(state, host)?;
     }
-    // An engine reads these parameters before it looks for the object.
-    if let ("POST", ["services" | "nodes" | "secrets" | "configs", _, "update"]) =
-        (request.method.as_str(), path)
-    {
-        version(request)?;
-        if let Some(source) =
-            request.parameter("registryAuthFrom").filter(|source| !["spec", "previous-spec"].contains(source))
-        {
-            return Err(Response::error(400, &format!("invalid registryAuthFrom '{source}'")));
-        }
-    }
     let call = Call { state, host, request };
     match (request.method.as_str(), path) {
         ("POST", ["services", "create"]) => objects::create_service(call),
@@ -210,19 +199,15 @@ impl Call<'_> {
 
     /// Refuses an update that is not based on the current version of its object.
     fn check_version(&self, current: u64) -> Result<(), Response> {
-        match version(self.request)? == current {
+        let text = self.request.parameter("version").unwrap_or_default();
+        let invalid = |_| {
+            Response::error(400, &format!("invalid version '{text}': expected the object's Version.Index"))
+        };
+        match text.parse::<u64>().map_err(invalid)? == current {
             true => Ok(()),
             false => Err(Response::error(500, "rpc error: code = Unknown desc = update out of sequence")),
         }
     }
-}
-
-/// The version of the object on which an update is based.
-fn version(request: &Request) -> Result<u64, Response> {
-    let text = request.parameter("version").unwrap_or_default();
-    let invalid =
-        |_| Response::error(400, &format!("invalid version '{text}': expected the object's Version.Index"));
-    text.parse().map_err(invalid)
 }
 
 fn pull_image(call: Call<'_>) -> Result<Reply, Response> {

@@ -52,6 +52,11 @@ pub(super) fn remove(
 pub(super) fn update_service(mut call: Call<'_>, reference: &str) -> Result<Reply, Response> {
     let request = call.request;
     let wanted: Annotations = request.json()?;
+    if let Some(source) = request.parameter("registryAuthFrom")
+        && !["spec", "previous-spec"].contains(&source)
+    {
+        return Err(Response::error(400, &format!("invalid registryAuthFrom '{source}'")));
+    }
     let service = call.engine()?.simulated.service(reference)?;
     call.check_version(service.meta.version)?;
     let name = service.name();

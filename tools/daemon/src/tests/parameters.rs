@@ -87,7 +87,6 @@ fn requests_about_the_swarm_get_the_status_of_an_engine() {
     talk(
         &mut session,
         &[
-            ("POST /services/nope/update {}", 400, "invalid version"),
             ("POST /services/web/update?version=1&registryAuthFrom=x {}", 400, "invalid registryAuthFrom"),
             ("GET /v1.40/services?status=banana", 200, "web"),
             (r#"GET /configs?filters={"names":["x"]}"#, 400, "invalid filter 'names'"),

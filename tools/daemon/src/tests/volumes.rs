@@ -103,7 +103,7 @@ fn volumes_go_back_in_time_and_are_in_the_saved_scenario() {
     talk(&mut session, &[("DELETE /volumes/logs", 204, ""), ("POST /volumes/create {}", 201, "")]);
     control(&mut session, &["run 10s", "back 30s"]);
     assert_eq!(volumes(&mut session), "logs");
-    talk(&mut session, &[(r#"POST /volumes/prune?filters={"all":["1"],"label":["a=$b 'c'"]}"#, 200, "logs")]);
+    talk(&mut session, &[(r#"POST /volumes/prune?filters={"all":["1"],"label":["a=$b+'c'"]}"#, 200, "logs")]);
     control(&mut session, &["run 1s"]);
     let text = session.scenario().unwrap();
     let scenario = Scenario::parse(&text, "saved", &ScenarioOptions::default());
