@@ -87,7 +87,12 @@ pub fn inline(value: &Value) -> String {
     match value {
         Value::Object(fields) if fields.is_empty() => "{}".to_owned(),
         Value::Object(fields) => {
-            let fields = fields.iter().map(|(name, value)| format!("{}: {}", scalar(name), inline(value)));
+            let is_command = fields.contains_key("docker");
+            let fields = fields.iter().map(|(name, value)| match value.as_str() {
+                // The input of a command is read as it is, because stack files have variables of their own.
+                Some(text) if is_command && name == "input" => format!("input: {}", verbatim(text)),
+                _ => format!("{}: {}", scalar(name), inline(value)),
+            });
             format!("{{ {} }}", fields.collect::<Vec<_>>().join(", "))
         }
         Value::Array(items) => format!("[{}]", items.iter().map(inline).collect::<Vec<_>>().join(", ")),
@@ -104,6 +109,10 @@ fn is_empty(value: &Value) -> bool {
 /// parameter.
 #[must_use]
 pub fn scalar(text: &str) -> String {
+    verbatim(&text.replace('$', "$$"))
+}
+
+fn verbatim(text: &str) -> String {
     let is_plain =
         |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '/' | '-' | '+' | '=' | ':');
     let begins = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '/');
@@ -118,7 +127,7 @@ pub fn scalar(text: &str) -> String {
         }
         _ => c.to_string(),
     };
-    let quoted: String = Value::String(text.replace('$', "$$")).to_string().chars().map(escape).collect();
+    let quoted: String = Value::from(text).to_string().chars().map(escape).collect();
     // Without the tag, a text of one line loses its line break.
     if text.find('\n').is_some_and(|at| at + 1 == text.len()) { format!("!!str {quoted}") } else { quoted }
 }
