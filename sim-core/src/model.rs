@@ -22,10 +22,12 @@ pub mod network_extras;
 pub mod node;
 pub(crate) mod paged;
 pub mod resources;
+mod root_certificate;
 pub mod sabotage;
 pub mod service;
 pub mod setup;
 pub mod spec;
+mod swarm_extras;
 pub mod task;
 pub mod template;
 pub mod token;
@@ -66,6 +68,7 @@ pub use node::{
 };
 pub(crate) use paged::PagedMap;
 pub use resources::{GenericResource, Platform, Reservations, Resources, size_text};
+pub use root_certificate::RootCertificate;
 pub use sabotage::{Defect, Sabotage};
 pub use service::{JobStatus, Service, UpdateState, UpdateStatus};
 pub use setup::{Setup, Stimulus};
@@ -74,6 +77,8 @@ pub use spec::{
     PublishMode, ResourceRequirements, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, TaskSpec,
     TransportProtocol, UpdateConfig, UpdateOrder,
 };
+pub use swarm_extras::ExternalCa;
+pub(crate) use swarm_extras::SwarmExtras;
 pub(crate) use task::SlotTuple;
 pub use task::{Slot, Task, TaskState, TaskStatus};
 pub use volume::{

@@ -100,13 +100,13 @@ fn the_content_of_a_secret_or_config_cannot_be_updated() {
         let object: serde_json::Value = serde_json::from_str(&object).expect("it is JSON");
         let version = object["Version"]["Index"].as_u64().expect("it has a version");
         let update = |name: &str, version: u64| format!("POST /{kind}/{name}/update?version={version}");
-        assert_eq!(served.ask(&update("site", version), spec).0, 200);
         assert_eq!(served.ask(&update("other", version), spec).0, 404);
         assert_eq!(served.ask(&update("site", version), &spec.replace("site", "other")).0, 400);
         assert_eq!(served.ask(&update("site", version), &spec.replace("eA", "eQ")).0, 400);
         assert_eq!(served.ask(&update("site", version - 1), spec).0, 500);
         let worker = UnixStream::connect(&worker).expect("it listens");
         assert_eq!(exchange(worker, &update("site", version), "Host: docker\r\n", spec).0, 503);
+        assert_eq!(served.ask(&update("site", version), spec).0, 200);
     }
 }
 

@@ -8,6 +8,7 @@
 #[macro_use]
 mod objects;
 
+mod certificate;
 mod common;
 mod container;
 mod container_spec;
@@ -21,6 +22,7 @@ mod swarm;
 mod task;
 mod volume;
 
+pub use certificate::*;
 pub use common::*;
 pub use container::*;
 pub use container_spec::*;

@@ -166,3 +166,34 @@ objects! {
         "Order" order: String,
     }
 }
+
+objects! {
+    /// The blocks in the JSON of a service's spec for which [`ServiceSpec`] cannot tell an empty one from an absent one.
+    struct ServiceBlocks {
+        /// Those of its tasks.
+        "TaskTemplate" task_template: TaskBlocks,
+        /// Its endpoint.
+        "EndpointSpec" endpoint_spec: Option<Block>,
+    }
+
+    /// See [`ServiceBlocks`].
+    struct TaskBlocks {
+        /// Those of its container.
+        "ContainerSpec" container_spec: ContainerBlocks,
+        /// Its limits and reservations.
+        "Resources" resources: Option<Block>,
+        /// Its placement.
+        "Placement" placement: Option<Block>,
+    }
+
+    /// See [`ServiceBlocks`].
+    struct ContainerBlocks {
+        /// Its privileges.
+        "Privileges" privileges: Option<Block>,
+        /// Its DNS settings.
+        "DNSConfig" dns_config: Option<Block>,
+    }
+
+    /// An object with any fields.
+    struct Block {}
+}

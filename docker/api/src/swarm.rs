@@ -94,6 +94,10 @@ objects! {
         "NodeCertExpiry" node_cert_expiry: Nanoseconds,
         /// Raising this counter rotates the root certificate.
         "ForceRotate" force_rotate: u64,
+        /// The root certificate that the swarm is to have, in PEM. An engine never shows it.
+        "SigningCACert" signing_ca_cert: String,
+        /// Its private key, in PEM. An engine never shows it.
+        "SigningCAKey" signing_ca_key: String,
         /// Authorities that sign node certificates instead of the managers.
         "ExternalCAs" external_cas: Vec<ExternalCa>,
     }

@@ -1,49 +1,124 @@
 //! Requests of Engine API clients: JSON bodies that become commands of the simulated client.
 pub mod convert;
+mod network;
+mod swarm;
 
 use std::sync::Arc;
 
 use docker_api::{FromJson, ReadError};
-use sim_core::model::DockerCommand;
-use sim_core::model::command::{FileCommand, NetworkCommand, ServiceCommand};
+use sim_core::model::command::{
+    ExtendedCommand, FileCommand, NetworkCommand, NodeReference, ServiceCommand, ServiceCreate, SwarmCommand,
+};
+use sim_core::model::spec::{ContainerBlocks, MountBlock};
+use sim_core::model::{DockerCommand, NodeRole};
 
-use crate::ReplicaCount;
+use crate::{ParsedCommand, ReplicaCount};
 
-/// Parses a request. `request` has the words that scenario files write after `api`: `service create web`,
-/// `service update web`, `network create back`, `secret create key` or `config create site`. `body` is its JSON.
+/// Parses a request. `request` has the words that scenario files write after `api`, such as `service create web`. `body`
+/// is its JSON.
 ///
 /// # Errors
-/// The message with which an engine rejects the request.
+/// The message with which an engine rejects the request. Those for which [`DockerCommand`] has no variant need
+/// [`parse_extended`](crate::parse_extended).
 pub fn command(request: &str, body: &str) -> Result<DockerCommand, String> {
-    let service = || -> Result<_, String> {
-        let mut create = convert::service(&read(body)?)?;
-        Arc::make_mut(&mut create.spec.task).container.keep_init_absent();
-        ReplicaCount::new(1).insert(&create.spec).map_err(|exceeded| exceeded.to_string())?;
-        Ok(Box::new(create))
-    };
-    let file = |spec| DockerCommand::File(FileCommand::Create(Box::new(spec)));
-    let mut words = request.split(' ');
-    Ok(match (words.next(), words.next()) {
-        (Some("service"), Some("create")) => DockerCommand::Service(ServiceCommand::Create(service()?)),
-        (Some("service"), Some("update")) => DockerCommand::Service(ServiceCommand::Replace(service()?)),
-        (Some("network"), Some("create")) => {
+    match parse(request, body)? {
+        ParsedCommand { command, extended: None } => Ok(command),
+        ParsedCommand { extended: Some(_), .. } => {
+            Err(format!("`api {request}` works in the timeline of a scenario, and with `Cluster::docker`"))
+        }
+    }
+}
+
+/// The same for all requests but `swarm init`, which has docker's flags.
+pub(crate) fn parse(request: &str, body: &str) -> Result<ParsedCommand, String> {
+    let create_file = |spec| DockerCommand::File(FileCommand::Create(Box::new(spec))).into();
+    let update_file = |spec| ExtendedCommand::UpdateFile(Box::new(spec)).into();
+    Ok(match request.split(' ').collect::<Vec<_>>()[..] {
+        ["service", "create", ..] => DockerCommand::Service(ServiceCommand::Create(service(body)?)).into(),
+        ["service", "update", ..] => DockerCommand::Service(ServiceCommand::Replace(service(body)?)).into(),
+        ["network", "create", ..] => {
             let request: docker_api::NetworkSpec = read(body)?;
             let mut spec = convert::network(&request)?;
-            convert::network_extras(&request)?.add_to(&mut spec);
+            network::extras(&request)?.add_to(&mut spec);
             if spec.driver.is_empty() {
                 "overlay".clone_into(&mut spec.driver);
             }
-            DockerCommand::Network(NetworkCommand::Create { spec: Box::new(spec) })
+            DockerCommand::Network(NetworkCommand::Create { spec: Box::new(spec) }).into()
         }
-        (Some("secret"), Some("create")) => file(convert::secret(&read(body)?)),
-        (Some("config"), Some("create")) => file(convert::config(&read(body)?)),
+        ["secret", "create", ..] => create_file(convert::secret(&read(body)?)),
+        ["config", "create", ..] => create_file(convert::config(&read(body)?)),
+        ["secret", "update", ..] => update_file(convert::secret(&read(body)?)),
+        ["config", "update", ..] => update_file(convert::config(&read(body)?)),
+        ["node", "update", node] => {
+            let node = NodeReference::Name(node.to_owned());
+            ExtendedCommand::UpdateNode { node, spec: convert::node(&read(body)?)? }.into()
+        }
+        ["swarm", "update", ref flags @ ..] => update_swarm(flags, body)?.into(),
         _ => {
             return Err(format!(
-                "unknown request `api {request}`: expected `service create`, `service update`, \
-                 `network create`, `volume create`, `secret create` or `config create`, and a name"
+                "unknown request `api {request}`: expected `create` or `update` of a `service`, `secret` or `config`, \
+                 `network create`, `volume create` or `node update`, and a name; or `swarm init` or `swarm update`"
             ));
         }
     })
+}
+
+/// A `swarm init` with the settings in `body`.
+pub(crate) fn init_swarm(init: SwarmCommand, body: &str) -> Result<ExtendedCommand, String> {
+    if !matches!(&init, SwarmCommand::Init { change, .. } if *change == Default::default()) {
+        return Err(
+            "`api swarm init` takes the settings of the swarm from its input, not from flags".to_owned()
+        );
+    }
+    Ok(ExtendedCommand::InitSwarm { init, settings: Box::new(swarm::settings(&read(body)?)?) })
+}
+
+fn update_swarm(flags: &[&str], body: &str) -> Result<ExtendedCommand, String> {
+    let mut update = swarm::settings(&read(body)?)?;
+    for flag in flags {
+        match *flag {
+            "--rotate-worker-token" => update.rotated_tokens.push(NodeRole::Worker),
+            "--rotate-manager-token" => update.rotated_tokens.push(NodeRole::Manager),
+            "--rotate-unlock-key" => update.rotates_unlock_key = true,
+            _ => {
+                return Err(format!(
+                    "unknown word `{flag}` after `api swarm update`: expected `--rotate-worker-token`, \
+                     `--rotate-manager-token` or `--rotate-unlock-key`"
+                ));
+            }
+        }
+    }
+    Ok(ExtendedCommand::UpdateSwarm(Box::new(update)))
+}
+
+/// A service in the form in which it was sent: an absent block stays absent, and an empty one stays.
+fn service(body: &str) -> Result<Box<ServiceCreate>, String> {
+    let (spec, sent): (docker_api::ServiceSpec, docker_api::ServiceBlocks) = (read(body)?, read(body)?);
+    let mut create = convert::service(&spec)?;
+    ReplicaCount::new(1).insert(&create.spec).map_err(|exceeded| exceeded.to_string())?;
+    let (container, sent_task) = (&spec.task_template.container_spec, &sent.task_template);
+    let task = Arc::make_mut(&mut create.spec.task);
+    create.spec.endpoint.take_if(|_| sent.endpoint_spec.is_none());
+    task.resources.take_if(|_| sent_task.resources.is_none());
+    task.placement.take_if(|_| sent_task.placement.is_none());
+    task.container.keep_init_absent();
+    for (mount, sent) in task.container.mounts.iter_mut().zip(&container.mounts) {
+        let driver = sent.volume_options.as_ref().and_then(|volume| volume.driver_config.clone());
+        let blocks = [
+            (MountBlock::Volume, sent.volume_options == Some(Default::default())),
+            (MountBlock::Driver, driver == Some(Default::default())),
+            (MountBlock::Tmpfs, sent.tmpfs_options == Some(Default::default())),
+        ];
+        for (block, _) in blocks.into_iter().filter(|(_, is_empty)| *is_empty) {
+            mount.options.add_empty_block(block);
+        }
+    }
+    let mut blocks = ContainerBlocks::default();
+    blocks.dns = sent_task.container_spec.dns_config.is_some();
+    blocks.privileges = sent_task.container_spec.privileges.is_some();
+    blocks.selinux_context = container.privileges.selinux_context.is_some();
+    create.spec.keep_form(blocks);
+    Ok(Box::new(create))
 }
 
 pub(crate) fn read<T: FromJson + Default>(body: &str) -> Result<T, String> {
@@ -55,8 +130,6 @@ pub(crate) fn read<T: FromJson + Default>(body: &str) -> Result<T, String> {
 
 #[cfg(test)]
 mod tests {
-    use sim_core::model::command::ServiceCreate;
-
     use super::*;
 
     fn created(body: &str) -> ServiceCreate {

@@ -110,9 +110,14 @@ pub fn parse_extended(line: &str, surroundings: &Surroundings<'_>) -> Result<Par
     if let Some(request) = line.strip_prefix("api ") {
         let body = surroundings.read(STANDARD_INPUT)?;
         let body = String::from_utf8_lossy(&body);
-        let parsed = match request.split(' ').take(2).eq(["volume", "create"]) {
-            true => volume::from_request(&body).map(|command| ExtendedCommand::Volume(command).into()),
-            false => crate::api::command(request, &body).map(ParsedCommand::from),
+        let parsed = if request.starts_with("swarm init")
+            && let DockerCommand::Swarm(init) = parse(request, surroundings)?.command
+        {
+            crate::api::init_swarm(init, &body).map(ParsedCommand::from)
+        } else if request.split(' ').take(2).eq(["volume", "create"]) {
+            volume::from_request(&body).map(|command| ExtendedCommand::Volume(command).into())
+        } else {
+            crate::api::parse(request, &body)
         };
         return parsed.map_err(|problem| CommandError::usage(&problem));
     }

@@ -14,7 +14,9 @@ use super::{DisplayContext, TaskContainer};
 use crate::kernel::{SimDuration, SortIndirect};
 use crate::model::network::NetworkAttachment;
 use crate::model::setup::SwarmNetworking;
-use crate::model::{Cluster, File, Network, NodeId, NodeRole, Platform, PortConfig, Task, TaskState};
+use crate::model::{
+    Cluster, File, Network, NodeId, NodeRole, Platform, PortConfig, RootCertificate, Task, TaskState,
+};
 use crate::protocol::{
     ApiResponse, ContainerListing, ContainerState, EngineInfo, EngineNetworks, NodeListing, ServiceDetails,
     ServiceListing,
@@ -146,13 +148,13 @@ impl ApiView {
         self.text(json.set("JoinTokens", tokens).into())
     }
 
-    pub(crate) fn nodes(self, response: ApiResponse) -> String {
+    pub(crate) fn nodes(self, response: ApiResponse, root: &RootCertificate) -> String {
         let ApiResponse::Nodes(nodes) = response else { unreachable!("nodes were asked for") };
-        self.text(nodes.iter().map(|node| node_json(node, self.view)).collect())
+        self.text(nodes.iter().map(|node| node_json(node, root, self.view)).collect())
     }
 
-    pub(crate) fn node(self, node: &NodeListing) -> String {
-        self.text(node_json(node, self.view))
+    pub(crate) fn node(self, node: &NodeListing, root: &RootCertificate) -> String {
+        self.text(node_json(node, root, self.view))
     }
 
     pub(crate) fn files(self, response: ApiResponse) -> String {

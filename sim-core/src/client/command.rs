@@ -20,13 +20,13 @@ use super::logs::ServiceLog;
 use super::plan::{Ask, ManagerState, OwnHost, asks};
 use super::{ClientError, DisplayContext, EngineError, engine};
 use crate::kernel::{SimTime, StateDigest};
-use crate::model::NodeId;
 use crate::model::command::{
     ContainerCommand, DockerCommand, ExtendedCommand, NetworkCommand, ServiceCommand, SwarmChange,
     SwarmCommand,
 };
 use crate::model::details::{CommandDetails, DockerError, ErrorKind, LogRecord, ObjectChange};
 use crate::model::image::ImageReference;
+use crate::model::{ClusterSpec, NodeId};
 use crate::protocol::{
     ApiError, ApiRead, ApiRequest, ApiResponse, ApiWrite, EngineInfo, EngineNetworks, EngineResponse,
     ServiceVersion,
@@ -50,6 +50,9 @@ pub(crate) struct CommandRun {
     manager: Option<ManagerState>,
     #[digest(skip = "known from the start of the command")]
     networking: crate::model::setup::SwarmNetworking,
+    /// The settings of the swarm, for the root certificate that nodes show.
+    #[digest(skip = "known from the start of the command")]
+    swarm_spec: Option<Arc<ClusterSpec>>,
     #[digest(debug = (waiting, asked, info, new_swarm_node))]
     waiting: VecDeque<Ask>,
     /// The request that has not been answered yet.
@@ -135,6 +138,7 @@ impl CommandRun {
             own_node: host.own_node(),
             manager: host.manager(),
             networking: host.networking(),
+            swarm_spec: host.swarm().map(|swarm| Arc::clone(&swarm.spec)),
             asked: None,
             info: None,
             engine_networks: EngineNetworks::default(),
@@ -147,6 +151,26 @@ impl CommandRun {
             volumes: Vec::new(),
             remarks: String::new(),
         }
+    }
+
+    /// Makes it the run of the extended command for which its own command stands.
+    pub(crate) fn extend(&mut self, command: Arc<ExtendedCommand>) {
+        match &*command {
+            ExtendedCommand::Volume(volume) => self.start_volume(volume),
+            ExtendedCommand::UpdateFile(spec) => {
+                self.waiting = [ApiWrite::UpdateFile(spec.clone()).into()].into()
+            }
+            // The requests are those of the stand-in, and the manager takes the spec from the extended command.
+            ExtendedCommand::InitSwarm { .. }
+            | ExtendedCommand::UpdateSwarm(_)
+            | ExtendedCommand::UpdateNode { .. } => {}
+        }
+        self.extended = Some(command);
+    }
+
+    /// The command that really runs, if its own only stands for it.
+    pub(crate) fn extended(&self) -> Option<&Arc<ExtendedCommand>> {
+        self.extended.as_ref()
     }
 
     /// The request to the swarm that has not been answered yet.
@@ -295,7 +319,7 @@ impl CommandRun {
                     unreachable!("{:?} does not create a swarm", self.command)
                 };
                 let change = change.without_zeros();
-                if change == SwarmChange::default() {
+                if change == SwarmChange::default() && self.extended.is_none() {
                     return self.initialized(node);
                 }
                 // The engine itself writes the settings as soon as there is a leader.

@@ -6,12 +6,11 @@ use super::DisplayContext;
 use super::calendar::date_and_time;
 use super::json::{Json, Object};
 use super::natural::natural_order;
-use super::service_json::{labels_json, meta};
+use super::service_json::{driver_json, labels_json, meta};
 use super::table::TextTable;
 use super::words::human_duration;
 use crate::kernel::{SimTime, SortIndirect};
 use crate::model::command::Listing;
-use crate::model::spec::Driver;
 use crate::model::{File, FileKind};
 
 const SECRET_COLUMNS: [(&str, &str); 6] = [
@@ -77,18 +76,13 @@ pub(super) fn file_table(
 /// A secret or config as the engine's API returns it. Only configs show their content.
 pub(super) fn file_json(file: &File, view: DisplayContext) -> Json {
     let spec = &file.spec;
-    let driver = |driver: &Driver| {
-        Object::new()
-            .set_unless_empty("Name", &driver.name)
-            .set_unless_empty("Options", labels_json(&driver.options))
-    };
     let data = Some(&spec.data).filter(|_| spec.kind == FileKind::Config).map(|data| base64(data));
     let spec = Object::new()
         .set("Name", file.name())
         .set("Labels", labels_json(&spec.annotations.labels))
         .set_some("Data", data)
-        .set_some("Driver", spec.driver.as_ref().map(driver))
-        .set_some("Templating", spec.templating.as_ref().map(driver));
+        .set_some("Driver", spec.driver.as_ref().map(driver_json))
+        .set_some("Templating", spec.templating.as_ref().map(driver_json));
     meta(file.id.text(view.seed), file.meta).set("Spec", spec).into()
 }
 

@@ -4,12 +4,12 @@ use std::fmt::Write;
 
 use super::json::{Json, Object};
 use super::node_json::authority_json;
-use super::service_json::meta;
+use super::service_json::{driver_json, labels_json, meta};
 use super::words::{bytes_size, human_duration};
 use crate::kernel::SortIndirect;
 use crate::model::setup::SwarmNetworking;
 use crate::model::version::ENGINE_VERSION;
-use crate::model::{Cluster, EngineDescription, NodeDescription};
+use crate::model::{Cluster, EngineDescription, ExternalCa, NodeDescription, SwarmExtras};
 use crate::protocol::{EngineInfo, LocalState};
 
 /// Information from the manager: the swarm, and the numbers of its nodes and managers.
@@ -135,26 +135,38 @@ fn swarm_json(engine: &EngineInfo, swarm: &SwarmInfo, networking: &SwarmNetworki
 }
 
 pub(super) fn cluster_json(cluster: &Cluster, networking: &SwarmNetworking, seed: u64) -> Object {
-    let spec = &cluster.spec;
+    let (spec, extras) = (&cluster.spec, SwarmExtras::of(&cluster.spec));
     let raft = Object::new()
         .set("SnapshotInterval", spec.raft.snapshot_interval)
-        .set("KeepOldSnapshots", 0u64)
+        .set("KeepOldSnapshots", extras.keep_old_snapshots)
         .set("LogEntriesForSlowFollowers", spec.raft.log_entries_for_slow_followers)
-        .set("ElectionTick", 10u64)
-        .set("HeartbeatTick", 1u64);
+        .set("ElectionTick", extras.election_tick)
+        .set("HeartbeatTick", extras.heartbeat_tick);
     let history = Object::new().set("TaskHistoryRetentionLimit", spec.task_history_retention_limit);
+    let external_ca = |ExternalCa { url, options, certificate }: &ExternalCa| {
+        let ca = Object::new().set("Protocol", "cfssl").set("URL", url);
+        ca.set_unless_empty("Options", labels_json(options)).set("CACert", certificate)
+    };
+    let authority = Object::new()
+        .set("NodeCertExpiry", spec.certificate_validity)
+        .set_unless_empty("ExternalCAs", extras.external_cas.iter().map(external_ca).collect::<Json>())
+        .set_unless_empty("ForceRotate", extras.force_rotate);
+    let task_defaults = spec
+        .log_driver()
+        .map_or(Object::map(), |driver| Object::new().set("LogDriver", driver_json(&driver)));
+    let heartbeat_period = extras.short_heartbeat_period.unwrap_or(spec.heartbeat_period);
     let spec = Object::new()
         .set("Name", "default")
-        .set("Labels", Object::map())
+        .set("Labels", labels_json(&extras.labels))
         .set("Orchestration", history)
         .set("Raft", raft)
-        .set("Dispatcher", Object::new().set("HeartbeatPeriod", spec.heartbeat_period))
-        .set("CAConfig", Object::new().set("NodeCertExpiry", spec.certificate_validity))
-        .set("TaskDefaults", Object::map())
+        .set("Dispatcher", Object::new().set("HeartbeatPeriod", heartbeat_period))
+        .set("CAConfig", authority)
+        .set("TaskDefaults", task_defaults)
         .set("EncryptionConfig", Object::new().set("AutoLockManagers", spec.auto_lock));
     let json = meta(cluster.id.text(seed), cluster.meta)
         .set("Spec", spec)
-        .set("TLSInfo", authority_json())
+        .set("TLSInfo", authority_json(&extras.root))
         .set("RootRotationInProgress", false)
         .set("DataPathPort", u64::from(networking.port()));
     if networking.pools.is_empty() { json } else { with_pools(json, networking) }
@@ -291,7 +303,7 @@ fn write_cluster(
     managers: usize,
     seed: u64,
 ) {
-    let spec = &cluster.spec;
+    let (spec, extras) = (&cluster.spec, SwarmExtras::of(&cluster.spec));
     let _ = writeln!(text, "  ClusterID: {}", cluster.id.text(seed));
     let _ = writeln!(text, "  Managers: {managers}\n  Nodes: {nodes}");
     if !networking.pools.is_empty() {
@@ -306,13 +318,24 @@ fn write_cluster(
         spec.task_history_retention_limit
     );
     let _ = writeln!(text, "  Raft:\n   Snapshot Interval: {}", spec.raft.snapshot_interval);
-    text.push_str("   Number of Old Snapshots to Retain: 0\n   Heartbeat Tick: 1\n   Election Tick: 10\n");
-    let _ = writeln!(text, "  Dispatcher:\n   Heartbeat Period: {}", human_duration(spec.heartbeat_period));
+    let _ = writeln!(text, "   Number of Old Snapshots to Retain: {}", extras.keep_old_snapshots);
+    let _ = writeln!(
+        text,
+        "   Heartbeat Tick: {}\n   Election Tick: {}",
+        extras.heartbeat_tick, extras.election_tick
+    );
+    let heartbeat_period = extras.short_heartbeat_period.unwrap_or(spec.heartbeat_period);
+    let _ = writeln!(text, "  Dispatcher:\n   Heartbeat Period: {}", human_duration(heartbeat_period));
     let _ = writeln!(
         text,
         "  CA Configuration:\n   Expiry Duration: {}",
         human_duration(spec.certificate_validity)
     );
-    let _ = writeln!(text, "   Force Rotate: 0\n  Autolock Managers: {}", spec.auto_lock);
+    let _ = writeln!(text, "   Force Rotate: {}", extras.force_rotate);
+    for (index, ca) in extras.external_cas.iter().enumerate() {
+        let _ =
+            writeln!(text, "{}     cfssl: {}", if index == 0 { "   External CAs:\n" } else { "" }, ca.url);
+    }
+    let _ = writeln!(text, "  Autolock Managers: {}", spec.auto_lock);
     text.push_str("  Root Rotation In Progress: false\n");
 }

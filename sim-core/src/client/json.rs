@@ -100,6 +100,11 @@ impl Object {
         self.add(name, value, empty)
     }
 
+    /// Sets an object unless it is empty and need not be shown.
+    pub(super) fn set_block(self, name: &str, block: Object, shows_empty: bool) -> Self {
+        if shows_empty { self.set(name, block) } else { self.set_unless_empty(name, block) }
+    }
+
     /// Sets a field if there is a value, even an empty one.
     pub(super) fn set_some(self, name: &str, value: Option<impl Into<Json>>) -> Self {
         let is_left_out = value.is_none();

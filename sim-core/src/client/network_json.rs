@@ -103,10 +103,7 @@ pub(super) fn network_json(network: &Network, engine: &EngineNetworks, view: Dis
     let allocated = network.allocated.iter().flatten();
     let mut options = options.clone();
     let extras = NetworkExtras::take_from(&mut options);
-    let pool = |(index, AllocatedSubnet { subnet, gateway, .. }): (usize, &AllocatedSubnet)| {
-        pool_json(*subnet, extras.ip_ranges.get(&index).map(String::as_str), *gateway)
-    };
-    let config: Json = allocated.clone().enumerate().map(pool).collect();
+    let config = pools_json(network, &extras);
     let vxlans: Vec<String> = allocated.map(|subnet| subnet.vxlan.to_string()).collect();
     if !vxlans.is_empty() {
         options.insert("com.docker.network.driver.overlay.vxlanid_list".to_owned(), vxlans.join(","));
@@ -237,12 +234,29 @@ pub(super) fn local_network_json(
 }
 
 fn subnet_json(subnet: Subnet, gateway: Ipv4Addr) -> Object {
-    pool_json(subnet, None, gateway)
+    Object::new().set("Subnet", subnet.to_string()).set("Gateway", gateway.to_string())
 }
 
-fn pool_json(subnet: Subnet, range: Option<&str>, gateway: Ipv4Addr) -> Object {
-    let pool = Object::new().set("Subnet", subnet.to_string());
-    range.into_iter().fold(pool, |pool, range| pool.set("IPRange", range)).set("Gateway", gateway.to_string())
+/// The subnets of a network of the swarm, in the order of its request.
+fn pools_json(network: &Network, extras: &NetworkExtras) -> Json {
+    let allocated = network.allocated.iter().flatten();
+    let mut pools: Vec<_> =
+        allocated.map(|pool| (pool.subnet.to_string(), pool.gateway.to_string())).collect();
+    for (index, pool) in &extras.ipv6_subnets {
+        pools.insert(pools.len().min(*index), pool.clone());
+    }
+    let pool_json = |(index, (subnet, gateway)): (usize, (String, String))| {
+        let mut pool = Object::new().set("Subnet", subnet);
+        if let Some(range) = extras.ip_ranges.get(&index) {
+            pool = pool.set("IPRange", range);
+        }
+        pool = pool.set("Gateway", gateway);
+        if let Some(addresses) = extras.auxiliary_addresses.get(&index) {
+            pool = pool.set("AuxiliaryAddresses", labels_json(addresses));
+        }
+        pool
+    };
+    pools.into_iter().enumerate().map(pool_json).collect()
 }
 
 /// The address at this index in a subnet, counted from 0.

@@ -3,18 +3,11 @@ use super::DisplayContext;
 use super::json::{Json, Object};
 use super::node::manager_address;
 use super::service_json::{generic_json, labels_json, meta};
-use crate::model::{EngineDescription, NodeDescription, NodeSpec, NodeStatus, Resources};
+use crate::model::{EngineDescription, NodeDescription, NodeSpec, NodeStatus, Resources, RootCertificate};
 use crate::protocol::{ManagerStatus, NodeListing};
 
-/// The root certificate of all simulated swarms. It signs nothing: its private key was thrown away.
-const SWARM_CA: &str = include_str!("swarm_ca.pem");
-/// The name in it, `swarm-ca`, as it stands in certificates.
-const SWARM_CA_SUBJECT: &str = "MBMxETAPBgNVBAMTCHN3YXJtLWNh";
-/// The public key in it.
-const SWARM_CA_KEY: &str = "MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEXXe+/4wdz/UN+zoHl09Dukj3qsWz+DWTK2+R27w8ifSiwFG4MjIXCScWPFWhqys1SwhWq9T7VdytFHUmqNCC3g==";
-
 /// A node as the engine's API returns it.
-pub(super) fn node_json(listed: &NodeListing, view: DisplayContext) -> Json {
+pub(super) fn node_json(listed: &NodeListing, root: &RootCertificate, view: DisplayContext) -> Json {
     let NodeListing { node, manager } = listed;
     let NodeSpec { annotations, desired_role, availability } = &*node.spec;
     let spec = Object::new()
@@ -35,13 +28,18 @@ pub(super) fn node_json(listed: &NodeListing, view: DisplayContext) -> Json {
     });
     meta(node.id.text(view.seed), node.meta)
         .set("Spec", spec)
-        .set("Description", node.description.as_deref().map_or(Object::new(), description_json))
+        .set(
+            "Description",
+            node.description
+                .as_deref()
+                .map_or(Object::new(), |description| description_json(description, root)),
+        )
         .set("Status", status)
         .set_some("ManagerStatus", manager)
         .into()
 }
 
-fn description_json(description: &NodeDescription) -> Object {
+fn description_json(description: &NodeDescription, root: &RootCertificate) -> Object {
     let NodeDescription { hostname, platform, resources, engine } = description;
     let platform = platform.clone().unwrap_or_default();
     let Resources { nano_cpus, memory_bytes, generic } = resources.clone().unwrap_or_default();
@@ -64,13 +62,13 @@ fn description_json(description: &NodeDescription) -> Object {
         .set("Platform", platform)
         .set("Resources", resources)
         .set("Engine", engine)
-        .set("TLSInfo", authority_json())
+        .set("TLSInfo", authority_json(root))
 }
 
 /// The authority of a swarm, which all its nodes trust.
-pub(super) fn authority_json() -> Object {
+pub(super) fn authority_json(root: &RootCertificate) -> Object {
     Object::new()
-        .set("TrustRoot", SWARM_CA)
-        .set("CertIssuerSubject", SWARM_CA_SUBJECT)
-        .set("CertIssuerPublicKey", SWARM_CA_KEY)
+        .set("TrustRoot", &root.pem)
+        .set("CertIssuerSubject", &root.subject)
+        .set("CertIssuerPublicKey", &root.public_key)
 }

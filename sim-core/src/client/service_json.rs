@@ -4,12 +4,11 @@ use std::sync::Arc;
 
 use super::DisplayContext;
 use super::json::{Json, Object};
-use super::words::pinned_image;
 use crate::kernel::SimDuration;
 use crate::model::network::VirtualIp;
 use crate::model::spec::{
-    ContainerOptions, DEFAULT_MONITOR, DEFAULT_RESTART_DELAY, DnsConfig, HealthConfig, Limits, Mount,
-    MountOptions, SecurityProfiles, Ulimit,
+    ContainerBlocks, ContainerOptions, DEFAULT_MONITOR, DEFAULT_RESTART_DELAY, DnsConfig, Driver,
+    HealthConfig, Limits, Mount, MountBlock, MountOptions, Ulimit,
 };
 use crate::model::{
     ContainerSpec, Endpoint, EndpointSpec, FileKind, FileReference, FileTarget, GenericResource, JobStatus,
@@ -94,18 +93,20 @@ pub(super) fn task_json(task: &TaskSpec, defaults: bool, view: DisplayContext) -
                 .set_unless_empty("DriverOpts", labels_json(&attachment.driver_options))
         })
         .collect();
-    let log_driver = task.log_driver.as_ref().map(|driver| {
-        let options = labels_json(&driver.options);
-        Object::new().set_unless_empty("Name", &driver.name).set_unless_empty("Options", options)
-    });
     Object::new()
         .set("ContainerSpec", container_json(&task.container, &options, defaults, view))
         .set_some("Resources", filled(task.resources.is_some()).then(|| resources_json(&resources, &options)))
         .set_some("RestartPolicy", filled(task.restart.is_some()).then(|| restart_json(restart, defaults)))
         .set_some("Placement", filled(task.placement.is_some()).then(|| placement_json(&placement)))
         .set_unless_empty("Networks", networks)
-        .set_some("LogDriver", log_driver)
+        .set_some("LogDriver", task.log_driver.as_ref().map(driver_json))
         .set("ForceUpdate", task.force_update)
+}
+
+pub(super) fn driver_json(driver: &Driver) -> Object {
+    Object::new()
+        .set_unless_empty("Name", &driver.name)
+        .set_unless_empty("Options", labels_json(&driver.options))
 }
 
 fn container_json(
@@ -115,6 +116,7 @@ fn container_json(
     view: DisplayContext,
 ) -> Object {
     let list = |items: &[String]| items.iter().collect::<Json>();
+    let blocks = ContainerBlocks::of(container);
     let grace = container.stop_grace_period.or(defaults.then_some(DEFAULT_STOP_GRACE_PERIOD));
     let files = |kind, name: &str| -> Json {
         container.files(kind).iter().map(|file| reference_json(file, name, view)).collect()
@@ -124,7 +126,7 @@ fn container_json(
         Object::new().set("Name", name).set("Hard", *hard).set("Soft", *soft)
     };
     Object::new()
-        .set_unless_empty("Image", pinned_image(container))
+        .set_unless_empty("Image", container.image_as_sent())
         .set_unless_empty("Labels", labels_json(&container.labels))
         .set_unless_empty("Command", list(&container.command))
         .set_unless_empty("Args", list(&container.args))
@@ -133,7 +135,7 @@ fn container_json(
         .set_unless_empty("Dir", &container.directory)
         .set_unless_empty("User", &container.user)
         .set_unless_empty("Groups", list(&options.groups))
-        .set_unless_empty("Privileges", privileges_json(options))
+        .set_unless_empty("Privileges", privileges_json(options, blocks))
         .set_some("Init", options.init)
         .set_unless_empty("StopSignal", &container.stop_signal)
         .set_unless_empty("TTY", options.tty)
@@ -143,7 +145,7 @@ fn container_json(
         .set_some("StopGracePeriod", grace)
         .set_some("Healthcheck", container.health.as_ref().map(health_json))
         .set_unless_empty("Hosts", list(&container.hosts))
-        .set("DNSConfig", dns_json(&container.dns))
+        .set_some("DNSConfig", (blocks.dns || defaults).then(|| dns_json(&container.dns)))
         .set_unless_empty("Secrets", secrets)
         .set_unless_empty("Configs", configs)
         .set("Isolation", if options.isolation.is_empty() { "default" } else { options.isolation.as_str() })
@@ -154,15 +156,12 @@ fn container_json(
         .set_unless_empty("OomScoreAdj", options.oom_score_adj)
 }
 
-/// An empty object if the container has the default privileges.
-fn privileges_json(options: &ContainerOptions) -> Object {
-    let has_context =
-        options.selinux_disabled || options.selinux_labels.iter().any(|label| !label.is_empty());
-    let profiles = options.security_profiles();
-    let has_profile = profiles != SecurityProfiles::default();
-    if !has_context && !has_profile && !options.no_new_privileges && options.credential_spec.is_none() {
+/// An empty object if the container has no such block.
+fn privileges_json(options: &ContainerOptions, blocks: ContainerBlocks) -> Object {
+    if !blocks.privileges {
         return Object::new();
     }
+    let profiles = options.security_profiles();
     let mode = |mode: &str| Object::new().set_unless_empty("Mode", mode);
     let seccomp = mode(&profiles.seccomp_mode).set_unless_empty("Profile", &profiles.seccomp_profile);
     let credential_spec = options.credential_spec.as_ref().map_or(Json::Null, |(kind, name)| {
@@ -179,7 +178,7 @@ fn privileges_json(options: &ContainerOptions) -> Object {
         .set("Level", level);
     Object::new()
         .set("CredentialSpec", credential_spec)
-        .set("SELinuxContext", if has_context { context.into() } else { Json::Null })
+        .set("SELinuxContext", if blocks.selinux_context { context.into() } else { Json::Null })
         .set_unless_empty("Seccomp", seccomp)
         .set_unless_empty("AppArmor", mode(&profiles.apparmor_mode))
         .set("NoNewPrivileges", options.no_new_privileges)
@@ -218,7 +217,7 @@ fn mount_json(mount: &Mount) -> Object {
         .set_unless_empty("NoCopy", other("volume-nocopy") == "true")
         .set_unless_empty("Labels", labels_json(labels))
         .set_unless_empty("Subpath", other("volume-subpath"))
-        .set_unless_empty("DriverConfig", driver);
+        .set_block("DriverConfig", driver, options.has_empty_block(MountBlock::Driver));
     let recursive = |value: &str| other("bind-recursive").split(',').any(|set| set == value);
     let bind = Object::new()
         .set_unless_empty("Propagation", other("bind-propagation"))
@@ -239,8 +238,8 @@ fn mount_json(mount: &Mount) -> Object {
         .set_unless_empty("ReadOnly", *read_only)
         .set_unless_empty("Consistency", other("consistency"))
         .set_unless_empty("BindOptions", bind)
-        .set_unless_empty("VolumeOptions", volume)
-        .set_unless_empty("TmpfsOptions", tmpfs)
+        .set_block("VolumeOptions", volume, options.has_empty_block(MountBlock::Volume))
+        .set_block("TmpfsOptions", tmpfs, options.has_empty_block(MountBlock::Tmpfs))
 }
 
 fn health_json(health: &HealthConfig) -> Object {

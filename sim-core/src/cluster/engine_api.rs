@@ -2,8 +2,8 @@
 use super::EngineView;
 use crate::client::{ApiView, OwnHost};
 use crate::kernel::SimDuration;
-use crate::model::FileKind;
 use crate::model::details::ErrorKind;
+use crate::model::{FileKind, RootCertificate};
 use crate::protocol::{ApiRead, EngineNetworks, Filters};
 
 /// A read request to the engine of a host.
@@ -77,6 +77,7 @@ impl EngineView<'_> {
             defaults: matches!(query, EngineQuery::Service { defaults: true, .. }),
             status: matches!(query, EngineQuery::Services { status: true, .. }),
         };
+        let root = || RootCertificate::of(self.swarm().ok().map(|swarm| &*swarm.spec));
         Ok(match query {
             EngineQuery::Distribution(image) => {
                 let state = self.cluster.engine_state(self.id, self.effects);
@@ -99,8 +100,10 @@ impl EngineView<'_> {
                 let swarm = self.swarm()?;
                 json.swarm(swarm, self.effects.infrastructure.networking(Some(swarm.id)))
             }
-            EngineQuery::Nodes(filters) => json.nodes(self.read(&ApiRead::ListNodes(filters.clone()))?),
-            EngineQuery::Node(node) => json.node(&self.node_listing(node)?),
+            EngineQuery::Nodes(filters) => {
+                json.nodes(self.read(&ApiRead::ListNodes(filters.clone()))?, &root())
+            }
+            EngineQuery::Node(node) => json.node(&self.node_listing(node)?, &root()),
             EngineQuery::Services { filters, .. } => {
                 json.services(self.read(&ApiRead::ListServices(filters.clone()))?, self.leader()?.store())
             }

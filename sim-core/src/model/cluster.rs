@@ -36,7 +36,7 @@ pub struct ClusterSpec {
     pub raft: RaftConfig,
     /// How long new certificates of nodes are valid. Default 90 days, also if it is zero.
     pub certificate_validity: SimDuration,
-    /// Log driver of tasks that specify none.
+    /// Log driver of tasks that specify none. Options that begin with `swarm-sim.extra.` are other settings of the swarm.
     pub default_log_driver: Option<Driver>,
     /// Whether a manager needs the unlock key after a restart.
     pub auto_lock: bool,

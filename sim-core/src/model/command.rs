@@ -19,7 +19,7 @@ use std::fmt;
 
 pub use apply::{ChangeError, scale};
 pub use change::{ListChange, SpecChange, UpdateConfigChange};
-pub use extended::{ExtendedCommand, VolumeCommand};
+pub use extended::{ExtendedCommand, SwarmUpdate, VolumeCommand};
 pub use file::FileCommand;
 pub use format::{FieldPath, ListFormat, Template, TemplateError, TemplatePart};
 pub use logs::{LogMoment, LogOptions, LogPrefix};

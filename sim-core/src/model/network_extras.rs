@@ -5,12 +5,15 @@ use std::collections::BTreeMap;
 
 use super::{Labels, NetworkSpec};
 
-const PREFIX: &str = "swarm-sim.extra.";
+pub(super) const PREFIX: &str = "swarm-sim.extra.";
 const IPV6: &str = "ipv6";
 const CONFIG_ONLY: &str = "config-only";
 const CONFIG_FROM: &str = "config-from";
 const IPAM_OPTION: &str = "ipam-opt";
 const IP_RANGE: &str = "ip-range";
+const IPV6_SUBNET: &str = "ipv6-subnet";
+const IPV6_GATEWAY: &str = "ipv6-gateway";
+const AUXILIARY_ADDRESS: &str = "aux-address";
 
 /// The settings of a network that have no effect in the simulation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -26,12 +29,24 @@ pub struct NetworkExtras {
     pub ipam_options: Labels,
     /// `--ip-range`, by the index of its subnet.
     pub ip_ranges: BTreeMap<usize, String>,
+    /// `--aux-address`, by the index of its subnet.
+    pub auxiliary_addresses: BTreeMap<usize, Labels>,
+    /// The IPv6 subnets with their gateways, by their index among all subnets.
+    pub ipv6_subnets: BTreeMap<usize, (String, String)>,
 }
 
 impl NetworkExtras {
     /// Adds the settings to a network. Defaults leave it as it is.
     pub fn add_to(self, spec: &mut NetworkSpec) {
-        let NetworkExtras { ipv6, config_only, config_from, ipam_options, ip_ranges } = self;
+        let NetworkExtras {
+            ipv6,
+            config_only,
+            config_from,
+            ipam_options,
+            ip_ranges,
+            auxiliary_addresses,
+            ipv6_subnets,
+        } = self;
         let mut add = |name: &str, value: String| {
             spec.options.insert(format!("{PREFIX}{name}"), value);
         };
@@ -50,6 +65,15 @@ impl NetworkExtras {
         for (index, range) in ip_ranges {
             add(&format!("{IP_RANGE}.{index}"), range);
         }
+        for (index, addresses) in auxiliary_addresses {
+            for (name, address) in addresses {
+                add(&format!("{AUXILIARY_ADDRESS}.{index}.{name}"), address);
+            }
+        }
+        for (index, (subnet, gateway)) in ipv6_subnets {
+            add(&format!("{IPV6_SUBNET}.{index}"), subnet);
+            add(&format!("{IPV6_GATEWAY}.{index}"), gateway);
+        }
     }
 
     /// Takes the settings out of the options of a network, which leaves those of its driver.
@@ -57,14 +81,20 @@ impl NetworkExtras {
         let mut extras = NetworkExtras::default();
         options.retain(|name, value| {
             let Some(name) = name.strip_prefix(PREFIX) else { return true };
-            match name.split_once('.').unwrap_or((name, "")) {
-                (IPV6, _) => extras.ipv6 = true,
-                (CONFIG_ONLY, _) => extras.config_only = true,
-                (CONFIG_FROM, _) => extras.config_from.clone_from(value),
-                (IPAM_OPTION, option) => extras.ipam_options.extend([(option.to_owned(), value.clone())]),
-                (IP_RANGE, index) => {
-                    extras.ip_ranges.extend(index.parse::<usize>().ok().map(|index| (index, value.clone())));
+            let (kind, key) = name.split_once('.').unwrap_or((name, ""));
+            let (index, host) = key.split_once('.').unwrap_or((key, ""));
+            let (index, value) = (index.parse().unwrap_or(0), value.clone());
+            match kind {
+                IPV6 => extras.ipv6 = true,
+                CONFIG_ONLY => extras.config_only = true,
+                CONFIG_FROM => extras.config_from = value,
+                IPAM_OPTION => extras.ipam_options.extend([(key.to_owned(), value)]),
+                IP_RANGE => extras.ip_ranges.extend([(index, value)]),
+                AUXILIARY_ADDRESS => {
+                    extras.auxiliary_addresses.entry(index).or_default().extend([(host.to_owned(), value)]);
                 }
+                IPV6_SUBNET => extras.ipv6_subnets.entry(index).or_default().0 = value,
+                IPV6_GATEWAY => extras.ipv6_subnets.entry(index).or_default().1 = value,
                 _ => return true,
             }
             false

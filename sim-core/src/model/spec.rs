@@ -4,6 +4,7 @@
 //! present but all zero differs from an absent one, so blocks are `Option`s (spec orchestration 5.2).
 mod digest;
 mod equivalence;
+mod form;
 mod options;
 
 use std::collections::BTreeMap;
@@ -11,6 +12,7 @@ use std::sync::Arc;
 
 pub use self::digest::with_digest;
 pub(crate) use self::digest::{hex_id, pinned_image};
+pub use self::form::{ContainerBlocks, MountBlock};
 pub use self::options::{ContainerOptions, SecurityProfiles, Ulimit};
 pub(crate) use self::options::{join_list, split_list};
 use super::constraint::{self, Constraint};

@@ -319,7 +319,8 @@ impl DockerClients {
         let call = effects.ids.mint_call(Component::Client);
         let timer = Timer::Client(ClientTimer::CallTimeout(call));
         let timeout = Some(effects.set_timer(timer, effects.now() + limit.unwrap_or(self.call_limit)));
-        let request = Box::new(ApiCall { based_on: client.run.version_for(&request), request });
+        let (based_on, extended) = (client.run.version_for(&request), client.run.extended().cloned());
+        let request = Box::new(ApiCall { request, based_on, extended });
         effects.send(effects.host(), RpcMessage::Request { call, request: Request::Api(request) });
         self.waiting.insert(call, Waiting { client, timeout });
     }

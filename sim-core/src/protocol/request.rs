@@ -6,6 +6,7 @@ use std::fmt::{self, Debug};
 use std::sync::Arc;
 
 use super::{ApiRequest, Member, SessionId, StatusUpdate, StoreEntry};
+use crate::model::command::ExtendedCommand;
 use crate::model::{Availability, ClusterId, HostId, NodeDescription, NodeId, Service, ServiceId};
 use crate::raft::{self, RaftId};
 
@@ -37,11 +38,13 @@ pub(crate) struct ApiCall {
     /// For an update of a service that the client has read in an earlier request: what it has read. All other writes
     /// read their object when they arrive.
     pub(crate) based_on: Option<ServiceVersion>,
+    /// The extended command that makes the request. It has the parts of a write that [`ApiRequest`] has no place for.
+    pub(crate) extended: Option<Arc<ExtendedCommand>>,
 }
 
 impl<R: Into<ApiRequest>> From<R> for ApiCall {
     fn from(request: R) -> Self {
-        ApiCall { request: request.into(), based_on: None }
+        ApiCall { request: request.into(), based_on: None, extended: None }
     }
 }
 

@@ -1,7 +1,7 @@
 //! HTTP requests and responses, as far as the API needs them.
 use std::sync::Arc;
 
-use docker_api::{FromJson, Scalars};
+use docker_api::FromJson;
 use percent_encoding::percent_decode_str;
 use serde_json::{Value, json};
 use sim_core::EngineRefusal;
@@ -108,20 +108,11 @@ impl Request {
 
     /// Parses the body. An empty one has the default values.
     pub(crate) fn json<T: FromJson + Default>(&self) -> Result<T, Response> {
-        self.json_over(T::default())
-    }
-
-    /// Parses the body. Fields that it does not have keep their values from `base`.
-    pub(crate) fn json_over<T: FromJson>(&self, mut base: T) -> Result<T, Response> {
         if self.body.trim().is_empty() {
-            return Ok(base);
+            return Ok(T::default());
         }
-        let invalid = |error| Response::error(400, &format!("invalid JSON: {error}"));
-        let body: Value = docker_api::from_str(&self.body).map_err(invalid)?;
-        if !body.is_null() {
-            base.read(&body, Scalars::Typed).map_err(invalid)?;
-        }
-        Ok(base)
+        docker_api::from_str(&self.body)
+            .map_err(|error| Response::error(400, &format!("invalid JSON: {error}")))
     }
 }
 

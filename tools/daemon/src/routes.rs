@@ -95,7 +95,6 @@ fn read(
         }
         ["networks"] => networks::list(engine, request)?,
         ["networks", name] => networks::inspect(engine, name, request)?,
-        ["swarm"] => swarm::inspect(engine)?,
         ["swarm", "unlockkey"] => swarm::unlock_key(engine)?,
         ["system", "df"] => disk_usage::answer(engine, request)?,
         ["volumes"] => volumes::list(engine, request)?,
@@ -117,6 +116,7 @@ fn query(request: &Request, path: &[&str]) -> Result<EngineQuery, Response> {
     Ok(match *path {
         ["info"] => EngineQuery::Info,
         ["distribution", ref image @ .., "json"] => EngineQuery::Distribution(image.join("/")),
+        ["swarm"] => EngineQuery::Swarm,
         ["nodes"] => EngineQuery::Nodes(filters()?),
         ["nodes", node] => EngineQuery::Node(node.to_owned()),
         ["services"] => EngineQuery::Services {
@@ -149,7 +149,7 @@ fn write(state: &mut State, host: HostId, request: &Request, path: &[&str]) -> R
             objects::create(call, file_kind(kind).name(), "ID")
         }
         ("POST", [kind @ ("secrets" | "configs"), file, "update"]) => {
-            objects::update_file(&call, file_kind(kind), file)
+            objects::update_file(call, file_kind(kind), file)
         }
         ("DELETE", ["secrets", secret]) => objects::remove(call, "secret rm", secret, 204),
         ("DELETE", ["configs", config]) => objects::remove(call, "config rm", config, 204),

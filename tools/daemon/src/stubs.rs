@@ -1,5 +1,5 @@
-//! What clients expect of an engine but the simulation does not know: standalone containers, local networks, images,
-//! `docker exec` and a few settings.
+//! What clients expect of an engine but the simulation does not know: standalone containers, local networks, images
+//! and `docker exec`.
 //!
 //! Stubs read the simulation and never change it. They have no timers, faults do not affect them, and a saved session does
 //! not contain them. Their purpose is that clients which use such routes on the side keep working, so do not extend them:
@@ -11,7 +11,6 @@ pub(crate) mod fixed;
 pub(crate) mod images;
 pub(crate) mod networks;
 pub(crate) mod shell;
-pub(crate) mod swarm;
 
 use sim_core::client::with_digest;
 
@@ -22,7 +21,6 @@ pub(crate) struct Stubs {
     pub(crate) execs: execs::Execs,
     pub(crate) images: images::PulledImages,
     pub(crate) networks: networks::LocalNetworks,
-    pub(crate) swarm: swarm::InertSettings,
 }
 
 /// A deterministic id of 64 hex digits.

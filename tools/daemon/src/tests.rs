@@ -2,6 +2,7 @@
 mod answers;
 mod containers;
 mod events;
+mod fields;
 mod history;
 mod lasting;
 mod layers;
@@ -210,10 +211,9 @@ fn a_swarm_gets_the_settings_of_its_spec() {
     let key = get(&mut session, "/swarm/unlockkey")["UnlockKey"].clone();
     assert!(key.as_str().is_some_and(|key| key.starts_with("SWMKEY-1-")), "{key}");
     let target = format!("/swarm/update?version={}&rotateManagerUnlockKey=true", swarm["Version"]["Index"]);
-    // A spec that does not mention autolock leaves it on.
-    assert_eq!(ask(&mut session, "POST", &target, &json!({})).status, 200);
+    assert_eq!(ask(&mut session, "POST", &target, &swarm["Spec"]).status, 200);
     session.advance_to(SimTime::from_secs(6));
-    assert_ne!(get(&mut session, "/swarm/unlockkey")["UnlockKey"], key);
+    assert!(![key, json!("")].contains(&get(&mut session, "/swarm/unlockkey")["UnlockKey"]));
 }
 
 #[test]
@@ -282,19 +282,19 @@ fn a_task_reads_its_secret() {
 }
 
 #[test]
-fn an_update_of_a_secret_or_config_succeeds_only_if_nothing_is_left_undone() {
+fn an_update_of_a_secret_or_config_can_only_change_its_labels() {
     let mut session = session();
     for kind in ["secrets", "configs"] {
         let spec = json!({ "Name": "key", "Data": "eA==", "Labels": { "a": "1" } });
         assert_eq!(ask(&mut session, "POST", &format!("/{kind}/key/update?version=1"), &spec).status, 404);
         assert_eq!(ask(&mut session, "POST", &format!("/{kind}/create"), &spec).status, 201);
-        let version = get(&mut session, &format!("/{kind}/key"))["Version"]["Index"].clone();
         for (body, status) in [
             (spec, 200),
             (json!({ "Name": "key", "Labels": { "a": "1" } }), 200),
             (json!({ "Name": "key", "Data": "eQ==", "Labels": { "a": "1" } }), 400),
-            (json!({ "Name": "key", "Labels": { "a": "2" } }), 501),
+            (json!({ "Name": "key", "Labels": { "a": "2" } }), 200),
         ] {
+            let version = get(&mut session, &format!("/{kind}/key"))["Version"]["Index"].clone();
             let response = ask(&mut session, "POST", &format!("/{kind}/key/update?version={version}"), &body);
             assert_eq!(response.status, status, "{kind} {body}");
         }

@@ -7,71 +7,22 @@ use std::sync::Arc;
 use docker_api::{self as api, Nanoseconds};
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{ClientWait, NetworkReference, STACK_IMAGE_LABEL, ServiceCreate};
-use sim_core::model::network_extras::NetworkExtras;
 use sim_core::model::spec::{
     ContainerOptions, DnsConfig, Driver, HealthConfig, Limits, Mount, MountKind, MountOptions,
     SecurityProfiles, Ulimit,
 };
 use sim_core::model::{
     Annotations, ContainerSpec, EndpointMode, EndpointSpec, FailureAction, FileKind, FileReference, FileSpec,
-    FileTarget, GenericResource, NetworkSpec, Placement, Platform, PortConfig, PublishMode, Reservations,
-    ResourceRequirements, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, Subnet, SubnetSpec,
-    TaskSpec, TransportProtocol, UpdateConfig, UpdateOrder,
+    FileTarget, GenericResource, Placement, Platform, PortConfig, PublishMode, Reservations,
+    ResourceRequirements, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, TaskSpec,
+    TransportProtocol, UpdateConfig, UpdateOrder,
 };
+
+pub use super::network::{address_range, network};
+pub use super::swarm::node;
 
 /// Billionths in a whole.
 const BILLION: f64 = 1e9;
-
-/// A network.
-///
-/// # Errors
-/// If a subnet or gateway is not IPv4.
-pub fn network(spec: &api::NetworkSpec) -> Result<NetworkSpec, String> {
-    let (ipam_driver, pools) =
-        spec.ipam.as_ref().map_or((String::new(), &[][..]), |ipam| (ipam.driver.clone(), &ipam.config[..]));
-    let subnet = |pool: &api::IpamPool| {
-        let subnet = address_range(&pool.subnet)
-            .ok_or_else(|| format!("invalid subnet {}: expected a range of IPv4 addresses", pool.subnet))?;
-        let gateway = match pool.gateway.as_str() {
-            "" => None,
-            text => Some(text.parse().map_err(|_| format!("invalid gateway {text}"))?),
-        };
-        Ok(SubnetSpec { subnet, gateway })
-    };
-    Ok(NetworkSpec {
-        annotations: annotations(&spec.name, &spec.labels),
-        driver: spec.driver.clone(),
-        options: spec.options.clone(),
-        ingress: spec.ingress,
-        attachable: spec.attachable,
-        internal: spec.internal,
-        ipam_driver,
-        subnets: pools.iter().map(subnet).collect::<Result<_, String>>()?,
-    })
-}
-
-/// The settings of a network that [`network`] leaves out, because they have no effect in the simulation.
-pub(super) fn network_extras(spec: &api::NetworkSpec) -> Result<NetworkExtras, String> {
-    let mut extras = NetworkExtras::default();
-    extras.ipv6 = spec.enable_ipv6;
-    extras.config_only = spec.config_only;
-    extras.config_from.clone_from(&spec.config_from.network);
-    let Some(ipam) = &spec.ipam else { return Ok(extras) };
-    extras.ipam_options.clone_from(&ipam.options);
-    let ranges = ipam.config.iter().map(|pool| &pool.ip_range).enumerate();
-    for (index, range) in ranges.filter(|(_, range)| !range.is_empty()) {
-        if address_range(range).is_none_or(|range| range.prefix_bits > 32) {
-            return Err(format!("invalid IP range {range}: expected a range of IPv4 addresses"));
-        }
-        extras.ip_ranges.insert(index, range.clone());
-    }
-    Ok(extras)
-}
-
-fn address_range(text: &str) -> Option<Subnet> {
-    let (address, bits) = text.split_once('/')?;
-    Some(Subnet { address: address.parse().ok()?, prefix_bits: bits.parse().ok()? })
-}
 
 /// A secret.
 pub fn secret(spec: &api::SecretSpec) -> FileSpec {
@@ -148,11 +99,11 @@ fn task(spec: &api::TaskSpec) -> Result<TaskSpec, String> {
     })
 }
 
-fn annotations(name: &str, labels: &BTreeMap<String, String>) -> Annotations {
+pub(super) fn annotations(name: &str, labels: &BTreeMap<String, String>) -> Annotations {
     Annotations { name: name.to_owned(), labels: labels.clone() }
 }
 
-fn driver(driver: &api::Driver) -> Driver {
+pub(super) fn driver(driver: &api::Driver) -> Driver {
     Driver { name: driver.name.clone(), options: driver.options.clone() }
 }
 

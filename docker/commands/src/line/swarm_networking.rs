@@ -54,6 +54,7 @@ pub fn init_networking(line: &str, command: &DockerCommand) -> Option<SwarmNetwo
     if !matches!(command, DockerCommand::Swarm(SwarmCommand::Init { .. })) {
         return None;
     }
+    let line = line.strip_prefix("api ").unwrap_or(line);
     let (_, words) = shell::without_variables(shell::split(line).ok()?);
     let matches = with_parser(|parser| parser.try_get_matches_from_mut(&words)).ok()?;
     let Ok(Docker::Swarm(SwarmArgs::Init { networking, .. })) = Docker::from_arg_matches(&matches) else {

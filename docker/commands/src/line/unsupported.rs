@@ -134,7 +134,8 @@ const FLAGS: &[(&str, &[&str])] = &[
 /// The hint for a command that can be parsed but not run.
 pub(super) fn by_the_core(command: &DockerCommand) -> Option<&'static str> {
     // Only `swarm ca` is parsed and not simulated.
-    (!is_simulated(command)).then_some("the root certificate never changes in a simulation")
+    (!is_simulated(command))
+        .then_some("certificates have no contents in a simulation, and nodes never move to a new root")
 }
 
 /// True for a command that can be parsed but not run, so that no hint offers it.

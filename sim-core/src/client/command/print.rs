@@ -16,12 +16,12 @@ use crate::client::version::{version_json, version_text};
 use crate::client::{
     DisplayContext, engine, network_table, node_pretty, node_table, service_pretty, service_table, task_table,
 };
-use crate::model::NodeRole;
 use crate::model::command::{
     DockerCommand, FileCommand, InspectFormat, Listing, NetworkCommand, NodeCommand, ServiceCommand,
     SwarmCommand, Template,
 };
 use crate::model::details::ErrorKind;
+use crate::model::{NodeRole, RootCertificate};
 use crate::protocol::{ApiError, ApiRequest, ApiResponse, ApiWrite, TaskListing};
 
 impl CommandRun {
@@ -162,7 +162,8 @@ impl CommandRun {
             }
             (DockerCommand::Node(NodeCommand::Inspect { format, .. }), ApiResponse::NodeDetails(details)) => {
                 let pretty = |details: &_| node_pretty(details, view);
-                self.print_details(details, format, pretty, |details| node_json(details, view));
+                let root = RootCertificate::of(self.swarm_spec.as_deref());
+                self.print_details(details, format, pretty, |details| node_json(details, &root, view));
             }
             (command, response) => unreachable!("{command:?} does not ask for {response:?}"),
         }
@@ -252,6 +253,6 @@ fn done(request: &ApiWrite, seed: u64) -> String {
             unreachable!("{request:?} is not answered with `Done`")
         }
         ApiWrite::ReplaceService { create, .. } => format!("{}\n", create.spec.annotations.name),
-        ApiWrite::UpdateFile(_) => unreachable!("only `docker stack deploy` sends {request:?}"),
+        ApiWrite::UpdateFile(spec) => format!("{}\n", spec.annotations.name),
     }
 }

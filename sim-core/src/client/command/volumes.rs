@@ -1,6 +1,4 @@
 //! Runs the commands of `docker volume`.
-use std::sync::Arc;
-
 use super::CommandRun;
 use crate::client::EngineError;
 use crate::client::json::Json;
@@ -10,9 +8,8 @@ use crate::model::command::{ExtendedCommand, VolumeCommand};
 use crate::volumes::VolumeError;
 
 impl CommandRun {
-    /// Makes it the run of the extended command for which its own command stands.
-    pub(crate) fn extend(&mut self, command: Arc<ExtendedCommand>) {
-        let ExtendedCommand::Volume(volume) = &*command;
+    /// Starts a command of `docker volume`.
+    pub(super) fn start_volume(&mut self, volume: &VolumeCommand) {
         self.waiting = asks(volume).into();
         if let VolumeCommand::Prune { filters, force: false } = volume {
             let which = if filters.iter().any(|(key, _)| key == "all") { "all" } else { "anonymous" };
@@ -21,7 +18,6 @@ impl CommandRun {
                  Are you sure you want to continue? [y/N] y\n"
             );
         }
-        self.extended = Some(command);
     }
 
     /// Prints the volumes that a prune has removed. No bytes are simulated.
@@ -35,8 +31,10 @@ impl CommandRun {
 
     /// Prints the volumes of the host.
     pub(super) fn volumes_answered(&mut self, volumes: &[Volume]) {
-        let command = self.extended.clone().expect("only `docker volume` asks for volumes");
-        let ExtendedCommand::Volume(command) = &*command;
+        let command = self.extended.clone();
+        let Some(ExtendedCommand::Volume(command)) = command.as_deref() else {
+            unreachable!("only `docker volume` asks for volumes")
+        };
         match command {
             VolumeCommand::List(listing) => match filtered(volumes, listing) {
                 Ok(volumes) => self.print_list(volume_table(volumes, listing)),

@@ -100,6 +100,7 @@ pub(super) fn execute(
             cluster.unlock_keys += u32::from(spec.auto_lock && !cluster.spec.auto_lock);
             cluster.spec = Arc::new(spec.clone());
         })?,
+        PreparedWrite::ReplaceCluster(cluster) => transaction.update_cluster(cluster.clone())?,
         PreparedWrite::RotateJoinToken { version, role } => {
             change_cluster(transaction, *version, |cluster| cluster.rotate_join_token(*role))?;
         }

@@ -51,8 +51,8 @@ pub(super) fn relabel_file(
     spec: &FileSpec,
 ) -> Result<(), ApiError> {
     let mut file = File::clone(transaction.store().file(id).ok_or(StoreError::NotExist)?);
-    // The content of one that was there from the start can be unknown.
-    let has_other_data = !file.spec.data.is_empty() && file.spec.data != spec.data;
+    // The content of one that was there from the start can be unknown, and an update need not have it.
+    let has_other_data = !file.spec.data.is_empty() && !spec.data.is_empty() && file.spec.data != spec.data;
     if file.spec.annotations.name != spec.annotations.name || has_other_data {
         return Err(FileError::OnlyLabels.into());
     }

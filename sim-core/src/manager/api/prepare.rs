@@ -12,9 +12,9 @@ use super::files::{check_file, resolve_files};
 use super::lookup::{find_file, find_network, find_node, find_service};
 use super::name::generated_name;
 use super::services::{check_changed_service, check_new_service};
-use super::swarm::changed_cluster_spec;
+use super::swarm::{changed_cluster_spec, updated_cluster, zero_spec};
 use crate::kernel::SortIndirect;
-use crate::model::command::{self, NetworkReference, NodeChange, ServiceCreate, SpecChange};
+use crate::model::command::{self, ExtendedCommand, NetworkReference, NodeChange, ServiceCreate, SpecChange};
 use crate::model::image::ImageReference;
 use crate::model::spec::NetworkAttachmentConfig;
 use crate::model::{
@@ -48,6 +48,7 @@ pub(crate) enum PreparedWrite {
     UpdateFile { file: FileId, version: u64, spec: FileSpec },
     RemoveFile(FileId),
     UpdateSwarm { version: u64, spec: ClusterSpec },
+    ReplaceCluster(Cluster),
     RotateJoinToken { version: u64, role: NodeRole },
     RotateUnlockKey { version: u64 },
 }
@@ -59,6 +60,7 @@ pub(crate) enum PreparedWrite {
 pub(super) fn prepare(
     request: ApiWrite,
     based_on: Option<ServiceVersion>,
+    extended: Option<&ExtendedCommand>,
     store: &Store,
     api_context: &ApiContext,
 ) -> Result<Prepared, ApiError> {
@@ -88,7 +90,10 @@ pub(super) fn prepare(
         }
         ApiWrite::UpdateNode { node, change } => {
             let node = find_node(store, &node, seed)?;
-            let spec = changed_node_spec(&node.spec, &change)?;
+            let spec = match extended {
+                Some(ExtendedCommand::UpdateNode { spec, .. }) => spec.clone(),
+                Some(_) | None => changed_node_spec(&node.spec, &change)?,
+            };
             PreparedWrite::UpdateNode { node: node.id, version: node.meta.version, spec }
         }
         ApiWrite::SetNodeRole { node, role } => return with_role(&node, role, store, seed),
@@ -112,8 +117,18 @@ pub(super) fn prepare(
         }
         ApiWrite::UpdateSwarm(change) => {
             let cluster = stored_cluster(store)?;
-            let spec = changed_cluster_spec(&cluster.spec, &change)?;
-            PreparedWrite::UpdateSwarm { version: cluster.meta.version, spec }
+            match extended {
+                Some(ExtendedCommand::InitSwarm { settings, .. }) => {
+                    PreparedWrite::ReplaceCluster(updated_cluster(cluster, &cluster.spec, settings)?)
+                }
+                Some(ExtendedCommand::UpdateSwarm(update)) => {
+                    PreparedWrite::ReplaceCluster(updated_cluster(cluster, &zero_spec(), update)?)
+                }
+                Some(_) | None => {
+                    let spec = changed_cluster_spec(&cluster.spec, &change)?;
+                    PreparedWrite::UpdateSwarm { version: cluster.meta.version, spec }
+                }
+            }
         }
         ApiWrite::RotateJoinToken(role) => {
             PreparedWrite::RotateJoinToken { version: stored_cluster(store)?.meta.version, role }
@@ -155,7 +170,9 @@ fn resolved_spec(create: &ServiceCreate, store: &Store, seed: u64) -> Result<Ser
         let NetworkReference { aliases, driver_options, .. } = reference.clone();
         task.networks.push(NetworkAttachmentConfig { network, aliases, driver_options });
     }
-    task.networks.sort_indirect_by_key(|attachment| attachment.network);
+    if !task.container.take_network_order() {
+        task.networks.sort_indirect_by_key(|attachment| attachment.network);
+    }
     tag_image(&mut task.container);
     resolve_files(&mut task.container, store)?;
     spec.task = Arc::new(task);
@@ -192,10 +209,6 @@ fn replaced_service(
         task.container.image.clone_from(&present.image);
         task.container.digest = present.digest;
     }
-    // Only `docker stack deploy` keeps the counter, so this is the body of an API request.
-    if !keeps_force {
-        spec.keep_unsent(&service.spec);
-    }
     // An engine keeps the registry credentials of a service unless it gets new ones.
     let credentials = &mut Arc::make_mut(&mut spec.task).container.pull_options;
     if credentials.is_none() {
@@ -221,6 +234,7 @@ fn updated_service(
         .mounts
         .sort_indirect_by(|one, other| (&one.source, &one.target).cmp(&(&other.source, &other.target)));
     tag_image(container);
+    container.forget_image_spelling();
     resolve_files(container, store)?;
     with_spec(service, spec, store)
 }

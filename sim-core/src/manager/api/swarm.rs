@@ -1,8 +1,14 @@
 //! Changes of the cluster object: the swarm's settings, join tokens and unlock key.
-use crate::model::command::SwarmChange;
-use crate::model::{Cluster, ClusterSpec};
+use std::sync::Arc;
+
+use crate::kernel::SimDuration;
+use crate::model::command::{SwarmChange, SwarmUpdate};
+use crate::model::{Cluster, ClusterSpec, HEARTBEAT_EPSILON, NodeRole, RaftConfig, SwarmExtras};
 use crate::protocol::{ApiError, SpecError, VALIDITY_MIN};
 use crate::store::Transaction;
+
+/// The heartbeat period that stands for those that are too short to be simulated.
+const SHORT_HEARTBEAT_PERIOD: SimDuration = SimDuration::from_secs(1);
 
 /// Applies a user's changes to the settings. A heartbeat period or validity of zero is kept, and means that
 /// there is none.
@@ -23,6 +29,7 @@ pub(super) fn changed_cluster_spec(
     } = change;
     if let Some(period) = heartbeat_period {
         spec.heartbeat_period = *period;
+        SwarmExtras { short_heartbeat_period: None, ..SwarmExtras::of(&spec) }.store_in(&mut spec);
     }
     if let Some(validity) = certificate_validity {
         spec.certificate_validity = *validity;
@@ -40,6 +47,68 @@ pub(super) fn changed_cluster_spec(
         return Err(SpecError::CertificateValidityTooShort.into());
     }
     Ok(spec)
+}
+
+/// The spec of an update that sets nothing.
+pub(super) fn zero_spec() -> ClusterSpec {
+    let mut spec = ClusterSpec {
+        heartbeat_period: SimDuration::ZERO,
+        task_history_retention_limit: 0,
+        raft: RaftConfig { snapshot_interval: 0, log_entries_for_slow_followers: 0 },
+        certificate_validity: SimDuration::ZERO,
+        default_log_driver: None,
+        auto_lock: false,
+    };
+    SwarmExtras { election_tick: 0, heartbeat_tick: 0, ..SwarmExtras::default() }.store_in(&mut spec);
+    spec
+}
+
+/// The cluster object after a request of the Engine API, whose settings are laid over `base`. A new root certificate is
+/// in place at once.
+///
+/// # Errors
+/// As for [`changed_cluster_spec`].
+pub(super) fn updated_cluster(
+    stored: &Cluster,
+    base: &ClusterSpec,
+    update: &SwarmUpdate,
+) -> Result<Cluster, ApiError> {
+    let mut spec = changed_cluster_spec(base, &update.change)?;
+    let (before, mut extras) = (SwarmExtras::of(&stored.spec), SwarmExtras::of(&spec));
+    for (setting, wanted) in [
+        (&mut spec.raft.log_entries_for_slow_followers, update.log_entries_for_slow_followers),
+        (&mut extras.keep_old_snapshots, update.keep_old_snapshots),
+        (&mut extras.election_tick, update.election_tick),
+        (&mut extras.heartbeat_tick, update.heartbeat_tick),
+        (&mut extras.force_rotate, update.force_rotate),
+    ] {
+        *setting = wanted.unwrap_or(*setting);
+    }
+    if !update.labels.is_empty() {
+        extras.labels.clone_from(&update.labels);
+    }
+    extras.external_cas.extend_from_slice(&update.external_cas);
+    if !spec.heartbeat_period.is_zero() && spec.heartbeat_period <= HEARTBEAT_EPSILON {
+        extras.short_heartbeat_period =
+            Some(std::mem::replace(&mut spec.heartbeat_period, SHORT_HEARTBEAT_PERIOD));
+    }
+    extras.root = match &update.root {
+        Some(root) => root.clone(),
+        None if extras.force_rotate != before.force_rotate => before.root.successor(stored.meta.version),
+        None => before.root.clone(),
+    };
+    spec.default_log_driver = update.log_driver.clone().or(spec.log_driver());
+    extras.store_in(&mut spec);
+
+    let mut cluster = stored.clone();
+    for role in [NodeRole::Worker, NodeRole::Manager] {
+        if update.rotated_tokens.contains(&role) || extras.root != before.root {
+            cluster.rotate_join_token(role);
+        }
+    }
+    cluster.unlock_keys += u32::from(spec.auto_lock && (update.rotates_unlock_key || !stored.spec.auto_lock));
+    cluster.spec = Arc::new(spec);
+    Ok(cluster)
 }
 
 /// Changes the cluster object. `version` is the one that the user read.

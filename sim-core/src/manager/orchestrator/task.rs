@@ -24,7 +24,7 @@ impl NewTask {
     pub(crate) fn build(&self, id: TaskId, cluster: Option<&Cluster>, now: SimTime) -> Task {
         let NewTask { service, slot, node, iteration } = self;
         let spec = &service.spec;
-        let cluster_default = cluster.and_then(|cluster| cluster.spec.default_log_driver.as_ref());
+        let cluster_default = || cluster.and_then(|cluster| cluster.spec.log_driver());
         let endpoint = Endpoint { spec: spec.endpoint.clone().unwrap_or_default(), ..Endpoint::default() };
         Task {
             service: Some(service.id),
@@ -33,7 +33,7 @@ impl NewTask {
             spec_version: service.spec_version,
             service_annotations: Arc::new(spec.annotations.clone()),
             endpoint: Some(Arc::new(endpoint)),
-            log_driver: spec.task.log_driver.as_ref().or(cluster_default).cloned(),
+            log_driver: spec.task.log_driver.clone().or_else(cluster_default),
             job_iteration: *iteration,
             desired_state: released_state(*iteration),
             ..Task::new(id, Arc::clone(&spec.task), now)

@@ -1,6 +1,10 @@
 //! The commands that are newer than the released enum [`DockerCommand`], which cannot get further variants.
-use super::{DockerCommand, InspectFormat, Listing};
-use crate::model::VolumeSpec;
+use super::{
+    DockerCommand, FileCommand, InspectFormat, Listing, NodeChange, NodeCommand, NodeReference, SwarmChange,
+    SwarmCommand,
+};
+use crate::model::spec::Driver;
+use crate::model::{ExternalCa, FileSpec, Labels, NodeRole, NodeSpec, RootCertificate, VolumeSpec};
 
 /// A docker command that [`DockerCommand`] has no variant for. In the timeline, [`ExtendedCommand::stand_in`] takes its
 /// place, and [`Extensions::commands`](crate::model::setup::Extensions::commands) has the command itself.
@@ -9,18 +13,76 @@ use crate::model::VolumeSpec;
 pub enum ExtendedCommand {
     /// `docker volume ...`.
     Volume(VolumeCommand),
+    /// `POST /swarm/init`.
+    InitSwarm {
+        /// The `docker swarm init` that creates the swarm.
+        init: SwarmCommand,
+        /// The settings that the engine writes next. What they lack stays as it is.
+        settings: Box<SwarmUpdate>,
+    },
+    /// `POST /swarm/update`: the whole spec of the swarm. What it lacks becomes zero.
+    UpdateSwarm(Box<SwarmUpdate>),
+    /// `POST /nodes/ID/update`.
+    UpdateNode {
+        /// The node.
+        node: NodeReference,
+        /// Its whole spec.
+        spec: NodeSpec,
+    },
+    /// `POST /secrets/ID/update` or `POST /configs/ID/update`: the spec for the file of this name. It may lack the content.
+    UpdateFile(Box<FileSpec>),
 }
 
 impl ExtendedCommand {
-    /// The released command that is most like it: one that asks the client's own engine and changes nothing.
+    /// The released command that is most like it: one that changes nothing, unless it creates a swarm.
     #[must_use]
     pub fn stand_in(&self) -> DockerCommand {
         match self {
             ExtendedCommand::Volume(_) => {
                 DockerCommand::ContainerList { all: true, listing: Listing::default() }
             }
+            ExtendedCommand::InitSwarm { init, .. } => DockerCommand::Swarm(init.clone()),
+            ExtendedCommand::UpdateSwarm(_) => {
+                DockerCommand::Swarm(SwarmCommand::Update(SwarmChange::default()))
+            }
+            ExtendedCommand::UpdateNode { node, .. } => {
+                DockerCommand::Node(NodeCommand::Update { node: node.clone(), change: NodeChange::default() })
+            }
+            ExtendedCommand::UpdateFile(spec) => {
+                DockerCommand::File(FileCommand::List(spec.kind, Listing::default()))
+            }
         }
     }
+}
+
+/// The settings of a swarm in a request of the Engine API. `None` and empty values stand for absent ones.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SwarmUpdate {
+    /// The settings that `docker swarm update` has flags for.
+    pub change: SwarmChange,
+    /// The labels of the swarm.
+    pub labels: Labels,
+    /// Log entries kept behind a snapshot.
+    pub log_entries_for_slow_followers: Option<u64>,
+    /// Snapshots kept besides the current one.
+    pub keep_old_snapshots: Option<u64>,
+    /// The election timeout, in ticks.
+    pub election_tick: Option<u64>,
+    /// The time between two heartbeats of Raft, in ticks.
+    pub heartbeat_tick: Option<u64>,
+    /// The log driver of tasks that specify none.
+    pub log_driver: Option<Driver>,
+    /// Authorities outside the swarm.
+    pub external_cas: Vec<ExternalCa>,
+    /// A counter whose every change replaces the root certificate.
+    pub force_rotate: Option<u64>,
+    /// The root certificate that the swarm is to have.
+    pub root: Option<RootCertificate>,
+    /// The roles that get a new join token.
+    pub rotated_tokens: Vec<NodeRole>,
+    /// True if locked managers get a new unlock key.
+    pub rotates_unlock_key: bool,
 }
 
 /// A command of `docker volume`. It concerns the client's own host.

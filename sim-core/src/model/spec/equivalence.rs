@@ -5,7 +5,9 @@
 //! tasks.
 use std::sync::Arc;
 
-use super::{ContainerOptions, Labels, ServiceSpec, pinned_image};
+use super::form::EMPTY_BLOCKS;
+use super::{ContainerBlocks, ContainerOptions, Labels, ServiceSpec, pinned_image};
+use crate::model::command::STACK_LABEL;
 
 /// Mount options with the values that equal their absence.
 const MOUNT_DEFAULTS: [(&str, &str); 4] =
@@ -17,36 +19,44 @@ impl ServiceSpec {
         if self.task == stored.task {
             return;
         }
-        let (new, old) = (&mut Arc::make_mut(&mut self.task).container, &stored.task.container);
+        let task = Arc::make_mut(&mut self.task);
+        let (new, old) = (&mut task.container, &stored.task.container);
+        // The simulated `docker stack deploy` does not note which empty blocks it sends, nor its order of networks. They
+        // are those of the real one.
+        let is_deployed_alike =
+            new.labels.contains_key(STACK_LABEL) && new.has_own_blocks() != old.has_own_blocks();
+        let (networks, old_networks) = (&mut task.networks, &stored.task.networks);
+        if is_deployed_alike
+            && networks.len() == old_networks.len()
+            && networks.iter().all(|network| old_networks.contains(network))
+        {
+            networks.clone_from(old_networks);
+        }
+        let has_same_form = new.image_spelling() == old.image_spelling()
+            && self.endpoint.is_some() == stored.endpoint.is_some()
+            && (is_deployed_alike || ContainerBlocks::of(new) == ContainerBlocks::of(old));
         if pinned_image(new) == pinned_image(old) {
             new.image.clone_from(&old.image);
             new.digest = old.digest;
         }
         // The labels decide what an absent `init` means.
-        if new.labels == old.labels && ContainerOptions::of(new) == ContainerOptions::of(old) {
+        if has_same_form && new.labels == old.labels && ContainerOptions::of(new) == ContainerOptions::of(old)
+        {
             new.other.clone_from(&old.other);
         }
         for (new, old) in new.mounts.iter_mut().zip(&old.mounts) {
-            if significant(&new.options.other).eq(significant(&old.options.other)) {
+            let significant = |options| significant(options, is_deployed_alike);
+            if significant(&new.options.other) == significant(&old.options.other) {
                 new.options.other.clone_from(&old.options.other);
             }
         }
     }
-
-    /// Takes over from `stored` what the body of an API request cannot express: the difference between an absent block
-    /// and an empty one.
-    pub(crate) fn keep_unsent(&mut self, stored: &ServiceSpec) {
-        fn keep_absent<T: Default + PartialEq>(new: &mut Option<T>, old: Option<&T>) {
-            new.take_if(|new| old.is_none() && *new == T::default());
-        }
-        keep_absent(&mut self.endpoint, stored.endpoint.as_ref());
-        let task = Arc::make_mut(&mut self.task);
-        keep_absent(&mut task.resources, stored.task.resources.as_ref());
-        keep_absent(&mut task.placement, stored.task.placement.as_ref());
-    }
 }
 
-fn significant(options: &Labels) -> impl Iterator<Item = (&str, &str)> {
-    let options = options.iter().map(|(name, value)| (name.as_str(), value.as_str()));
-    options.filter(|option| !MOUNT_DEFAULTS.iter().any(|default| default == option))
+fn significant(options: &Labels, without_blocks: bool) -> Labels {
+    let mut options = options.clone();
+    options.retain(|name, value| {
+        !(MOUNT_DEFAULTS.contains(&(name.as_str(), value.as_str())) || without_blocks && name == EMPTY_BLOCKS)
+    });
+    options
 }

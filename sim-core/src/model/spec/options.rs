@@ -2,7 +2,7 @@
 //!
 //! [`ContainerSpec::other`] stores them as text, which is hashed. This module is the only one that knows that format, in
 //! both directions.
-use super::{ContainerSpec, Labels, MountOptions};
+use super::{ContainerSpec, Labels, MountOptions, form};
 use crate::model::command::STACK_LABEL;
 
 /// The options in [`ContainerSpec::other`]. Texts that mean the same, such as an absent `tty` and `false`, give equal
@@ -96,6 +96,7 @@ impl ContainerOptions {
     #[must_use]
     pub fn of(container: &ContainerSpec) -> Self {
         let mut rest = container.other.clone();
+        rest.retain(|name, _| !form::NAMES.contains(&name.as_str()));
         let mut take = |option: &str| rest.remove(option).unwrap_or_default();
         let security = split_list(&take("security-opt"));
         let label = |prefix: &str| security.iter().find_map(|option| option.strip_prefix(prefix));
@@ -207,6 +208,18 @@ impl MountOptions {
         let options: Vec<String> = options.iter().map(|option| option.join("=")).collect();
         set_unless_empty(&mut self.other, TMPFS_OPTIONS, join_list(&options));
     }
+}
+
+/// True if a container has other privileges than the default.
+pub(super) fn has_privileges(container: &ContainerSpec) -> bool {
+    let mut options = SECURITY_PROFILES.into_iter().chain(["security-opt", "credential-spec"]);
+    options.any(|name| container.other.get(name).is_some_and(|value| !value.is_empty()))
+}
+
+/// True if a container has SELinux labels, or labelling is off.
+pub(super) fn has_selinux_context(container: &ContainerSpec) -> bool {
+    let options = split_list(container.other.get("security-opt").map_or("", String::as_str));
+    options.iter().any(|option| option.starts_with("label="))
 }
 
 fn set_unless_empty(options: &mut Labels, name: &str, value: String) {

@@ -68,7 +68,8 @@ pub(super) fn inspect(engine: Engine<'_>, reference: &str, request: &Request) ->
 
 pub(super) fn create(call: Call<'_>) -> Result<Reply, Response> {
     let spec: NetworkSpec = call.request.json()?;
-    if spec.driver == "overlay" || spec.scope == "swarm" {
+    // A network that only holds settings is always local.
+    if !spec.config_only && (spec.driver == "overlay" || spec.scope == "swarm") {
         validation::network(&spec)?;
         return objects::create(call, "network", "Id");
     }

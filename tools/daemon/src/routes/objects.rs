@@ -1,6 +1,8 @@
 //! Writes to services, nodes, secrets and configs.
 use docker_api::{Annotations, NodeSpec, SecretSpec};
+use docker_commands::api::convert;
 use docker_commands::shell::quote;
+use serde_json::json;
 use sim_core::model::FileKind;
 
 use super::pending::Success;
@@ -82,50 +84,31 @@ pub(super) fn update_service(mut call: Call<'_>, reference: &str) -> Result<Repl
     )
 }
 
-/// The client sends the whole spec of a node. The difference becomes a command.
 pub(super) fn update_node(mut call: Call<'_>, reference: &str) -> Result<Reply, Response> {
     let wanted: NodeSpec = call.request.json()?;
-    validation::node(&wanted)?;
-    let node = call.engine()?.simulated.node(reference)?;
+    convert::node(&wanted).map_err(|problem| Response::error(400, &problem))?;
+    let engine = call.engine()?;
+    let node = engine.simulated.node(reference)?;
     call.check_version(node.meta.version)?;
-    let mut flags = String::new();
-    for (flag, wanted, current) in [
-        ("--role", &wanted.role, node.spec.desired_role.name()),
-        ("--availability", &wanted.availability, node.spec.availability.name()),
-    ] {
-        if !wanted.eq_ignore_ascii_case(current) {
-            flags += &format!(" {flag} {}", quote(&wanted.to_lowercase()));
-        }
-    }
-    let labels = &node.spec.annotations.labels;
-    for (name, value) in wanted.labels.iter().filter(|(name, value)| labels.get(*name) != Some(value)) {
-        flags += &format!(" --label-add {}", quote(&format!("{name}={value}")));
-    }
-    for name in labels.keys().filter(|name| !wanted.labels.contains_key(*name)) {
-        flags += &format!(" --label-rm {}", quote(name));
-    }
-    if flags.is_empty() {
-        return Ok(Reply::Done(Response::empty(200)));
-    }
-    call.send(&format!("node update{flags} {}", quote(reference)), None, Success::Empty(200))
+    // The hostname reads better, but two nodes can have the same one.
+    let hostname = node.description.as_ref().map(|description| description.hostname.clone());
+    let hostname = hostname.filter(|name| engine.simulated.node(name).is_ok_and(|named| named.id == node.id));
+    let name = hostname.unwrap_or_else(|| node.id.text(engine.view.seed()));
+    call.send(&format!("api node update {name}"), Some(&json!(wanted).to_string()), Success::Empty(200))
 }
 
-/// Docker allows only the labels of a secret or config to change, and no command of the simulated client does that. An
-/// update that changes nothing succeeds: `docker stack deploy` sends one for each secret and config that exists.
-pub(super) fn update_file(call: &Call<'_>, kind: FileKind, reference: &str) -> Result<Reply, Response> {
+/// Only the labels of a secret or config can change.
+pub(super) fn update_file(mut call: Call<'_>, kind: FileKind, reference: &str) -> Result<Reply, Response> {
     // The spec of a config has a subset of these fields.
     let wanted: SecretSpec = call.request.json()?;
     let file = call.engine()?.simulated.file(kind, reference)?;
     call.check_version(file.meta.version)?;
-    if wanted.name != file.name() || (!wanted.data.is_empty() && wanted.data != *file.spec.data) {
+    // The content of one that was there from the start can be unknown.
+    let has_other_data =
+        !wanted.data.is_empty() && !file.spec.data.is_empty() && wanted.data != *file.spec.data;
+    if wanted.name != file.name() || has_other_data {
         return Err(validation::invalid_argument("only updates to Labels are allowed"));
     }
-    if wanted.labels != file.spec.annotations.labels {
-        let problem = format!(
-            "changing the labels of a {} is not simulated: remove it and create it again",
-            kind.name()
-        );
-        return Err(Response::error(501, &problem));
-    }
-    Ok(Reply::Done(Response::empty(200)))
+    let spec = json!({ "Name": wanted.name, "Labels": wanted.labels }).to_string();
+    call.send(&format!("api {} update {}", kind.name(), file.name()), Some(&spec), Success::Empty(200))
 }

@@ -1,28 +1,18 @@
 //! The swarm itself: its settings, tokens and unlock key, and how engines join and leave it.
-use docker_api::{InitRequest, JoinRequest, Nanoseconds, SwarmSpec, UnlockRequest};
+use docker_api::{InitRequest, JoinRequest, SwarmSpec, UnlockRequest};
 use docker_commands::shell::quote;
 use serde_json::json;
-use sim_core::EngineQuery;
-use sim_core::kernel::SimDuration;
-use sim_core::model::ClusterSpec;
 
 use super::pending::Success;
-use super::{Call, Engine, Reply, with_force};
+use super::{Call, Engine, Reply, validation, with_force};
 use crate::http::Response;
-use crate::stubs::swarm::InertSettings;
 
-/// The parameters of an update that rotate a secret, each with its command.
+/// The parameters of an update that rotate a secret, each with its flag.
 const ROTATIONS: [(&str, &str); 3] = [
-    ("rotateWorkerToken", "swarm join-token --rotate --quiet worker"),
-    ("rotateManagerToken", "swarm join-token --rotate --quiet manager"),
-    ("rotateManagerUnlockKey", "swarm unlock-key --rotate --quiet"),
+    ("rotateWorkerToken", " --rotate-worker-token"),
+    ("rotateManagerToken", " --rotate-manager-token"),
+    ("rotateManagerUnlockKey", " --rotate-unlock-key"),
 ];
-
-pub(super) fn inspect(engine: Engine<'_>) -> Result<Response, Response> {
-    let mut swarm = engine.document(&EngineQuery::Swarm)?;
-    engine.stubs.swarm.apply(&mut swarm);
-    Ok(Response::json(200, &swarm))
-}
 
 /// The key is empty without autolock.
 pub(super) fn unlock_key(engine: Engine<'_>) -> Result<Response, Response> {
@@ -32,8 +22,10 @@ pub(super) fn unlock_key(engine: Engine<'_>) -> Result<Response, Response> {
 
 pub(super) fn init(mut call: Call<'_>) -> Result<Reply, Response> {
     let request: InitRequest = call.request.json()?;
-    let mut line = "swarm init".to_owned();
-    if request.force_new_cluster {
+    let mut line = "api swarm init".to_owned();
+    // Outside a swarm it makes no difference.
+    let is_outside = call.engine().is_ok_and(|engine| engine.simulated.membership().state == "inactive");
+    if request.force_new_cluster && !is_outside {
         line += " --force-new-cluster";
     }
     // The name of an interface leads to the host's own address, which is the default.
@@ -50,10 +42,7 @@ pub(super) fn init(mut call: Call<'_>) -> Result<Reply, Response> {
         line += &format!(" --default-addr-pool-mask-length {}", request.subnet_size);
     }
     line += &availability_flag(&request.availability);
-    line += &setting_flags(&request.spec, &ClusterSpec::default());
-    let reply = call.send(&line, None, Success::NodeId)?;
-    call.stubs().swarm = InertSettings::of(&request.spec);
-    Ok(reply)
+    call.send(&line, Some(&settings(request.spec)?), Success::NodeId)
 }
 
 pub(super) fn join(mut call: Call<'_>) -> Result<Reply, Response> {
@@ -74,56 +63,25 @@ pub(super) fn unlock(mut call: Call<'_>) -> Result<Reply, Response> {
     call.send("swarm unlock", Some(&request.unlock_key), Success::Empty(200))
 }
 
-/// The client sends the whole spec of the swarm. The difference becomes a command, and so does each rotation.
 pub(super) fn update(mut call: Call<'_>) -> Result<Reply, Response> {
-    let engine = call.engine()?;
-    let swarm = engine.simulated.swarm()?;
-    // Autolock stays as it is if the request does not mention it.
-    let mut unchanged = SwarmSpec::default();
-    unchanged.encryption_config.auto_lock_managers = swarm.spec.auto_lock;
-    let wanted = call.request.json_over(unchanged)?;
-    call.check_version(swarm.meta.version)?;
-    if ![0, engine.stubs.swarm.force_rotate].contains(&wanted.ca_config.force_rotate) {
-        return Err(Response::error(501, "replacing the swarm's root CA is not simulated"));
-    }
-    let mut lines = Vec::new();
-    let flags = setting_flags(&wanted, &swarm.spec);
-    if !flags.is_empty() {
-        lines.push(format!("swarm update{flags}"));
-    }
-    for (parameter, line) in ROTATIONS {
+    let wanted = settings(call.request.json()?)?;
+    call.check_version(call.engine()?.simulated.swarm()?.meta.version)?;
+    let mut line = "api swarm update".to_owned();
+    for (parameter, flag) in ROTATIONS {
         if call.request.boolean(parameter)? {
-            lines.push(line.to_owned());
+            line += flag;
         }
     }
-    let mut reply = Reply::Done(Response::empty(200));
-    for line in lines {
-        reply = call.send(&line, None, Success::Empty(200))?;
-    }
-    call.stubs().swarm.update(&wanted);
-    Ok(reply)
+    call.send(&line, Some(&wanted), Success::Empty(200))
 }
 
 fn availability_flag(availability: &str) -> String {
     if availability.is_empty() { String::new() } else { format!(" --availability {}", quote(availability)) }
 }
 
-/// The flags of `swarm init` and `swarm update` for a spec, omitting unset and unchanged settings.
-fn setting_flags(wanted: &SwarmSpec, current: &ClusterSpec) -> String {
-    let duration = |Nanoseconds(wanted): Nanoseconds, current: SimDuration| {
-        (wanted != 0 && u64::try_from(wanted) != Ok(current.as_nanos())).then(|| format!("{wanted}ns"))
-    };
-    let history = wanted.orchestration.task_history_retention_limit;
-    let history = history.filter(|limit| *limit != current.task_history_retention_limit);
-    let snapshots = Some(wanted.raft.snapshot_interval);
-    let snapshots = snapshots.filter(|interval| ![0, current.raft.snapshot_interval].contains(interval));
-    let auto_lock = Some(wanted.encryption_config.auto_lock_managers).filter(|on| *on != current.auto_lock);
-    let flags = [
-        ("--task-history-limit", history.map(|limit| limit.to_string())),
-        ("--snapshot-interval", snapshots.map(|interval| interval.to_string())),
-        ("--dispatcher-heartbeat", duration(wanted.dispatcher.heartbeat_period, current.heartbeat_period)),
-        ("--cert-expiry", duration(wanted.ca_config.node_cert_expiry, current.certificate_validity)),
-        ("--autolock", auto_lock.map(|on| on.to_string())),
-    ];
-    flags.into_iter().filter_map(|(flag, value)| Some(format!(" {flag}={}", value?))).collect()
+/// A spec as the input of a command. The private key of a root certificate is left out, so that no session saves it.
+fn settings(mut spec: SwarmSpec) -> Result<String, Response> {
+    validation::authority(&spec.ca_config)?;
+    spec.ca_config.signing_ca_key.clear();
+    Ok(json!(spec).to_string())
 }

@@ -1,7 +1,8 @@
 //! What an engine refuses in a spec, as far as the docker client could never send it.
 use std::net::IpAddr;
 
-use docker_api::{NetworkSpec, NodeSpec, ServiceSpec};
+use docker_api::{CaConfig, NetworkSpec, ServiceSpec, TaskSpec};
+use docker_commands::api::convert::address_range;
 use serde_json::Value;
 use sim_core::model::FileKind;
 
@@ -21,6 +22,7 @@ pub(super) fn service(call: &Call<'_>) -> Result<(), Response> {
             "TaskSpec: update-maxfailureratio cannot be less than 0 or bigger than 1",
         ));
     }
+    task(&spec.task_template).map_err(|problem| Response::error(400, problem))?;
     let container = &spec.task_template.container_spec;
     references(
         call,
@@ -32,6 +34,27 @@ pub(super) fn service(call: &Call<'_>) -> Result<(), Response> {
         FileKind::Config,
         container.configs.iter().map(|file| (&file.config_id, &file.config_name)),
     )
+}
+
+/// Refuses what SwarmKit's form of a task cannot hold.
+fn task(spec: &TaskSpec) -> Result<(), &'static str> {
+    let (container, resources) = (&spec.container_spec, &spec.resources);
+    if resources.swap_bytes.is_some()
+        && resources.limits.as_ref().is_none_or(|limits| limits.memory_bytes == 0)
+    {
+        return Err("memory swap provided, but no memory-limit was set");
+    }
+    if let Some(source) = &container.privileges.credential_spec
+        && [&source.config, &source.file, &source.registry].iter().filter(|name| !name.is_empty()).count()
+            != 1
+    {
+        return Err(r#"invalid CredentialSpec: must provide exactly one of "file", "registry", or "config""#);
+    }
+    container.configs.iter().try_for_each(|config| match (&config.file, &config.runtime) {
+        (None, None) => Err("invalid Config: either File or Runtime should be set"),
+        (Some(_), Some(_)) => Err("invalid Config: cannot specify both File and Runtime"),
+        _ => Ok(()),
+    })
 }
 
 fn runtime(mut spec: Value) -> Result<(), Response> {
@@ -70,26 +93,30 @@ fn references<'a>(
     Err(invalid_argument(&format!("{}{plural} not found: {}", kind.name(), missing.join(", "))))
 }
 
-pub(super) fn node(spec: &NodeSpec) -> Result<(), Response> {
-    for (field, value, known) in [
-        ("Role", &spec.role, &["worker", "manager"][..]),
-        ("Availability", &spec.availability, &["active", "pause", "drain"][..]),
-    ] {
-        if !known.iter().any(|known| known.eq_ignore_ascii_case(value)) {
-            return Err(Response::error(400, &format!("invalid {field}: {value:?}")));
-        }
+/// A root certificate needs its key, or an authority that has it.
+pub(super) fn authority(config: &CaConfig) -> Result<(), Response> {
+    match (config.signing_ca_cert.is_empty(), config.signing_ca_key.is_empty()) {
+        (true, false) => Err(invalid_argument(
+            "if a signing CA key is provided, the signing CA cert must also be provided",
+        )),
+        (false, true) if config.external_cas.is_empty() => Err(invalid_argument(
+            "there must be at least one valid, reachable external CA corresponding to the desired CA certificate",
+        )),
+        _ => Ok(()),
     }
-    Ok(())
 }
 
 /// Checks the address pools of a network of the swarm.
 pub(super) fn network(spec: &NetworkSpec) -> Result<(), Response> {
+    if spec.enable_ipv4 == Some(false) {
+        return Err(Response::error(400, "IPv4 cannot be disabled in a Swarm scoped network"));
+    }
     let invalid = |problem: String| invalid_argument(&format!("ipam configuration: {problem}"));
     for pool in spec.ipam.iter().flat_map(|ipam| &ipam.config).filter(|pool| !pool.subnet.is_empty()) {
         let subnet =
-            parse_cidr(&pool.subnet).ok_or_else(|| invalid(format!("invalid subnet {}", pool.subnet)))?;
+            address_range(&pool.subnet).ok_or_else(|| invalid(format!("invalid subnet {}", pool.subnet)))?;
         for (part, text, address) in [
-            ("range", &pool.ip_range, parse_cidr(&pool.ip_range).map(|(address, _)| address)),
+            ("range", &pool.ip_range, address_range(&pool.ip_range).map(|(address, _)| address)),
             ("gateway", &pool.gateway, pool.gateway.parse().ok()),
         ] {
             match address {
@@ -104,15 +131,8 @@ pub(super) fn network(spec: &NetworkSpec) -> Result<(), Response> {
     Ok(())
 }
 
-/// The address of `ADDRESS/BITS`, and the number of bits after its prefix.
-fn parse_cidr(text: &str) -> Option<(IpAddr, u32)> {
-    let (address, prefix) = text.split_once('/')?;
-    let address: IpAddr = address.parse().ok()?;
-    let bits: u32 = if address.is_ipv4() { 32 } else { 128 };
-    Some((address, bits.checked_sub(prefix.parse().ok()?)?))
-}
-
-fn contains((subnet, host_bits): (IpAddr, u32), address: IpAddr) -> bool {
+fn contains((subnet, prefix_bits): (IpAddr, u8), address: IpAddr) -> bool {
+    let host_bits = if subnet.is_ipv4() { 32 } else { 128 } - u32::from(prefix_bits);
     let prefix = |address: IpAddr| match address {
         IpAddr::V4(address) => u128::from(address.to_bits()).checked_shr(host_bits),
         IpAddr::V6(address) => address.to_bits().checked_shr(host_bits),

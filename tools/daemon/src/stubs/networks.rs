@@ -1,7 +1,7 @@
 //! Local networks that clients create, such as bridges. Only standalone containers can be connected to them.
 use std::net::Ipv4Addr;
 
-use docker_api::{IpamPool, NetworkSpec};
+use docker_api::{Ipam, IpamPool, NetworkSpec};
 use serde_json::{Value, json};
 use sim_core::NetworkSummary;
 use sim_core::kernel::SimTime;
@@ -26,7 +26,7 @@ pub(crate) struct LocalNetwork {
     pub(crate) summary: NetworkSummary,
     /// The request, with the driver filled in.
     spec: NetworkSpec,
-    pools: Vec<IpamPool>,
+    ipam: Ipam,
     created_at: SimTime,
 }
 
@@ -58,6 +58,7 @@ impl LocalNetworks {
         now: SimTime,
     ) -> Result<Response, Response> {
         match spec.driver.as_str() {
+            _ if spec.config_only => "null".clone_into(&mut spec.driver),
             "" => "bridge".clone_into(&mut spec.driver),
             "bridge" | "macvlan" | "ipvlan" => {}
             driver @ ("host" | "null") => {
@@ -78,15 +79,40 @@ impl LocalNetworks {
         let local = known().filter(|network| !network.is_swarm);
         let taken: Vec<Subnet> =
             local.flat_map(|network| &network.subnets).map(|(subnet, _)| *subnet).collect();
-        let mut pools = spec.ipam.take().map_or(Vec::new(), |ipam| ipam.config);
+        self.inherit(host, &mut spec)?;
+        let mut ipam = spec.ipam.take().unwrap_or_default();
         let mut summary = NetworkSummary::default();
-        summary.subnets = allocate_subnets(&mut pools, &taken)?;
+        if !spec.config_only {
+            summary.subnets = allocate_subnets(&mut ipam.config, &taken)?;
+        }
         summary.id = hex_id(&format!("network:{}-{}", host.0, self.created));
         summary.name.clone_from(&spec.name);
         let response = Response::json(201, &json!({ "Id": summary.id, "Warning": "" }));
-        self.networks.push(LocalNetwork { host, summary, spec, pools, created_at: now });
+        self.networks.push(LocalNetwork { host, summary, spec, ipam, created_at: now });
         self.created += 1;
         Ok(response)
+    }
+
+    /// Gives a spec the settings of the network that its `ConfigFrom` names.
+    fn inherit(&self, host: HostId, spec: &mut NetworkSpec) -> Result<(), Response> {
+        let name = &spec.config_from.network;
+        if name.is_empty() {
+            return Ok(());
+        }
+        let source = self.find(host, name).filter(|source| source.spec.config_only);
+        let source = source
+            .ok_or_else(|| Response::error(404, &format!("configuration network {name:?} does not exist")))?;
+        let has_pools =
+            spec.ipam.as_ref().is_some_and(|ipam| !ipam.config.is_empty() || !ipam.options.is_empty());
+        if has_pools || spec.enable_ipv6 || !spec.labels.is_empty() || !spec.options.is_empty() {
+            let problem = "user-specified configurations are not supported if the network depends on a configuration network";
+            return Err(Response::error(403, problem));
+        }
+        (spec.enable_ipv4, spec.enable_ipv6) = (source.spec.enable_ipv4, source.spec.enable_ipv6);
+        spec.labels.clone_from(&source.spec.labels);
+        spec.options.clone_from(&source.spec.options);
+        spec.ipam = Some(source.ipam.clone());
+        Ok(())
     }
 
     /// Removes the network with this id. False if it is not one of these.
@@ -100,13 +126,15 @@ impl LocalNetworks {
 impl LocalNetwork {
     /// The network as the API returns it, without its containers.
     pub(crate) fn json(&self, clock: Clock) -> Value {
-        let spec = &self.spec;
+        let (spec, ipam) = (&self.spec, &self.ipam);
+        let driver = if ipam.driver.is_empty() { "default" } else { &ipam.driver };
+        let options = Some(&ipam.options).filter(|options| !options.is_empty());
         json!({
             "Name": spec.name, "Id": self.summary.id, "Created": clock.rfc3339(self.created_at), "Scope": "local",
             "Driver": spec.driver, "EnableIPv4": spec.enable_ipv4.unwrap_or(true), "EnableIPv6": spec.enable_ipv6,
-            "IPAM": { "Driver": "default", "Options": null, "Config": self.pools },
+            "IPAM": { "Driver": driver, "Options": options, "Config": ipam.config },
             "Internal": spec.internal, "Attachable": spec.attachable, "Ingress": false,
-            "ConfigFrom": { "Network": "" }, "ConfigOnly": false, "Containers": {},
+            "ConfigFrom": { "Network": spec.config_from.network }, "ConfigOnly": spec.config_only, "Containers": {},
             "Options": spec.options, "Labels": spec.labels,
         })
     }
@@ -119,7 +147,7 @@ fn allocate_subnets(
     taken: &[Subnet],
 ) -> Result<Vec<(Subnet, Ipv4Addr)>, Response> {
     let is_free = |subnet: &Subnet| !taken.iter().any(|other| other.overlaps(*subnet));
-    let is_ipv6 = |pool: &IpamPool| pool.subnet.contains("::");
+    let is_ipv6 = |pool: &IpamPool| pool.subnet.contains(':');
     if pools.iter().all(is_ipv6) {
         let exhausted = || Response::error(400, "all predefined address pools have been fully subnetted");
         let mut pool = IpamPool::default();

@@ -1,0 +1,61 @@
+//! Root certificates.
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+
+/// The tag of a certificate's version, which is optional.
+const VERSION: u8 = 0xa0;
+const SEQUENCE: u8 = 0x30;
+
+objects! {
+    /// A root certificate, and what the certificates that it signs say about their issuer.
+    struct TlsInfo {
+        /// The certificate, in PEM.
+        "TrustRoot" trust_root: String,
+        /// The name in it: DER in Base64.
+        "CertIssuerSubject" cert_issuer_subject: String,
+        /// The public key in it: DER in Base64.
+        "CertIssuerPublicKey" cert_issuer_public_key: String,
+    }
+}
+
+impl TlsInfo {
+    /// Reads a single X.509 certificate in PEM. Its signature and its dates are not checked.
+    #[must_use]
+    pub fn of_certificate(pem: &str) -> Option<Self> {
+        let pem = pem.trim();
+        let text =
+            pem.strip_prefix("-----BEGIN CERTIFICATE-----")?.strip_suffix("-----END CERTIFICATE-----")?;
+        let der = BASE64_STANDARD.decode(text.split_whitespace().collect::<String>()).ok()?;
+        let signed = *items(&der)?.first()?;
+        let mut fields = items(signed)?.into_iter().skip_while(|field| field[0] == VERSION);
+        // The serial number, the algorithm, the issuer and the validity come first.
+        let (subject, key) = (fields.nth(4)?, fields.next()?);
+        Some(TlsInfo {
+            trust_root: format!("{pem}\n"),
+            cert_issuer_subject: BASE64_STANDARD.encode(subject),
+            cert_issuer_public_key: BASE64_STANDARD.encode(key),
+        })
+    }
+}
+
+/// The items of a DER sequence, each with its tag and length.
+fn items(sequence: &[u8]) -> Option<Vec<&[u8]>> {
+    let (head, end) = extent(sequence).filter(|_| sequence[0] == SEQUENCE)?;
+    let (mut rest, mut items) = (sequence.get(head..end)?, Vec::new());
+    while !rest.is_empty() {
+        let item;
+        (item, rest) = rest.split_at_checked(extent(rest)?.1)?;
+        items.push(item);
+    }
+    Some(items)
+}
+
+/// Where the content of the first DER value begins and ends.
+fn extent(der: &[u8]) -> Option<(usize, usize)> {
+    match *der {
+        [_, length @ ..=0x7f, ..] => Some((2, 2 + usize::from(length))),
+        [_, 0x81, length, ..] => Some((3, 3 + usize::from(length))),
+        [_, 0x82, high, low, ..] => Some((4, 4 + usize::from(u16::from_be_bytes([high, low])))),
+        _ => None,
+    }
+}
