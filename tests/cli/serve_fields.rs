@@ -106,7 +106,8 @@ fn settings_of_the_swarm_come_back_until_a_client_leaves_them_out() {
         spec["Raft"]["KeepOldSnapshots"] = json!(2);
         spec["Raft"]["ElectionTick"] = json!(20);
         spec["Raft"]["HeartbeatTick"] = json!(2);
-        spec["CAConfig"]["ExternalCAs"] = json!([{ "Protocol": "cfssl", "URL": "https://ca.example.com" }]);
+        spec["CAConfig"]["ExternalCAs"] =
+            json!([{ "Protocol": "cfssl", "URL": "https://ca.example.com", "CACert": "" }]);
         spec["TaskDefaults"] = json!({ "LogDriver": { "Name": "local", "Options": { "max-size": "1m" } } });
     });
     assert_eq!(get(&served, "/swarm")["Spec"], sent);
