@@ -17,7 +17,7 @@ pub(super) fn create(call: Call<'_>, kind: &str, id_key: &'static str) -> Result
 
 pub(super) fn create_service(call: Call<'_>) -> Result<Reply, Response> {
     validation::service(&call)?;
-    let spec = versions::service_spec(call.request)?;
+    let spec = versions::service_spec(&call)?;
     create_from(call, "service", "ID", &spec)
 }
 
@@ -77,11 +77,7 @@ pub(super) fn update_service(mut call: Call<'_>, reference: &str) -> Result<Repl
             "rpc error: code = Unimplemented desc = renaming services is not supported",
         ));
     }
-    call.send(
-        &format!("api service update {name}"),
-        Some(&versions::service_spec(request)?),
-        Success::Updated,
-    )
+    call.send(&format!("api service update {name}"), Some(&versions::service_spec(&call)?), Success::Updated)
 }
 
 pub(super) fn update_node(mut call: Call<'_>, reference: &str) -> Result<Reply, Response> {

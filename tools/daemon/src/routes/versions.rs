@@ -1,7 +1,10 @@
 //! What clients of older API versions send and expect.
 use serde_json::Value;
+use sim_core::EngineQuery;
 use sim_core::model::FileKind;
+use sim_core::model::image::ImageReference;
 
+use super::{Call, Engine};
 use crate::http::{Request, Response, field_mut};
 
 /// Fields of a service's spec, each with the minor version that introduced it. Engines ignore it in older requests.
@@ -26,7 +29,8 @@ const INTRODUCED: [(u32, &str); 17] = [
 ];
 
 /// The body of a request that has the spec of a service, as the current version writes it.
-pub(super) fn service_spec(request: &Request) -> Result<String, Response> {
+pub(super) fn service_spec(call: &Call<'_>) -> Result<String, Response> {
+    let request = call.request;
     let sent: Value = request.json()?;
     let mut spec = sent.clone();
     for (_, path) in INTRODUCED.iter().filter(|(minor, _)| request.predates(*minor)) {
@@ -43,7 +47,20 @@ pub(super) fn service_spec(request: &Request) -> Result<String, Response> {
             task.insert("Networks".to_owned(), networks);
         }
     }
+    if request.predates(30) {
+        pin_image(call.engine()?, &mut spec);
+    }
     Ok(if spec == sent { request.body.clone() } else { spec.to_string() })
+}
+
+/// Adds the digest to the image of a spec, unless it has one or the registry lacks it. Newer clients do that themselves.
+fn pin_image(engine: Engine<'_>, spec: &mut Value) -> Option<()> {
+    let image = ["TaskTemplate", "ContainerSpec", "Image"].into_iter().try_fold(spec, field_mut)?;
+    let tagged =
+        ImageReference::parse(image.as_str()?).filter(|image| !image.has_digest())?.tagged().to_string();
+    let found = engine.document(&EngineQuery::Distribution(tagged.clone())).ok()?;
+    *image = format!("{tagged}@{}", found["Descriptor"]["digest"].as_str()?).into();
+    Some(())
 }
 
 /// Sets the field at a path to `null`, in each item of the lists on the way.

@@ -33,6 +33,9 @@ pub(crate) fn post(path: &[&str]) -> Option<Response> {
 
 /// `docker top`: the container's command as its only process.
 pub(crate) fn top(container: &Container) -> Response {
+    if !container.is_running() {
+        return Response::error(409, &format!("container {} is not running", container.id));
+    }
     let titles = ["UID", "PID", "PPID", "C", "STIME", "TTY", "TIME", "CMD"];
     let command = container.command.join(" ");
     let process = ["root", "1", "0", "0", "00:00", "?", "00:00:00", &command];

@@ -65,6 +65,7 @@ fn requests_about_containers_get_the_status_of_an_engine() {
             ("GET /containers/json", 200, r#""Health":{"Status":"none""#),
             ("POST /containers/web.1/kill?t=5", 204, ""),
             ("POST /containers/web.1/stop", 304, ""),
+            ("GET /containers/web.1/top", 409, "is not running"),
             (r#"POST /containers/prune?filters={"x":["y"]}"#, 400, "invalid filter"),
             (r#"POST /containers/prune?filters={"label!":["com.docker.swarm.task"]}"#, 200, "[]"),
             (r#"POST /networks/prune?filters={"label!":["keep"]}"#, 200, "null"),
@@ -95,6 +96,12 @@ fn requests_about_the_swarm_get_the_status_of_an_engine() {
             (&format!("POST /v1.37{templated}"), 201, "ID"),
         ],
     );
+    for (minor, is_pinned) in [(29, true), (30, false)] {
+        let spec = format!(r#"{{"Name":"v{minor}","TaskTemplate":{{"ContainerSpec":{{"Image":"app"}}}}}}"#);
+        talk(&mut session, &[(&format!("POST /v1.{minor}/services/create {spec}"), 201, "ID")]);
+        let spec = get(&mut session, &format!("/services/v{minor}"))["Spec"].to_string();
+        assert_eq!(spec.contains("app:latest@sha256:"), is_pinned, "{spec}");
+    }
     assert!(get(&mut session, "/v1.24/services")[0]["Spec"]["Networks"][0].is_object());
     assert!(get(&mut session, "/v1.25/services/web")["Spec"]["Networks"].is_null());
 }
