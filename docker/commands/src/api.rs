@@ -1,7 +1,7 @@
 //! Requests of Engine API clients: JSON bodies that become commands of the simulated client.
 pub mod convert;
 mod network;
-mod swarm;
+pub(crate) mod swarm;
 
 use std::sync::Arc;
 
