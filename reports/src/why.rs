@@ -44,7 +44,7 @@ use crate::plural::counted;
 use crate::story::{Narrator, Sentence};
 use crate::text::{Text, Tone};
 use crate::time;
-use crate::words::{Weight, describe, namesakes, subject_name};
+use crate::words::{Weight, describe, forgotten, namesakes, subject_name};
 
 /// Maximum number of lines in the history. The last ones are shown.
 const LINES_MAX: usize = 40;
@@ -199,6 +199,10 @@ impl<'a> Answer<'a> {
         text.end_line();
         if let Some(others) = self.other_commands().or_else(|| self.other_tasks()) {
             text.push(Tone::Faint, others);
+            text.end_line();
+        }
+        if let Some(forgotten) = forgotten(self.recording()) {
+            text.push(Tone::Faint, format!("{forgotten} Counts and causes may lack them."));
             text.end_line();
         }
         paragraph("In short", self.summary.iter().map(String::as_str), &mut text);

@@ -60,3 +60,9 @@ pub(crate) fn typed(line: &str) -> String {
         Some(_) | None => format!("docker {line}"),
     }
 }
+
+/// The sentence that says what a recording lacks, if anything.
+pub(crate) fn forgotten(recording: &sim_core::Recording) -> Option<String> {
+    let horizon = crate::time::short(recording.horizon()?);
+    Some(format!("Tasks and services that were removed before {horizon} are forgotten."))
+}

@@ -26,7 +26,7 @@ use std::sync::Arc;
 use sim_core::metrics::{Measurement, ObjectIndex};
 use sim_core::model::setup::{Setup, Stimulus, TimelineEntry, Traffic};
 use sim_core::model::{ExtendedRecord, FactRecord, HostId, TrafficId};
-use sim_core::record::{Keep, Recorder, Recording};
+use sim_core::record::{Keep, Recorder, Recording, SpecHistory};
 use sim_core::traffic::Tally;
 use sim_core::{Observer, Simulation, Store, View};
 
@@ -179,6 +179,11 @@ impl Cluster {
         Arc::make_mut(&mut self.recorder).omit_learned_backends();
     }
 
+    /// Saves memory in a long run: see [`Recorder::forget_before`]. Metrics and reports then lack what was forgotten.
+    pub fn forget_before(&mut self, horizon: SimTime) {
+        Arc::make_mut(&mut self.recorder).forget_before(horizon);
+    }
+
     /// The current virtual time.
     #[must_use]
     pub fn now(&self) -> SimTime {
@@ -268,6 +273,12 @@ impl Cluster {
     pub fn facts_since(&self, time: SimTime) -> &[FactRecord] {
         let facts = self.facts();
         &facts[facts.partition_point(|record| record.time < time)..]
+    }
+
+    /// The specs of all services so far. Empty if the cluster keeps no facts.
+    #[must_use]
+    pub fn specs(&self) -> &SpecHistory {
+        self.recorder.specs()
     }
 
     /// All objects by id, with their names and states.

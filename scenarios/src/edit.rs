@@ -18,32 +18,72 @@ use crate::yaml::{YamlEntries, YamlNode, YamlValue};
 /// # Errors
 /// If the text is not YAML. Mistakes in its content are found when it is read as a scenario.
 pub fn with_entry(text: &str, file_name: &str, entry: &Value) -> Result<String, ScenarioErrors> {
+    with_entries(text, file_name, std::slice::from_ref(entry))
+}
+
+/// The same for any number of entries in the order of their times.
+///
+/// # Errors
+/// As for [`with_entry`].
+pub fn with_entries(text: &str, file_name: &str, new: &[Value]) -> Result<String, ScenarioErrors> {
     let entries = top_level(text, file_name)?;
-    let at = entry["at"].as_str().and_then(|at| units::duration(at).ok());
-    let entry = yaml::inline(entry);
+    let in_block = |group: &[Value], indent: &str| -> String {
+        group.iter().map(|entry| format!("\n{indent}- {}", yaml::inline(entry))).collect()
+    };
+    let in_brackets = |group: &[Value]| group.iter().map(yaml::inline).collect::<Vec<_>>().join(", ");
+    if new.is_empty() {
+        return Ok(text.to_owned());
+    }
     let Some((index, timeline)) = find(&entries, "timeline") else {
-        return Ok(with_new_key(text, "timeline", &format!("[ {entry} ]"), &format!("\n  - {entry}")));
+        return Ok(with_new_key(
+            text,
+            "timeline",
+            &format!("[ {} ]", in_brackets(new)),
+            &in_block(new, "  "),
+        ));
     };
     let items = if let YamlValue::List(items) = &timeline.value { &items[..] } else { &[] };
-    let is_later = |item: &&YamlNode| time_of(item).zip(at).is_some_and(|(time, at)| time > at);
-    let next = items.iter().find(is_later).map(|next| next.at.bytes.0);
     let (start, end) = (timeline.at.bytes.0, end_of_value(text, &entries, index));
     let first = items.first().map_or("", |first| line_of(text, first.at.bytes.0));
-    if let Some(width) = first.find('-').filter(|width| first[..*width].trim().is_empty()) {
-        let key = entries[index].0.at.bytes.0;
-        let end = next.map_or(end, |next| end_of_content(text, key, text.len() - line_of(text, next).len()));
-        return Ok(format!("{}\n{}- {entry}{}", &text[..end], &first[..width], &text[end..]));
+    let indent = first.find('-').map(|width| &first[..width]).filter(|indent| indent.trim().is_empty());
+    let (mut edited, mut copied) = (String::new(), 0);
+    for (group, next) in groups(new, items) {
+        // The bytes that the group replaces, and its text.
+        let (from, to, written) = if let Some(indent) = indent {
+            let key = entries[index].0.at.bytes.0;
+            let end =
+                next.map_or(end, |next| end_of_content(text, key, text.len() - line_of(text, next).len()));
+            (end, end, in_block(group, indent))
+        } else if let Some(next) = next {
+            (next, next, format!("{}, ", in_brackets(group)))
+        } else if let Some(bracket) = text[start..end].rfind(']').map(|bracket| start + bracket) {
+            let before = text[..bracket].trim_end();
+            let comma = if items.is_empty() || before.ends_with(',') { "" } else { "," };
+            (before.len(), bracket, format!("{comma} {} ", in_brackets(group)))
+        } else {
+            // Without a bracket there is no list yet.
+            (end, end, in_block(group, "  "))
+        };
+        edited += &text[copied..from];
+        edited += &written;
+        copied = to;
     }
-    if let Some(next) = next {
-        return Ok(format!("{}{entry}, {}", &text[..next], &text[next..]));
+    Ok(edited + &text[copied..])
+}
+
+/// Splits new entries into those that stand together. Each group comes with the first byte of the item that follows it.
+fn groups<'a>(mut new: &'a [Value], items: &[YamlNode]) -> Vec<(&'a [Value], Option<usize>)> {
+    let at = |entry: &Value| entry["at"].as_str().and_then(|at| units::duration(at).ok());
+    let mut groups = Vec::new();
+    for (time, item) in items.iter().filter_map(|item| Some((time_of(item)?, item))) {
+        let earlier = new.iter().take_while(|entry| at(entry).is_some_and(|at| at < time)).count();
+        let group;
+        (group, new) = new.split_at(earlier);
+        groups.push((group, Some(item.at.bytes.0)));
     }
-    // Without a bracket there is no list yet.
-    let Some(bracket) = text[start..end].rfind(']').map(|bracket| start + bracket) else {
-        return Ok(format!("{}\n  - {entry}{}", &text[..end], &text[end..]));
-    };
-    let before = text[..bracket].trim_end();
-    let comma = if items.is_empty() || before.ends_with(',') { "" } else { "," };
-    Ok(format!("{before}{comma} {entry} {}", &text[bracket..]))
+    groups.push((new, None));
+    groups.retain(|(group, _)| !group.is_empty());
+    groups
 }
 
 /// When an entry of the timeline happens. None if that depends on a parameter: such entries can be anywhere.
@@ -194,6 +234,23 @@ mod tests {
             scaled("timeline: [ { at: 1s }, { at: 1m } ]"),
             "timeline: [ { at: 1s }, { at: 30s, docker: \"service scale web=9\" }, { at: 1m } ]"
         );
+    }
+
+    #[test]
+    fn many_entries_at_once_stand_where_each_would() {
+        let new = [0, 1, 5, 6, 9, 20, 21].map(|at| json!({ "at": format!("{at}s"), "note": "new" }));
+        for text in [
+            "name: a\n",
+            "{ name: a }",
+            "timeline:\nuntil: 1m\n",
+            "timeline: []",
+            "timeline: [ { at: 1s }, { at: 9s }, { at: 3s }, ]",
+            "timeline:\n  - at: 1s\n    note: x\n  # Then\n  - { at: 9s }\n  - { at: 3s }\nuntil: 1m\n",
+        ] {
+            let one_by_one =
+                new.iter().fold(text.to_owned(), |text, entry| with_entry(&text, "", entry).unwrap());
+            assert_eq!(with_entries(text, "", &new).unwrap(), one_by_one);
+        }
     }
 
     #[test]

@@ -33,7 +33,7 @@ pub use self::names::Names;
 pub use self::object_index::{AllocatedNetwork, NodeEntry, ObjectIndex, ServiceEntry, TaskCounts, TaskEntry};
 pub use self::origins::{FaultRecord, Origins};
 pub use crate::compat::metrics::*;
-use crate::kernel::{Shared, SimDuration, SimTime};
+use crate::kernel::{BitSet, Shared, SimDuration, SimTime};
 use crate::model::{
     ExtendedRecord, Fact, FactId, FactRecord, FailureCause, HostId, IdMap, NodeId, ServiceId, TrafficId,
 };
@@ -220,6 +220,9 @@ pub(crate) trait Metric: std::fmt::Debug + Send + Sync + CloneMetric {
     /// Called at the end of each instant in which services changed.
     fn instant_over(&mut self, _time: SimTime, _context: MetricContext<'_>) {}
 
+    /// Frees what it has of all services but those with these numbers.
+    fn retain(&mut self, _services: &BitSet) {}
+
     /// The values at the end of the run.
     fn read(&self, end: &RunEnd<'_>) -> Vec<Reading>;
 }
@@ -257,6 +260,13 @@ impl Metrics {
     /// Takes the ledger of volumes, before the metrics are read.
     pub(crate) fn set_volumes(&mut self, volumes: Shared<Volumes>) {
         self.objects.volumes = volumes;
+    }
+
+    /// Forgets all tasks and services but those with these numbers. The others were removed before `horizon`.
+    pub(crate) fn retain(&mut self, horizon: SimTime, tasks: &BitSet, services: &BitSet) {
+        self.objects.retain(horizon, tasks, services);
+        self.availability.retain(tasks, services);
+        self.metrics.iter_mut().for_each(|metric| metric.retain(services));
     }
 
     pub(crate) fn names_mut(&mut self) -> &mut Names {

@@ -2,6 +2,7 @@
 //!
 //! A run with ten thousand tasks has a million facts, and most tests need none of them. Reports that print
 //! facts or follow causes must request them before the run.
+mod forgetting;
 mod networks;
 mod reachability;
 mod specs;
@@ -140,6 +141,12 @@ impl Recorder {
     #[must_use]
     pub fn facts(&self) -> &[FactRecord] {
         &self.facts
+    }
+
+    /// The specs of all services so far, if facts are kept.
+    #[must_use]
+    pub fn specs(&self) -> &SpecHistory {
+        &self.specs
     }
 
     /// Keeps a fact if it is asked for.

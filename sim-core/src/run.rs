@@ -299,6 +299,12 @@ impl Simulation {
         place as usize
     }
 
+    /// The time of the next entry of the timeline that has not been applied.
+    #[must_use]
+    pub fn next_stimulus_time(&self) -> Option<SimTime> {
+        self.cluster.awaited.first().map(|(at, _)| *at)
+    }
+
     /// Says which command really runs when a client is given the one with this id, which has not begun yet.
     pub fn extend_command(&mut self, id: CommandId, command: ExtendedCommand) {
         Arc::make_mut(&mut self.cluster.setup).extensions_mut().commands.insert(id, Arc::new(command));

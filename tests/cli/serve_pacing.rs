@@ -5,6 +5,7 @@ use std::os::unix::net::UnixStream;
 use std::thread::sleep;
 use std::time::Duration;
 
+use crate::common::command;
 use crate::serve::Served;
 
 /// Starts a run that would take hours, and returns once it is under way.
@@ -49,4 +50,28 @@ fn a_speed_that_cannot_be_reached_blocks_no_client() {
     assert_eq!(served.ask("GET /nodes", "").0, 200);
     assert_eq!(served.ctl("pause").code, 0);
     assert!(time_stands_still(&served));
+}
+
+#[test]
+fn at_speed_zero_a_client_that_polls_gets_its_tasks_unless_time_is_paused() {
+    let served = Served::new("waiting");
+    let are_running = || (0..5).any(|_| served.ask("GET /tasks", "").1.contains(r#""State":"running""#));
+    assert_eq!(served.ctl("pause").code, 0);
+    assert_eq!(served.ctl("docker service create -d nginx").code, 0);
+    assert!(!are_running());
+    assert_eq!(served.ctl("speed 0").code, 0);
+    assert!(are_running());
+}
+
+#[test]
+fn ctl_passes_the_words_and_the_input_of_a_docker_command_on_as_they_are() {
+    let served = Served::new("ctl-words");
+    let input = served.folder.join("site.conf");
+    std::fs::write(&input, "a\n").expect("the folder exists");
+    let mut create =
+        command(&served.folder, &["ctl", "docker", "config", "create", "--label", "a=it's b", "site", "-"]);
+    create.env("DOCKER_HOST", &served.docker_host).stdin(std::fs::File::open(input).expect("it was written"));
+    assert!(create.output().expect("it starts").status.success());
+    let config = served.ask("GET /configs/site", "").1;
+    assert!(config.contains(r#""a":"it's b""#) && config.contains(r#""Data":"YQo=""#), "{config}");
 }

@@ -20,6 +20,7 @@ use super::tasks::{PHASES, Phase, TaskTrack};
 use super::{Indices, PageView, micros};
 use crate::Run;
 use crate::changes::changes;
+use crate::words::forgotten;
 
 /// Everything that changes over time.
 pub(super) struct Replay<'a> {
@@ -28,6 +29,8 @@ pub(super) struct Replay<'a> {
     /// The latest node of each host.
     nodes: BTreeMap<HostId, NodeId>,
     services: BTreeMap<ServiceId, ServiceTrack<'a>>,
+    /// The services that each instant looks at, by the time from which it does. The others have and want no task.
+    active: BTreeSet<(SimTime, ServiceId)>,
     tasks: BTreeMap<TaskId, ShownTask>,
     /// Tasks whose health is checked.
     checked: BTreeSet<TaskId>,
@@ -93,6 +96,7 @@ impl<'a> Replay<'a> {
             hosts: BTreeMap::new(),
             nodes: BTreeMap::new(),
             services: BTreeMap::new(),
+            active: BTreeSet::new(),
             tasks: BTreeMap::new(),
             checked,
             lost: BTreeSet::new(),
@@ -152,6 +156,7 @@ impl<'a> Replay<'a> {
         };
         self.services = self.run.recording.census.services().map(track).collect();
         let services: Vec<ServiceId> = self.services.keys().copied().collect();
+        self.active = services.iter().map(|service| (SimTime::ZERO, *service)).collect();
         services.into_iter().for_each(|service| self.specify(service, SimTime::ZERO));
         let host_of =
             |node: NodeId| view.opening.nodes.iter().find(|known| known.id == node).map(|known| known.host);
@@ -280,6 +285,7 @@ impl<'a> Replay<'a> {
     /// Learns the spec that a service has now. Its tasks are old if it needs others.
     fn specify(&mut self, id: ServiceId, now: SimTime) {
         let Some(service) = self.services.get_mut(&id) else { return };
+        self.active.insert((SimTime::ZERO, id));
         let Existence::Present(spec) = self.run.recording.specs.at(service.name, now) else { return };
         if let ServiceMode::ReplicatedJob { total_completions, .. } = spec.mode {
             service.job.get_or_insert_default().total = total_completions;
@@ -312,6 +318,7 @@ impl<'a> Replay<'a> {
     fn refresh(&mut self, id: TaskId, now: SimTime) {
         let task = self.tasks.get_mut(&id).expect("only known tasks are refreshed");
         let mut service = task.service.and_then(|service| self.services.get_mut(&service));
+        self.active.extend(task.service.filter(|_| service.is_some()).map(|id| (SimTime::ZERO, id)));
         let version = service.as_ref().map_or(0, |service| service.version);
         let phase = task.track.phase(version);
         let is_outdated = phase == Phase::Leaves && task.track.version != version;
@@ -344,7 +351,12 @@ impl<'a> Replay<'a> {
                 unnoticed.extend(task.service);
             }
         }
-        for service in self.services.values_mut() {
+        let mut active = BTreeSet::new();
+        while self.active.first().is_some_and(|(since, _)| *since <= now) {
+            active.extend(self.active.pop_first().map(|(_, id)| id));
+        }
+        for id in &active {
+            let service = self.services.get_mut(id).expect("only known services are active");
             while let [(since, wanted), ahead @ ..] = service.changes
                 && *since <= now
             {
@@ -352,10 +364,16 @@ impl<'a> Replay<'a> {
             }
             let counts = [service.wanted].into_iter().chain(service.counts);
             service.steps.set(now, counts.take(PHASES).collect());
+            let has_tasks = service.counts[..Phase::Gone as usize].iter().any(|count| *count > 0);
+            let next = match service.wanted > 0 || has_tasks || service.job.is_some() {
+                true => Some(SimTime::ZERO),
+                false => service.changes.first().map(|(since, _)| *since),
+            };
+            self.active.extend(next.map(|next| (next, *id)));
         }
-        let services: Vec<ServiceNow<'_>> = self
-            .services
+        let services: Vec<ServiceNow<'_>> = active
             .iter()
+            .map(|id| (id, &self.services[id]))
             .map(|(id, service)| ServiceNow {
                 name: service.name,
                 wanted: service.wanted,
@@ -370,7 +388,9 @@ impl<'a> Replay<'a> {
         if let Some((_, sentence)) = self.data_troubles.iter().find(|(since, _)| *since <= now) {
             text = format!("{text} {sentence}");
         }
-        self.headlines.set(now, text);
+        let is_forgotten = self.run.recording.horizon().is_some_and(|horizon| now < horizon);
+        self.headlines
+            .set(now, if is_forgotten { forgotten(self.run.recording).unwrap_or(text) } else { text });
     }
 
     fn cluster(&self) -> ClusterNow {
@@ -396,7 +416,8 @@ impl<'a> Replay<'a> {
             self.run.recording.tallies.iter().map(|tally| (tally.total().sent, tally.total().failed()));
         let requests = totals.fold((0, 0), |(sent, failed), source| (sent + source.0, failed + source.1));
         let data = self.data_troubles.iter().take(SERVICES_MAX).map(|(_, sentence)| sentence.clone());
-        data.chain(summary(shortages.collect(), requests)).collect()
+        let lacks = forgotten(self.run.recording).into_iter();
+        lacks.chain(data).chain(summary(shortages.collect(), requests)).collect()
     }
 
     pub(super) fn headlines(&self) -> &Steps<String> {

@@ -90,7 +90,15 @@ impl Cluster {
         self.fault_after(SimDuration::ZERO, text)
     }
 
-    /// The same after some time, for example while a command waits for its answer.
+    /// Reads a text as [`Cluster::fault`] does, and applies nothing. Returns its faults, without the extended ones.
+    ///
+    /// # Errors
+    /// If the text is wrong.
+    pub fn parse_fault(&self, text: &str) -> Result<Vec<Fault>, ScenarioErrors> {
+        Ok(resolve::fault(text, self.simulation.view().setup())?.faults)
+    }
+
+    /// The same as [`Cluster::fault`] after some time, for example while a command waits for its answer.
     ///
     /// # Errors
     /// If the text is wrong.

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 pub(super) use self::replicas::{OutageCause, OutageEnd, ServiceReplicas};
 use super::{MetricContext, ObjectIndex};
-use crate::kernel::{SimTime, SortedSet};
+use crate::kernel::{BitSet, SimTime, SortedSet};
 use crate::model::spec::RestartCondition;
 use crate::model::{
     Availability, ContainerEvent, ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, HostId, IdMap,
@@ -59,6 +59,12 @@ impl AvailabilityTracker {
     /// The replicas of each service.
     pub(super) fn services(&self) -> impl Iterator<Item = (ServiceId, &ServiceReplicas)> {
         self.services.iter()
+    }
+
+    /// Forgets all tasks and services but those with these numbers.
+    pub(super) fn retain(&mut self, tasks: &BitSet, services: &BitSet) {
+        self.tasks.retain_among(tasks);
+        self.services.retain_among(services);
     }
 
     /// True if [`Self::advance`] or [`Self::instant_over`] has something to do before this time.

@@ -17,7 +17,7 @@ pub use self::entries::{NodeEntry, ServiceEntry, TaskCounts, TaskEntry};
 pub use self::infrastructure::AllocatedNetwork;
 use super::ReachabilityChange;
 use super::names::Names;
-use crate::kernel::{Shared, SortedSet};
+use crate::kernel::{BitSet, Shared, SimTime, SortedSet};
 use crate::model::details::DetailsByCommand;
 use crate::model::setup::{Extensions, Images, Setup};
 use crate::model::{
@@ -57,12 +57,12 @@ pub struct ObjectIndex {
     /// The networks with their subnets, likewise.
     pub(crate) allocated_networks: Vec<AllocatedNetwork>,
     /// The extended faults so far, by the note that stands for each.
-    extended_faults:
-        crate::kernel::SortedMap<FactId, (crate::kernel::SimTime, Arc<crate::model::ExtendedFault>)>,
+    extended_faults: crate::kernel::SortedMap<FactId, (SimTime, Arc<crate::model::ExtendedFault>)>,
     /// The extended facts, likewise.
     pub(crate) extended_facts: Vec<ExtendedRecord>,
     /// The ledger of volumes, likewise.
     pub(crate) volumes: Shared<Volumes>,
+    horizon: Option<SimTime>,
 }
 
 impl ObjectIndex {
@@ -90,7 +90,20 @@ impl ObjectIndex {
             extended_faults: crate::kernel::SortedMap::new(),
             extended_facts: Vec::new(),
             volumes: Shared::default(),
+            horizon: None,
         }
+    }
+
+    /// The time before which removed tasks and services are missing, if any were forgotten.
+    #[must_use]
+    pub fn horizon(&self) -> Option<SimTime> {
+        self.horizon
+    }
+
+    pub(super) fn retain(&mut self, horizon: SimTime, tasks: &BitSet, services: &BitSet) {
+        self.horizon = self.horizon.max(Some(horizon));
+        self.tasks.retain_among(tasks);
+        self.services.retain_among(services);
     }
 
     /// The names of hosts, zones and traffic sources.

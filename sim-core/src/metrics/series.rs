@@ -1,6 +1,6 @@
 //! Numbers that are sampled whenever they may have changed.
 use super::{Label, Metric, MetricContext, ObjectIndex, Reading, RunEnd, ServiceEntry};
-use crate::kernel::SimTime;
+use crate::kernel::{BitSet, SimTime};
 use crate::model::{IdMap, ServiceId};
 
 /// Every change of a number, with its time.
@@ -76,6 +76,10 @@ impl Metric for ServiceSeries {
             let value = (self.sample)(id, service, context.objects);
             self.series.get_or_insert_with(id, Series::default).set(time, value);
         }
+    }
+
+    fn retain(&mut self, services: &BitSet) {
+        self.series.retain_among(services);
     }
 
     fn read(&self, end: &RunEnd<'_>) -> Vec<Reading> {

@@ -4,7 +4,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use super::setup::Extensions;
-use crate::kernel::{Digest, StateDigest};
+use crate::kernel::{BitSet, Digest, StateDigest};
 
 /// An id that is a dense number, counted from zero.
 pub trait ObjectId: Copy + Ord + fmt::Debug {
@@ -170,6 +170,13 @@ impl<I: ObjectId, T> IdMap<I, T> {
         let old = self.slots.get_mut(id.index())?.take();
         self.length -= usize::from(old.is_some());
         old
+    }
+
+    /// Removes the values of all ids but those with these numbers.
+    pub(crate) fn retain_among(&mut self, kept: &BitSet) {
+        for (_, slot) in self.slots.iter_mut().enumerate().filter(|(index, _)| !kept.contains(*index)) {
+            self.length -= usize::from(slot.take().is_some());
+        }
     }
 
     /// The value of an id. Inserts the result of `default` if there is none.

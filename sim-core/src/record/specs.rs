@@ -55,6 +55,10 @@ impl SpecHistory {
         }
     }
 
+    pub(super) fn retain(&mut self, keeps: impl Fn(ServiceId) -> bool) {
+        self.0.retain(|service, _| keeps(*service));
+    }
+
     fn change(&mut self, service: ServiceId, since: SimTime, spec: Option<Arc<ServiceSpec>>) {
         self.0.entry(service).or_default().push(Version { since, spec });
     }

@@ -1,9 +1,15 @@
 //! `swarm-sim ctl`: controls the time and the faults of a served cluster.
-use std::io::{Read, Write};
+use std::io::{IsTerminal, Read, Write};
 use std::net::TcpStream;
 use std::path::Path;
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::time::Duration;
 
-use scenarios::shell::quote_for_terminal;
+use scenarios::limits::{API_REQUEST, SCENARIO_FILE};
+use scenarios::runner::RunObserver;
+use scenarios::shell::{quote, quote_for_terminal};
+use scenarios::units;
+use sim_core::kernel::SimTime;
 use tokio_rustls::rustls::pki_types::ServerName;
 use tokio_rustls::rustls::{ClientConnection, StreamOwned};
 
@@ -11,25 +17,99 @@ use super::serve::tls;
 use crate::arguments::ControlArguments;
 use crate::failure::CliError;
 use crate::files::{check_trace, write};
+use crate::progress::{self, RunBar};
 use crate::{ExitStatus, output};
 
 const NO_HOST: &str = "paste the line that `swarm-sim serve` has printed: export DOCKER_HOST=...";
+/// How often a long run asks how far it has come.
+const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
 
 pub(crate) fn run(arguments: &ControlArguments) -> Result<ExitStatus, CliError> {
     let words: Vec<&str> = arguments.words.iter().map(String::as_str).collect();
-    if let ["save", file] | ["save", "--force", file] | ["save", file, "--force"] = words[..] {
-        let path = Path::new(file);
-        check_trace(path, "", words.len() > 2)?;
-        write(path, &ask("save")?)?;
-        output::print_remark(&format!("`swarm-sim run {}` repeats this session", quote_for_terminal(file)));
-        return Ok(ExitStatus::Passed);
-    }
-    output::print_plain(&ask(&words.join(" "))?)?;
+    let answer = match words[..] {
+        ["save", file] | ["save", "--force", file] | ["save", file, "--force"] => {
+            return save(file, words.len() > 2);
+        }
+        ["run", span] if std::io::stderr().is_terminal() => run_with_progress(span)?,
+        // A command in one word is a whole line already.
+        ["docker", _, _, ..] | ["on", _, "docker", _, _, ..] => ask(&docker_line(&words)?)?,
+        _ => progress::during("waiting for the cluster", || ask(&words.join(" ")))?,
+    };
+    output::print_plain(&answer)?;
     Ok(ExitStatus::Passed)
+}
+
+fn save(file: &str, is_forced: bool) -> Result<ExitStatus, CliError> {
+    let path = Path::new(file);
+    check_trace(path, "", is_forced)?;
+    let text = ask("save")?;
+    write(path, &text)?;
+    output::print_remark(&match SCENARIO_FILE.check(text.len() as u64) {
+        Ok(_) => format!("`swarm-sim run {}` repeats this session", quote_for_terminal(file)),
+        Err(exceeded) => format!("the session is saved, but `swarm-sim run` will refuse it: {exceeded}"),
+    });
+    Ok(ExitStatus::Passed)
+}
+
+/// A docker command as a line in which each word stays one. If a word is `-`, the standard input follows the line.
+fn docker_line(words: &[&str]) -> Result<String, CliError> {
+    if words.iter().any(|word| word.contains('\n')) {
+        return Err(CliError::refused(
+            "an argument has a line break",
+            "run this command with `docker` itself",
+        ));
+    }
+    // A word may come with the quotes that it needs in the line.
+    let is_quoted = |word: &str| {
+        ['"', '\''].iter().any(|mark| word.len() > 1 && word.starts_with(*mark) && word.ends_with(*mark))
+    };
+    let quoted = words.iter().map(|word| if is_quoted(word) { (*word).to_owned() } else { quote(word) });
+    let line = quoted.collect::<Vec<_>>().join(" ");
+    if !words.iter().any(|word| *word == "-" || word.starts_with('-') && word.ends_with("=-")) {
+        return Ok(line);
+    }
+    let unreadable = |problem: String| {
+        CliError::refused(
+            format!("cannot read the standard input: {problem}"),
+            "run this command with `docker` itself",
+        )
+    };
+    let input = API_REQUEST.read(std::io::stdin()).map_err(|error| unreadable(error.to_string()))?;
+    Ok(format!("{line}\n{}", String::from_utf8(input).map_err(|error| unreadable(error.to_string()))?))
+}
+
+fn run_with_progress(text: &str) -> Result<String, CliError> {
+    let line = format!("run {text}");
+    let time = || request("GET /simulator/time", "").ok()?.parse::<u64>().ok();
+    // The cluster says what is wrong with the span.
+    let Some((span, start)) = units::duration(text).ok().zip(time()) else { return ask(&line) };
+    let mut bar = RunBar::new(SimTime::ZERO + span);
+    let (is_running, has_ended) = mpsc::channel::<()>();
+    std::thread::scope(|scope| {
+        scope.spawn(move || {
+            while has_ended.recv_timeout(PROGRESS_INTERVAL) == Err(RecvTimeoutError::Timeout)
+                && let Some(now) = time()
+            {
+                bar.reached(SimTime::from_nanos(now.saturating_sub(start)));
+            }
+        });
+        let answer = ask(&line);
+        drop(is_running);
+        answer
+    })
 }
 
 /// Sends a line to the cluster of `DOCKER_HOST`, and returns its output.
 fn ask(line: &str) -> Result<String, CliError> {
+    request("POST /simulator", line)
+}
+
+/// Sends a method and a path with a body, and returns the body of the response.
+fn request(route: &str, body: &str) -> Result<String, CliError> {
+    let length = body.len();
+    let request = format!(
+        "{route} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: {length}\r\n\r\n{body}"
+    );
     let address = std::env::var("DOCKER_HOST").unwrap_or_default();
     let failure = |error: std::io::Error| {
         CliError::refused(format!("no simulated cluster answers at {address}: {error}"), NO_HOST)
@@ -41,19 +121,19 @@ fn ask(line: &str) -> Result<String, CliError> {
             let name = ServerName::try_from(host).map_err(|error| failure(std::io::Error::other(error)))?;
             let client = ClientConnection::new(tls::client()?, name);
             let client = client.map_err(|error| failure(std::io::Error::other(error)))?;
-            exchange(StreamOwned::new(client, stream), line).map_err(failure)?
+            exchange(StreamOwned::new(client, stream), &request).map_err(failure)?
         } else {
-            exchange(stream, line).map_err(failure)?
+            exchange(stream, &request).map_err(failure)?
         }
     } else if let Some(socket) = address.strip_prefix("unix://") {
-        connect(socket, line).map_err(failure)?
+        connect(socket, &request).map_err(failure)?
     } else {
         return Err(CliError::refused("DOCKER_HOST does not name a simulated cluster", NO_HOST));
     };
     let (head, body) = answer.split_once("\r\n\r\n").unwrap_or((&answer, ""));
     match head.split(' ').nth(1) {
         Some("200") => Ok(body.to_owned()),
-        Some("400" | "500") => {
+        Some("400" | "413" | "500") => {
             let (problem, help) = body.split_once('\n').unwrap_or((body, ""));
             Err(CliError::refused(problem, help))
         }
@@ -62,19 +142,16 @@ fn ask(line: &str) -> Result<String, CliError> {
 }
 
 #[cfg(unix)]
-fn connect(socket: &str, line: &str) -> std::io::Result<String> {
-    std::os::unix::net::UnixStream::connect(socket).and_then(|stream| exchange(stream, line))
+fn connect(socket: &str, request: &str) -> std::io::Result<String> {
+    std::os::unix::net::UnixStream::connect(socket).and_then(|stream| exchange(stream, request))
 }
 
 #[cfg(not(unix))]
-fn connect(_socket: &str, _line: &str) -> std::io::Result<String> {
+fn connect(_socket: &str, _request: &str) -> std::io::Result<String> {
     Err(std::io::ErrorKind::Unsupported.into())
 }
 
-fn exchange(mut stream: impl Read + Write, line: &str) -> std::io::Result<String> {
-    let length = line.len();
-    let head = "POST /simulator HTTP/1.1\r\nHost: localhost\r\nConnection: close";
-    let request = format!("{head}\r\nContent-Length: {length}\r\n\r\n{line}");
+fn exchange(mut stream: impl Read + Write, request: &str) -> std::io::Result<String> {
     stream.write_all(request.as_bytes())?;
     let mut answer = String::new();
     stream.read_to_string(&mut answer)?;

@@ -46,6 +46,7 @@ impl Served {
             pacing::catch_up(session, clock);
         }
         session.set_real_time(real_time());
+        session.set_runs_on_demand(clock.runs_on_demand());
         guard
     }
 
@@ -64,8 +65,7 @@ impl Served {
         let (session, clock) = &mut *guard;
         let answer = match line.split_whitespace().collect::<Vec<_>>()[..] {
             ["pause"] => {
-                clock.set_speed(0.0);
-                clock.interruptions += 1;
+                clock.pause();
                 Ok("time stands still; `speed 1` resumes it\n".to_owned())
             }
             ["speed", factor] => match factor.parse::<f64>() {

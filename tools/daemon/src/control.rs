@@ -3,7 +3,7 @@ use scenarios::cluster::{CommandFailure, SimDuration, SimTime};
 use scenarios::units;
 use sim_core::model::HostId;
 
-use crate::session::{SessionError, SessionState};
+use crate::session::{ANSWER_TIMEOUT, SessionError, SessionState};
 use crate::stubs::Stubs;
 
 /// The commands of [`Session::control`](crate::Session::control), one per line, for help texts.
@@ -20,14 +20,12 @@ back SPAN         returns to an earlier moment, such as `back 30s`
 docker COMMAND    runs a docker command on the first manager, or `on HOST docker COMMAND`
 status            prints the time and the hosts";
 
-/// How long `ctl docker` waits for an answer, in virtual time.
-const ANSWER_TIMEOUT: SimDuration = SimDuration::from_secs(120);
-
 type State = SessionState<Stubs>;
 
 /// Runs a `ctl` command and returns its output. What follows the first line is the standard input of a docker command.
 pub(crate) fn run(state: &mut State, text: &str) -> Result<String, SessionError> {
     let (line, input) = text.split_once('\n').map_or((text, None), |(line, input)| (line, Some(input)));
+    let line = line.trim_end();
     // These do not depend on the present, so they work after a panic of the engine.
     let needs_engine = !matches!(line.split_whitespace().next(), None | Some("save" | "back" | "help"));
     if needs_engine {

@@ -44,8 +44,11 @@ pub enum Reply {
 
 /// Answers a request to the engine of a host.
 pub(crate) fn answer(state: &mut State, cache: &mut ReadCache, host: HostId, request: &Request) -> Reply {
-    let is_silent = state.cluster().simulation().view().is_silent(host);
     let path = request.segments();
+    if state.runs_on_demand && is_read(request) && Engine::of(state, host).is_ok() {
+        run_for_waiting_client(state, request, &path);
+    }
+    let is_silent = state.cluster().simulation().view().is_silent(host);
     let reply = if is_read(request) {
         read(state, cache, host, request, &path)
     } else {
@@ -56,6 +59,19 @@ pub(crate) fn answer(state: &mut State, cache: &mut ReadCache, host: HostId, req
         return Reply::Pending(Pending::engine(request));
     }
     reply
+}
+
+/// Lets time pass if a read is that of a client that waits for tasks.
+fn run_for_waiting_client(state: &mut State, request: &Request, path: &[&str]) {
+    // Only the progress display of the docker client uses this filter.
+    let is_progress = |filters: Filters| filters.0.iter().any(|(name, _)| name == "_up-to-date");
+    match *path {
+        ["tasks"] if Filters::of(request).is_ok_and(is_progress) => state.run_for_progress(),
+        ["tasks" | "services" | "networks"] | ["tasks" | "services" | "networks" | "containers", _] => {
+            state.run_for_read(|| format!("{path:?} {:?}", request.parameter("filters")));
+        }
+        _ => {}
+    }
 }
 
 fn is_read(request: &Request) -> bool {

@@ -58,6 +58,12 @@ impl Session {
         self.real_time = now;
     }
 
+    /// Says whether the caller lets time stand still. If so, time passes for clients that wait: a write until it is
+    /// answered, the progress display of `docker`, and a client that polls after a write. Off at first.
+    pub fn set_runs_on_demand(&mut self, is_on: bool) {
+        self.state.runs_on_demand = is_on;
+    }
+
     /// The names of all hosts, managers first.
     pub fn hosts(&self) -> impl Iterator<Item = (HostId, &str)> {
         self.cluster().objects().names().hosts()

@@ -4,6 +4,7 @@
 mod checkpoints;
 mod script;
 mod settle;
+mod waiting;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
@@ -12,20 +13,23 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
 use docker_commands::ParsedCommand;
-use reports::{PageView, Run, ScenarioInfo, page_json};
+use reports::{Run, ScenarioInfo, page_json};
 use scenarios::cluster::{Cluster, CommandFailure, CommandOutput, SimDuration, SimTime};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions};
 use sim_core::model::command::{SwarmCommand, UnlockKey};
-use sim_core::model::{CommandId, DockerCommand, Fault, HostId, Stimulus};
+use sim_core::model::{CommandId, DockerCommand, Fault, HostId};
 use sim_core::record::Keep;
 use stacks::Client;
 
 use self::checkpoints::{Checkpoints, Moment};
 use self::script::{Action, Entry, Origin};
+use self::waiting::Waiting;
 use crate::clock::Clock;
 
 /// The number of earlier states outside the simulation that are kept. They cannot be replayed.
 const EXTRAS_MAX: usize = 1_000;
+/// How long time passes for a command that waits for its answer.
+pub(crate) const ANSWER_TIMEOUT: SimDuration = SimDuration::from_secs(120);
 const NANOSECOND: SimDuration = SimDuration::from_nanos(1);
 
 /// Why a session cannot do what a client asks for.
@@ -49,6 +53,9 @@ pub(crate) struct SessionState<Extra> {
     epoch: SimDuration,
     branch: Branch<Extra>,
     forks: BTreeMap<String, Branch<Extra>>,
+    /// True if time stands still, except for clients that wait.
+    pub(crate) runs_on_demand: bool,
+    waiting: Waiting,
 }
 
 /// A moment with its past.
@@ -87,7 +94,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         setup.until = SimTime::FAR_FUTURE;
         let mut cluster = Cluster::new(setup.into(), scenario.seed, Keep::Facts);
         cluster.keep_engine_events();
-        let mut present = Moment { cluster, page: PageView::default(), entries: 0 };
+        let mut present = Moment::of(cluster);
         present.advance_to(SimTime::ZERO + NANOSECOND);
         let branch = Branch {
             checkpoints: Checkpoints::new(present.clone()),
@@ -96,7 +103,15 @@ impl<Extra: Clone + Default> SessionState<Extra> {
             extras: VecDeque::from([(SimTime::ZERO, Arc::default())]),
             failure: None,
         };
-        Ok(SessionState { origin, info, epoch, branch, forks: BTreeMap::new() })
+        Ok(SessionState {
+            origin,
+            info,
+            epoch,
+            branch,
+            forks: BTreeMap::new(),
+            runs_on_demand: false,
+            waiting: Waiting::default(),
+        })
     }
 
     pub(crate) fn cluster(&self) -> &Cluster {
@@ -146,6 +161,13 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     #[cfg(test)]
     pub(crate) fn break_engine(&mut self) {
         let _ = self.simulate(|present| present.cluster.crash("nowhere"));
+    }
+
+    /// Lets a short session forget as a long one does.
+    #[cfg(test)]
+    pub(crate) fn remember_only(&mut self, facts: usize) {
+        self.branch.present.recent_facts = facts;
+        self.branch.checkpoints = Checkpoints::new(self.branch.present.clone());
     }
 
     pub(crate) fn clock(&self) -> Clock {
@@ -205,21 +227,15 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         if let (DockerCommand::Swarm(SwarmCommand::Unlock { key }), Some(typed)) =
             (&mut parsed.command, input)
         {
-            *key = UnlockKey::Text(typed.to_owned());
+            *key = UnlockKey::Text(typed.trim().to_owned());
         }
         Ok(parsed)
     }
 
     /// Injects a fault, written as in a scenario file. An invalid one changes nothing.
     pub(crate) fn fault(&mut self, text: &str) -> Result<(), SessionError> {
-        let invalid = |errors: ScenarioErrors| SessionError(errors.to_string());
-        let mut trial = self.cluster().fork();
-        trial.fault(text).map_err(invalid)?;
-        let before = self.cluster().simulation().view().setup().timeline.len();
-        for entry in &trial.simulation().view().setup().timeline[before..] {
-            if let Stimulus::Fault(fault) = &entry.stimulus
-                && let Fault::KillTask { task } | Fault::ByHand { task, .. } = &**fault
-            {
+        for fault in self.cluster().parse_fault(text).map_err(|errors| SessionError(errors.to_string()))? {
+            if let Fault::KillTask { task } | Fault::ByHand { task, .. } = &fault {
                 self.check_task_name(task)?;
             }
         }
@@ -244,26 +260,20 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         self.check_engine()?;
         // In the saved scenario, entries of the original timeline and repairs come first at their instant.
         let now = self.cluster().now();
-        let setup = self.cluster().simulation().view().setup();
-        let mut timeline = setup.timeline.iter().enumerate();
-        let is_due = timeline.any(|(index, entry)| {
-            entry.at == now
-                && (index < self.origin.entries
-                    || matches!(entry.stimulus, Stimulus::Healing { .. })
-                    || setup.extensions().is_end_of_fault(&entry.stimulus))
-        });
-        if is_due {
+        if self.cluster().simulation().next_stimulus_time() == Some(now) {
             self.run_for(NANOSECOND);
             return self.record(action);
         }
         let entry = Arc::new(Entry { at: now, action });
         self.branch.script.push(Arc::clone(&entry));
+        self.waiting.look_again();
         Ok(entry)
     }
 
     /// Returns to a time, or to the oldest state outside the simulation if that is later. What clients did afterwards is
     /// undone.
     pub(crate) fn back_to(&mut self, time: SimTime) {
+        self.waiting = Waiting::default();
         let Branch { present, checkpoints, script, extras, failure } = &mut self.branch;
         let time = time.max(extras[0].0);
         extras.retain(|(since, _)| *since <= time);
@@ -291,6 +301,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     pub(crate) fn back_to_fork(&mut self, name: &str) -> bool {
         let Some(branch) = self.forks.get(name) else { return false };
         self.branch.clone_from(branch);
+        self.waiting = Waiting::default();
         true
     }
 
@@ -304,7 +315,13 @@ impl<Extra: Clone + Default> SessionState<Extra> {
             Some(moment.cluster)
         };
         let answer = self.cluster().try_why_with(name, &self.info, replay);
-        answer.map(|text| text.to_string()).map_err(|error| SessionError(error.to_string()))
+        let forgotten = self.cluster().objects().horizon().map_or(String::new(), |horizon| {
+            format!(
+                "\ntasks and services that were removed before {} are forgotten: `ctl save FILE` and `swarm-sim why FILE` explain them",
+                horizon.in_seconds()
+            )
+        });
+        answer.map(|text| text.to_string()).map_err(|error| SessionError(format!("{error}{forgotten}")))
     }
 
     /// Brings a copy of an earlier moment to a later time.

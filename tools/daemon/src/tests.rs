@@ -3,12 +3,14 @@ mod answers;
 mod containers;
 mod events;
 mod fields;
+mod forgetting;
 mod history;
 mod lasting;
 mod layers;
 mod parameters;
 mod streams;
 mod volumes;
+mod waiting;
 
 use scenarios::cluster::{SimDuration, SimTime};
 use scenarios::runner::{NoRunObserver, RunOptions, run};

@@ -8,6 +8,8 @@ pub(super) struct Clock {
     since: Instant,
     at: SimTime,
     speed: f64,
+    /// True if not even clients that wait let time pass.
+    is_paused: bool,
     /// True while the simulation cannot keep up. Requests then do not wait for it.
     pub(super) is_ahead: bool,
     /// How often a client has paused or gone back, which ends the jumps in progress.
@@ -16,7 +18,7 @@ pub(super) struct Clock {
 
 impl Clock {
     pub(super) fn new(at: SimTime, speed: f64) -> Self {
-        Clock { since: Instant::now(), at, speed, is_ahead: false, interruptions: 0 }
+        Clock { since: Instant::now(), at, speed, is_paused: false, is_ahead: false, interruptions: 0 }
     }
 
     pub(super) fn now(&self) -> SimTime {
@@ -31,7 +33,18 @@ impl Clock {
 
     pub(super) fn set_speed(&mut self, speed: f64) {
         self.set(self.now());
-        self.speed = speed;
+        (self.speed, self.is_paused) = (speed, false);
+    }
+
+    pub(super) fn pause(&mut self) {
+        self.set_speed(0.0);
+        self.is_paused = true;
+        self.interruptions += 1;
+    }
+
+    /// True if time passes only for clients that wait.
+    pub(super) fn runs_on_demand(&self) -> bool {
+        self.speed == 0.0 && !self.is_paused
     }
 
     /// Continues from another virtual time.

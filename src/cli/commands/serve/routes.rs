@@ -101,12 +101,12 @@ async fn answer(State(address): State<Address>, mut request: axum::extract::Requ
     }
 }
 
-/// The simulator's own routes: `POST /simulator` with a `ctl` command, and the page.
+/// The simulator's own routes: `POST /simulator` with a `ctl` command, the time in nanoseconds, and the page.
 async fn simulator(address: &Address, path: &str, body: String) -> Response {
     let served = Arc::clone(&address.served);
     match path {
         "" => {
-            let Some(answer) = control(&served, body.trim().to_owned()).await else {
+            let Some(answer) = control(&served, body.trim_start().to_owned()).await else {
                 return (StatusCode::INTERNAL_SERVER_ERROR, INTERNAL_ERROR).into_response();
             };
             match answer {
@@ -118,6 +118,10 @@ async fn simulator(address: &Address, path: &str, body: String) -> Response {
             }
         }
         "/" => ([(header::CONTENT_TYPE, "text/html; charset=utf-8")], session_page()).into_response(),
+        "/time" => match served.ask(|session| session.cluster().now().as_nanos()).await {
+            Some(now) => ([(header::CONTENT_TYPE, "application/json")], now.to_string()).into_response(),
+            None => (StatusCode::INTERNAL_SERVER_ERROR, INTERNAL_ERROR).into_response(),
+        },
         "/run" => {
             let run = served.ask(|session| session.page()).await;
             ([(header::CONTENT_TYPE, "application/json")], run.unwrap_or_default()).into_response()

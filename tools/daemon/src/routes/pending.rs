@@ -6,7 +6,7 @@ use sim_core::model::details::CommandDetails;
 
 use super::{Call, Engine, ReadCache, Reply, State, is_read, read, volumes};
 use crate::http::{Request, Response};
-use crate::session::{SentCommand, SessionError};
+use crate::session::{ANSWER_TIMEOUT, SentCommand, SessionError};
 
 /// An answer that comes within this virtual time is given at once. Clients then see a cluster that is a little ahead.
 const AT_ONCE: SimDuration = SimDuration::from_millis(250);
@@ -53,7 +53,9 @@ impl Call<'_> {
         input: Option<&str>,
         success: Success,
     ) -> Result<Reply, Response> {
-        let command = self.state.send_and_settle(self.host, line, input, AT_ONCE);
+        let is_silent = self.state.cluster().simulation().view().is_silent(self.host);
+        let limit = if self.state.runs_on_demand && !is_silent { ANSWER_TIMEOUT } else { AT_ONCE };
+        let command = self.state.send_and_settle(self.host, line, input, limit);
         let command = command.map_err(|SessionError(problem)| Response::error(400, &problem))?;
         let pending = Pending(Awaited::Answer(command, success));
         Ok(pending.result(self.state, self.host)?.map_or(Reply::Pending(pending), Reply::Done))

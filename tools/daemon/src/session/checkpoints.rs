@@ -1,15 +1,22 @@
 //! The few copies of the cluster from which earlier moments are replayed.
 //!
-//! Each copy has all facts up to its time. So their number is fixed, and none is added once there are many facts.
+//! Each copy has the facts that are remembered at its time. So their number is fixed, and a cluster that is too large gets
+//! none.
 use reports::PageView;
-use scenarios::cluster::{Cluster, SimTime};
+use scenarios::cluster::{Cluster, SimDuration, SimTime};
 
 /// The number of checkpoints that are kept.
-const COUNT_MAX: usize = 6;
+const COUNT_MAX: usize = 4;
 /// The number of facts in a checkpoint, at most.
 const FACTS_MAX: usize = 100_000;
 /// The number of events between two checkpoints, at least. Replaying so many takes little time.
 const EVENTS_MIN: u64 = 10_000;
+/// A copy takes longer as the session grows, so two checkpoints are also this part of all events apart.
+const PARTS: u64 = 100;
+/// The number of recent facts that are never forgotten.
+const RECENT_FACTS: usize = 25_000;
+/// A long run goes in such steps, between which the past can be forgotten.
+const STEP_MAX: SimDuration = SimDuration::from_secs(600);
 
 /// The simulation at one moment.
 #[derive(Clone)]
@@ -18,14 +25,33 @@ pub(super) struct Moment {
     pub(super) page: PageView,
     /// How many entries of the script the cluster has received.
     pub(super) entries: usize,
+    /// The number of recent facts that stay when the removed tasks and services before them are forgotten.
+    pub(super) recent_facts: usize,
+    /// The number of facts that remained when that happened last.
+    remained: usize,
 }
 
 impl Moment {
+    pub(super) fn of(cluster: Cluster) -> Self {
+        Moment { cluster, page: PageView::default(), entries: 0, recent_facts: RECENT_FACTS, remained: 0 }
+    }
+
     /// Runs up to a time, unless it has passed.
     pub(super) fn advance_to(&mut self, time: SimTime) {
-        if time > self.cluster.now() {
-            self.cluster.run_for(time.since(self.cluster.now()));
-            self.page.look(time, self.cluster.simulation().view());
+        while time > self.cluster.now() {
+            // Before the step, so that streams can still read what the last one has added.
+            self.forget();
+            self.cluster.run_for(time.since(self.cluster.now()).min(STEP_MAX));
+            self.page.look(self.cluster.now(), self.cluster.simulation().view());
+        }
+    }
+
+    /// Forgets the distant past whenever the number of facts has doubled.
+    fn forget(&mut self) {
+        let facts = self.cluster.facts();
+        if facts.len() >= 2 * self.recent_facts.max(self.remained) {
+            self.cluster.forget_before(facts[facts.len() - self.recent_facts].time);
+            self.remained = self.cluster.facts().len();
         }
     }
 
@@ -46,7 +72,7 @@ impl Checkpoints {
     /// Keeps the present if enough has happened since the last checkpoint. Older ones are thinned out.
     pub(super) fn offer(&mut self, present: &Moment) {
         let (now, last) = (present.events(), self.0.last().map_or(0, Moment::events));
-        if now < last + EVENTS_MIN || present.cluster.facts().len() > FACTS_MAX {
+        if now < last + EVENTS_MIN.max(now / PARTS) || present.cluster.facts().len() > FACTS_MAX {
             return;
         }
         self.0.push(present.clone());
@@ -84,7 +110,7 @@ mod tests {
     #[test]
     fn few_checkpoints_are_kept_and_most_are_recent() {
         let cluster = Cluster::builder().managers(3).workers(5).start();
-        let mut present = Moment { cluster, page: PageView::default(), entries: 0 };
+        let mut present = Moment::of(cluster);
         let mut checkpoints = Checkpoints::new(present.clone());
         while present.events() < 50 * EVENTS_MIN {
             present.advance_to(present.cluster.now() + secs(60));

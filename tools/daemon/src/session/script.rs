@@ -14,8 +14,6 @@ pub(super) struct Origin {
     text: String,
     /// Its name in errors.
     pub(super) label: String,
-    /// The number of entries in its timeline.
-    pub(super) entries: usize,
     /// The time of its last entry or expectation.
     last_event: SimTime,
     until: SimTime,
@@ -60,7 +58,6 @@ impl Origin {
         Origin {
             text: text.to_owned(),
             label: label.to_owned(),
-            entries: timeline.len(),
             last_event: timeline.iter().map(|entry| entry.at).chain(expected).max().unwrap_or_default(),
             until: scenario.setup.until,
         }
@@ -69,18 +66,17 @@ impl Origin {
     /// The scenario with these entries. It ends `now`, or at its own end if some of its events are still to come.
     pub(super) fn with_script(&self, script: &[Arc<Entry>], now: SimTime) -> Result<String, ScenarioErrors> {
         let end = if self.last_event > now { self.until.max(now) } else { now.max(SimTime::from_secs(1)) };
-        let mut text = edit::with_end(&self.text, &self.label, end)?;
-        for entry in script {
+        let written = |entry: &Arc<Entry>| {
             let at = entry.at.to_string();
-            let entry = match &entry.action {
+            match &entry.action {
                 Action::Docker { on, line, input: None, .. } => json!({ "at": at, "on": on, "docker": line }),
                 Action::Docker { on, line, input, .. } => {
                     json!({ "at": at, "on": on, "docker": line, "input": input })
                 }
                 Action::Fault(fault) => json!({ "at": at, "fault": edit::value(&format!("{{ {fault} }}")) }),
-            };
-            text = edit::with_entry(&text, &self.label, &entry)?;
-        }
-        Ok(text)
+            }
+        };
+        let text = edit::with_end(&self.text, &self.label, end)?;
+        edit::with_entries(&text, &self.label, &script.iter().map(written).collect::<Vec<_>>())
     }
 }

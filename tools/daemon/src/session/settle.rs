@@ -5,6 +5,7 @@
 use scenarios::cluster::SimDuration;
 use sim_core::model::HostId;
 
+use super::waiting::Waiting;
 use super::{SentCommand, SessionError, SessionState};
 
 /// The managers have finished once they commit nothing for this long, or for twice as long as the command took.
@@ -30,6 +31,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
             let committed = self.cluster().simulation().committed_entries();
             self.advance_to(end.min(self.cluster().now() + quiet));
             if self.cluster().simulation().committed_entries() == committed || self.cluster().now() >= end {
+                self.waiting = Waiting::after_write(self.cluster().now());
                 return Ok(command);
             }
         }

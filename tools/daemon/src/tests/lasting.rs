@@ -111,6 +111,12 @@ const STEPS: &[&str] = &[
     "fault freeze: worker-2, for: 30s",
     "fault kill_task: web.1",
     "why web.1",
+    "why web",
+    "why worker-1",
+    "why leader",
+    "on manager-2 docker service create -d --name job -p 80:80 --mount src=data,dst=/data --mode global nginx",
+    "on manager-2 docker service rm job",
+    "on manager-2 docker swarm update --task-history-limit 0",
     "on manager-2 docker service scale -d web=4",
     "on manager-2 docker service update -d --force web",
     "on manager-2 docker node update --availability drain worker-3",
@@ -136,6 +142,8 @@ proptest! {
         steps in prop::collection::vec((prop::sample::select(STEPS), 0..3_u32), 20..50)
     ) {
         let mut session = session();
+        session.state.remember_only(10);
+        session.set_runs_on_demand(steps.len() % 2 == 0);
         for (step, host) in steps {
             match step.splitn(3, ' ').collect::<Vec<_>>()[..] {
                 [method @ ("GET" | "POST" | "DELETE"), target, body] => {
@@ -146,6 +154,7 @@ proptest! {
             }
             prop_assert_eq!(session.failure(), None);
         }
+        prop_assert!(serde_json::from_str::<Value>(&session.page()).is_ok());
         assert_saved_has_same_hash(&mut session);
     }
 }
