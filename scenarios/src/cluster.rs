@@ -26,7 +26,7 @@ use std::sync::Arc;
 use sim_core::metrics::{Measurement, ObjectIndex};
 use sim_core::model::setup::{Setup, Stimulus, TimelineEntry, Traffic};
 use sim_core::model::{ExtendedRecord, FactRecord, HostId, TrafficId};
-use sim_core::record::{Keep, Recorder, Recording, SpecHistory};
+use sim_core::record::{Keep, Recorder, Recording};
 use sim_core::traffic::Tally;
 use sim_core::{Observer, Simulation, Store, View};
 
@@ -157,7 +157,8 @@ impl Cluster {
         ClusterBuilder::default()
     }
 
-    /// The cluster of a set-up, with its whole timeline still to come.
+    /// The cluster of a set-up, with its whole timeline still to come. Certificates are renewed only up to its `until`, so
+    /// a cluster that is to run for months needs [`SimTime::FAR_FUTURE`] there.
     #[must_use]
     pub fn new(setup: Arc<Setup>, seed: u64, keep: Keep) -> Self {
         Cluster::around(Simulation::new(setup, seed), keep)
@@ -273,12 +274,6 @@ impl Cluster {
     pub fn facts_since(&self, time: SimTime) -> &[FactRecord] {
         let facts = self.facts();
         &facts[facts.partition_point(|record| record.time < time)..]
-    }
-
-    /// The specs of all services so far. Empty if the cluster keeps no facts.
-    #[must_use]
-    pub fn specs(&self) -> &SpecHistory {
-        self.recorder.specs()
     }
 
     /// All objects by id, with their names and states.

@@ -143,12 +143,6 @@ impl Recorder {
         &self.facts
     }
 
-    /// The specs of all services so far, if facts are kept.
-    #[must_use]
-    pub fn specs(&self) -> &SpecHistory {
-        &self.specs
-    }
-
     /// Keeps a fact if it is asked for.
     fn keep(&mut self, record: &FactRecord) {
         if let (Some(backends), Fact::Backends { event, .. }) = (&mut self.backends, &record.fact) {

@@ -19,7 +19,7 @@ pub(crate) struct ServeArguments {
     pub(crate) workers: u16,
     #[command(flatten)]
     pub(crate) ties: TiesArgument,
-    /// Simulated seconds per real second; 0 stops time
+    /// Simulated seconds per real second; with 0, time passes only with `ctl run` and for clients that wait
     #[arg(long, value_name = "N", default_value_t = 1.0, value_parser = speed)]
     pub(crate) speed: f64,
     /// Port on localhost for the first manager and the page [default: a free port]

@@ -1,10 +1,8 @@
 //! The parameter `filters` of list requests.
-mod pattern;
-
+use regex_lite::Regex;
 use serde_json::{Map, Value};
 use sim_core::model::Labels;
 
-use self::pattern::Pattern;
 use crate::http::{Request, Response};
 
 /// Pairs of a filter's name and one of its values.
@@ -33,18 +31,11 @@ impl Filters {
         Ok(Filters(filters))
     }
 
-    /// Reads the filters of a request that supports only these. The values of `name` are for [`name_matches`].
+    /// Reads the filters of a request that supports only these.
     pub(crate) fn among(request: &Request, known: &[&str]) -> Result<Self, Response> {
         let filters = Filters::of(request)?;
         if let Some((name, _)) = filters.0.iter().find(|(name, _)| !known.contains(&name.as_str())) {
             return Err(Response::error(400, &format!("invalid filter '{name}'")));
-        }
-        if let Some(pattern) = filters.values("name").find(|pattern| Pattern::parse(pattern).is_none()) {
-            let problem = format!(
-                "the regular expression in the filter 'name={pattern}' is invalid or not simulated: \
-                 use only ^ $ . * + ? | [...] (...) \\d and \\w, and neither nest nor repeat a group"
-            );
-            return Err(Response::error(501, &problem));
         }
         Ok(filters)
     }
@@ -99,9 +90,9 @@ pub(crate) fn has_label(labels: &Labels, filter: &str) -> bool {
     }
 }
 
-/// True if a part of the name matches a regular expression.
+/// True if a part of the name matches a regular expression. As in docker, an invalid one matches nothing.
 pub(crate) fn name_matches(name: &str, pattern: &str) -> bool {
-    Pattern::parse(pattern).is_some_and(|pattern| pattern.matches(name))
+    Regex::new(pattern).is_ok_and(|pattern| pattern.is_match(name))
 }
 
 /// Parses the value of a boolean filter.

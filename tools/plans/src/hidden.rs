@@ -6,7 +6,7 @@ use sim_core::model::spec::MountKind;
 use sim_core::model::template::{self, TemplateError, TemplateValues};
 use sim_core::model::{ContainerSpec, ExtendedFact, Labels, ProxyFact, ProxyProblem, Setup};
 use sim_core::record::Recording;
-use stacks::{ErrorKind, StackError, StackFile};
+use stacks::{ErrorKind, Location, StackError, StackFile};
 
 use crate::findings::Finding;
 use crate::question::Prepared;
@@ -123,6 +123,9 @@ pub(crate) fn in_error<'a>(
     let Some(at) = &mut error.at else { return };
     let mut files = files.filter(|file| file.name == at.file);
     if !files.any(|file| may_be_secret(&String::from_utf8_lossy(&file.contents).replace('\0', ""), at.line)) {
+        if error.kind == ErrorKind::Schema {
+            hide_value_of_marked_key(at);
+        }
         return;
     }
     let line = std::mem::replace(&mut at.excerpt, format!("{HIDDEN}: this line may contain a secret"));
@@ -148,6 +151,14 @@ fn without_quotations(text: &str, line: &str) -> String {
         }
     }
     hidden
+}
+
+/// A key that docker does not know may be a misspelt one whose values are secret.
+fn hide_value_of_marked_key(at: &mut Location) {
+    let Some((end, ':')) = at.excerpt.char_indices().nth(at.mark + at.width) else { return };
+    if at.excerpt[end + 1..].trim().chars().any(|c| !c.is_ascii_digit()) {
+        at.excerpt.replace_range(end + 1.., &format!(" {HIDDEN}"));
+    }
 }
 
 /// True if a line, counted from 1, or a line that encloses it has a secret key. The file may not be valid YAML,

@@ -73,6 +73,8 @@ fn an_error_shows_its_line_unless_that_may_be_secret() {
         "    environment: {PASSWORD: *hunter2}\n",
         "    environment: {PASSWORD: !!int hunter2}\n",
         "    command: login 'hunter2\n",
+        "    enviroment: [PASSWORD=hunter2]\n",
+        "    comand: login hunter2\n",
         "    sysctls: {kernel.domainname: pa$ hunter2}\n",
         "    credential_spec: {file: pa$ hunter2}\n",
         "    build: {args: {TOKEN: pa$ hunter2}}\n",
