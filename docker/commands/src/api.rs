@@ -1,7 +1,7 @@
 //! Requests of Engine API clients: JSON bodies that become commands of the simulated client.
 pub mod convert;
 mod network;
-pub(crate) mod swarm;
+mod swarm;
 
 use std::sync::Arc;
 

@@ -102,7 +102,7 @@ impl SimDuration {
     /// `factor` times this span.
     #[must_use]
     pub const fn times(self, factor: u64) -> SimDuration {
-        SimDuration(self.0 * factor)
+        SimDuration(self.0.saturating_mul(factor))
     }
 
     /// The part of this span that exceeds `other`, or zero.

@@ -6,17 +6,6 @@ use sim_core::model::{Availability, ExternalCa, NodeRole, NodeSpec, RootCertific
 
 use super::convert::{annotations, driver};
 
-/// The longest heartbeat period: managers wait for a multiple of it, which has to fit into the simulator's clock.
-const HEARTBEAT_YEARS_MAX: u64 = 40;
-
-/// Refuses a heartbeat period that is too long to be simulated.
-pub(crate) fn check_heartbeat(period: SimDuration) -> Result<(), String> {
-    if period > SimDuration::from_secs(HEARTBEAT_YEARS_MAX * 365 * 86_400) {
-        return Err(format!("the simulator needs a heartbeat period of at most {HEARTBEAT_YEARS_MAX} years"));
-    }
-    Ok(())
-}
-
 /// The settings of a swarm. Zero stands for an absent value, unless the API can tell them apart.
 pub(super) fn settings(spec: &api::SwarmSpec) -> Result<SwarmUpdate, String> {
     if !["", "default"].contains(&spec.name.as_str()) {
@@ -37,7 +26,6 @@ pub(super) fn settings(spec: &api::SwarmSpec) -> Result<SwarmUpdate, String> {
         certificate_validity: duration("CAConfig.NodeCertExpiry", authority.node_cert_expiry)?,
         auto_lock: spec.encryption_config.auto_lock_managers.then_some(true),
     };
-    update.change.heartbeat_period.map_or(Ok(()), check_heartbeat)?;
     update.labels.clone_from(&spec.labels);
     update.log_entries_for_slow_followers = unless_zero(raft.log_entries_for_slow_followers);
     update.keep_old_snapshots = raft.keep_old_snapshots;

@@ -42,7 +42,6 @@ pub(super) fn heartbeat(text: &str) -> Result<SimDuration, Refused> {
     if !period.is_zero() && period <= HEARTBEAT_EPSILON {
         return refused(format!("the simulator needs a period longer than {HEARTBEAT_EPSILON}"));
     }
-    crate::api::swarm::check_heartbeat(period).map_err(Refused)?;
     Ok(period)
 }
 

@@ -113,14 +113,6 @@ fn parameters_and_references_are_read_as_docker_does() {
                 400,
                 "signing CA cert must also be provided",
             ),
-            (
-                &format!(
-                    r#"POST /swarm/update?version={swarm} {{"Dispatcher":{{"HeartbeatPeriod":{}}}}}"#,
-                    i64::MAX
-                ),
-                400,
-                "at most 40 years",
-            ),
             ("GET /services?status=banana", 400, "invalid value for status"),
             ("GET /services/web?insertDefaults=banana", 400, "invalid value for insertDefaults"),
             (&format!("GET /tasks/web.1.{task}"), 200, &task),

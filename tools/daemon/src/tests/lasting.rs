@@ -48,6 +48,17 @@ fn too_many_replicas_are_refused_on_every_way_in() {
 }
 
 #[test]
+fn the_longest_heartbeat_period_overflows_no_deadline() {
+    let mut session = session();
+    let longest = "docker swarm update --dispatcher-heartbeat 2562047h";
+    control(
+        &mut session,
+        &[longest, "run 1m", "crash manager-1 worker-1", "run 2m", "restart manager-1", "run 2m"],
+    );
+    assert_eq!(get(&mut session, "/nodes/worker-2")["Status"]["State"], "ready");
+}
+
+#[test]
 fn after_a_panic_clients_are_told_and_the_session_can_be_saved_and_go_back() {
     let mut session = session();
     control(&mut session, &["docker service create -d --name web nginx", "run 1m"]);
