@@ -11,6 +11,7 @@ mod routes;
 mod streams;
 pub(super) mod tls;
 
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -40,7 +41,10 @@ impl Served {
 
     /// The session at its present time.
     fn now(&self) -> MutexGuard<'_, (Session, Clock)> {
-        let mut guard = self.lock();
+        Served::updated(self.lock())
+    }
+
+    fn updated(mut guard: MutexGuard<'_, (Session, Clock)>) -> MutexGuard<'_, (Session, Clock)> {
         let (session, clock) = &mut *guard;
         if !clock.is_ahead {
             pacing::catch_up(session, clock);
@@ -57,6 +61,18 @@ impl Served {
     ) -> Option<T> {
         let served = Arc::clone(self);
         tokio::task::spawn_blocking(move || question(&mut served.now().0)).await.ok()
+    }
+
+    /// The same for a short question. If the session is free, it saves the two switches of threads, which take longer than
+    /// most reads.
+    async fn ask_briefly<T: Send + 'static>(
+        self: &Arc<Self>,
+        question: impl FnOnce(&mut Session) -> T + Send + 'static,
+    ) -> Option<T> {
+        if let Ok(guard) = self.session.try_lock() {
+            return catch_unwind(AssertUnwindSafe(|| question(&mut Served::updated(guard).0))).ok();
+        }
+        self.ask(question).await
     }
 
     /// Runs a `ctl` command. `pause` and `speed` concern only the clock.
@@ -109,7 +125,7 @@ pub(crate) fn run(arguments: &ServeArguments) -> Result<ExitStatus, CliError> {
     let session = session.map_err(|errors| CliError::Scenarios(vec![errors]))?;
     let clock = Clock::new(session.cluster().now(), *speed);
     let served = Arc::new(Served { session: Mutex::new((session, clock)) });
-    // One thread uses the session, so requests, streams and slices of time take turns.
+    // One blocking thread uses the session, so requests, streams and slices of time take turns.
     let runtime = tokio::runtime::Builder::new_current_thread().max_blocking_threads(1).enable_all().build();
     let runtime = runtime.map_err(|error| CliError::refused(format!("cannot serve: {error}"), ""))?;
     runtime.spawn(pacing::follow_clock(Arc::clone(&served)));

@@ -7,7 +7,7 @@ use axum::body::{Bytes, to_bytes};
 use axum::extract::State;
 use axum::http::{HeaderValue, Method, StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use daemon::{Reply, Request};
+use daemon::{Reply, Request, Session};
 use sim_core::model::HostId;
 use sim_core::model::version::{API_VERSION, ENGINE_VERSION};
 use tokio::time::timeout;
@@ -68,7 +68,9 @@ async fn answer(State(address): State<Address>, mut request: axum::extract::Requ
     let is_head = parts.method == Method::HEAD;
     let (served, host) = (address.served, address.host);
     let asked = request.clone();
-    let reply = served.ask(move |session| session.answer(host, &asked)).await;
+    let question = move |session: &mut Session| session.answer(host, &asked);
+    let reply =
+        if parts.method.is_safe() { served.ask_briefly(question).await } else { served.ask(question).await };
     match reply {
         Some(Reply::Done(response)) if response.status == 200 && upgrade.is_some() => {
             streams::hijack(response, upgrade.expect("it was asked for"))
@@ -76,7 +78,8 @@ async fn answer(State(address): State<Address>, mut request: axum::extract::Requ
         Some(Reply::Done(response)) => {
             let mut response = to_http(&response, is_head);
             if request.path == "/_ping" {
-                let state = served.ask(move |session| session.swarm_state(host)).await.unwrap_or_default();
+                let state =
+                    served.ask_briefly(move |session| session.swarm_state(host)).await.unwrap_or_default();
                 response.headers_mut().extend(HeaderValue::from_str(&state).ok().map(|state| (SWARM, state)));
             }
             response

@@ -6,7 +6,7 @@ use reports::PageView;
 use scenarios::cluster::{Cluster, SimDuration, SimTime};
 
 /// The number of checkpoints that are kept.
-const COUNT_MAX: usize = 4;
+const COUNT_MAX: usize = 3;
 /// The number of facts in a checkpoint, at most.
 const FACTS_MAX: usize = 100_000;
 /// The number of events between two checkpoints, at least. Replaying so many takes little time.
@@ -14,7 +14,7 @@ const EVENTS_MIN: u64 = 10_000;
 /// A copy takes longer as the session grows, so two checkpoints are also this part of all events apart.
 const PARTS: u64 = 100;
 /// The number of recent facts that are never forgotten.
-const RECENT_FACTS: usize = 25_000;
+const RECENT_FACTS: usize = 10_000;
 /// A long run goes in such steps, between which the past can be forgotten.
 const STEP_MAX: SimDuration = SimDuration::from_secs(600);
 
