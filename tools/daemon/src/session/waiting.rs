@@ -87,7 +87,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
                 if is_at_rest(self.cluster()) {
                     return;
                 }
-                write.reached = write.reached + STEP;
+                write.reached += STEP;
                 self.advance_to(write.reached);
             }
         }
