@@ -202,7 +202,7 @@ impl<'a> Answer<'a> {
             text.end_line();
         }
         if let Some(forgotten) = forgotten(self.recording()) {
-            text.push(Tone::Faint, format!("{forgotten} Counts and causes may lack them."));
+            text.push(Tone::Faint, format!("{forgotten} Counts, causes and numbers such as #2 leave them out; only ids stay the same."));
             text.end_line();
         }
         paragraph("In short", self.summary.iter().map(String::as_str), &mut text);

@@ -31,6 +31,8 @@ pub(super) fn actor(fact: &Fact) -> &'static str {
         Fact::ServiceUpdateStatus { .. } => "updater",
         Fact::TaskCreated { .. } | Fact::TaskDesired { .. } => "orchestrator",
         Fact::TaskAssigned { .. } => "scheduler",
+        // The reason why no node fits.
+        Fact::TaskState { from: TaskState::Pending, to: TaskState::Pending, .. } => "scheduler",
         Fact::TaskState { to: TaskState::New | TaskState::Pending, .. } => "allocator",
         Fact::TaskState { to: TaskState::Assigned, .. } => "scheduler",
         Fact::TaskState { .. } => "agent",

@@ -375,6 +375,11 @@ impl FinalState<'_> {
         let name = self.objects.node_name(node);
         let tasks = counted(running as u64, "task");
         let mut sentence = format!("{name} is {}, with {tasks} listed as running", pretty(state.name()));
+        let is_old = |task: &&Arc<Task>| task.status.state == TaskState::Running && !task.is_active();
+        let old = self.store.tasks_of_node(node).filter(is_old).count();
+        if old > 0 {
+            sentence.push_str(&format!(", besides {} that should stop", counted(old as u64, "old one")));
+        }
         let counts = |task: &&Arc<Task>| task.status.state == TaskState::Running && task.is_active();
         let over = |task: &&Arc<Task>| self.containers.over.contains_key(&task.id);
         match self.store.tasks_of_node(node).filter(counts).filter(over).count() {

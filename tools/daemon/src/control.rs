@@ -92,6 +92,7 @@ fn back(state: &mut State, target: &str) -> Result<(), SessionError> {
 
 /// Runs a docker command until it is answered, and returns its standard output.
 fn docker(state: &mut State, host: HostId, line: &str, input: Option<&str>) -> Result<String, SessionError> {
+    state.run_for_poll(|| line.to_owned());
     let command = state.send_and_settle(host, line, input, ANSWER_TIMEOUT)?;
     let failure = match state.output(&command)? {
         Some(output) if output.exit == 0 => return Ok(output.stdout),

@@ -14,6 +14,7 @@ mod versions;
 mod volumes;
 
 use sim_core::EngineQuery;
+use sim_core::model::command::STACK_LABEL;
 use sim_core::model::{FileKind, HostId};
 
 pub(crate) use self::cache::ReadCache;
@@ -45,7 +46,7 @@ pub enum Reply {
 /// Answers a request to the engine of a host.
 pub(crate) fn answer(state: &mut State, cache: &mut ReadCache, host: HostId, request: &Request) -> Reply {
     let path = request.segments();
-    if state.runs_on_demand && is_read(request) && Engine::of(state, host).is_ok() {
+    if state.runs_on_demand && Engine::of(state, host).is_ok() {
         run_for_waiting_client(state, request, &path);
     }
     let is_silent = state.cluster().simulation().view().is_silent(host);
@@ -61,16 +62,25 @@ pub(crate) fn answer(state: &mut State, cache: &mut ReadCache, host: HostId, req
     reply
 }
 
-/// Lets time pass if a read is that of a client that waits for tasks.
+/// Lets time pass if a request is that of a client that waits.
 fn run_for_waiting_client(state: &mut State, request: &Request, path: &[&str]) {
+    let filters =
+        if path == ["tasks"] { Filters::of(request).unwrap_or_default() } else { Filters::default() };
+    let mut stacks =
+        filters.values("label").filter_map(|label| label.strip_prefix(STACK_LABEL)?.strip_prefix('='));
+    let is_removed = |stack: &str| {
+        let mut services = state.cluster().store().into_iter().flat_map(|store| store.services());
+        services
+            .all(|service| service.spec.annotations.labels.get(STACK_LABEL).is_none_or(|own| own != stack))
+    };
     // Only the progress display of the docker client uses this filter.
-    let is_progress = |filters: Filters| filters.0.iter().any(|(name, _)| name == "_up-to-date");
-    match *path {
-        ["tasks"] if Filters::of(request).is_ok_and(is_progress) => state.run_for_progress(),
-        ["tasks" | "services" | "networks"] | ["tasks" | "services" | "networks" | "containers", _] => {
-            state.run_for_read(|| format!("{path:?} {:?}", request.parameter("filters")));
-        }
-        _ => {}
+    if filters.contains("_up-to-date") {
+        state.run_for_progress();
+    } else if stacks.any(is_removed) {
+        // `docker stack rm --detach=false` counts its polls that show an ended task, and would never end after two of them.
+        state.run_to_rest();
+    } else if (is_read(request) || request.method == "DELETE") && !matches!(path, ["_ping" | "version"]) {
+        state.run_for_poll(|| format!("{} {path:?} {:?}", request.method, request.parameter("filters")));
     }
 }
 

@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 use docker_commands::ParsedCommand;
 use reports::{Run, ScenarioInfo, page_json};
-use scenarios::cluster::{Cluster, CommandFailure, CommandOutput, SimDuration, SimTime};
+use scenarios::cluster::{Cluster, CommandFailure, CommandOutput, QueryError, SimDuration, SimTime};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions};
 use sim_core::model::command::{SwarmCommand, UnlockKey};
 use sim_core::model::{CommandId, DockerCommand, Fault, HostId};
@@ -203,6 +203,8 @@ impl<Extra: Clone + Default> SessionState<Extra> {
             // The caller learns from `output` whether the answer has come.
             let _ = present.cluster.run_until(|cluster| cluster.answer_to(id, entry.at).is_some(), limit);
         })?;
+        let now = self.cluster().now();
+        self.waiting.pass_over(entry.at, now);
         Ok(SentCommand { id, entry })
     }
 
@@ -315,13 +317,15 @@ impl<Extra: Clone + Default> SessionState<Extra> {
             Some(moment.cluster)
         };
         let answer = self.cluster().try_why_with(name, &self.info, replay);
-        let forgotten = self.cluster().objects().horizon().map_or(String::new(), |horizon| {
-            format!(
-                "\ntasks and services that were removed before {} are forgotten: `ctl save FILE` and `swarm-sim why FILE` explain them",
+        let problem = |error: QueryError| match self.cluster().objects().horizon() {
+            None => error.to_string(),
+            Some(horizon) => format!(
+                "nothing that is remembered is named `{name}`\ntasks and services that were removed before {} are \
+                 forgotten: `ctl save FILE` and `swarm-sim why FILE NAME` explain them",
                 horizon.in_seconds()
-            )
-        });
-        answer.map(|text| text.to_string()).map_err(|error| SessionError(format!("{error}{forgotten}")))
+            ),
+        };
+        answer.map(|text| text.to_string()).map_err(|error| SessionError(problem(error)))
     }
 
     /// Brings a copy of an earlier moment to a later time.

@@ -11,19 +11,22 @@ use super::SessionState;
 const STEP: SimDuration = SimDuration::from_secs(1);
 /// How long the docker client watches running tasks, unless their service has a monitor period.
 const DEFAULT_MONITOR: SimDuration = SimDuration::from_secs(5);
-/// A client that sends one read this often is polling.
+/// A client that repeats a request this often waits for the cluster to come to rest.
 const POLLING_FROM: u32 = 3;
-/// How much time passes for one poll, at most.
+/// How much time passes for such a poll, at most.
 const POLL_MAX: SimDuration = SimDuration::from_secs(60);
+/// A client that repeats it this often waits for something else, such as a node that is marked as down.
+const POLLING_AT_REST_FROM: u32 = 5;
+/// How much time passes for such a poll.
+const POLL_AT_REST: SimDuration = SimDuration::from_secs(5);
 /// How long after a write time passes for polls. A crash loop never comes to rest.
 const WAIT_MAX: SimDuration = SimDuration::from_secs(600);
-/// The number of different reads that are counted.
-const READS_MAX: usize = 256;
+/// The number of different requests that are counted.
+const REQUESTS_MAX: usize = 256;
 
 /// What clients have asked since the last write.
 #[derive(Default)]
 pub(super) struct Waiting {
-    /// Set after a write, until the cluster is at rest.
     write: Option<Write>,
     /// For how long the docker client has seen the cluster at rest.
     monitored: SimDuration,
@@ -31,34 +34,45 @@ pub(super) struct Waiting {
 
 struct Write {
     at: SimTime,
-    /// The time that polls have reached. If the cluster is at another one, a user has taken charge of time.
+    /// The time that clients have brought about. If the cluster is at another one, a user has taken charge of time.
     reached: SimTime,
-    /// How often each read has been sent.
-    reads: Vec<(String, u32)>,
+    /// How often each request has been sent.
+    requests: Vec<(String, u32)>,
 }
 
 impl Waiting {
     pub(super) fn after_write(now: SimTime) -> Self {
-        Waiting { write: Some(Write { at: now, reached: now, reads: Vec::new() }), ..Waiting::default() }
+        Waiting { write: Some(Write { at: now, reached: now, requests: Vec::new() }), ..Waiting::default() }
     }
 
     /// After a command or fault, the docker client has a reason to go on waiting.
     pub(super) fn look_again(&mut self) {
         self.monitored = SimDuration::ZERO;
     }
-}
 
-impl Write {
-    /// Counts a read. True if it is a poll.
-    fn is_polled_with(&mut self, read: String) -> bool {
-        if let Some((_, count)) = self.reads.iter_mut().find(|(known, _)| *known == read) {
-            *count += 1;
-            return *count >= POLLING_FROM;
+    /// Notes that a span has passed for a client, not because a user asked for it.
+    pub(super) fn pass_over(&mut self, from: SimTime, to: SimTime) {
+        if let Some(write) = self.write.as_mut().filter(|write| write.reached == from) {
+            write.reached = to;
         }
-        if self.reads.len() < READS_MAX {
-            self.reads.push((read, 1));
+    }
+
+    /// The time up to which clients may wait, if they may do so now.
+    fn deadline(&self, now: SimTime) -> Option<SimTime> {
+        self.write.as_ref().filter(|write| write.reached == now).map(|write| write.at + WAIT_MAX)
+    }
+
+    /// Counts a request, and returns how often it has come.
+    fn count(&mut self, request: String) -> u32 {
+        let Some(Write { requests, .. }) = &mut self.write else { return 0 };
+        if let Some((_, count)) = requests.iter_mut().find(|(known, _)| *known == request) {
+            *count = count.saturating_add(1);
+            return *count;
         }
-        false
+        if requests.len() < REQUESTS_MAX {
+            requests.push((request, 1));
+        }
+        1
     }
 }
 
@@ -66,6 +80,8 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     /// The docker client updates its progress display. A step passes, until it has seen the cluster at rest for the monitor
     /// period.
     pub(crate) fn run_for_progress(&mut self) {
+        // Its other reads must not count as polls, because their number depends on real time.
+        self.waiting.write.iter_mut().for_each(|write| write.requests.clear());
         if !is_at_rest(self.cluster()) {
             self.waiting.monitored = SimDuration::ZERO;
         } else if self.waiting.monitored < monitor_period(self.cluster()) {
@@ -73,29 +89,41 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         } else {
             return;
         }
-        self.run_for(STEP);
+        self.run_for_client(STEP);
     }
 
-    /// Another client sends a read, which is given as any text that tells it from others. If it polls after a write, time
-    /// passes until the cluster is at rest.
-    pub(crate) fn run_for_read(&mut self, read: impl FnOnce() -> String) {
+    /// A client sends a request, which is given as any text that tells it from others. Time passes if it polls after a write.
+    pub(crate) fn run_for_poll(&mut self, request: impl FnOnce() -> String) {
         let now = self.cluster().now();
-        let Some(mut write) = self.waiting.write.take().filter(|write| write.reached == now) else { return };
-        if write.is_polled_with(read()) {
-            let end = (now + POLL_MAX).min(write.at + WAIT_MAX);
-            while write.reached < end {
-                if is_at_rest(self.cluster()) {
-                    return;
-                }
-                write.reached += STEP;
-                self.advance_to(write.reached);
-            }
+        if !self.runs_on_demand || self.waiting.deadline(now).is_none_or(|deadline| now >= deadline) {
+            return;
         }
-        self.waiting.write = Some(write);
+        let count = self.waiting.count(request());
+        if count >= POLLING_AT_REST_FROM && is_at_rest(self.cluster()) {
+            self.run_for_client(POLL_AT_REST);
+        } else if count >= POLLING_FROM {
+            self.run_to_rest();
+        }
+    }
+
+    /// A client waits for the cluster to come to rest after a write.
+    pub(crate) fn run_to_rest(&mut self) {
+        let now = self.cluster().now();
+        let Some(deadline) = self.waiting.deadline(now) else { return };
+        let end = deadline.min(now + POLL_MAX);
+        while self.cluster().now() < end && !is_at_rest(self.cluster()) && self.check_engine().is_ok() {
+            self.run_for_client(STEP);
+        }
+    }
+
+    fn run_for_client(&mut self, span: SimDuration) {
+        let from = self.cluster().now();
+        self.run_for(span);
+        self.waiting.pass_over(from, from + span);
     }
 }
 
-/// True if no update is in progress, and no task is starting or stopping.
+/// True if no update is in progress, and no task is starting, stopping or about to be removed.
 fn is_at_rest(cluster: &Cluster) -> bool {
     let Some(store) = cluster.store() else { return true };
     let mut updates = store.services().filter_map(|service| service.update_status.as_ref());
@@ -107,11 +135,12 @@ fn is_changing(task: &Task, cluster: &Cluster) -> bool {
     let state = task.status.state;
     let lacks_node = state == TaskState::Pending && !task.status.err.is_empty();
     let node = task.node.and_then(|node| cluster.objects().node(node));
+    let awaits_removal = state.is_terminal() && task.desired_state == TaskState::Remove;
     if state.is_terminal()
         || lacks_node
         || node.is_some_and(|node| node.removed || node.state == NodeState::Down)
     {
-        return false;
+        return awaits_removal;
     }
     state < TaskState::Running || task.desired_state > TaskState::Running
 }

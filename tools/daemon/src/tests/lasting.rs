@@ -55,7 +55,8 @@ fn the_longest_heartbeat_period_overflows_no_deadline() {
         &mut session,
         &[longest, "run 1m", "crash manager-1 worker-1", "run 2m", "restart manager-1", "run 2m"],
     );
-    assert_eq!(get(&mut session, "/nodes/worker-2")["Status"]["State"], "ready");
+    // The new leader still waits for it.
+    assert_eq!(get(&mut session, "/nodes/worker-1")["Status"]["State"], "unknown");
 }
 
 #[test]

@@ -43,7 +43,7 @@ fn two_reads_leave_time_alone_and_the_third_gets_the_tasks() {
     let mut session = with_new(&web("nginx", 3));
     assert_eq!([(); 3].map(|()| running(&mut session, WANTED)), [0, 0, 3]);
     let converged = session.cluster().now();
-    assert_eq!(polled(&mut session, WANTED), converged);
+    assert_eq!((running(&mut session, WANTED), session.cluster().now()), (3, converged));
 
     control(&mut session, &["docker service update -d --image nginx:2 --update-delay 1m web"]);
     polled(&mut session, "/services/web");
@@ -60,14 +60,47 @@ fn after_a_run_polls_leave_time_alone() {
 }
 
 #[test]
-fn a_task_without_a_node_is_not_waited_for_and_a_crash_loop_for_ten_minutes() {
+fn a_task_without_a_node_is_at_rest_and_polls_get_ten_minutes_in_all() {
     let mut nowhere = web("nginx", 1);
     nowhere["TaskTemplate"]["Placement"] = json!({ "Constraints": ["node.labels.a==b"] });
-    assert!(polled(&mut with_new(&nowhere), WANTED) < SimTime::from_secs(2));
+    let mut session = with_new(&nowhere);
+    assert_eq!([(); 4].map(|()| running(&mut session, WANTED)), [0; 4]);
+    assert!(session.cluster().now() < SimTime::from_secs(2));
+    let end = (0..5).map(|_| polled(&mut session, WANTED)).last().unwrap();
+    assert!((SimTime::from_secs(600)..SimTime::from_secs(606)).contains(&end), "{end}");
+}
 
-    let mut failing = web("nginx", 5);
-    failing["TaskTemplate"]["ContainerSpec"]["Command"] = json!(["false"]);
-    assert!(polled(&mut with_new(&failing), WANTED) < SimTime::from_secs(602));
+#[test]
+fn loops_that_wait_for_other_things_end_too() {
+    let mut session = with_new(&web("nginx", 1));
+    let here = "--constraint node.hostname==manager-1";
+    control(
+        &mut session,
+        &[&format!("docker service create -d --name db {here} --mount src=data,dst=/a db"), "run 1m"],
+    );
+    control(&mut session, &["docker service rm db"]);
+    let statuses = [(); 3].map(|()| ask(&mut session, "DELETE", "/volumes/data", &Value::Null).status);
+    assert_eq!(statuses, [409, 409, 204]);
+
+    control(&mut session, &["docker service create -d --name once --restart-condition none alpine sleep 20"]);
+    assert!((0..12).any(|_| session.control("docker service ps once").unwrap().contains("Complete")));
+
+    control(&mut session, &["docker node promote worker-1"]);
+    assert!(
+        (0..12).any(|_| get(&mut session, "/nodes/worker-1")["ManagerStatus"]["Reachability"] == "reachable")
+    );
+    assert_saved_has_same_hash(&mut session);
+}
+
+#[test]
+fn the_first_look_at_a_removed_stack_shows_no_task() {
+    let mut session = with_new(&web("nginx", 1));
+    let deploy = "docker stack deploy -d -c - x\nservices: { a: { image: alpine, command: 'false' }, b: { image: nginx } }";
+    let tasks = r#"/tasks?filters={"label":{"com.docker.stack.namespace=x":true}}"#;
+    control(&mut session, &[deploy, "run 20s"]);
+    assert_eq!(running(&mut session, tasks), 1);
+    control(&mut session, &["docker stack rm x"]);
+    assert_eq!(get(&mut session, tasks), json!([]));
 }
 
 #[test]
