@@ -2,6 +2,7 @@
 //!
 //! All names are resolved, all units are integers, and everything has been checked. Only the seed is not part of it.
 //! Where a scenario leaves something out, the defaults of this module apply (decisions: default numbers).
+mod annex;
 mod by_image;
 mod data;
 mod existing;
@@ -21,6 +22,7 @@ mod small_programs;
 mod timeline;
 mod traffic;
 
+pub use annex::Annex;
 pub(crate) use by_image::by_image;
 pub use data::{DataBehaviour, DataVersion, Reads, SecondWriter, runs_program};
 pub use existing::{ExistingObjects, ExistingService, ExistingTask};
@@ -36,7 +38,6 @@ pub use networking::SwarmNetworking;
 pub use proxy::{FixedRoute, ProxyKind, ProxySetup, RequestUrl};
 pub(crate) use registry::{PullRefusal, Registries, RegistryAnswer};
 pub use shell::{Exchange, Printed, ScriptSource, SentRequest, ShellSession};
-pub(crate) use small_programs::end_of_check;
 pub use timeline::{ClientCommand, Stimulus, TimelineEntry};
 pub use traffic::{
     ClientBehaviour, ClientNetwork, EntryCheck, Load, OnStop, Origin, ServerBehaviour, SlowStart, Spread,

@@ -51,6 +51,8 @@ pub struct Extensions {
     pub adopted_addresses: BTreeMap<CommandId, std::net::Ipv4Addr>,
     /// What the lab shell did, if the timeline has scripts.
     pub shell: Option<Arc<super::ShellSession>>,
+    /// The settings of a scenario that are not about the swarm.
+    pub annex: super::Annex,
 }
 
 impl Extensions {
@@ -87,6 +89,7 @@ static NONE: Extensions = Extensions {
     commands: BTreeMap::new(),
     adopted_addresses: BTreeMap::new(),
     shell: None,
+    annex: super::Annex::EMPTY,
 };
 
 impl Setup {

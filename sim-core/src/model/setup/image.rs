@@ -140,6 +140,50 @@ impl ImageProfile {
     pub fn outlast_requests(&mut self) {
         self.stop = self.stop.max(self.server.takes.longest() + ImageProfile::default().stop);
     }
+
+    /// The user of a container, if the image lacks it.
+    #[must_use]
+    pub fn missing_user<'a>(&self, container: &'a ContainerSpec) -> Option<&'a str> {
+        let user = container.user.split(':').next().unwrap_or_default();
+        let exists = user == "root"
+            || user.bytes().all(|byte| byte.is_ascii_digit())
+            || self.users.is_empty()
+            || self.users.iter().any(|known| known == user);
+        (!exists).then_some(user)
+    }
+
+    /// The program that a container runs, if the image lacks it.
+    #[must_use]
+    pub fn missing_program<'a>(&self, container: &'a ContainerSpec) -> Option<&'a str> {
+        let program = container.command.first().or(container.args.first())?;
+        (!self.programs.is_empty() && !self.programs.contains(program)).then_some(program)
+    }
+}
+
+impl HealthConfig {
+    /// The health check of a container, without defaults. Settings of the service override those of the image. `None` if
+    /// neither has a command, or if it is `NONE`.
+    #[must_use]
+    pub fn merged(service: Option<&HealthConfig>, image: Option<&HealthConfig>) -> Option<HealthConfig> {
+        let (service, image) = (service.cloned().unwrap_or_default(), image.cloned().unwrap_or_default());
+        let test = if service.test.is_empty() { image.test } else { service.test };
+        let given = |span: Option<SimDuration>| span.filter(|span| !span.is_zero());
+        let either = |one: Option<SimDuration>, other| given(one).or(given(other));
+        test.first().is_some_and(|kind| kind != "NONE").then(|| HealthConfig {
+            test,
+            interval: either(service.interval, image.interval),
+            timeout: either(service.timeout, image.timeout),
+            retries: if service.retries > 0 { service.retries } else { image.retries },
+            start_period: either(service.start_period, image.start_period),
+            start_interval: either(service.start_interval, image.start_interval),
+        })
+    }
+
+    /// True if its command fails whatever the program of the container does, such as `exit 1`.
+    #[must_use]
+    pub fn always_fails(&self) -> bool {
+        small_programs::end_of_check(&self.test).is_some_and(|exit| exit.code != 0)
+    }
 }
 
 impl Images {

@@ -17,7 +17,7 @@ pub(super) fn end(command: &[&str]) -> Option<Exit> {
 }
 
 /// The end of a health check, which is written as in an image: its kind, and then the command.
-pub(crate) fn end_of_check(test: &[String]) -> Option<Exit> {
+pub(super) fn end_of_check(test: &[String]) -> Option<Exit> {
     let words: Vec<&str> = test.iter().map(String::as_str).collect();
     match words[..] {
         ["CMD-SHELL", script] => end_of_script(script),

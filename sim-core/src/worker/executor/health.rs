@@ -8,7 +8,7 @@ mod series;
 
 pub(crate) use self::series::{CheckResult, CheckSeries};
 use crate::kernel::SimDuration;
-use crate::model::setup::{HealthBehaviour, ImageProfile, end_of_check};
+use crate::model::setup::{HealthBehaviour, ImageProfile};
 use crate::model::spec::{ContainerSpec, HealthConfig};
 
 const INTERVAL_DEFAULT: SimDuration = SimDuration::from_secs(30);
@@ -41,25 +41,16 @@ pub(crate) fn has_health_check(container: &ContainerSpec, image: &ImageProfile) 
 }
 
 impl HealthCheck {
-    /// The health check of a container. Settings of the service override those of the image; `NONE` disables the
-    /// check.
+    /// The health check of a container, if it has one.
     pub(super) fn of(service: Option<&HealthConfig>, image: Option<&HealthConfig>) -> Option<Self> {
-        let (service, image) = (service.cloned().unwrap_or_default(), image.cloned().unwrap_or_default());
-        let test = if service.test.is_empty() { &image.test } else { &service.test };
-        if test.first().is_none_or(|kind| kind == "NONE") {
-            return None;
-        }
-        let given = |span: Option<SimDuration>| span.filter(|span| !span.is_zero());
-        let either = |one: Option<SimDuration>, other| given(one).or(given(other));
-        let retries = [service.retries, image.retries].into_iter().find(|retries| *retries > 0);
+        let check = HealthConfig::merged(service, image)?;
         Some(HealthCheck {
-            interval: either(service.interval, image.interval).unwrap_or(INTERVAL_DEFAULT),
-            timeout: either(service.timeout, image.timeout).unwrap_or(TIMEOUT_DEFAULT),
-            start_interval: either(service.start_interval, image.start_interval)
-                .unwrap_or(START_INTERVAL_DEFAULT),
-            start_period: either(service.start_period, image.start_period).unwrap_or_default(),
-            retries: retries.unwrap_or(RETRIES_DEFAULT),
-            always_fails: end_of_check(test).is_some_and(|exit| exit.code != 0),
+            interval: check.interval.unwrap_or(INTERVAL_DEFAULT),
+            timeout: check.timeout.unwrap_or(TIMEOUT_DEFAULT),
+            start_interval: check.start_interval.unwrap_or(START_INTERVAL_DEFAULT),
+            start_period: check.start_period.unwrap_or_default(),
+            retries: if check.retries > 0 { check.retries } else { RETRIES_DEFAULT },
+            always_fails: check.always_fails(),
         })
     }
 

@@ -52,22 +52,13 @@ impl ExecutorHost {
     /// low. Images that list neither programs nor users have everything.
     pub(super) fn program_error(&self, task: &Task) -> Option<String> {
         let (container, profile) = (&task.spec.container, self.profile(task));
-        let user = container.user.split(':').next().unwrap_or_default();
-        let has_user = user.is_empty()
-            || user == "root"
-            || user.bytes().all(|byte| byte.is_ascii_digit())
-            || profile.users.is_empty()
-            || profile.users.iter().any(|known| known == user);
-        if !has_user {
+        if let Some(user) = profile.missing_user(container) {
             return Some(format!("unable to find user {user}: no matching entries in passwd file"));
         }
         if let Some(error) = self.quota_error(task) {
             return Some(error);
         }
-        let program = container.command.first().or(container.args.first())?;
-        if profile.programs.is_empty() || profile.programs.contains(program) {
-            return None;
-        }
+        let program = profile.missing_program(container)?;
         let reason = match program.contains('/') {
             true => format!("stat {program}: no such file or directory"),
             false => "executable file not found in $PATH".to_owned(),
