@@ -29,7 +29,7 @@ const LOOPS: &[&str] =
 const CRATES: &[&[(&str, &str)]] = &[
     &[("sim-derive", "sim-core/derive"), ("allocator", "src/allocator"), ("docker-api", "docker/api")],
     &[("sim-core", "sim-core"), ("stacks", "docker/stacks")],
-    &[("reports", "reports"), ("docker-commands", "docker/commands")],
+    &[("reports", "reports"), ("docker-commands", "docker/commands"), ("kubernetes", "kubernetes")],
     &[("scenarios", "scenarios")],
     &[
         ("plans", "tools/plans"),

@@ -1,0 +1,144 @@
+//! What is going to happen: timers, and the work queues of all who watch the store.
+use std::collections::BTreeMap;
+
+use sim_core::kernel::trace::FactId;
+use sim_core::kernel::{EventQueue, SimDuration, SimTime, Stream, TimerId};
+
+use crate::kubelet::Timer;
+use crate::store::{NodeId, PodId, SetId, WorkloadId};
+
+/// Something to look at. As in a work queue of Kubernetes, it is queued once, for the earliest time that was asked for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Work {
+    Controller(Duty),
+    Scheduler,
+    /// The kubelet looks at a pod.
+    Pod(PodId),
+    /// A kubelet tries to reach the API.
+    Connect(NodeId),
+    KubeProxy(NodeId),
+    /// `kubectl drain` goes on.
+    Drain(NodeId),
+    Election,
+}
+
+/// Work of the leading controller manager.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Duty {
+    Workload(WorkloadId),
+    ReplicaSet(SetId),
+    Endpoint(PodId),
+    MonitorNodes,
+    SetBrakes,
+    TaintNodes,
+    /// The toleration of a pod for this taint ends.
+    Evict(PodId, FactId),
+    /// The pods of a deleted node are removed.
+    Orphans(NodeId),
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Event {
+    Step(usize),
+    Work(Work),
+    /// A timer of a pod, and the number of the attempt to run its container that has set it.
+    Container(PodId, u32, Timer),
+}
+
+/// Events with their causes.
+#[derive(Debug)]
+pub(crate) struct Agenda {
+    queue: EventQueue<(FactId, Event)>,
+    queued: BTreeMap<Work, (SimTime, TimerId)>,
+    reactions: Stream,
+    slowest_reaction: SimDuration,
+}
+
+impl Agenda {
+    pub(crate) fn new(seed: u64, slowest_reaction: SimDuration) -> Self {
+        let reactions = Stream::named(seed, "kubernetes/reactions");
+        Agenda { queue: EventQueue::new(), queued: BTreeMap::new(), reactions, slowest_reaction }
+    }
+
+    /// The time that one reaction takes.
+    pub(crate) fn reaction(&mut self) -> SimDuration {
+        let fastest = SimDuration::from_nanos(self.slowest_reaction.as_nanos() / 4);
+        self.reactions.span(fastest, self.slowest_reaction)
+    }
+
+    pub(crate) fn push(&mut self, at: SimTime, cause: FactId, event: Event) {
+        self.queue.push(at, (cause, event));
+    }
+
+    /// Queues work for a time, unless it is due by then.
+    pub(crate) fn at(&mut self, at: SimTime, cause: FactId, work: Work) {
+        if let Some((due, timer)) = self.queued.get(&work) {
+            if *due <= at {
+                return;
+            }
+            self.queue.cancel(*timer);
+        }
+        self.queued.insert(work, (at, self.queue.push(at, (cause, Event::Work(work)))));
+    }
+
+    /// Queues work as a reaction to something at this time, unless such a reaction is under way.
+    pub(crate) fn after(&mut self, time: SimTime, cause: FactId, work: Work) {
+        if self.queued.get(&work).is_none_or(|(due, _)| *due > time + self.slowest_reaction) {
+            let at = time + self.reaction();
+            self.at(at, cause, work);
+        }
+    }
+
+    /// The next event, if it is due by this time.
+    pub(crate) fn next(&mut self, until: SimTime) -> Option<(SimTime, FactId, Event)> {
+        self.queue.peek_time().filter(|time| *time <= until)?;
+        let (time, (cause, event)) = self.queue.pop()?;
+        if let Event::Work(work) = event {
+            self.queued.remove(&work);
+        }
+        Some((time, cause, event))
+    }
+}
+
+/// Something that happens again and again.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Rhythm {
+    phase: u64,
+    period: u64,
+}
+
+impl Rhythm {
+    /// With this period, and once at this time.
+    pub(crate) fn new(beat: SimTime, period: SimDuration) -> Self {
+        let period = period.as_nanos().max(1);
+        Rhythm { phase: beat.as_nanos() % period, period }
+    }
+
+    pub(crate) fn random(period: SimDuration, rng: &mut Stream) -> Self {
+        Rhythm::new(SimTime::ZERO + rng.span(SimDuration::ZERO, period), period)
+    }
+
+    /// The first beat at or after a time.
+    pub(crate) fn next(self, time: SimTime) -> SimTime {
+        let wait = (self.phase + self.period - time.as_nanos() % self.period) % self.period;
+        time + SimDuration::from_nanos(wait)
+    }
+
+    /// The first beat after a time.
+    pub(crate) fn after(self, time: SimTime) -> SimTime {
+        self.next(time + SimDuration::from_nanos(1))
+    }
+
+    /// The last beat at or before a time, or the start of the run.
+    pub(crate) fn last(self, time: SimTime) -> SimTime {
+        self.after(time) - SimDuration::from_nanos(self.period)
+    }
+}
+
+/// A back-off after this many failures in a row: 10 s, doubling up to a limit.
+pub(crate) fn back_off(failures: u32, limit: SimDuration) -> SimDuration {
+    match failures {
+        0 => SimDuration::ZERO,
+        _ => SimDuration::from_secs(10 << (failures - 1).min(16)).min(limit),
+    }
+}

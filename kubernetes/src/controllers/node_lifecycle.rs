@@ -1,0 +1,167 @@
+//! The node lifecycle controller: it notices lost nodes and taints them, unless too many are lost.
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
+
+use sim_core::kernel::trace::FactId;
+use sim_core::kernel::{SimDuration, SimTime, Stream};
+
+use crate::agenda::{Agenda, Duty, Rhythm, Work};
+use crate::fact::{Brake, Fact};
+use crate::hosts::Hosts;
+use crate::setup::ZONE;
+use crate::store::{Node, NodeId, Store};
+
+const MONITOR_PERIOD: SimDuration = SimDuration::from_secs(5);
+/// A node is lost when its lease has not changed for this long.
+const GRACE_PERIOD: SimDuration = SimDuration::from_secs(50);
+/// The time between two taints in a zone.
+const TAINT_PERIOD: SimDuration = SimDuration::from_secs(10);
+const SLOW_TAINT_PERIOD: SimDuration = SimDuration::from_secs(100);
+/// A zone with more nodes is only slowed down by the brake.
+const SMALL_ZONE_MAX: usize = 50;
+
+#[derive(Debug)]
+pub(super) struct NodeLifecycle {
+    looks: Rhythm,
+    /// When this controller began. It knows of no earlier renewal.
+    since: SimTime,
+    /// The nodes about which a look could find something.
+    watched: BTreeSet<NodeId>,
+    /// The nodes that it knows to be lost, each with the fact that says so.
+    lost: BTreeMap<NodeId, FactId>,
+    zones: BTreeMap<Arc<str>, Zone>,
+}
+
+#[derive(Debug, Default)]
+struct Zone {
+    brake: Brake,
+    /// The lost nodes that wait for their taint.
+    waiting: VecDeque<NodeId>,
+    next_turn: SimTime,
+}
+
+impl Zone {
+    fn period(&self) -> Option<SimDuration> {
+        match self.brake {
+            Brake::Released => Some(TAINT_PERIOD),
+            Brake::Slowed => Some(SLOW_TAINT_PERIOD),
+            Brake::MostLost | Brake::AllLost => None,
+        }
+    }
+}
+
+fn zone_of(node: &Node) -> &str {
+    node.spec.labels.get(ZONE).map_or("", String::as_str)
+}
+
+impl NodeLifecycle {
+    /// A controller that has run for long at time zero, or one that starts now.
+    pub(super) fn new(since: SimTime, rng: &mut Stream) -> Self {
+        let random = Rhythm::random(MONITOR_PERIOD, rng);
+        let looks = if since == SimTime::ZERO { random } else { Rhythm::new(since, MONITOR_PERIOD) };
+        NodeLifecycle {
+            looks,
+            since,
+            watched: BTreeSet::new(),
+            lost: BTreeMap::new(),
+            zones: BTreeMap::new(),
+        }
+    }
+
+    pub(super) fn watch(&mut self, store: &Store, agenda: &mut Agenda, node: NodeId) {
+        self.watched.insert(node);
+        agenda.at(self.looks.next(store.now), store.cause, Work::Controller(Duty::MonitorNodes));
+    }
+
+    /// One look at the leases.
+    pub(super) fn monitor(&mut self, store: &mut Store, agenda: &mut Agenda, hosts: &Hosts) {
+        let mut change = None;
+        for node in std::mem::take(&mut self.watched) {
+            let silence = hosts[node].silence.filter(|_| store[node].exists);
+            if let Some((renewal, cause)) = silence.filter(|_| store[node].is_ready) {
+                if store.now >= self.looks.next(renewal.max(self.since)) + GRACE_PERIOD {
+                    change = Some(store.because(cause, |store| self.lose(store, node)));
+                } else {
+                    self.watched.insert(node);
+                }
+            }
+            if store[node].is_ready || !store[node].exists {
+                if self.lost.remove(&node).is_some() {
+                    self.zones.values_mut().for_each(|zone| zone.waiting.retain(|other| *other != node));
+                    store.set_no_execute(node, false);
+                    change = change.or(Some(store.cause));
+                }
+            } else if !self.lost.contains_key(&node) {
+                change = Some(self.lose(store, node));
+            }
+        }
+        // These two race, which decides how many nodes are tainted before a brake acts.
+        if let Some(cause) = change {
+            agenda.after(store.now, cause, Work::Controller(Duty::TaintNodes));
+            agenda.after(store.now, cause, Work::Controller(Duty::SetBrakes));
+        }
+        if !self.watched.is_empty() {
+            agenda.at(self.looks.after(store.now), store.cause, Work::Controller(Duty::MonitorNodes));
+        }
+    }
+
+    fn lose(&mut self, store: &mut Store, node: NodeId) -> FactId {
+        let lost = store.set_node_ready(node, false);
+        for pod in store[node].pods.clone() {
+            store.because(lost, |store| store.set_pod_ready(pod, false));
+        }
+        if self.lost.insert(node, lost).is_none() {
+            self.zones.entry(zone_of(&store[node]).into()).or_default().waiting.push_back(node);
+        }
+        lost
+    }
+
+    pub(super) fn set_brakes(&mut self, store: &mut Store, agenda: &mut Agenda) {
+        let mut counts: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
+        for (id, node) in store.nodes().filter(|(_, node)| node.exists) {
+            let (all, lost) = counts.entry(zone_of(node)).or_default();
+            *all += 1;
+            *lost += usize::from(self.lost.contains_key(&id));
+        }
+        let are_all_lost = counts.values().all(|(all, lost)| all == lost);
+        let brake = |(all, lost): (usize, usize)| match lost >= 3 && lost < all && 100 * lost >= 55 * all {
+            _ if are_all_lost => Brake::AllLost,
+            true if all <= SMALL_ZONE_MAX => Brake::MostLost,
+            true => Brake::Slowed,
+            false => Brake::Released,
+        };
+        let brakes: Vec<(Arc<str>, Brake)> =
+            counts.into_iter().map(|(name, counts)| (name.into(), brake(counts))).collect();
+        for (name, brake) in brakes {
+            let zone = self.zones.entry(Arc::clone(&name)).or_default();
+            if std::mem::replace(&mut zone.brake, brake) == brake {
+                continue;
+            }
+            let fact = store.record(Fact::Brake(Arc::clone(&name), brake));
+            if let Some(period) = zone.period() {
+                zone.next_turn = store.now + period;
+                agenda.at(zone.next_turn, fact, Work::Controller(Duty::TaintNodes));
+            }
+            for node in self.lost.keys().copied().filter(|_| brake == Brake::AllLost) {
+                if store[node].no_execute.is_some() && zone_of(&store[node]) == &*name {
+                    store.because(fact, |store| store.set_no_execute(node, false));
+                    zone.waiting.push_back(node);
+                }
+            }
+        }
+    }
+
+    /// Taints the nodes whose turn it is. Returns the next turn.
+    pub(super) fn taint(&mut self, store: &mut Store) -> Option<SimTime> {
+        let turn = |zone: &mut Zone| {
+            let period = zone.period()?;
+            if zone.next_turn <= store.now {
+                let node = zone.waiting.pop_front()?;
+                zone.next_turn = store.now + period;
+                store.because(self.lost[&node], |store| store.set_no_execute(node, true));
+            }
+            (!zone.waiting.is_empty()).then_some(zone.next_turn)
+        };
+        self.zones.values_mut().filter_map(turn).min()
+    }
+}

@@ -1,0 +1,109 @@
+//! The scheduler: it binds pods one at a time, in order of arrival, to the node with the highest score.
+pub(crate) mod filters;
+mod scores;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use sim_core::kernel::Stream;
+
+use self::filters::Filters;
+use self::scores::Scores;
+use crate::fact::{Fact, PodEvent};
+use crate::store::{NodeId, PodId, SetId, Store};
+
+#[derive(Debug)]
+pub(crate) struct Scheduler {
+    /// The pods that have not been tried.
+    queue: Vec<PodId>,
+    /// The pods that fit nowhere.
+    unschedulable: Vec<PodId>,
+    /// True if something has changed that could help them.
+    has_hope: bool,
+    rng: Stream,
+}
+
+/// The filters and scores of the pods of one set. They hold as long as nothing changes but bindings of these pods.
+struct Cycle {
+    set: SetId,
+    filters: Filters,
+    scores: Scores,
+}
+
+impl Cycle {
+    fn new(store: &Store, set: SetId) -> Self {
+        Cycle { set, filters: Filters::new(store, set), scores: Scores::new(store, set) }
+    }
+
+    fn best(&self, store: &Store, pod: PodId) -> Result<Vec<NodeId>, Arc<str>> {
+        let fitting = self.filters.fitting(store, store[pod].meant_for)?;
+        Ok(if fitting.len() == 1 { fitting } else { self.scores.highest(store, fitting) })
+    }
+}
+
+/// The nodes with the highest total for a pod that has none yet.
+///
+/// # Errors
+/// The first sentence of the scheduler's message, if the pod fits nowhere.
+pub fn best_nodes(store: &Store, pod: PodId) -> Result<Vec<NodeId>, Arc<str>> {
+    Cycle::new(store, store[pod].set).best(store, pod)
+}
+
+impl Scheduler {
+    pub(crate) fn new(seed: u64) -> Self {
+        let rng = Stream::named(seed, "kubernetes/scheduler");
+        Scheduler { queue: Vec::new(), unschedulable: Vec::new(), has_hope: false, rng }
+    }
+
+    pub(crate) fn add(&mut self, pod: PodId) {
+        self.queue.push(pod);
+    }
+
+    /// Has the pods that fit nowhere tried again. False if there are none.
+    pub(crate) fn retry(&mut self) -> bool {
+        self.has_hope = !self.unschedulable.is_empty();
+        self.has_hope
+    }
+
+    pub(crate) fn run(&mut self, store: &mut Store) {
+        let mut pods = if std::mem::take(&mut self.has_hope) {
+            std::mem::take(&mut self.unschedulable)
+        } else {
+            Vec::new()
+        };
+        pods.append(&mut self.queue);
+        let mut cycle: Option<Cycle> = None;
+        // Bindings make no room, so what fails for one pod fails for the next of its kind.
+        let mut failures: BTreeMap<(SetId, Option<NodeId>), Arc<str>> = BTreeMap::new();
+        for pod in pods {
+            if !store[pod].is_active() {
+                continue;
+            }
+            let (set, kind) = (store[pod].set, (store[pod].set, store[pod].meant_for));
+            let best = failures.get(&kind).cloned().map_or_else(
+                || {
+                    cycle.take_if(|cycle| cycle.set != set);
+                    cycle.get_or_insert_with(|| Cycle::new(store, set)).best(store, pod)
+                },
+                Err,
+            );
+            // A pod that has waited is bound because of what made room for it.
+            let cause = if store[pod].unschedulable.is_some() { store.cause } else { store[pod].creation };
+            match best {
+                Ok(nodes) => {
+                    let node = nodes[self.rng.below(nodes.len() as u64) as usize];
+                    store.because(cause, |store| store.bind(pod, node));
+                    cycle.iter_mut().for_each(|cycle| cycle.scores.add(node));
+                }
+                Err(message) => {
+                    if store[pod].unschedulable.replace(Arc::clone(&message)).as_ref() != Some(&message) {
+                        let fact = Fact::Pod(pod, PodEvent::Unschedulable(Arc::clone(&message)));
+                        store.because(store[pod].creation, |store| store.record(fact));
+                    }
+                    failures.insert(kind, message);
+                    self.unschedulable.push(pod);
+                }
+            }
+        }
+    }
+}

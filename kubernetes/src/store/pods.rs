@@ -1,0 +1,138 @@
+//! The writes in the life of a pod.
+use sim_core::kernel::SimTime;
+
+use super::{NodeId, Phase, Pod, PodId, Requested, SetId, Store, stamp};
+use crate::fact::{Deletion, Fact, PodEvent};
+use crate::setup::Kind;
+
+impl Store {
+    /// Creates a pod. That of a DaemonSet is meant for a node.
+    ///
+    /// # Panics
+    /// If there is no such set.
+    pub fn create_pod(&mut self, set: SetId, meant_for: Option<NodeId>) -> PodId {
+        let id = PodId(self.pods.len());
+        let name = &self.workloads[self.sets[set.0].workload.0].spec.name;
+        let (_, count) = self.names.get_mut(name).expect("every workload has its name");
+        *count += 1;
+        let (number, uid) = (*count, self.uids.next_u64());
+        let creation = self.record(Fact::Pod(id, PodEvent::Created));
+        self.pods.push(Pod {
+            set,
+            number,
+            created: self.now,
+            node: None,
+            meant_for,
+            phase: Phase::Pending,
+            ready_since: None,
+            restarts: 0,
+            deleted: None,
+            is_gone: false,
+            unschedulable: None,
+            endpoint: None,
+            uid,
+            creation,
+        });
+        self[set].pods.insert(id);
+        id
+    }
+
+    /// Binds a pod to a node.
+    pub fn bind(&mut self, id: PodId, node: NodeId) {
+        (self[id].node, self[id].unschedulable) = (Some(node), None);
+        self[node].requested = self[node].requested.combine(Requested::of(self.template(id)), |a, b| a + b);
+        self[node].pods.insert(id);
+        self.record(Fact::Pod(id, PodEvent::Bound(node)));
+    }
+
+    /// Notes that the container of a pod has been started this often.
+    pub fn set_starts(&mut self, id: PodId, starts: u32) {
+        if starts > 0 && self[id].phase == Phase::Pending {
+            self[id].phase = Phase::Running;
+            self.record(Fact::Pod(id, PodEvent::Running));
+        }
+        if starts > self[id].restarts + 1 {
+            self[id].restarts = starts - 1;
+            self.record(Fact::Pod(id, PodEvent::Restarted(starts - 1)));
+        }
+    }
+
+    /// Sets the condition `Ready` of a pod.
+    pub fn set_pod_ready(&mut self, id: PodId, is_ready: bool) {
+        if self[id].ready_since.is_some() != is_ready {
+            self[id].ready_since = is_ready.then_some(stamp(self.now));
+            self.record(Fact::Pod(id, PodEvent::Ready(is_ready)));
+        }
+    }
+
+    /// When a pod is available, if it stays as it is.
+    pub(crate) fn available_from(&self, id: PodId) -> Option<SimTime> {
+        let since = self[id].ready_since.filter(|_| self[id].is_active())?;
+        Some(since + self[self.owner(id)].spec.min_ready)
+    }
+
+    pub(crate) fn is_available(&self, id: PodId) -> bool {
+        self.available_from(id).is_some_and(|time| time <= self.now)
+    }
+
+    /// Ends a pod for good. It frees its node, but still exists.
+    pub fn finish_pod(&mut self, id: PodId, has_succeeded: bool) {
+        if self[id].has_ended() {
+            return;
+        }
+        if self[id].is_active() {
+            self.count_for_job(id, has_succeeded);
+        }
+        self.release(id);
+        self[id].phase = if has_succeeded { Phase::Succeeded } else { Phase::Failed };
+        self.record(Fact::Pod(id, PodEvent::Finished(has_succeeded)));
+        self.set_pod_ready(id, false);
+    }
+
+    /// Makes a pod terminate. One without a node is gone at once.
+    pub fn delete_pod(&mut self, id: PodId, why: Deletion) {
+        if !self[id].is_active() {
+            return;
+        }
+        let fact = self.record(Fact::Pod(id, PodEvent::Deleting(why)));
+        self[id].deleted = Some(fact);
+        if why != Deletion::Unwanted {
+            self.count_for_job(id, false);
+            let set = self[id].set;
+            self[set].losses.push_back(fact);
+        }
+        if self[id].node.is_none() {
+            self.because(fact, |store| store.remove_pod(id));
+        }
+    }
+
+    /// Removes a pod.
+    pub fn remove_pod(&mut self, id: PodId) {
+        if !self[id].is_gone {
+            self.release(id);
+            (self[id].is_gone, self[id].ready_since) = (true, None);
+            self.record(Fact::Pod(id, PodEvent::Gone));
+        }
+    }
+
+    fn release(&mut self, id: PodId) {
+        let Pod { set, node, .. } = self[id];
+        self[set].pods.remove(&id);
+        if let Some(node) = node
+            && self[node].pods.remove(&id)
+        {
+            let requested = Requested::of(self.template(id));
+            self[node].requested = self[node].requested.combine(requested, |a, b| a - b);
+        }
+    }
+
+    fn count_for_job(&mut self, id: PodId, has_succeeded: bool) {
+        let (owner, now) = (self.owner(id), stamp(self.now));
+        if let Kind::Job(_) = self[owner].spec.kind {
+            let job = &mut self[owner].job;
+            job.succeeded += u64::from(has_succeeded);
+            job.failed += u64::from(!has_succeeded);
+            job.recent_failures = (if has_succeeded { 0 } else { job.recent_failures.0 + 1 }, now);
+        }
+    }
+}

@@ -1,0 +1,115 @@
+//! Who watches what: the work that each change of the store causes.
+use sim_core::kernel::SimTime;
+use sim_core::kernel::trace::FactId;
+
+use crate::agenda::{Duty, Work};
+use crate::cluster::Cluster;
+use crate::controllers::{BATCH_PERIOD, ORPHAN_DELAY, taint_eviction};
+use crate::fact::{Fact, FactRecord, NodeEvent, PodEvent, SetEvent, WorkloadEvent};
+use crate::setup::Kind;
+use crate::store::{NodeId, PodId};
+
+impl Cluster<'_> {
+    /// Tells a fact to all who watch for it.
+    pub(crate) fn announce(&mut self, record: &FactRecord) {
+        let (now, cause) = (record.time, record.id);
+        match record.fact {
+            Fact::Node(node, event) => self.node_changed(cause, node, event),
+            Fact::Workload(id, WorkloadEvent::Applied | WorkloadEvent::Deleted) => {
+                self.duty(now, cause, Duty::Workload(id));
+                self.proxies.notify(&self.store, &mut self.agenda, cause, &self.store[id].spec.name);
+            }
+            Fact::Set(set, event) => {
+                if let SetEvent::Size(_) = event {
+                    self.duty(now, cause, Duty::ReplicaSet(set));
+                }
+                self.duty(now, cause, Duty::Workload(self.store[set].workload));
+            }
+            Fact::Pod(pod, ref event) => self.pod_changed(cause, pod, event),
+            Fact::Start
+            | Fact::Step(_)
+            | Fact::Refused(_)
+            | Fact::Majority(_)
+            | Fact::LeaderLost
+            | Fact::Elected(_)
+            | Fact::Brake(..)
+            | Fact::Workload(..)
+            | Fact::Container(..) => {}
+        }
+    }
+
+    fn duty(&mut self, time: SimTime, cause: FactId, duty: Duty) {
+        self.agenda.after(time, cause, Work::Controller(duty));
+    }
+
+    fn retry_unschedulable(&mut self, cause: FactId) {
+        if self.scheduler.retry() {
+            self.agenda.after(self.store.now, cause, Work::Scheduler);
+        }
+    }
+
+    fn node_changed(&mut self, cause: FactId, node: NodeId, event: NodeEvent) {
+        let now = self.store.now;
+        match event {
+            NodeEvent::Tainted(true) => {
+                return taint_eviction::set_timers(&self.store, &mut self.agenda, node, cause);
+            }
+            NodeEvent::Tainted(false) | NodeEvent::Drained => return,
+            NodeEvent::Deleted => {
+                self.duty(now + ORPHAN_DELAY, cause, Duty::Orphans(node));
+                self.duty(now, cause, Duty::SetBrakes);
+            }
+            NodeEvent::Joined | NodeEvent::Changed => self.duty(now, cause, Duty::SetBrakes),
+            NodeEvent::Cordoned(_) | NodeEvent::Ready(_) => {}
+        }
+        self.store.because(cause, |store| self.controllers.watch_node(store, &mut self.agenda, node));
+        self.retry_unschedulable(cause);
+        for (id, workload) in self.store.workloads() {
+            if workload.spec.kind == Kind::DaemonSet && !workload.is_deleted {
+                self.agenda.after(now, cause, Work::Controller(Duty::Workload(id)));
+            }
+        }
+    }
+
+    fn pod_changed(&mut self, cause: FactId, pod: PodId, event: &PodEvent) {
+        let (now, owner) = (self.store.now, self.store.owner(pod));
+        match event {
+            PodEvent::Created => {
+                self.scheduler.add(pod);
+                return self.agenda.after(now, cause, Work::Scheduler);
+            }
+            PodEvent::Bound(_) => return self.agenda.after(now, cause, Work::Pod(pod)),
+            PodEvent::Endpoint(_) => {
+                return self.proxies.notify(
+                    &self.store,
+                    &mut self.agenda,
+                    cause,
+                    &self.store[owner].spec.name,
+                );
+            }
+            PodEvent::Unschedulable(_) | PodEvent::EvictionRefused => return,
+            // The kubelet and the EndpointSlice controller race from here.
+            PodEvent::Deleting(_) => self.agenda.after(now, cause, Work::Pod(pod)),
+            PodEvent::Finished(_) | PodEvent::Gone => {
+                self.retry_unschedulable(cause);
+                if let Some(node) = self.store[pod].node.filter(|node| self.kubectl.is_draining(*node)) {
+                    self.agenda.after(now, cause, Work::Drain(node));
+                }
+            }
+            PodEvent::Running | PodEvent::Ready(_) | PodEvent::Restarted(_) => {}
+        }
+        let spec = &self.store[owner].spec;
+        let (kind, waits_for_ends, has_service) = (spec.kind, spec.recreates, spec.has_service);
+        if has_service {
+            self.duty(now, cause, Duty::Endpoint(pod));
+        }
+        match kind {
+            Kind::Deployment(_) if waits_for_ends && *event == PodEvent::Gone => {
+                self.duty(now, cause, Duty::Workload(owner))
+            }
+            Kind::Deployment(_) => self.duty(now, cause, Duty::ReplicaSet(self.store[pod].set)),
+            Kind::DaemonSet => self.duty(now, cause, Duty::Workload(owner)),
+            Kind::Job(_) => self.duty(now + BATCH_PERIOD, cause, Duty::Workload(owner)),
+        }
+    }
+}
