@@ -66,19 +66,27 @@ impl Agenda {
         self.reactions.span(fastest, self.slowest_reaction)
     }
 
+    /// True if a reaction misses its turn in something with this period. The slower reactions are, the more often.
+    pub(crate) fn misses_turn(&mut self, period: SimDuration) -> bool {
+        self.reactions.span(SimDuration::ZERO, period) < self.reaction()
+    }
+
     pub(crate) fn push(&mut self, at: SimTime, cause: FactId, event: Event) {
         self.queue.push(at, (cause, event));
     }
 
     /// Queues work for a time, unless it is due by then.
     pub(crate) fn at(&mut self, at: SimTime, cause: FactId, work: Work) {
-        if let Some((due, timer)) = self.queued.get(&work) {
-            if *due <= at {
-                return;
-            }
-            self.queue.cancel(*timer);
+        if self.queued.get(&work).is_none_or(|(due, _)| *due > at) {
+            self.cancel(work);
+            self.queued.insert(work, (at, self.queue.push(at, (cause, Event::Work(work)))));
         }
-        self.queued.insert(work, (at, self.queue.push(at, (cause, Event::Work(work)))));
+    }
+
+    pub(crate) fn cancel(&mut self, work: Work) {
+        if let Some((_, timer)) = self.queued.remove(&work) {
+            self.queue.cancel(timer);
+        }
     }
 
     /// Queues work as a reaction to something at this time, unless such a reaction is under way.
@@ -116,6 +124,10 @@ impl Rhythm {
 
     pub(crate) fn random(period: SimDuration, rng: &mut Stream) -> Self {
         Rhythm::new(SimTime::ZERO + rng.span(SimDuration::ZERO, period), period)
+    }
+
+    pub(crate) fn at_or_random(beat: Option<SimTime>, period: SimDuration, rng: &mut Stream) -> Self {
+        beat.map_or_else(|| Rhythm::random(period, rng), |beat| Rhythm::new(beat, period))
     }
 
     /// The first beat at or after a time.

@@ -95,7 +95,7 @@ impl<'a> Cluster<'a> {
             setup,
             store,
             agenda,
-            election: LeaderElection::new(&hosts, seed),
+            election: LeaderElection::new(&hosts, setup.leader_renews_at, seed),
             hosts,
             controllers: ControllerManager::new(seed),
             scheduler: Scheduler::new(seed),
@@ -137,7 +137,7 @@ impl<'a> Cluster<'a> {
             Work::Scheduler if election.scheduler_acts() => self.scheduler.run(store),
             Work::Scheduler => {}
             Work::Election => {
-                if election.elect(store, agenda, hosts) {
+                if election.elect(store, hosts) {
                     controllers.take_over(store, agenda);
                     agenda.after(store.now, store.cause, Work::Scheduler);
                 }
@@ -181,20 +181,23 @@ impl<'a> Cluster<'a> {
             Action::StopKubelet(node) => self.hosts[*node].has_kubelet = false,
             Action::Start(node) => self.start(*node),
             Action::Freeze(node) | Action::Thaw(node) => {
-                self.hosts[*node].is_frozen = matches!(action, Action::Freeze(_));
+                self.hosts[*node].is_frozen =
+                    matches!(action, Action::Freeze(_)) && self.hosts[*node].has_power;
                 self.with_kubelets(|kubelets, context| kubelets.freeze(context, *node));
             }
             Action::Cut(from, to) => self.hosts.set_link(*from, *to, true),
             Action::Heal(from, to) => self.hosts.set_link(*from, *to, false),
         }
         self.hosts.find_majority(&self.store);
+        let step = self.store.cause;
         if self.hosts.api_works() != worked {
-            self.store.record(Fact::Majority(!worked));
+            self.store.cause = self.store.record(Fact::Majority(!worked));
         }
         if self.election.reconsider(&mut self.store, &mut self.agenda, &self.hosts) {
             self.controllers.resume(&self.store, &mut self.agenda);
             self.agenda.after(self.store.now, self.store.cause, Work::Scheduler);
         }
+        self.store.cause = step;
         self.check_connections();
         Ok(())
     }

@@ -65,10 +65,7 @@ impl Hosts {
             is_frozen: false,
             has_kubelet: true,
             silence: None,
-            renewals: match spec.renews_at {
-                Some(time) => Rhythm::new(time, LEASE_PERIOD),
-                None => Rhythm::random(LEASE_PERIOD, &mut rng),
-            },
+            renewals: Rhythm::at_or_random(spec.renews_at, LEASE_PERIOD, &mut rng),
             site: spec.site,
         });
         let is_external = setup.has_external_control_plane;

@@ -1,5 +1,5 @@
 //! kube-proxy in iptables mode: each node's own copy of the endpoints, which lags behind the API.
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use sim_core::kernel::trace::FactId;
@@ -33,6 +33,8 @@ pub(crate) struct KubeProxies {
     latest: Option<Rules>,
     /// The rules of each node, and the earliest time of its next sync.
     nodes: Vec<(Option<Rules>, SimTime)>,
+    /// The proxies that have not been told of a change since their last sync.
+    idle: BTreeSet<NodeId>,
 }
 
 impl KubeProxies {
@@ -40,7 +42,8 @@ impl KubeProxies {
         let mut services: BTreeMap<String, usize> =
             setup.traffic.iter().map(|traffic| (traffic.service.clone(), 0)).collect();
         services.values_mut().enumerate().for_each(|(place, index)| *index = place);
-        KubeProxies { services, latest: None, nodes: vec![(None, SimTime::ZERO); setup.nodes.len()] }
+        let (nodes, idle) = (0..setup.nodes.len()).map(|node| ((None, SimTime::ZERO), NodeId(node))).unzip();
+        KubeProxies { services, latest: None, nodes, idle }
     }
 
     pub(crate) fn index_of(&self, service: &str) -> Option<usize> {
@@ -55,7 +58,7 @@ impl KubeProxies {
     pub(crate) fn notify(&mut self, store: &Store, agenda: &mut Agenda, cause: FactId, service: &str) {
         if self.services.contains_key(service) {
             self.latest = None;
-            (0..self.nodes.len()).for_each(|node| self.wake(store, agenda, cause, NodeId(node)));
+            std::mem::take(&mut self.idle).into_iter().for_each(|node| self.wake(store, agenda, cause, node));
         }
     }
 
@@ -72,6 +75,7 @@ impl KubeProxies {
 
     /// Brings the rules of a node up to date. One that cannot reach the API keeps what it has.
     pub(crate) fn sync(&mut self, store: &Store, hosts: &Hosts, node: NodeId) {
+        self.idle.insert(node);
         if store[node].exists && hosts.reaches_api(node) {
             let rules = self
                 .latest

@@ -126,7 +126,7 @@ impl Kubelets {
         {
             let cause = std::mem::replace(&mut context.store.cause, deleted);
             self.stop(context, pod);
-            context.store.cause = cause;
+            context.store.cause = cause.max(deleted);
         }
         self.report(context, pod);
     }
@@ -155,14 +155,15 @@ impl Kubelets {
 
     /// A kubelet has reached the API again. It reports its node, and catches up with its pods.
     pub(crate) fn connect(&mut self, context: &mut Context<'_>, node: NodeId) {
-        context.store.cause = context.store.set_node_ready(node, true);
+        let back = context.store.set_node_ready(node, true);
         let pods: Vec<PodId> = self.nodes[node.0].pods.union(&context.store[node].pods).copied().collect();
         for pod in pods {
-            let was_known = self.known(pod).is_some();
-            self.sync(context, pod);
-            if was_known {
+            context.store.cause = back;
+            if self.known(pod).is_some() {
                 self.resume(context, pod);
             }
+            context.store.cause = back;
+            self.sync(context, pod);
         }
     }
 

@@ -35,13 +35,13 @@ struct Vacancy {
 
 impl LeaderElection {
     /// The first member of the control plane leads, if there is a majority.
-    pub(crate) fn new(hosts: &Hosts, seed: u64) -> Self {
+    pub(crate) fn new(hosts: &Hosts, renews_at: Option<SimTime>, seed: u64) -> Self {
         let mut rng = Stream::named(seed, "kubernetes/leader");
         let vacant = Vacancy { resumes_before: SimTime::ZERO, expires: SimTime::ZERO, stops_scheduler: true };
         LeaderElection {
             holder: hosts.majority().first().copied().filter(|_| !hosts.is_external()),
             vacancy: (!hosts.api_works()).then_some(vacant),
-            renewals: Rhythm::random(RETRY_PERIOD, &mut rng),
+            renewals: Rhythm::at_or_random(renews_at, RETRY_PERIOD, &mut rng),
             rng,
         }
     }
@@ -78,6 +78,7 @@ impl LeaderElection {
         let expires = seen + waited;
         self.vacancy = Some(Vacancy { resumes_before, expires, stops_scheduler });
         let lost = store.record(Fact::LeaderLost);
+        agenda.cancel(Work::Election);
         agenda.at(expires, lost, Work::Election);
     }
 
@@ -116,10 +117,8 @@ impl LeaderElection {
     }
 
     /// Lets a controller manager take the lease if it can. True if there is a new leader, whose election is then the cause.
-    pub(crate) fn elect(&mut self, store: &mut Store, agenda: &mut Agenda, hosts: &Hosts) -> bool {
-        let Some(vacancy) = self.vacancy.filter(|_| hosts.api_works()) else { return false };
-        if store.now < vacancy.expires {
-            agenda.at(vacancy.expires, store.cause, Work::Election);
+    pub(crate) fn elect(&mut self, store: &mut Store, hosts: &Hosts) -> bool {
+        if self.vacancy.is_none() || !hosts.api_works() {
             return false;
         }
         let candidates = hosts.majority();

@@ -35,6 +35,8 @@ pub struct Setup {
     pub has_prompt_kubelets: bool,
     /// Each reaction to a change takes between a quarter of this and all of it. Default 20 ms.
     pub slowest_reaction: SimDuration,
+    /// A time at which the leading controller manager renews its lease. Default: a random one.
+    pub leader_renews_at: Option<SimTime>,
 }
 
 impl Default for Setup {
@@ -46,6 +48,7 @@ impl Default for Setup {
             has_external_control_plane: false,
             has_prompt_kubelets: false,
             slowest_reaction: SimDuration::from_millis(20),
+            leader_renews_at: None,
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::cluster::Cluster;
 use crate::controllers::{BATCH_PERIOD, ORPHAN_DELAY, taint_eviction};
 use crate::fact::{Fact, FactRecord, NodeEvent, PodEvent, SetEvent, WorkloadEvent};
 use crate::setup::Kind;
-use crate::store::{NodeId, PodId};
+use crate::store::{NodeId, Phase, PodId};
 
 impl Cluster<'_> {
     /// Tells a fact to all who watch for it.
@@ -18,6 +18,12 @@ impl Cluster<'_> {
             Fact::Workload(id, WorkloadEvent::Applied | WorkloadEvent::Deleted) => {
                 self.duty(now, cause, Duty::Workload(id));
                 self.proxies.notify(&self.store, &mut self.agenda, cause, &self.store[id].spec.name);
+                // The workload may have gained or lost its Service.
+                for pod in self.store.pods_of(id).filter(|pod| self.store[*pod].phase == Phase::Running) {
+                    if self.store[pod].endpoint.is_some() != self.store[id].spec.has_service {
+                        self.agenda.after(now, cause, Work::Controller(Duty::Endpoint(pod)));
+                    }
+                }
             }
             Fact::Set(set, event) => {
                 if let SetEvent::Size(_) = event {
@@ -100,13 +106,15 @@ impl Cluster<'_> {
         }
         let spec = &self.store[owner].spec;
         let (kind, waits_for_ends, has_service) = (spec.kind, spec.recreates, spec.has_service);
-        if has_service {
+        if has_service || self.store[pod].endpoint.is_some() {
             self.duty(now, cause, Duty::Endpoint(pod));
         }
         match kind {
             Kind::Deployment(_) if waits_for_ends && *event == PodEvent::Gone => {
                 self.duty(now, cause, Duty::Workload(owner))
             }
+            Kind::Deployment(_)
+                if matches!(event, PodEvent::Running | PodEvent::Restarted(_) | PodEvent::Gone) => {}
             Kind::Deployment(_) => self.duty(now, cause, Duty::ReplicaSet(self.store[pod].set)),
             Kind::DaemonSet => self.duty(now, cause, Duty::Workload(owner)),
             Kind::Job(_) => self.duty(now + BATCH_PERIOD, cause, Duty::Workload(owner)),

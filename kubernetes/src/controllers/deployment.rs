@@ -3,7 +3,7 @@ mod sizes;
 
 use sim_core::kernel::{SimDuration, SimTime};
 
-pub use self::sizes::{Bounds, SetCounts, roll, scale};
+pub use self::sizes::{Bounds, SetCounts, clean_up, recreate, roll, scale};
 use crate::fact::{Fact, Progress, SetEvent, WorkloadEvent};
 use crate::store::{SetId, SetStatus, Store, WorkloadId, stamp};
 
@@ -18,13 +18,15 @@ pub(super) fn sync(store: &mut Store, id: WorkloadId) -> Option<SimTime> {
         // The rollout goes on in the next pass.
         return Some(store.now);
     }
-    if store[id].spec.recreates {
-        recreate(store, id, bounds);
-    } else {
+    let (new, recreates) = (store.current_set(id), store[id].spec.recreates);
+    let is_busy = |set: &SetId| Some(*set) != new && (store[*set].size > 0 || !store[*set].pods.is_empty());
+    let waits = recreates && store[id].sets.iter().any(is_busy);
+    if !waits {
         create_new_set(store, id);
-        let sizes = roll(bounds, &counts(store, id));
-        resize(store, id, bounds, &sizes, false);
     }
+    let counts = counts(store, id);
+    let sizes = if recreates { recreate(bounds, &counts, waits) } else { roll(bounds, &counts) };
+    resize(store, id, bounds, &sizes, false);
     update_status(store, id, bounds, true)
 }
 
@@ -43,23 +45,6 @@ fn create_new_set(store: &mut Store, id: WorkloadId) {
     if is_created {
         set_progress(store, id, Progress::NewReplicaSetCreated);
     }
-}
-
-/// Old pods end before new ones are created.
-fn recreate(store: &mut Store, id: WorkloadId, bounds: Bounds) {
-    let new = store.current_set(id);
-    let is_busy = |set: &SetId| Some(*set) != new && (store[*set].size > 0 || !store[*set].pods.is_empty());
-    let waits = store[id].sets.iter().any(is_busy);
-    if !waits {
-        create_new_set(store, id);
-    }
-    let size = |set: &SetCounts| match (set.is_new, waits) {
-        (false, _) => 0,
-        (true, true) => set.size,
-        (true, false) => bounds.replicas,
-    };
-    let sizes: Vec<u64> = counts(store, id).iter().map(size).collect();
-    resize(store, id, bounds, &sizes, false);
 }
 
 fn resize(store: &mut Store, id: WorkloadId, bounds: Bounds, sizes: &[u64], is_scaling: bool) {

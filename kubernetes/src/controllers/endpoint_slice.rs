@@ -13,6 +13,7 @@ pub(super) fn sync(store: &mut Store, id: PodId) {
         (false, true) => Endpoint::Terminating,
     });
     if std::mem::replace(&mut store[id].endpoint, endpoint) != endpoint {
-        store.record(Fact::Pod(id, PodEvent::Endpoint(endpoint)));
+        let cause = store.cause.max(store[id].changed);
+        store.because(cause, |store| store.record(Fact::Pod(id, PodEvent::Endpoint(endpoint))));
     }
 }

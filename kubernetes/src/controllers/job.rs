@@ -17,6 +17,7 @@ pub(super) fn sync(store: &mut Store, id: WorkloadId, spec: JobSpec) -> Option<S
     if job.has_ended {
         return None;
     }
+    store.cause = job.counted.unwrap_or(store[id].applied);
     let set = store.revise(id);
     store[set].losses.clear();
     let active = by_rank(store, set);

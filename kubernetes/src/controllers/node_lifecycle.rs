@@ -1,5 +1,5 @@
 //! The node lifecycle controller: it notices lost nodes and taints them, unless too many are lost.
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use sim_core::kernel::trace::FactId;
@@ -25,8 +25,8 @@ pub(super) struct NodeLifecycle {
     looks: Rhythm,
     /// When this controller began. It knows of no earlier renewal.
     since: SimTime,
-    /// The nodes about which a look could find something.
-    watched: BTreeSet<NodeId>,
+    /// The nodes about which a look could find something, each with its latest change, and whether it is one look late.
+    watched: BTreeMap<NodeId, (FactId, bool)>,
     /// The nodes that it knows to be lost, each with the fact that says so.
     lost: BTreeMap<NodeId, FactId>,
     zones: BTreeMap<Arc<str>, Zone>,
@@ -62,37 +62,38 @@ impl NodeLifecycle {
         NodeLifecycle {
             looks,
             since,
-            watched: BTreeSet::new(),
+            watched: BTreeMap::new(),
             lost: BTreeMap::new(),
             zones: BTreeMap::new(),
         }
     }
 
     pub(super) fn watch(&mut self, store: &Store, agenda: &mut Agenda, node: NodeId) {
-        self.watched.insert(node);
+        self.watched.insert(node, (store.cause, agenda.misses_turn(MONITOR_PERIOD)));
         agenda.at(self.looks.next(store.now), store.cause, Work::Controller(Duty::MonitorNodes));
     }
 
     /// One look at the leases.
     pub(super) fn monitor(&mut self, store: &mut Store, agenda: &mut Agenda, hosts: &Hosts) {
         let mut change = None;
-        for node in std::mem::take(&mut self.watched) {
+        for (node, (changed, is_late)) in std::mem::take(&mut self.watched) {
             let silence = hosts[node].silence.filter(|_| store[node].exists);
             if let Some((renewal, cause)) = silence.filter(|_| store[node].is_ready) {
-                if store.now >= self.looks.next(renewal.max(self.since)) + GRACE_PERIOD {
-                    change = Some(store.because(cause, |store| self.lose(store, node)));
+                let seen = self.looks.next(renewal.max(self.since)) + MONITOR_PERIOD.times(is_late.into());
+                if store.now >= seen + GRACE_PERIOD {
+                    change = Some(store.because(cause, |store| self.lose(store, agenda, node)));
                 } else {
-                    self.watched.insert(node);
+                    self.watched.insert(node, (changed, is_late));
                 }
             }
             if store[node].is_ready || !store[node].exists {
                 if self.lost.remove(&node).is_some() {
                     self.zones.values_mut().for_each(|zone| zone.waiting.retain(|other| *other != node));
-                    store.set_no_execute(node, false);
-                    change = change.or(Some(store.cause));
+                    store.because(changed, |store| store.set_no_execute(node, false));
+                    change = change.or(Some(changed));
                 }
             } else if !self.lost.contains_key(&node) {
-                change = Some(self.lose(store, node));
+                change = Some(store.because(changed, |store| self.lose(store, agenda, node)));
             }
         }
         // These two race, which decides how many nodes are tainted before a brake acts.
@@ -105,13 +106,17 @@ impl NodeLifecycle {
         }
     }
 
-    fn lose(&mut self, store: &mut Store, node: NodeId) -> FactId {
+    fn lose(&mut self, store: &mut Store, agenda: &mut Agenda, node: NodeId) -> FactId {
         let lost = store.set_node_ready(node, false);
         for pod in store[node].pods.clone() {
             store.because(lost, |store| store.set_pod_ready(pod, false));
         }
         if self.lost.insert(node, lost).is_none() {
-            self.zones.entry(zone_of(&store[node]).into()).or_default().waiting.push_back(node);
+            let zone = self.zones.entry(zone_of(&store[node]).into()).or_default();
+            if zone.next_turn == SimTime::ZERO && agenda.misses_turn(TAINT_PERIOD) {
+                zone.next_turn = store.now + TAINT_PERIOD;
+            }
+            zone.waiting.push_back(node);
         }
         lost
     }
@@ -156,6 +161,8 @@ impl NodeLifecycle {
         let turn = |zone: &mut Zone| {
             let period = zone.period()?;
             if zone.next_turn <= store.now {
+                // A node that is back needs no turn, even if no look has found it yet.
+                zone.waiting.retain(|node| !store[*node].is_ready);
                 let node = zone.waiting.pop_front()?;
                 zone.next_turn = store.now + period;
                 store.because(self.lost[&node], |store| store.set_no_execute(node, true));

@@ -39,7 +39,7 @@ fn active(store: &Store, set: SetId) -> impl Iterator<Item = PodId> {
 /// One pass. Returns when the next pod becomes available.
 pub(super) fn sync(store: &mut Store, set: SetId) -> Option<SimTime> {
     if store[store[set].workload].is_deleted {
-        return None;
+        return update_status(store, set);
     }
     let (count, size, sized) = (active(store, set).count() as u64, store[set].size, store[set].sized);
     for _ in count..size {
@@ -69,18 +69,22 @@ pub(super) fn by_rank(store: &Store, set: SetId) -> Vec<PodId> {
 
 fn update_status(store: &mut Store, set: SetId) -> Option<SimTime> {
     let (mut status, mut next) = (SetStatus::default(), None::<SimTime>);
+    let mut youngest = None;
     for pod in active(store, set) {
         status.active += 1;
         let Some(from) = store.available_from(pod) else { continue };
         status.ready += 1;
         if from <= store.now {
             status.available += 1;
+            youngest = youngest.max(Some(store[pod].changed));
         } else {
             next = Some(next.map_or(from, |next| next.min(from)));
         }
     }
-    if std::mem::replace(&mut store[set].status, status) != status {
-        store.record(Fact::Set(set, SetEvent::Status(status)));
+    let before = std::mem::replace(&mut store[set].status, status);
+    if before != status {
+        let cause = youngest.filter(|_| status.available > before.available).unwrap_or(store.cause);
+        store.because(cause, |store| store.record(Fact::Set(set, SetEvent::Status(status))));
     }
     next
 }

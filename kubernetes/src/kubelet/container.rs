@@ -213,7 +213,8 @@ impl Kubelets {
 
     fn signal(&mut self, context: &mut Context<'_>, pod: PodId, deadline: SimTime) {
         let (worker, now) = (self.worker(pod), context.store.now);
-        worker.process.iter_mut().for_each(|process| process.is_signalled = true);
+        let Some(process) = worker.process.as_mut().filter(|process| !process.is_signalled) else { return };
+        process.is_signalled = true;
         let (stop, kill) =
             (context.store.template(pod).program(worker.node).stop, deadline.max(now + GRACE_MIN));
         record(context, pod, ContainerEvent::Signalled);
@@ -283,7 +284,7 @@ impl Kubelets {
             Some(process) if process.is_signalled => {}
             Some(process) if process.is_stopping => self.signal(context, pod, context.store.now),
             Some(process) => self.probe(context, pod, process.started),
-            None if worker.is_terminating || worker.result.is_some() => {}
+            None if context.store[pod].deleted.is_some() || worker.result.is_some() => {}
             None => {
                 worker.attempt += 1;
                 self.launch(context, pod);

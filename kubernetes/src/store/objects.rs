@@ -93,6 +93,8 @@ pub struct JobStatus {
     pub has_ended: bool,
     /// The failures since the last success, with the time of the latest one.
     pub(crate) recent_failures: (u32, SimTime),
+    /// The latest fact that counts towards its end: a pod has ended, or its container was restarted.
+    pub(crate) counted: Option<FactId>,
 }
 
 /// The pods of one template: a ReplicaSet, a revision of a DaemonSet, or a Job.
@@ -176,6 +178,8 @@ pub struct Pod {
     pub(crate) uid: u64,
     /// The fact that created it.
     pub(crate) creation: FactId,
+    /// The fact that last changed its phase or readiness, or ended it.
+    pub(crate) changed: FactId,
 }
 
 impl Pod {

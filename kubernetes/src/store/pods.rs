@@ -1,5 +1,6 @@
 //! The writes in the life of a pod.
 use sim_core::kernel::SimTime;
+use sim_core::kernel::trace::FactId;
 
 use super::{NodeId, Phase, Pod, PodId, Requested, SetId, Store, stamp};
 use crate::fact::{Deletion, Fact, PodEvent};
@@ -32,6 +33,7 @@ impl Store {
             endpoint: None,
             uid,
             creation,
+            changed: creation,
         });
         self[set].pods.insert(id);
         id
@@ -49,11 +51,12 @@ impl Store {
     pub fn set_starts(&mut self, id: PodId, starts: u32) {
         if starts > 0 && self[id].phase == Phase::Pending {
             self[id].phase = Phase::Running;
-            self.record(Fact::Pod(id, PodEvent::Running));
+            self.change(id, PodEvent::Running);
         }
         if starts > self[id].restarts + 1 {
             self[id].restarts = starts - 1;
-            self.record(Fact::Pod(id, PodEvent::Restarted(starts - 1)));
+            let owner = self.owner(id);
+            self[owner].job.counted = Some(self.record(Fact::Pod(id, PodEvent::Restarted(starts - 1))));
         }
     }
 
@@ -61,7 +64,7 @@ impl Store {
     pub fn set_pod_ready(&mut self, id: PodId, is_ready: bool) {
         if self[id].ready_since.is_some() != is_ready {
             self[id].ready_since = is_ready.then_some(stamp(self.now));
-            self.record(Fact::Pod(id, PodEvent::Ready(is_ready)));
+            self.change(id, PodEvent::Ready(is_ready));
         }
     }
 
@@ -80,12 +83,12 @@ impl Store {
         if self[id].has_ended() {
             return;
         }
+        self.change(id, PodEvent::Finished(has_succeeded));
         if self[id].is_active() {
             self.count_for_job(id, has_succeeded);
         }
         self.release(id);
         self[id].phase = if has_succeeded { Phase::Succeeded } else { Phase::Failed };
-        self.record(Fact::Pod(id, PodEvent::Finished(has_succeeded)));
         self.set_pod_ready(id, false);
     }
 
@@ -94,7 +97,7 @@ impl Store {
         if !self[id].is_active() {
             return;
         }
-        let fact = self.record(Fact::Pod(id, PodEvent::Deleting(why)));
+        let fact = self.change(id, PodEvent::Deleting(why));
         self[id].deleted = Some(fact);
         if why != Deletion::Unwanted {
             self.count_for_job(id, false);
@@ -111,8 +114,13 @@ impl Store {
         if !self[id].is_gone {
             self.release(id);
             (self[id].is_gone, self[id].ready_since) = (true, None);
-            self.record(Fact::Pod(id, PodEvent::Gone));
+            self.change(id, PodEvent::Gone);
         }
+    }
+
+    fn change(&mut self, id: PodId, event: PodEvent) -> FactId {
+        self[id].changed = self.record(Fact::Pod(id, event));
+        self[id].changed
     }
 
     fn release(&mut self, id: PodId) {
@@ -127,9 +135,10 @@ impl Store {
     }
 
     fn count_for_job(&mut self, id: PodId, has_succeeded: bool) {
-        let (owner, now) = (self.owner(id), stamp(self.now));
+        let (owner, now, fact) = (self.owner(id), stamp(self.now), self[id].changed);
         if let Kind::Job(_) = self[owner].spec.kind {
             let job = &mut self[owner].job;
+            job.counted = Some(fact);
             job.succeeded += u64::from(has_succeeded);
             job.failed += u64::from(!has_succeeded);
             job.recent_failures = (if has_succeeded { 0 } else { job.recent_failures.0 + 1 }, now);

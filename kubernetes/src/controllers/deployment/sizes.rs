@@ -69,27 +69,48 @@ impl SetCounts {
 /// The sizes after one pass of a rolling update. They stay as they are if no set is new.
 #[must_use]
 pub fn roll(bounds: Bounds, sets: &[SetCounts]) -> Vec<u64> {
+    roll_with(bounds, sets, sets.iter().map(|set| set.available).sum::<u64>().saturating_sub(bounds.fewest()))
+}
+
+/// The sizes in the middle of that pass: old sets have lost unavailable pods, and no available ones yet.
+#[must_use]
+pub fn clean_up(bounds: Bounds, sets: &[SetCounts]) -> Vec<u64> {
+    roll_with(bounds, sets, 0)
+}
+
+/// A pass that may take this many available pods.
+fn roll_with(bounds: Bounds, sets: &[SetCounts], mut spare: u64) -> Vec<u64> {
     let mut sizes: Vec<u64> = sets.iter().map(|set| set.size).collect();
     let Some(place) = sets.iter().position(|set| set.is_new) else { return sizes };
     let (new, total) = (sets[place], sizes.iter().sum::<u64>());
     sizes[place] = (new.size + bounds.most().saturating_sub(total)).min(bounds.replicas);
-    let mut room = total.saturating_sub(bounds.fewest() + new.size - new.available);
+    let mut room = (total + new.available).saturating_sub(bounds.fewest() + new.size);
     if sizes[place] != new.size || room == 0 {
         return sizes;
     }
     let old = || sets.iter().enumerate().filter(|(_, set)| !set.is_new);
     for (place, set) in old() {
-        let unavailable = (set.size - set.available).min(room);
+        let unavailable = set.size.saturating_sub(set.available).min(room);
         sizes[place] -= unavailable;
         room -= unavailable;
     }
-    let mut spare = sets.iter().map(|set| set.available).sum::<u64>().saturating_sub(bounds.fewest());
     for (place, _) in old() {
         let fewer = sizes[place].min(spare);
         sizes[place] -= fewer;
         spare -= fewer;
     }
     sizes
+}
+
+/// The sizes after one pass of the strategy `Recreate`. The new set waits as long as old pods remain.
+#[must_use]
+pub fn recreate(bounds: Bounds, sets: &[SetCounts], old_pods_remain: bool) -> Vec<u64> {
+    let size = |set: &SetCounts| match (set.is_new, old_pods_remain) {
+        (false, _) => 0,
+        (true, true) => set.size,
+        (true, false) => bounds.replicas,
+    };
+    sets.iter().map(size).collect()
 }
 
 /// The sizes after the replicas have changed. During a rollout, all sets grow or shrink in proportion.
