@@ -22,6 +22,8 @@ mod open_metrics;
 mod page;
 pub mod palette;
 mod perfetto;
+#[doc(hidden)]
+pub mod phrases;
 mod placement;
 mod plural;
 mod proxy_words;

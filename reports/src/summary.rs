@@ -101,7 +101,7 @@ pub fn report_in(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Local
     text
 }
 
-fn heading(run: &Run<'_>, text: &mut Text, locale: Locale) {
+pub(crate) fn heading(run: &Run<'_>, text: &mut Text, locale: Locale) {
     let scenario = run.scenario;
     text.push(Tone::Heading, on_one_line(&scenario.name));
     if !scenario.about.is_empty() {
@@ -246,7 +246,7 @@ fn last_facts(recording: &Recording, time: SimTime) -> Vec<String> {
     facts.iter().map(line).collect()
 }
 
-fn verdict(run: &Run<'_>, text: &mut Text, locale: Locale) {
+pub(crate) fn verdict(run: &Run<'_>, text: &mut Text, locale: Locale) {
     let count = |verdict| run.expectations.iter().filter(|result| result.verdict == verdict).count();
     let (passed, failed, skipped) = (
         count(ExpectationStatus::Passed),

@@ -9,6 +9,7 @@ mod cluster;
 mod data;
 mod expectations;
 mod images;
+mod kubernetes;
 mod mission;
 mod programs;
 mod proxy;
@@ -20,6 +21,7 @@ pub(crate) use self::cluster::*;
 pub(crate) use self::data::*;
 pub(crate) use self::expectations::*;
 pub(crate) use self::images::*;
+pub(crate) use self::kubernetes::*;
 pub(crate) use self::mission::*;
 pub(crate) use self::programs::*;
 pub(crate) use self::proxy::*;
@@ -56,6 +58,8 @@ tables! {
         cluster: Spanned<ClusterFile>,
         /// How the containers of each image behave, by name (`nginx`) or full reference (`nginx:1.28`).
         images: NamedTable<Spanned<ImageFile>>,
+        /// Settings of all workloads under `--also kubernetes`. They have no effect on Swarm.
+        kubernetes: Option<KubernetesFile>,
         /// Commands, faults, traffic and notes, in order of time.
         timeline: Vec<Spanned<EntryFile>>,
         /// The end of the run, such as `180s`. Default: the last time in the file plus 30 s.

@@ -37,6 +37,7 @@ mod expect;
 mod explain;
 mod file;
 pub mod known_images;
+pub mod kubernetes;
 pub mod lab;
 pub mod lessons;
 pub mod library;

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use sim_core::model::ServiceSpec;
 
 use crate::error::{self, Problem, ScenarioError, ScenarioErrors};
-use crate::file::{FromNode, Mistakes, ScenarioFile, SettingsFile};
+use crate::file::{FromNode, Mistakes, ScenarioFile};
 use crate::source::SourceText;
 use crate::yaml::{self, Spanned, YamlError, YamlErrorKind, YamlNode, YamlPosition, YamlValue};
 use crate::{known_images, limits};
@@ -129,16 +129,6 @@ pub(crate) fn table<T: FromNode>(text: &str, source: &SourceText<'_>) -> Result<
     let root = yaml::load(text).map_err(|error| described(error, source))?;
     match Spanned::read(root, &mut mistakes) {
         Some(table) if mistakes.errors.is_empty() => Ok(table),
-        _ => Err(ScenarioErrors::new(mistakes.errors)),
-    }
-}
-
-/// Some settings of a cluster.
-pub(crate) fn settings(text: &str, source: &SourceText<'_>) -> Result<SettingsFile, ScenarioErrors> {
-    let mut mistakes = Mistakes::new(source);
-    let root = yaml::load(text).map_err(|error| described(error, source))?;
-    match SettingsFile::read(root, &mut mistakes) {
-        Some(settings) if mistakes.errors.is_empty() => Ok(settings),
         _ => Err(ScenarioErrors::new(mistakes.errors)),
     }
 }

@@ -12,6 +12,7 @@ mod expectations;
 mod faults;
 mod images;
 mod infrastructure;
+mod kubernetes;
 mod load;
 mod memory;
 mod names;
@@ -87,6 +88,7 @@ fn draft(
         reader.number(text, at, "seed", u64::MAX)
     });
     let settings = settings::resolve(&mut reader, file.cluster.value.settings.as_ref(), &options.sets);
+    reader.extensions.annex = kubernetes::resolve(&mut reader, file.kubernetes.as_ref(), &options.sets);
     let mut cluster = cluster::resolve(&mut reader, &file.cluster, &settings.settings);
     settings.networks.keep(&mut reader, &cluster);
     let existing = existing::resolve(&mut reader, &file.cluster.value, &cluster.names);
@@ -129,7 +131,7 @@ fn draft(
     setup.extensions_mut().host_changes = timeline.host_changes;
     setup.extensions_mut().tie_seed = settings.tie_seed;
     let file_seed = seed.unwrap_or(0);
-    let settings = options.sets.iter().filter(|(name, _)| settings::setting(name).is_some());
+    let settings = options.sets.iter().filter(|(name, _)| settings::is_setting(name));
     reader.parameters.extend(settings.cloned());
     let scenario = Scenario {
         name,

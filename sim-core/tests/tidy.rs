@@ -30,6 +30,7 @@ const CRATES: &[&[(&str, &str)]] = &[
     &[("sim-derive", "sim-core/derive"), ("allocator", "src/allocator"), ("docker-api", "docker/api")],
     &[("sim-core", "sim-core"), ("stacks", "docker/stacks")],
     &[("reports", "reports"), ("docker-commands", "docker/commands"), ("kubernetes", "kubernetes")],
+    &[("side-by-side", "side-by-side")],
     &[("scenarios", "scenarios")],
     &[
         ("plans", "tools/plans"),

@@ -1,4 +1,5 @@
 //! The command-line arguments of `swarm-sim`.
+mod also;
 mod audit;
 mod dump;
 mod learn;
@@ -19,6 +20,7 @@ use scenarios::{limits, units};
 use sim_core::kernel::SimTime;
 use sim_core::kernel::random::seed_range;
 
+pub(crate) use self::also::AlsoArgument;
 pub(crate) use self::audit::{AuditArguments, AuditFailOn, AuditFormat};
 pub(crate) use self::dump::DumpArguments;
 pub(crate) use self::learn::LearnArguments;
@@ -130,6 +132,8 @@ pub(crate) struct Selection {
 pub(crate) struct RunArguments {
     #[command(flatten)]
     pub(crate) selection: Selection,
+    #[command(flatten)]
+    pub(crate) also: AlsoArgument,
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
@@ -169,8 +173,10 @@ pub(crate) struct RunArguments {
 pub(crate) struct WhyArguments {
     #[command(flatten)]
     pub(crate) selection: Selection,
-    /// What to explain: a task such as web.2, a service, a node, a traffic source, or the `id` of a command in the file
+    /// What to explain: a task such as web.2, a service, a node, a traffic source, or the `id` of a command in the file; with `--also kubernetes`, also a pod such as web-2
     pub(crate) subject: String,
+    #[command(flatten)]
+    pub(crate) also: AlsoArgument,
     /// Explain the state at this time instead of the end of the run
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub(crate) at: Option<SimTime>,

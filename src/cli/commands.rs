@@ -26,8 +26,8 @@ pub(crate) mod why;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+use scenarios::kubernetes::End;
 use scenarios::reporting::{describe, expectations};
-use scenarios::runner::RunOutcome;
 use scenarios::{Scenario, ScenarioOptions, limits};
 
 use crate::arguments::Selection;
@@ -35,11 +35,7 @@ use crate::failure::CliError;
 use crate::source::{ScenarioSource, StackOptions};
 
 /// Runs a scenario. A failed assertion in the simulator becomes an error instead of a panic.
-fn simulate(
-    scenario: &Scenario,
-    label: &str,
-    run: impl FnOnce() -> RunOutcome,
-) -> Result<RunOutcome, CliError> {
+fn simulate<R>(scenario: &Scenario, label: &str, run: impl FnOnce() -> R) -> Result<R, CliError> {
     catch_unwind(AssertUnwindSafe(run)).map_err(|_| {
         let run = format!("please report this with the scenario {label} and the seed {}", scenario.seed);
         CliError::Bug { run }
@@ -51,6 +47,11 @@ fn check_duration(scenario: &Scenario) -> Result<(), CliError> {
     const NANOS_PER_DAY: u64 = 86_400_000_000_000;
     limits::CHECKED_DAYS.check(scenario.setup.until.as_nanos().div_ceil(NANOS_PER_DAY))?;
     Ok(())
+}
+
+/// When a comparison with Kubernetes ends: `--until` has the last word.
+fn end_of_comparison(selection: &Selection) -> End {
+    if selection.until.is_some() { End::AsPlanned } else { End::WhenSettled }
 }
 
 /// Reads and resolves a scenario.

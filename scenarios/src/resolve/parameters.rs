@@ -42,7 +42,7 @@ pub(super) fn resolve(
         }
         parameters.insert(name.value.clone(), value.value.clone());
     }
-    for (name, value) in sets.iter().filter(|(name, _)| settings::setting(name).is_none()) {
+    for (name, value) in sets.iter().filter(|(name, _)| !settings::is_setting(name)) {
         let known = parameters.keys().map(String::as_str).collect::<Vec<_>>();
         if known.contains(&name.as_str()) {
             parameters.insert(name.clone(), value.clone());
@@ -50,7 +50,9 @@ pub(super) fn resolve(
         }
         let help = match settings::taken_for_parameter(name) {
             Some(setting) => format!("it is a setting of the cluster: write `{setting}={value}`"),
-            None if name.contains('.') => "names of settings begin with `settings.`".to_owned(),
+            None if name.contains('.') => {
+                "names of settings begin with `settings.` or `kubernetes.`".to_owned()
+            }
             None => help(name, known),
         };
         let at = Location { file: format!("--set {name}={value}"), ..Location::default() };

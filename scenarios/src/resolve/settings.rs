@@ -5,7 +5,7 @@ use sim_core::model::setup::{ImageProfile, ImageStoreKind, PlacementStrategy, Se
 
 use super::reader::{Pointer, Reader};
 use crate::error::{Location, Problem, ScenarioError};
-use crate::file::SettingsFile;
+use crate::file::{FromNode, SettingsFile};
 use crate::parse;
 use crate::source::SourceText;
 
@@ -31,33 +31,43 @@ pub(super) fn resolve(
     if let Some(file) = file {
         apply(&mut resolved, reader, file);
     }
+    apply_flags(reader, sets, PREFIX, |reader, file| apply(&mut resolved, reader, file));
+    resolved
+}
+
+/// Reads each name on the command line that has a prefix as a table with one key.
+pub(super) fn apply_flags<T: FromNode>(
+    reader: &mut Reader<'_>,
+    sets: &[(String, String)],
+    prefix: &str,
+    mut apply: impl FnMut(&mut Reader<'_>, &T),
+) {
     for (name, value) in sets {
-        let Some(key) = setting(name) else { continue };
+        let Some(key) = name.strip_prefix(prefix) else { continue };
         // An empty value is a mistake, but YAML would read it as the default.
         let value = if ["", "~", "null"].contains(&value.trim()) { "\"\"" } else { value };
         let (text, flag) = (format!("{{ {key}: {value} }}"), format!("--set {name}={value}"));
         let source = SourceText::new(&flag, &text);
         let mut own = Reader::new(&source);
-        match parse::settings(&text, &source) {
-            Ok(file) => apply(&mut resolved, &mut own, &file),
+        match parse::table(&text, &source) {
+            Ok(file) => apply(&mut own, &file.value),
             Err(errors) => own.errors = errors.iter().cloned().collect(),
         }
         // The flag is short enough to be shown as a whole.
         let at = Location { file: flag.clone(), ..Location::default() };
         reader.errors.extend(own.errors.into_iter().map(|error| ScenarioError { at: at.clone(), ..error }));
     }
-    resolved
 }
 
-/// The setting that a name on the command line stands for, if it is not that of a parameter.
-pub(super) fn setting(name: &str) -> Option<&str> {
-    name.strip_prefix(PREFIX)
+/// True if a name on the command line is that of a setting, and not of a parameter.
+pub(super) fn is_setting(name: &str) -> bool {
+    name.starts_with(PREFIX) || name.starts_with(super::kubernetes::PREFIX)
 }
 
 /// The name on the command line of what someone took for a parameter.
 pub(super) fn taken_for_parameter(name: &str) -> Option<String> {
     let text = format!("{{ {name}: 1 }}");
-    let is_setting = parse::settings(&text, &SourceText::new("", &text)).is_ok();
+    let is_setting = parse::table::<SettingsFile>(&text, &SourceText::new("", &text)).is_ok();
     is_setting.then(|| format!("{PREFIX}{name}"))
 }
 

@@ -61,8 +61,10 @@ pub(crate) struct CompareArguments {
     #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath)]
     pub(crate) file: String,
     /// Another scenario, or changes to this one: NAME=VALUE[,NAME=VALUE]; give two sets of changes to compare those
-    #[arg(value_name = "OTHER", required = true, num_args = 1..=2, value_hint = ValueHint::FilePath)]
+    #[arg(value_name = "OTHER", required_unless_present = "also", num_args = 1..=2, value_hint = ValueHint::FilePath)]
     pub(crate) others: Vec<String>,
+    #[command(flatten)]
+    pub(crate) also: super::AlsoArgument,
     /// Read the files as stack files, even if they are not recognized as such
     #[arg(long)]
     pub(crate) stack: bool,

@@ -1,4 +1,6 @@
 //! `swarm-sim compare`: what is different in another scenario, or with other settings.
+mod systems;
+
 use std::path::Path;
 
 use scenarios::ScenarioOptions;
@@ -19,6 +21,10 @@ struct Side<'a> {
 
 pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> {
     let CompareArguments { file, stack, seeds, jobs, ties, .. } = arguments;
+    if arguments.also.has_kubernetes() {
+        systems::run(arguments, changes_for_both(&arguments.others)?)?;
+        return Ok(ExitStatus::Passed);
+    }
     if seeds.end - seeds.start < MIN_SAMPLES as u64 {
         let problem = "there are too few seeds for a significance test";
         return Err(CliError::refused(
@@ -67,6 +73,20 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
         );
     }
     Ok(ExitStatus::Passed)
+}
+
+/// The changes that a scenario gets under both systems.
+fn changes_for_both(others: &[String]) -> Result<Vec<(String, String)>, CliError> {
+    let changes = match others {
+        [] => Vec::new(),
+        [changes] if changes.contains('=') => parse_changes(changes)?,
+        _ => {
+            let help =
+                "give one scenario, and perhaps one list of changes, such as `kubernetes.toleration=30s`";
+            return Err(CliError::refused("with `--also`, the other side is the other system", help));
+        }
+    };
+    Ok(changes.into_iter().map(|Varied { name, values }| (name, values.concat())).collect())
 }
 
 fn rule_for_ties(input: &Input) -> Result<Ties, CliError> {

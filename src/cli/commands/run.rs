@@ -4,9 +4,10 @@ use std::path::{Path, PathBuf};
 use reports::locale::Locale;
 use reports::{
     CHARTS, PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo,
-    extended_trace_line, metrics_csv, metrics_json, open_metrics, page_json_in, perfetto_json, report_in,
-    run_json_value, trace_header, trace_line,
+    extended_trace_line, metrics_csv, metrics_json, open_metrics, page_json_in, perfetto_json, phrases,
+    report_in, run_json_value, trace_header, trace_line,
 };
+use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::finished_run;
 use scenarios::runner::{self, RunObserver, RunOptions, RunOutcome};
 use scenarios::ties::{Scope, TieEffects};
@@ -17,7 +18,7 @@ use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ExplainRequest, ExtendedRecord, FactRecord};
 use sim_core::record::Keep;
 
-use super::{check_duration, describe, expectations, load, simulate};
+use super::{check_duration, describe, end_of_comparison, expectations, load, simulate};
 use crate::arguments::{Format, RunArguments};
 use crate::failure::CliError;
 use crate::files::{self, NewFile, check_distinct, check_report, check_trace, is_standard_output, write};
@@ -68,9 +69,19 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let simulation = &outcome.simulation;
     let (raft, page) = observer.finish()?;
     let raft = raft.map(|raft| raft.finish(simulation.now(), simulation.view()));
-    let remedies = if arguments.no_advice { Vec::new() } else { advice::remedies(&scenario, &outcome) };
+    let comparison =
+        arguments.also.has_kubernetes().then(|| compare(arguments, &scenario, &source.label, &outcome));
+    let comparison = comparison.transpose()?;
+    // Beside Kubernetes, the terminal has no room for the advice about Swarm.
+    let is_read = comparison.is_none()
+        || shows_whole_report(arguments, &outcome)
+        || arguments.format == Format::Json
+        || arguments.json.is_some()
+        || arguments.report.is_some();
+    let remedies =
+        if is_read && !arguments.no_advice { advice::remedies(&scenario, &outcome) } else { Vec::new() };
     let ties = ties::effects(&scenario, &outcome, Scope::Run);
-    publish(arguments, &info, &outcome, raft.as_ref(), page.as_ref(), &remedies, &ties)?;
+    publish(arguments, &info, &outcome, &Findings { raft, page, remedies, ties, comparison })?;
     if arguments.format == Format::Text {
         for error in outcome.command_errors.iter().take(COMMAND_ERRORS_MAX) {
             output::print_remark(&format!("a docker command failed: {error}"));
@@ -80,6 +91,26 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     // The process is about to end. Dropping a million tasks one by one would take seconds.
     std::mem::forget(outcome);
     Ok(status)
+}
+
+/// The same scenario under Kubernetes.
+fn compare(
+    arguments: &RunArguments,
+    scenario: &Scenario,
+    label: &str,
+    outcome: &RunOutcome,
+) -> Result<Comparison, CliError> {
+    let compare = || {
+        let comparison =
+            kubernetes::compare_run(scenario, &outcome.recording, end_of_comparison(&arguments.selection));
+        if arguments.no_advice { comparison } else { comparison.with_trials() }
+    };
+    progress::during("running it under Kubernetes", || simulate(scenario, label, compare))
+}
+
+/// True if Swarm's own report is printed even beside Kubernetes, because only that has what was asked for.
+fn shows_whole_report(arguments: &RunArguments, outcome: &RunOutcome) -> bool {
+    arguments.explain.is_some() || arguments.raft || !outcome.simulation.violations().is_empty()
 }
 
 /// All paths that the command may write, each with its flag.
@@ -99,28 +130,38 @@ fn explain_request(scenario: &Scenario, task: &str) -> Result<ExplainRequest, Cl
     scenario.explain_request(task).map_err(|NoSuchTask { problem, help }| CliError::refused(problem, help))
 }
 
+/// What is known about a run besides its outcome.
+struct Findings {
+    raft: Option<RaftHistory>,
+    page: Option<PageView>,
+    remedies: Vec<Remedy>,
+    ties: TieEffects,
+    comparison: Option<Comparison>,
+}
+
 /// Prints the result and writes the report.
 fn publish(
     arguments: &RunArguments,
     info: &ScenarioInfo,
     outcome: &RunOutcome,
-    raft: Option<&RaftHistory>,
-    page: Option<&PageView>,
-    remedies: &[Remedy],
-    ties: &TieEffects,
+    findings: &Findings,
 ) -> Result<(), CliError> {
+    let Findings { raft, page, remedies, ties, comparison } = findings;
     let expectations = expectations(outcome);
     let run = Run {
         placement: arguments
             .explain
             .as_deref()
             .map(|task| PlacementExplanation { task, decisions: outcome.simulation.explanations() }),
-        raft,
+        raft: raft.as_ref(),
         ..finished_run(info, outcome, &expectations)
     };
     let json = || {
         let mut object = run_json_value(&run, remedies);
         object["ties"] = ties.json();
+        if let Some(comparison) = comparison {
+            object["kubernetes"] = comparison.json();
+        }
         format!("{object:#}\n")
     };
     if let (Some(folder), Some(page)) = (&arguments.report, page) {
@@ -140,7 +181,17 @@ fn publish(
     let is_stdout_taken = outputs.into_iter().flatten().any(|path| is_standard_output(path));
     let story = || {
         progress::during("writing the story", || {
-            report_in(&run, remedies, ties.line_in("", arguments.lang), arguments.lang)
+            let caveat = ties.line_in("", arguments.lang);
+            let Some(comparison) = comparison else {
+                return report_in(&run, remedies, caveat, arguments.lang);
+            };
+            let (mut text, ending) = match shows_whole_report(arguments, outcome) {
+                true => (report_in(&run, remedies, caveat, arguments.lang), Vec::new()),
+                false => (phrases::heading(&run), vec![caveat, phrases::ending(&run)]),
+            };
+            text.append(comparison.text(output::width()));
+            ending.into_iter().for_each(|part| text.append(part));
+            text
         })
     };
     match arguments.format {

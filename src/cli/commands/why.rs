@@ -1,32 +1,85 @@
-//! `swarm-sim why`: explains the state of a task, node, service, command or traffic source.
-use reports::{PlacementExplanation, Run, task_name, why_in};
+//! `swarm-sim why`: explains the state of a task, node, service, command or traffic source, or of a pod.
+use reports::{PlacementExplanation, Run, Text, UnknownSubject, task_name, why_in};
+use scenarios::kubernetes::{self, Comparison, End};
 use scenarios::reporting::finished_run;
 use scenarios::runner::{self, RunOptions};
-use scenarios::suggest;
 use scenarios::ties::Scope;
+use scenarios::{Scenario, suggest};
+use serde_json::{Value, json};
 use sim_core::record::Keep;
 
-use super::{describe, load, simulate};
+use super::{describe, end_of_comparison, load, simulate};
 use crate::arguments::{Format, WhyArguments};
 use crate::failure::CliError;
-use crate::progress::RunBar;
+use crate::progress::{self, RunBar};
 use crate::{ExitStatus, advice, output, ties};
 
 /// The run ends at the time in question, so that the answer is about its end.
 pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
     let (source, mut scenario) = load(&arguments.selection)?;
     source.remark_on_images();
-    let until = scenario.setup.until;
+    let compare = |scenario: &Scenario, end| {
+        let compare = || simulate(scenario, &source.label, || kubernetes::compare(scenario, end));
+        arguments
+            .also
+            .has_kubernetes()
+            .then(|| progress::during("running it under Kubernetes", compare))
+            .transpose()
+    };
+    let mut comparison = compare(&scenario, end_of_comparison(&arguments.selection))?;
+    let until = comparison.as_ref().map_or(scenario.setup.until, Comparison::ended);
     let at = arguments.at.unwrap_or(until);
     if at > until {
         let problem = format!("{at} is after the end of the run at {until}");
         return Err(CliError::refused(problem, "use --until to extend the run"));
     }
     scenario.setup.until = at;
-    let info = describe(&scenario, &source.label);
+    if at < until {
+        comparison = compare(&scenario, End::AsPlanned)?;
+    }
+    let swarm = under_swarm(arguments, &scenario, &source.label)?;
+    let (mut text, mut object, explanation) =
+        match (swarm, comparison.as_ref().map(|other| other.why(&arguments.subject))) {
+            (Ok((text, object)), explanation) => (text, object, explanation.and_then(Result::ok)),
+            (Err(_), Some(Ok(explanation))) => (Text::new(), json!({}), Some(explanation)),
+            (Err(unknown), other) => {
+                let others = other.and_then(Result::err).map(|unknown| unknown.known).unwrap_or_default();
+                let known =
+                    unknown.known.iter().chain(others.iter().filter(|name| !unknown.known.contains(name)));
+                let help = suggest::help(&unknown.name, known.map(String::as_str), "known subjects");
+                return Err(CliError::refused(format!("{unknown} up to {at}"), help));
+            }
+        };
+    if let Some(comparison) = comparison {
+        object["kubernetes"] = explanation.as_ref().map_or(Value::Null, kubernetes::Explanation::json);
+        if !text.is_empty() {
+            text.end_line();
+        }
+        match explanation {
+            Some(explanation) => text.append(explanation.text(output::width())),
+            None => text
+                .plain("Under Kubernetes, `why` explains pods such as web-2, their services, and nodes.\n"),
+        }
+        text.end_line();
+        text.append(comparison.notes(output::width()));
+    }
+    match arguments.format {
+        Format::Text => output::print(&text)?,
+        Format::Json => output::print_plain(&format!("{object:#}\n"))?,
+    }
+    Ok(ExitStatus::Passed)
+}
+
+/// The answer as text and as JSON, unless Swarm has no such subject.
+fn under_swarm(
+    arguments: &WhyArguments,
+    scenario: &Scenario,
+    label: &str,
+) -> Result<Result<(Text, Value), UnknownSubject>, CliError> {
+    let info = describe(scenario, label);
     let run_explaining = |explain| {
         let options = RunOptions { keep: Keep::Facts, explain, ..RunOptions::default() };
-        simulate(&scenario, &source.label, || runner::run(&scenario, options, &mut RunBar::new(at)))
+        simulate(scenario, label, || runner::run(scenario, options, &mut RunBar::new(scenario.setup.until)))
     };
     // The scheduler records its reasons only on request, and only a run can tell which task an id stands for.
     let request = scenario.explain_request(&arguments.subject).ok();
@@ -39,33 +92,25 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
     let placement =
         PlacementExplanation { task: &arguments.subject, decisions: outcome.simulation.explanations() };
     let run = Run { placement: Some(placement), ..finished_run(&info, &outcome, &[]) };
-    let answer = why_in(&run, &arguments.subject, arguments.lang).map_err(|unknown| {
-        let known = unknown.known.iter().map(String::as_str);
-        let help = suggest::help(&unknown.name, known, "known subjects");
-        CliError::refused(format!("{unknown} up to {at}"), help)
-    })?;
-    let remedies = match arguments.format {
-        Format::Text if answer.lists_losses() && !arguments.no_advice => {
-            advice::remedies(&scenario, &outcome)
-        }
-        Format::Text | Format::Json => Vec::new(),
-    };
-    let answer = answer.with_remedies(&remedies);
-    let ties = ties::effects(&scenario, &outcome, Scope::Subject(answer.subject()));
-    match arguments.format {
-        Format::Text => {
-            let (mut text, line) = (answer.text(), ties.line_in("", arguments.lang));
-            if !line.is_empty() {
-                text.end_line();
-                text.append(line);
+    Ok(why_in(&run, &arguments.subject, arguments.lang).map(|answer| {
+        let remedies = match arguments.format {
+            Format::Text if answer.lists_losses() && !arguments.no_advice => {
+                advice::remedies(scenario, &outcome)
             }
-            output::print(&text)?;
-        }
-        Format::Json => {
+            Format::Text | Format::Json => Vec::new(),
+        };
+        let answer = answer.with_remedies(&remedies);
+        let ties = ties::effects(scenario, &outcome, Scope::Subject(answer.subject()));
+        if arguments.format == Format::Json {
             let mut object = answer.json_value();
             object["ties"] = ties.json();
-            output::print_plain(&format!("{object:#}\n"))?;
+            return (Text::new(), object);
         }
-    }
-    Ok(ExitStatus::Passed)
+        let (mut text, line) = (answer.text(), ties.line_in("", arguments.lang));
+        if !line.is_empty() {
+            text.end_line();
+            text.append(line);
+        }
+        (text, json!({}))
+    }))
 }

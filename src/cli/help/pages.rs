@@ -99,6 +99,7 @@ const RUN: Page = page(
         ("See why a task is placed on its node", "swarm-sim run worker-failure --explain web.5"),
         ("Write a page, metrics and charts", "swarm-sim run first.yaml --report report"),
         ("Simulate the first deployment of a stack file", "swarm-sim run docker-stack.yml"),
+        ("See what Kubernetes would do", "swarm-sim run worker-failure --also kubernetes"),
     ],
 );
 
@@ -107,6 +108,7 @@ const WHY: Page = page(
     &[
         ("Ask about a task at the end of the run", "swarm-sim why worker-failure web.5"),
         ("Ask about a node at an earlier time", "swarm-sim why worker-failure worker-2 --at 43s"),
+        ("Ask about a pod of Kubernetes", "swarm-sim why worker-failure web-2 --also kubernetes"),
     ],
 );
 
@@ -134,6 +136,7 @@ const COMPARE: Page = page(
     "compare",
     &[
         ("Measure the effect of a setting", "swarm-sim compare worker-failure settings.heartbeat=2s"),
+        ("Compare Swarm with Kubernetes", "swarm-sim compare worker-failure --also kubernetes"),
         ("Compare two scenarios, or two stack files", "swarm-sim compare old.yml new.yml"),
     ],
 );

@@ -1,5 +1,6 @@
 //! Formats durations, sizes and lists.
 pub(crate) use reports::on_one_line as plain;
+pub(crate) use reports::phrases::wrap;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::spec::Labels;
@@ -83,33 +84,6 @@ pub(crate) fn full_list<S: AsRef<str>>(names: &[S]) -> String {
         [most @ .., last] if !most.is_empty() => format!("{} and {last}", most.join(", ")),
         _ => list(names),
     }
-}
-
-/// Wraps a text. A longer word has a line of its own, and a number keeps its unit.
-pub(crate) fn wrap(text: &str, width: usize) -> Vec<String> {
-    const UNITS: [&str; 3] = ["s", "min", "%"];
-    let mut words: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        let unit = word.trim_end_matches(|c: char| c.is_ascii_punctuation() && c != '%');
-        match words.last_mut() {
-            Some(last) if UNITS.contains(&unit) && last.ends_with(|c: char| c.is_ascii_digit()) => {
-                last.push(' ');
-                last.push_str(word);
-            }
-            _ => words.push(word.to_owned()),
-        }
-    }
-    let mut lines: Vec<String> = Vec::new();
-    for word in words {
-        match lines.last_mut() {
-            Some(line) if line.chars().count() + 1 + word.chars().count() <= width => {
-                line.push(' ');
-                line.push_str(&word);
-            }
-            _ => lines.push(word),
-        }
-    }
-    lines
 }
 
 /// The name that a stack file has for an object of the stack: `web` for `shop_web`.

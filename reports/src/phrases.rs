@@ -1,0 +1,71 @@
+//! Parts of reports for texts that other crates write, in English.
+use sim_core::Recording;
+use sim_core::kernel::SimTime;
+
+use crate::locale::Locale;
+use crate::{ExpectationStatus, Run, Text, expectation_lines, summary};
+
+/// A list of names, with ranges for consecutive numbers: `web.1 to web.3 and db.1`. A long one is cut short.
+#[must_use]
+pub fn list(names: impl IntoIterator<Item = String>) -> String {
+    Locale::ENGLISH.enumerate(names).text
+}
+
+/// A command as its user typed it, from the words after `docker`.
+#[must_use]
+pub fn typed(line: &str) -> String {
+    crate::words::typed(line)
+}
+
+/// The faults and repairs of a run as the story groups them: the time, true for a repair, and `crash of w1`.
+#[must_use]
+pub fn faults(recording: &Recording) -> Vec<(SimTime, bool, String)> {
+    let groups = crate::fault_groups::fault_groups(recording, Locale::ENGLISH);
+    groups.into_iter().map(|group| (group.time, group.is_repair, group.headline)).collect()
+}
+
+/// The first lines of a report: the scenario, its hosts and its seed.
+#[must_use]
+pub fn heading(run: &Run<'_>) -> Text {
+    let mut text = Text::new();
+    summary::heading(run, &mut text, Locale::ENGLISH);
+    text
+}
+
+/// The last lines of a report: the expectations that failed, the verdict and the hashes.
+#[must_use]
+pub fn ending(run: &Run<'_>) -> Text {
+    let failed = run.expectations.iter().filter(|result| result.verdict == ExpectationStatus::Failed);
+    let mut text = expectation_lines(&failed.cloned().collect::<Vec<_>>());
+    text.plain("Swarm: ");
+    summary::verdict(run, &mut text, Locale::ENGLISH);
+    text
+}
+
+/// Wraps a text. A longer word has a line of its own, and a number keeps its unit.
+#[must_use]
+pub fn wrap(text: &str, width: usize) -> Vec<String> {
+    const UNITS: [&str; 3] = ["s", "min", "%"];
+    let mut words: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        let unit = word.trim_end_matches(|c: char| c.is_ascii_punctuation() && c != '%');
+        match words.last_mut() {
+            Some(last) if UNITS.contains(&unit) && last.ends_with(|c: char| c.is_ascii_digit()) => {
+                last.push(' ');
+                last.push_str(word);
+            }
+            _ => words.push(word.to_owned()),
+        }
+    }
+    let mut lines: Vec<String> = Vec::new();
+    for word in words {
+        match lines.last_mut() {
+            Some(line) if line.chars().count() + 1 + word.chars().count() <= width => {
+                line.push(' ');
+                line.push_str(&word);
+            }
+            _ => lines.push(word),
+        }
+    }
+    lines
+}

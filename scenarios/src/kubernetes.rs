@@ -1,0 +1,45 @@
+//! The same scenario under Kubernetes, side by side with its run under Swarm.
+//!
+//! ```
+//! use scenarios::{Scenario, ScenarioOptions, kubernetes};
+//!
+//! let text = "
+//! name: example
+//! cluster: { managers: 1, workers: 3 }
+//! timeline:
+//!   - { at: 0s, docker: service create --name web --replicas 6 nginx }
+//!   - { at: 30s, fault: { crash: worker-2 } }
+//! ";
+//! let scenario = Scenario::parse(text, "example.yaml", &ScenarioOptions::default()).unwrap();
+//! let comparison = kubernetes::compare(&scenario, kubernetes::End::WhenSettled);
+//! assert!(comparison.text(100).to_string().contains("its toleration of 300 s is over"));
+//! ```
+pub use side_by_side::{Comparison, End, Explanation, Measure, Metric, Settings, UnknownSubject, Value};
+use sim_core::{Keep, Recording};
+
+use crate::Scenario;
+use crate::runner::{NoRunObserver, RunOptions, run_for_story};
+
+/// Runs a scenario under both systems. Its expectations play no part.
+#[must_use]
+pub fn compare(scenario: &Scenario, end: End) -> Comparison {
+    compare_run(scenario, &record(scenario.clone()), end)
+}
+
+/// The same for a scenario that has run already, and whose facts were kept. It runs again if the comparison ends later.
+#[must_use]
+pub fn compare_run(scenario: &Scenario, recording: &Recording, end: End) -> Comparison {
+    let until = end.time(&scenario.setup, recording);
+    if until == recording.ended {
+        return Comparison::new(&scenario.setup, recording, end);
+    }
+    let mut longer = scenario.clone();
+    longer.setup.until = until;
+    Comparison::new(&scenario.setup, &record(longer), end)
+}
+
+fn record(mut scenario: Scenario) -> Recording {
+    scenario.expectations.clear();
+    run_for_story(&scenario, RunOptions { keep: Keep::Facts, ..RunOptions::default() }, &mut NoRunObserver)
+        .recording
+}

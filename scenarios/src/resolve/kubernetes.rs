@@ -1,0 +1,70 @@
+//! `kubernetes`: the settings of the comparison with Kubernetes.
+use side_by_side::{Amount, Budget, Settings};
+use sim_core::kernel::SimDuration;
+use sim_core::model::setup::Annex;
+
+use super::reader::{Pointer, Reader};
+use super::settings::apply_flags;
+use crate::error::{Location, Problem};
+use crate::file::{BudgetFile, KubernetesFile};
+
+/// What the name of a setting begins with on the command line: `--set kubernetes.toleration=30s`.
+pub(super) const PREFIX: &str = "kubernetes.";
+
+/// The settings of the file, with those from the command line.
+pub(super) fn resolve(
+    reader: &mut Reader<'_>,
+    file: Option<&KubernetesFile>,
+    sets: &[(String, String)],
+) -> Annex {
+    let mut settings = Settings::default();
+    if let Some(file) = file {
+        apply(&mut settings, reader, file);
+    }
+    apply_flags(reader, sets, PREFIX, |reader, file| apply(&mut settings, reader, file));
+    Annex::new(settings)
+}
+
+fn apply(settings: &mut Settings, reader: &mut Reader<'_>, file: &KubernetesFile) {
+    let pointer = Pointer::default().key("kubernetes");
+    for (text, key, setting) in [
+        (&file.toleration, "toleration", &mut settings.toleration),
+        (&file.min_ready, "min_ready", &mut settings.min_ready),
+        (&file.pre_stop, "pre_stop", &mut settings.pre_stop),
+    ] {
+        *setting = reader.given(text.as_ref(), &pointer.key(key), whole_seconds).or(*setting);
+    }
+    if let Some(written) = &file.budget {
+        let pointer = pointer.key("budget");
+        settings.budget = budget(reader, &written.value, &reader.place(written.at, &pointer), &pointer);
+    }
+}
+
+fn whole_seconds(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<SimDuration> {
+    let span = reader.duration(text, at)?;
+    if span != SimDuration::from_secs(span.as_secs()) {
+        let problem = Problem::Invalid { what: "number of seconds", text: text.to_owned() };
+        reader.fail(at.clone(), problem, "Kubernetes takes whole seconds, such as `5s`");
+    }
+    Some(span)
+}
+
+fn budget(reader: &mut Reader<'_>, file: &BudgetFile, at: &Location, pointer: &Pointer) -> Option<Budget> {
+    let BudgetFile { max_unavailable, min_available } = file;
+    let keys = [("max_unavailable", max_unavailable.is_some()), ("min_available", min_available.is_some())];
+    let key = reader.exactly_one(&keys, at, "write `{ max_unavailable: 1 }` or `{ min_available: 2 }`")?;
+    let amount =
+        reader.given(max_unavailable.as_ref().or(min_available.as_ref()), &pointer.key(key), amount)?;
+    Some(if max_unavailable.is_some() {
+        Budget::MaxUnavailable(amount)
+    } else {
+        Budget::MinAvailable(amount)
+    })
+}
+
+fn amount(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<Amount> {
+    match text.strip_suffix('%') {
+        Some(percent) => reader.number(percent.trim_end(), at, "percentage", 100).map(Amount::Percent),
+        None => reader.number(text, at, "number of pods", i32::MAX.unsigned_abs().into()).map(Amount::Pods),
+    }
+}

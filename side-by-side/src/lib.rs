@@ -1,0 +1,93 @@
+//! A run under Swarm and the same workload under Kubernetes, on one clock. `docs/kubernetes.md` is the manual.
+//!
+//! ```text
+//! Swarm's recording --translation--> set-up --kubernetes::run--> outcome
+//!         |                                                         |
+//!         +------------> sides: the same series and events <--------+
+//!                                      |
+//!                         story, metrics, trials, why --> text, json
+//! ```
+mod horizon;
+mod json;
+mod metrics;
+mod settings;
+mod sides;
+mod story;
+mod text;
+mod translation;
+mod trials;
+mod why;
+mod words;
+
+use kubernetes::Outcome;
+pub use kubernetes::setup::{Amount, Budget};
+use sim_core::Recording;
+use sim_core::kernel::SimTime;
+use sim_core::model::Setup;
+
+pub use self::horizon::End;
+pub use self::metrics::{Measure, Metric, Value};
+pub use self::settings::Settings;
+use self::sides::Side;
+use self::translation::Translation;
+use self::trials::Trial;
+pub use self::why::{Explanation, UnknownSubject};
+
+/// Both runs, and what can be said about them.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Comparison {
+    seed: u64,
+    end: End,
+    /// The end that the scenario asks for. Both runs may go on beyond it.
+    planned_end: SimTime,
+    translation: Translation,
+    outcome: Outcome,
+    swarm: Side,
+    kubernetes: Side,
+    metrics: Vec<Metric>,
+    trials: Vec<Trial>,
+}
+
+impl Comparison {
+    /// Runs under Kubernetes what a recording of this set-up has, with the same seed and up to the same time. The facts of
+    /// the recording must have been kept. The [`Settings`] are those in the annex of the set-up.
+    #[must_use]
+    pub fn new(setup: &Setup, recording: &Recording, end: End) -> Self {
+        let (seed, translation) = (recording.census.names().seed(), Translation::new(setup, recording));
+        let outcome = kubernetes::run(&translation.setup, seed, recording.ended);
+        let (swarm, kubernetes) =
+            (Side::of_swarm(setup, recording), Side::of_kubernetes(&translation, &outcome));
+        let metrics = metrics::of(&swarm, &kubernetes);
+        let planned_end = setup.until;
+        Comparison {
+            seed,
+            end,
+            planned_end,
+            translation,
+            outcome,
+            swarm,
+            kubernetes,
+            metrics,
+            trials: Vec::new(),
+        }
+    }
+
+    /// The metrics of each service, and then of each source of requests.
+    #[must_use]
+    pub fn metrics(&self) -> &[Metric] {
+        &self.metrics
+    }
+
+    /// One metric of the service or source with this name.
+    #[must_use]
+    pub fn metric(&self, measure: Measure, subject: &str) -> Option<&Metric> {
+        self.metrics.iter().find(|metric| metric.measure == measure && metric.subject == subject)
+    }
+
+    /// When both runs ended.
+    #[must_use]
+    pub fn ended(&self) -> SimTime {
+        self.outcome.ended
+    }
+}

@@ -1,0 +1,248 @@
+//! The same metrics for both systems, computed by the same code.
+use std::collections::BTreeSet;
+use std::fmt;
+
+use sim_core::kernel::{SimDuration, SimTime};
+
+use crate::sides::{ServiceRun, Side, Update};
+use crate::words::span;
+
+/// With more nodes, only the lowest and the highest count are printed.
+const NODES_LISTED_MAX: usize = 10;
+
+/// What is measured.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Measure {
+    /// The longest time in which a service lacked a replica that had served before.
+    TimeToHeal,
+    /// The fewest replicas that served in such a time. Without one, the most that ever did.
+    FewestServing,
+    /// The time in which replicas were lacking and none served.
+    Downtime,
+    /// The time for which each replica was lacking, added up.
+    ReplicaTimeLost,
+    /// From the beginning of the latest update until all replicas are new and serve.
+    TimeToUpdate,
+    /// The most tasks or pods at once that have not ended, as far as the control plane knows.
+    MostAtOnce,
+    /// The tasks or pods that were created.
+    Created,
+    /// How often a container was started.
+    Starts,
+    /// The containers of a job that ended with success.
+    Completions,
+    /// The replicas that serve at the end.
+    ServingAtEnd,
+    /// The containers that run at the end on each host that has had one in either system, in the order of the hosts.
+    PerNode,
+    /// The requests that a source has sent.
+    RequestsSent,
+    /// Those that failed.
+    RequestsLost,
+}
+
+impl Measure {
+    /// Its key in JSON, and its label in tables.
+    #[must_use]
+    pub fn names(self) -> (&'static str, &'static str) {
+        match self {
+            Measure::TimeToHeal => ("time_to_heal", "time to heal"),
+            Measure::FewestServing => ("fewest_serving", "fewest serving"),
+            Measure::Downtime => ("downtime", "downtime"),
+            Measure::ReplicaTimeLost => ("replica_time_lost", "replica time lost"),
+            Measure::TimeToUpdate => ("time_to_update", "time to update"),
+            Measure::MostAtOnce => ("most_at_once", "most tasks or pods at once"),
+            Measure::Created => ("created", "tasks or pods created"),
+            Measure::Starts => ("container_starts", "container starts"),
+            Measure::Completions => ("completions", "completions"),
+            Measure::ServingAtEnd => ("serving_at_end", "serving at the end"),
+            Measure::PerNode => ("per_node", "per node at the end"),
+            Measure::RequestsSent => ("requests_sent", "requests sent"),
+            Measure::RequestsLost => ("requests_lost", "requests lost"),
+        }
+    }
+}
+
+/// The value of a metric under one system.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Value {
+    /// A number.
+    Count(u64),
+    /// A span of virtual time.
+    Time(SimDuration),
+    /// A number for each of some hosts.
+    PerNode(Vec<u64>),
+    /// It was not over when the run ended.
+    Unfinished,
+    /// The update has paused.
+    Paused,
+    /// The update was rolled back.
+    RolledBack,
+    /// There was no update.
+    NoUpdate,
+    /// The service or source does not exist under this system, or could not be translated.
+    NotSimulated,
+}
+
+impl Value {
+    /// The same value, with the numbers of [`Value::PerNode`] in ascending order.
+    #[must_use]
+    pub fn regardless_of_order(&self) -> Value {
+        let mut value = self.clone();
+        if let Value::PerNode(counts) = &mut value {
+            counts.sort_unstable();
+        }
+        value
+    }
+}
+
+impl fmt::Display for Value {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Value::Count(count) => write!(f, "{count}"),
+            Value::Time(time) => f.write_str(&span(*time)),
+            Value::PerNode(counts) if counts.len() > NODES_LISTED_MAX => {
+                let (lowest, highest) =
+                    (counts.iter().min().unwrap_or(&0), counts.iter().max().unwrap_or(&0));
+                write!(f, "{lowest} to {highest}")
+            }
+            Value::PerNode(counts) if counts.is_empty() => f.write_str("none"),
+            Value::PerNode(counts) => {
+                f.write_str(&counts.iter().map(u64::to_string).collect::<Vec<_>>().join("/"))
+            }
+            Value::Unfinished => f.write_str("not by the end"),
+            Value::Paused => f.write_str("paused"),
+            Value::RolledBack => f.write_str("rolled back"),
+            Value::NoUpdate => f.write_str("no update"),
+            Value::NotSimulated => f.write_str("not simulated"),
+        }
+    }
+}
+
+/// One metric of a service or a source of requests.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Metric {
+    /// What is measured.
+    pub measure: Measure,
+    /// The name of the service or source.
+    pub subject: String,
+    /// Its value under Swarm.
+    pub swarm: Value,
+    /// Its value under Kubernetes.
+    pub kubernetes: Value,
+}
+
+/// The hosts that have run a container of a service in either system.
+pub(crate) fn hosts_of(sides: [&Side; 2], name: &str) -> BTreeSet<usize> {
+    sides
+        .iter()
+        .filter_map(|side| side.services.get(name))
+        .flat_map(|run| run.containers.keys().copied())
+        .collect()
+}
+
+pub(crate) fn of(swarm: &Side, kubernetes: &Side) -> Vec<Metric> {
+    use Measure::{
+        Completions, Created, Downtime, FewestServing, MostAtOnce, PerNode, ReplicaTimeLost, RequestsLost,
+        RequestsSent, ServingAtEnd, Starts, TimeToHeal, TimeToUpdate,
+    };
+    let (sides, mut metrics) = ([swarm, kubernetes], Vec::new());
+    let mut add = |measure, name: &String, value: &dyn Fn(&Side) -> Option<Value>| {
+        let [swarm, kubernetes] = sides.map(|side| value(side).unwrap_or(Value::NotSimulated));
+        metrics.push(Metric { measure, subject: name.clone(), swarm, kubernetes });
+    };
+    for name in sides.iter().flat_map(|side| side.services.keys()).collect::<BTreeSet<_>>() {
+        let (runs, hosts) =
+            (|| sides.iter().filter_map(|side| side.services.get(name)), hosts_of(sides, name));
+        let measures: &[Measure] = if runs().any(|run| run.is_job) {
+            &[Completions, Created]
+        } else if runs().any(|run| run.update.is_some()) {
+            &[
+                TimeToUpdate,
+                TimeToHeal,
+                FewestServing,
+                Downtime,
+                ReplicaTimeLost,
+                MostAtOnce,
+                Created,
+                Starts,
+                ServingAtEnd,
+                PerNode,
+            ]
+        } else {
+            &[TimeToHeal, FewestServing, Downtime, ReplicaTimeLost, Created, Starts, ServingAtEnd, PerNode]
+        };
+        for measure in measures.iter().copied() {
+            add(measure, name, &|side| side.services.get(name)?.measure(measure, side.ended, &hosts));
+        }
+    }
+    for name in swarm.sources.keys() {
+        add(RequestsSent, name, &|side| Some(Value::Count(side.sources.get(name)?.sent)));
+        add(RequestsLost, name, &|side| Some(Value::Count(side.sources.get(name)?.lost.values().sum())));
+    }
+    metrics
+}
+
+impl ServiceRun {
+    fn measure(&self, measure: Measure, end: SimTime, hosts: &BTreeSet<usize>) -> Option<Value> {
+        let lacking = || self.lost.steps(end).filter(|(.., lost)| *lost > 0);
+        let sum = |spans: &mut dyn Iterator<Item = SimDuration>| {
+            Value::Time(spans.fold(SimDuration::ZERO, |sum, span| sum + span))
+        };
+        Some(match measure {
+            Measure::TimeToHeal if self.lost.last() > 0 => Value::Unfinished,
+            Measure::TimeToHeal => {
+                let steps: Vec<_> = lacking().collect();
+                let stretches = steps.chunk_by(|one, next| one.1 == next.0);
+                Value::Time(
+                    stretches
+                        .map(|steps| steps[steps.len() - 1].1.since(steps[0].0))
+                        .max()
+                        .unwrap_or_default(),
+                )
+            }
+            Measure::FewestServing => {
+                let most = self.serving.0.iter().map(|(_, serving)| *serving).max().unwrap_or(0);
+                Value::Count(
+                    lacking().map(|(from, to, _)| self.serving.lowest(from, to)).min().unwrap_or(most),
+                )
+            }
+            Measure::Downtime => {
+                let without_any = self
+                    .serving
+                    .steps(end)
+                    .filter(|(from, _, serving)| *serving == 0 && self.lost.at(*from) > 0);
+                sum(&mut without_any.map(|(from, to, _)| {
+                    let later = &self.lost.0[self.lost.0.partition_point(|(time, _)| *time <= from)..];
+                    let unwanted =
+                        later.iter().take_while(|(time, _)| *time < to).find(|(_, lost)| *lost == 0);
+                    unwanted.map_or(to, |(time, _)| *time).since(from)
+                }))
+            }
+            Measure::ReplicaTimeLost => {
+                sum(&mut lacking().map(|(from, to, lost)| to.since(from).times(lost)))
+            }
+            Measure::TimeToUpdate => match self.update {
+                None => Value::NoUpdate,
+                Some(Update::Unfinished) => Value::Unfinished,
+                Some(Update::Paused) => Value::Paused,
+                Some(Update::RolledBack) => Value::RolledBack,
+                Some(Update::Took(time)) => Value::Time(time),
+            },
+            Measure::MostAtOnce => {
+                Value::Count(self.existing.0.iter().map(|(_, count)| *count).max().unwrap_or(0))
+            }
+            Measure::Created => Value::Count(self.created),
+            Measure::Starts => Value::Count(self.starts),
+            Measure::Completions => Value::Count(self.completions),
+            Measure::ServingAtEnd => Value::Count(self.serving.last()),
+            Measure::PerNode => Value::PerNode(
+                hosts.iter().map(|host| self.containers.get(host).copied().unwrap_or(0)).collect(),
+            ),
+            Measure::RequestsSent | Measure::RequestsLost => return None,
+        })
+    }
+}

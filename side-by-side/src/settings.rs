@@ -1,0 +1,48 @@
+//! The settings of Kubernetes that Swarm has no counterpart for.
+use kubernetes::setup::{Budget, Template, Workload};
+use sim_core::kernel::SimDuration;
+use sim_core::model::Setup;
+
+/// What a scenario has under `kubernetes`. Each setting applies to all workloads.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Settings {
+    /// `tolerationSeconds` for a lost node.
+    pub toleration: Option<SimDuration>,
+    /// `minReadySeconds`.
+    pub min_ready: Option<SimDuration>,
+    /// The PodDisruptionBudget of each Deployment.
+    pub budget: Option<Budget>,
+    /// How long a `preStop` hook sleeps.
+    pub pre_stop: Option<SimDuration>,
+}
+
+impl Settings {
+    /// Those in the annex of a set-up, or else the defaults.
+    #[must_use]
+    pub fn of(setup: &Setup) -> Self {
+        setup.extensions().annex.get().copied().unwrap_or_default()
+    }
+
+    /// Overrides in a workload what is set.
+    pub(crate) fn apply(self, workload: &mut Workload) {
+        workload.min_ready = self.min_ready.unwrap_or(workload.min_ready);
+        workload.budget = self.budget.or(workload.budget);
+        let template: &mut Template = std::sync::Arc::make_mut(&mut workload.template);
+        template.toleration = self.toleration.unwrap_or(template.toleration);
+        template.pre_stop = self.pre_stop.unwrap_or(template.pre_stop);
+    }
+
+    /// What is set, as a scenario file has it: `toleration: 30s`.
+    pub(crate) fn keys(self) -> Vec<String> {
+        let spans =
+            [("toleration", self.toleration), ("min_ready", self.min_ready), ("pre_stop", self.pre_stop)];
+        let spans = spans.into_iter().filter_map(|(key, span)| Some(format!("{key}: {}", span?)));
+        let budget = self.budget.map(|budget| match budget {
+            Budget::MinAvailable(amount) => format!("budget: {{ min_available: {amount} }}"),
+            Budget::MaxUnavailable(amount) => format!("budget: {{ max_unavailable: {amount} }}"),
+            _ => "budget".to_owned(),
+        });
+        spans.chain(budget).collect()
+    }
+}

@@ -1,0 +1,194 @@
+//! What happened under one system, in terms that fit both.
+mod kubernetes;
+mod sentences;
+mod swarm;
+
+use std::collections::BTreeMap;
+
+use reports::phrases;
+use sim_core::kernel::{SimDuration, SimTime};
+
+pub(crate) use self::sentences::Narrator;
+use crate::words::{HAS, Sentence, Verb};
+
+/// Losses that are further apart than this many seconds are told separately.
+const LOSS_GAP: u64 = 5;
+/// A sentence names at most this many nodes.
+const NODES_NAMED_MAX: usize = 4;
+
+/// One run.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Side {
+    pub(crate) services: BTreeMap<String, ServiceRun>,
+    pub(crate) sources: BTreeMap<String, SourceRun>,
+    /// What the story tells, in order.
+    pub(crate) events: Vec<(SimTime, Sentence)>,
+    pub(crate) ended: SimTime,
+}
+
+/// Every change of a number. It begins at zero.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Series(pub(crate) Vec<(SimTime, u64)>);
+
+impl Series {
+    /// Of several values at one instant, the last one counts.
+    pub(crate) fn set(&mut self, time: SimTime, value: u64) {
+        self.0.pop_if(|(last, _)| *last == time);
+        if self.last() != value {
+            self.0.push((time, value));
+        }
+    }
+
+    pub(crate) fn last(&self) -> u64 {
+        self.0.last().map_or(0, |(_, value)| *value)
+    }
+
+    pub(crate) fn at(&self, time: SimTime) -> u64 {
+        self.0[..self.0.partition_point(|(since, _)| *since <= time)].last().map_or(0, |(_, value)| *value)
+    }
+
+    /// The lowest value from one time until before another.
+    pub(crate) fn lowest(&self, from: SimTime, to: SimTime) -> u64 {
+        let later = &self.0[self.0.partition_point(|(since, _)| *since <= from)..];
+        later
+            .iter()
+            .take_while(|(since, _)| *since < to)
+            .map(|(_, value)| *value)
+            .fold(self.at(from), u64::min)
+    }
+
+    /// The spans in which it is constant, each with its value.
+    pub(crate) fn steps(&self, end: SimTime) -> impl Iterator<Item = (SimTime, SimTime, u64)> {
+        let ends = self.0.iter().skip(1).map(|(time, _)| *time).chain([end]);
+        self.0.iter().zip(ends).map(|((from, value), to)| (*from, to, *value))
+    }
+}
+
+/// The replicas of a service.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ServiceRun {
+    pub(crate) is_job: bool,
+    pub(crate) desired: Series,
+    pub(crate) serving: Series,
+    /// Replicas that have served, are still wanted, and do not serve.
+    pub(crate) lost: Series,
+    /// The tasks or pods that were created.
+    pub(crate) created: u64,
+    /// The tasks or pods that have not ended, as far as the control plane knows.
+    pub(crate) existing: Series,
+    pub(crate) starts: u64,
+    pub(crate) completions: u64,
+    /// The running containers on each host that has had one, by the index of the host.
+    pub(crate) containers: BTreeMap<usize, u64>,
+    /// Its latest update.
+    pub(crate) update: Option<Update>,
+    /// The host of each container that has started or ended, for sentences about the past.
+    changes: Vec<(SimTime, usize, bool)>,
+    /// The spans of all updates.
+    updates: Vec<(SimTime, SimTime)>,
+}
+
+/// How an update went.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Update {
+    Unfinished,
+    Paused,
+    RolledBack,
+    /// From its beginning until the last new replica served.
+    Took(SimDuration),
+}
+
+/// The requests of a source.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct SourceRun {
+    pub(crate) sent: u64,
+    /// The lost ones, by the second in which they were sent.
+    pub(crate) lost: BTreeMap<u64, u64>,
+    /// When the source stops sending.
+    pub(crate) ends: SimTime,
+}
+
+impl ServiceRun {
+    fn count_container(&mut self, time: SimTime, host: usize, runs: bool) {
+        let count = self.containers.entry(host).or_default();
+        *count = if runs { *count + 1 } else { count.saturating_sub(1) };
+        self.changes.push((time, host, runs));
+    }
+
+    fn count_existing(&mut self, time: SimTime, exists: bool) {
+        let count = self.existing.last();
+        self.existing.set(time, if exists { count + 1 } else { count.saturating_sub(1) });
+    }
+
+    fn begin_update(&mut self, time: SimTime) {
+        self.end_update(time, Update::Unfinished);
+        self.updates.push((time, SimTime::FAR_FUTURE));
+    }
+
+    fn end_update(&mut self, time: SimTime, update: Update) {
+        self.updates.last_mut().into_iter().for_each(|(_, ended)| *ended = time.min(*ended));
+        self.update = Some(update);
+    }
+
+    fn update_began(&self) -> Option<SimTime> {
+        self.updates.last().filter(|(_, ended)| *ended == SimTime::FAR_FUTURE).map(|(began, _)| *began)
+    }
+
+    /// The moments outside of updates from which all replicas serve, with where they run.
+    fn complete(&self, name: &str, host_name: &dyn Fn(usize) -> String) -> Vec<(SimTime, Sentence)> {
+        let (mut changes, mut hosts) = (self.changes.iter().peekable(), BTreeMap::<usize, u64>::new());
+        let (mut events, mut before) = (Vec::new(), 0);
+        for (time, serving) in self.serving.0.iter().copied() {
+            while let Some((_, host, runs)) = changes.next_if(|(at, ..)| *at <= time) {
+                let count = hosts.entry(*host).or_default();
+                *count = if *runs { *count + 1 } else { count.saturating_sub(1) };
+            }
+            let update = self.updates[..self.updates.partition_point(|(began, _)| *began <= time)].last();
+            let is_complete = serving > 0 && serving == self.desired.at(time) && serving != before;
+            before = serving;
+            if is_complete && update.is_none_or(|(_, ended)| *ended < time) {
+                let used: Vec<usize> =
+                    hosts.iter().filter(|(_, count)| **count > 0).map(|(host, _)| *host).collect();
+                let place = match used.len() {
+                    count if count > NODES_NAMED_MAX => format!("{count} nodes"),
+                    _ => phrases::list(used.into_iter().map(host_name)),
+                };
+                let sentence = Sentence::new(name, HAS, " all replicas serving");
+                events.push((time, sentence.with_detail(format!(": {serving} on {place}"))));
+            }
+        }
+        events
+    }
+}
+
+impl Side {
+    fn service(&mut self, name: &str) -> &mut ServiceRun {
+        if !self.services.contains_key(name) {
+            self.services.insert(name.to_owned(), ServiceRun::default());
+        }
+        self.services.get_mut(name).expect("it was just added")
+    }
+
+    /// Adds the events that follow from the numbers, and puts all in order.
+    fn finish(mut self, host_name: &dyn Fn(usize) -> String) -> Self {
+        for (name, service) in self.services.iter().filter(|(_, service)| !service.is_job) {
+            self.events.extend(service.complete(name, host_name));
+        }
+        for (name, source) in &self.sources {
+            let seconds: Vec<(u64, u64)> =
+                source.lost.iter().map(|(second, lost)| (*second, *lost)).collect();
+            for stretch in seconds.chunk_by(|one, next| next.0 - one.0 <= LOSS_GAP) {
+                let (from, to) = (stretch[0].0, stretch[stretch.len() - 1].0 + 1);
+                let (lost, seconds) = (stretch.iter().map(|(_, lost)| lost).sum(), to - from);
+                let is_over = SimTime::from_secs(to + 1) < source.ends.min(self.ended);
+                let end = if is_over { "" } else { ", up to its last one" };
+                let detail = format!(": {} in {seconds} s{end}", reports::counted(lost, "request"));
+                let sentence =
+                    Sentence::new(format!("traffic {name}"), Verb("has losses", "have losses"), "");
+                self.events.push((SimTime::from_secs(from), sentence.with_detail(detail)));
+            }
+        }
+        self.events.sort_by_key(|(time, _)| *time);
+        self
+    }
+}

@@ -1,0 +1,178 @@
+//! The side of Kubernetes, from its facts.
+use std::collections::{BTreeMap, BTreeSet};
+
+use kubernetes::fact::{
+    ContainerEvent, Deletion, Endpoint, NodeEvent, PodEvent, Progress, SetEvent, WorkloadEvent,
+};
+use kubernetes::setup::Kind;
+use kubernetes::{Fact, FactRecord, NodeId, Outcome, PodId, SetId, WorkloadId};
+use sim_core::kernel::SimTime;
+
+use super::{Narrator, ServiceRun, Side, SourceRun, Update};
+use crate::translation::Translation;
+use crate::words::{HAS, Sentence};
+
+/// What is counted for a workload while its facts are read.
+#[derive(Clone, Debug, Default)]
+struct Counts {
+    desired: u64,
+    serving: u64,
+    /// How many of the desired replicas have served.
+    reached: u64,
+    current: Option<SetId>,
+}
+
+struct Reader<'a> {
+    outcome: &'a Outcome,
+    side: Side,
+    workloads: BTreeMap<WorkloadId, Counts>,
+    serving_by_set: BTreeMap<SetId, u64>,
+    started: BTreeSet<PodId>,
+    ended: BTreeSet<PodId>,
+}
+
+impl Side {
+    pub(crate) fn of_kubernetes(translation: &Translation, outcome: &Outcome) -> Self {
+        let mut reader = Reader {
+            outcome,
+            side: Side { ended: outcome.ended, ..Side::default() },
+            workloads: BTreeMap::new(),
+            serving_by_set: BTreeMap::new(),
+            started: BTreeSet::new(),
+            ended: BTreeSet::new(),
+        };
+        let narrator = Narrator::new(translation, outcome);
+        for record in &outcome.facts {
+            if reader.is_told(record) {
+                reader.side.events.extend(narrator.sentence(record).map(|sentence| (record.time, sentence)));
+            }
+            reader.count(record);
+        }
+        for ((name, traffic), tally) in
+            translation.sources.iter().zip(&translation.setup.traffic).zip(&outcome.tallies)
+        {
+            let mut run =
+                SourceRun { sent: tally.sent, lost: BTreeMap::new(), ends: traffic.begins + traffic.lasts };
+            tally.lost.iter().for_each(|((second, _), lost)| *run.lost.entry(*second).or_default() += lost);
+            reader.side.sources.insert(name.clone(), run);
+        }
+        reader.side.finish(&|node| outcome.store[NodeId(node)].spec.name.clone())
+    }
+}
+
+impl Reader<'_> {
+    fn run(&mut self, workload: WorkloadId) -> &mut ServiceRun {
+        self.side.service(&self.outcome.store[workload].spec.name)
+    }
+
+    /// True for the facts that have a line in the story. The others are steps that `why` shows.
+    fn is_told(&mut self, record: &FactRecord) -> bool {
+        let store = &self.outcome.store;
+        match &record.fact {
+            Fact::Refused(_) | Fact::LeaderLost | Fact::Brake(..) => true,
+            Fact::Majority(_) | Fact::Elected(_) => {
+                self.outcome.facts[..record.id.0 as usize]
+                    .iter()
+                    .any(|earlier| earlier.fact == Fact::LeaderLost)
+                    || record.fact == Fact::Majority(false)
+            }
+            Fact::Node(_, event) => {
+                matches!(event, NodeEvent::Ready(_) | NodeEvent::Tainted(true) | NodeEvent::Drained)
+            }
+            Fact::Set(_, SetEvent::Revision(revision)) => *revision > 1,
+            Fact::Workload(_, event) => matches!(
+                event,
+                WorkloadEvent::Progress(Progress::ProgressDeadlineExceeded)
+                    | WorkloadEvent::Complete
+                    | WorkloadEvent::Failed
+            ),
+            Fact::Pod(pod, PodEvent::Created) => {
+                let run = self.run(store.owner(*pod));
+                run.starts > 0 && run.update_began().is_none()
+            }
+            Fact::Pod(_, PodEvent::Endpoint(Some(Endpoint::Unready))) => {
+                self.outcome.chain(record.id).nth(2).is_some_and(|cause| matches!(cause.fact, Fact::Node(..)))
+            }
+            Fact::Pod(_, PodEvent::Deleting(why)) => *why != Deletion::Unwanted,
+            Fact::Pod(_, event) => matches!(event, PodEvent::Unschedulable(_) | PodEvent::EvictionRefused),
+            Fact::Container(pod, ContainerEvent::Started) => self.started.contains(pod),
+            Fact::Container(_, ContainerEvent::Signalled) => {
+                let mut causes = self.outcome.chain(record.id);
+                causes.nth(1).is_some_and(|cause| {
+                    matches!(cause.fact, Fact::Pod(_, PodEvent::Deleting(Deletion::Unwanted)))
+                })
+            }
+            Fact::Container(_, event) => {
+                !matches!(event, ContainerEvent::Serves(_) | ContainerEvent::Stopped)
+            }
+            Fact::Start | Fact::Step(_) | Fact::Set(..) | _ => false,
+        }
+    }
+
+    fn count(&mut self, record: &FactRecord) {
+        let (store, time) = (&self.outcome.store, record.time);
+        if let Fact::Workload(id, event) = record.fact {
+            self.run(id).is_job = matches!(store[id].spec.kind, Kind::Job(_));
+            if let WorkloadEvent::Desired(desired) = event {
+                self.workloads.entry(id).or_default().desired = desired;
+                self.sample(id, time);
+            }
+        } else if let Fact::Set(set, SetEvent::Revision(revision)) = record.fact {
+            let id = store[set].workload;
+            self.workloads.entry(id).or_default().current = Some(set);
+            if revision > 1 {
+                self.run(id).begin_update(time);
+                self.sample(id, time);
+            }
+        } else if let Fact::Pod(pod, event) = &record.fact {
+            let has_ended =
+                matches!(event, PodEvent::Gone | PodEvent::Finished(_)) && self.ended.insert(*pod);
+            let run = self.run(store.owner(*pod));
+            run.created += u64::from(*event == PodEvent::Created);
+            run.completions += u64::from(*event == PodEvent::Finished(true));
+            if has_ended || *event == PodEvent::Created {
+                run.count_existing(time, !has_ended);
+            }
+        } else if let Fact::Container(pod, event) = record.fact {
+            self.container(time, pod, event);
+        }
+    }
+
+    fn container(&mut self, time: SimTime, pod: PodId, event: ContainerEvent) {
+        let store = &self.outcome.store;
+        let (id, node) = (store.owner(pod), store[pod].node.map_or(0, |node| node.0));
+        if event == ContainerEvent::Started {
+            self.started.insert(pod);
+            self.run(id).starts += 1;
+            self.run(id).count_container(time, node, true);
+        } else if matches!(event, ContainerEvent::Exited(_) | ContainerEvent::Stopped | ContainerEvent::Lost)
+        {
+            self.run(id).count_container(time, node, false);
+        } else if let ContainerEvent::Serves(serves) = event {
+            let of_set = self.serving_by_set.entry(store[pod].set).or_default();
+            for count in [of_set, &mut self.workloads.entry(id).or_default().serving] {
+                *count = if serves { *count + 1 } else { *count - 1 };
+            }
+            self.sample(id, time);
+        }
+    }
+
+    /// Pods have no slots, so a replica is lost if fewer serve than have served before. Surplus pods do not count.
+    fn sample(&mut self, id: WorkloadId, time: SimTime) {
+        let counts = self.workloads.entry(id).or_default();
+        let serving = counts.serving.min(counts.desired);
+        counts.reached = counts.reached.max(serving).min(counts.desired);
+        let Counts { desired, reached, current, .. } = *counts;
+        let are_all_new =
+            current.and_then(|set| self.serving_by_set.get(&set)).copied().unwrap_or(0) >= desired;
+        let run = self.run(id);
+        run.desired.set(time, desired);
+        run.serving.set(time, serving);
+        run.lost.set(time, reached - serving);
+        if let Some(began) = run.update_began().filter(|_| are_all_new && desired > 0) {
+            run.end_update(time, Update::Took(time.since(began)));
+            let name = &self.outcome.store[id].spec.name;
+            self.side.events.push((time, Sentence::new(name, HAS, " only new replicas")));
+        }
+    }
+}

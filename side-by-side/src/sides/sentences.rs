@@ -1,0 +1,197 @@
+//! The facts of Kubernetes in words. Each wait has its rule.
+use kubernetes::controllers::deployment::Bounds;
+use kubernetes::fact::{
+    Brake, ContainerEvent, Deletion, Endpoint, NodeEvent, PodEvent, Progress, Refusal, SetEvent,
+    WorkloadEvent,
+};
+use kubernetes::setup::{Action, Amount, Command, Kind, Workload};
+use kubernetes::{Fact, FactRecord, NodeId, Outcome, PodId, SetId, WorkloadId};
+use sim_core::kernel::SimTime;
+
+use crate::translation::Translation;
+use crate::words::{EXITS, HAS, IS, PULLS, STOPS_WITH_HOST, Sentence, Verb, span};
+
+pub(crate) struct Narrator<'a> {
+    translation: &'a Translation,
+    outcome: &'a Outcome,
+}
+
+impl<'a> Narrator<'a> {
+    pub(crate) fn new(translation: &'a Translation, outcome: &'a Outcome) -> Self {
+        Narrator { translation, outcome }
+    }
+
+    /// The sentence of a fact. `None` for a step, and for facts that would tell a reader nothing.
+    pub(crate) fn sentence(&self, record: &FactRecord) -> Option<Sentence> {
+        let control_plane = |verb, rest: &str| Some(Sentence::new("the control plane", verb, rest));
+        match &record.fact {
+            Fact::Refused(refusal) => {
+                let why = match refusal {
+                    Refusal::NoControlPlane => "the control plane has no majority",
+                    Refusal::NoHistory => "there is no earlier revision",
+                    Refusal::NotFound | _ => "what it names does not exist",
+                };
+                Some(Sentence::new("a command", Verb("fails", "fail"), format!(": {why}")))
+            }
+            Fact::Majority(false) => control_plane(HAS, " lost its majority, and nothing is reconciled"),
+            Fact::Majority(true) => control_plane(HAS, " a majority again"),
+            Fact::LeaderLost => control_plane(HAS, " no leader: its lease lasts 15 s"),
+            Fact::Elected(node) => {
+                let name = &self.outcome.store[(*node)?].spec.name;
+                Some(Sentence::new(name, IS, " elected as the leader, and its timers begin anew"))
+            }
+            Fact::Brake(zone, brake) => {
+                let nodes =
+                    if zone.is_empty() { "the nodes".to_owned() } else { format!("the nodes of {zone}") };
+                let rest = match brake {
+                    Brake::MostLost => format!(" on hold: 55 % or more of {nodes} are lost"),
+                    Brake::Slowed => {
+                        format!(" slowed to one node in 100 s: 55 % or more of {nodes} are lost")
+                    }
+                    Brake::AllLost => " on hold: all nodes are lost".to_owned(),
+                    Brake::Released | _ => " allowed again".to_owned(),
+                };
+                Some(Sentence::new("tainting", IS, rest))
+            }
+            Fact::Node(node, event) => self.node(*node, *event, record.time),
+            Fact::Workload(id, event) => self.workload(*id, *event),
+            Fact::Set(set, event) => self.set(*set, *event, record.time),
+            Fact::Pod(pod, event) => self.pod(*pod, event),
+            Fact::Container(pod, event) => self.container(*pod, *event),
+            Fact::Start | Fact::Step(_) | _ => None,
+        }
+    }
+
+    /// A workload as it was last applied by a time.
+    fn applied(&self, id: WorkloadId, time: SimTime) -> &'a Workload {
+        let (last, steps) = (&*self.outcome.store[id].spec, &self.translation.setup.steps);
+        let mut earlier = steps[..steps.partition_point(|(at, _)| *at <= time)].iter().rev();
+        let own = earlier.find_map(|(_, action)| {
+            let Action::Kubectl(Command::Apply(workload)) = action else { return None };
+            (workload.name == last.name).then_some(&**workload)
+        });
+        own.unwrap_or(last)
+    }
+
+    fn node(&self, id: NodeId, event: NodeEvent, time: SimTime) -> Option<Sentence> {
+        let store = &self.outcome.store;
+        let rest = match event {
+            NodeEvent::Ready(false) => " NotReady: no lease for 50 s".to_owned(),
+            NodeEvent::Ready(true) => " Ready".to_owned(),
+            NodeEvent::Tainted(true) => match store.workloads().next() {
+                // All workloads have the same toleration.
+                Some((any, _)) => format!(
+                    " tainted, which pods tolerate for {}",
+                    span(self.applied(any, time).template.toleration)
+                ),
+                None => " tainted".to_owned(),
+            },
+            NodeEvent::Tainted(false) => " no longer tainted".to_owned(),
+            NodeEvent::Cordoned(true) => " cordoned".to_owned(),
+            NodeEvent::Cordoned(false) => " uncordoned".to_owned(),
+            NodeEvent::Drained => " drained".to_owned(),
+            NodeEvent::Deleted => " deleted".to_owned(),
+            NodeEvent::Joined | NodeEvent::Changed | _ => return None,
+        };
+        Some(Sentence::new(&store[id].spec.name, IS, rest))
+    }
+
+    fn workload(&self, id: WorkloadId, event: WorkloadEvent) -> Option<Sentence> {
+        let spec = &self.outcome.store[id].spec;
+        let (verb, rest) = match (event, spec.kind) {
+            (WorkloadEvent::Progress(Progress::ProgressDeadlineExceeded), _) => (
+                HAS,
+                format!(
+                    " made no progress for {}. Only a condition says so: nothing is rolled back",
+                    span(spec.deadline)
+                ),
+            ),
+            (WorkloadEvent::Complete, _) => (IS, " complete".to_owned()),
+            (WorkloadEvent::Failed, Kind::Job(job)) => {
+                (HAS, format!(" failed: more than {} pods have", job.backoff_limit))
+            }
+            _ => return None,
+        };
+        Some(Sentence::new(&spec.name, verb, rest))
+    }
+
+    fn set(&self, set: SetId, event: SetEvent, time: SimTime) -> Option<Sentence> {
+        let store = &self.outcome.store;
+        let spec = self.applied(store[set].workload, time);
+        match event {
+            SetEvent::Revision(1) => None,
+            SetEvent::Revision(_) if spec.kind == Kind::DaemonSet => {
+                let (surge, unavailable) = (
+                    spec.max_surge.unwrap_or(Amount::Pods(0)),
+                    spec.max_unavailable.unwrap_or(Amount::Pods(1)),
+                );
+                Some(Sentence::new(
+                    &spec.name,
+                    IS,
+                    format!(" updated: maxSurge {surge}, maxUnavailable {unavailable}"),
+                ))
+            }
+            SetEvent::Revision(_) => {
+                let Bounds { surge, unavailable, .. } = Bounds::of(spec);
+                let rest = format!(
+                    " updated: {} at a time, with maxSurge {surge} and maxUnavailable {unavailable}",
+                    surge + unavailable
+                );
+                Some(Sentence::new(&spec.name, IS, rest))
+            }
+            SetEvent::Size(size) => {
+                let subject = format!("the ReplicaSet of {} with {}", spec.name, store[set].template.image);
+                Some(Sentence::new(subject, IS, format!(" scaled to {size}")))
+            }
+            SetEvent::Status(_) | _ => None,
+        }
+    }
+
+    fn pod(&self, pod: PodId, event: &PodEvent) -> Option<Sentence> {
+        let store = &self.outcome.store;
+        let (verb, rest) = match event {
+            PodEvent::Created => (IS, " created".to_owned()),
+            PodEvent::Unschedulable(message) => (IS, format!(" Pending: {}", message.trim_end_matches('.'))),
+            PodEvent::Bound(node) => (IS, format!(" bound to {}", store[*node].spec.name)),
+            PodEvent::Ready(true) => (IS, " ready".to_owned()),
+            PodEvent::Ready(false) => (IS, " no longer ready".to_owned()),
+            PodEvent::Finished(true) => (HAS, " succeeded".to_owned()),
+            PodEvent::Finished(false) => (HAS, " failed".to_owned()),
+            PodEvent::Endpoint(Some(Endpoint::Unready)) => (IS, " dropped from the Service".to_owned()),
+            PodEvent::EvictionRefused => {
+                (IS, " protected by the budget: kubectl tries again every 5 s".to_owned())
+            }
+            PodEvent::Deleting(Deletion::Taint) => {
+                let verb = Verb("is evicted: its toleration", "are evicted: their toleration");
+                (verb, format!(" of {} is over", span(store.template(pod).toleration)))
+            }
+            PodEvent::Deleting(Deletion::Drain) => (IS, " evicted by kubectl drain".to_owned()),
+            PodEvent::Deleting(Deletion::NodeDeleted) => {
+                (IS, " deleted, about 50 s after the node".to_owned())
+            }
+            PodEvent::Deleting(_) => (IS, " deleted".to_owned()),
+            PodEvent::Gone => (IS, " gone".to_owned()),
+            PodEvent::Running | PodEvent::Restarted(_) | PodEvent::Endpoint(_) | _ => return None,
+        };
+        Some(Sentence::new(store.pod_name(pod), verb, rest))
+    }
+
+    fn container(&self, pod: PodId, event: ContainerEvent) -> Option<Sentence> {
+        let (verb, rest) = match event {
+            ContainerEvent::Pulling => (PULLS, String::new()),
+            ContainerEvent::PullFailed => (IS, " in ImagePullBackOff: the image cannot be pulled".to_owned()),
+            ContainerEvent::Started => {
+                (Verb("starts its container", "start their containers"), String::new())
+            }
+            ContainerEvent::ProbeFailed => (Verb("fails its probe", "fail their probes"), String::new()),
+            ContainerEvent::Signalled => (IS, " stopped".to_owned()),
+            ContainerEvent::Exited(code) => (EXITS, format!(" with code {code}")),
+            ContainerEvent::Lost => (STOPS_WITH_HOST, String::new()),
+            ContainerEvent::BackOff(_) => {
+                (IS, " in CrashLoopBackOff: restarts wait 10 s, doubling up to 300 s".to_owned())
+            }
+            ContainerEvent::Serves(_) | ContainerEvent::Stopped | _ => return None,
+        };
+        Some(Sentence::new(self.outcome.store.pod_name(pod), verb, rest))
+    }
+}

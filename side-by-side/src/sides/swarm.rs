@@ -1,0 +1,292 @@
+//! The side of Swarm, from its recording.
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_core::Recording;
+use sim_core::kernel::SimTime;
+use sim_core::metrics::{Label, keys};
+use sim_core::model::details::ErrorKind;
+use sim_core::model::spec::DEFAULT_RESTART_DELAY;
+use sim_core::model::{
+    BackendEvent, ContainerEvent, Fact, FactRecord, HostId, NodeState, ServiceId, ServiceSpec, Setup, TaskId,
+    TaskState, UpdateState,
+};
+use sim_core::record::Existence;
+
+use super::{ServiceRun, Side, SourceRun, Update};
+use crate::words::{EXITS, IS, PULLS, STOPS_WITH_HOST, Sentence, Verb, span};
+
+struct Reader<'a> {
+    recording: &'a Recording,
+    side: Side,
+    /// The tasks whose container runs, each with whether it has been signalled.
+    running: BTreeMap<TaskId, bool>,
+    ended: BTreeSet<TaskId>,
+    /// The tasks whose container was lost with its host, and to which requests may still be sent.
+    lost: BTreeSet<TaskId>,
+    /// When a task of each service last became Running.
+    last_running: BTreeMap<ServiceId, SimTime>,
+    has_led: bool,
+}
+
+impl Side {
+    pub(crate) fn of_swarm(setup: &Setup, recording: &Recording) -> Self {
+        let mut reader = Reader {
+            recording,
+            side: Side { ended: recording.ended, ..Side::default() },
+            running: BTreeMap::new(),
+            ended: BTreeSet::new(),
+            lost: BTreeSet::new(),
+            last_running: BTreeMap::new(),
+            has_led: setup.start != sim_core::model::setup::Start::Empty,
+        };
+        reader.read_series();
+        reader.adopt(setup);
+        for record in &recording.facts {
+            if let Fact::Traffic { traffic } = record.fact
+                && let Some((source, tally)) =
+                    setup.traffic.get(traffic.0 as usize).zip(recording.tallies.get(traffic.0 as usize))
+            {
+                let lost = tally
+                    .seconds()
+                    .map(|(time, counts)| (time.since(SimTime::ZERO).as_secs(), counts.failed()));
+                let lost = lost.filter(|(_, lost)| *lost > 0).collect();
+                let run = SourceRun { sent: tally.total().sent, lost, ends: record.time + source.lasts };
+                reader.side.sources.insert(source.name.clone(), run);
+            } else if let Some(sentence) = reader.read(record) {
+                reader.side.events.push((record.time, sentence));
+            }
+        }
+        reader.side.finish(&|host| recording.census.names().host(HostId(host as u32)).to_owned())
+    }
+}
+
+impl<'a> Reader<'a> {
+    fn read_series(&mut self) {
+        for measurement in &self.recording.measurements {
+            let [Label::Service(id)] = measurement.labels[..] else { continue };
+            let Some(service) = self.recording.census.service(id) else { continue };
+            let run = self.side.service(&service.name);
+            run.is_job = service.mode.is_job();
+            let series = match measurement.kind().name {
+                keys::TASKS_DESIRED => &mut run.desired,
+                keys::REPLICAS_SERVING => &mut run.serving,
+                keys::REPLICAS_LOST => &mut run.lost,
+                _ => continue,
+            };
+            // A service that takes the name of a removed one continues its series.
+            let began = measurement.history.first().map_or(SimTime::FAR_FUTURE, |(time, _)| *time);
+            series.0.retain(|(time, _)| *time < began);
+            measurement.history.iter().for_each(|(time, value)| series.set(*time, *value));
+        }
+    }
+
+    /// Counts the containers that run from the start.
+    fn adopt(&mut self, setup: &Setup) {
+        let created = |record: &FactRecord| {
+            if let Fact::TaskCreated { task, .. } = record.fact { Some(task) } else { None }
+        };
+        let first_new = self.recording.facts.iter().find_map(created);
+        for service in &setup.initial.existing.services {
+            let run = self.side.service(&service.create.spec.annotations.name);
+            for task in service.tasks.iter().filter(|task| task.state == TaskState::Running) {
+                run.count_container(SimTime::ZERO, task.host.0 as usize, true);
+                run.count_existing(SimTime::ZERO, true);
+                (run.created, run.starts) = (run.created + 1, run.starts + 1);
+            }
+        }
+        let old =
+            self.recording.census.tasks().take_while(|(id, _)| first_new.is_none_or(|first| *id < first));
+        for (id, task) in old {
+            match task.state.is_terminal() && task.ended.is_none() {
+                true => self.ended.insert(id),
+                false => self.running.insert(id, false).is_none(),
+            };
+        }
+    }
+
+    fn run_of(&mut self, task: TaskId) -> Option<&mut ServiceRun> {
+        let census = &self.recording.census;
+        Some(self.side.service(&census.service(census.task(task)?.service?)?.name))
+    }
+
+    fn spec(&self, service: ServiceId, time: SimTime) -> Option<&'a ServiceSpec> {
+        let recording = self.recording;
+        let Existence::Present(spec) = recording.specs.at(&recording.census.service(service)?.name, time)
+        else {
+            return None;
+        };
+        Some(spec)
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the story leaves most facts out")]
+    fn read(&mut self, record: &FactRecord) -> Option<Sentence> {
+        let (census, time) = (&self.recording.census, record.time);
+        match &record.fact {
+            Fact::Container { task, host, event } => self.container(time, *task, *host, *event),
+            _ if census.is_elsewhere(record) => None,
+            Fact::TaskCreated { task, service, desired, .. } => {
+                self.created(record, *task, (*service)?, *desired)
+            }
+            Fact::TaskState { task, to, err, .. } => self.task_state(time, *task, *to, err),
+            Fact::TaskRemoved { task } => self.task_state(time, *task, TaskState::Shutdown, ""),
+            Fact::ServiceUpdateStatus { service, to, .. } => self.update(time, *service, (*to)?),
+            Fact::NodeStatus { node, from, to, .. } => {
+                let rest = match (from, to) {
+                    (NodeState::Ready, NodeState::Down) => " Down: no heartbeat for three periods",
+                    (_, NodeState::Down) => " Down: no session with the leader",
+                    (NodeState::Down, NodeState::Ready) => " Ready",
+                    _ => return None,
+                };
+                let is_left = matches!(self.recording.causes(record.id).last()?.fact, Fact::Command { .. });
+                Some(Sentence::new(
+                    census.node_name(*node),
+                    IS,
+                    if is_left && *to == NodeState::Down { " Down" } else { rest },
+                ))
+            }
+            Fact::Leadership { host, active: true }
+                if std::mem::replace(&mut self.has_led, true) && time > SimTime::ZERO =>
+            {
+                Some(Sentence::new(census.names().host(*host), IS, " elected as the leader"))
+            }
+            Fact::Backends { event: BackendEvent::Removed | BackendEvent::Disabled, tasks, .. } => {
+                let task = tasks.iter().find(|task| self.lost.remove(task))?;
+                let host = census.node_name(census.task(*task)?.node?);
+                Some(Sentence::new(host, IS, " dropped from the load balancers"))
+            }
+            Fact::Answer { command, .. } => {
+                let mut errors = self.recording.command_details(*command).errors.iter();
+                let error = errors.find(|error| {
+                    matches!(error.kind, ErrorKind::Unavailable | ErrorKind::TimedOut | ErrorKind::Other)
+                })?;
+                let is_without_effect = self.recording.command_details(*command).changes.is_empty();
+                let reason = error.description.split(". ").next().unwrap_or_default();
+                is_without_effect
+                    .then(|| Sentence::new("a command", Verb("fails", "fail"), format!(": {reason}")))
+            }
+            _ => None,
+        }
+    }
+
+    fn container(
+        &mut self,
+        time: SimTime,
+        task: TaskId,
+        host: HostId,
+        event: ContainerEvent,
+    ) -> Option<Sentence> {
+        let census = &self.recording.census;
+        let say = |verb, rest: &str| Some(Sentence::new(census.task_name(task), verb, rest));
+        match event {
+            ContainerEvent::Started => {
+                let is_new = self.running.insert(task, false).is_none();
+                let run = self.run_of(task).filter(|_| is_new)?;
+                run.starts += 1;
+                run.count_container(time, host.0 as usize, true);
+                None
+            }
+            ContainerEvent::StopSignal => {
+                let was_signalled = std::mem::replace(self.running.get_mut(&task)?, true);
+                say(IS, " stopped").filter(|_| !was_signalled)
+            }
+            ContainerEvent::Unhealthy => {
+                *self.running.get_mut(&task)? = true;
+                say(Verb("fails its health check", "fail their health check"), "")
+            }
+            ContainerEvent::Exited { code } => {
+                let was_signalled = self.running.remove(&task)?;
+                let run = self.run_of(task)?;
+                run.count_container(time, host.0 as usize, false);
+                run.completions += u64::from(code == 0 && !was_signalled);
+                say(EXITS, &format!(" with code {code}")).filter(|_| !was_signalled)
+            }
+            ContainerEvent::Lost => {
+                self.running.remove(&task)?;
+                self.run_of(task)?.count_container(time, host.0 as usize, false);
+                self.lost.insert(task);
+                say(STOPS_WITH_HOST, "")
+            }
+            ContainerEvent::Pulling => say(PULLS, ""),
+            ContainerEvent::Pulled
+            | ContainerEvent::Created
+            | ContainerEvent::Healthy
+            | ContainerEvent::Killed
+            | ContainerEvent::Unmanaged => None,
+        }
+    }
+
+    fn created(
+        &mut self,
+        record: &FactRecord,
+        task: TaskId,
+        service: ServiceId,
+        desired: TaskState,
+    ) -> Option<Sentence> {
+        let (time, run) = (record.time, self.run_of(task)?);
+        run.created += 1;
+        run.count_existing(time, true);
+        if run.starts == 0 || run.update_began().is_some() {
+            return None;
+        }
+        let name = self.recording.census.task_name(task);
+        if desired != TaskState::Ready {
+            return Some(Sentence::new(name, IS, " created"));
+        }
+        let policy = self.spec(service, time)?.task.restart;
+        let delay = policy.and_then(|policy| policy.delay).unwrap_or(DEFAULT_RESTART_DELAY);
+        // The tasks of a drained node are replaced without the delay.
+        let cause = self.recording.fact(record.cause).map(|cause| &cause.fact);
+        let waits = !delay.is_zero() && !matches!(cause, Some(Fact::NodeAvailability { .. }));
+        let wait = if waits { format!(", with a restart delay of {}", span(delay)) } else { String::new() };
+        Some(Sentence::new(name, IS, format!(" replaced{wait}")))
+    }
+
+    fn task_state(&mut self, time: SimTime, task: TaskId, state: TaskState, error: &str) -> Option<Sentence> {
+        let census = &self.recording.census;
+        if state.is_terminal() && self.ended.insert(task) {
+            self.run_of(task)?.count_existing(time, false);
+        }
+        if state == TaskState::Running {
+            self.last_running.insert(census.task(task)?.service?, time);
+        }
+        let word = [(TaskState::Pending, "Pending"), (TaskState::Rejected, "rejected")]
+            .into_iter()
+            .find(|(own, _)| *own == state)?
+            .1;
+        (!error.is_empty()).then(|| Sentence::new(census.task_name(task), IS, format!(" {word}: {error}")))
+    }
+
+    fn update(&mut self, time: SimTime, service: ServiceId, state: UpdateState) -> Option<Sentence> {
+        let (spec, served) = (self.spec(service, time)?, self.last_running.get(&service).copied());
+        let (name, update) = (&spec.annotations.name, spec.update.unwrap_or_default());
+        let run = self.side.service(name);
+        let (verb, rest) = match state {
+            UpdateState::Updating => {
+                run.begin_update(time);
+                let at_once =
+                    if update.parallelism == 0 { "all".to_owned() } else { update.parallelism.to_string() };
+                (IS, format!(" updated: {at_once} at a time, {}", update.order.name()))
+            }
+            UpdateState::Completed => {
+                let began = run.update_began()?;
+                let served = served.unwrap_or(began).max(began);
+                run.end_update(served, Update::Took(served.since(began)));
+                self.side.events.push((served, Sentence::new(name, super::HAS, " only new replicas")));
+                return None;
+            }
+            UpdateState::Paused | UpdateState::RollbackPaused => {
+                run.end_update(time, Update::Paused);
+                (Verb("pauses", "pause"), ": a new task has failed".to_owned())
+            }
+            UpdateState::RollbackStarted => {
+                run.begin_update(time);
+                (IS, " rolled back".to_owned())
+            }
+            UpdateState::RollbackCompleted => {
+                run.end_update(time, Update::RolledBack);
+                (super::HAS, " completed the rollback".to_owned())
+            }
+        };
+        Some(Sentence::new(name, verb, rest))
+    }
+}

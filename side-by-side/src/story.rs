@@ -1,0 +1,84 @@
+//! Both stories on one clock. Between two inputs, whatever happens in the same way to several things or again and again is one
+//! line.
+use std::collections::{BTreeMap, BTreeSet};
+
+use reports::{Tone, on_one_line, phrases};
+use sim_core::kernel::{SimDuration, SimTime};
+
+use crate::Comparison;
+use crate::sides::Side;
+use crate::words::{Sentence, time};
+
+/// Events within this span happen at once.
+const AT_ONCE: SimDuration = SimDuration::from_secs(2);
+
+/// Whom a line is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum System {
+    /// A command, a fault or a source of requests.
+    Both,
+    Swarm,
+    Kubernetes,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Line {
+    pub(crate) at: SimTime,
+    pub(crate) system: System,
+    pub(crate) tone: Tone,
+    pub(crate) text: String,
+}
+
+impl Comparison {
+    /// All lines in order.
+    pub(crate) fn story(&self) -> Vec<Line> {
+        let inputs = &self.translation.inputs;
+        let given = inputs.iter().map(|input| Line {
+            at: input.at,
+            system: System::Both,
+            tone: input.tone,
+            text: input.text.clone(),
+        });
+        let breaks: Vec<SimTime> = inputs.iter().map(|input| input.at).collect();
+        let mut lines: Vec<Line> = given.collect();
+        lines.extend(tell(&self.swarm, System::Swarm, &breaks));
+        lines.extend(tell(&self.kubernetes, System::Kubernetes, &breaks));
+        lines.sort_by_key(|line| line.at);
+        lines
+    }
+}
+
+fn tell(side: &Side, system: System, breaks: &[SimTime]) -> Vec<Line> {
+    let (mut groups, mut places) = (Vec::<Vec<&(SimTime, Sentence)>>::new(), BTreeMap::new());
+    for event @ (at, sentence) in &side.events {
+        let key = (breaks.partition_point(|begins| begins <= at), sentence.verb, &sentence.rest);
+        let place = *places.entry(key).or_insert(groups.len());
+        groups.resize_with(groups.len().max(place + 1), Vec::new);
+        groups[place].push(event);
+    }
+    groups
+        .iter()
+        .map(|group| Line { at: group[0].0, system, tone: Tone::Plain, text: on_one_line(&join(group)) })
+        .collect()
+}
+
+fn join(group: &[&(SimTime, Sentence)]) -> String {
+    let ((first, sentence), (last, _)) = (group[0], group[group.len() - 1]);
+    let subjects: BTreeSet<&String> = group.iter().map(|(_, sentence)| &sentence.subject).collect();
+    let text = match subjects.len() {
+        1 => sentence.to_string(),
+        _ => format!(
+            "{} {}{}",
+            phrases::list(subjects.iter().map(|name| (*name).clone())),
+            sentence.verb.1,
+            sentence.rest
+        ),
+    };
+    if last.since(*first) <= AT_ONCE {
+        text
+    } else if group.len() > subjects.len() {
+        format!("{text} ({} times until {})", group.len(), time(*last))
+    } else {
+        format!("{text} (until {})", time(*last))
+    }
+}

@@ -1,0 +1,297 @@
+//! The comparison for a terminal: the story in two columns, the metrics, the trials, and what was assumed.
+use reports::phrases::wrap;
+use reports::{Table, Text, Tone, on_one_line, width};
+use sim_core::kernel::{SimDuration, SimTime};
+
+use crate::story::{Line, System};
+use crate::trials::Trial;
+use crate::words::{clock, span, time};
+use crate::{Comparison, Measure, Metric, Value, metrics};
+
+/// A narrower terminal gets one column.
+const TWO_COLUMNS_MIN: usize = 90;
+/// Longer lines are hard to read.
+const WIDTH_MAX: usize = 140;
+const WIDTH_MIN: usize = 40;
+const GAP: usize = 3;
+const STORY_LINES_MAX: usize = 60;
+const METRICS_MAX: usize = 16;
+const EFFECTS_MAX: usize = 4;
+const CHART_STEPS: u64 = 18;
+const FROM_SOURCE: &str = "Its kubelet and kube-proxy follow the source code, not recordings.";
+
+/// Prints a wrapped paragraph. All its lines but the first are indented.
+fn paragraph(text: &mut Text, tone: Tone, words: &str, columns: usize) {
+    for (number, line) in wrap(words, columns - 2).into_iter().enumerate() {
+        text.push(tone, if number == 0 { line } else { format!("  {line}") });
+        text.end_line();
+    }
+}
+
+/// A line that has at most so many columns.
+fn cut(line: &str, columns: usize) -> String {
+    if line.chars().count() <= columns {
+        line.to_owned()
+    } else {
+        line.chars().take(columns - 3).chain("...".chars()).collect()
+    }
+}
+
+impl Comparison {
+    /// The comparison for a terminal with this many columns. With fewer than 90, both stories share one column.
+    #[must_use]
+    pub fn text(&self, columns: usize) -> Text {
+        let (mut text, columns) = (Text::new(), columns.clamp(WIDTH_MIN, WIDTH_MAX));
+        if self.ended() > self.planned_end {
+            let (planned, ended) = (time(self.planned_end), time(self.ended()));
+            let words = format!(
+                "The scenario ends at {planned}. Both run on until {ended}, when Kubernetes has settled."
+            );
+            paragraph(&mut text, Tone::Faint, &words, columns);
+        }
+        if self.translation.misses_faults {
+            let words = "Kubernetes does not get all faults of this scenario, so the two sides are not comparable: see below.";
+            paragraph(&mut text, Tone::Bad, words, columns);
+        }
+        text.end_line();
+        self.write_story(&mut text, columns);
+        self.write_chart(&mut text, columns);
+        text.end_line();
+        self.write_metrics(&mut text);
+        if !self.trials.is_empty() {
+            text.end_line();
+        }
+        for trial in &self.trials {
+            paragraph(&mut text, Tone::Plain, &on_one_line(&self.trial_words(trial)), columns);
+        }
+        text.end_line();
+        text.append(self.notes(columns));
+        text
+    }
+
+    /// What was assumed and what was not translated, for a terminal with this many columns.
+    #[must_use]
+    pub fn notes(&self, columns: usize) -> Text {
+        let (mut text, columns) = (Text::new(), columns.clamp(WIDTH_MIN, WIDTH_MAX));
+        let assumed = self.translation.assumed.phrases().join("; ");
+        let words = format!("Assumed for Kubernetes: {assumed}; defaults for the rest. {FROM_SOURCE}");
+        paragraph(&mut text, Tone::Faint, &words, columns);
+        let left_out = self.translation.left_out.phrases();
+        let (tone, list) = if left_out.is_empty() {
+            (Tone::Faint, "nothing".to_owned())
+        } else {
+            (Tone::Plain, left_out.join("; "))
+        };
+        paragraph(&mut text, tone, &format!("Not translated: {list}."), columns);
+        text
+    }
+
+    fn write_story(&self, text: &mut Text, columns: usize) {
+        let lines = self.story();
+        let shown = &lines[..lines.len().min(STORY_LINES_MAX)];
+        let indent = shown.last().map_or(0, |line| clock(line.at).len()) + 2;
+        let room = columns - indent - 2;
+        let column = (columns >= TWO_COLUMNS_MIN).then_some((room - GAP) / 2);
+        if let Some(column) = column {
+            let before = indent + 2;
+            text.push(
+                Tone::Heading,
+                format!("{:before$}{:column$}{:GAP$}Kubernetes {}", "", "Swarm", "", kubernetes::VERSION),
+            );
+            text.end_line();
+        }
+        let is_alike = |one: &Line, next: &Line| {
+            clock(one.at) == clock(next.at) && one.system != System::Both && next.system != System::Both
+        };
+        for moment in shown.chunk_by(is_alike) {
+            let rows: Vec<String> = match column {
+                _ if moment[0].system == System::Both => vec![cut(&moment[0].text, room)],
+                Some(column) => two_columns(moment, column),
+                None => moment.iter().flat_map(|line| one_column(line, room)).collect(),
+            };
+            for (number, row) in rows.into_iter().enumerate() {
+                let at = if number == 0 { clock(moment[0].at) } else { String::new() };
+                text.push(Tone::Faint, format!("{at:>indent$}  "));
+                text.push(moment[0].tone, row);
+                text.end_line();
+            }
+        }
+        if let Some(last) = lines.last().filter(|_| lines.len() > shown.len()) {
+            let (more, until) = (lines.len() - shown.len(), time(last.at));
+            text.push(
+                Tone::Faint,
+                format!("{:indent$}  and {more} more lines until {until}, which --format json has\n", ""),
+            );
+        }
+    }
+
+    /// How many replicas serve over time, for the service that loses the most.
+    fn write_chart(&self, text: &mut Text, columns: usize) {
+        let lost = |value: &Value| if let Value::Time(time) = value { *time } else { SimDuration::ZERO };
+        let metrics = self.metrics.iter().filter(|metric| metric.measure == Measure::ReplicaTimeLost);
+        let worst =
+            metrics.map(|metric| (lost(&metric.swarm).max(lost(&metric.kubernetes)), &metric.subject)).max();
+        let Some((_, name)) = worst.filter(|(lost, _)| !lost.is_zero()) else { return };
+        let (Some(swarm), Some(kubernetes)) =
+            (self.swarm.services.get(name), self.kubernetes.services.get(name))
+        else {
+            return;
+        };
+        let first_loss =
+            [swarm, kubernetes].iter().filter_map(|run| run.lost.0.first()).map(|(time, _)| *time).min();
+        let digits = swarm.desired.0.iter().map(|(_, desired)| desired.to_string().len()).max().unwrap_or(1);
+        let steps = CHART_STEPS.min(((columns - 14) / (digits + 1)) as u64).max(1);
+        let from = first_loss.unwrap_or_default().since(SimTime::ZERO).as_secs();
+        let length = self.ended().since(SimTime::from_secs(from)).as_secs().max(1);
+        let round = [1, 2, 5, 10, 20, 30, 60].into_iter().find(|step| step * steps >= length);
+        let step = round.unwrap_or_else(|| length.div_ceil(steps * 60) * 60);
+        text.end_line();
+        let (step_words, from_words) = (span(SimDuration::from_secs(step)), time(SimTime::from_secs(from)));
+        paragraph(
+            text,
+            Tone::Plain,
+            &format!("Replicas of {name} that serve, the fewest in each {step_words} from {from_words} on"),
+            columns,
+        );
+        for (system, run) in [("Swarm", swarm), ("Kubernetes", kubernetes)] {
+            text.plain(format!("  {system:10} "));
+            for begins in (0..length.div_ceil(step)).map(|number| from + number * step) {
+                let (begins, ends) = (SimTime::from_secs(begins), SimTime::from_secs(begins + step));
+                let fewest = run.serving.lowest(begins, ends);
+                let tone = if fewest < run.desired.lowest(begins, ends) { Tone::Bad } else { Tone::Faint };
+                text.push(tone, format!(" {fewest:>digits$}"));
+            }
+            text.end_line();
+        }
+    }
+
+    /// The metrics that differ, and for a single service also how it ends.
+    fn write_metrics(&self, text: &mut Text) {
+        let is_single = self.swarm.services.len() == 1;
+        let is_shown = |metric: &&Metric| {
+            let same_as = |measure| {
+                self.metric(measure, &metric.subject).is_some_and(|other| {
+                    (&other.swarm, &other.kubernetes) == (&metric.swarm, &metric.kubernetes)
+                })
+            };
+            let differs = metric.swarm.to_string() != metric.kubernetes.to_string();
+            match metric.measure {
+                Measure::RequestsLost | Measure::Completions | Measure::TimeToUpdate => true,
+                Measure::ServingAtEnd | Measure::PerNode if is_single => true,
+                Measure::RequestsSent | Measure::ReplicaTimeLost => false,
+                _ if metric.kubernetes == Value::NotSimulated => false,
+                Measure::Starts => differs && !same_as(Measure::Created),
+                Measure::Downtime => differs && !same_as(Measure::TimeToHeal),
+                Measure::FewestServing => differs && !same_as(Measure::ServingAtEnd),
+                Measure::TimeToHeal
+                | Measure::MostAtOnce
+                | Measure::Created
+                | Measure::ServingAtEnd
+                | Measure::PerNode => differs,
+            }
+        };
+        let mut shown: Vec<&Metric> = self.metrics.iter().filter(is_shown).collect();
+        // Where replicas run matters least.
+        shown.sort_by_key(|metric| !is_single && metric.measure == Measure::PerNode);
+        let mut table = Table::new().indent(2).gap(GAP).align_right(2..4);
+        table.toned_row(["", "", "Swarm", "Kubernetes"].map(|cell| (Tone::Heading, cell.to_owned())).into());
+        for metric in shown.iter().take(METRICS_MAX) {
+            table.row([
+                self.label(metric),
+                on_one_line(&metric.subject),
+                self.cell(metric, 0),
+                self.cell(metric, 1),
+            ]);
+        }
+        if shown.len() > METRICS_MAX {
+            table
+                .line(format!("and {} more that differ, which --format json has", shown.len() - METRICS_MAX));
+        }
+        if shown.is_empty() {
+            return text.plain("No metric differs.\n");
+        }
+        text.append(table.to_text());
+    }
+
+    fn label(&self, metric: &Metric) -> String {
+        let hosts = metrics::hosts_of([&self.swarm, &self.kubernetes], &metric.subject);
+        if metric.measure != Measure::PerNode || hosts.is_empty() {
+            return metric.measure.names().1.to_owned();
+        }
+        let names: Vec<String> =
+            hosts.iter().map(|host| self.translation.setup.nodes[*host].name.clone()).collect();
+        let is_short = names.len() <= 3 && names.iter().map(|name| name.len()).sum::<usize>() <= 30;
+        match &names[..] {
+            [first, .., last] if !is_short && names.len() <= 10 => {
+                format!("at the end, from {first} to {last}")
+            }
+            _ if is_short => format!("at the end on {}", names.join("/")),
+            _ => metric.measure.names().1.to_owned(),
+        }
+    }
+
+    /// The value of a metric under the first or the second system.
+    fn cell(&self, metric: &Metric, system: usize) -> String {
+        let (side, value) = [(&self.swarm, &metric.swarm), (&self.kubernetes, &metric.kubernetes)][system];
+        let all = if metric.measure == Measure::RequestsLost {
+            side.sources.get(&metric.subject).map(|source| source.sent)
+        } else {
+            side.services
+                .get(&metric.subject)
+                .filter(|_| metric.measure == Measure::ServingAtEnd)
+                .map(|run| run.desired.last())
+        };
+        all.map_or(value.to_string(), |all| format!("{value} of {all}"))
+    }
+
+    pub(crate) fn trial_words(&self, trial: &Trial) -> String {
+        let effect = |(metric, before): &(Metric, Value)| {
+            let is_clear = self.swarm.services.len() == 1
+                && (metric.measure != Measure::RequestsLost || self.swarm.sources.len() == 1);
+            let subject = if is_clear { String::new() } else { format!(" ({})", metric.subject) };
+            format!("{}{subject} {} instead of {before}", metric.measure.names().1, metric.kubernetes)
+        };
+        let mut effects: Vec<String> = trial.effects.iter().take(EFFECTS_MAX).map(effect).collect();
+        effects.extend(
+            trial
+                .effects
+                .len()
+                .checked_sub(EFFECTS_MAX)
+                .filter(|more| *more > 0)
+                .map(|more| format!("{more} more")),
+        );
+        let effects = if effects.is_empty() {
+            String::new()
+        } else {
+            format!(", Kubernetes has: {}", effects.join("; "))
+        };
+        format!("{}{effects}. {}", trial.change, trial.remark).trim_end().to_owned()
+    }
+}
+
+fn two_columns(moment: &[Line], column: usize) -> Vec<String> {
+    let [left, right] = [System::Swarm, System::Kubernetes].map(|system| {
+        let lines = moment.iter().filter(|line| line.system == system);
+        lines.flat_map(|line| hanging(&line.text, column)).collect::<Vec<String>>()
+    });
+    let row = |number: usize| {
+        let (left, right) =
+            (left.get(number).map_or("", String::as_str), right.get(number).map_or("", String::as_str));
+        format!("{left}{}{right}", " ".repeat(column.saturating_sub(width(left)) + GAP)).trim_end().to_owned()
+    };
+    (0..left.len().max(right.len())).map(row).collect()
+}
+
+fn one_column(line: &Line, room: usize) -> Vec<String> {
+    let system = if line.system == System::Swarm { "swarm" } else { "k8s" };
+    let rows = hanging(&line.text, room - 7).into_iter().enumerate();
+    rows.map(|(number, row)| format!("{:7}{row}", if number == 0 { system } else { "" })).collect()
+}
+
+/// A sentence in a column. All its lines but the first are indented.
+fn hanging(sentence: &str, column: usize) -> Vec<String> {
+    let first = wrap(sentence, column).into_iter().next().unwrap_or_default();
+    let rest: Vec<&str> = sentence.split_whitespace().skip(first.split_whitespace().count()).collect();
+    let rest = wrap(&rest.join(" "), column - 2).into_iter().map(|row| format!("  {row}"));
+    [first].into_iter().chain(rest).collect()
+}

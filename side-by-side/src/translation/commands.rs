@@ -1,0 +1,278 @@
+//! Docker commands become commands of kubectl.
+use kubernetes::setup::{Action, Command};
+use reports::{Tone, phrases};
+use sim_core::model::command::{
+    ContainerCommand, ExtendedCommand, LabelChange, NodeChange, NodeCommand, NodeReference, STACK_LABEL,
+    ServiceCommand, ServiceCreate, SpecChange, StackCommand, SwarmCommand, UpdateConfigChange, scale,
+};
+use sim_core::model::details::{CommandDetails, ErrorKind, ObjectKind};
+use sim_core::model::{CommandId, DockerCommand, HostId, NodeRole, UpdateConfig};
+
+use super::Translator;
+use super::nodes::node_of;
+
+const READS: &str = "commands that only print";
+
+/// A command that a client has sent.
+struct Sent<'a> {
+    host: HostId,
+    line: &'a str,
+    details: &'a CommandDetails,
+    /// True if Swarm has rejected it, or a part of it, for another reason than a missing leader.
+    is_rejected: bool,
+}
+
+impl Sent<'_> {
+    /// True if the command is valid as far as it concerns this object.
+    fn counts_for(&self, kind: ObjectKind, name: &str) -> bool {
+        !self.is_rejected
+            || self.details.changes.iter().any(|change| change.kind == kind && change.name == name)
+    }
+
+    /// True if the user has said how many tasks a new service updates at a time, or in which order. A spec cannot tell
+    /// that from docker's defaults, so a block of settings counts unless a command line has only other flags for it.
+    fn sets_strategy(&self, update: Option<UpdateConfig>) -> bool {
+        let has = |prefix: &str| self.line.split(' ').any(|word| word.starts_with(prefix));
+        update.is_some() && (!has("--update-") || has("--update-parallelism") || has("--update-order"))
+    }
+}
+
+impl Translator<'_> {
+    pub(super) fn command(&mut self, id: CommandId, host: HostId, line: &str) {
+        let (swarm, recording) = (self.swarm, self.recording);
+        let Some(command) = recording.census.names().command(id) else { return };
+        let details = recording.command_details(id);
+        let node = &self.nodes[node_of(host).0];
+        let is_manager = node.is_control_plane && !node.joins_later && !self.left.contains(&host);
+        let lacks_leader =
+            |kind| matches!(kind, ErrorKind::Unavailable | ErrorKind::TimedOut | ErrorKind::Other);
+        let is_rejected = details.errors.iter().any(|error| {
+            !lacks_leader(error.kind) || error.reason.is_some() || !is_manager || self.down.contains(&host)
+        });
+        let (sent, steps) = (Sent { host, line, details, is_rejected }, self.done.setup.steps.len());
+        self.reason = phrases::typed(line).into();
+        let is_shown = match (swarm.extensions().commands.get(&id).map(|command| &**command), command) {
+            (Some(ExtendedCommand::UpdateNode { node, spec }), _) if !is_rejected => {
+                let Some(host) = self.host_of(node, host) else { return };
+                let own = self.nodes[node_of(host).0]
+                    .labels
+                    .keys()
+                    .filter_map(|key| key.strip_prefix("node.labels."));
+                let labels = LabelChange {
+                    add: spec.annotations.labels.clone(),
+                    remove: own.map(str::to_owned).collect(),
+                };
+                let (role, availability) = (Some(spec.desired_role), Some(spec.availability));
+                self.change_node(host, &NodeChange { role, availability, labels });
+                true
+            }
+            (Some(ExtendedCommand::Volume(_)), _) => self.no_command("`docker volume`"),
+            (_, DockerCommand::Service(command)) => self.service_command(command, &sent),
+            (_, DockerCommand::Stack(command)) => self.stack_command(command, &sent),
+            (_, DockerCommand::Node(command)) => self.node_command(command, &sent),
+            (_, DockerCommand::Swarm(command)) => self.swarm_command(command, &sent),
+            (_, DockerCommand::Container(command)) => self.container_command(command, &sent),
+            (_, DockerCommand::Network(_)) => self.no_command("`docker network`"),
+            (_, DockerCommand::File(_)) => self.no_command("`docker secret` and `docker config`"),
+            (_, DockerCommand::Info | DockerCommand::FormattedInfo(_) | DockerCommand::Version(_))
+            | (_, DockerCommand::ContainerList { .. }) => self.no_command(READS),
+        };
+        if is_shown {
+            self.input(self.now, Tone::Command, &phrases::typed(line));
+            if is_rejected && steps == self.done.setup.steps.len() {
+                self.done
+                    .left_out
+                    .add("commands that Swarm has rejected", &format!("at {}", crate::words::time(self.now)));
+            }
+        }
+    }
+
+    /// Returns false: the story does not show the command.
+    fn no_command(&mut self, what: &str) -> bool {
+        self.done.left_out.add(what, "");
+        false
+    }
+
+    /// The name of the service that a command names by its name or id.
+    fn service_named(&self, name: &str, sent: &Sent<'_>) -> Option<String> {
+        let census = &self.recording.census;
+        let by_id = || {
+            let mut services = census.services();
+            services
+                .find(|(id, _)| id.text(census.names().seed()).starts_with(name))
+                .map(|(_, service)| &service.name)
+        };
+        let own = self.services.get_key_value(name).map(|(name, _)| name).or_else(by_id)?;
+        let counts = sent.counts_for(ObjectKind::Service, name) || sent.counts_for(ObjectKind::Service, own);
+        (counts && self.services.contains_key(own)).then(|| own.clone())
+    }
+
+    fn create(&mut self, create: &ServiceCreate, sent: &Sent<'_>) {
+        let mut spec = create.spec.clone();
+        if spec.annotations.name.is_empty() {
+            let id = sent.details.changes.iter().find_map(|change| change.id.as_deref());
+            let census = &self.recording.census;
+            let mut services = census.services();
+            let created =
+                services.find(|(own, _)| id.is_some_and(|id| own.is_text(census.names().seed(), id)));
+            let Some((_, service)) = created else { return };
+            spec.annotations.name.clone_from(&service.name);
+        } else if !sent.counts_for(ObjectKind::Service, &spec.annotations.name) {
+            return;
+        }
+        let has_strategy = sent.sets_strategy(spec.update);
+        self.deploy(spec, has_strategy, !create.networks.is_empty());
+    }
+
+    fn service_command(&mut self, command: &ServiceCommand, sent: &Sent<'_>) -> bool {
+        match command {
+            ServiceCommand::Create(create) | ServiceCommand::Replace(create) => self.create(create, sent),
+            ServiceCommand::Update { service, changes, .. } => {
+                let Some(name) = self.service_named(service, sent) else { return true };
+                let (mut spec, mut has_strategy) =
+                    (self.services[&name].spec.clone(), self.services[&name].has_strategy);
+                let mut has_networks = false;
+                for change in changes {
+                    use UpdateConfigChange::{Order, Parallelism};
+                    has_strategy |= matches!(change, SpecChange::Update(Parallelism(_) | Order(_)));
+                    if matches!(change, SpecChange::Networks { .. }) {
+                        has_networks = true;
+                    } else if change.apply(&mut spec, &|_| None).is_err() {
+                        self.done
+                            .left_out
+                            .add("a change that only fits what Swarm has made of a service", &name);
+                    }
+                }
+                self.deploy(spec, has_strategy, has_networks);
+            }
+            ServiceCommand::Scale { replicas, .. } => {
+                for (service, replicas) in replicas {
+                    let Some(name) = self.service_named(service, sent) else { continue };
+                    let mut spec = self.services[&name].spec.clone();
+                    if scale(&mut spec, *replicas).is_ok() {
+                        self.deploy(spec, self.services[&name].has_strategy, false);
+                    }
+                }
+            }
+            ServiceCommand::Rollback { service, .. } => {
+                self.service_named(service, sent).into_iter().for_each(|name| self.undo(&name));
+            }
+            ServiceCommand::Remove { services } => {
+                let names = services.iter().filter_map(|service| self.service_named(service, sent)).collect();
+                self.remove(names);
+            }
+            ServiceCommand::List(_)
+            | ServiceCommand::Tasks { .. }
+            | ServiceCommand::Inspect { .. }
+            | ServiceCommand::Logs { .. } => return self.no_command(READS),
+        }
+        true
+    }
+
+    fn remove(&mut self, names: Vec<String>) {
+        for name in names {
+            self.services.remove(&name);
+            self.step(Action::Kubectl(Command::Delete(name)));
+        }
+    }
+
+    fn services_of_stack(&self, stack: &str, sent: &Sent<'_>) -> Vec<String> {
+        let belongs = |name: &&String| {
+            self.services[*name].spec.annotations.labels.get(STACK_LABEL).is_some_and(|own| own == stack)
+        };
+        self.services.keys().filter(belongs).filter_map(|name| self.service_named(name, sent)).collect()
+    }
+
+    fn stack_command(&mut self, command: &StackCommand, sent: &Sent<'_>) -> bool {
+        match command {
+            StackCommand::Deploy(deploy) => {
+                if deploy.prune {
+                    let mut gone = self.services_of_stack(&deploy.stack, sent);
+                    gone.retain(|name| {
+                        deploy.services.iter().all(|create| create.spec.annotations.name != *name)
+                    });
+                    self.remove(gone);
+                }
+                for create in &deploy.services {
+                    // A deployment does not undo `--force`.
+                    let mut create = create.clone();
+                    if let Some(known) = self.services.get(&create.spec.annotations.name) {
+                        std::sync::Arc::make_mut(&mut create.spec.task).force_update =
+                            known.spec.task.force_update;
+                    }
+                    self.create(&create, sent);
+                }
+            }
+            StackCommand::Remove { stacks } => {
+                stacks.iter().for_each(|stack| self.remove(self.services_of_stack(stack, sent)));
+            }
+            StackCommand::List(_)
+            | StackCommand::Services { .. }
+            | StackCommand::Tasks { .. }
+            | StackCommand::Config { .. } => return self.no_command(READS),
+        }
+        true
+    }
+
+    fn node_command(&mut self, command: &NodeCommand, sent: &Sent<'_>) -> bool {
+        let role = |role| Some(NodeChange { role: Some(role), ..NodeChange::default() });
+        let (nodes, change) = match command {
+            NodeCommand::Update { node, change } => (std::slice::from_ref(node), Some(change.clone())),
+            NodeCommand::Promote { nodes } => (&nodes[..], role(NodeRole::Manager)),
+            NodeCommand::Demote { nodes } => (&nodes[..], role(NodeRole::Worker)),
+            NodeCommand::Remove { nodes, .. } => (&nodes[..], None),
+            NodeCommand::List(_) | NodeCommand::Tasks { .. } | NodeCommand::Inspect { .. } => {
+                return self.no_command(READS);
+            }
+        };
+        let changed = |host: HostId| {
+            let mut changes = sent.details.changes.iter();
+            changes.any(|change| {
+                self.host_of(&NodeReference::Name(change.name.clone()), sent.host) == Some(host)
+            })
+        };
+        let hosts = nodes.iter().filter_map(|node| self.host_of(node, sent.host));
+        for host in hosts.filter(|host| !sent.is_rejected || changed(*host)).collect::<Vec<_>>() {
+            match &change {
+                Some(change) => self.change_node(host, change),
+                None => self.remove_node(host),
+            }
+        }
+        true
+    }
+
+    fn swarm_command(&mut self, command: &SwarmCommand, sent: &Sent<'_>) -> bool {
+        match command {
+            SwarmCommand::Leave { .. } if sent.details.errors.is_empty() => self.leave(sent.host),
+            SwarmCommand::Leave { .. } => {}
+            SwarmCommand::Init { force_new_cluster: true, .. } => {
+                self.done.misses_faults = true;
+                self.no_command("`--force-new-cluster`");
+            }
+            // The node follows from its fact.
+            SwarmCommand::Init { .. } | SwarmCommand::Join { .. } => return false,
+            SwarmCommand::Update(_)
+            | SwarmCommand::UnlockKey { .. }
+            | SwarmCommand::Unlock { .. }
+            | SwarmCommand::JoinToken { .. }
+            | SwarmCommand::Ca { .. } => {
+                return self.no_command("the settings, tokens and keys of the swarm");
+            }
+        }
+        true
+    }
+
+    fn container_command(&mut self, command: &ContainerCommand, sent: &Sent<'_>) -> bool {
+        match command {
+            ContainerCommand::Latest { .. } | ContainerCommand::Logs { .. } => return self.no_command(READS),
+            ContainerCommand::Remove { force: false, .. } => return self.no_command("`docker rm`"),
+            _ if !sent.details.errors.is_empty() => {}
+            ContainerCommand::Kill { containers }
+            | ContainerCommand::Act { containers, .. }
+            | ContainerCommand::Remove { containers, .. } => {
+                containers.iter().for_each(|container| self.kill_container(container));
+            }
+        }
+        true
+    }
+}

@@ -1,0 +1,196 @@
+//! Hosts become nodes. Managers run the control plane.
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use kubernetes::NodeId;
+use kubernetes::setup::{Action, Command, NodeSpec, Resources, ZONE};
+use sim_core::model::command::{NodeChange, NodeReference};
+use sim_core::model::setup::{HostSetup, Start, SwarmPart};
+use sim_core::model::{self, Availability, Fact, FactId, GenericResource, HostId, NodeRole};
+
+use super::Translator;
+
+const ROLE: &str = "node.role";
+/// The label that stands for the zone if the scenario has no zones.
+const ZONE_LABEL: &str = "node.labels.zone";
+
+pub(super) fn node_of(host: HostId) -> NodeId {
+    NodeId(host.0 as usize)
+}
+
+/// The label for the key of a constraint or preference. `None` if nodes have no such label.
+pub(super) fn label_of(key: &str) -> Option<String> {
+    let own = ["node.labels.", "engine.labels."]
+        .into_iter()
+        .find_map(|prefix| model::constraint::label_name(key, prefix).map(|name| format!("{prefix}{name}")));
+    let built_in = [ROLE, "node.hostname", "node.platform.os", "node.platform.arch"];
+    own.or_else(|| built_in.into_iter().find(|known| known.eq_ignore_ascii_case(key)).map(str::to_owned))
+}
+
+pub(super) fn resources(resources: &model::Resources) -> Resources {
+    let millicores = resources.nano_cpus.unsigned_abs().div_ceil(1_000_000);
+    let mut own = Resources::new(millicores, resources.memory_bytes.unsigned_abs());
+    for generic in &resources.generic {
+        *own.extended.entry(generic.kind().to_owned()).or_default() += match generic {
+            GenericResource::Discrete { value, .. } => value.unsigned_abs(),
+            GenericResource::Named { .. } => 1,
+        };
+    }
+    own
+}
+
+impl Translator<'_> {
+    pub(super) fn begin_nodes(&mut self) {
+        let is_formed = self.swarm.start != Start::Empty;
+        let had_workers = is_formed && self.swarm.hosts.values().any(|host| host.part == SwarmPart::Worker);
+        let mut joined = self.recording.facts.iter().filter_map(|record| {
+            if let Fact::NodeCreated { node, .. } = record.fact { Some((node, record.id)) } else { None }
+        });
+        self.has_workers =
+            had_workers || joined.any(|(node, fact)| self.at_joining(node, fact).0 == NodeRole::Worker);
+        for (id, host) in self.swarm.hosts.iter() {
+            let mut spec = self.node(host, host.part == SwarmPart::Manager, host.availability);
+            spec.joins_later = !is_formed || host.part == SwarmPart::None;
+            spec.is_off = self.swarm.start == Start::Off;
+            self.down.extend(spec.is_off.then_some(id));
+            self.nodes.push(spec);
+        }
+        self.done.setup.nodes.clone_from(&self.nodes);
+        self.done.assumed.add(
+            match self.has_workers {
+                true => "managers are control-plane nodes, whose taint keeps pods away",
+                false => "managers are control-plane nodes, without a taint because there are no workers",
+            },
+            "",
+        );
+        let zones: BTreeSet<&String> = self.nodes.iter().filter_map(|node| node.labels.get(ZONE)).collect();
+        if zones.len() > 1 {
+            let source = if self.swarm.zones.len() > 1 { "zones are" } else { "the label `zone` is" };
+            self.done.assumed.add(&format!("{source} `{ZONE}`"), "");
+        }
+    }
+
+    /// Values are in lower case, because Swarm's constraints ignore case.
+    fn node(&self, host: &HostSetup, is_manager: bool, availability: Availability) -> NodeSpec {
+        let mut spec = NodeSpec::new(&host.name, resources(&host.resources));
+        let built_in = [
+            ("node.hostname", host.hostname()),
+            ("node.platform.os", &host.platform.os),
+            ("node.platform.arch", &host.platform.architecture),
+        ];
+        spec.labels.extend(built_in.map(|(key, value)| (key.to_owned(), value.to_lowercase())));
+        for (prefix, labels) in [("node.labels.", &host.labels), ("engine.labels.", &host.engine_labels)] {
+            spec.labels
+                .extend(labels.iter().map(|(key, value)| (format!("{prefix}{key}"), value.to_lowercase())));
+        }
+        (spec.site, spec.is_cordoned) = (host.zone.0, availability != Availability::Active);
+        self.set_role_and_zone(&mut spec, is_manager);
+        spec
+    }
+
+    fn set_role_and_zone(&self, spec: &mut NodeSpec, is_manager: bool) {
+        (spec.is_control_plane, spec.is_tainted) = (is_manager, is_manager && self.has_workers);
+        spec.labels.insert(ROLE.to_owned(), if is_manager { "manager" } else { "worker" }.to_owned());
+        let of_scenario =
+            self.swarm.zones.get(model::ZoneId(spec.site)).filter(|_| self.swarm.zones.len() > 1);
+        match of_scenario.or(spec.labels.get(ZONE_LABEL)).cloned() {
+            Some(zone) => spec.labels.insert(ZONE.to_owned(), zone),
+            None => spec.labels.remove(ZONE),
+        };
+    }
+
+    /// The role and availability with which a node was created: what its first changes began with.
+    fn at_joining(&self, id: model::NodeId, created: FactId) -> (NodeRole, Availability) {
+        let later = &self.recording.facts[self.recording.place(created).unwrap_or(0)..];
+        let (mut role, mut availability) = (None, None);
+        for record in later {
+            if let Fact::NodeDesiredRole { node, from, .. } = record.fact {
+                role = role.or((node == id).then_some(from));
+            } else if let Fact::NodeAvailability { node, from, .. } = record.fact {
+                availability = availability.or((node == id).then_some(from));
+            }
+        }
+        let last = self.recording.census.node(id);
+        (
+            role.or(last.map(|node| node.role)).unwrap_or(NodeRole::Worker),
+            availability.or(last.map(|node| node.availability)).unwrap_or(Availability::Active),
+        )
+    }
+
+    /// A host joins when it has joined the swarm.
+    pub(super) fn join(&mut self, node: model::NodeId, host: HostId, fact: FactId) {
+        let (Some(setup), id) = (self.swarm.hosts.get(host), node_of(host)) else { return };
+        let (role, availability) = self.at_joining(node, fact);
+        self.nodes[id.0] = self.node(setup, role == NodeRole::Manager, availability);
+        self.left.remove(&host);
+        self.reason = format!("{} joins", setup.name).into();
+        self.step(Action::Join(id, Arc::new(self.nodes[id.0].clone())));
+        self.done.assumed.add("hosts join when they have joined the swarm, and at once", "");
+    }
+
+    /// Leaving ends the containers and the kubelet. The node stays until it is removed.
+    pub(super) fn leave(&mut self, host: HostId) {
+        self.left.insert(host);
+        self.step(Action::PowerOff(node_of(host)));
+        self.done.assumed.add("`swarm leave` is `kubeadm reset`", "");
+    }
+
+    /// The host of a node that a command names.
+    pub(super) fn host_of(&self, node: &NodeReference, own: HostId) -> Option<HostId> {
+        let named =
+            |name: &str| self.swarm.hosts.iter().find(|(_, host)| host.hostname() == name).map(|(id, _)| id);
+        match node {
+            NodeReference::Own => Some(own),
+            NodeReference::Nth { hostname, .. } => self.swarm.host(hostname),
+            NodeReference::Name(name) => named(name).or_else(|| {
+                let census = &self.recording.census;
+                let mut nodes = census.nodes();
+                nodes
+                    .find(|(id, _)| id.text(census.names().seed()).starts_with(name))
+                    .map(|(_, node)| node.host)
+            }),
+        }
+    }
+
+    pub(super) fn change_node(&mut self, host: HostId, change: &NodeChange) {
+        let id = node_of(host);
+        let mut spec = self.nodes[id.0].clone();
+        for name in &change.labels.remove {
+            spec.labels.remove(&format!("node.labels.{name}"));
+        }
+        let added = change
+            .labels
+            .add
+            .iter()
+            .map(|(name, value)| (format!("node.labels.{name}"), value.to_lowercase()));
+        spec.labels.extend(added);
+        let is_manager = change.role.map_or(spec.is_control_plane, |role| role == NodeRole::Manager);
+        if is_manager != spec.is_control_plane {
+            self.done.assumed.add("a node joins and leaves the control plane at once", "");
+        }
+        self.set_role_and_zone(&mut spec, is_manager);
+        if spec != self.nodes[id.0] {
+            self.nodes[id.0] = spec.clone();
+            self.step(Action::Kubectl(Command::ChangeNode(id, Arc::new(spec))));
+        }
+        let command = change.availability.map(|availability| match availability {
+            Availability::Active => Command::Uncordon(id),
+            Availability::Pause => Command::Cordon(id),
+            Availability::Drain => Command::Drain(id),
+        });
+        command.into_iter().for_each(|command| self.step(Action::Kubectl(command)));
+    }
+
+    /// A host that has joined again has a new node, and the one that is removed is its old one.
+    pub(super) fn remove_node(&mut self, host: HostId) {
+        let census = &self.recording.census;
+        let has_rejoined =
+            self.recording.facts.iter().take_while(|record| record.time <= self.now).any(|record| {
+                matches!(record.fact, Fact::NodeCreated { node, host: own }
+                if own == host && census.node(node).is_some_and(|node| node.number > 1))
+            });
+        if !has_rejoined || self.left.contains(&host) || self.down.contains(&host) {
+            self.step(Action::Kubectl(Command::DeleteNode(node_of(host))));
+        }
+    }
+}

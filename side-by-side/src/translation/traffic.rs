@@ -1,0 +1,80 @@
+//! Sources of requests. One whose outcome depends on something that the model lacks gets no figure, rather than a wrong one.
+use kubernetes::traffic::{Origin, Traffic};
+use reports::Tone;
+use sim_core::kernel::SimTime;
+use sim_core::model::setup::{self, Load};
+use sim_core::model::{EndpointMode, TrafficId};
+
+use super::Translator;
+use super::nodes::node_of;
+
+impl Translator<'_> {
+    pub(super) fn traffic(&mut self, id: TrafficId) {
+        let Some(source) = self.swarm.traffic.get(id.0 as usize) else { return };
+        let load = match source.load {
+            Load::Constant(interval) | Load::Poisson(interval) if interval.as_nanos() <= 1_000_000_000 => {
+                format!(
+                    "{} requests a second",
+                    (1_000_000_000 + interval.as_nanos() / 2) / interval.as_nanos().max(1)
+                )
+            }
+            Load::Users { users, .. } => reports::counted(users.into(), "user"),
+            Load::Constant(_) | Load::Poisson(_) | Load::OnDemand => "requests".to_owned(),
+        };
+        let text = format!("traffic {}: {load} to {}:{}", source.name, source.service, source.port);
+        self.input(self.now, Tone::Command, &text);
+        let origin = match &source.origin {
+            setup::Origin::Outside { through, check } => {
+                Origin::Outside(through.iter().copied().map(node_of).collect(), *check)
+            }
+            setup::Origin::Tasks { service } => Origin::Pods(service.clone()),
+            setup::Origin::Calls { .. } => return,
+        };
+        if let Some(obstacle) = self.obstacle(source) {
+            return self.done.left_out.add(obstacle, &source.name);
+        }
+        let specs = || self.recording.specs.until(&source.service, SimTime::FAR_FUTURE);
+        let is_headless = specs()
+            .any(|spec| spec.endpoint.as_ref().is_some_and(|own| own.mode == EndpointMode::DnsRoundRobin));
+        if matches!(origin, Origin::Pods(_)) && (is_headless || source.address.starts_with("tasks.")) {
+            self.done.assumed.add("DNS follows the endpoints as fast as kube-proxy does", &source.name);
+        }
+        let span = self.now..self.now + source.lasts;
+        let mut traffic = Traffic::new(&source.service, source.port, origin, source.load.clone(), span);
+        traffic.client = source.client;
+        traffic.retransmission =
+            self.swarm.extensions().clients.get(&source.name).copied().unwrap_or_default().retransmission;
+        self.done.setup.traffic.push(traffic);
+        self.done.sources.push(source.name.clone());
+    }
+
+    fn obstacle(&self, source: &setup::Traffic) -> Option<&'static str> {
+        let specs = || self.recording.specs.until(&source.service, SimTime::FAR_FUTURE);
+        let images = || specs().map(|spec| &spec.task.container.image);
+        let servers = || images().map(|image| &self.profile(image).server);
+        let is_inside = matches!(source.origin, setup::Origin::Tasks { .. });
+        let mut ports = specs().flat_map(|spec| &spec.endpoint).flat_map(|endpoint| &endpoint.ports);
+        let obstacles = [
+            (source.sends_datagrams(), "requests over UDP"),
+            (
+                images().any(|image| self.swarm.extensions().proxy_of(image).is_some()),
+                "requests through a proxy",
+            ),
+            (servers().any(|server| !server.calls.is_empty()), "requests that cause further calls"),
+            (
+                servers().any(|server| server.at_once.is_some() || server.slow_start.is_some()),
+                "requests to a program that can be overloaded",
+            ),
+            (source.client.keeps_addresses, "requests of clients that cache addresses"),
+            (
+                is_inside && specs().any(|spec| spec.task.container.hostname.contains("{{")),
+                "requests to a service whose tasks have names of their own",
+            ),
+            (
+                !is_inside && ports.any(|port| port.published_port == 0),
+                "requests to a port that Swarm chooses",
+            ),
+        ];
+        obstacles.into_iter().find(|(applies, _)| *applies).map(|(_, obstacle)| obstacle)
+    }
+}

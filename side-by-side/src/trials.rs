@@ -1,0 +1,189 @@
+//! What would change the outcome under Kubernetes. Each change is tried by a further run, and only what that shows is said.
+use std::sync::Arc;
+
+use kubernetes::Fact;
+use kubernetes::fact::{ContainerEvent, Deletion, NodeEvent, PodEvent};
+use kubernetes::setup::{Action, Amount, Budget, Command, Workload};
+use kubernetes::traffic::Loss;
+use reports::phrases;
+use sim_core::kernel::SimDuration;
+
+use crate::horizon::EXTENSION_MAX;
+use crate::sides::Side;
+use crate::{Comparison, End, Measure, Metric, Settings, Value, metrics};
+
+/// The metrics that a trial reports, if they change.
+const REPORTED: [Measure; 5] = [
+    Measure::TimeToUpdate,
+    Measure::TimeToHeal,
+    Measure::FewestServing,
+    Measure::ServingAtEnd,
+    Measure::RequestsLost,
+];
+/// A smaller change of a time can come from the phases of timers alone.
+const NOTICEABLE: SimDuration = SimDuration::from_secs(3);
+
+/// A further run under Kubernetes.
+#[derive(Clone, Debug)]
+pub(crate) struct Trial {
+    /// What is different: ``With `toleration: 30s` ``.
+    pub(crate) change: String,
+    /// The metrics that it changes, each with its value in the first run.
+    pub(crate) effects: Vec<(Metric, Value)>,
+    /// What the change costs, or why it was not tried.
+    pub(crate) remark: String,
+}
+
+fn differs(one: &Value, other: &Value) -> bool {
+    match (one, other) {
+        (Value::Time(one), Value::Time(other)) => {
+            one.max(other).saturating_sub(*one.min(other)) >= NOTICEABLE
+        }
+        // Requests choose their pod at random.
+        (Value::Count(one), Value::Count(other)) => {
+            one.abs_diff(*other) * 10 > *one.max(other) || *one.min(other) < 20 && one != other
+        }
+        _ => one != other,
+    }
+}
+
+impl Comparison {
+    /// Tries the usual remedies for what has happened under Kubernetes. That takes up to six further runs of it.
+    #[must_use]
+    pub fn with_trials(mut self) -> Self {
+        let remedies = [self.toleration(), self.min_ready(), self.budget(), self.pre_stop(), self.room()];
+        self.trials = [self.without_repair()].into_iter().chain(remedies).flatten().collect();
+        self
+    }
+
+    fn has(&self, is_wanted: impl Fn(&Fact) -> bool) -> bool {
+        self.outcome.facts.iter().any(|record| is_wanted(&record.fact))
+    }
+
+    fn workloads(&self) -> impl Iterator<Item = &Workload> {
+        self.outcome.store.workloads().map(|(_, workload)| &*workload.spec)
+    }
+
+    /// The metrics that differ in a run with another set-up, which lasts this much longer.
+    fn effects(&self, setup: kubernetes::Setup, longer: SimDuration) -> Vec<(Metric, Value)> {
+        let outcome = kubernetes::run(&setup, self.seed, self.ended() + longer);
+        let mut translation = self.translation.clone();
+        translation.setup = setup;
+        let tried = metrics::of(&self.swarm, &Side::of_kubernetes(&translation, &outcome));
+        let effect = |metric: Metric| {
+            let before = &self.metric(metric.measure, &metric.subject)?.kubernetes;
+            (REPORTED.contains(&metric.measure) && differs(before, &metric.kubernetes))
+                .then(|| (metric, before.clone()))
+        };
+        tried.into_iter().filter_map(effect).collect()
+    }
+
+    /// Changes all workloads. `None` if that changes nothing.
+    fn try_change(&self, change: String, remark: &str, apply: impl Fn(&mut Workload)) -> Option<Trial> {
+        let mut setup = self.translation.setup.clone();
+        for (_, action) in &mut setup.steps {
+            if let Action::Kubectl(Command::Apply(workload)) = action {
+                apply(Arc::make_mut(workload));
+            }
+        }
+        let effects = self.effects(setup, SimDuration::ZERO);
+        (!effects.is_empty()).then(|| Trial { change, effects, remark: remark.to_owned() })
+    }
+
+    fn try_setting(&self, remark: &str, set: impl FnOnce(&mut Settings)) -> Option<Trial> {
+        let mut settings = Settings::default();
+        set(&mut settings);
+        let change = format!("With `kubernetes: {{ {} }}`", settings.keys().concat());
+        self.try_change(change, remark, |workload| settings.apply(workload))
+    }
+
+    /// What the waiting is for: the same run if no host came back.
+    fn without_repair(&self) -> Option<Trial> {
+        let was_in_time = self.has(|fact| matches!(fact, Fact::Node(_, NodeEvent::Ready(true))))
+            && !self.has(|fact| matches!(fact, Fact::Pod(_, PodEvent::Deleting(Deletion::Taint))));
+        if !was_in_time
+            || self.end == End::AsPlanned
+            || self.translation.setup.nodes.iter().any(|node| node.is_off)
+        {
+            return None;
+        }
+        let mut setup = self.translation.setup.clone();
+        setup.steps.retain(|(_, action)| !matches!(action, Action::Start(_) | Action::Thaw(_)));
+        setup.traffic.clear();
+        let mut effects = self.effects(setup, EXTENSION_MAX);
+        effects.retain(|(metric, _)| metric.measure == Measure::TimeToHeal);
+        (!effects.is_empty()).then(|| Trial {
+            change: "If no host came back".to_owned(),
+            effects,
+            remark: String::new(),
+        })
+    }
+
+    fn toleration(&self) -> Option<Trial> {
+        let short = SimDuration::from_secs(30);
+        let is_longer = self.workloads().any(|workload| workload.template.toleration > short);
+        if !is_longer || !self.has(|fact| matches!(fact, Fact::Node(_, NodeEvent::Tainted(true)))) {
+            return None;
+        }
+        if !self.translation.writers.is_empty() {
+            let writers = phrases::list(self.translation.writers.iter().cloned());
+            let remark = format!(
+                "The pod of a node that is only cut off keeps running beside its replacement, and volumes are not simulated ({writers})."
+            );
+            return Some(Trial {
+                change: "A shorter toleration was not tried".to_owned(),
+                effects: Vec::new(),
+                remark,
+            });
+        }
+        self.try_setting("Shorter outages then cost pods too.", |settings| settings.toleration = Some(short))
+    }
+
+    /// A new pod that is ready for a moment before it fails counts as a success.
+    fn min_ready(&self) -> Option<Trial> {
+        let store = &self.outcome.store;
+        let lifetime = |fact: &Fact| {
+            let Fact::Container(pod, ContainerEvent::Exited(_)) = fact else { return None };
+            let is_update = store[store[*pod].set].revision > 1;
+            store.template(*pod).program.exit.filter(|_| is_update).map(|exit| exit.after)
+        };
+        let longest = self.outcome.facts.iter().filter_map(|record| lifetime(&record.fact)).max()?;
+        let wait = SimDuration::from_secs((longest.as_secs() + 8) / 5 * 5);
+        let is_longer = self.workloads().all(|workload| workload.min_ready < wait) && wait.as_secs() <= 120;
+        is_longer.then(|| self.try_setting("", |settings| settings.min_ready = Some(wait)))?
+    }
+
+    fn budget(&self) -> Option<Trial> {
+        let drains = self.has(|fact| matches!(fact, Fact::Pod(_, PodEvent::Deleting(Deletion::Drain))));
+        let budget = Some(Budget::MaxUnavailable(Amount::Pods(1)));
+        let is_new = self.workloads().all(|workload| workload.budget.is_none());
+        (drains && is_new)
+            .then(|| self.try_setting("The drain takes longer.", |settings| settings.budget = budget))?
+    }
+
+    /// The stop signal does not wait for kube-proxy.
+    fn pre_stop(&self) -> Option<Trial> {
+        let mut losses = self.outcome.tallies.iter().flat_map(|tally| tally.lost.keys());
+        let sleep = SimDuration::from_secs(5);
+        let is_longer = self.workloads().all(|workload| workload.template.pre_stop < sleep);
+        let races = losses.any(|(_, loss)| *loss == Loss::Terminating);
+        (races && is_longer).then(|| self.try_setting("", |settings| settings.pre_stop = Some(sleep)))?
+    }
+
+    /// An update that adds a pod first is stuck if that fits nowhere.
+    fn room(&self) -> Option<Trial> {
+        let store = &self.outcome.store;
+        let stuck = store
+            .pods()
+            .filter(|(_, pod)| pod.is_active() && pod.unschedulable.is_some() && store[pod.set].revision > 1);
+        let names: Vec<&String> = stuck.map(|(pod, _)| &store[store.owner(pod)].spec.name).collect();
+        names.first()?;
+        let change = "With `maxUnavailable: 1`, which is `--update-order stop-first`".to_owned();
+        self.try_change(change, "", |workload| {
+            if names.contains(&&workload.name) {
+                (workload.max_surge, workload.max_unavailable) =
+                    (Some(Amount::Pods(0)), Some(Amount::Pods(1)));
+            }
+        })
+    }
+}

@@ -1,0 +1,59 @@
+//! Times, and sentences that can be said of one thing or of several.
+use sim_core::kernel::{SimDuration, SimTime};
+
+/// `15.9 s`, or `300 s` if the tenths are zero.
+pub(crate) fn span(span: SimDuration) -> String {
+    let tenths = (span.as_millis() + 50) / 100;
+    match tenths % 10 {
+        0 => format!("{} s", tenths / 10),
+        tenth => format!("{}.{tenth} s", tenths / 10),
+    }
+}
+
+/// The same for a moment.
+pub(crate) fn time(time: SimTime) -> String {
+    span(time.since(SimTime::ZERO))
+}
+
+/// A moment in a column: `30.0 s`.
+pub(crate) fn clock(time: SimTime) -> String {
+    let tenths = (time.since(SimTime::ZERO).as_millis() + 50) / 100;
+    format!("{}.{} s", tenths / 10, tenths % 10)
+}
+
+/// The beginning of a predicate, for one subject and for several.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Verb(pub(crate) &'static str, pub(crate) &'static str);
+
+pub(crate) const IS: Verb = Verb("is", "are");
+pub(crate) const HAS: Verb = Verb("has", "have");
+pub(crate) const STOPS_WITH_HOST: Verb = Verb("stops with its host", "stop with their host");
+pub(crate) const EXITS: Verb = Verb("exits", "exit");
+pub(crate) const PULLS: Verb = Verb("waits for its image", "wait for their image");
+
+/// A sentence. Those with the same verb and rest can be joined.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Sentence {
+    pub(crate) subject: String,
+    pub(crate) verb: Verb,
+    /// What follows the verb, with the space or colon before it.
+    pub(crate) rest: String,
+    /// What follows that, if the sentence is about one subject only.
+    pub(crate) detail: String,
+}
+
+impl Sentence {
+    pub(crate) fn new(subject: impl Into<String>, verb: Verb, rest: impl Into<String>) -> Self {
+        Sentence { subject: subject.into(), verb, rest: rest.into(), detail: String::new() }
+    }
+
+    pub(crate) fn with_detail(self, detail: String) -> Self {
+        Sentence { detail, ..self }
+    }
+}
+
+impl std::fmt::Display for Sentence {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{} {}{}{}", self.subject, self.verb.0, self.rest, self.detail)
+    }
+}
