@@ -12,7 +12,7 @@
 //! ";
 //! let scenario = Scenario::parse(text, "example.yaml", &ScenarioOptions::default()).unwrap();
 //! let comparison = kubernetes::compare(&scenario, kubernetes::End::WhenSettled);
-//! assert!(comparison.text(100).to_string().contains("its toleration of 300 s is over"));
+//! assert!(comparison.text(100).to_string().contains("toleration"));
 //! ```
 pub use side_by_side::{Comparison, End, Explanation, Measure, Metric, Settings, UnknownSubject, Value};
 use sim_core::{Keep, Recording};

@@ -56,8 +56,10 @@ impl Comparison {
     pub fn new(setup: &Setup, recording: &Recording, end: End) -> Self {
         let (seed, translation) = (recording.census.names().seed(), Translation::new(setup, recording));
         let outcome = kubernetes::run(&translation.setup, seed, recording.ended);
-        let (swarm, kubernetes) =
-            (Side::of_swarm(setup, recording), Side::of_kubernetes(&translation, &outcome));
+        let (swarm, kubernetes) = (
+            Side::of_swarm(setup, recording, &translation.commands),
+            Side::of_kubernetes(&translation, &outcome),
+        );
         let metrics = metrics::of(&swarm, &kubernetes);
         let planned_end = setup.until;
         Comparison {
@@ -73,7 +75,7 @@ impl Comparison {
         }
     }
 
-    /// The metrics of each service, and then of each source of requests.
+    /// The metrics of each service, and then of each source of requests, both in order of their names.
     #[must_use]
     pub fn metrics(&self) -> &[Metric] {
         &self.metrics
@@ -82,7 +84,15 @@ impl Comparison {
     /// One metric of the service or source with this name.
     #[must_use]
     pub fn metric(&self, measure: Measure, subject: &str) -> Option<&Metric> {
-        self.metrics.iter().find(|metric| metric.measure == measure && metric.subject == subject)
+        let key =
+            |measure, subject| (matches!(measure, Measure::RequestsSent | Measure::RequestsLost), subject);
+        let first = self
+            .metrics
+            .partition_point(|metric| key(metric.measure, &*metric.subject) < key(measure, subject));
+        self.metrics[first..]
+            .iter()
+            .take_while(|metric| metric.subject == subject)
+            .find(|metric| metric.measure == measure)
     }
 
     /// When both runs ended.

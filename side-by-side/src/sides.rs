@@ -154,7 +154,10 @@ impl ServiceRun {
                     _ => phrases::list(used.into_iter().map(host_name)),
                 };
                 let sentence = Sentence::new(name, HAS, " all replicas serving");
-                events.push((time, sentence.with_detail(format!(": {serving} on {place}"))));
+                events.push((
+                    time,
+                    sentence.or_alone(format!("{name}: {serving} of {serving} serve, on {place}")),
+                ));
             }
         }
         events
@@ -181,11 +184,11 @@ impl Side {
                 let (from, to) = (stretch[0].0, stretch[stretch.len() - 1].0 + 1);
                 let (lost, seconds) = (stretch.iter().map(|(_, lost)| lost).sum(), to - from);
                 let is_over = SimTime::from_secs(to + 1) < source.ends.min(self.ended);
-                let end = if is_over { "" } else { ", up to its last one" };
-                let detail = format!(": {} in {seconds} s{end}", reports::counted(lost, "request"));
-                let sentence =
-                    Sentence::new(format!("traffic {name}"), Verb("has losses", "have losses"), "");
-                self.events.push((SimTime::from_secs(from), sentence.with_detail(detail)));
+                let (end, lost) =
+                    (if is_over { "" } else { ", to its end" }, reports::counted(lost, "request"));
+                let sentence = Sentence::new(name, Verb("loses", "lose"), " requests");
+                let alone = format!("traffic {name} loses {lost} in {seconds} s{end}");
+                self.events.push((SimTime::from_secs(from), sentence.or_alone(alone)));
             }
         }
         self.events.sort_by_key(|(time, _)| *time);

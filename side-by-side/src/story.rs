@@ -7,7 +7,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 
 use crate::Comparison;
 use crate::sides::Side;
-use crate::words::{Sentence, time};
+use crate::words::{Sentence, rounded, time};
 
 /// Events within this span happen at once.
 const AT_ONCE: SimDuration = SimDuration::from_secs(2);
@@ -77,8 +77,8 @@ fn join(group: &[&(SimTime, Sentence)]) -> String {
     if last.since(*first) <= AT_ONCE {
         text
     } else if group.len() > subjects.len() {
-        format!("{text} ({} times until {})", group.len(), time(*last))
+        format!("{text} ({} times until {})", group.len(), time(rounded(*last)))
     } else {
-        format!("{text} (until {})", time(*last))
+        format!("{text} (until {})", time(rounded(*last)))
     }
 }

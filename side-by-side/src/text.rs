@@ -5,7 +5,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 
 use crate::story::{Line, System};
 use crate::trials::Trial;
-use crate::words::{clock, span, time};
+use crate::words::{rounded, span, time};
 use crate::{Comparison, Measure, Metric, Value, metrics};
 
 /// A narrower terminal gets one column.
@@ -20,12 +20,16 @@ const EFFECTS_MAX: usize = 4;
 const CHART_STEPS: u64 = 18;
 const FROM_SOURCE: &str = "Its kubelet and kube-proxy follow the source code, not recordings.";
 
-/// Prints a wrapped paragraph. All its lines but the first are indented.
 fn paragraph(text: &mut Text, tone: Tone, words: &str, columns: usize) {
-    for (number, line) in wrap(words, columns - 2).into_iter().enumerate() {
-        text.push(tone, if number == 0 { line } else { format!("  {line}") });
+    for line in hanging(words, columns) {
+        text.push(tone, line);
         text.end_line();
     }
+}
+
+/// Inputs keep their tenths of a second.
+fn shown_at(line: &Line) -> SimTime {
+    if line.system == System::Both { line.at } else { rounded(line.at) }
 }
 
 /// A line that has at most so many columns.
@@ -59,10 +63,12 @@ impl Comparison {
         text.end_line();
         self.write_metrics(&mut text);
         if !self.trials.is_empty() {
-            text.end_line();
+            text.section("Further runs under Kubernetes");
         }
-        for trial in &self.trials {
-            paragraph(&mut text, Tone::Plain, &on_one_line(&self.trial_words(trial)), columns);
+        for row in
+            self.trials.iter().flat_map(|trial| hanging(&on_one_line(&self.trial_words(trial)), columns - 2))
+        {
+            text.plain(format!("  {row}\n"));
         }
         text.end_line();
         text.append(self.notes(columns));
@@ -89,7 +95,7 @@ impl Comparison {
     fn write_story(&self, text: &mut Text, columns: usize) {
         let lines = self.story();
         let shown = &lines[..lines.len().min(STORY_LINES_MAX)];
-        let indent = shown.last().map_or(0, |line| clock(line.at).len()) + 2;
+        let indent = shown.iter().map(|line| time(shown_at(line)).len()).max().unwrap_or(0) + 2;
         let room = columns - indent - 2;
         let column = (columns >= TWO_COLUMNS_MIN).then_some((room - GAP) / 2);
         if let Some(column) = column {
@@ -101,16 +107,19 @@ impl Comparison {
             text.end_line();
         }
         let is_alike = |one: &Line, next: &Line| {
-            clock(one.at) == clock(next.at) && one.system != System::Both && next.system != System::Both
+            shown_at(one) == shown_at(next) && one.system != System::Both && next.system != System::Both
         };
+        let mut latest = None;
         for moment in shown.chunk_by(is_alike) {
             let rows: Vec<String> = match column {
                 _ if moment[0].system == System::Both => vec![cut(&moment[0].text, room)],
                 Some(column) => two_columns(moment, column),
                 None => moment.iter().flat_map(|line| one_column(line, room)).collect(),
             };
-            for (number, row) in rows.into_iter().enumerate() {
-                let at = if number == 0 { clock(moment[0].at) } else { String::new() };
+            for row in rows {
+                let at = Some(shown_at(&moment[0])).filter(|at| latest < Some(*at));
+                latest = latest.max(at);
+                let at = at.map(time).unwrap_or_default();
                 text.push(Tone::Faint, format!("{at:>indent$}  "));
                 text.push(moment[0].tone, row);
                 text.end_line();
@@ -131,7 +140,7 @@ impl Comparison {
         let metrics = self.metrics.iter().filter(|metric| metric.measure == Measure::ReplicaTimeLost);
         let worst =
             metrics.map(|metric| (lost(&metric.swarm).max(lost(&metric.kubernetes)), &metric.subject)).max();
-        let Some((_, name)) = worst.filter(|(lost, _)| !lost.is_zero()) else { return };
+        let Some((_, name)) = worst.filter(|(lost, _)| lost.as_secs() > 0) else { return };
         let (Some(swarm), Some(kubernetes)) =
             (self.swarm.services.get(name), self.kubernetes.services.get(name))
         else {
@@ -223,9 +232,9 @@ impl Comparison {
         let is_short = names.len() <= 3 && names.iter().map(|name| name.len()).sum::<usize>() <= 30;
         match &names[..] {
             [first, .., last] if !is_short && names.len() <= 10 => {
-                format!("at the end, from {first} to {last}")
+                format!("running on {first}/.../{last}")
             }
-            _ if is_short => format!("at the end on {}", names.join("/")),
+            _ if is_short => format!("running on {}", names.join("/")),
             _ => metric.measure.names().1.to_owned(),
         }
     }
@@ -260,11 +269,7 @@ impl Comparison {
                 .filter(|more| *more > 0)
                 .map(|more| format!("{more} more")),
         );
-        let effects = if effects.is_empty() {
-            String::new()
-        } else {
-            format!(", Kubernetes has: {}", effects.join("; "))
-        };
+        let effects = if effects.is_empty() { String::new() } else { format!(": {}", effects.join("; ")) };
         format!("{}{effects}. {}", trial.change, trial.remark).trim_end().to_owned()
     }
 }

@@ -18,7 +18,7 @@ use reports::{Tone, on_one_line, phrases};
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Stimulus;
-use sim_core::model::{Fact, HostId, Setup};
+use sim_core::model::{Availability, CommandId, Fact, HostId, NodeId, NodeRole, Setup};
 
 pub(crate) use self::notes::Notes;
 use self::workload::Service;
@@ -34,6 +34,8 @@ pub(crate) struct Translation {
     pub(crate) sources: Vec<String>,
     /// The commands, faults and sources that the story shows, in order.
     pub(crate) inputs: Vec<Input>,
+    /// The commands that have become steps.
+    pub(crate) commands: BTreeSet<CommandId>,
     pub(crate) assumed: Notes,
     pub(crate) left_out: Notes,
     /// The services that write to a volume or to a folder of their host.
@@ -60,6 +62,9 @@ struct Translator<'a> {
     /// Each host as it is now.
     nodes: Vec<NodeSpec>,
     has_workers: bool,
+    joiners: BTreeMap<NodeId, (NodeRole, Availability)>,
+    /// The hosts that have had more than one node.
+    rejoined: BTreeSet<HostId>,
     /// The hosts whose engine does not run.
     down: BTreeSet<HostId>,
     /// The hosts that have left the swarm.
@@ -75,6 +80,7 @@ impl Translation {
             reasons: Vec::new(),
             sources: Vec::new(),
             inputs: Vec::new(),
+            commands: BTreeSet::new(),
             assumed: Notes::default(),
             left_out: Notes::default(),
             writers: BTreeSet::new(),
@@ -88,6 +94,8 @@ impl Translation {
             reason: "the cluster has it from the start".into(),
             nodes: Vec::new(),
             has_workers: false,
+            joiners: nodes::joiners(recording),
+            rejoined: BTreeSet::new(),
             down: BTreeSet::new(),
             left: BTreeSet::new(),
             services: BTreeMap::new(),
@@ -124,7 +132,7 @@ impl Translator<'_> {
             } else if let Fact::Fault { fault } = &record.fact {
                 self.fault(fault);
             } else if let Fact::NodeCreated { node, host } = record.fact {
-                self.join(node, host, record.id);
+                self.join(node, host);
             } else if let Fact::Traffic { traffic } = record.fact {
                 self.traffic(traffic);
             }

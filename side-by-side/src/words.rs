@@ -15,6 +15,11 @@ pub(crate) fn time(time: SimTime) -> String {
     span(time.since(SimTime::ZERO))
 }
 
+/// A moment, rounded to whole seconds.
+pub(crate) fn rounded(time: SimTime) -> SimTime {
+    SimTime::from_secs((time.since(SimTime::ZERO).as_millis() + 500) / 1_000)
+}
+
 /// A moment in a column: `30.0 s`.
 pub(crate) fn clock(time: SimTime) -> String {
     let tenths = (time.since(SimTime::ZERO).as_millis() + 50) / 100;
@@ -38,22 +43,25 @@ pub(crate) struct Sentence {
     pub(crate) verb: Verb,
     /// What follows the verb, with the space or colon before it.
     pub(crate) rest: String,
-    /// What follows that, if the sentence is about one subject only.
-    pub(crate) detail: String,
+    /// The whole sentence, if it says more about one subject than about several.
+    pub(crate) alone: Option<String>,
 }
 
 impl Sentence {
     pub(crate) fn new(subject: impl Into<String>, verb: Verb, rest: impl Into<String>) -> Self {
-        Sentence { subject: subject.into(), verb, rest: rest.into(), detail: String::new() }
+        Sentence { subject: subject.into(), verb, rest: rest.into(), alone: None }
     }
 
-    pub(crate) fn with_detail(self, detail: String) -> Self {
-        Sentence { detail, ..self }
+    pub(crate) fn or_alone(self, alone: String) -> Self {
+        Sentence { alone: Some(alone), ..self }
     }
 }
 
 impl std::fmt::Display for Sentence {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{} {}{}{}", self.subject, self.verb.0, self.rest, self.detail)
+        match &self.alone {
+            Some(alone) => f.write_str(alone),
+            None => write!(f, "{} {}{}", self.subject, self.verb.0, self.rest),
+        }
     }
 }

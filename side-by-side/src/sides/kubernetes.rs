@@ -29,6 +29,11 @@ struct Reader<'a> {
     serving_by_set: BTreeMap<SetId, u64>,
     started: BTreeSet<PodId>,
     ended: BTreeSet<PodId>,
+    /// The pods that have been in `CrashLoopBackOff`. Their exits tell the rest.
+    looping: BTreeSet<PodId>,
+    /// The pods on each node that a taint would evict.
+    movable: BTreeMap<NodeId, u64>,
+    has_lost_leader: bool,
 }
 
 impl Side {
@@ -40,11 +45,20 @@ impl Side {
             serving_by_set: BTreeMap::new(),
             started: BTreeSet::new(),
             ended: BTreeSet::new(),
+            looping: BTreeSet::new(),
+            movable: BTreeMap::new(),
+            has_lost_leader: false,
         };
         let narrator = Narrator::new(translation, outcome);
         for record in &outcome.facts {
             if reader.is_told(record) {
-                reader.side.events.extend(narrator.sentence(record).map(|sentence| (record.time, sentence)));
+                let mut sentence = narrator.sentence(record);
+                if let (Some(sentence), Fact::Container(_, ContainerEvent::Started)) =
+                    (&mut sentence, &record.fact)
+                {
+                    sentence.rest = " again, on the same node".to_owned();
+                }
+                reader.side.events.extend(sentence.map(|sentence| (record.time, sentence)));
             }
             reader.count(record);
         }
@@ -69,15 +83,17 @@ impl Reader<'_> {
     fn is_told(&mut self, record: &FactRecord) -> bool {
         let store = &self.outcome.store;
         match &record.fact {
-            Fact::Refused(_) | Fact::LeaderLost | Fact::Brake(..) => true,
-            Fact::Majority(_) | Fact::Elected(_) => {
-                self.outcome.facts[..record.id.0 as usize]
-                    .iter()
-                    .any(|earlier| earlier.fact == Fact::LeaderLost)
-                    || record.fact == Fact::Majority(false)
+            Fact::Refused(_) | Fact::Majority(false) | Fact::Brake(..) => true,
+            Fact::LeaderLost => {
+                self.has_lost_leader = true;
+                self.outcome.facts[record.id.0 as usize - 1].fact != Fact::Majority(false)
+            }
+            Fact::Majority(true) | Fact::Elected(_) => self.has_lost_leader,
+            Fact::Node(node, NodeEvent::Tainted(true)) => {
+                self.movable.get(node).is_some_and(|pods| *pods > 0)
             }
             Fact::Node(_, event) => {
-                matches!(event, NodeEvent::Ready(_) | NodeEvent::Tainted(true) | NodeEvent::Drained)
+                matches!(event, NodeEvent::Ready(_) | NodeEvent::Drained)
             }
             Fact::Set(_, SetEvent::Revision(revision)) => *revision > 1,
             Fact::Workload(_, event) => matches!(
@@ -95,7 +111,10 @@ impl Reader<'_> {
             }
             Fact::Pod(_, PodEvent::Deleting(why)) => *why != Deletion::Unwanted,
             Fact::Pod(_, event) => matches!(event, PodEvent::Unschedulable(_) | PodEvent::EvictionRefused),
-            Fact::Container(pod, ContainerEvent::Started) => self.started.contains(pod),
+            Fact::Container(pod, ContainerEvent::Started) => {
+                self.started.contains(pod) && !self.looping.contains(pod)
+            }
+            Fact::Container(pod, ContainerEvent::BackOff(_)) => self.looping.insert(*pod),
             Fact::Container(_, ContainerEvent::Signalled) => {
                 let mut causes = self.outcome.chain(record.id);
                 causes.nth(1).is_some_and(|cause| {
@@ -127,6 +146,12 @@ impl Reader<'_> {
         } else if let Fact::Pod(pod, event) = &record.fact {
             let has_ended =
                 matches!(event, PodEvent::Gone | PodEvent::Finished(_)) && self.ended.insert(*pod);
+            if let Some(node) =
+                store[*pod].node.filter(|_| store[store.owner(*pod)].spec.kind != Kind::DaemonSet)
+            {
+                let pods = self.movable.entry(node).or_default();
+                *pods = *pods + u64::from(matches!(event, PodEvent::Bound(_))) - u64::from(has_ended);
+            }
             let run = self.run(store.owner(*pod));
             run.created += u64::from(*event == PodEvent::Created);
             run.completions += u64::from(*event == PodEvent::Finished(true));

@@ -35,10 +35,10 @@ impl<'a> Narrator<'a> {
             }
             Fact::Majority(false) => control_plane(HAS, " lost its majority, and nothing is reconciled"),
             Fact::Majority(true) => control_plane(HAS, " a majority again"),
-            Fact::LeaderLost => control_plane(HAS, " no leader: its lease lasts 15 s"),
+            Fact::LeaderLost => control_plane(HAS, " no leader: the lease lasts 15 s"),
             Fact::Elected(node) => {
                 let name = &self.outcome.store[(*node)?].spec.name;
-                Some(Sentence::new(name, IS, " elected as the leader, and its timers begin anew"))
+                Some(Sentence::new(name, IS, " elected; its timers begin anew"))
             }
             Fact::Brake(zone, brake) => {
                 let nodes =
@@ -80,10 +80,9 @@ impl<'a> Narrator<'a> {
             NodeEvent::Ready(true) => " Ready".to_owned(),
             NodeEvent::Tainted(true) => match store.workloads().next() {
                 // All workloads have the same toleration.
-                Some((any, _)) => format!(
-                    " tainted, which pods tolerate for {}",
-                    span(self.applied(any, time).template.toleration)
-                ),
+                Some((any, _)) => {
+                    format!(" tainted: pods tolerate {}", span(self.applied(any, time).template.toleration))
+                }
                 None => " tainted".to_owned(),
             },
             NodeEvent::Tainted(false) => " no longer tainted".to_owned(),
@@ -134,7 +133,7 @@ impl<'a> Narrator<'a> {
             SetEvent::Revision(_) => {
                 let Bounds { surge, unavailable, .. } = Bounds::of(spec);
                 let rest = format!(
-                    " updated: {} at a time, with maxSurge {surge} and maxUnavailable {unavailable}",
+                    " updated: {} at a time (maxSurge {surge}, maxUnavailable {unavailable})",
                     surge + unavailable
                 );
                 Some(Sentence::new(&spec.name, IS, rest))
@@ -157,7 +156,9 @@ impl<'a> Narrator<'a> {
             PodEvent::Ready(false) => (IS, " no longer ready".to_owned()),
             PodEvent::Finished(true) => (HAS, " succeeded".to_owned()),
             PodEvent::Finished(false) => (HAS, " failed".to_owned()),
-            PodEvent::Endpoint(Some(Endpoint::Unready)) => (IS, " dropped from the Service".to_owned()),
+            PodEvent::Endpoint(Some(Endpoint::Unready)) => {
+                (Verb("leaves", "leave"), " the Service".to_owned())
+            }
             PodEvent::EvictionRefused => {
                 (IS, " protected by the budget: kubectl tries again every 5 s".to_owned())
             }
@@ -180,9 +181,7 @@ impl<'a> Narrator<'a> {
         let (verb, rest) = match event {
             ContainerEvent::Pulling => (PULLS, String::new()),
             ContainerEvent::PullFailed => (IS, " in ImagePullBackOff: the image cannot be pulled".to_owned()),
-            ContainerEvent::Started => {
-                (Verb("starts its container", "start their containers"), String::new())
-            }
+            ContainerEvent::Started => (Verb("starts", "start"), String::new()),
             ContainerEvent::ProbeFailed => (Verb("fails its probe", "fail their probes"), String::new()),
             ContainerEvent::Signalled => (IS, " stopped".to_owned()),
             ContainerEvent::Exited(code) => (EXITS, format!(" with code {code}")),

@@ -7,8 +7,8 @@ use sim_core::metrics::{Label, keys};
 use sim_core::model::details::ErrorKind;
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{
-    BackendEvent, ContainerEvent, Fact, FactRecord, HostId, NodeState, ServiceId, ServiceSpec, Setup, TaskId,
-    TaskState, UpdateState,
+    BackendEvent, CommandId, ContainerEvent, Fact, FactRecord, Fault, HostId, NodeState, ServiceId,
+    ServiceSpec, Setup, TaskId, TaskState, UpdateState,
 };
 use sim_core::record::Existence;
 
@@ -17,6 +17,7 @@ use crate::words::{EXITS, IS, PULLS, STOPS_WITH_HOST, Sentence, Verb, span};
 
 struct Reader<'a> {
     recording: &'a Recording,
+    commands: &'a BTreeSet<CommandId>,
     side: Side,
     /// The tasks whose container runs, each with whether it has been signalled.
     running: BTreeMap<TaskId, bool>,
@@ -29,9 +30,11 @@ struct Reader<'a> {
 }
 
 impl Side {
-    pub(crate) fn of_swarm(setup: &Setup, recording: &Recording) -> Self {
+    /// `commands` are those that both systems have got.
+    pub(crate) fn of_swarm(setup: &Setup, recording: &Recording, commands: &BTreeSet<CommandId>) -> Self {
         let mut reader = Reader {
             recording,
+            commands,
             side: Side { ended: recording.ended, ..Side::default() },
             running: BTreeMap::new(),
             ended: BTreeSet::new(),
@@ -132,7 +135,7 @@ impl<'a> Reader<'a> {
             Fact::ServiceUpdateStatus { service, to, .. } => self.update(time, *service, (*to)?),
             Fact::NodeStatus { node, from, to, .. } => {
                 let rest = match (from, to) {
-                    (NodeState::Ready, NodeState::Down) => " Down: no heartbeat for three periods",
+                    (NodeState::Ready, NodeState::Down) => " Down: three heartbeats missed",
                     (_, NodeState::Down) => " Down: no session with the leader",
                     (NodeState::Down, NodeState::Ready) => " Ready",
                     _ => return None,
@@ -147,14 +150,18 @@ impl<'a> Reader<'a> {
             Fact::Leadership { host, active: true }
                 if std::mem::replace(&mut self.has_led, true) && time > SimTime::ZERO =>
             {
-                Some(Sentence::new(census.names().host(*host), IS, " elected as the leader"))
+                let fault = self.recording.origins.fault_record(record.id).map(|origin| &*origin.fault);
+                let is_loss =
+                    matches!(fault, Some(Fault::Crash { .. } | Fault::Kill { .. } | Fault::Cut { .. }));
+                let rule = if is_loss { ": managers wait 10 to 20 s for a leader" } else { "" };
+                Some(Sentence::new(census.names().host(*host), IS, format!(" elected{rule}")))
             }
             Fact::Backends { event: BackendEvent::Removed | BackendEvent::Disabled, tasks, .. } => {
                 let task = tasks.iter().find(|task| self.lost.remove(task))?;
                 let host = census.node_name(census.task(*task)?.node?);
-                Some(Sentence::new(host, IS, " dropped from the load balancers"))
+                Some(Sentence::new(host, IS, " dropped from the mesh by gossip"))
             }
-            Fact::Answer { command, .. } => {
+            Fact::Answer { command, .. } if self.commands.contains(command) => {
                 let mut errors = self.recording.command_details(*command).errors.iter();
                 let error = errors.find(|error| {
                     matches!(error.kind, ErrorKind::Unavailable | ErrorKind::TimedOut | ErrorKind::Other)
@@ -237,7 +244,7 @@ impl<'a> Reader<'a> {
         // The tasks of a drained node are replaced without the delay.
         let cause = self.recording.fact(record.cause).map(|cause| &cause.fact);
         let waits = !delay.is_zero() && !matches!(cause, Some(Fact::NodeAvailability { .. }));
-        let wait = if waits { format!(", with a restart delay of {}", span(delay)) } else { String::new() };
+        let wait = if waits { format!(": restart delay of {}", span(delay)) } else { String::new() };
         Some(Sentence::new(name, IS, format!(" replaced{wait}")))
     }
 

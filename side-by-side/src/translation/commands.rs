@@ -20,6 +20,8 @@ struct Sent<'a> {
     details: &'a CommandDetails,
     /// True if Swarm has rejected it, or a part of it, for another reason than a missing leader.
     is_rejected: bool,
+    /// True if its host is a manager whose engine runs.
+    is_from_manager: bool,
 }
 
 impl Sent<'_> {
@@ -43,13 +45,18 @@ impl Translator<'_> {
         let Some(command) = recording.census.names().command(id) else { return };
         let details = recording.command_details(id);
         let node = &self.nodes[node_of(host).0];
-        let is_manager = node.is_control_plane && !node.joins_later && !self.left.contains(&host);
+        let is_from_manager = node.is_control_plane
+            && !node.joins_later
+            && !self.left.contains(&host)
+            && !self.down.contains(&host);
         let lacks_leader =
             |kind| matches!(kind, ErrorKind::Unavailable | ErrorKind::TimedOut | ErrorKind::Other);
-        let is_rejected = details.errors.iter().any(|error| {
-            !lacks_leader(error.kind) || error.reason.is_some() || !is_manager || self.down.contains(&host)
-        });
-        let (sent, steps) = (Sent { host, line, details, is_rejected }, self.done.setup.steps.len());
+        let is_rejected = details
+            .errors
+            .iter()
+            .any(|error| !lacks_leader(error.kind) || error.reason.is_some() || !is_from_manager);
+        let (sent, steps) =
+            (Sent { host, line, details, is_rejected, is_from_manager }, self.done.setup.steps.len());
         self.reason = phrases::typed(line).into();
         let is_shown = match (swarm.extensions().commands.get(&id).map(|command| &**command), command) {
             (Some(ExtendedCommand::UpdateNode { node, spec }), _) if !is_rejected => {
@@ -77,6 +84,7 @@ impl Translator<'_> {
             (_, DockerCommand::Info | DockerCommand::FormattedInfo(_) | DockerCommand::Version(_))
             | (_, DockerCommand::ContainerList { .. }) => self.no_command(READS),
         };
+        self.done.commands.extend((self.done.setup.steps.len() > steps).then_some(id));
         if is_shown {
             self.input(self.now, Tone::Command, &phrases::typed(line));
             if is_rejected && steps == self.done.setup.steps.len() {
@@ -155,7 +163,9 @@ impl Translator<'_> {
                 }
             }
             ServiceCommand::Rollback { service, .. } => {
-                self.service_named(service, sent).into_iter().for_each(|name| self.undo(&name));
+                // Swarm has no previous spec left after a rollback of its own, but Kubernetes may have one.
+                let sent = Sent { is_rejected: !sent.is_from_manager, ..*sent };
+                self.service_named(service, &sent).into_iter().for_each(|name| self.undo(&name));
             }
             ServiceCommand::Remove { services } => {
                 let names = services.iter().filter_map(|service| self.service_named(service, sent)).collect();

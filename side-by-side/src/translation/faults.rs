@@ -88,7 +88,9 @@ impl Translator<'_> {
         match task.match_indices('.').find_map(victim) {
             Some((service, victim)) => {
                 self.step(Action::KillContainer(service, victim));
-                self.done.assumed.add("the task in slot n is the nth active pod", "");
+                if let Victim::Nth(_) = victim {
+                    self.done.assumed.add("the task in slot n is the nth active pod", "");
+                }
             }
             None => self.no_fault("the end of a container that is not named like its task"),
         }

@@ -1,12 +1,13 @@
 //! Hosts become nodes. Managers run the control plane.
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kubernetes::NodeId;
 use kubernetes::setup::{Action, Command, NodeSpec, Resources, ZONE};
+use sim_core::Recording;
 use sim_core::model::command::{NodeChange, NodeReference};
 use sim_core::model::setup::{HostSetup, Start, SwarmPart};
-use sim_core::model::{self, Availability, Fact, FactId, GenericResource, HostId, NodeRole};
+use sim_core::model::{self, Availability, Fact, GenericResource, HostId, NodeRole};
 
 use super::Translator;
 
@@ -39,15 +40,29 @@ pub(super) fn resources(resources: &model::Resources) -> Resources {
     own
 }
 
+/// The nodes that are created during a run, each with its first role and availability.
+pub(super) fn joiners(recording: &Recording) -> BTreeMap<model::NodeId, (NodeRole, Availability)> {
+    let mut states: BTreeMap<_, _> =
+        recording.census.nodes().map(|(id, node)| (id, (node.role, node.availability))).collect();
+    let mut joiners = BTreeMap::new();
+    // Undoes the changes, latest first.
+    for record in recording.facts.iter().rev() {
+        if let Fact::NodeDesiredRole { node, from, .. } = record.fact {
+            states.entry(node).and_modify(|(role, _)| *role = from);
+        } else if let Fact::NodeAvailability { node, from, .. } = record.fact {
+            states.entry(node).and_modify(|(_, availability)| *availability = from);
+        } else if let Fact::NodeCreated { node, .. } = record.fact {
+            joiners.extend(states.remove_entry(&node));
+        }
+    }
+    joiners
+}
+
 impl Translator<'_> {
     pub(super) fn begin_nodes(&mut self) {
         let is_formed = self.swarm.start != Start::Empty;
         let had_workers = is_formed && self.swarm.hosts.values().any(|host| host.part == SwarmPart::Worker);
-        let mut joined = self.recording.facts.iter().filter_map(|record| {
-            if let Fact::NodeCreated { node, .. } = record.fact { Some((node, record.id)) } else { None }
-        });
-        self.has_workers =
-            had_workers || joined.any(|(node, fact)| self.at_joining(node, fact).0 == NodeRole::Worker);
+        self.has_workers = had_workers || self.joiners.values().any(|(role, _)| *role == NodeRole::Worker);
         for (id, host) in self.swarm.hosts.iter() {
             let mut spec = self.node(host, host.part == SwarmPart::Manager, host.availability);
             spec.joins_later = !is_formed || host.part == SwarmPart::None;
@@ -99,28 +114,13 @@ impl Translator<'_> {
         };
     }
 
-    /// The role and availability with which a node was created: what its first changes began with.
-    fn at_joining(&self, id: model::NodeId, created: FactId) -> (NodeRole, Availability) {
-        let later = &self.recording.facts[self.recording.place(created).unwrap_or(0)..];
-        let (mut role, mut availability) = (None, None);
-        for record in later {
-            if let Fact::NodeDesiredRole { node, from, .. } = record.fact {
-                role = role.or((node == id).then_some(from));
-            } else if let Fact::NodeAvailability { node, from, .. } = record.fact {
-                availability = availability.or((node == id).then_some(from));
-            }
-        }
-        let last = self.recording.census.node(id);
-        (
-            role.or(last.map(|node| node.role)).unwrap_or(NodeRole::Worker),
-            availability.or(last.map(|node| node.availability)).unwrap_or(Availability::Active),
-        )
-    }
-
     /// A host joins when it has joined the swarm.
-    pub(super) fn join(&mut self, node: model::NodeId, host: HostId, fact: FactId) {
+    pub(super) fn join(&mut self, node: model::NodeId, host: HostId) {
         let (Some(setup), id) = (self.swarm.hosts.get(host), node_of(host)) else { return };
-        let (role, availability) = self.at_joining(node, fact);
+        let Some((role, availability)) = self.joiners.get(&node).copied() else { return };
+        if self.recording.census.node(node).is_some_and(|node| node.number > 1) {
+            self.rejoined.insert(host);
+        }
         self.nodes[id.0] = self.node(setup, role == NodeRole::Manager, availability);
         self.left.remove(&host);
         self.reason = format!("{} joins", setup.name).into();
@@ -183,13 +183,7 @@ impl Translator<'_> {
 
     /// A host that has joined again has a new node, and the one that is removed is its old one.
     pub(super) fn remove_node(&mut self, host: HostId) {
-        let census = &self.recording.census;
-        let has_rejoined =
-            self.recording.facts.iter().take_while(|record| record.time <= self.now).any(|record| {
-                matches!(record.fact, Fact::NodeCreated { node, host: own }
-                if own == host && census.node(node).is_some_and(|node| node.number > 1))
-            });
-        if !has_rejoined || self.left.contains(&host) || self.down.contains(&host) {
+        if !self.rejoined.contains(&host) || self.left.contains(&host) || self.down.contains(&host) {
             self.step(Action::Kubectl(Command::DeleteNode(node_of(host))));
         }
     }

@@ -37,7 +37,7 @@ impl Translator<'_> {
         let usual = self.profile(&container.image);
         let check = HealthConfig::merged(container.health.as_ref(), usual.health.check.as_ref());
         let mut template = Template::new(&container.image, self.program(task, usual, check.as_ref()));
-        for host in self.swarm.hosts.ids() {
+        for host in self.swarm.images.listed.values().flat_map(|image| image.on.keys().copied()) {
             let profile = self.swarm.images.profile(&container.image, host);
             if !std::ptr::eq(profile, usual) {
                 template.program_on.insert(node_of(host), self.program(task, profile, check.as_ref()));
@@ -136,13 +136,15 @@ impl Translator<'_> {
             .get(name)
             .map(|known| &known.template)
             .filter(|known| known.affinity == template.affinity);
-        let selected: Vec<_> =
-            self.nodes.iter().filter(|node| !node.joins_later && template.selects(&node.labels)).collect();
-        let needs_toleration = !template.affinity.is_empty()
-            && !selected.is_empty()
-            && selected.iter().all(|node| node.is_tainted);
+        let selected =
+            || self.nodes.iter().filter(|node| !node.joins_later && template.selects(&node.labels));
+        let is_needed = || {
+            !template.affinity.is_empty()
+                && selected().all(|node| node.is_tainted)
+                && selected().next().is_some()
+        };
         template.tolerates_control_plane =
-            known.map_or(needs_toleration, |known| known.tolerates_control_plane);
+            known.map_or_else(is_needed, |known| known.tolerates_control_plane);
         if template.tolerates_control_plane {
             self.done.assumed.add("pods that must run on a manager tolerate its taint", name);
         }

@@ -2,7 +2,7 @@
 use kubernetes::traffic::{Origin, Traffic};
 use reports::Tone;
 use sim_core::kernel::SimTime;
-use sim_core::model::setup::{self, Load};
+use sim_core::model::setup::{self, Load, ServerBehaviour};
 use sim_core::model::{EndpointMode, TrafficId};
 
 use super::Translator;
@@ -48,6 +48,23 @@ impl Translator<'_> {
         self.done.sources.push(source.name.clone());
     }
 
+    /// True unless a single replica could serve all sources of a service in time, even four standard deviations above their mean.
+    fn can_overload(&self, source: &setup::Traffic, server: &ServerBehaviour) -> bool {
+        let slowdown = server.slow_start.map_or(1, |start| u64::from(start.times));
+        let in_progress = |other: &setup::Traffic| match other.load {
+            Load::Constant(interval) | Load::Poisson(interval) => {
+                server.takes.mean().times(slowdown).as_nanos().div_ceil(interval.as_nanos().max(1))
+            }
+            Load::Users { users, .. } => users.into(),
+            Load::OnDemand => u64::MAX,
+        };
+        let all = self.swarm.traffic.iter().filter(|other| other.service == source.service).map(in_progress);
+        let peak =
+            || Some(all.fold(0, u64::saturating_add)).map(|mean| mean.saturating_add(4 * (mean.isqrt() + 1)));
+        server.at_once.is_some_and(|at_once| peak() > Some(at_once.into()))
+            || (slowdown > 1 && server.takes.longest().times(slowdown) >= source.client.timeout)
+    }
+
     fn obstacle(&self, source: &setup::Traffic) -> Option<&'static str> {
         let specs = || self.recording.specs.until(&source.service, SimTime::FAR_FUTURE);
         let images = || specs().map(|spec| &spec.task.container.image);
@@ -62,7 +79,7 @@ impl Translator<'_> {
             ),
             (servers().any(|server| !server.calls.is_empty()), "requests that cause further calls"),
             (
-                servers().any(|server| server.at_once.is_some() || server.slow_start.is_some()),
+                servers().any(|server| self.can_overload(source, server)),
                 "requests to a program that can be overloaded",
             ),
             (source.client.keeps_addresses, "requests of clients that cache addresses"),
