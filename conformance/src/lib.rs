@@ -6,6 +6,7 @@ mod cases;
 mod distributions;
 pub mod engines;
 pub mod gossip;
+pub mod kubernetes;
 pub mod mesh;
 pub mod objects;
 pub mod orchestration;

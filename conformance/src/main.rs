@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{CommandFactory, Parser, ValueEnum};
-use conformance::{engines, gossip, mesh, orchestration, proxy, scheduler, timelines};
+use conformance::{engines, gossip, kubernetes, mesh, orchestration, proxy, scheduler, timelines};
 use sim_core::kernel::random::seed_range;
 
 /// Compare the simulation with recordings of the real system.
@@ -43,6 +43,8 @@ enum RecordingSet {
     Proxy,
     /// What the docker client makes of stack files.
     Stacks,
+    /// Decisions and whole runs of the real control plane of Kubernetes.
+    Kubernetes,
 }
 
 fn main() -> ExitCode {
@@ -101,6 +103,12 @@ fn compare(Arguments { set, paths, seeds }: Arguments) -> Result<(String, bool),
         }
         RecordingSet::Proxy => {
             let report = proxy::run_with_seeds(&paths, &seeds.unwrap_or(0..1))?;
+            (report.text(), report.passed())
+        }
+        RecordingSet::Kubernetes => {
+            let mut options = kubernetes::KubernetesOptions::default();
+            options.seeds = seeds.unwrap_or(options.seeds);
+            let report = kubernetes::run(&paths, &options)?;
             (report.text(), report.passed())
         }
         RecordingSet::Stacks => {

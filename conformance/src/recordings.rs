@@ -97,7 +97,8 @@ pub(crate) fn has_lines(path: &Path) -> bool {
     path.extension().is_some_and(|extension| extension == "jsonl")
 }
 
-fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, RecordingError> {
+/// These files, and the `.jsonl` files of these folders.
+pub(crate) fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, RecordingError> {
     let mut files = Vec::new();
     for path in paths {
         if !path.is_dir() {
@@ -117,7 +118,7 @@ fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, RecordingError> {
     Ok(files)
 }
 
-fn problem(path: &Path, line: Option<usize>, problem: &dyn fmt::Display) -> RecordingError {
+pub(crate) fn problem(path: &Path, line: Option<usize>, problem: &dyn fmt::Display) -> RecordingError {
     RecordingError { path: path.to_owned(), line, problem: problem.to_string() }
 }
 

@@ -3,6 +3,7 @@ mod cases;
 mod emptiness;
 mod engine_outputs;
 mod engines;
+mod kubernetes_runs;
 mod mesh;
 mod orchestration;
 mod proxy_stacks;

@@ -134,7 +134,7 @@ impl<'a> Cluster<'a> {
                 controllers.work(store, agenda, hosts, duty)
             }
             Work::Controller(duty) => controllers.put_off(store.cause, duty),
-            Work::Scheduler if election.scheduler_acts() => self.scheduler.run(store),
+            Work::Scheduler if election.scheduler_acts() => self.scheduler.run(store, agenda),
             Work::Scheduler => {}
             Work::Election => {
                 if election.elect(store, hosts) {

@@ -2,24 +2,29 @@
 pub(crate) mod filters;
 mod scores;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use sim_core::kernel::Stream;
+use sim_core::kernel::trace::FactId;
+use sim_core::kernel::{SimDuration, Stream};
 
 use self::filters::Filters;
 use self::scores::Scores;
+use crate::agenda::{Agenda, Work};
 use crate::fact::{Fact, PodEvent};
 use crate::store::{NodeId, PodId, SetId, Store};
 
+/// Reactions that take this long come between any two bindings.
+const BURST: SimDuration = SimDuration::from_secs(2);
+
 #[derive(Debug)]
 pub(crate) struct Scheduler {
-    /// The pods that have not been tried.
-    queue: Vec<PodId>,
+    /// The pods that wait for their turn.
+    queue: VecDeque<PodId>,
     /// The pods that fit nowhere.
     unschedulable: Vec<PodId>,
-    /// True if something has changed that could help them.
-    has_hope: bool,
+    /// The latest change that could help them, and whether they have been tried since.
+    hope: (FactId, bool),
     rng: Stream,
 }
 
@@ -52,30 +57,29 @@ pub fn best_nodes(store: &Store, pod: PodId) -> Result<Vec<NodeId>, Arc<str>> {
 impl Scheduler {
     pub(crate) fn new(seed: u64) -> Self {
         let rng = Stream::named(seed, "kubernetes/scheduler");
-        Scheduler { queue: Vec::new(), unschedulable: Vec::new(), has_hope: false, rng }
+        Scheduler { queue: VecDeque::new(), unschedulable: Vec::new(), hope: (FactId::START, true), rng }
     }
 
     pub(crate) fn add(&mut self, pod: PodId) {
-        self.queue.push(pod);
+        self.queue.push_back(pod);
     }
 
     /// Has the pods that fit nowhere tried again. False if there are none.
-    pub(crate) fn retry(&mut self) -> bool {
-        self.has_hope = !self.unschedulable.is_empty();
-        self.has_hope
+    pub(crate) fn retry(&mut self, cause: FactId) -> bool {
+        if !self.unschedulable.is_empty() {
+            self.hope = (cause, false);
+        }
+        !self.unschedulable.is_empty()
     }
 
-    pub(crate) fn run(&mut self, store: &mut Store) {
-        let mut pods = if std::mem::take(&mut self.has_hope) {
-            std::mem::take(&mut self.unschedulable)
-        } else {
-            Vec::new()
-        };
-        pods.append(&mut self.queue);
+    pub(crate) fn run(&mut self, store: &mut Store, agenda: &mut Agenda) {
+        if !std::mem::replace(&mut self.hope.1, true) {
+            self.unschedulable.drain(..).rev().for_each(|pod| self.queue.push_front(pod));
+        }
         let mut cycle: Option<Cycle> = None;
         // Bindings make no room, so what fails for one pod fails for the next of its kind.
         let mut failures: BTreeMap<(SetId, Option<NodeId>), Arc<str>> = BTreeMap::new();
-        for pod in pods {
+        while let Some(pod) = self.queue.pop_front() {
             if !store[pod].is_active() {
                 continue;
             }
@@ -88,12 +92,16 @@ impl Scheduler {
                 Err,
             );
             // A pod that has waited is bound because of what made room for it.
-            let cause = if store[pod].unschedulable.is_some() { store.cause } else { store[pod].creation };
+            let cause = if store[pod].unschedulable.is_some() { self.hope.0 } else { store[pod].creation };
             match best {
                 Ok(nodes) => {
                     let node = nodes[self.rng.below(nodes.len() as u64) as usize];
                     store.because(cause, |store| store.bind(pod, node));
                     cycle.iter_mut().for_each(|cycle| cycle.scores.add(node));
+                    // On a busy machine, other controllers act between two bindings.
+                    if !self.queue.is_empty() && agenda.misses_turn(BURST) {
+                        return agenda.after(store.now, store.cause, Work::Scheduler);
+                    }
                 }
                 Err(message) => {
                     if store[pod].unschedulable.replace(Arc::clone(&message)).as_ref() != Some(&message) {

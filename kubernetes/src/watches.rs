@@ -49,7 +49,7 @@ impl Cluster<'_> {
     }
 
     fn retry_unschedulable(&mut self, cause: FactId) {
-        if self.scheduler.retry() {
+        if self.scheduler.retry(cause) {
             self.agenda.after(self.store.now, cause, Work::Scheduler);
         }
     }
