@@ -84,11 +84,10 @@ impl Comparison {
     /// One metric of the service or source with this name.
     #[must_use]
     pub fn metric(&self, measure: Measure, subject: &str) -> Option<&Metric> {
-        let key =
-            |measure, subject| (matches!(measure, Measure::RequestsSent | Measure::RequestsLost), subject);
-        let first = self
-            .metrics
-            .partition_point(|metric| key(metric.measure, &*metric.subject) < key(measure, subject));
+        let of_source = |measure| matches!(measure, Measure::RequestsSent | Measure::RequestsLost);
+        let first = self.metrics.partition_point(|metric| {
+            (of_source(metric.measure), &*metric.subject) < (of_source(measure), subject)
+        });
         self.metrics[first..]
             .iter()
             .take_while(|metric| metric.subject == subject)
