@@ -51,19 +51,27 @@ pub(crate) struct Agenda {
     queue: EventQueue<(FactId, Event)>,
     queued: BTreeMap<Work, (SimTime, TimerId)>,
     reactions: Stream,
+    /// The proxies draw from a stream of their own, so that a run is the same with and without requests.
+    proxy_reactions: Stream,
     slowest_reaction: SimDuration,
 }
 
 impl Agenda {
     pub(crate) fn new(seed: u64, slowest_reaction: SimDuration) -> Self {
         let reactions = Stream::named(seed, "kubernetes/reactions");
-        Agenda { queue: EventQueue::new(), queued: BTreeMap::new(), reactions, slowest_reaction }
+        let proxy_reactions = Stream::named(seed, "kubernetes/proxies");
+        Agenda {
+            queue: EventQueue::new(),
+            queued: BTreeMap::new(),
+            reactions,
+            proxy_reactions,
+            slowest_reaction,
+        }
     }
 
     /// The time that one reaction takes.
     pub(crate) fn reaction(&mut self) -> SimDuration {
-        let fastest = SimDuration::from_nanos(self.slowest_reaction.as_nanos() / 4);
-        self.reactions.span(fastest, self.slowest_reaction)
+        reaction(&mut self.reactions, self.slowest_reaction)
     }
 
     /// True if a reaction misses its turn in something with this period. The slower reactions are, the more often.
@@ -92,7 +100,9 @@ impl Agenda {
     /// Queues work as a reaction to something at this time, unless such a reaction is under way.
     pub(crate) fn after(&mut self, time: SimTime, cause: FactId, work: Work) {
         if self.queued.get(&work).is_none_or(|(due, _)| *due > time + self.slowest_reaction) {
-            let at = time + self.reaction();
+            let is_proxy = matches!(work, Work::KubeProxy(_));
+            let rng = if is_proxy { &mut self.proxy_reactions } else { &mut self.reactions };
+            let at = time + reaction(rng, self.slowest_reaction);
             self.at(at, cause, work);
         }
     }
@@ -106,6 +116,10 @@ impl Agenda {
         }
         Some((time, cause, event))
     }
+}
+
+fn reaction(rng: &mut Stream, slowest: SimDuration) -> SimDuration {
+    rng.span(SimDuration::from_nanos(slowest.as_nanos() / 4), slowest)
 }
 
 /// Something that happens again and again.

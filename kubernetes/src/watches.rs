@@ -109,12 +109,13 @@ impl Cluster<'_> {
         if has_service || self.store[pod].endpoint.is_some() {
             self.duty(now, cause, Duty::Endpoint(pod));
         }
+        let is_start = matches!(event, PodEvent::Running | PodEvent::Restarted(_));
         match kind {
+            Kind::Deployment(_) | Kind::DaemonSet if is_start => {}
             Kind::Deployment(_) if waits_for_ends && *event == PodEvent::Gone => {
                 self.duty(now, cause, Duty::Workload(owner))
             }
-            Kind::Deployment(_)
-                if matches!(event, PodEvent::Running | PodEvent::Restarted(_) | PodEvent::Gone) => {}
+            Kind::Deployment(_) if *event == PodEvent::Gone => {}
             Kind::Deployment(_) => self.duty(now, cause, Duty::ReplicaSet(self.store[pod].set)),
             Kind::DaemonSet => self.duty(now, cause, Duty::Workload(owner)),
             Kind::Job(_) => self.duty(now + BATCH_PERIOD, cause, Duty::Workload(owner)),
