@@ -8,9 +8,11 @@
 //! | `read` | turns a file into a [`Mission`] |
 //! | `stage` | makes scenarios from the parts of a mission, and reports their errors in its file |
 //! | `check` | tries a solution |
+//! | `claims` | reads and tests what must come out under Kubernetes |
 //! | `seen` | says what a failed check saw |
 //! | `verify` | tests a mission itself |
 mod check;
+mod claims;
 pub mod course;
 mod read;
 mod seen;
@@ -20,6 +22,7 @@ mod verify;
 use sim_core::kernel::{SimDuration, SimTime};
 
 pub use self::check::{CheckResult, Failure, RUNS, Report};
+use self::claims::Claim;
 use self::stage::Stage;
 pub use self::verify::Flaw;
 use crate::error::ScenarioErrors;
@@ -79,6 +82,7 @@ pub struct Step {
     pub see: Option<String>,
     output: Output,
     expectations: Vec<YamlNode>,
+    claims: Vec<Claim>,
     /// Where its commands are written.
     place: YamlPosition,
 }
@@ -106,6 +110,7 @@ pub struct Check {
     pub say: String,
     expectations: Vec<YamlNode>,
     probes: Vec<Probe>,
+    claims: Vec<Claim>,
 }
 
 /// The scenario in which a learner begins.

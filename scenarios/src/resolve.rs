@@ -12,7 +12,7 @@ mod expectations;
 mod faults;
 mod images;
 mod infrastructure;
-mod kubernetes;
+pub(crate) mod kubernetes;
 mod load;
 mod memory;
 mod names;

@@ -10,6 +10,7 @@
 mod horizon;
 mod json;
 mod metrics;
+mod overrides;
 mod settings;
 mod sides;
 mod story;
@@ -23,7 +24,7 @@ use kubernetes::Outcome;
 pub use kubernetes::setup::{Amount, Budget};
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
-use sim_core::model::Setup;
+use sim_core::model::{HostId, ObjectId, Setup};
 
 pub use self::horizon::End;
 pub use self::metrics::{Measure, Metric, Value};
@@ -92,6 +93,12 @@ impl Comparison {
             .iter()
             .take_while(|metric| metric.subject == subject)
             .find(|metric| metric.measure == measure)
+    }
+
+    /// The containers that run on a host under Kubernetes at the end.
+    #[must_use]
+    pub fn containers_on(&self, host: HostId) -> u64 {
+        self.kubernetes.services.values().filter_map(|run| run.containers.get(&host.index())).sum()
     }
 
     /// When both runs ended.

@@ -21,7 +21,12 @@ impl Settings {
     /// Those in the annex of a set-up, or else the defaults.
     #[must_use]
     pub fn of(setup: &Setup) -> Self {
-        setup.extensions().annex.get().copied().unwrap_or_default()
+        let annex = &setup.extensions().annex;
+        annex
+            .get()
+            .copied()
+            .or_else(|| annex.get().map(|both: &crate::overrides::Overridden| both.now))
+            .unwrap_or_default()
     }
 
     /// Overrides in a workload what is set.
@@ -34,7 +39,8 @@ impl Settings {
     }
 
     /// What is set, as a scenario file has it: `toleration: 30s`.
-    pub(crate) fn keys(self) -> Vec<String> {
+    #[must_use]
+    pub fn keys(self) -> Vec<String> {
         let spans =
             [("toleration", self.toleration), ("min_ready", self.min_ready), ("pre_stop", self.pre_stop)];
         let spans = spans.into_iter().filter_map(|(key, span)| Some(format!("{key}: {}", span?)));

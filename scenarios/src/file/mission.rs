@@ -1,6 +1,6 @@
 //! The types of a mission file. The parts that belong to a scenario stay YAML, and are read when one is made of them.
 use super::shapes::tables;
-use super::{NameList, NamedTable, YamlText};
+use super::{NameList, NamedTable, NumberOrBounds, YamlText};
 use crate::yaml::{Spanned, YamlNode};
 
 tables! {
@@ -76,6 +76,8 @@ tables! {
         lacks: Option<NameList>,
         /// Proof: expectations, timed from the beginning of the step.
         expect: Vec<YamlNode>,
+        /// Proof: figures of the session up to the end of the step, under Kubernetes.
+        kubernetes: Vec<Spanned<ClaimFile>>,
     }
 
     /// A goal, and how it is tested.
@@ -99,7 +101,35 @@ tables! {
         /// The part in words.
         say: YamlText,
         /// Expectations and probes, timed from the end of the learner's lines.
-        expect: Spanned<Vec<YamlNode>>,
+        expect: Option<Spanned<Vec<YamlNode>>>,
+        /// Figures of the whole run under Kubernetes.
+        kubernetes: Vec<Spanned<ClaimFile>>,
+    }
+
+    /// Figures of a run under Kubernetes. Each is a value, or has `min` and `max`.
+    struct ClaimFile like "{ service: web, time_to_heal: { max: 100s } }" {
+        /// The service that the figures are about.
+        service: Option<YamlText>,
+        /// The longest time in which it lacked a replica.
+        time_to_heal: Option<NumberOrBounds>,
+        /// How long its latest update took.
+        time_to_update: Option<NumberOrBounds>,
+        /// The time in which none of its replicas served.
+        downtime: Option<NumberOrBounds>,
+        /// The fewest replicas that served while one was lacking.
+        fewest_serving: Option<NumberOrBounds>,
+        /// The replicas that serve at the end.
+        serving_at_end: Option<NumberOrBounds>,
+        /// The pods that were created.
+        created: Option<NumberOrBounds>,
+        /// The traffic source that `requests_lost` is about.
+        traffic: Option<YamlText>,
+        /// Its requests that failed.
+        requests_lost: Option<NumberOrBounds>,
+        /// The host that `containers` is about.
+        node: Option<YamlText>,
+        /// The containers that run on it at the end.
+        containers: Option<NumberOrBounds>,
     }
 
     /// A line of the shell that must succeed, and what it must print.

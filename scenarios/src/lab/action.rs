@@ -26,6 +26,11 @@ pub trait Workbench {
     /// # Errors
     /// The message for a name that nothing has.
     fn why(&self, name: &str) -> Result<String, String>;
+
+    /// True if the cluster has all its facts since the start, and a copy of it can run on. `kubernetes` needs that.
+    fn has_whole_past(&self) -> bool {
+        false
+    }
 }
 
 /// Something that the shell does to a cluster. It has been checked, so applying it cannot fail.

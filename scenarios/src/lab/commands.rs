@@ -9,11 +9,13 @@ mod filters;
 mod hosts;
 mod images;
 mod joining;
+mod kubernetes;
 mod machine;
 mod power;
 mod ufw;
 
 pub use self::joining::adopted_address;
+pub(super) use self::kubernetes::WORDS as KUBERNETES_WORDS;
 pub(super) use self::machine::of_vagrantfile;
 pub(super) use self::ufw::Firewall;
 use super::job::{Job, Outcome};
@@ -39,6 +41,7 @@ const COMMANDS: &[(&[&str], Command)] = &[
     (&["crash", "restart", "freeze", "thaw", "cut", "heal"], faults::by_name),
     (&["traffic"], faults::traffic),
     (&["why"], builtins::why),
+    (&["kubernetes"], kubernetes::kubernetes),
     (&["help"], builtins::help),
     (&["sleep"], builtins::sleep),
     (&["uptime"], builtins::uptime),

@@ -25,6 +25,7 @@ pub fn completions(line: &str, objects: &ObjectIndex) -> Vec<String> {
     let mut words: BTreeSet<String> = match before.split_first() {
         None => commands::names().map(str::to_owned).collect(),
         Some((first, rest)) if first == "docker" => docker::next_words(rest).into_iter().collect(),
+        Some((first, [])) if first == "kubernetes" => commands::KUBERNETES_WORDS.map(str::to_owned).into(),
         Some(_) => BTreeSet::new(),
     };
     words.retain(|word| word.starts_with('-') == begun.starts_with('-'));
@@ -38,7 +39,8 @@ pub fn completions(line: &str, objects: &ObjectIndex) -> Vec<String> {
 #[must_use]
 pub fn words(objects: &ObjectIndex) -> Vec<String> {
     const NAMES_MAX: usize = 500;
-    let mut words: BTreeSet<String> = commands::names().map(str::to_owned).collect();
+    let mut words: BTreeSet<String> =
+        commands::names().chain(commands::KUBERNETES_WORDS).map(str::to_owned).collect();
     let mut paths = vec![Vec::new()];
     while let Some(path) = paths.pop() {
         for word in docker::next_words(&path) {

@@ -272,6 +272,10 @@ impl<'a> Job<'a> {
         self.bench.why(name)
     }
 
+    pub(super) fn has_whole_past(&self) -> bool {
+        self.bench.has_whole_past()
+    }
+
     /// Does something to the cluster now.
     pub(super) fn act(&mut self, deed: Deed) -> Result<Performed, Stop> {
         // In a scenario, the entries of the timeline and repairs come first at their instant.

@@ -255,6 +255,10 @@ impl Workbench for OwnBench {
         Some(action.apply(&mut self.cluster))
     }
 
+    fn has_whole_past(&self) -> bool {
+        true
+    }
+
     fn why(&self, name: &str) -> Result<String, String> {
         let view = self.cluster.simulation().view();
         let answer =

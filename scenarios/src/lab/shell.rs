@@ -1,6 +1,7 @@
 //! The state of the shell that lasts from line to line.
 use std::collections::{BTreeMap, BTreeSet};
 
+use side_by_side::Settings;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::Exchange;
@@ -36,6 +37,8 @@ pub struct Shell {
     pub(super) last_token: NodeRole,
     /// The services that its commands have tried to create.
     pub(crate) created: Vec<ServiceCreate>,
+    /// The settings of Kubernetes, if a line has changed them.
+    pub(crate) kubernetes: Option<Settings>,
     pub(super) exit: u8,
     pub(super) has_ended: bool,
     /// When the next line can begin.
@@ -63,6 +66,7 @@ impl Default for Shell {
             token_roles: BTreeMap::new(),
             last_token: NodeRole::Worker,
             created: Vec::new(),
+            kubernetes: None,
             exit: 0,
             has_ended: false,
             ready: SimTime::ZERO,

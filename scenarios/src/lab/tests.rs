@@ -80,4 +80,5 @@ fn lines_and_names_are_completed() {
     assert_eq!(complete("echo x | sudo docker service sc"), "scale");
     assert_eq!(complete("docker service create --replicas-"), "--replicas-max-per-node");
     assert_eq!(complete("docker service ps w"), "web web.1 worker1 worker2");
+    assert_eq!(complete("kubernetes t"), "toleration:");
 }

@@ -2,14 +2,17 @@
 //!
 //! Each run has two passes. The first plays the learner's lines, to find when they end. The second adds the test and the
 //! checks from that time on.
+use std::cell::LazyCell;
+
 use reports::locale::Locale;
 use reports::say;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::HostId;
 
 use super::stage::{Lines, Stage, node};
-use super::{Mission, Probe, seen};
+use super::{Claim, Mission, Probe, seen};
 use crate::error::{NameKind, Problem, ScenarioErrors};
+use crate::kubernetes::{self, End};
 use crate::lab::{self, Exchange, Printed};
 use crate::runner::{self, Verdict};
 use crate::yaml::YamlValue;
@@ -56,6 +59,7 @@ pub struct Failure {
     pub output: String,
     /// The run as a scenario.
     pub scenario: String,
+    is_under_kubernetes: bool,
 }
 
 impl Report {
@@ -73,6 +77,12 @@ impl Report {
 }
 
 impl Failure {
+    /// True if it was seen under Kubernetes, so that only the comparison of its scenario shows it.
+    #[must_use]
+    pub fn is_under_kubernetes(&self) -> bool {
+        self.is_under_kubernetes
+    }
+
     /// Which run it was, as a sentence. `failed_runs` is the number of all runs that failed.
     #[must_use]
     pub fn run_in_words(&self, failed_runs: u64, locale: Locale) -> String {
@@ -259,15 +269,7 @@ impl Mission {
         let mut failures: Vec<Option<Failure>> = vec![None; self.goal.checks.len()];
         let mut fail = |check: usize, at: SimTime, seen: String, output: &str| {
             if failures[check].as_ref().is_none_or(|known| at < known.at) {
-                failures[check] = Some(Failure {
-                    seed: trial.stage.seed,
-                    values: trial.stage.values.iter().map(|(_, value)| value.clone()).collect(),
-                    tested_from: trial.origin,
-                    at,
-                    seen,
-                    output: output.to_owned(),
-                    scenario: trial.stage.text(None),
-                });
+                failures[check] = Some(trial.failure(at, seen, output));
             }
         };
         let (outcome, unmet) = runner::run_for_unmet(scenario, locale);
@@ -299,11 +301,42 @@ impl Mission {
                 None => fail(*check, due, say!(locale, "mission-seen-no-shell", line, host), ""),
             }
         }
+        let comparison = LazyCell::new(|| kubernetes::compare(scenario, End::WhenSettled));
+        for (failure, check) in
+            failures.iter_mut().zip(&self.goal.checks).filter(|(known, _)| known.is_none())
+        {
+            let unmet = |claim: &Claim| {
+                claim.unmet(&trial.stage.filled(&claim.subject.value), scenario, &comparison, locale)
+            };
+            *failure = check.claims.iter().find_map(unmet).map(|seen| {
+                // The run that is shown ends with the comparison.
+                let (mut shown, end) = (trial.stage.clone(), comparison.ended());
+                shown.script(end, Lines::of_learner("kubernetes"), None);
+                Failure {
+                    scenario: shown.text(Some(end)),
+                    is_under_kubernetes: true,
+                    ..trial.failure(end, seen, "")
+                }
+            });
+        }
         failures
     }
 }
 
 impl Trial<'_> {
+    fn failure(&self, at: SimTime, seen: String, output: &str) -> Failure {
+        Failure {
+            seed: self.stage.seed,
+            values: self.stage.values.iter().map(|(_, value)| value.clone()).collect(),
+            tested_from: self.origin,
+            at,
+            seen,
+            output: output.to_owned(),
+            scenario: self.stage.text(None),
+            is_under_kubernetes: false,
+        }
+    }
+
     /// A line that fails in this run, but not in the first. Ids and waiting times differ from seed to seed.
     fn stumble(&self, first: &[Exchange]) -> Option<&str> {
         let mut both = self.exchanges.iter().zip(first);

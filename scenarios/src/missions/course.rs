@@ -42,6 +42,7 @@ pub const CHAPTERS: &[Chapter] = chapters! {
         20 "a-bad-release";
     "majority": 11 "the-leader-dies", 12 "two-managers-die", 21 "sometimes-no-answer", 22 "never-starts",
         23 "no-command-works";
+    "kubernetes": 24 "kubernetes-waits", 25 "a-short-life", 26 "a-disruption-budget";
 };
 
 /// All missions in the order of the course.

@@ -27,7 +27,7 @@ pub(super) fn mission(text: &str, file_name: &str) -> Result<Mission, ScenarioEr
 }
 
 /// Collects errors. What is wrong is replaced by a default, and the result is only used if nothing was.
-struct Reader<'a> {
+pub(super) struct Reader<'a> {
     source: &'a SourceText<'a>,
     mistakes: Mistakes<'a>,
 }
@@ -41,7 +41,7 @@ fn words(text: &YamlText) -> String {
 }
 
 impl Reader<'_> {
-    fn fail(&mut self, at: YamlPosition, problem: Problem, help: impl Into<String>) {
+    pub(super) fn fail(&mut self, at: YamlPosition, problem: Problem, help: impl Into<String>) {
         self.mistakes.errors.push(ScenarioError {
             at: self.source.location(at, ""),
             problem,
@@ -49,11 +49,11 @@ impl Reader<'_> {
         });
     }
 
-    fn invalid(&mut self, text: &YamlText, what: &'static str, help: impl Into<String>) {
+    pub(super) fn invalid(&mut self, text: &YamlText, what: &'static str, help: impl Into<String>) {
         self.fail(text.at, Problem::Invalid { what, text: text.value.clone() }, help);
     }
 
-    fn duration(&mut self, text: &YamlText) -> SimDuration {
+    pub(super) fn duration(&mut self, text: &YamlText) -> SimDuration {
         units::duration(&text.value).unwrap_or_else(|error| {
             self.fail(text.at, Problem::Unit(error), "write a time such as `10s`");
             SimDuration::default()
@@ -152,7 +152,7 @@ impl Reader<'_> {
     }
 
     fn step(&mut self, file: StepFile) -> Step {
-        let StepFile { say, commands, wait, view, select, see, prints, lacks, expect } = file;
+        let StepFile { say, commands, wait, view, select, see, prints, lacks, expect, kubernetes } = file;
         if let Some(view) = view.as_ref().filter(|view| !VIEWS.contains(&view.value.as_str())) {
             self.invalid(view, "view", suggest::help(&view.value, VIEWS, "views"));
         }
@@ -169,6 +169,7 @@ impl Reader<'_> {
             see: see.as_ref().map(words),
             output: Output { prints: texts(prints.as_ref()), lacks: texts(lacks.as_ref()) },
             expectations: expect,
+            claims: self.claims(kubernetes),
             place: commands.at(),
         }
     }
@@ -197,11 +198,16 @@ impl Reader<'_> {
     }
 
     fn check(&mut self, file: GoalCheckFile) -> Check {
-        self.some(&file.expect, "add an expectation, or a probe with `run`");
+        let expect = file.expect.unwrap_or(Spanned { value: Vec::new(), at: file.say.at });
+        if expect.value.is_empty() && file.kubernetes.is_empty() {
+            let help = "add `expect` with an expectation or a probe, or `kubernetes` with a figure";
+            self.fail(expect.at, Problem::Contradiction("nothing is checked here"), help);
+        }
+        self.few(expect.at, expect.value.len() + file.kubernetes.len());
         let is_probe = |node: &YamlNode| matches!(&node.value, YamlValue::Table(entries) if entries.iter().any(|(key, _)| key.value == "run"));
-        let (probes, expectations): (Vec<_>, _) = file.expect.value.into_iter().partition(is_probe);
+        let (probes, expectations): (Vec<_>, _) = expect.value.into_iter().partition(is_probe);
         let probes = probes.into_iter().filter_map(|node| self.probe(node)).collect();
-        Check { say: words(&file.say), expectations, probes }
+        Check { say: words(&file.say), expectations, probes, claims: self.claims(file.kubernetes) }
     }
 
     fn probe(&mut self, node: YamlNode) -> Option<Probe> {

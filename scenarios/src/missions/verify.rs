@@ -1,12 +1,15 @@
 //! Tests a mission itself: its steps show what they claim, its solution passes, and doing nothing fails.
+use std::cell::LazyCell;
+
 use reports::locale::Locale;
 use reports::say;
 use sim_core::kernel::SimTime;
 
 use super::check::{end_of_lines, printed};
 use super::stage::{Lines, Stage};
-use super::{Mission, Report};
+use super::{Mission, RUNS, Report};
 use crate::error::{Problem, ScenarioErrors};
+use crate::kubernetes::{self, End};
 use crate::runner::{self, NoRunObserver, RunOptions, Verdict};
 use crate::{Scenario, lab};
 
@@ -22,6 +25,13 @@ pub struct Flaw {
     pub output: String,
 }
 
+/// A step that has been taken.
+struct Taken {
+    output: String,
+    /// The session up to its end.
+    session: Scenario,
+}
+
 impl Mission {
     /// Reads every kind of scenario that is made of this mission.
     pub(super) fn validate(&self) -> Result<(), ScenarioErrors> {
@@ -33,7 +43,7 @@ impl Mission {
                 return Err(stage.error(place, problem, "increase `until`").into());
             }
         }
-        self.walk()?;
+        self.walk(self.start.seed)?;
         self.wrong.iter().try_for_each(|wrong| self.trial(Lines::of_mission(wrong), 0).map(drop))?;
         let cases = self.goal.any.iter().map(|(_, values)| values.len() as u64).product();
         (0..cases).try_for_each(|run| {
@@ -41,40 +51,46 @@ impl Mission {
         })
     }
 
-    /// Takes the steps. Returns their scenario, and what each printed.
-    fn walk(&self) -> Result<(Scenario, Vec<String>), ScenarioErrors> {
+    /// Takes the steps. Returns their scenario, and what each has left.
+    fn walk(&self, seed: u64) -> Result<(Scenario, Vec<Taken>), ScenarioErrors> {
         let mut stage = Stage::new(self, &self.start);
+        stage.seed = seed;
         let mut known = lab::transcript(&stage.parse(None)?).len();
-        let (mut at, mut outputs, mut origins) = (self.start.begins, Vec::new(), Vec::<SimTime>::new());
+        let (mut at, mut taken, mut origins) = (self.start.begins, Vec::new(), Vec::<SimTime>::new());
         for step in &self.steps {
             stage.script(at, Lines { text: &step.commands.join("\n"), place: Some(step.place) }, None);
             let played = stage.parse(None)?;
             let transcript = lab::transcript(&played);
-            outputs.push(transcript.iter().skip(known).map(printed).collect());
+            let output = transcript.iter().skip(known).map(printed).collect();
             let began = transcript.get(known).map_or(at, |first| first.at);
             origins.push(began);
             (known, at) = (transcript.len(), end_of_lines(&played, began + step.wait));
+            let mut session = played;
+            session.setup.until = at;
+            taken.push(Taken { output, session });
         }
         for (step, origin) in self.steps.iter().zip(origins) {
             step.expectations.iter().for_each(|expectation| stage.expect(expectation, origin));
         }
-        Ok((stage.parse(None)?, outputs))
+        Ok((stage.parse(None)?, taken))
     }
 
-    /// All that is wrong with the mission. Nothing if its steps prove what they claim, its solution reaches the goal, and
-    /// neither doing nothing nor one of its wrong solutions does.
-    ///
-    /// # Errors
-    /// If a scenario of the mission is invalid.
-    pub fn verify(&self, locale: Locale) -> Result<Vec<Flaw>, ScenarioErrors> {
+    /// What the steps claim and do not show, with this seed.
+    fn flaws_of_steps(&self, seed: u64, locale: Locale) -> Result<Vec<Flaw>, ScenarioErrors> {
         let mut flaws = Vec::new();
         let mut add =
             |line, problem, output: &str| flaws.push(Flaw { line, problem, output: output.to_owned() });
-        let (scenario, printed) = self.walk()?;
-        for (step, printed) in
-            self.steps.iter().zip(&printed).filter(|(step, printed)| !step.output.matches(printed))
-        {
-            add(step.place.line, say!(locale, "mission-flaw-output"), printed);
+        let (scenario, taken) = self.walk(seed)?;
+        for (step, Taken { output, session }) in self.steps.iter().zip(&taken) {
+            if !step.output.matches(output) {
+                add(step.place.line, say!(locale, "mission-flaw-output"), output);
+            }
+            let comparison = LazyCell::new(|| kubernetes::compare(session, End::WhenSettled));
+            for claim in &step.claims {
+                if let Some(seen) = claim.unmet(&claim.subject.value, session, &comparison, locale) {
+                    add(claim.subject.at.line, seen, "");
+                }
+            }
         }
         let outcome = runner::run(&scenario, RunOptions::default(), &mut NoRunObserver);
         let objects = &outcome.recording.census;
@@ -93,6 +109,29 @@ impl Mission {
                 say!(locale, "mission-seen-other", expected = judgement.expected, seen = judgement.seen);
             add(proof.at.line, problem, "");
         }
+        Ok(flaws)
+    }
+
+    /// All that is wrong with the mission. Nothing if its steps prove what they claim, its solution reaches the goal, and
+    /// neither doing nothing nor one of its wrong solutions does.
+    ///
+    /// # Errors
+    /// If a scenario of the mission is invalid.
+    pub fn verify(&self, locale: Locale) -> Result<Vec<Flaw>, ScenarioErrors> {
+        let mut flaws = self.flaws_of_steps(self.start.seed, locale)?;
+        // The timers of Kubernetes make its figures vary more, and a learner's pauses shift them as another seed does.
+        let runs = if self.steps.iter().all(|step| step.claims.is_empty()) { 1 } else { RUNS };
+        for seed in (1..runs).map(|run| self.start.seed.wrapping_add(run)) {
+            if flaws.is_empty() {
+                flaws = self.flaws_of_steps(seed, locale)?;
+                for flaw in &mut flaws {
+                    flaw.problem =
+                        say!(locale, "mission-flaw-seed", seed = seed.to_string(), problem = flaw.problem);
+                }
+            }
+        }
+        let mut add =
+            |line, problem, output: &str| flaws.push(Flaw { line, problem, output: output.to_owned() });
         let Report { refusal, checks } = self.check(&self.solution.value, locale);
         if let Some(reason) = refusal {
             add(0, say!(locale, "mission-flaw-refused", reason), "");

@@ -5,8 +5,10 @@ use sim_core::model::setup::Annex;
 
 use super::reader::{Pointer, Reader};
 use super::settings::apply_flags;
-use crate::error::{Location, Problem};
+use crate::error::{Location, Problem, ScenarioErrors};
 use crate::file::{BudgetFile, KubernetesFile};
+use crate::parse;
+use crate::source::SourceText;
 
 /// What the name of a setting begins with on the command line: `--set kubernetes.toleration=30s`.
 pub(super) const PREFIX: &str = "kubernetes.";
@@ -23,6 +25,38 @@ pub(super) fn resolve(
     }
     apply_flags(reader, sets, PREFIX, |reader, file| apply(&mut settings, reader, file));
     Annex::new(settings)
+}
+
+/// Settings with those from the command line, whose errors [`resolve`] has reported.
+pub(super) fn with_flags(
+    mut settings: Settings,
+    source: &SourceText<'_>,
+    sets: &[(String, String)],
+) -> Settings {
+    apply_flags(&mut Reader::new(source), sets, PREFIX, |reader, file| apply(&mut settings, reader, file));
+    settings
+}
+
+/// Settings with those of a text: what a file has between the braces after `kubernetes:`.
+pub(crate) fn changed(mut settings: Settings, text: &str) -> Result<Settings, ScenarioErrors> {
+    let text = format!("{{ {text} }}");
+    let source = SourceText::new("kubernetes", &text);
+    let file = parse::table::<KubernetesFile>(&text, &source)?;
+    let mut reader = Reader::new(&source);
+    apply(&mut settings, &mut reader, &file.value);
+    if matches!(
+        file.value,
+        KubernetesFile { toleration: None, min_ready: None, budget: None, pre_stop: None }
+    ) {
+        let (at, problem) =
+            (reader.place(file.at, &Pointer::default()), Problem::Contradiction("the value is missing"));
+        reader.fail(
+            at,
+            problem,
+            "write a setting such as `toleration: 30s`; `kubernetes reset` takes all back",
+        );
+    }
+    if reader.errors.is_empty() { Ok(settings) } else { Err(ScenarioErrors::new(reader.errors)) }
 }
 
 fn apply(settings: &mut Settings, reader: &mut Reader<'_>, file: &KubernetesFile) {

@@ -9,7 +9,7 @@ use sim_core::model::setup::{Exchange, Printed};
 use sim_core::model::{HostId, Setup};
 use stacks::Client;
 
-use super::{Draft, draft};
+use super::{Draft, draft, kubernetes};
 use crate::error::{Location, Problem, ScenarioError, ScenarioErrors};
 use crate::file::ScenarioFile;
 use crate::lab::{Player, Script, Wording};
@@ -60,7 +60,11 @@ pub(super) fn resolve(
     if second.scenario.setup.traffic != first.scenario.setup.traffic {
         player = play(&second, client);
     }
-    Ok(Scenario { setup: Setup { until: second.scenario.setup.until, ..player.setup() }, ..second.scenario })
+    let mut setup = Setup { until: second.scenario.setup.until, ..player.setup() };
+    if let Some(settings) = player.shell.kubernetes {
+        kubernetes::with_flags(settings, source, &options.sets).override_in(&mut setup);
+    }
+    Ok(Scenario { setup, ..second.scenario })
 }
 
 fn play(Draft { scenario, scripts }: &Draft, client: &Client<'_>) -> Player {

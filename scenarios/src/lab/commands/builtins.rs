@@ -7,7 +7,7 @@ use super::{Arguments, Flags, owned};
 use crate::units;
 
 /// What `help` lists: each example, and the key of its explanation.
-const HELP: [(&str, &str); 16] = [
+const HELP: [(&str, &str); 18] = [
     ("docker ...", "shell-help-docker"),
     ("curl worker1:8080", "shell-help-curl"),
     ("docker exec ID curl api", "shell-help-exec"),
@@ -22,6 +22,8 @@ const HELP: [(&str, &str); 16] = [
     ("cut A B, heal A B", "shell-help-cut"),
     ("fault kill_task: web.1", "shell-help-fault"),
     ("traffic to: web:8080", "shell-help-traffic"),
+    ("kubernetes [why web-1]", "shell-help-kubernetes"),
+    ("kubernetes toleration: 30s", "shell-help-kubernetes-settings"),
     ("cat > stack.yml <<EOF", "shell-help-files"),
     ("| && $X $(...) for while if", "shell-help-language"),
 ];

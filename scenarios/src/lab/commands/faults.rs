@@ -13,8 +13,8 @@ use crate::{ScenarioErrors, limits};
 const TRAFFIC_DEFAULTS: [(&str, &str, &str); 2] = [("rate", "10/s", "users"), ("for", "60s", "for")];
 
 impl Job<'_> {
-    /// Reports the errors in a fault or a traffic source, and ends the statement.
-    fn reject(&mut self, command: &str, errors: &ScenarioErrors) -> Stop {
+    /// Reports the errors in something that is written as in scenario files, and ends the statement.
+    pub(super) fn reject(&mut self, command: &str, errors: &ScenarioErrors) -> Stop {
         for error in errors.iter() {
             self.refuse(&format!("{command}: {}", error.problem), &error.help);
         }

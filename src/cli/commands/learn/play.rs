@@ -337,6 +337,10 @@ impl Game<'_> {
         let name = &self.mission.name;
         let scenario =
             Scenario::parse(&failure.scenario, name, &ScenarioOptions::default()).map_err(invalid)?;
+        if failure.is_under_kubernetes() {
+            let compare = || scenarios::kubernetes::compare(&scenario, scenarios::kubernetes::End::AsPlanned);
+            return output::print(&super::super::simulate(&scenario, name, compare)?.text(output::width()));
+        }
         let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
         let outcome =
             super::super::simulate(&scenario, name, || runner::run(&scenario, options, &mut NoRunObserver))?;

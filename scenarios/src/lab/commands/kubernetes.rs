@@ -1,0 +1,74 @@
+//! `kubernetes`: the session so far under both systems, and the settings that only Kubernetes has.
+use side_by_side::{Comparison, End, Settings};
+use sim_core::model::Setup;
+
+use super::super::job::{Job, Outcome};
+use crate::{resolve, suggest};
+
+/// What can follow `kubernetes`.
+pub(in crate::lab) const WORDS: [&str; 6] =
+    ["why", "reset", "toleration:", "min_ready:", "budget:", "pre_stop:"];
+const USAGE: &str = "kubernetes [why NAME | reset | toleration: 30s | min_ready: 10s | pre_stop: 5s | budget: { max_unavailable: 1 }]";
+/// A transcript is the same in every terminal. This is wide enough for two columns.
+const COLUMNS: usize = 100;
+
+pub(super) fn kubernetes(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
+    if !job.has_whole_past() {
+        let code = job.fail("kubernetes: not available in a served cluster");
+        job.note("shell-kubernetes-served", &[]);
+        return Ok(code);
+    }
+    match arguments {
+        [] => {
+            let text = compare(job).text(COLUMNS).to_string();
+            job.print(text.trim_start_matches('\n'));
+        }
+        ["why", name] => return Ok(why(job, name)),
+        ["reset"] => set(job, Settings::default()),
+        [first, ..] if first.contains(':') => {
+            let changed = resolve::kubernetes::changed(settings(job), &arguments.join(" "));
+            let changed = changed.map_err(|errors| job.reject("kubernetes", &errors))?;
+            set(job, changed);
+        }
+        _ => return job.usage(USAGE),
+    }
+    Ok(0)
+}
+
+fn settings(job: &Job<'_>) -> Settings {
+    job.shell.kubernetes.unwrap_or_else(|| Settings::before_overrides(job.view().setup()))
+}
+
+fn set(job: &mut Job<'_>, settings: Settings) {
+    job.shell.kubernetes = Some(settings);
+    match settings.keys().join(", ") {
+        keys if keys.is_empty() => job.note("shell-kubernetes-defaults", &[]),
+        keys => job.note("shell-kubernetes-settings", &[("settings", &keys)]),
+    }
+}
+
+/// A copy of the cluster runs on while Kubernetes reacts, so the clock of the session stands still.
+fn compare(job: &Job<'_>) -> Comparison {
+    let mut setup = Setup { until: job.now(), ..job.view().setup().clone() };
+    settings(job).override_in(&mut setup);
+    let mut copy = job.cluster().fork();
+    let end = End::WhenSettled.time(&setup, &copy.recording());
+    copy.run_for(end.since(copy.now()));
+    Comparison::new(&setup, &copy.recording(), End::WhenSettled)
+}
+
+fn why(job: &mut Job<'_>, name: &str) -> u8 {
+    let comparison = compare(job);
+    match comparison.why(name) {
+        Ok(explanation) => {
+            job.print(&format!("{}\n{}", explanation.text(COLUMNS), comparison.notes(COLUMNS)));
+            0
+        }
+        Err(unknown) => {
+            let code = job.fail(&format!("kubernetes: no pod, workload or node is called `{name}`"));
+            let help = suggest::help(name, unknown.known.iter().map(String::as_str), "names");
+            job.note("shell-hint", &[("hint", &help)]);
+            code
+        }
+    }
+}
