@@ -2,8 +2,10 @@
 use std::fs;
 use std::path::Path;
 
+use reports::locale::Locale;
 use scenarios::cluster::Harness;
-use scenarios::{Scenario, ScenarioOptions};
+use scenarios::kubernetes::Settings;
+use scenarios::{Scenario, ScenarioOptions, lab};
 use serde_json::Value;
 
 use crate::common::{ProgramOutput, command, finish, folder, run};
@@ -53,6 +55,60 @@ fn with_file(name: &str, text: &str) -> std::path::PathBuf {
     let folder = folder(name);
     fs::write(folder.join("s.yaml"), text).expect("the file can be written");
     folder
+}
+
+const SIX_REPLICAS: &str = "name: six
+cluster: { managers: [m1], workers: [w1, w2] }
+timeline: [ { at: 0s, docker: service create --name web --replicas 6 nginx } ]
+until: 10s
+";
+
+#[test]
+fn kubernetes_compares_the_session_without_changing_it() {
+    let folder = with_file("lab-kubernetes", SIX_REPLICAS);
+    let lines =
+        "crash w1\nsleep 30\nkubernetes\nkubernetes why web-7\nkubernetes toleration: 40s\nkubernetes\n";
+    let done = shell(&folder, &["s.yaml", "--echo", "--save", "saved.yaml"], lines);
+    let (before, after) = done.stdout.split_once("# Kubernetes has `toleration: 40s`").expect("it remarks");
+    assert!(before.contains(" 300 s") && before.contains("web-7 under Kubernetes"), "{before}");
+    assert!(done.code == 0 && after.contains(" 40 s") && !after.contains(" 300 s"), "{after}");
+
+    shell(&folder, &["s.yaml", "--save", "plain.yaml"], "crash w1\nsleep 30\n");
+    let hashes = |file| run(&folder, &["run", file]).stdout.lines().last().map(str::to_owned);
+    assert_eq!(hashes("saved.yaml"), hashes("plain.yaml"));
+
+    let saved = fs::read_to_string(folder.join("saved.yaml")).expect("it was saved");
+    let load = |sets: &[(String, String)]| {
+        let options = ScenarioOptions { sets: sets.to_vec(), ..ScenarioOptions::default() };
+        Scenario::parse(&saved, "saved.yaml", &options).expect("it is valid")
+    };
+    let toleration =
+        |scenario: &Scenario| Settings::of(&scenario.setup).toleration.map(|span| span.as_secs());
+    assert_eq!(toleration(&load(&[])), Some(40));
+    assert_eq!(toleration(&load(&[("kubernetes.toleration".to_owned(), "1m".to_owned())])), Some(60));
+
+    // A translation plays the lines again. The setting must not reach those before it.
+    let mut scenario = load(&[]);
+    let first = lab::transcript(&scenario).to_vec();
+    lab::translate(&mut scenario, Locale::all().last().expect("there are languages"));
+    assert_eq!((lab::transcript(&scenario), toleration(&scenario)), (&first[..], Some(40)));
+}
+
+#[test]
+fn kubernetes_refuses_what_a_file_would() {
+    let folder = with_file("lab-kubernetes-errors", SIX_REPLICAS);
+    for (line, code, help) in [
+        ("kubernetes tolerations: 30s", 2, "`toleration`"),
+        ("kubernetes toleration: 1.5s", 2, "whole seconds"),
+        ("kubernetes toleration:", 2, "the value is missing"),
+        ("kubernetes budget: 1", 2, "max_unavailable"),
+        ("kubernetes get pods", 2, "Usage: kubernetes"),
+        ("kubernetes why web-77", 1, "no pod, workload or node"),
+        ("kubernetes pre_stop: 5s; kubernetes reset", 0, "default settings"),
+    ] {
+        let done = shell(&folder, &["s.yaml"], line);
+        assert!(done.code == code && done.stderr.contains(help), "{line}: {done:?}");
+    }
 }
 
 #[test]

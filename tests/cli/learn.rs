@@ -107,6 +107,46 @@ fn a_learner_predicts_fails_takes_a_hint_and_succeeds() {
 }
 
 #[test]
+fn a_goal_under_kubernetes_says_what_was_seen_there_and_shows_both_runs() {
+    let lines = "check\nshow\nkubernetes toleration: 10s\ncheck\nkubernetes toleration: 100s\n";
+    let ran = learn(&folder("learn-kubernetes"), &["24", "--goal"], lines);
+    reads(
+        &ran,
+        &[
+            "✗ Six pods serve again within three minutes Fails in 20 of 20 runs.",
+            "Under Kubernetes, web lacked a replica for 3",
+            "✓ Only the dead node's pods",
+            "Swarm Kubernetes",
+            "NotReady",
+            "✓ Six pods serve again",
+            "Pods of web that Kubernetes created: 11.",
+            "Goal reached, with all 20 seeds.",
+        ],
+    );
+    assert_eq!(ran.code, 0);
+}
+
+#[test]
+fn wrong_figures_under_kubernetes_are_errors_or_flaws_of_the_mission() {
+    let folder = folder("learn-figures");
+    for (figures, code, problem) in [
+        ("service: web, created: 1", 0, "the steps show what they claim"),
+        ("service: web, created: 2", 1, "Pods of web that Kubernetes created: 1."),
+        ("service: wep, created: 1", 1, "has no `created` for wep"),
+        ("service: web", 2, "nothing is checked here"),
+        ("node: worker1, created: 1", 2, "`service`"),
+        ("service: web, downtime: { min: 2s, max: 1s }", 2, "these bounds are empty"),
+        ("service: web, created: 1s", 2, "write a whole number"),
+    ] {
+        let step = format!("    view: loop\n    kubernetes: [ {{ {figures} }} ]\n");
+        fs::write(folder.join("own.yaml"), own_mission().replace("    view: loop\n", &step))
+            .expect("the folder can be written to");
+        let ran = learn(&folder, &["own.yaml", "--verify"], "");
+        assert!(ran.code == code && format!("{}{}", ran.stdout, ran.stderr).contains(problem), "{ran:?}");
+    }
+}
+
+#[test]
 fn the_test_waits_for_a_slow_learner_and_sees_what_they_broke_meanwhile() {
     let folder = folder("learn-slow");
     let drain = "docker node update --availability drain worker1\nsleep 200\n";

@@ -99,7 +99,7 @@ describe.each(['en', 'ko'])('the course in %s', (locale) => {
     await page.locator('.mission .body').focus();
     for (const key of '+++') await page.keyboard.press(key);
     const links = await page.locator('.mission .chapter a').evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''));
-    expect([await page.locator('.mission .chapter').count(), links.length >= 16]).toEqual([4, true]);
+    expect([await page.locator('.mission .chapter').count(), links.length >= 16]).toEqual([5, true]);
     for (const link of links) {
       await main(page).click();
       await play(page, link.split('=')[1] ?? '', locale === 'ko');
