@@ -43,8 +43,8 @@ goal:
       kubernetes: [ { service: shop, downtime: 0s } ]
     - say: The drained workers are empty in the end
       kubernetes: [ { node: "${first}", containers: 0 }, { node: "${second}", containers: 0 } ]
-    - say: shop has one or two replicas
-      kubernetes: [ { service: shop, serving_at_end: { min: 1, max: 2 } } ]
+    - say: shop has one or two replicas, all on workers
+      kubernetes: [ { service: shop, serving_at_end: { min: 1, max: 2 } }, { node: manager1, containers: 0 } ]
   done: The second eviction waited until the first replacement served. Swarm has no such brake, so drain one node at a time there.
 hints:
   - A second replica is not enough if both are evicted at once.
@@ -59,3 +59,4 @@ wrong:
   - "kubernetes budget: { max_unavailable: 1 }"
   - "docker service scale shop=2; kubernetes budget: { min_available: 2 }"
   - docker service scale shop=3
+  - docker node update --availability active manager1; docker service update --constraint-add node.role==manager shop

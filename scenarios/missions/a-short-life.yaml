@@ -14,10 +14,14 @@ predict:
   right: b
 steps:
   - say: Start the update, and watch Swarm.
-    do: [ docker service update --detach --image web:2 web, sleep 20 ]
+    do:
+      - docker service update --detach --image web:2 web
+      - sleep 20
+      - docker service ps web | grep -c 'web:1.*Running'
     view: loop
     select: web
-    see: The update is paused, and at least four good replicas are left.
+    see: The update is paused, and four good replicas are left.
+    prints: "4"
     expect:
       - { at: 20s, service: web, update: paused }
       - { always: [ 0s, 20s ], service: web, alive: { min: 4 } }

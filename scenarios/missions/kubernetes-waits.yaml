@@ -16,10 +16,10 @@ steps:
     do: [ crash worker2, sleep 30 ]
     view: hosts
     see: Six containers run again, on the other two workers.
-    expect: [ { at: 30s, service: web, alive: 6 } ]
+    expect: [ { at: 1s, service: web, alive: 4 }, { at: 30s, service: web, alive: 6 } ]
   - say: Give the same session to Kubernetes.
     do: kubernetes
-    see: worker2 is NotReady after less than a minute. Its pods are replaced five minutes after that.
+    see: worker2 is NotReady after less than a minute. Its pods are replaced about five minutes after that.
     kubernetes: [ { service: web, time_to_heal: { min: 330s, max: 360s }, created: 8 } ]
   - say: Let pods tolerate a lost node for only ten seconds, and compare again.
     do: [ "kubernetes toleration: 10s", kubernetes ]

@@ -108,8 +108,9 @@ fn a_learner_predicts_fails_takes_a_hint_and_succeeds() {
 
 #[test]
 fn a_goal_under_kubernetes_says_what_was_seen_there_and_shows_both_runs() {
-    let lines = "check\nshow\nkubernetes toleration: 10s\ncheck\nkubernetes toleration: 100s\n";
-    let ran = learn(&folder("learn-kubernetes"), &["24", "--goal"], lines);
+    let lines = "check\nshow\nkubernetes toleration: 10s\ncheck\nkubernetes toleration: 1m\n";
+    let folder = folder("learn-kubernetes");
+    let ran = learn(&folder, &["24", "--goal"], lines);
     reads(
         &ran,
         &[
@@ -124,6 +125,8 @@ fn a_goal_under_kubernetes_says_what_was_seen_there_and_shows_both_runs() {
         ],
     );
     assert_eq!(ran.code, 0);
+    // The last hint promises one to two minutes.
+    assert_eq!(learn(&folder, &["24", "--goal"], "kubernetes toleration: 2m").code, 0);
 }
 
 #[test]

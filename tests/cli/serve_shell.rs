@@ -77,6 +77,11 @@ fn ctl_runs_lines_of_the_lab_shell_and_saves_what_they_did() {
     assert_eq!(served.ctl("exit").code, 0);
     assert_eq!(served.ctl("docker stack deploy --detach -c stack.yml shop").code, 0);
     assert!(served.saved_run().contains("Creating service shop_web"));
+    let compared = served.ctl("kubernetes");
+    assert!(
+        compared.code == 1 && compared.stderr.contains("not available in a served cluster"),
+        "{compared:?}"
+    );
     let unknown = served.ctl("frobnicate");
     assert!(unknown.code == 2 && unknown.stderr.contains("Unknown command `frobnicate`"), "{unknown:?}");
 }
