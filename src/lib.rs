@@ -89,6 +89,7 @@ pub use scenarios::cluster::{
     Cluster, ClusterBuilder, CommandFailure, CommandOutput, Harness, InvariantFailure, Machine, NodeStatus,
     NotReached, QueryError, Requests, RunFailure, Service, ServiceStatus, Snapshot, TaskStatus, millis, secs,
 };
+pub use scenarios::kubernetes;
 pub use scenarios::{ManagerCondition, Scenario, ScenarioErrors, ScenarioOptions};
 pub use sim_core::kernel::{SimDuration, SimTime};
 pub use sim_core::model::{Availability, NodeRole, NodeState, TaskState};

@@ -9,6 +9,7 @@ mod event_order;
 mod flag_effects;
 mod good;
 mod known_images;
+mod kubernetes;
 mod metrics;
 mod option_values;
 mod placement;

@@ -104,8 +104,21 @@ pub(crate) struct SourceRun {
     pub(crate) sent: u64,
     /// The lost ones, by the second in which they were sent.
     pub(crate) lost: BTreeMap<u64, u64>,
+    /// Why they were lost, by the same seconds, unless the story says so anyway.
+    pub(crate) reasons: BTreeMap<(u64, &'static str), u64>,
     /// When the source stops sending.
     pub(crate) ends: SimTime,
+}
+
+impl SourceRun {
+    /// The most frequent reason from one second until before another.
+    fn main_reason(&self, from: u64, to: u64) -> &'static str {
+        let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
+        for ((_, reason), lost) in self.reasons.range((from, "")..(to, "")) {
+            *counts.entry(reason).or_default() += lost;
+        }
+        counts.into_iter().max_by_key(|(_, lost)| *lost).map_or("", |(reason, _)| reason)
+    }
 }
 
 impl ServiceRun {
@@ -186,8 +199,9 @@ impl Side {
                 let is_over = SimTime::from_secs(to + 1) < source.ends.min(self.ended);
                 let (end, lost) =
                     (if is_over { "" } else { ", to its end" }, reports::counted(lost, "request"));
-                let sentence = Sentence::new(name, Verb("loses", "lose"), " requests");
-                let alone = format!("traffic {name} loses {lost} in {seconds} s{end}");
+                let reason = source.main_reason(from, to);
+                let sentence = Sentence::new(name, Verb("loses", "lose"), format!(" requests{reason}"));
+                let alone = format!("traffic {name} loses {lost} in {seconds} s{end}{reason}");
                 self.events.push((SimTime::from_secs(from), sentence.or_alone(alone)));
             }
         }

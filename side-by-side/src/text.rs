@@ -18,6 +18,8 @@ const STORY_LINES_MAX: usize = 60;
 const METRICS_MAX: usize = 16;
 const EFFECTS_MAX: usize = 4;
 const CHART_STEPS: u64 = 18;
+const NOT_COMPARABLE: &str =
+    "Not comparable: Kubernetes does not get all faults and repairs. See \"Not translated\" below.";
 const FROM_SOURCE: &str = "Its kubelet and kube-proxy follow the source code, not recordings.";
 
 fn paragraph(text: &mut Text, tone: Tone, words: &str, columns: usize) {
@@ -25,6 +27,12 @@ fn paragraph(text: &mut Text, tone: Tone, words: &str, columns: usize) {
         text.push(tone, line);
         text.end_line();
     }
+}
+
+/// How containers are spread, whichever nodes have them.
+fn spread(value: &Value) -> Vec<u64> {
+    let Value::PerNode(counts) = value.regardless_of_order() else { return Vec::new() };
+    counts.into_iter().filter(|count| *count > 0).collect()
 }
 
 /// Inputs keep their tenths of a second.
@@ -54,8 +62,7 @@ impl Comparison {
             paragraph(&mut text, Tone::Faint, &words, columns);
         }
         if self.translation.misses_faults {
-            let words = "Kubernetes does not get all faults of this scenario, so the two sides are not comparable: see below.";
-            paragraph(&mut text, Tone::Bad, words, columns);
+            paragraph(&mut text, Tone::Bad, NOT_COMPARABLE, columns);
         }
         text.end_line();
         self.write_story(&mut text, columns);
@@ -71,7 +78,7 @@ impl Comparison {
             text.plain(format!("  {row}\n"));
         }
         text.end_line();
-        text.append(self.notes(columns));
+        self.write_notes(&mut text, columns);
         text
     }
 
@@ -79,17 +86,24 @@ impl Comparison {
     #[must_use]
     pub fn notes(&self, columns: usize) -> Text {
         let (mut text, columns) = (Text::new(), columns.clamp(WIDTH_MIN, WIDTH_MAX));
+        if self.translation.misses_faults {
+            paragraph(&mut text, Tone::Bad, NOT_COMPARABLE, columns);
+        }
+        self.write_notes(&mut text, columns);
+        text
+    }
+
+    fn write_notes(&self, text: &mut Text, columns: usize) {
         let assumed = self.translation.assumed.phrases().join("; ");
         let words = format!("Assumed for Kubernetes: {assumed}; defaults for the rest. {FROM_SOURCE}");
-        paragraph(&mut text, Tone::Faint, &words, columns);
+        paragraph(text, Tone::Faint, &words, columns);
         let left_out = self.translation.left_out.phrases();
         let (tone, list) = if left_out.is_empty() {
             (Tone::Faint, "nothing".to_owned())
         } else {
             (Tone::Plain, left_out.join("; "))
         };
-        paragraph(&mut text, tone, &format!("Not translated: {list}."), columns);
-        text
+        paragraph(text, tone, &format!("Not translated: {list}."), columns);
     }
 
     fn write_story(&self, text: &mut Text, columns: usize) {
@@ -188,15 +202,17 @@ impl Comparison {
                 Measure::RequestsLost | Measure::Completions | Measure::TimeToUpdate => true,
                 Measure::ServingAtEnd | Measure::PerNode if is_single => true,
                 Measure::RequestsSent | Measure::ReplicaTimeLost => false,
+                Measure::PerNode => {
+                    spread(&metric.swarm) != spread(&metric.kubernetes)
+                        && metric.kubernetes != Value::NotSimulated
+                }
                 _ if metric.kubernetes == Value::NotSimulated => false,
                 Measure::Starts => differs && !same_as(Measure::Created),
                 Measure::Downtime => differs && !same_as(Measure::TimeToHeal),
                 Measure::FewestServing => differs && !same_as(Measure::ServingAtEnd),
-                Measure::TimeToHeal
-                | Measure::MostAtOnce
-                | Measure::Created
-                | Measure::ServingAtEnd
-                | Measure::PerNode => differs,
+                Measure::TimeToHeal | Measure::MostAtOnce | Measure::Created | Measure::ServingAtEnd => {
+                    differs
+                }
             }
         };
         let mut shown: Vec<&Metric> = self.metrics.iter().filter(is_shown).collect();

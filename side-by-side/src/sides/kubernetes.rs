@@ -8,6 +8,7 @@ use kubernetes::setup::Kind;
 use kubernetes::{Fact, FactRecord, NodeId, Outcome, PodId, SetId, WorkloadId};
 use sim_core::kernel::SimTime;
 
+use super::sentences::reason_of;
 use super::{Narrator, ServiceRun, Side, SourceRun, Update};
 use crate::translation::Translation;
 use crate::words::{HAS, Sentence};
@@ -66,8 +67,11 @@ impl Side {
             translation.sources.iter().zip(&translation.setup.traffic).zip(&outcome.tallies)
         {
             let mut run =
-                SourceRun { sent: tally.sent, lost: BTreeMap::new(), ends: traffic.begins + traffic.lasts };
-            tally.lost.iter().for_each(|((second, _), lost)| *run.lost.entry(*second).or_default() += lost);
+                SourceRun { sent: tally.sent, ends: traffic.begins + traffic.lasts, ..SourceRun::default() };
+            for ((second, loss), lost) in &tally.lost {
+                *run.lost.entry(*second).or_default() += lost;
+                *run.reasons.entry((*second, reason_of(*loss))).or_default() += lost;
+            }
             reader.side.sources.insert(name.clone(), run);
         }
         reader.side.finish(&|node| outcome.store[NodeId(node)].spec.name.clone())

@@ -5,11 +5,25 @@ use kubernetes::fact::{
     WorkloadEvent,
 };
 use kubernetes::setup::{Action, Amount, Command, Kind, Workload};
+use kubernetes::traffic::Loss;
 use kubernetes::{Fact, FactRecord, NodeId, Outcome, PodId, SetId, WorkloadId};
 use sim_core::kernel::SimTime;
 
 use crate::translation::Translation;
 use crate::words::{EXITS, HAS, IS, PULLS, STOPS_WITH_HOST, Sentence, Verb, span};
+
+/// What follows a sentence about lost requests.
+pub(super) fn reason_of(loss: Loss) -> &'static str {
+    match loss {
+        Loss::EntryLost => ": they are sent to a host that is down",
+        Loss::NoEndpoint => ": the node has no ready pod for the port",
+        Loss::Terminating => ": pods stop before kube-proxy drops them",
+        Loss::NotListening => ": their pod does not listen",
+        Loss::Timeout => ": their pod does not answer",
+        // The lines about the node say it.
+        Loss::NodeLost | _ => "",
+    }
+}
 
 pub(crate) struct Narrator<'a> {
     translation: &'a Translation,

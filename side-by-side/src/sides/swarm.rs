@@ -53,7 +53,12 @@ impl Side {
                     .seconds()
                     .map(|(time, counts)| (time.since(SimTime::ZERO).as_secs(), counts.failed()));
                 let lost = lost.filter(|(_, lost)| *lost > 0).collect();
-                let run = SourceRun { sent: tally.total().sent, lost, ends: record.time + source.lasts };
+                let run = SourceRun {
+                    sent: tally.total().sent,
+                    lost,
+                    reasons: BTreeMap::new(),
+                    ends: record.time + source.lasts,
+                };
                 reader.side.sources.insert(source.name.clone(), run);
             } else if let Some(sentence) = reader.read(record) {
                 reader.side.events.push((record.time, sentence));

@@ -1,0 +1,254 @@
+//! Scenarios under Kubernetes: how they are translated, and that the side of Swarm agrees with its own metrics.
+use expect_test::{Expect, expect};
+use scenarios::kubernetes::{self, Comparison, End, Measure, Value};
+use scenarios::runner::{self, NoRunObserver, RunOptions};
+use scenarios::storm::StormPlan;
+use scenarios::{Scenario, ScenarioOptions, library};
+use sim_core::Keep;
+use sim_core::kernel::SimDuration;
+use sim_core::metrics::keys;
+
+const THREE: &str = "cluster: { managers: [ m1 ], workers: [ n1, n2, n3 ] }";
+
+fn parse(text: &str) -> Scenario {
+    Scenario::parse(text, "test.yaml", &ScenarioOptions::default())
+        .unwrap_or_else(|errors| panic!("{errors}"))
+}
+
+/// A scenario from its keys and the entries of its timeline.
+fn compare(keys: &str, timeline: &[&str]) -> Comparison {
+    let entries: String = timeline.iter().map(|entry| format!("  - {{ {entry} }}\n")).collect();
+    kubernetes::compare(&parse(&format!("name: test\n{keys}\ntimeline:\n{entries}")), End::WhenSettled)
+        .with_trials()
+}
+
+/// The story of Kubernetes alone, the further runs, and the notes.
+fn check(comparison: &Comparison, expected: &Expect) {
+    let json = comparison.json();
+    let list = |key: &str| json[key].as_array().expect("a list").iter();
+    let story = list("story").filter(|line| line["system"] == "kubernetes").map(|line| {
+        format!(
+            "{:>3} s  {}\n",
+            line["at_ns"].as_u64().expect("a time") / 1_000_000_000,
+            line["text"].as_str().expect("text")
+        )
+    });
+    let trials = list("trials").map(|trial| format!("{}\n", trial["text"].as_str().expect("text")));
+    expected.assert_eq(&format!("{}{}", story.chain(trials).collect::<String>(), comparison.notes(110)));
+}
+
+fn under_kubernetes(comparison: &Comparison, measure: Measure, subject: &str) -> Value {
+    comparison.metric(measure, subject).expect("the metric exists").kubernetes.clone()
+}
+
+#[test]
+fn the_side_of_swarm_has_the_metrics_of_its_own_run() {
+    let mut compared = 0;
+    for name in library::names().filter(|name| !name.starts_with("hundred")) {
+        let scenario = parse(library::text(name).expect("it is in the library"));
+        let run = runner::run(
+            &scenario,
+            RunOptions { keep: Keep::Facts, ..RunOptions::default() },
+            &mut NoRunObserver,
+        );
+        let (recording, comparison) =
+            (&run.recording, kubernetes::compare_run(&scenario, &run.recording, End::AsPlanned));
+        let is_unique =
+            |name: &str| recording.census.services().filter(|(_, other)| other.name == name).count() == 1;
+        for (id, service) in
+            recording.census.services().filter(|(_, own)| !own.mode.is_job() && is_unique(&own.name))
+        {
+            for (key, measure) in
+                [(keys::REPLICA_TIME_LOST, Measure::ReplicaTimeLost), (keys::DOWNTIME, Measure::Downtime)]
+            {
+                let own =
+                    recording.measurement(key, id).and_then(|measurement| measurement.value).unwrap_or(0);
+                let beside =
+                    &comparison.metric(measure, &service.name).expect("every service has metrics").swarm;
+                assert_eq!(
+                    *beside,
+                    Value::Time(SimDuration::from_nanos(own)),
+                    "{name}: {key} of {}",
+                    service.name
+                );
+                compared += usize::from(own > 0);
+            }
+        }
+    }
+    assert!(compared > 50, "{compared}");
+}
+
+#[test]
+fn storms_are_translated_and_told_the_same_way_twice() {
+    for seed in 0..12 {
+        let scenario = parse(&StormPlan::drawn(seed, 10).text());
+        let [one, other] = [(); 2].map(|()| kubernetes::compare(&scenario, End::WhenSettled).with_trials());
+        assert_eq!(one.json(), other.json(), "seed {seed}");
+        assert!(one.text(100).to_string().lines().count() > 10 && one.text(40).to_string().contains("k8s"));
+        for pod in one.json()["pods"].as_array().expect("a list").iter().take(20) {
+            let explanation = one.why(pod["name"].as_str().expect("a name")).expect("the pod exists");
+            assert!(!explanation.history.is_empty(), "seed {seed}: {pod}");
+        }
+    }
+}
+
+#[test]
+fn a_rollback_by_swarm_is_not_passed_on_but_one_by_the_user_is() {
+    let comparison = compare(
+        &format!("{THREE}\nimages: {{ 'web:2': {{ missing: true }} }}"),
+        &[
+            "at: 0s, docker: service create --name web --replicas 4 --update-failure-action rollback web:1",
+            "at: 20s, docker: service update --detach --image web:2 web",
+            "at: 60s, docker: service scale web=8",
+            "at: 90s, docker: service rollback web",
+        ],
+    );
+    check(
+        &comparison,
+        &expect![[r#"
+          0 s  web: 4 of 4 serve, on n1 to n3
+         20 s  web is updated: 2 at a time (maxSurge 1, maxUnavailable 1)
+         20 s  web-4 is stopped
+         20 s  web-5 and web-6 are in ImagePullBackOff: the image cannot be pulled
+         60 s  web-10 and web-11 are in ImagePullBackOff: the image cannot be pulled
+         90 s  web is updated: 4 at a time (maxSurge 2, maxUnavailable 2)
+         90 s  web has only new replicas
+        Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; a Deployment with a
+          Service (web); a rollback is `rollout undo`, which keeps the number of replicas (web); defaults for the
+          rest. Its kubelet and kube-proxy follow the source code, not recordings.
+        Not translated: the failure action of updates (web).
+    "#]],
+    );
+}
+
+#[test]
+fn update_settings_count_only_if_they_are_written() {
+    let strategy = |flags: &str| {
+        let create = format!("at: 0s, docker: service create --name web --replicas 8 {flags} web:1");
+        let json = compare(THREE, &[&create, "at: 20s, docker: service update --image web:2 web"]).json();
+        let mut lines =
+            json["story"].as_array().expect("a list").iter().filter(|line| line["system"] == "kubernetes");
+        format!("{flags}: {}\n", lines.nth(1).expect("the update follows the start")["text"])
+    };
+    let flags = [
+        "",
+        "--update-monitor 9s",
+        "--update-parallelism 1",
+        "--update-parallelism 0",
+        "--update-order start-first",
+    ];
+    expect![[r#"
+        : "web is updated: 4 at a time (maxSurge 2, maxUnavailable 2)"
+        --update-monitor 9s: "web is updated: 4 at a time (maxSurge 2, maxUnavailable 2)"
+        --update-parallelism 1: "web is updated: 1 at a time (maxSurge 0, maxUnavailable 1)"
+        --update-parallelism 0: "web is updated: 8 at a time (maxSurge 0, maxUnavailable 8)"
+        --update-order start-first: "web is updated: 1 at a time (maxSurge 1, maxUnavailable 0)"
+    "#]]
+    .assert_eq(&flags.map(strategy).concat());
+}
+
+#[test]
+fn placement_is_translated_and_what_has_no_counterpart_is_named() {
+    let comparison = compare(
+        "cluster: { managers: [ m1 ], workers: [ { name: n1, labels: { disk: SSD }, generic: { gpu: 1 } }, n2 ] }",
+        &[
+            "at: 0s, docker: service create -d --name admin --constraint node.role==manager app",
+            "at: 0s, docker: 'service create -d --name db --constraint node.labels.disk==ssd --mount type=volume,src=d,dst=/d app'",
+            "at: 0s, docker: service create -d --name solo --replicas 3 --replicas-max-per-node 1 app",
+            "at: 0s, docker: service create -d --name train --replicas 2 --generic-resource gpu=1 app",
+            "at: 0s, docker: service create -d --name big --limit-memory 9g --restart-max-attempts 3 app",
+            "at: 0s, docker: service create -d --name sweep --mode global-job app true",
+            "at: 20s, fault: { block: [ m1, n1 ], port: 7946 }",
+        ],
+    );
+    check(&comparison, &expect![""]);
+    assert_eq!(under_kubernetes(&comparison, Measure::Completions, "sweep"), Value::NotSimulated);
+}
+
+#[test]
+fn a_shorter_toleration_is_never_tried_beside_a_volume() {
+    let comparison = compare(
+        "cluster: { managers: [ m1 ], workers: [ n1, n2 ] }",
+        &[
+            "at: 0s, docker: 'service create --name db --replicas 2 --mount type=volume,src=d,dst=/d app'",
+            "at: 20s, fault: { crash: n1 }",
+        ],
+    );
+    check(&comparison, &expect![""]);
+}
+
+#[test]
+fn a_cluster_that_is_formed_by_commands_gets_its_nodes_as_they_join() {
+    let comparison = compare(
+        "cluster: { start: empty, managers: [ m1 ], workers: [ n1, n2 ] }",
+        &[
+            "at: 0s, on: m1, docker: swarm init",
+            "at: 5s, on: n1, docker: swarm join --token worker-token m1:2377",
+            "at: 10s, on: m1, docker: service create --name agent --mode global app",
+            "at: 30s, on: n2, docker: swarm join --token worker-token m1:2377",
+            "at: 50s, on: n1, docker: swarm leave",
+            "at: 80s, on: m1, docker: node rm n1",
+        ],
+    );
+    check(&comparison, &expect![""]);
+}
+
+#[test]
+fn each_setting_has_its_effect() {
+    let value = |settings: &str, event: &str, measure, subject| {
+        let images = "images: { app: { on_stop: die }, 'app:bad': { exit: { code: 1, after: 3s } } }";
+        let timeline = [
+            "at: 0s, docker: service create --name web --replicas 9 --publish 80:80 app:1",
+            "at: 10s, traffic: { name: users, to: 'web:80', through: m1, rate: 200/s, for: 40s }",
+            &format!("at: 20s, {event}"),
+        ];
+        let comparison = compare(&format!("{THREE}\n{images}\nkubernetes: {{ {settings} }}"), &timeline);
+        under_kubernetes(&comparison, measure, subject).to_string()
+    };
+    let rows = [
+        ("toleration: 30s", "fault: { crash: n1 }", Measure::TimeToHeal, "web"),
+        ("min_ready: 10s", "docker: service update -d --image app:bad web", Measure::FewestServing, "web"),
+        (
+            "budget: { max_unavailable: 1 }",
+            "docker: node update --availability drain n1",
+            Measure::FewestServing,
+            "web",
+        ),
+        (
+            "budget: { min_available: 100% }",
+            "docker: node update --availability drain n1",
+            Measure::PerNode,
+            "web",
+        ),
+        ("pre_stop: 5s", "docker: service update -d --image app:2 web", Measure::RequestsLost, "users"),
+    ];
+    let rows = rows.map(|(settings, event, measure, subject)| {
+        let [without, with] = ["", settings].map(|settings| value(settings, event, measure, subject));
+        format!("{settings}: {} {with} instead of {without}\n", measure.names().1)
+    });
+    expect![[r#"
+        toleration: 30s: time to heal 77.2 s instead of 347.2 s
+        min_ready: 10s: fewest serving 7 instead of 0
+        budget: { max_unavailable: 1 }: fewest serving 8 instead of 6
+        budget: { min_available: 100% }: per node at the end 0/3/3/3 instead of 0/0/5/4
+        pre_stop: 5s: requests lost 0 instead of 201
+    "#]]
+    .assert_eq(&rows.concat());
+}
+
+#[test]
+fn requests_get_no_figure_where_the_model_lacks_what_decides_them() {
+    let lost = |server: &str, to: &str| {
+        let timeline = [
+            "at: 0s, docker: service create --name web --replicas 2 --publish 80:80 --publish 53:53/udp app",
+            &format!("at: 10s, traffic: {{ name: users, to: '{to}', through: n1, rate: 100/s, for: 5s }}"),
+        ];
+        let comparison =
+            compare(&format!("{THREE}\nimages: {{ app: {{ server: {{ {server} }} }} }}"), &timeline);
+        under_kubernetes(&comparison, Measure::RequestsLost, "users")
+    };
+    assert_eq!(lost("takes: 100ms, at_once: 50", "web:80"), Value::Count(0));
+    assert_eq!(lost("takes: 100ms", "web:81"), Value::Count(500));
+    assert_eq!(lost("takes: 100ms, at_once: 4", "web:80"), Value::NotSimulated);
+    assert_eq!(lost("takes: 100ms", "web:53/udp"), Value::NotSimulated);
+}
