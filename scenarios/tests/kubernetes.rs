@@ -161,7 +161,23 @@ fn placement_is_translated_and_what_has_no_counterpart_is_named() {
             "at: 20s, fault: { block: [ m1, n1 ], port: 7946 }",
         ],
     );
-    check(&comparison, &expect![""]);
+    check(
+        &comparison,
+        &expect![[r#"
+          0 s  big-1 is Pending: 0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient memory
+          0 s  train-2 is Pending: 0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient gpu
+          0 s  solo-3 is Pending: 0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match pod anti-affinity rules
+          0 s  admin and db have all replicas serving
+        601 s  big, solo and train have made no progress for 600 s. Only a condition says so: nothing is rolled back
+        Not comparable: Kubernetes does not get all faults and repairs. See "Not translated" below.
+        Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; pods that must run on a
+          manager tolerate its taint (admin); a Deployment with a Service (admin, big, db and 2 more); one replica per
+          node is a required anti-affinity (solo); a limit without a reservation is also the request (big); defaults
+          for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
+        Not translated: volumes, mounts and their data (db); restart delay and attempts (big); global jobs (sweep);
+          closed ports, because Kubernetes uses others.
+    "#]],
+    );
     assert_eq!(under_kubernetes(&comparison, Measure::Completions, "sweep"), Value::NotSimulated);
 }
 
@@ -174,7 +190,23 @@ fn a_shorter_toleration_is_never_tried_beside_a_volume() {
             "at: 20s, fault: { crash: n1 }",
         ],
     );
-    check(&comparison, &expect![""]);
+    check(
+        &comparison,
+        &expect![[r#"
+          0 s  db: 2 of 2 serve, on n1 and n2
+         20 s  db-2 stops with its host
+         66 s  n1 is NotReady: no lease for 50 s
+         66 s  db-2 leaves the Service
+         66 s  n1 is tainted: pods tolerate 300 s
+        366 s  db-2 is evicted: its toleration of 300 s is over
+        366 s  db-3 is created
+        367 s  db: 2 of 2 serve, on n2
+        A shorter toleration was not tried. The pod of a node that is only cut off keeps running beside its replacement, and volumes are not simulated (db).
+        Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; a Deployment with a
+          Service (db); defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
+        Not translated: volumes, mounts and their data (db).
+    "#]],
+    );
 }
 
 #[test]
@@ -190,7 +222,19 @@ fn a_cluster_that_is_formed_by_commands_gets_its_nodes_as_they_join() {
             "at: 80s, on: m1, docker: node rm n1",
         ],
     );
-    check(&comparison, &expect![""]);
+    check(
+        &comparison,
+        &expect![[r#"
+         10 s  agent: 1 of 1 serve, on n1 (2 times until 31 s)
+         30 s  agent-2 is created
+         50 s  agent-1 stops with its host
+        130 s  agent-1 is deleted, about 50 s after the node
+        Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; hosts join when they
+          have joined the swarm, and at once; a DaemonSet with a Service (agent); `swarm leave` is `kubeadm reset`;
+          defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
+        Not translated: nothing.
+    "#]],
+    );
 }
 
 #[test]
@@ -231,7 +275,7 @@ fn each_setting_has_its_effect() {
         min_ready: 10s: fewest serving 7 instead of 0
         budget: { max_unavailable: 1 }: fewest serving 8 instead of 6
         budget: { min_available: 100% }: per node at the end 0/3/3/3 instead of 0/0/5/4
-        pre_stop: 5s: requests lost 0 instead of 201
+        pre_stop: 5s: requests lost 0 instead of 200
     "#]]
     .assert_eq(&rows.concat());
 }

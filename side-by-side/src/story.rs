@@ -66,7 +66,8 @@ fn join(group: &[&(SimTime, Sentence)]) -> String {
     let ((first, sentence), (last, _)) = (group[0], group[group.len() - 1]);
     let subjects: BTreeSet<&String> = group.iter().map(|(_, sentence)| &sentence.subject).collect();
     let text = match subjects.len() {
-        1 => sentence.to_string(),
+        1 if group.iter().all(|(_, other)| other == sentence) => sentence.to_string(),
+        1 => Sentence { alone: None, ..sentence.clone() }.to_string(),
         _ => format!(
             "{} {}{}",
             phrases::list(subjects.iter().map(|name| (*name).clone())),

@@ -123,7 +123,13 @@ impl Translator<'_> {
         }
         self.nodes[id.0] = self.node(setup, role == NodeRole::Manager, availability);
         self.left.remove(&host);
-        self.reason = format!("{} joins", setup.name).into();
+        let words = format!(
+            "{} joins as a {}",
+            setup.name,
+            if role == NodeRole::Manager { "manager" } else { "worker" }
+        );
+        self.input(self.now, reports::Tone::Command, &words);
+        self.reason = words.into();
         self.step(Action::Join(id, Arc::new(self.nodes[id.0].clone())));
         self.done.assumed.add("hosts join when they have joined the swarm, and at once", "");
     }
