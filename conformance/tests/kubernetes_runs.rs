@@ -103,7 +103,7 @@ fn a_wrong_victim_is_noticed() {
     let changes =
         [(r#""web-7","deleting""#, r#""web-1","deleting""#), (r#""web-7","gone""#, r#""web-1","gone""#)];
     expect![[r#"
-        at 12947 ms, web-1 was deleted; no pass of the model begins so
+        at 12947 ms, web-1 was deleted; the model would have kept it
     "#]]
     .assert_eq(&differences("scale/down-unready/1", &changes));
 }

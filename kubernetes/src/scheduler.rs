@@ -97,7 +97,7 @@ impl Scheduler {
                 Ok(nodes) => {
                     let node = nodes[self.rng.below(nodes.len() as u64) as usize];
                     store.because(cause, |store| store.bind(pod, node));
-                    cycle.iter_mut().for_each(|cycle| cycle.scores.add(node));
+                    cycle.iter_mut().for_each(|cycle| cycle.scores.add(node, 1));
                     // On a busy machine, other controllers act between two bindings.
                     if !self.queue.is_empty() && agenda.misses_turn(BURST) {
                         return agenda.after(store.now, store.cause, Work::Scheduler);

@@ -1,5 +1,8 @@
 //! A control plane on three of five nodes, which no recording has.
+use std::sync::Arc;
+
 use expect_test::expect;
+use kubernetes::NodeId;
 use kubernetes::setup::{Action, Command, Place};
 
 use crate::script::{N1, N2, N3, Script, story, web};
@@ -85,4 +88,35 @@ fn a_leader_goes_on_after_a_short_break_but_not_after_a_long_one() {
         38.88 web-3 Bound(NodeId(3))
     "#]]
     .assert_eq(&cut(32));
+}
+
+#[test]
+fn the_pods_of_a_deleted_node_are_removed_and_stop_when_it_joins_again() {
+    let (script, n4) = (cluster(), NodeId(3));
+    let spec = Arc::new(script.0.nodes[n4.0].clone());
+    let script = script.kubectl(20, Command::DeleteNode(n4)).at(100, Action::Join(n4, spec));
+    expect![[r#"
+        20.00 n4 Deleted
+        70.00 web-2 Deleting(NodeDeleted)
+        70.00 web-2 Gone
+        70.03 web-3 Bound(NodeId(4))
+        100.00 n4 Joined
+        100.21 web-2 container Stopped
+    "#]]
+    .assert_eq(&story(&script.run(200), 10, &[" n4", "Deleting", "Gone", "Bound", "Stopped"]));
+}
+
+#[test]
+fn a_deleted_workload_takes_its_pods_along() {
+    let script = cluster().kubectl(20, Command::Delete("web".to_owned())).kubectl(30, scale(3));
+    expect![[r#"
+        20.00 web Deleted
+        20.01 web-1 Deleting(Unwanted)
+        20.01 web-2 Deleting(Unwanted)
+        20.02 web:1 Status(SetStatus { active: 0, ready: 0, available: 0 })
+        20.57 web-1 Gone
+        21.12 web-2 Gone
+        30.00 Refused(NotFound)
+    "#]]
+    .assert_eq(&story(&script.run(200), 10, &["Delet", "Gone", "Status", "Refused"]));
 }

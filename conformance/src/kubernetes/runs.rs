@@ -12,6 +12,8 @@ use super::{replay, times};
 
 /// So many seeds must all give what is certain.
 const CERTAIN_SEEDS: usize = 10;
+/// The Job controller looks this long after a pod has ended.
+const JOB_REACTION: u64 = 1_000;
 
 /// A recorded value.
 struct Claim {
@@ -104,7 +106,9 @@ fn replay(recording: &Recording, seed: u64, is_slow: bool) -> Replay {
     let mut setup = replay::setup(recording, offset).expect("a recording is checked when it is read");
     if is_slow {
         let slowest = SimDuration::from_millis(recording.lag).max(setup.slowest_reaction);
-        setup.slowest_reaction = rng.span(setup.slowest_reaction, slowest);
+        // Half of these runs are as slow as the recording allows.
+        setup.slowest_reaction =
+            if rng.below(2) == 0 { slowest } else { rng.span(setup.slowest_reaction, slowest) };
     }
     let outcome = kubernetes::run(&setup, seed, SimTime::from_millis(end(recording) + offset));
     let history = History::of_model(&outcome, offset);
@@ -170,27 +174,33 @@ fn is_placed(history: &History, time: u64) -> bool {
     untried.is_empty()
 }
 
-/// True if something was due in the last 2 s before a time, or was yet to come by the times of the images.
+/// True if something was due in the last 2 s before a time, or was yet to come: the next state of a pod, or a leader.
 fn is_busy(recording: &Recording, step: u64, time: u64) -> bool {
     let history = &recording.history;
     let wait = |event: &Event| {
-        let (Event::Bound(pod, _) | Event::Running(pod) | Event::Ready(pod, true) | Event::Deleting(pod, _)) =
-            *event
-        else {
-            return 0;
-        };
-        let set = history.set_of(pod);
-        let image = recording.images[&set.image];
-        match event {
-            Event::Bound(..) => u64::from(image.start) + u64::from(image.ready_after.unwrap_or(0)),
-            Event::Deleting(..) => image.stop.into(),
-            _ => recording.workloads[set.workload]
-                .min_ready
-                .as_millis()
-                .max(image.exit.map_or(0, |exit| exit.after.into())),
+        let image = |pod| recording.images[&history.set_of(pod).image];
+        if let Event::Bound(pod, _) = *event {
+            u64::from(image(pod).start) + u64::from(image(pod).ready_after.unwrap_or(0))
+        } else if let Event::Running(pod) | Event::Ready(pod, true) = *event {
+            let min_ready = recording.workloads[history.set_of(pod).workload].min_ready.as_millis();
+            min_ready.max(image(pod).exit.map_or(0, |exit| exit.after.into()))
+        } else if let Event::Deleting(pod, _) = *event {
+            image(pod).stop.into()
+        } else if let Event::Finished(_) = event {
+            JOB_REACTION
+        } else {
+            0
         }
     };
-    let due = history.between(0, time).iter().map(|(at, event)| at + wait(event)).fold(step, u64::max);
+    let kills =
+        recording.steps.iter().filter(|step| step.at <= time && matches!(step.what, Do::KillLeader { .. }));
+    let elected = kills.map(|step| step.at + times::ELECTION.end());
+    let due = history
+        .between(0, time)
+        .iter()
+        .map(|(at, event)| at + wait(event))
+        .chain(elected)
+        .fold(step, u64::max);
     due + LAST_WRITES >= time
 }
 
@@ -201,7 +211,10 @@ fn is_certain(recording: &Recording, claim: &Claim, has_braked: bool) -> bool {
             && !matches!(recording.workloads[set.workload].kind, Kind::Job(_))
     });
     // Which pods a node has is chance, and so is what they leave for those of another workload.
-    let takes_nodes = recording.has_step(|what| what.loses().is_some() || matches!(what, Do::Drain { .. }));
+    let mut later =
+        recording.steps.iter().map(|step| &step.what).skip_while(|what| !matches!(what, Do::Create(_)));
+    let takes_nodes =
+        later.any(|what| what.loses().is_some() || matches!(what, Do::Drain { .. } | Do::Cordon { .. }));
     let is_alone = recording.workloads.len() == 1;
     let is_determined = is_alone && !crashes && !takes_nodes;
     match claim.figure {

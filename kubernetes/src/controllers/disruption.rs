@@ -12,7 +12,7 @@ pub(crate) fn allows_eviction(store: &Store, pod: PodId) -> bool {
         Budget::MinAvailable(amount) => amount.rounded_up(replicas),
         Budget::MaxUnavailable(amount) => replicas.saturating_sub(amount.rounded_up(replicas)),
     };
-    let is_healthy = |other: &PodId| store[*other].is_active() && store[*other].ready_since.is_some();
-    let others = store.pods_of(id).filter(|other| *other != pod).filter(is_healthy).count() as u64;
+    let ready: usize = store[id].sets.iter().map(|set| store[*set].ready.len()).sum();
+    let others = ready as u64 - u64::from(store[pod].is_active() && store[pod].ready_since.is_some());
     store[pod].phase == Phase::Pending || others >= required
 }

@@ -1,11 +1,10 @@
 //! The Job controller: it runs pods until enough have succeeded, or too many have failed.
 use sim_core::kernel::{SimDuration, SimTime};
 
-use super::replica_set::by_rank;
 use crate::agenda::back_off;
 use crate::fact::{Deletion, Fact, WorkloadEvent};
 use crate::setup::JobSpec;
-use crate::store::{Store, WorkloadId};
+use crate::store::{PodId, Store, WorkloadId};
 
 /// The controller looks this long after a pod has changed.
 pub(crate) const BATCH_PERIOD: SimDuration = SimDuration::from_secs(1);
@@ -20,7 +19,7 @@ pub(super) fn sync(store: &mut Store, id: WorkloadId, spec: JobSpec) -> Option<S
     store.cause = job.counted.unwrap_or(store[id].applied);
     let set = store.revise(id);
     store[set].losses.clear();
-    let active = by_rank(store, set);
+    let active: Vec<PodId> = store.pods_of(id).filter(|pod| store[*pod].is_active()).collect();
     let restarts: u64 = active.iter().map(|pod| u64::from(store[*pod].restarts)).sum();
     let has_failed =
         job.failed > spec.backoff_limit || (spec.restarts_in_place && restarts >= spec.backoff_limit.max(1));

@@ -65,20 +65,20 @@ impl Scores {
         };
         let mut scores = Scores { request: Requested::of(template), constraints, are_own };
         // The built-in constraints do not count the pods of other sets.
-        for pod in store.pods_of(workload).map(|pod| &store[pod]).filter(|pod| are_own || pod.set == set) {
-            if let Some(node) =
-                pod.node.filter(|node| pod.is_active() && template.selects(&store[*node].spec.labels))
+        for counted in store[workload].sets.iter().filter(|other| are_own || **other == set) {
+            for (node, pods) in
+                store[*counted].crowds.iter().filter(|(node, _)| template.selects(&store[**node].spec.labels))
             {
-                scores.add(node);
+                scores.add(*node, *pods);
             }
         }
         scores
     }
 
-    /// Counts another pod on a node.
-    pub(super) fn add(&mut self, node: NodeId) {
+    /// Counts more pods on a node.
+    pub(super) fn add(&mut self, node: NodeId, pods: u32) {
         for constraint in &mut self.constraints {
-            constraint.pods[constraint.domains[node.0]] += 1;
+            constraint.pods[constraint.domains[node.0]] += pods;
         }
     }
 

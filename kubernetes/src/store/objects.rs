@@ -1,5 +1,5 @@
 //! The objects of the API.
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use sim_core::kernel::SimTime;
@@ -113,6 +113,12 @@ pub struct PodSet {
     pub status: SetStatus,
     /// Its pods that have not ended.
     pub pods: BTreeSet<PodId>,
+    /// How many of them are active.
+    pub(crate) active: u64,
+    /// How many of those each node has.
+    pub(crate) crowds: BTreeMap<NodeId, u32>,
+    /// Those that are ready: since when, and through which fact.
+    pub(crate) ready: BTreeSet<(SimTime, FactId)>,
     /// The replicas of its Deployment, and these with the surge, when that last set its size.
     pub(crate) sized_for: (u64, u64),
     /// The fact that set its size.
@@ -178,7 +184,7 @@ pub struct Pod {
     pub(crate) uid: u64,
     /// The fact that created it.
     pub(crate) creation: FactId,
-    /// The fact that last changed its phase or readiness, or ended it.
+    /// The fact that last changed its node, phase or readiness, or ended it.
     pub(crate) changed: FactId,
 }
 

@@ -36,22 +36,21 @@ impl Store {
             changed: creation,
         });
         self[set].pods.insert(id);
+        self.tally(id, true);
         id
     }
 
     /// Binds a pod to a node.
     pub fn bind(&mut self, id: PodId, node: NodeId) {
-        (self[id].node, self[id].unschedulable) = (Some(node), None);
         self[node].requested = self[node].requested.combine(Requested::of(self.template(id)), |a, b| a + b);
         self[node].pods.insert(id);
-        self.record(Fact::Pod(id, PodEvent::Bound(node)));
+        self.change(id, PodEvent::Bound(node), |pod| (pod.node, pod.unschedulable) = (Some(node), None));
     }
 
     /// Notes that the container of a pod has been started this often.
     pub fn set_starts(&mut self, id: PodId, starts: u32) {
         if starts > 0 && self[id].phase == Phase::Pending {
-            self[id].phase = Phase::Running;
-            self.change(id, PodEvent::Running);
+            self.change(id, PodEvent::Running, |pod| pod.phase = Phase::Running);
         }
         if starts > self[id].restarts + 1 {
             self[id].restarts = starts - 1;
@@ -63,8 +62,8 @@ impl Store {
     /// Sets the condition `Ready` of a pod.
     pub fn set_pod_ready(&mut self, id: PodId, is_ready: bool) {
         if self[id].ready_since.is_some() != is_ready {
-            self[id].ready_since = is_ready.then_some(stamp(self.now));
-            self.change(id, PodEvent::Ready(is_ready));
+            let since = is_ready.then_some(stamp(self.now));
+            self.change(id, PodEvent::Ready(is_ready), |pod| pod.ready_since = since);
         }
     }
 
@@ -83,12 +82,12 @@ impl Store {
         if self[id].has_ended() {
             return;
         }
-        self.change(id, PodEvent::Finished(has_succeeded));
-        if self[id].is_active() {
+        let phase = if has_succeeded { Phase::Succeeded } else { Phase::Failed };
+        self.change(id, PodEvent::Finished(has_succeeded), |pod| pod.phase = phase);
+        if self[id].deleted.is_none() {
             self.count_for_job(id, has_succeeded);
         }
         self.release(id);
-        self[id].phase = if has_succeeded { Phase::Succeeded } else { Phase::Failed };
         self.set_pod_ready(id, false);
     }
 
@@ -97,8 +96,7 @@ impl Store {
         if !self[id].is_active() {
             return;
         }
-        let fact = self.change(id, PodEvent::Deleting(why));
-        self[id].deleted = Some(fact);
+        let fact = self.change(id, PodEvent::Deleting(why), |pod| pod.deleted = Some(pod.changed));
         if why != Deletion::Unwanted {
             self.count_for_job(id, false);
             let set = self[id].set;
@@ -113,14 +111,32 @@ impl Store {
     pub fn remove_pod(&mut self, id: PodId) {
         if !self[id].is_gone {
             self.release(id);
-            (self[id].is_gone, self[id].ready_since) = (true, None);
-            self.change(id, PodEvent::Gone);
+            self.change(id, PodEvent::Gone, |pod| (pod.is_gone, pod.ready_since) = (true, None));
         }
     }
 
-    fn change(&mut self, id: PodId, event: PodEvent) -> FactId {
+    fn change(&mut self, id: PodId, event: PodEvent, change: impl FnOnce(&mut Pod)) -> FactId {
+        self.tally(id, false);
         self[id].changed = self.record(Fact::Pod(id, event));
+        change(&mut self[id]);
+        self.tally(id, true);
         self[id].changed
+    }
+
+    /// Adds an active pod to the counts of its set, or takes it out. So a pass need not look at all pods.
+    fn tally(&mut self, id: PodId, is_in: bool) {
+        let pod = &self.pods[id.0];
+        if !pod.is_active() {
+            return;
+        }
+        let set = &mut self.sets[pod.set.0];
+        set.active = if is_in { set.active + 1 } else { set.active - 1 };
+        if let Some(crowd) = pod.node.map(|node| set.crowds.entry(node).or_default()) {
+            *crowd = if is_in { *crowd + 1 } else { *crowd - 1 };
+        }
+        if let Some(key) = pod.ready_since.map(|since| (since, pod.changed)) {
+            _ = if is_in { set.ready.insert(key) } else { set.ready.remove(&key) };
+        }
     }
 
     fn release(&mut self, id: PodId) {

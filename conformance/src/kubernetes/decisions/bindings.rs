@@ -38,21 +38,18 @@ pub(super) fn check(recording: &Recording, lives: &[Life]) -> Vec<Verdict> {
         let others = lives.iter().enumerate().filter(|(other, _)| *other != pod);
         sights.extend(others.map(|(_, other)| pod_sights(recording, &lives[pod], other, from, index)));
         let ask = |view: &[Sight], only: Option<usize>| ask(recording, view, lives[pod].set, only);
-        let allows = |view: Vec<Sight>| match event {
-            Event::Bound(_, node) => {
-                ask(&view, is_daemon.then_some(*node)).is_ok_and(|best| best.contains(node))
-            }
-            _ if is_daemon => {
+        let bound = lives[pod].node.filter(|_| lives[pod].bound == index);
+        let allows = |view: Vec<Sight>| match bound {
+            Some(node) => ask(&view, is_daemon.then_some(node)).is_ok_and(|best| best.contains(&node)),
+            None if is_daemon => {
                 (0..recording.nodes.len()).any(|node| is_refusal(event, ask(&view, Some(node))))
             }
-            _ => is_refusal(event, ask(&view, None)),
+            None => is_refusal(event, ask(&view, None)),
         };
-        let (decision, recorded) = match event {
-            Event::Bound(_, node) => {
-                (Decision::Binding, format!("was bound to {}", recording.nodes[*node].name))
-            }
-            Event::Unschedulable(_, Some(text)) => (Decision::NoNode, format!("got `{text}`")),
-            _ => (Decision::NoNode, "fitted nowhere".to_owned()),
+        let (decision, recorded) = match (bound, event) {
+            (Some(node), _) => (Decision::Binding, format!("was bound to {}", recording.nodes[node].name)),
+            (None, Event::Unschedulable(_, Some(text))) => (Decision::NoNode, format!("got `{text}`")),
+            (None, _) => (Decision::NoNode, "fitted nowhere".to_owned()),
         };
         let verdict = views(&sights).any(allows).then_some(()).ok_or_else(|| {
             let likeliest: Vec<Sight> = sights.iter().map(|options| options[0]).collect();

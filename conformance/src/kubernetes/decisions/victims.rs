@@ -2,6 +2,8 @@
 //!
 //! A pass ranks the pods once, as they were a moment ago, and deletes all that are too many. The next one waits until it has
 //! seen these deletions. So the victims of a set must divide into passes.
+use std::collections::BTreeSet;
+
 use kubernetes::NodeId;
 use kubernetes::controllers::replica_set::{Rank, ranks};
 use kubernetes::fact::Deletion;
@@ -39,7 +41,7 @@ pub(super) fn check(recording: &Recording, lives: &[Life]) -> Vec<Verdict> {
                 }
             }
             let (time, name) = (history.events[lives[*victim].left].0, &history.pods[*victim].name);
-            let problem = || format!("at {time} ms, {name} was deleted; no pass of the model begins so");
+            let problem = || format!("at {time} ms, {name} was deleted; the model would have kept it");
             verdicts.push((Decision::Victim, (place < explained).then_some(()).ok_or_else(problem)));
             explained = explained.max(place + 1);
         }
@@ -60,26 +62,24 @@ fn passes(recording: &Recording, lives: &[Life], victims: &[usize], seen: usize)
             sizes.push(size);
         }
     }
+    // The recording may end in the middle of a pass, whose deletions are sent together.
+    let is_cut_off = events[first.left].0 + recording.slack() >= recording.until;
     let mut counts = Vec::new();
     for before in oldest.max(seen)..=first.left {
         let ranks = ranks_before(recording, lives, first.set, before);
-        for surplus in sizes.iter().map(|size| (ranks.len() as u64).saturating_sub(*size) as usize) {
-            // The recording may end in the middle of a pass, whose deletions are sent together.
-            let chosen = &victims[..surplus.min(victims.len())];
-            let is_cut_off = events[first.left].0 + recording.slack() >= recording.until;
-            let is_first = |pod: &usize| {
-                ranks[..surplus]
-                    .last()
-                    .is_some_and(|(worst, _)| ranks.iter().any(|(rank, own)| own == pod && rank <= worst))
+        for size in sizes.iter().map(|size| *size as usize).filter(|size| *size < ranks.len()) {
+            let surplus = ranks.len() - size;
+            let chosen: BTreeSet<&usize> = victims.iter().take(surplus).collect();
+            let taken: Vec<Rank> =
+                ranks.iter().filter(|(_, pod)| chosen.contains(pod)).map(|(rank, _)| *rank).collect();
+            let agrees = if chosen.len() == surplus {
+                taken.iter().eq(ranks[..surplus].iter().map(|(rank, _)| rank))
+            } else {
+                is_cut_off
+                    && taken.len() == chosen.len()
+                    && taken.iter().all(|rank| *rank <= ranks[surplus - 1].0)
             };
-            let is_spared =
-                |(rank, pod): &(Rank, usize)| *rank < ranks[surplus - 1].0 && !chosen.contains(pod);
-            if surplus > 0
-                && chosen.iter().all(is_first)
-                && if chosen.len() == surplus { !ranks.iter().any(is_spared) } else { is_cut_off }
-            {
-                counts.push(chosen.len());
-            }
+            counts.extend(agrees.then_some(chosen.len()));
         }
     }
     counts

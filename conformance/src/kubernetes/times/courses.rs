@@ -145,8 +145,9 @@ impl Course<'_> {
                 pods.div_ceil(in_flight.max(1)),
             )
         };
-        let shortest = waves * (start + min_ready.saturating_sub(CUT));
-        Some(Duration { what: "the update", took, shortest, cuts: if min_ready > 0 { waves } else { 0 } })
+        let wave = start + min_ready.saturating_sub(CUT);
+        let cuts = if min_ready > 0 { pods.min(took / wave.max(1)) } else { 0 };
+        Some(Duration { what: "the update", took, shortest: waves * wave, cuts })
     }
 }
 
