@@ -52,7 +52,7 @@ pub use csv::{csv_cell, metrics_csv};
 pub use json::{metrics_json, run_json, run_json_value, run_json_with};
 pub use losses::{LossCounts, Remedy, WritableMount};
 pub use open_metrics::open_metrics;
-pub use page::{PageView, page_json, page_json_in};
+pub use page::{PageView, page_json, page_json_in, page_json_value};
 pub use perfetto::perfetto_json;
 pub use placement::PlacementExplanation;
 pub use plural::{counted, plural};

@@ -52,13 +52,19 @@ pub fn page_json(run: &Run<'_>, view: &PageView, remedies: &[Remedy]) -> String 
 /// The same with its sentences in a language.
 #[must_use]
 pub fn page_json_in(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Locale) -> String {
+    page_json_value(run, view, remedies, locale).to_string()
+}
+
+/// The same as a value, to which keys can be added.
+#[must_use]
+pub fn page_json_value(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Locale) -> Value {
     let replay = Replay::of(run, view, locale);
     let indices = Indices::of(run);
     let facts = FactTable::of(run, &indices, locale);
     let scenario = run.scenario;
     let params: Map<String, Value> =
         scenario.params.iter().map(|(name, value)| (name.clone(), Value::from(value.as_str()))).collect();
-    let object = json!({
+    json!({
         "schema": "swarm-sim/page/1",
         "lang": locale.code(),
         "scenario": {
@@ -91,8 +97,7 @@ pub fn page_json_in(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale:
         "raft": raft::raft(run),
         "traffic": traffic(run, locale),
         "losses": losses_json(run, remedies, locale),
-    });
-    object.to_string()
+    })
 }
 
 /// Microseconds since the start.

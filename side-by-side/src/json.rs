@@ -1,4 +1,6 @@
 //! The comparison for programs. `docs/kubernetes.md` describes its keys. Times are nanoseconds.
+mod page;
+
 use kubernetes::fact::{ContainerEvent, NodeEvent, PodEvent};
 use kubernetes::{Fact, NodeId};
 use serde_json::{Value as Json, json};
@@ -19,6 +21,14 @@ fn value(value: &Value) -> Json {
         Value::RolledBack => json!("rolled_back"),
         Value::NoUpdate => json!("no_update"),
         Value::NotSimulated => Json::Null,
+    }
+}
+
+fn system(system: System) -> &'static str {
+    match system {
+        System::Both => "both",
+        System::Swarm => "swarm",
+        System::Kubernetes => "kubernetes",
     }
 }
 
@@ -51,14 +61,9 @@ impl Comparison {
     /// Everything that the text shows, without its limits, and the history of each pod and node.
     #[must_use]
     pub fn json(&self) -> Json {
-        let story = self.story().into_iter().map(|line| {
-            let system = match line.system {
-                System::Both => "both",
-                System::Swarm => "swarm",
-                System::Kubernetes => "kubernetes",
-            };
-            json!({ "at_ns": line.at.as_nanos(), "system": system, "text": line.text })
-        });
+        let story = self.story().into_iter().map(
+            |line| json!({ "at_ns": line.at.as_nanos(), "system": system(line.system), "text": line.text }),
+        );
         let metrics = self.metrics.iter().map(|metric| {
             let (swarm, kubernetes) = (value(&metric.swarm), value(&metric.kubernetes));
             let mut object = json!({ "metric": metric.measure.names().0, "subject": metric.subject, "swarm": swarm, "kubernetes": kubernetes });
@@ -105,7 +110,7 @@ impl Comparison {
     }
 
     /// The state of a pod is that of its container, whatever the API believes.
-    fn histories(&self) -> (Json, Json) {
+    fn states(&self) -> (Vec<History>, Vec<History>) {
         let store = &self.outcome.store;
         let mut pods = vec![History::default(); store.pods().count()];
         let mut nodes = vec![History::default(); store.nodes().count()];
@@ -145,6 +150,11 @@ impl Comparison {
             };
             history.enter(record.time, state);
         }
+        (pods, nodes)
+    }
+
+    fn histories(&self) -> (Json, Json) {
+        let (store, (pods, nodes)) = (&self.outcome.store, self.states());
         let node_name = |node: NodeId| &store[node].spec.name;
         let pods = store.pods().zip(pods).map(|((id, pod), history)| {
             json!({

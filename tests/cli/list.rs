@@ -44,9 +44,9 @@ fn words_are_searched_in_names_topics_and_descriptions() {
     }
     assert!(!run(&folder, &["list", "leader", "disk"]).stdout.contains("leader-failover"));
     assert!(run(&folder, &["list", "update"]).stdout.starts_with("Rolling updates"));
-    let none = run(&folder, &["list", "kubernetes"]);
+    let none = run(&folder, &["list", "nomad"]);
     assert_eq!((none.code, none.stdout.as_str()), (2, ""));
-    assert!(none.stderr.contains("no scenario of the library mentions `kubernetes`"), "{}", none.stderr);
+    assert!(none.stderr.contains("no scenario of the library mentions `nomad`"), "{}", none.stderr);
 }
 
 #[test]

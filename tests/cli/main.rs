@@ -15,6 +15,7 @@ mod fix;
 mod headlines;
 mod help;
 mod known_images;
+mod kubernetes_differences;
 mod lab;
 mod languages;
 mod learn;

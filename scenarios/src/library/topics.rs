@@ -154,5 +154,21 @@ pub const TOPICS: &[Topic] = &[
     },
     Topic { title: "Jobs", scenarios: &["replicated-job", "global-job", "run-once-tasks"] },
     Topic { title: "Stacks and secrets", scenarios: &["stack-voting-app", "shop", "secret-rotation"] },
+    Topic {
+        title: "Compared with Kubernetes",
+        scenarios: &[
+            "kubernetes-node-dies",
+            "kubernetes-node-cut-off",
+            "kubernetes-most-nodes-die",
+            "kubernetes-update",
+            "kubernetes-full-nodes",
+            "kubernetes-never-healthy",
+            "kubernetes-crashing-update",
+            "kubernetes-unlike-nodes",
+            "kubernetes-unlike-zones",
+            "kubernetes-scale-down",
+            "kubernetes-drain",
+        ],
+    },
     Topic { title: "Large clusters", scenarios: &["hundred-nodes", "hundred-nodes-mesh"] },
 ];

@@ -1,11 +1,12 @@
 //! `swarm-sim run`: runs one scenario and prints its story or JSON.
-use std::path::{Path, PathBuf};
+mod report;
+
+use std::path::PathBuf;
 
 use reports::locale::Locale;
 use reports::{
-    CHARTS, PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo,
-    extended_trace_line, metrics_csv, metrics_json, open_metrics, page_json_in, perfetto_json, phrases,
-    report_in, run_json_value, trace_header, trace_line,
+    PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo, extended_trace_line,
+    perfetto_json, phrases, report_in, run_json_value, trace_header, trace_line,
 };
 use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::finished_run;
@@ -21,14 +22,10 @@ use sim_core::record::Keep;
 use super::{check_duration, describe, end_of_comparison, expectations, load, simulate};
 use crate::arguments::{Format, RunArguments};
 use crate::failure::CliError;
-use crate::files::{self, NewFile, check_distinct, check_report, check_trace, is_standard_output, write};
+use crate::files::{NewFile, check_distinct, check_report, check_trace, is_standard_output, write};
 use crate::progress::{self, RunBar};
 use crate::{ExitStatus, advice, output, ties};
 
-const METRICS_JSON: &str = "metrics.json";
-const METRICS_CSV: &str = "metrics.csv";
-const OPEN_METRICS: &str = "metrics.txt";
-const PAGE: &str = "report.html";
 /// The story has the others.
 const COMMAND_ERRORS_MAX: usize = 5;
 
@@ -37,7 +34,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
         check_trace(path, &arguments.selection.file, arguments.force)?;
     }
     if let Some(folder) = &arguments.report {
-        check_report(folder, &report_names(), arguments.force)?;
+        check_report(folder, &report::names(), arguments.force)?;
     }
     let (source, scenario) = load(&arguments.selection)?;
     check_distinct(&outputs(arguments))?;
@@ -81,7 +78,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let remedies =
         if is_read && !arguments.no_advice { advice::remedies(&scenario, &outcome) } else { Vec::new() };
     let ties = ties::effects(&scenario, &outcome, Scope::Run);
-    publish(arguments, &info, &outcome, &Findings { raft, page, remedies, ties, comparison })?;
+    publish(arguments, &scenario, &info, &outcome, &Findings { raft, page, remedies, ties, comparison })?;
     if arguments.format == Format::Text {
         for error in outcome.command_errors.iter().take(COMMAND_ERRORS_MAX) {
             output::print_remark(&format!("a docker command failed: {error}"));
@@ -120,7 +117,7 @@ fn outputs(arguments: &RunArguments) -> Vec<(&'static str, PathBuf)> {
     let mut outputs: Vec<_> =
         flags.into_iter().filter_map(|(flag, path)| Some((flag, path.clone()?))).collect();
     if let Some(folder) = report {
-        outputs.extend(report_names().into_iter().map(|name| ("--report", folder.join(name))));
+        outputs.extend(report::names().into_iter().map(|name| ("--report", folder.join(name))));
     }
     outputs
 }
@@ -142,6 +139,7 @@ struct Findings {
 /// Prints the result and writes the report.
 fn publish(
     arguments: &RunArguments,
+    scenario: &Scenario,
     info: &ScenarioInfo,
     outcome: &RunOutcome,
     findings: &Findings,
@@ -165,10 +163,12 @@ fn publish(
         format!("{object:#}\n")
     };
     if let (Some(folder), Some(page)) = (&arguments.report, page) {
-        progress::during("writing the report", || {
-            write_report(folder, &run, &page_json_in(&run, page, remedies, arguments.lang))
-        })?;
-        output::print_remark(&format!("report written: open {} in a browser", folder.join(PAGE).display()));
+        let data = report::page_data(scenario, &run, page, findings, arguments.lang)?;
+        progress::during("writing the report", || report::write_files(folder, &run, &data))?;
+        output::print_remark(&format!(
+            "report written: open {} in a browser",
+            folder.join(report::PAGE).display()
+        ));
     }
     if let Some(path) = &arguments.perfetto {
         write(path, &perfetto_json(run.recording))?;
@@ -199,36 +199,6 @@ fn publish(
         Format::Json if is_stdout_taken => output::print_remark(&json()),
         Format::Text => return output::print(&story()),
         Format::Json => return output::print_plain(&json()),
-    }
-    Ok(())
-}
-
-fn report_names() -> Vec<&'static str> {
-    [PAGE, METRICS_JSON, METRICS_CSV, OPEN_METRICS]
-        .into_iter()
-        .chain(CHARTS.iter().map(|chart| chart.file))
-        .collect()
-}
-
-fn write_report(folder: &Path, run: &Run<'_>, page: &str) -> Result<(), CliError> {
-    std::fs::create_dir_all(folder).map_err(|error| CliError::file(folder, "write", error))?;
-    let had_report = files::is_report(folder);
-    // A killed run can have left temporary files.
-    let entries = std::fs::read_dir(folder).map_err(|error| CliError::file(folder, "read", error))?;
-    for entry in entries.flatten().filter(|entry| files::is_temporary(entry.file_name())) {
-        files::remove(&entry.path())?;
-    }
-    write(&folder.join(METRICS_JSON), &metrics_json(run))?;
-    write(&folder.join(PAGE), &viewer::report(page))?;
-    write(&folder.join(METRICS_CSV), &metrics_csv(run.recording))?;
-    write(&folder.join(OPEN_METRICS), &open_metrics(run.recording))?;
-    for chart in CHARTS {
-        let file = folder.join(chart.file);
-        match chart.draw(run.recording, run.scenario) {
-            Some(svg) => write(&file, &svg)?,
-            None if had_report => files::remove_chart(&file)?,
-            None => {}
-        }
     }
     Ok(())
 }

@@ -7,7 +7,7 @@ import type { PageData, RunData } from './data';
 import { anotherSeed, busy, engine, hasFiles, isTrusted, library, load, PLAYGROUND, problem, refresh, resetTyped, resume, revise, scenario, session, typedLines } from './engine';
 import { left, placeOf } from './left';
 import { Run } from './run';
-import { dark, isStoryOpen, mission, other, veil, view, VIEWS } from './state';
+import { dark, isStoryOpen, mission, other, veil, view, views } from './state';
 import { plain } from './terminal/input';
 import { find, language, LANGUAGES, t } from './words';
 
@@ -175,11 +175,11 @@ function Title({ name }: { name: string }) {
 
 function Tabs() {
   const step = (event: KeyboardEvent): void => {
-    const by = { ArrowRight: 1, ArrowLeft: VIEWS.length - 1 }[event.key];
+    const by = { ArrowRight: 1, ArrowLeft: views.value.length - 1 }[event.key];
     // After a click, the arrows go on moving the clock.
     if (!by || !(event.currentTarget as HTMLElement).dataset.keys) return;
     event.stopPropagation();
-    view.value = VIEWS[(VIEWS.indexOf(view.value) + by) % VIEWS.length] ?? 'hosts';
+    view.value = views.value[(views.value.indexOf(view.value) + by) % views.value.length] ?? 'hosts';
     document.getElementById(`tab-${view.value}`)?.focus();
   };
   const note = ({ currentTarget, target }: FocusEvent): void => {
@@ -188,7 +188,7 @@ function Tabs() {
   return (
     <div class="tabs">
       <div role="tablist" aria-label={t('page-views')} onKeyDown={step} onFocusIn={note}>
-        {VIEWS.map((one) => (
+        {views.value.map((one) => (
           <button
             key={one}
             id={`tab-${one}`}

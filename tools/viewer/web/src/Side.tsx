@@ -5,6 +5,7 @@ import { Actions } from './Actions';
 import { hueOf, LOOKS } from './Cluster';
 import { Phase } from './data';
 import { library, type, typedLines } from './engine';
+import { SYSTEMS } from './kubernetes/data';
 import { roaming } from './roam';
 import { describe, type Fact, type Line, type Run, stepAt, valueAt } from './run';
 import { duration, isSeen, isStoryOpen, jump, mission, now, other, pick, picked, seconds, titleOf, veil, view, why } from './state';
@@ -23,19 +24,21 @@ interface RowProps {
   symbol: string;
   text: string;
   note?: string;
+  system?: string;
   isLater: boolean;
   /** -1 in a list that is one stop of the Tab key. */
   tabIndex?: number;
   onClick: () => void;
 }
 
-export function Row({ time, symbol, text, note, isLater, tabIndex, onClick }: RowProps) {
+export function Row({ time, symbol, text, note, system, isLater, tabIndex, onClick }: RowProps) {
   return (
     <li>
       <button class={`event${isLater ? ' later' : ''}`} tabIndex={tabIndex} onClick={onClick}>
         <span>{time}</span>
         <Sign of={symbol} />
         <span>
+          {system && <b class="system">{system}</b>}
           {text.replace(TOKEN, '$1…')}
           {note && <small>{note}</small>}
         </span>
@@ -51,13 +54,23 @@ interface Entry {
   symbol: string;
   text: string;
   note?: string;
+  /** Whose event it is, in a comparison with Kubernetes. */
+  system?: string;
   /** A remark on programs stands for no fact. */
   fact: number | undefined;
 }
 
 function entries(run: Run, isAll: boolean, filter: string): Entry[] {
   const wanted = filter.toLowerCase().split(/\s+/).filter(Boolean);
-  const matches = (entry: Entry): boolean => wanted.every((word) => `${entry.text} ${entry.note ?? ''}`.toLowerCase().includes(word));
+  const matches = (entry: Entry): boolean => wanted.every((word) => `${entry.system ?? ''} ${entry.text} ${entry.note ?? ''}`.toLowerCase().includes(word));
+  if (view.value === 'kubernetes') {
+    const symbols = new Map(run.story.filter((line) => ['fault', 'repair'].includes(line.symbol)).map((line) => [line.time, line.symbol]));
+    const both = (run.data.kubernetes?.story ?? []).map(([time, system, text], id): Entry => {
+      const symbol = system === 'both' ? (symbols.get(time) ?? 'command') : 'step';
+      return { key: `k${id}`, time, last: time, symbol, text, system: SYSTEMS[system], fact: undefined };
+    });
+    return both.filter(matches);
+  }
   if (isAll) {
     const all = run.facts.map(
       (fact): Entry => ({ key: `f${fact.id}`, time: fact.time, last: fact.time, symbol: fact.symbol, text: fact.text, note: fact.actor, fact: fact.id }),
@@ -103,6 +116,7 @@ function Story({ run }: { run: Run }) {
   const found = useComputed(() => entries(run, isAll.value, filter.value).filter((entry) => entry.time >= (veil.value.before ?? 0)));
   const place = useComputed(() => found.value.findLastIndex((entry) => entry.last <= now.value)).value;
   const all = veil.value.future ? found.value.slice(0, place + 1) : found.value;
+  const isCompared = view.value === 'kubernetes';
   const horizon = run.data.outline?.horizon;
   const remembered = horizon ? all.findLastIndex((entry) => entry.time < horizon) : -2;
   const forgotten = <li class="forgotten">{t('page-forgotten-until', { time: seconds(horizon ?? 0, 1) })}</li>;
@@ -117,16 +131,16 @@ function Story({ run }: { run: Run }) {
     return () => resize.disconnect();
   }, [place, found.value]);
   return (
-    <section class="side" aria-label={t('page-story')}>
+    <section class={isCompared ? 'side compared' : 'side'} aria-label={t('page-story')}>
       <h2>
         <span>{t('page-story')}</span>
         <input type="search" placeholder={t('page-filter')} aria-label={t('page-filter')} value={filter} onInput={(event) => (filter.value = event.currentTarget.value)} />
-        <button onClick={() => (isAll.value = !isAll.value)}>{t(isAll.value ? 'page-story-only' : 'page-every-detail')}</button>
+        {!isCompared && <button onClick={() => (isAll.value = !isAll.value)}>{t(isAll.value ? 'page-story-only' : 'page-every-detail')}</button>}
       </h2>
-      {run.data.summary.length > 0 && !veil.value.future && (
+      {run.data.summary.length > 0 && !isCompared && !veil.value.future && (
         <p class="soft summary">{t('page-summary', { end: seconds(run.end, 1), summary: run.data.summary.join(' ') })}</p>
       )}
-      <Expectations run={run} />
+      {!isCompared && <Expectations run={run} />}
       <ol ref={list} {...roaming}>
         {remembered === -1 && forgotten}
         {place < 0 && all.length > 0 && <li class="here" />}
@@ -138,6 +152,7 @@ function Story({ run }: { run: Run }) {
               symbol={entry.symbol}
               text={entry.text}
               note={entry.note}
+              system={entry.system}
               isLater={from + row > place}
               tabIndex={-1}
               onClick={() => {

@@ -1,14 +1,16 @@
 /** The tracks below the time axis: everything that lies on one vertical belongs together. */
 import { useComputed } from '@preact/signals';
-import { type ComponentChildren, Fragment } from 'preact';
+import { Fragment } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { Chart, type Series } from './Chart';
 import { hueOf, LOOKS } from './Cluster';
 import { Phase, type Steps } from './data';
+import { kubernetesRows } from './kubernetes/tracks';
 import { roaming } from './roam';
 import { byName, type Run, stepAt } from './run';
-import { jump, now, other, percent, pick, picked, range, run as shownRun, shownCauses, titleOf, veil } from './state';
-import { t } from './words';
+import { now, other, percent, picked, range, shownCauses, veil } from './state';
+import { type Row, span, Track } from './Track';
+import { language, t } from './words';
 
 /** Services with more replicas than this are one area. */
 const LANES_MAX = 24;
@@ -16,54 +18,6 @@ const LANES_MAX = 24;
 const REPORT_DELAY = 1e6;
 /** With more tracks than this, what the managers list has no track of its own. */
 const ROOMY_MAX = 4;
-
-interface TrackProps {
-  run: Run;
-  name: string;
-  subject?: string;
-  value: string;
-  note: string;
-  isBad: boolean;
-  look?: string;
-  children: ComponentChildren;
-}
-
-function Track({ run, name, subject, value, note, isBad, look = '', children }: TrackProps) {
-  const title = (
-    <>
-      <b>
-        {name} {other.value && <span>{titleOf(run)}</span>}
-      </b>
-      <em class={isBad ? 'harm' : ''}>{value}</em>
-      <small>{note}</small>
-    </>
-  );
-  const go = (event: MouseEvent): void => {
-    const box = (event.currentTarget as HTMLElement).getBoundingClientRect();
-    const [from, to] = range.value;
-    jump(from + ((event.clientX - box.left) / box.width) * (to - from));
-  };
-  return (
-    <div class={`track ${look}`}>
-      {subject && run.key === shownRun.value?.key ? (
-        <button class="title" tabIndex={-1} title={note} onClick={() => pick(subject)}>
-          {title}
-        </button>
-      ) : (
-        <div class="title" title={note}>
-          {title}
-        </div>
-      )}
-      <div class="plot" onClick={go}>
-        {children}
-      </div>
-    </div>
-  );
-}
-
-function span(from: number, to: number): { left: string; width: string } {
-  return { left: `${percent(from)}%`, width: `${percent(to) - percent(from)}%` };
-}
 
 /** Who leads, with the term. Orange where none does. */
 function Leader({ run }: { run: Run }) {
@@ -302,14 +256,6 @@ function Over({ run }: { run: Run }) {
   );
 }
 
-/** A track, and the span of time in which it is shown. Tracks of two runs stand together if they have the same name. */
-interface Row {
-  name: string;
-  from: number;
-  to: number;
-  draw: () => ComponentChildren;
-}
-
 function rowsOf(run: Run, isRoomy: boolean): Row[] {
   const { hosts, services, traffic, outline } = run.data;
   const always = { from: 0, to: Infinity };
@@ -337,13 +283,14 @@ function rowsOf(run: Run, isRoomy: boolean): Row[] {
 export function Tracks({ run }: { run: Run }) {
   const beside = other.value?.run;
   const { rows, most } = useMemo(() => {
-    const isRoomy = !beside && run.data.services.length + run.sources().length <= ROOMY_MAX;
-    const rows = [...rowsOf(run, isRoomy), ...(beside ? rowsOf(beside, false) : [])];
-    const names = rows.map((row) => row.name);
-    if (beside) rows.sort((one, other) => names.indexOf(one.name) - names.indexOf(other.name));
+    const { kubernetes } = run.data;
+    const isRoomy = !beside && !kubernetes && run.data.services.length + run.sources().length <= ROOMY_MAX;
+    const rows = [...rowsOf(run, isRoomy), ...(beside ? rowsOf(beside, false) : kubernetes ? kubernetesRows(run, kubernetes) : [])];
+    const firsts = new Map(rows.map((row, place) => [row.name, place] as const).reverse());
+    if (beside || kubernetes) rows.sort((one, other) => (firsts.get(one.name) ?? 0) - (firsts.get(other.name) ?? 0));
     // The tracks keep room for the most that there ever are, so that nothing above them jumps.
     return { rows, most: Math.max(0, ...rows.map(({ from }) => rows.filter((row) => row.from <= from && from < row.to).length)) };
-  }, [run, beside, veil.value]);
+  }, [run, beside, veil.value, language.value]);
   return (
     <section class="tracks" aria-label={t('page-tracks')} style={{ '--tracks': most }} {...roaming}>
       <div>

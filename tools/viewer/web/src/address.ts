@@ -5,7 +5,7 @@
 import { batch, effect, signal } from '@preact/signals';
 import { type Base, engine, isServed, isTrusted, load, PLAYGROUND, problem, refresh, type Session, session, type Typed } from './engine';
 import type { Run } from './run';
-import { jump, mission, now, picked, run, view, VIEWS } from './state';
+import { firstView, jump, mission, now, picked, run, view, views } from './state';
 import { language, spoken, t } from './words';
 
 /** The most characters that a link may have after its `#`. */
@@ -64,7 +64,7 @@ export async function address(isShared = false): Promise<string | null> {
   if (current && 'name' in current.base) keys.set('scenario', current.base.name);
   if (current?.seed !== undefined) keys.set('seed', String(current.seed));
   if (language.value !== firstLanguage) keys.set('lang', language.value);
-  if (view.value !== 'hosts') keys.set('view', view.value);
+  if (view.value !== firstView.value) keys.set('view', view.value);
   if (mission.value !== null) keys.set('mission', mission.value);
   if (current && 'text' in current.base && (isShared || current.base !== first)) keys.set('text', await pack([[current.base.label, current.base.text]]));
   if (current?.typed.length) keys.set('typed', await pack(current.typed.map(({ at, script }) => [at, script])));
@@ -167,7 +167,7 @@ async function read(): Promise<void> {
   batch(() => {
     refused.value = null;
     language.value = spoken(keys.get('lang') ?? undefined, language.value);
-    view.value = VIEWS.find((one) => one === keys.get('view')) ?? 'hosts';
+    view.value = views.value.find((one) => one === keys.get('view')) ?? firstView.value;
   });
   const isStale = engine.value !== null && (run.value?.data.lang ?? 'en') !== language.value;
   if (first) await restore(keys, first, isStale);

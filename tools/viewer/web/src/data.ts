@@ -1,4 +1,5 @@
 /** The data that the program writes into the page. `reports/src/page.rs` describes it. Times are microseconds. */
+import type { KubernetesData } from './kubernetes/data';
 import type { LoopData } from './views/LoopTables';
 import type { PlacementData } from './views/PlacementData';
 
@@ -25,6 +26,7 @@ export interface RunData {
   /** The language of its sentences. */
   lang?: string;
   shell?: ShellData;
+  kubernetes?: KubernetesData;
   ended: number;
   hash: string;
   passed: boolean;

@@ -7,11 +7,13 @@ import { Cluster } from './Cluster';
 import type { PageData } from './data';
 import { accept, engine, follow, grammar, hasFiles, inWorker, isGone, isServed, loadLibrary, overHttp, PLAYGROUND, problem } from './engine';
 import { dataIn, Header, inflated, LinkNotice } from './Header';
+import { comparedAt, Comparison } from './kubernetes/Comparison';
+import { SYSTEMS } from './kubernetes/data';
 import { MissionPanel } from './missions/Missions';
 import { openFile } from './missions/play';
 import { Run } from './run';
 import { Side } from './Side';
-import { dark, dock, faster, headline, hop, isStoryOpen, jump, mission, now, other, picked, play, playing, run, seconds, show, titleOf, view, VIEWS, zoom } from './state';
+import { dark, dock, faster, headline, hop, isStoryOpen, jump, mission, now, other, picked, play, playing, run, seconds, show, titleOf, view, views, zoom } from './state';
 import { focusTerminal, Terminal } from './Terminal';
 import { Axis } from './Timeline';
 import { Tracks } from './Tracks';
@@ -22,7 +24,7 @@ import { RaftView } from './views/Raft';
 import { language, spoken, t } from './words';
 
 const DATA = dataIn(document);
-const PICTURES = { hosts: Cluster, loop: LoopView, placement: PlacementView, network: NetworkView, raft: RaftView };
+const PICTURES = { hosts: Cluster, loop: LoopView, placement: PlacementView, network: NetworkView, raft: RaftView, kubernetes: Comparison };
 
 /** Sentences with more characters are written smaller, so that they need no second line. */
 const LONG = 68;
@@ -33,7 +35,9 @@ function Clock() {
 }
 
 function Headline({ of, title }: { of: Run; title?: string }) {
-  const sentence = headline(of, now.value);
+  const { kubernetes } = of.data;
+  const owner = kubernetes && !title ? `${SYSTEMS.swarm}: ` : '';
+  const sentence = kubernetes?.serving[0].length && view.value === 'kubernetes' ? comparedAt(kubernetes, now.value) : owner + headline(of, now.value);
   // Korean letters are twice as wide.
   const length = sentence.length + (sentence.match(/\p{Script=Hangul}/gu)?.length ?? 0);
   return (
@@ -50,7 +54,7 @@ function App() {
   const beside = view.value === 'hosts' ? other.value : null;
   const Picture = PICTURES[view.value];
   const hasMission = mission.value !== null;
-  const states = { 'with-mission': hasMission, 'with-pick': picked.value !== '', 'with-story': isStoryOpen.value, [`dock-${dock.value}`]: true };
+  const states = { 'with-mission': hasMission, 'with-pick': picked.value !== '', 'with-story': isStoryOpen.value, 'with-kubernetes': 'kubernetes' in shown.data, [`dock-${dock.value}`]: true };
   return (
     <div class={['page', ...Object.keys(states).filter((state) => states[state])].join(' ')}>
       <Header shown={shown} />
@@ -100,7 +104,7 @@ const KEY_HANDLERS: Record<string, (event: KeyboardEvent) => void> = {
   z: () => zoom(),
   t: () => focusTerminal(),
   d: () => (dark.value = !dark.value),
-  ...Object.fromEntries(VIEWS.map((one, place) => [place + 1, () => (view.value = one)])),
+  ...Object.fromEntries(Object.keys(PICTURES).map((_, place) => [place + 1, () => (view.value = views.value[place] ?? view.value)])),
 };
 
 addEventListener('keydown', (event) => {

@@ -9,8 +9,8 @@ export interface Other {
   file?: string;
 }
 
-export const VIEWS = ['hosts', 'loop', 'placement', 'network', 'raft'] as const;
-export type View = (typeof VIEWS)[number];
+const VIEWS = ['hosts', 'loop', 'placement', 'network', 'raft'] as const;
+export type View = (typeof VIEWS)[number] | 'kubernetes';
 
 /** What the page keeps to itself, so that it does not give the answer of a mission away. */
 export interface Veil {
@@ -32,6 +32,10 @@ export const range = signal<[number, number]>([0, 1]);
 /** What is selected: a subject such as `t3`, or a fact such as `f12`. */
 export const picked = signal('');
 export const view = signal<View>('hosts');
+/** The views of the run that is shown. */
+export const views = computed((): View[] => (run.value?.data.kubernetes ? [...VIEWS, 'kubernetes'] : [...VIEWS]));
+/** The view with which the page opens. */
+export const firstView = computed((): View => (run.value?.data.kubernetes ? 'kubernetes' : 'hosts'));
 /** The name of the open mission; empty for the list of missions; null if their panel is closed. */
 export const mission = signal<string | null>(null);
 /** How much of the page the terminal takes. */
@@ -114,6 +118,7 @@ function stops(kind: 'event' | 'failure'): number[] {
   const isBad = (line: Line): boolean => line.symbol === 'fault' || line.symbol === 'loss';
   if (kind === 'failure') return shown.story.filter(isBad).map((line) => line.time);
   if (/^[thsrc]/.test(picked.value)) return shown.factsAbout(picked.value).map((fact) => fact.time);
+  if (view.value === 'kubernetes') return shown.data.kubernetes?.story.map(([time]) => time) ?? [];
   return shown.story.map((line) => line.last);
 }
 

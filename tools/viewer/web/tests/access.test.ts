@@ -53,3 +53,10 @@ test('a report', async () => {
   await page.keyboard.press('t');
   expect(await findings(page)).toEqual([]);
 });
+
+test.each(SCREENS)('a comparison with Kubernetes at $viewport.width pixels', async (screen) => {
+  const { page, errors } = await openPage(browser, report('kubernetes-node-dies', '--also', 'kubernetes', '--lang', screen.locale), screen);
+  await page.locator('.comparison').waitFor();
+  expect(await findings(page)).toEqual([]);
+  expect(errors).toEqual([]);
+});

@@ -51,7 +51,7 @@ export async function enter(page: Page, lines: string): Promise<string> {
 }
 
 /** The address of the report of a scenario: one of the library, or a text. */
-export function report(scenario: string): string {
+export function report(scenario: string, ...flags: string[]): string {
   const folder = mkdtempSync(join(tmpdir(), 'swarm-sim-'));
   let name = scenario;
   if (scenario.includes('\n')) {
@@ -59,7 +59,7 @@ export function report(scenario: string): string {
     writeFileSync(name, scenario);
   }
   const target = join(folder, 'report');
-  execFileSync(program, ['run', name, '--no-advice', '--report', target], { stdio: 'pipe', cwd: folder });
+  execFileSync(program, ['run', name, '--no-advice', '--report', target, ...flags], { stdio: 'pipe', cwd: folder });
   return `file://${target}/report.html`;
 }
 

@@ -1,0 +1,92 @@
+//! The files of `--report`.
+use std::path::Path;
+
+use reports::locale::Locale;
+use reports::{CHARTS, PageView, Run, metrics_csv, metrics_json, open_metrics, page_json_value};
+use scenarios::Scenario;
+use scenarios::runner::{self, RunOptions, RunOutcome};
+use sim_core::kernel::SimTime;
+use sim_core::record::Keep;
+
+use super::{Findings, ProgressAndTrace, simulate};
+use crate::failure::CliError;
+use crate::files::{self, write};
+use crate::progress::{self, RunBar};
+
+const METRICS_JSON: &str = "metrics.json";
+const METRICS_CSV: &str = "metrics.csv";
+const OPEN_METRICS: &str = "metrics.txt";
+pub(super) const PAGE: &str = "report.html";
+
+pub(super) fn names() -> Vec<&'static str> {
+    [PAGE, METRICS_JSON, METRICS_CSV, OPEN_METRICS]
+        .into_iter()
+        .chain(CHARTS.iter().map(|chart| chart.file))
+        .collect()
+}
+
+pub(super) fn write_files(folder: &Path, run: &Run<'_>, page: &str) -> Result<(), CliError> {
+    std::fs::create_dir_all(folder).map_err(|error| CliError::file(folder, "write", error))?;
+    let had_report = files::is_report(folder);
+    // A killed run can have left temporary files.
+    let entries = std::fs::read_dir(folder).map_err(|error| CliError::file(folder, "read", error))?;
+    for entry in entries.flatten().filter(|entry| files::is_temporary(entry.file_name())) {
+        files::remove(&entry.path())?;
+    }
+    write(&folder.join(METRICS_JSON), &metrics_json(run))?;
+    write(&folder.join(PAGE), &viewer::report(page))?;
+    write(&folder.join(METRICS_CSV), &metrics_csv(run.recording))?;
+    write(&folder.join(OPEN_METRICS), &open_metrics(run.recording))?;
+    for chart in CHARTS {
+        let file = folder.join(chart.file);
+        match chart.draw(run.recording, run.scenario) {
+            Some(svg) => write(&file, &svg)?,
+            None if had_report => files::remove_chart(&file)?,
+            None => {}
+        }
+    }
+    Ok(())
+}
+
+/// The data of the page. If a comparison ends later than the scenario, the page shows Swarm up to that end too; its
+/// expectations and its hash stay those of the run as planned.
+pub(super) fn page_data(
+    scenario: &Scenario,
+    run: &Run<'_>,
+    view: &PageView,
+    findings: &Findings,
+    locale: Locale,
+) -> Result<String, CliError> {
+    let comparison = findings.comparison.as_ref();
+    let data = |run: &Run<'_>, view, remedies| {
+        progress::during("writing the report", || {
+            let mut data = page_json_value(run, view, remedies, locale);
+            if let Some(comparison) = comparison {
+                data["kubernetes"] = comparison.page_json();
+            }
+            data.to_string()
+        })
+    };
+    let Some(end) = comparison.map(|comparison| comparison.ended()).filter(|end| *end > run.recording.ended)
+    else {
+        return Ok(data(run, view, &findings.remedies));
+    };
+    let (longer, view) = simulate(scenario, &run.scenario.file, || continued(scenario, end, locale))?;
+    // What a remedy saves was counted in the planned run.
+    let mut tallies = longer.recording.tallies.iter().zip(&run.recording.tallies);
+    let has_same_requests = tallies.all(|(longer, planned)| longer.total() == planned.total());
+    let remedies = if has_same_requests { &findings.remedies[..] } else { &[] };
+    Ok(data(&Run { recording: &longer.recording, view: longer.simulation.view(), ..*run }, &view, remedies))
+}
+
+/// Runs a scenario again, up to a later end.
+fn continued(scenario: &Scenario, end: SimTime, locale: Locale) -> (RunOutcome, PageView) {
+    let mut longer = scenario.clone();
+    longer.setup.until = end;
+    longer.expectations.clear();
+    let page = Some(PageView::default());
+    let mut observer = ProgressAndTrace { trace: None, raft: None, page, bar: RunBar::new(end) };
+    let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
+    let outcome = runner::run_in(&longer, options, &mut observer, locale);
+    (outcome, observer.page.unwrap_or_default())
+}

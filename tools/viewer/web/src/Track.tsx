@@ -1,0 +1,64 @@
+/** One track: its title, and its plot on the common time axis. */
+import type { ComponentChildren } from 'preact';
+import { SYSTEMS } from './kubernetes/data';
+import type { Run } from './run';
+import { jump, other, percent, pick, range, run as shownRun, titleOf } from './state';
+
+/** A track, and the span of time in which it is shown. Tracks of two runs stand together if they have the same name. */
+export interface Row {
+  name: string;
+  from: number;
+  to: number;
+  draw: () => ComponentChildren;
+}
+
+interface TrackProps {
+  run: Run;
+  /** Whose track it is, in a comparison with Kubernetes. */
+  system?: string;
+  name: string;
+  subject?: string;
+  value: string;
+  note: string;
+  isBad: boolean;
+  look?: string;
+  children: ComponentChildren;
+}
+
+export function Track({ run, system = run.data.kubernetes && SYSTEMS.swarm, name, subject, value, note, isBad, look = '', children }: TrackProps) {
+  const owner = other.value ? titleOf(run) : system;
+  const title = (
+    <>
+      <b>
+        {name} {owner && <span>{owner}</span>}
+      </b>
+      <em class={isBad ? 'harm' : ''}>{value}</em>
+      <small>{note}</small>
+    </>
+  );
+  const go = (event: MouseEvent): void => {
+    const box = (event.currentTarget as HTMLElement).getBoundingClientRect();
+    const [from, to] = range.value;
+    jump(from + ((event.clientX - box.left) / box.width) * (to - from));
+  };
+  return (
+    <div class={`track ${look}`}>
+      {subject && run.key === shownRun.value?.key ? (
+        <button class="title" tabIndex={-1} title={note} onClick={() => pick(subject)}>
+          {title}
+        </button>
+      ) : (
+        <div class="title" title={note}>
+          {title}
+        </div>
+      )}
+      <div class="plot" onClick={go}>
+        {children}
+      </div>
+    </div>
+  );
+}
+
+export function span(from: number, to: number): { left: string; width: string } {
+  return { left: `${percent(from)}%`, width: `${percent(to) - percent(from)}%` };
+}
