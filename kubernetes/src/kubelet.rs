@@ -99,9 +99,13 @@ impl Kubelets {
 
     /// Acts on what the API says about a pod, if its kubelet can see that.
     pub(crate) fn sync(&mut self, context: &mut Context<'_>, pod: PodId) {
-        let Some(node) = context.store[pod].node.filter(|node| context.hosts[*node].silence.is_none()) else {
-            return;
+        let Context { store, hosts, .. } = context;
+        // The kubelet of a deleted node renews no lease, but still sees its pods go.
+        let sees = |node: &NodeId| {
+            hosts[*node].silence.is_none()
+                || (store[pod].is_gone && hosts[*node].kubelet_runs() && hosts.reaches_api(*node))
         };
+        let Some(node) = store[pod].node.filter(sees) else { return };
         let deleted = context.store[pod].deleted;
         if self.known(pod).is_none() {
             self.workers.resize_with(self.workers.len().max(pod.0 + 1), || None);

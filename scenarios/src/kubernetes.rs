@@ -15,6 +15,7 @@
 //! assert!(comparison.text(100).to_string().contains("toleration"));
 //! ```
 pub use side_by_side::{Comparison, End, Explanation, Measure, Metric, Settings, UnknownSubject, Value};
+use sim_core::kernel::SimTime;
 use sim_core::{Keep, Recording};
 
 use crate::Scenario;
@@ -23,23 +24,22 @@ use crate::runner::{NoRunObserver, RunOptions, run_for_story};
 /// Runs a scenario under both systems. Its expectations play no part.
 #[must_use]
 pub fn compare(scenario: &Scenario, end: End) -> Comparison {
-    compare_run(scenario, &record(scenario.clone()), end)
+    compare_run(scenario, &record(scenario, scenario.setup.until), end)
 }
 
 /// The same for a scenario that has run already, and whose facts were kept. It runs again if the comparison ends later.
 #[must_use]
 pub fn compare_run(scenario: &Scenario, recording: &Recording, end: End) -> Comparison {
-    let until = end.time(&scenario.setup, recording);
+    let until = end.time(&scenario.setup, recording, |until| record(scenario, until));
     if until == recording.ended {
         return Comparison::new(&scenario.setup, recording, end);
     }
-    let mut longer = scenario.clone();
-    longer.setup.until = until;
-    Comparison::new(&scenario.setup, &record(longer), end)
+    Comparison::new(&scenario.setup, &record(scenario, until), end)
 }
 
-fn record(mut scenario: Scenario) -> Recording {
-    scenario.expectations.clear();
-    run_for_story(&scenario, RunOptions { keep: Keep::Facts, ..RunOptions::default() }, &mut NoRunObserver)
-        .recording
+fn record(scenario: &Scenario, until: SimTime) -> Recording {
+    let mut scenario = Scenario { expectations: Vec::new(), ..scenario.clone() };
+    scenario.setup.until = until;
+    let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
+    run_for_story(&scenario, options, &mut NoRunObserver).recording
 }

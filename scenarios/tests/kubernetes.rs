@@ -296,3 +296,64 @@ fn requests_get_no_figure_where_the_model_lacks_what_decides_them() {
     assert_eq!(lost("takes: 100ms, at_once: 4", "web:80"), Value::NotSimulated);
     assert_eq!(lost("takes: 100ms", "web:53/udp"), Value::NotSimulated);
 }
+
+#[test]
+fn an_update_lasts_until_the_new_programs_listen_and_the_run_waits_for_it() {
+    let comparison = compare(
+        &format!("{THREE}\nimages: {{ app: {{ server: {{ listens_after: 20s }} }} }}"),
+        &[
+            "at: 0s, docker: service create -d --name web --replicas 3 --update-delay 40s app:1",
+            "at: 30s, docker: service update -d --image app:2 web",
+        ],
+    );
+    let metric = comparison.metric(Measure::TimeToUpdate, "web").expect("there is an update");
+    expect![""].assert_eq(&format!("{} and {}", metric.swarm, metric.kubernetes));
+}
+
+#[test]
+fn the_replica_of_a_lost_node_is_lacking_in_a_daemon_set_as_in_a_global_service() {
+    let heals = |repair: &str| {
+        let fault = format!("at: 20s, fault: {{ crash: n1{repair} }}");
+        let comparison =
+            compare(THREE, &["at: 0s, docker: service create --name agent --mode global app", &fault]);
+        let metric = comparison.metric(Measure::TimeToHeal, "agent").expect("the service exists");
+        format!("{} and {}\n", metric.swarm, metric.kubernetes)
+    };
+    expect![""].assert_eq(&["", ", for: 100s"].map(heals).concat());
+}
+
+#[test]
+fn a_surge_beside_a_volume_gets_a_warning() {
+    let warning = |flags: &str| {
+        let create = format!(
+            "at: 0s, docker: 'service create --name db {flags} --mount type=volume,src=d,dst=/d db:1'"
+        );
+        compare(THREE, &[&create, "at: 20s, docker: service update --image db:2 db"]).json()["warning"]
+            .clone()
+    };
+    assert!(warning("").as_str().is_some_and(|text| text.contains("two writers")));
+    assert!(warning("--update-order stop-first").is_null());
+}
+
+#[test]
+fn what_has_not_ended_is_said_at_the_end() {
+    let comparison = compare(
+        &format!("{THREE}\nkubernetes: {{ budget: {{ max_unavailable: 0 }} }}"),
+        &[
+            "at: 0s, docker: service create --name web --replicas 3 --constraint node.labels.off!=yes app",
+            "at: 10s, docker: node update --label-add off=yes n2",
+            "at: 20s, docker: node update --availability drain n1",
+        ],
+    );
+    check(&comparison, &expect![""]);
+}
+
+#[test]
+fn the_kubelet_of_a_deleted_node_stops_its_containers() {
+    let timeline =
+        ["at: 0s, docker: service create --name web --replicas 3 app", "at: 20s, docker: node rm --force n1"];
+    let Value::PerNode(counts) = under_kubernetes(&compare(THREE, &timeline), Measure::PerNode, "web") else {
+        panic!("no counts")
+    };
+    assert_eq!(counts.iter().sum::<u64>(), 3);
+}

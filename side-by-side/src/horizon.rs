@@ -5,7 +5,8 @@ use kubernetes::fact::{NodeEvent, PodEvent, Progress, WorkloadEvent};
 use kubernetes::{Fact, Outcome};
 use sim_core::Recording;
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::Setup;
+use sim_core::metrics::ServiceEntry;
+use sim_core::model::{self, Setup, UpdateState};
 
 use crate::translation::Translation;
 
@@ -18,20 +19,37 @@ pub(crate) const EXTENSION_MAX: SimDuration = SimDuration::from_secs(900);
 pub enum End {
     /// With the scenario.
     AsPlanned,
-    /// Up to 15 minutes later, if Kubernetes is still reacting then.
+    /// Up to 15 minutes later, if Kubernetes is still reacting then, or Swarm is in an update.
     WhenSettled,
 }
 
 impl End {
-    /// The time, for a scenario with this recording. It is never before the end of the recording.
+    /// The time, for a scenario with this recording. It is never before the end of the recording. `record` runs the
+    /// scenario under Swarm up to a later time.
     #[must_use]
-    pub fn time(self, setup: &Setup, recording: &Recording) -> SimTime {
+    pub fn time(
+        self,
+        setup: &Setup,
+        recording: &Recording,
+        record: impl FnOnce(SimTime) -> Recording,
+    ) -> SimTime {
         if self == End::AsPlanned {
             return recording.ended;
         }
         let (translation, seed) = (Translation::new(setup, recording), recording.census.names().seed());
         let limit = recording.ended + EXTENSION_MAX;
-        let last = last_reaction(&kubernetes::run(&translation.setup, seed, limit));
+        let mut last = last_reaction(&kubernetes::run(&translation.setup, seed, limit));
+        let is_updating = |service: &ServiceEntry| {
+            !service.removed
+                && matches!(service.update, Some(UpdateState::Updating | UpdateState::RollbackStarted))
+        };
+        if recording.census.services().any(|(_, service)| is_updating(service)) {
+            let longer = record(limit);
+            let mut facts = longer.facts.iter();
+            last = facts
+                .rfind(|record| matches!(record.fact, model::Fact::ServiceUpdateStatus { .. }))
+                .map_or(last, |record| last.max(record.time));
+        }
         let rounded = SimTime::from_secs((last.since(SimTime::ZERO).as_secs() + 15) / 10 * 10);
         if last < recording.ended { recording.ended } else { rounded.min(limit) }
     }

@@ -98,6 +98,7 @@ impl Comparison {
             "ended_ns": self.ended().as_nanos(),
             "trace_hash": format!("{:016x}", self.outcome.trace_hash),
             "has_all_faults": !self.translation.misses_faults,
+            "warning": self.second_writers(),
             "story": story.collect::<Json>(),
             "metrics": metrics.collect::<Json>(),
             "trials": trials.collect::<Json>(),

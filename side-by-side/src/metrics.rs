@@ -8,7 +8,7 @@ use crate::sides::{ServiceRun, Side, Update};
 use crate::words::span;
 
 /// With more nodes, only the lowest and the highest count are printed.
-const NODES_LISTED_MAX: usize = 10;
+pub(crate) const NODES_LISTED_MAX: usize = 10;
 
 /// What is measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -16,7 +16,7 @@ const NODES_LISTED_MAX: usize = 10;
 pub enum Measure {
     /// The longest time in which a service lacked a replica that had served before.
     TimeToHeal,
-    /// The fewest replicas that served in such a time. Without one, the most that ever did.
+    /// The fewest replicas that served at any time after the first start of the service.
     FewestServing,
     /// The time in which replicas were lacking and none served.
     Downtime,
@@ -82,7 +82,7 @@ pub enum Value {
     RolledBack,
     /// There was no update.
     NoUpdate,
-    /// The service or source does not exist under this system, or could not be translated.
+    /// The service or source could not be translated.
     NotSimulated,
 }
 
@@ -149,7 +149,7 @@ pub(crate) fn of(swarm: &Side, kubernetes: &Side) -> Vec<Metric> {
         Completions, Created, Downtime, FewestServing, MostAtOnce, PerNode, ReplicaTimeLost, RequestsLost,
         RequestsSent, ServingAtEnd, Starts, TimeToHeal, TimeToUpdate,
     };
-    let (sides, mut metrics) = ([swarm, kubernetes], Vec::new());
+    let (sides, empty, mut metrics) = ([swarm, kubernetes], ServiceRun::default(), Vec::new());
     let mut add = |measure, name: &String, value: &dyn Fn(&Side) -> Option<Value>| {
         let [swarm, kubernetes] = sides.map(|side| value(side).unwrap_or(Value::NotSimulated));
         metrics.push(Metric { measure, subject: name.clone(), swarm, kubernetes });
@@ -176,7 +176,11 @@ pub(crate) fn of(swarm: &Side, kubernetes: &Side) -> Vec<Metric> {
             &[TimeToHeal, FewestServing, Downtime, ReplicaTimeLost, Created, Starts, ServingAtEnd, PerNode]
         };
         for measure in measures.iter().copied() {
-            add(measure, name, &|side| side.services.get(name)?.measure(measure, side.ended, &hosts));
+            add(measure, name, &|side| {
+                // Swarm may not have got as far as creating it.
+                let run = side.services.get(name).or(std::ptr::eq(side, swarm).then_some(&empty))?;
+                run.measure(measure, side.ended, &hosts)
+            });
         }
     }
     for name in swarm.sources.keys() {
@@ -206,9 +210,12 @@ impl ServiceRun {
             }
             Measure::FewestServing => {
                 let most = self.serving.0.iter().map(|(_, serving)| *serving).max().unwrap_or(0);
-                Value::Count(
-                    lacking().map(|(from, to, _)| self.serving.lowest(from, to)).min().unwrap_or(most),
-                )
+                let is_starting = |(from, _, serving): &(SimTime, SimTime, u64)| {
+                    *serving < most.min(self.desired.at(*from))
+                };
+                let later = self.serving.steps(end).skip_while(is_starting);
+                let wanted = later.filter(|(from, ..)| self.desired.at(*from) > 0);
+                Value::Count(wanted.map(|(.., serving)| serving).min().unwrap_or(0))
             }
             Measure::Downtime => {
                 let without_any = self

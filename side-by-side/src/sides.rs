@@ -9,7 +9,7 @@ use reports::phrases;
 use sim_core::kernel::{SimDuration, SimTime};
 
 pub(crate) use self::sentences::Narrator;
-use crate::words::{HAS, Sentence, Verb};
+use crate::words::{HAS, IS, Sentence, Verb};
 
 /// Losses that are further apart than this many seconds are told separately.
 const LOSS_GAP: u64 = 5;
@@ -143,6 +143,15 @@ impl ServiceRun {
         self.update = Some(update);
     }
 
+    /// True if more containers have run at once than there were replicas.
+    pub(crate) fn had_surplus(&self) -> bool {
+        let mut running = 0_u64;
+        self.changes.iter().any(|(time, _, runs)| {
+            running = if *runs { running + 1 } else { running.saturating_sub(1) };
+            *runs && running > self.desired.at(*time)
+        })
+    }
+
     fn update_began(&self) -> Option<SimTime> {
         self.updates.last().filter(|(_, ended)| *ended == SimTime::FAR_FUTURE).map(|(began, _)| *began)
     }
@@ -189,6 +198,9 @@ impl Side {
     fn finish(mut self, host_name: &dyn Fn(usize) -> String) -> Self {
         for (name, service) in self.services.iter().filter(|(_, service)| !service.is_job) {
             self.events.extend(service.complete(name, host_name));
+            if service.update_began().is_some() && service.desired.last() > 0 {
+                self.events.push((self.ended, Sentence::new(name, IS, " still being updated")));
+            }
         }
         for (name, source) in &self.sources {
             let seconds: Vec<(u64, u64)> =
@@ -202,7 +214,8 @@ impl Side {
                 let reason = source.main_reason(from, to);
                 let sentence = Sentence::new(name, Verb("loses", "lose"), format!(" requests{reason}"));
                 let alone = format!("traffic {name} loses {lost} in {seconds} s{end}{reason}");
-                self.events.push((SimTime::from_secs(from), sentence.or_alone(alone)));
+                // Requests that were sent just before a fault are lost to it too.
+                self.events.push((SimTime::from_secs(from + 1).min(self.ended), sentence.or_alone(alone)));
             }
         }
         self.events.sort_by_key(|(time, _)| *time);

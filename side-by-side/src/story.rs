@@ -12,6 +12,8 @@ use crate::words::{Sentence, rounded, time};
 /// Events within this span happen at once.
 const AT_ONCE: SimDuration = SimDuration::from_secs(2);
 
+const APART_MAX: usize = 3;
+
 /// Whom a line is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum System {
@@ -51,7 +53,12 @@ impl Comparison {
 fn tell(side: &Side, system: System, breaks: &[SimTime]) -> Vec<Line> {
     let (mut groups, mut places) = (Vec::<Vec<&(SimTime, Sentence)>>::new(), BTreeMap::new());
     for event @ (at, sentence) in &side.events {
-        let key = (breaks.partition_point(|begins| begins <= at), sentence.verb, &sentence.rest);
+        // With few services, the replicas of each have lines of their own.
+        let is_own = |name: &&String| {
+            sentence.subject.strip_prefix(*name).is_some_and(|rest| rest.starts_with(['.', '-']))
+        };
+        let service = (side.services.len() <= APART_MAX).then(|| side.services.keys().rfind(is_own));
+        let key = (breaks.partition_point(|begins| begins <= at), service, sentence.verb, &sentence.rest);
         let place = *places.entry(key).or_insert(groups.len());
         groups.resize_with(groups.len().max(place + 1), Vec::new);
         groups[place].push(event);

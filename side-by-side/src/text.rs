@@ -16,6 +16,7 @@ const WIDTH_MIN: usize = 40;
 const GAP: usize = 3;
 const STORY_LINES_MAX: usize = 60;
 const METRICS_MAX: usize = 16;
+const NAMES_IN_LABEL_MAX: usize = 24;
 const EFFECTS_MAX: usize = 4;
 const CHART_STEPS: u64 = 18;
 const NOT_COMPARABLE: &str =
@@ -56,9 +57,8 @@ impl Comparison {
         let (mut text, columns) = (Text::new(), columns.clamp(WIDTH_MIN, WIDTH_MAX));
         if self.ended() > self.planned_end {
             let (planned, ended) = (time(self.planned_end), time(self.ended()));
-            let words = format!(
-                "The scenario ends at {planned}. Both run on until {ended}, when Kubernetes has settled."
-            );
+            let words =
+                format!("The scenario ends at {planned}. Both run on until {ended}, when they have settled.");
             paragraph(&mut text, Tone::Faint, &words, columns);
         }
         if self.translation.misses_faults {
@@ -93,7 +93,24 @@ impl Comparison {
         text
     }
 
+    /// A warning if Kubernetes owes its figures to surplus containers of a service with data.
+    pub(crate) fn second_writers(&self) -> Option<String> {
+        let had_surplus = |name: &&String| {
+            self.kubernetes.services.get(*name).is_some_and(|run| !run.is_job && run.had_surplus())
+        };
+        let names: Vec<String> = self.translation.writers.iter().filter(had_surplus).cloned().collect();
+        names.first()?;
+        Some(on_one_line(&format!(
+            "Do not copy this for {}: Kubernetes ran an old and a new container at the same time. Volumes are not simulated, \
+             and two writers can damage real data.",
+            reports::phrases::list(names)
+        )))
+    }
+
     fn write_notes(&self, text: &mut Text, columns: usize) {
+        if let Some(warning) = self.second_writers() {
+            paragraph(text, Tone::Bad, &warning, columns);
+        }
         let assumed = self.translation.assumed.phrases().join("; ");
         let words = format!("Assumed for Kubernetes: {assumed}; defaults for the rest. {FROM_SOURCE}");
         paragraph(text, Tone::Faint, &words, columns);
@@ -221,12 +238,9 @@ impl Comparison {
         let mut table = Table::new().indent(2).gap(GAP).align_right(2..4);
         table.toned_row(["", "", "Swarm", "Kubernetes"].map(|cell| (Tone::Heading, cell.to_owned())).into());
         for metric in shown.iter().take(METRICS_MAX) {
-            table.row([
-                self.label(metric),
-                on_one_line(&metric.subject),
-                self.cell(metric, 0),
-                self.cell(metric, 1),
-            ]);
+            let (label, legend) = self.label(metric);
+            table.row([label, on_one_line(&metric.subject), self.cell(metric, 0), self.cell(metric, 1)]);
+            legend.into_iter().for_each(|legend| table.line(legend));
         }
         if shown.len() > METRICS_MAX {
             table
@@ -238,20 +252,20 @@ impl Comparison {
         text.append(table.to_text());
     }
 
-    fn label(&self, metric: &Metric) -> String {
-        let hosts = metrics::hosts_of([&self.swarm, &self.kubernetes], &metric.subject);
-        if metric.measure != Measure::PerNode || hosts.is_empty() {
-            return metric.measure.names().1.to_owned();
-        }
-        let names: Vec<String> =
-            hosts.iter().map(|host| self.translation.setup.nodes[*host].name.clone()).collect();
-        let is_short = names.len() <= 3 && names.iter().map(|name| name.len()).sum::<usize>() <= 30;
-        match &names[..] {
-            [first, .., last] if !is_short && names.len() <= 10 => {
-                format!("running on {first}/.../{last}")
-            }
-            _ if is_short => format!("running on {}", names.join("/")),
-            _ => metric.measure.names().1.to_owned(),
+    /// The names of the hosts whose containers [`Measure::PerNode`] counts.
+    fn hosts(&self, service: &str) -> Vec<&str> {
+        let hosts = metrics::hosts_of([&self.swarm, &self.kubernetes], service);
+        hosts.iter().map(|host| self.translation.setup.nodes[*host].name.as_str()).collect()
+    }
+
+    /// The label of a row, and the legend that it needs.
+    fn label(&self, metric: &Metric) -> (String, Option<String>) {
+        let (label, hosts) = (metric.measure.names().1.to_owned(), self.hosts(&metric.subject));
+        let names = on_one_line(&hosts.join("/"));
+        match metric.measure == Measure::PerNode && (1..=metrics::NODES_LISTED_MAX).contains(&hosts.len()) {
+            true if names.len() <= NAMES_IN_LABEL_MAX => (format!("running on {names}"), None),
+            true => (label, Some(format!("  ({names})"))),
+            false => (label, None),
         }
     }
 

@@ -24,6 +24,8 @@ pub(crate) use self::notes::Notes;
 use self::workload::Service;
 use crate::Settings;
 
+const NETWORKS: &str = "overlay networks, because all pods share one network";
+
 /// The set-up for Kubernetes, with what a reader has to know about it.
 #[derive(Clone, Debug)]
 pub(crate) struct Translation {

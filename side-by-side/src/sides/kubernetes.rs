@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kubernetes::fact::{
     ContainerEvent, Deletion, Endpoint, NodeEvent, PodEvent, Progress, SetEvent, WorkloadEvent,
 };
-use kubernetes::setup::Kind;
+use kubernetes::setup::{Action, Command, Kind};
 use kubernetes::{Fact, FactRecord, NodeId, Outcome, PodId, SetId, WorkloadId};
 use sim_core::kernel::SimTime;
 
@@ -34,6 +34,9 @@ struct Reader<'a> {
     looping: BTreeSet<PodId>,
     /// The pods on each node that a taint would evict.
     movable: BTreeMap<NodeId, u64>,
+    /// The pods of DaemonSets on each node.
+    daemons: BTreeMap<NodeId, BTreeSet<PodId>>,
+    lost_nodes: BTreeSet<NodeId>,
     has_lost_leader: bool,
 }
 
@@ -48,8 +51,15 @@ impl Side {
             ended: BTreeSet::new(),
             looping: BTreeSet::new(),
             movable: BTreeMap::new(),
+            daemons: BTreeMap::new(),
+            lost_nodes: BTreeSet::new(),
             has_lost_leader: false,
         };
+        for (_, action) in &translation.setup.steps {
+            if let Action::Kubectl(Command::Apply(workload)) = action {
+                reader.side.service(&workload.name);
+            }
+        }
         let narrator = Narrator::new(translation, outcome);
         for record in &outcome.facts {
             if reader.is_told(record) {
@@ -63,6 +73,7 @@ impl Side {
             }
             reader.count(record);
         }
+        reader.side.events.extend(narrator.unfinished_drains().map(|sentence| (outcome.ended, sentence)));
         for ((name, traffic), tally) in
             translation.sources.iter().zip(&translation.setup.traffic).zip(&outcome.tallies)
         {
@@ -140,6 +151,8 @@ impl Reader<'_> {
                 self.workloads.entry(id).or_default().desired = desired;
                 self.sample(id, time);
             }
+        } else if let Fact::Node(node, NodeEvent::Ready(is_ready)) = record.fact {
+            _ = if is_ready { self.lost_nodes.remove(&node) } else { self.lost_nodes.insert(node) };
         } else if let Fact::Set(set, SetEvent::Revision(revision)) = record.fact {
             let id = store[set].workload;
             self.workloads.entry(id).or_default().current = Some(set);
@@ -150,11 +163,18 @@ impl Reader<'_> {
         } else if let Fact::Pod(pod, event) = &record.fact {
             let has_ended =
                 matches!(event, PodEvent::Gone | PodEvent::Finished(_)) && self.ended.insert(*pod);
-            if let Some(node) =
-                store[*pod].node.filter(|_| store[store.owner(*pod)].spec.kind != Kind::DaemonSet)
-            {
-                let pods = self.movable.entry(node).or_default();
-                *pods = *pods + u64::from(matches!(event, PodEvent::Bound(_))) - u64::from(has_ended);
+            let (owner, is_bound) = (store.owner(*pod), matches!(event, PodEvent::Bound(_)));
+            match store[*pod].node {
+                Some(node) if store[owner].spec.kind != Kind::DaemonSet => {
+                    let pods = self.movable.entry(node).or_default();
+                    *pods = *pods + u64::from(is_bound) - u64::from(has_ended);
+                }
+                Some(node) if is_bound => _ = self.daemons.entry(node).or_default().insert(*pod),
+                Some(node) if has_ended => {
+                    self.daemons.entry(node).or_default().remove(pod);
+                    self.sample(owner, time);
+                }
+                Some(_) | None => {}
             }
             let run = self.run(store.owner(*pod));
             run.created += u64::from(*event == PodEvent::Created);
@@ -188,9 +208,17 @@ impl Reader<'_> {
 
     /// Pods have no slots, so a replica is lost if fewer serve than have served before. Surplus pods do not count.
     fn sample(&mut self, id: WorkloadId, time: SimTime) {
+        // A DaemonSet gives up a lost node. As with a global service, its replica counts as lacking all the same.
+        let on_lost_nodes = self.lost_nodes.iter().filter_map(|node| self.daemons.get(node)).flatten();
+        let stranded = on_lost_nodes.filter(|pod| self.outcome.store.owner(**pod) == id).count() as u64;
         let counts = self.workloads.entry(id).or_default();
-        let serving = counts.serving.min(counts.desired);
-        counts.reached = counts.reached.max(serving).min(counts.desired);
+        let wanted = if counts.desired > 0 || !self.outcome.store[id].is_deleted {
+            counts.desired + stranded
+        } else {
+            0
+        };
+        let serving = counts.serving.min(wanted);
+        counts.reached = counts.reached.max(serving).min(wanted);
         let Counts { desired, reached, current, .. } = *counts;
         let are_all_new =
             current.and_then(|set| self.serving_by_set.get(&set)).copied().unwrap_or(0) >= desired;

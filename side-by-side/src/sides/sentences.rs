@@ -1,4 +1,6 @@
 //! The facts of Kubernetes in words. Each wait has its rule.
+use std::collections::BTreeSet;
+
 use kubernetes::controllers::deployment::Bounds;
 use kubernetes::fact::{
     Brake, ContainerEvent, Deletion, Endpoint, NodeEvent, PodEvent, Progress, Refusal, SetEvent,
@@ -76,6 +78,25 @@ impl<'a> Narrator<'a> {
         }
     }
 
+    /// The nodes on which `kubectl drain` still waits at the end.
+    pub(crate) fn unfinished_drains(&self) -> impl Iterator<Item = Sentence> {
+        let mut nodes = BTreeSet::new();
+        for record in &self.outcome.facts {
+            if let Fact::Step(step) = record.fact
+                && let (_, Action::Kubectl(Command::Drain(node))) = self.translation.setup.steps[step]
+            {
+                nodes.insert(node);
+            } else if let Fact::Node(node, NodeEvent::Drained | NodeEvent::Cordoned(false)) = record.fact {
+                nodes.remove(&node);
+            }
+        }
+        let store = &self.outcome.store;
+        let waiting = nodes.into_iter().filter(|node| store[*node].is_cordoned);
+        waiting.map(|node| {
+            Sentence::new(&store[node].spec.name, IS, " still not drained: kubectl goes on waiting")
+        })
+    }
+
     /// A workload as it was last applied by a time.
     fn applied(&self, id: WorkloadId, time: SimTime) -> &'a Workload {
         let (last, steps) = (&*self.outcome.store[id].spec, &self.translation.setup.steps);
@@ -121,7 +142,7 @@ impl<'a> Narrator<'a> {
             ),
             (WorkloadEvent::Complete, _) => (IS, " complete".to_owned()),
             (WorkloadEvent::Failed, Kind::Job(job)) => {
-                (HAS, format!(" failed: more than {} pods have", job.backoff_limit))
+                (HAS, format!(" failed: its backoffLimit of {} is exceeded", job.backoff_limit))
             }
             _ => return None,
         };

@@ -7,15 +7,29 @@ use sim_core::metrics::{Label, keys};
 use sim_core::model::details::ErrorKind;
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{
-    BackendEvent, CommandId, ContainerEvent, Fact, FactRecord, Fault, HostId, NodeState, ServiceId,
-    ServiceSpec, Setup, TaskId, TaskState, UpdateState,
+    BackendEvent, CommandId, ContainerEvent, Fact, FactRecord, FailureCause, Fault, HostId, NodeState,
+    ServiceId, ServiceSpec, Setup, TaskId, TaskState, UpdateState,
 };
 use sim_core::record::Existence;
 
 use super::{ServiceRun, Side, SourceRun, Update};
 use crate::words::{EXITS, IS, PULLS, STOPS_WITH_HOST, Sentence, Verb, span};
 
+/// What follows a sentence about lost requests.
+fn reason_of(cause: FailureCause) -> &'static str {
+    match cause {
+        // The lines about the node say it.
+        FailureCause::BlackHole => "",
+        FailureCause::Refused => ": they are refused",
+        FailureCause::Reset => ": their task ends before its answer",
+        FailureCause::Timeout => ": their task does not answer",
+        FailureCause::EntryDown => ": they are sent to a host that is down",
+        FailureCause::Unresolved => ": the name does not resolve",
+    }
+}
+
 struct Reader<'a> {
+    setup: &'a Setup,
     recording: &'a Recording,
     commands: &'a BTreeSet<CommandId>,
     side: Side,
@@ -24,7 +38,7 @@ struct Reader<'a> {
     ended: BTreeSet<TaskId>,
     /// The tasks whose container was lost with its host, and to which requests may still be sent.
     lost: BTreeSet<TaskId>,
-    /// When a task of each service last became Running.
+    /// When the latest task of each service has become Running and listens.
     last_running: BTreeMap<ServiceId, SimTime>,
     has_led: bool,
 }
@@ -33,6 +47,7 @@ impl Side {
     /// `commands` are those that both systems have got.
     pub(crate) fn of_swarm(setup: &Setup, recording: &Recording, commands: &BTreeSet<CommandId>) -> Self {
         let mut reader = Reader {
+            setup,
             recording,
             commands,
             side: Side { ended: recording.ended, ..Side::default() },
@@ -53,10 +68,16 @@ impl Side {
                     .seconds()
                     .map(|(time, counts)| (time.since(SimTime::ZERO).as_secs(), counts.failed()));
                 let lost = lost.filter(|(_, lost)| *lost > 0).collect();
+                let causes =
+                    tally.seconds().filter(|(_, counts)| counts.failed() > 0).flat_map(|(time, counts)| {
+                        FailureCause::ALL.map(|cause| {
+                            ((time.since(SimTime::ZERO).as_secs(), reason_of(cause)), counts.failed_by(cause))
+                        })
+                    });
                 let run = SourceRun {
                     sent: tally.total().sent,
                     lost,
-                    reasons: BTreeMap::new(),
+                    reasons: causes.collect(),
                     ends: record.time + source.lasts,
                 };
                 reader.side.sources.insert(source.name.clone(), run);
@@ -131,11 +152,11 @@ impl<'a> Reader<'a> {
         let (census, time) = (&self.recording.census, record.time);
         match &record.fact {
             Fact::Container { task, host, event } => self.container(time, *task, *host, *event),
-            _ if census.is_elsewhere(record) => None,
             Fact::TaskCreated { task, service, desired, .. } => {
                 self.created(record, *task, (*service)?, *desired)
             }
             Fact::TaskState { task, to, err, .. } => self.task_state(time, *task, *to, err),
+            _ if census.is_elsewhere(record) => None,
             Fact::TaskRemoved { task } => self.task_state(time, *task, TaskState::Shutdown, ""),
             Fact::ServiceUpdateStatus { service, to, .. } => self.update(time, *service, (*to)?),
             Fact::NodeStatus { node, from, to, .. } => {
@@ -191,6 +212,11 @@ impl<'a> Reader<'a> {
         let say = |verb, rest: &str| Some(Sentence::new(census.task_name(task), verb, rest));
         match event {
             ContainerEvent::Started => {
+                let service = census.task(task)?.service?;
+                if let Some(spec) = self.spec(service, time) {
+                    let profile = self.setup.images.profile(&spec.task.container.image, host);
+                    self.serves_from(service, time + profile.server.listens_after);
+                }
                 let is_new = self.running.insert(task, false).is_none();
                 let run = self.run_of(task).filter(|_| is_new)?;
                 run.starts += 1;
@@ -259,13 +285,18 @@ impl<'a> Reader<'a> {
             self.run_of(task)?.count_existing(time, false);
         }
         if state == TaskState::Running {
-            self.last_running.insert(census.task(task)?.service?, time);
+            self.serves_from(census.task(task)?.service?, time);
         }
         let word = [(TaskState::Pending, "Pending"), (TaskState::Rejected, "rejected")]
             .into_iter()
             .find(|(own, _)| *own == state)?
             .1;
         (!error.is_empty()).then(|| Sentence::new(census.task_name(task), IS, format!(" {word}: {error}")))
+    }
+
+    fn serves_from(&mut self, service: ServiceId, time: SimTime) {
+        let latest = self.last_running.entry(service).or_default();
+        *latest = time.max(*latest);
     }
 
     fn update(&mut self, time: SimTime, service: ServiceId, state: UpdateState) -> Option<Sentence> {
@@ -281,7 +312,13 @@ impl<'a> Reader<'a> {
             }
             UpdateState::Completed => {
                 let began = run.update_began()?;
-                let served = served.unwrap_or(began).max(began);
+                // Swarm calls an update complete whether its programs serve or not.
+                let listens = served.unwrap_or(began).max(began);
+                let mut later = run.lost.0.iter().filter(|(since, lost)| *since > listens && *lost == 0);
+                let served = if run.lost.at(listens) == 0 { listens } else { later.next()?.0 };
+                if served > self.recording.ended {
+                    return None;
+                }
                 run.end_update(served, Update::Took(served.since(began)));
                 self.side.events.push((served, Sentence::new(name, super::HAS, " only new replicas")));
                 return None;

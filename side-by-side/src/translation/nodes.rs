@@ -176,6 +176,15 @@ impl Translator<'_> {
         }
         self.set_role_and_zone(&mut spec, is_manager);
         if spec != self.nodes[id.0] {
+            let before = &self.nodes[id.0].labels;
+            for (name, service) in &self.services {
+                if service.spec.mode != model::ServiceMode::Global
+                    && service.template.selects(before)
+                    && !service.template.selects(&spec.labels)
+                {
+                    self.done.assumed.add("constraints are a node affinity, which is `IgnoredDuringExecution`: running pods stay", name);
+                }
+            }
             self.nodes[id.0] = spec.clone();
             self.step(Action::Kubectl(Command::ChangeNode(id, Arc::new(spec))));
         }

@@ -39,6 +39,22 @@ impl Translator<'_> {
         if matches!(origin, Origin::Pods(_)) && (is_headless || source.address.starts_with("tasks.")) {
             self.done.assumed.add("DNS follows the endpoints as fast as kube-proxy does", &source.name);
         }
+        match &origin {
+            Origin::Outside(nodes, _) => {
+                let has_host_port = |port: &kubernetes::setup::Port| port.outside == source.port;
+                let template = self.services.get(&source.service).map(|service| &service.template);
+                let avoids_managers = template.is_some_and(|own| {
+                    !own.tolerates_control_plane && own.host_ports.iter().any(has_host_port)
+                });
+                if avoids_managers && nodes.iter().any(|node| self.nodes[node.0].is_tainted) {
+                    self.done.assumed.add(
+                        "requests are also sent to managers, where no pod has the `hostPort`",
+                        &source.name,
+                    );
+                }
+            }
+            Origin::Pods(_) | _ => self.done.left_out.add(super::NETWORKS, ""),
+        }
         let span = self.now..self.now + source.lasts;
         let mut traffic = Traffic::new(&source.service, source.port, origin, source.load.clone(), span);
         traffic.client = source.client;

@@ -67,6 +67,7 @@ impl Translator<'_> {
         let service = match workload.has_service {
             false => "",
             true if spec.publishes_ingress_port() => " with a NodePort Service",
+            true if !workload.template.host_ports.is_empty() => " with a `hostPort`",
             true if is_headless => " with a headless Service",
             true => " with a Service",
         };
@@ -74,7 +75,7 @@ impl Translator<'_> {
         self.set_strategy(&mut workload, &spec, has_strategy);
         self.name_what_is_missing(&spec);
         if has_networks {
-            self.done.left_out.add("overlay networks, because all pods share one network", "");
+            self.done.left_out.add(super::NETWORKS, "");
         }
         self.settings.apply(&mut workload);
         let template = Arc::clone(&workload.template);
@@ -94,7 +95,7 @@ impl Translator<'_> {
             std::mem::swap(&mut spec.task, task);
             std::mem::swap(template, earlier);
         }
-        self.done.assumed.add("a rollback is `rollout undo`, which keeps the number of replicas", name);
+        self.done.assumed.add("a rollback is `rollout undo`, which returns to the previous pod template, while Swarm undoes the last change of any kind", name);
         self.step(Action::Kubectl(Command::Undo(name.to_owned())));
     }
 

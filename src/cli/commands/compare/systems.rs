@@ -67,7 +67,7 @@ fn table(samples: Samples, runs: u64) -> Text {
     let mut text = table.to_text();
     text.plain(format!(
         "\n{} of each: the median, and the lowest and highest value. {} the same.\n\
-         Both run until Kubernetes has settled, up to 15 minutes beyond the end of the scenario.\n",
+         Both run until they have settled, up to 15 minutes beyond the end of the scenario.\n",
         counted(runs, "run"),
         format_args!("{} {}", counted(equal, "other metric"), plural(equal, "is", "are")),
     ));
@@ -81,6 +81,10 @@ struct Sample {
     is_time: bool,
     /// How often each other value came.
     others: BTreeMap<String, usize>,
+    /// The same for the containers on the nodes that have any, in ascending order.
+    spreads: BTreeMap<Vec<u64>, usize>,
+    /// The most nodes that have had a container.
+    nodes: usize,
 }
 
 impl Sample {
@@ -90,14 +94,22 @@ impl Sample {
         } else if let Value::Time(time) = value {
             self.numbers.push(time.as_millis() as f64 / 1_000.0);
             self.is_time = true;
+        } else if let Value::PerNode(mut counts) = value.regardless_of_order() {
+            self.nodes = self.nodes.max(counts.len());
+            counts.retain(|count| *count > 0);
+            *self.spreads.entry(counts).or_default() += 1;
         } else {
-            *self.others.entry(value.regardless_of_order().to_string()).or_default() += 1;
+            *self.others.entry(value.to_string()).or_default() += 1;
         }
     }
 
     /// The distribution of the numbers, and how often the most frequent other values came.
-    fn summary(self) -> String {
+    fn summary(mut self) -> String {
         const OTHERS_MAX: usize = 2;
+        for (counts, times) in self.spreads {
+            let padded = std::iter::repeat_n(0, self.nodes - counts.len()).chain(counts).collect();
+            *self.others.entry(Value::PerNode(padded).to_string()).or_default() += times;
+        }
         let all = self.numbers.len() + self.others.values().sum::<usize>();
         let share = |words: String, count: usize| {
             if count == all { words } else { format!("{words} in {count} of {all}") }
