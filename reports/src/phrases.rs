@@ -32,11 +32,15 @@ pub fn heading(run: &Run<'_>) -> Text {
     text
 }
 
-/// The last lines of a report: the expectations that failed, the verdict and the hashes.
+/// The last lines of a report: the expectations that failed, a caveat, the verdict and the hashes.
 #[must_use]
-pub fn ending(run: &Run<'_>) -> Text {
+pub fn ending(run: &Run<'_>, caveat: Text) -> Text {
     let failed = run.expectations.iter().filter(|result| result.verdict == ExpectationStatus::Failed);
     let mut text = expectation_lines(&failed.cloned().collect::<Vec<_>>());
+    if !caveat.is_empty() {
+        text.plain("Swarm: ");
+        text.append(caveat);
+    }
     text.plain("Swarm: ");
     summary::verdict(run, &mut text, Locale::ENGLISH);
     text

@@ -57,8 +57,7 @@ impl Comparison {
         let (mut text, columns) = (Text::new(), columns.clamp(WIDTH_MIN, WIDTH_MAX));
         if self.ended() > self.planned_end {
             let (planned, ended) = (time(self.planned_end), time(self.ended()));
-            let words =
-                format!("The scenario ends at {planned}. Both run on until {ended}, when they have settled.");
+            let words = format!("Both run on after {planned}, until they have settled at {ended}.");
             paragraph(&mut text, Tone::Faint, &words, columns);
         }
         if self.translation.misses_faults {

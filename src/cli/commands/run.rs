@@ -186,11 +186,11 @@ fn publish(
                 return report_in(&run, remedies, caveat, arguments.lang);
             };
             let (mut text, ending) = match shows_whole_report(arguments, outcome) {
-                true => (report_in(&run, remedies, caveat, arguments.lang), Vec::new()),
-                false => (phrases::heading(&run), vec![caveat, phrases::ending(&run)]),
+                true => (report_in(&run, remedies, caveat, arguments.lang), reports::Text::new()),
+                false => (phrases::heading(&run), phrases::ending(&run, caveat)),
             };
             text.append(comparison.text(output::width()));
-            ending.into_iter().for_each(|part| text.append(part));
+            text.append(ending);
             text
         })
     };

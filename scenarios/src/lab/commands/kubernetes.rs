@@ -1,5 +1,6 @@
 //! `kubernetes`: the session so far under both systems, and the settings that only Kubernetes has.
 use side_by_side::{Comparison, End, Settings};
+use sim_core::kernel::SimTime;
 use sim_core::model::Setup;
 
 use super::super::job::{Job, Outcome};
@@ -51,10 +52,13 @@ fn set(job: &mut Job<'_>, settings: Settings) {
 fn compare(job: &Job<'_>) -> Comparison {
     let mut setup = Setup { until: job.now(), ..job.view().setup().clone() };
     settings(job).override_in(&mut setup);
-    let mut copy = job.cluster().fork();
-    let end = End::WhenSettled.time(&setup, &copy.recording());
-    copy.run_for(end.since(copy.now()));
-    Comparison::new(&setup, &copy.recording(), End::WhenSettled)
+    let record = |until: SimTime| {
+        let mut copy = job.cluster().fork();
+        copy.run_for(until.since(copy.now()));
+        copy.recording()
+    };
+    let end = End::WhenSettled.time(&setup, &job.cluster().recording(), record);
+    Comparison::new(&setup, &record(end), End::WhenSettled)
 }
 
 fn why(job: &mut Job<'_>, name: &str) -> u8 {
