@@ -45,6 +45,15 @@ test('the other files stay those of the scenario, and a plain report has no comp
   expect(errors).toEqual([]);
 });
 
+test('a worker behind a cut zone is Down, and a job has its track before it succeeds', async () => {
+  const zones = await openPage(browser, report('zone-partition', ...ALSO));
+  await zones.page.locator('.comparison').waitFor();
+  expect(await tips(zones.page, '.reign.out')).toContainEqual(expect.stringMatching(/^w1: Down, from /));
+  const jobs = await openPage(browser, `${report('replicated-job', ...ALSO)}#125`);
+  expect(await jobs.page.locator('.track', { hasText: 'long Kubernetes' }).locator('em').textContent()).toBe('0 succeeded');
+  expect([...zones.errors, ...jobs.errors]).toEqual([]);
+});
+
 test('its labels are in Korean too', async () => {
   const { page, errors } = await openPage(browser, report('kubernetes-never-healthy', ...ALSO, '--lang', 'ko'));
   expect(await page.getByRole('row', { name: '업데이트 시간' }).textContent()).toBe('web: 업데이트 시간일시 중지됨끝까지 안 됨');

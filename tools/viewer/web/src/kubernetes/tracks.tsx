@@ -19,8 +19,9 @@ const LOOKS: Partial<Record<string, [string, number]>> = {
   starting: ['starts', 0.1],
   serving: ['runs', 0.45],
   not_serving: ['leaves', 0.45],
-  succeeded: ['done', 0.2],
 };
+/** The states in which a pod has ended. It then has no line, and leaves its lane to another. */
+const ENDS = ['succeeded', 'failed', 'gone'];
 
 const stateOf = (state: string): string => t(`page-also-state-${dashed(state)}`);
 const tip = (what: string, state: string, from: number, to: number): string => t('page-also-span', { what, state, from: seconds(from, 1), to: seconds(to, 1) });
@@ -29,10 +30,10 @@ const tip = (what: string, state: string, from: number, to: number): string => t
 function lanesOf(pods: Pod[]): number[] {
   const ends: number[] = [];
   return pods.map(([, , , , steps]) => {
-    const [[born] = [0], [last, state] = [0, '']] = [steps[0], steps.at(-1)];
+    const born = steps[0]?.[0] ?? 0;
     const free = ends.findIndex((end) => end <= born);
     const lane = free < 0 ? ends.length : free;
-    ends[lane] = state === 'gone' ? last : Infinity;
+    ends[lane] = steps.find(([, state]) => ENDS.includes(state))?.[0] ?? Infinity;
     return lane;
   });
 }
@@ -48,11 +49,11 @@ function Pods({ pods, end }: { pods: Pod[]; end: number }) {
       const [look, share] = LOOKS[state] ?? ['lost', 0.8];
       const what = `${node && state !== 'pending' ? t('page-also-pod', { name, node }) : name} (${image})`;
       const bar = (from: number, to: number, look: string, share: number, words: string) => {
-        if (state === 'gone' || from >= to || to < range.value[0] || from > range.value[1]) return null;
+        if (ENDS.includes(state) || from >= to || to < range.value[0] || from > range.value[1]) return null;
         const top = `${50 + ((lanes[pod] ?? 0) - count / 2 + (1 - share) / 2) * height}%`;
         return <i key={`${pod} ${from}`} class={look} title={tip(what, words, from, to)} style={{ ...span(from, to), top, height: `${share * height}%` }} />;
       };
-      const words = state === 'gone' ? '' : stateOf(state);
+      const words = ENDS.includes(state) ? '' : stateOf(state);
       return [bar(since, cut, look, share, words), bar(cut, until, 'terminating', 1, t('page-also-state-terminating', { state: words }))];
     }),
   );
@@ -105,7 +106,7 @@ function Requests({ run, name, lost }: { run: Run; name: string; lost: [number, 
   );
 }
 
-/** The name of each node, and what is wrong with it over time; empty if nothing is. */
+/** The name of each node, and what its control plane finds wrong with it over time; empty if nothing. */
 type Troubles = [string, Steps<[string]>][];
 
 function Nodes({ run, system, nodes }: { run: Run; system: 'swarm' | 'kubernetes'; nodes: Troubles }) {
@@ -140,14 +141,20 @@ function Nodes({ run, system, nodes }: { run: Run; system: 'swarm' | 'kubernetes
   );
 }
 
+/** The numbers of a job begin only with its first success. */
+const since = ({ isJob, counts, pods }: Workload): number => (isJob ? pods?.[0]?.[4] : counts)?.[0]?.[0] ?? 0;
+
 export function kubernetesRows(run: Run, data: KubernetesData): Row[] {
   const always = { from: 0, to: Infinity };
-  const hosts: Troubles = run.data.hosts.map(({ name, lines }) => [name, lines.map(([time, text, concern, , isOff, isCut]) => [time, concern || isOff || isCut ? text : ''])]);
+  const hosts: Troubles = run.data.loops.hosts.map((steps, host) => [
+    run.nameOf(`h${host}`),
+    steps.filter(([, , status], place) => status !== steps[place - 1]?.[2]).map(([time, , status]) => [time, status === 'DOWN' ? 'Down' : '']),
+  ]);
   const nodes: Troubles = data.nodes.map(([name, steps]) => [name, steps.map(([time, state]) => [time, state === 'ready' || state === 'deleted' ? '' : stateOf(state)])]);
   const sources = new Set(run.sources().map((source) => run.nameOf(`r${source}`)));
   return [
     ...data.sources.filter(([name]) => sources.has(name)).map(([name, lost]) => ({ ...always, name: `r ${name}`, draw: () => <Requests run={run} name={name} lost={lost} /> })),
-    ...data.services.map((workload) => ({ ...always, from: workload.counts[0]?.[0] ?? 0, name: `s ${workload.name}`, draw: () => <Service run={run} workload={workload} /> })),
+    ...data.services.map((workload) => ({ ...always, from: since(workload), name: `s ${workload.name}`, draw: () => <Service run={run} workload={workload} /> })),
     { ...always, name: 'nodes', draw: () => <Nodes run={run} system="swarm" nodes={hosts} /> },
     { ...always, name: 'nodes', draw: () => <Nodes run={run} system="kubernetes" nodes={nodes} /> },
   ];
