@@ -46,7 +46,7 @@ function Pods({ pods, end }: { pods: Pod[]; end: number }) {
     steps.flatMap(([since, state], place) => {
       const until = steps[place + 1]?.[0] ?? end;
       const cut = Math.max(since, Math.min(until, deleted ?? until));
-      const [look, share] = LOOKS[state] ?? ['lost', 0.8];
+      const [look, share] = LOOKS[state] ?? (steps[place + 1]?.[1] === 'succeeded' ? ['done', 0.1] : ['lost', 0.8]);
       const what = `${node && state !== 'pending' ? t('page-also-pod', { name, node }) : name} (${image})`;
       const bar = (from: number, to: number, look: string, share: number, words: string) => {
         if (ENDS.includes(state) || from >= to || to < range.value[0] || from > range.value[1]) return null;
