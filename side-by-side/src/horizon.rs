@@ -56,6 +56,7 @@ impl End {
 }
 
 /// The time of the last fact that is more than another round of a crash loop.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other facts follow from these")]
 fn last_reaction(outcome: &Outcome) -> SimTime {
     let (mut last, mut were_ready) = (SimTime::ZERO, BTreeSet::new());
     for record in &outcome.facts {

@@ -154,6 +154,7 @@ impl Comparison {
         (pods, nodes)
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no state")]
     fn histories(&self) -> (Json, Json) {
         let (store, (pods, nodes)) = (&self.outcome.store, self.states());
         let node_name = |node: NodeId| &store[node].spec.name;

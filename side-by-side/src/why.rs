@@ -131,6 +131,7 @@ impl Comparison {
         lines
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other facts are not about a pod")]
     fn explain_pod(&self, id: PodId) -> (Vec<String>, Vec<&FactRecord>) {
         let store = &self.outcome.store;
         let is_about = |fact: &Fact| match fact {
@@ -202,7 +203,7 @@ impl Comparison {
                 format!("is on {name}, which is NotReady; {outlook}")
             }
             _ if pod.ready_since.is_some() => format!("is listed as ready on {name}{reality}"),
-            _ => match container {
+            Phase::Pending | Phase::Running | _ => match container {
                 Some(ContainerEvent::BackOff(_)) => {
                     format!("is in CrashLoopBackOff on {name}, and is never moved for that")
                 }
@@ -245,7 +246,7 @@ impl Comparison {
                 job.completions,
                 counted(workload.job.failed, "failed pod")
             ),
-            kind => format!(
+            kind @ (Kind::Deployment(_) | Kind::DaemonSet | _) => format!(
                 "The {} wants {}, and lists {ready} as ready.",
                 kind.name(),
                 counted(workload.desired, "pod")
