@@ -102,6 +102,7 @@ impl Comparison {
             "version": kubernetes::VERSION,
             "planned": micros(self.planned_end),
             "hasAllFaults": !self.translation.misses_faults,
+            "warning": self.second_writers(),
             "story": lines.map(|line| json!([micros(line.at), system(line.system), line.text])).collect::<Json>(),
             "untold": story.len().saturating_sub(STORY_MAX),
             "metrics": metrics.collect::<Json>(),

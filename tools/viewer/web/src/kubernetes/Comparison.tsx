@@ -68,6 +68,7 @@ export function Comparison({ run }: { run: Run }) {
   return (
     <section class="comparison" tabIndex={0} aria-label={SYSTEMS.kubernetes}>
       {!data.hasAllFaults && <p class="harm">{t('page-also-misses-faults')}</p>}
+      {data.warning && <p class="harm">{data.warning}</p>}
       <Metrics data={data} />
       <div>
         {data.trials.length > 0 && (

@@ -28,6 +28,8 @@ export interface KubernetesData {
   /** When the scenario ends. Both runs may go on beyond it. */
   planned: number;
   hasAllFaults: boolean;
+  /** Says that Kubernetes ran surplus containers of a service with data. */
+  warning: string | null;
   story: [number, keyof typeof SYSTEMS, string][];
   /** The number of further lines of the story. */
   untold: number;
