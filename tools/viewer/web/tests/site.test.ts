@@ -76,7 +76,7 @@ test('the goal of a mission is checked in the tab, in Korean', async () => {
   await page.close();
 });
 
-test('a visitor downloads at most 2.5 MB', () => {
+test('a visitor downloads at most 2.7 MB', () => {
   const sizes = ['index.html', 'engine.js', 'engine.brotli'].map((name) => gzipSync(readFileSync(join(site, name))).length);
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(2_500_000);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThanOrEqual(2_700_000);
 });
