@@ -91,7 +91,7 @@ fn a_leader_goes_on_after_a_short_break_but_not_after_a_long_one() {
 }
 
 #[test]
-fn the_pods_of_a_deleted_node_are_removed_and_stop_when_it_joins_again() {
+fn the_pods_of_a_deleted_node_are_removed_and_its_kubelet_stops_them() {
     let (script, n4) = (cluster(), NodeId(3));
     let spec = Arc::new(script.0.nodes[n4.0].clone());
     let script = script.kubectl(20, Command::DeleteNode(n4)).at(100, Action::Join(n4, spec));
@@ -100,8 +100,8 @@ fn the_pods_of_a_deleted_node_are_removed_and_stop_when_it_joins_again() {
         70.00 web-2 Deleting(NodeDeleted)
         70.00 web-2 Gone
         70.03 web-3 Bound(NodeId(4))
+        70.21 web-2 container Stopped
         100.00 n4 Joined
-        100.21 web-2 container Stopped
     "#]]
     .assert_eq(&story(&script.run(200), 10, &[" n4", "Deleting", "Gone", "Bound", "Stopped"]));
 }

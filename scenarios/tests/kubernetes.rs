@@ -106,18 +106,19 @@ fn a_rollback_by_swarm_is_not_passed_on_but_one_by_the_user_is() {
     check(
         &comparison,
         &expect![[r#"
-          0 s  web: 4 of 4 serve, on n1 to n3
-         20 s  web is updated: 2 at a time (maxSurge 1, maxUnavailable 1)
-         20 s  web-4 is stopped
-         20 s  web-5 and web-6 are in ImagePullBackOff: the image cannot be pulled
-         60 s  web-10 and web-11 are in ImagePullBackOff: the image cannot be pulled
-         90 s  web is updated: 4 at a time (maxSurge 2, maxUnavailable 2)
-         90 s  web has only new replicas
-        Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; a Deployment with a
-          Service (web); a rollback is `rollout undo`, which keeps the number of replicas (web); defaults for the
-          rest. Its kubelet and kube-proxy follow the source code, not recordings.
-        Not translated: the failure action of updates (web).
-    "#]],
+              0 s  web: 4 of 4 serve, on n1 to n3
+             20 s  web is updated: 2 at a time (maxSurge 1, maxUnavailable 1)
+             20 s  web-4 is stopped
+             20 s  web-5 and web-6 are in ImagePullBackOff: the image cannot be pulled
+             60 s  web-10 and web-11 are in ImagePullBackOff: the image cannot be pulled
+             90 s  web is updated: 4 at a time (maxSurge 2, maxUnavailable 2)
+             90 s  web has only new replicas
+            Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; a Deployment with a
+              Service (web); a rollback is `rollout undo`, which returns to the previous pod template, while Swarm undoes
+              the last change of any kind (web); defaults for the rest. Its kubelet and kube-proxy follow the source code,
+              not recordings.
+            Not translated: the failure action of updates (web).
+        "#]],
     );
 }
 
@@ -225,15 +226,16 @@ fn a_cluster_that_is_formed_by_commands_gets_its_nodes_as_they_join() {
     check(
         &comparison,
         &expect![[r#"
-         10 s  agent: 1 of 1 serve, on n1 (2 times until 31 s)
-         30 s  agent-2 is created
-         50 s  agent-1 stops with its host
-        130 s  agent-1 is deleted, about 50 s after the node
-        Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; hosts join when they
-          have joined the swarm, and at once; a DaemonSet with a Service (agent); `swarm leave` is `kubeadm reset`;
-          defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
-        Not translated: nothing.
-    "#]],
+             10 s  agent: 1 of 1 serve, on n1
+             30 s  agent-2 is created
+             30 s  agent: 2 of 2 serve, on n1 and n2
+             50 s  agent-1 stops with its host
+            130 s  agent-1 is deleted, about 50 s after the node
+            Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; hosts join when they
+              have joined the swarm, and at once; a DaemonSet with a Service (agent); `swarm leave` is `kubeadm reset`;
+              defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
+            Not translated: nothing.
+        "#]],
     );
 }
 
@@ -307,7 +309,7 @@ fn an_update_lasts_until_the_new_programs_listen_and_the_run_waits_for_it() {
         ],
     );
     let metric = comparison.metric(Measure::TimeToUpdate, "web").expect("there is an update");
-    expect![""].assert_eq(&format!("{} and {}", metric.swarm, metric.kubernetes));
+    expect!["105.6 s and 102.6 s"].assert_eq(&format!("{} and {}", metric.swarm, metric.kubernetes));
 }
 
 #[test]
@@ -319,7 +321,11 @@ fn the_replica_of_a_lost_node_is_lacking_in_a_daemon_set_as_in_a_global_service(
         let metric = comparison.metric(Measure::TimeToHeal, "agent").expect("the service exists");
         format!("{} and {}\n", metric.swarm, metric.kubernetes)
     };
-    expect![""].assert_eq(&["", ", for: 100s"].map(heals).concat());
+    expect![[r#"
+        not by the end and not by the end
+        100.7 s and 100.5 s
+    "#]]
+    .assert_eq(&["", ", for: 100s"].map(heals).concat());
 }
 
 #[test]
@@ -345,7 +351,19 @@ fn what_has_not_ended_is_said_at_the_end() {
             "at: 20s, docker: node update --availability drain n1",
         ],
     );
-    check(&comparison, &expect![""]);
+    check(
+        &comparison,
+        &expect![[r#"
+          0 s  web: 3 of 3 serve, on n1 to n3
+         20 s  web-2 is protected by the budget: kubectl tries again every 5 s
+         50 s  n1 is still not drained: kubectl goes on waiting
+        Assumed for Kubernetes: managers are control-plane nodes, whose taint keeps pods away; a Deployment with a
+          Service (web); constraints are a node affinity, which is `IgnoredDuringExecution`: running pods stay (web);
+          `budget: { max_unavailable: 0 }` for all workloads; defaults for the rest. Its kubelet and kube-proxy follow
+          the source code, not recordings.
+        Not translated: nothing.
+    "#]],
+    );
 }
 
 #[test]

@@ -111,6 +111,7 @@ impl Comparison {
     }
 
     /// The state of a pod is that of its container, whatever the API believes.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no state")]
     fn states(&self) -> (Vec<History>, Vec<History>) {
         let store = &self.outcome.store;
         let mut pods = vec![History::default(); store.pods().count()];
@@ -154,7 +155,6 @@ impl Comparison {
         (pods, nodes)
     }
 
-    #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no state")]
     fn histories(&self) -> (Json, Json) {
         let (store, (pods, nodes)) = (&self.outcome.store, self.states());
         let node_name = |node: NodeId| &store[node].spec.name;
