@@ -34,3 +34,20 @@ fn a_cut_has_one_name_and_only_time_without_a_leader_counts() {
     ];
     assert_eq!(rows, expected);
 }
+
+#[test]
+fn requests_lost_in_a_crash_loop_need_no_line_for_each_address() {
+    let folder = folder("story-loop-addresses");
+    let scenario = r#"
+name: loop
+cluster: { managers: 3, workers: 5 }
+images: { app: { exit: { code: 1, after: 1s } } }
+timeline:
+  - { at: 0s, docker: service create -d --name web -p 80:80 app }
+  - { at: 20s, traffic: { name: users, to: "web:80", through: [worker-1], rate: 1/s, for: 20m } }
+"#;
+    std::fs::write(folder.join("loop.yaml"), scenario).expect("the folder is writable");
+    let report = run(&folder, &["run", "loop.yaml", "--no-advice", "--no-tie-check"]).stdout;
+    let lines = report.lines().filter(|line| line.contains(" s ") && line.contains("is gone, but"));
+    assert_eq!(lines.count(), 1, "{report}");
+}

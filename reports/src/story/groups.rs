@@ -115,7 +115,12 @@ impl StoryGroups {
             let task = if let Subject::Task(task) = record.fact.subject() { Some(task) } else { None };
             let group = match task.and_then(|task| loops.first(task)) {
                 Some(first) => story_groups.add_repetition(record, first, &recording.census),
-                None => story_groups.add(record, own, narrator, window),
+                None => match lost_in_loop(record, loops) {
+                    Some(lost) => {
+                        story_groups.add(&lost, own, narrator, recording.ended.since(SimTime::ZERO))
+                    }
+                    None => story_groups.add(record, own, narrator, window),
+                },
             };
             if let Some(task) = task.filter(|task| loops.is_first(*task))
                 && let Some(group) = group.filter(|_| is_end(&record.fact))
@@ -256,6 +261,15 @@ impl StoryGroups {
         }
         index
     }
+}
+
+/// Requests that failed at a task of a loop, without its address: they share one line, however far apart they are.
+fn lost_in_loop(record: &FactRecord, loops: &CrashLoops) -> Option<FactRecord> {
+    let Fact::RequestsFailed(lost) = &record.fact else { return None };
+    loops.first(lost.task?)?;
+    let mut lost = lost.clone();
+    lost.address = None;
+    Some(FactRecord { fact: Fact::RequestsFailed(lost), ..record.clone() })
 }
 
 /// The creation facts of tasks that stay NEW for long.
