@@ -28,6 +28,7 @@ mod members;
 mod message;
 mod nodes;
 mod peer;
+mod reap_timers;
 mod shortcuts;
 mod skipped_ticks;
 mod tables;
@@ -45,6 +46,7 @@ use self::events::GossipEvent;
 use self::group::Group;
 use self::limits::PUSH_PULL_INTERVAL;
 use self::peer::{KnownAtStart, Peer, PeerEffects, PeerRng};
+use self::reap_timers::ReapTimers;
 use self::versions::Versions;
 use crate::kernel::queue::EventQueue;
 use crate::kernel::random::Streams;
@@ -192,6 +194,7 @@ pub struct Gossip<V> {
     /// Peers that postpone their ticks.
     deferring: SortedSet<PeerId>,
     queue: EventQueue<GossipEvent<V>>,
+    reap_timers: ReapTimers,
     changes: Vec<(SimTime, HostId, TableChange<V>)>,
     notices: Vec<(SimTime, Notice)>,
     /// True if ticks and packets without news are omitted.
@@ -227,6 +230,7 @@ impl<V: Payload> Gossip<V> {
             versions: Versions::default(),
             deferring: SortedSet::new(),
             queue: EventQueue::new(),
+            reap_timers: ReapTimers::default(),
             changes: Vec::new(),
             notices: Vec::new(),
             leaves_out: true,

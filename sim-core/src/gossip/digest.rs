@@ -19,6 +19,7 @@ impl<V: Payload> StateDigest for Gossip<V> {
             decides_early: _,
             packets: _,
             queue,
+            reap_timers,
             // These are empty between events.
             changes: _,
             notices: _,
@@ -33,6 +34,6 @@ impl<V: Payload> StateDigest for Gossip<V> {
         }
         digest.u32(*peer_count);
         sites.digest(digest);
-        digest.u64(queue.len() as u64);
+        digest.u64((queue.len() + reap_timers.merged()) as u64);
     }
 }

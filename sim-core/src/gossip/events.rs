@@ -49,15 +49,21 @@ impl<V: Payload> Gossip<V> {
             // The operating system repeats requests for connections, whatever the state of the process.
             GossipEvent::Dial { .. } => None,
         };
+        let merged = if let GossipEvent::Timer { peer, timer: PeerTimer::Reap } = event {
+            self.reap_timers.take(self.now, peer)
+        } else {
+            0
+        };
         if let Some(peer) = addressed {
             let Some(host) = self.host_of(peer) else { return };
             if let Some(backlog) = &mut self.sites.get_mut(host).expect("peers have hosts").frozen {
-                return backlog.push(event);
+                return backlog.extend(std::iter::repeat_n(event, 1 + merged));
             }
         }
         let now = self.now;
         match event {
             GossipEvent::Timer { peer, timer: PeerTimer::Probe } => self.probe(peer, links),
+            GossipEvent::Timer { peer, timer: PeerTimer::Reap } => self.reap(peer, merged, links),
             GossipEvent::Timer { peer, timer } => {
                 self.step(peer, links, |peer, rng, effects| peer.fire(now, timer, rng, effects));
             }
@@ -82,6 +88,18 @@ impl<V: Payload> Gossip<V> {
                     peer.dialled(now, dialled, succeeded, rng, effects)
                 });
             }
+        }
+    }
+
+    /// Lets a peer check its tombstones. The timers that were merged with this one go on with the next one.
+    fn reap(&mut self, id: PeerId, merged: usize, links: &mut impl Links) {
+        let (now, mut next) = (self.now, None);
+        self.step(id, links, |peer, rng, effects| {
+            peer.fire(now, PeerTimer::Reap, rng, effects);
+            next = effects.timers.iter().find(|(_, timer)| *timer == PeerTimer::Reap).map(|(at, _)| *at);
+        });
+        if let Some(next) = next {
+            self.reap_timers.merge(next, id, merged);
         }
     }
 
@@ -111,7 +129,9 @@ impl<V: Payload> Gossip<V> {
         let PeerEffects { timers, tick, datagrams, multicasts, dials, changes, notices, versions: _ } =
             effects;
         for (at, timer) in timers.drain(..) {
-            self.queue.push(at, GossipEvent::Timer { peer: id, timer });
+            if timer != PeerTimer::Reap || self.reap_timers.set(at, id) {
+                self.queue.push(at, GossipEvent::Timer { peer: id, timer });
+            }
         }
         if let Some(tick) = tick.take() {
             self.arm_tick(id, tick, links);

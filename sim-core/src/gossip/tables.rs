@@ -14,7 +14,7 @@ use super::message::{Membership, RecordKey, TableEvent, TableRecord};
 use super::peer::{Multicast, PeerEffects, Recipients};
 use super::versions::{VersionId, Versions, VersionsInOrder};
 use super::{Payload, PeerId, TableChange};
-use crate::kernel::{Digest, SimDuration, SimTime, SortedMap, StateDigest};
+use crate::kernel::{Digest, SimDuration, SimTime, SortedMap, SortedSet, StateDigest};
 use crate::model::NetworkId;
 
 /// A tombstone that expires this soon is dropped: at the next check, it would not have a whole second left to send.
@@ -32,6 +32,8 @@ struct Joined<V> {
     in_sync: bool,
     /// When the tombstones of deleted records are dropped.
     tombstones: SortedMap<VersionId, SimTime>,
+    /// The same in order of time.
+    expiries: SortedSet<(SimTime, VersionId)>,
     /// Sum over the hashes of all records, to compare the state of two peers quickly.
     sum: u64,
     /// The peer's own versions are sent before those of others.
@@ -378,15 +380,16 @@ impl<V: Payload> Tables<V> {
     pub(super) fn reap(&mut self, now: SimTime, versions: &mut Versions<V>) {
         let limit = now + TOMBSTONE_MARGIN;
         for (network, joined) in &mut self.joined {
-            let due = joined.tombstones.iter().filter(|(_, expires)| **expires <= limit);
-            for id in due.map(|(id, _)| *id).collect::<Vec<_>>() {
+            while let Some((_, id)) =
+                joined.expiries.first().copied().filter(|(expires, _)| *expires <= limit)
+            {
                 let record = Arc::clone(versions.get(*network, id));
                 joined.remove(&record);
                 versions.remove(self.own, &record, true);
             }
         }
         self.groups.values_mut().for_each(|group| group.reap(limit));
-        let tombstones = self.joined.values().flat_map(|joined| joined.tombstones.values().copied());
+        let tombstones = self.joined.values().filter_map(|joined| Some(joined.expiries.first()?.0));
         self.first_expiry = tombstones.chain(self.groups.values().filter_map(Group::first_expiry)).min();
     }
 
@@ -451,7 +454,15 @@ impl<V: Payload> Tables<V> {
 impl<V: Payload> Joined<V> {
     fn new(in_sync: bool) -> Self {
         let (own, relayed) = (Broadcasts::new(), Broadcasts::new());
-        Joined { in_sync, tombstones: SortedMap::new(), sum: 0, own, relayed, has_dropped: false }
+        Joined {
+            in_sync,
+            tombstones: SortedMap::new(),
+            expiries: SortedSet::new(),
+            sum: 0,
+            own,
+            relayed,
+            has_dropped: false,
+        }
     }
 
     fn has_queued(&self) -> bool {
@@ -466,13 +477,18 @@ impl<V: Payload> Joined<V> {
     /// Stores a version of a record instead of the known one.
     fn replace(&mut self, known: Option<&TableRecord<V>>, by: &TableRecord<V>, expires: Option<SimTime>) {
         self.sum = self.sum.wrapping_add(by.hash);
-        self.tombstones.extend(expires.map(|expires| (by.id, expires)));
+        if let Some(expires) = expires {
+            self.tombstones.insert(by.id, expires);
+            self.expiries.insert((expires, by.id));
+        }
         known.into_iter().for_each(|known| self.remove(known));
     }
 
     fn remove(&mut self, record: &TableRecord<V>) {
         self.sum = self.sum.wrapping_sub(record.hash);
-        self.tombstones.remove(&record.id);
+        if let Some(expires) = self.tombstones.remove(&record.id) {
+            self.expiries.remove(&(expires, record.id));
+        }
         self.has_dropped = true;
     }
 
@@ -491,7 +507,7 @@ impl<V: Payload> Joined<V> {
     /// Adds the tables of a network to the state hash, with these records.
     fn digest(&self, records: Vec<&TableRecord<V>>, digest: &mut Digest) {
         // The sum follows from the records.
-        let Self { in_sync, tombstones, sum: _, own, relayed, has_dropped: _ } = self;
+        let Self { in_sync, tombstones, expiries: _, sum: _, own, relayed, has_dropped: _ } = self;
         digest.bool(*in_sync);
         digest.u64(records.len() as u64);
         for record in records {

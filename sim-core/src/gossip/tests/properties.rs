@@ -128,6 +128,22 @@ fn tombstones_are_dropped_after_half_an_hour() {
     assert!(!peer.has_record());
 }
 
+#[test]
+fn the_queue_does_not_grow_while_records_are_deleted_for_hours() {
+    let mut world = GossipWorld::at_start(6, 0);
+    let mut queued = Vec::new();
+    for step in 0..2_400 {
+        let (owner, key) = (HostId(step % 6), RecordKey(step));
+        world.publish(owner, step, step);
+        world.run_until(SimTime::from_secs(u64::from(6 * step + 1)));
+        world.operate(owner, super::Operation::Withdraw { network: NetworkId(0), key });
+        world.run_until(SimTime::from_secs(u64::from(6 * step + 6)));
+        queued.push(world.gossip.queue.len());
+    }
+    assert!(world.gossip.reap_timers.merged() > 100, "{:?}", world.gossip.reap_timers);
+    assert!(queued.iter().all(|events| *events < 100), "{:?}", queued.iter().max());
+}
+
 /// Publishes records of several nodes, one of which is gone for a while.
 fn busy_run(seed: u64, leaves_out: bool) -> (GossipWorld, Vec<(SimTime, HostId, RecordKey)>) {
     let mut world = GossipWorld::at_start(12, seed);
