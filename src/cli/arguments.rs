@@ -164,6 +164,9 @@ pub(crate) struct RunArguments {
     /// Skip the extra runs that look for changes to prevent failed requests
     #[arg(long)]
     pub(crate) no_advice: bool,
+    /// Skip the extra runs that find out whether a tie decided the outcome
+    #[arg(long)]
+    pub(crate) no_tie_check: bool,
     /// Replace existing files, or write the report into a folder that contains other files
     #[arg(long)]
     pub(crate) force: bool,
@@ -189,6 +192,9 @@ pub(crate) struct WhyArguments {
     /// Skip the extra runs that look for changes to prevent failed requests
     #[arg(long)]
     pub(crate) no_advice: bool,
+    /// Skip the extra runs that find out whether a tie decided the outcome
+    #[arg(long)]
+    pub(crate) no_tie_check: bool,
 }
 
 #[derive(Args, Debug)]

@@ -77,7 +77,11 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
         || arguments.report.is_some();
     let remedies =
         if is_read && !arguments.no_advice { advice::remedies(&scenario, &outcome) } else { Vec::new() };
-    let ties = ties::effects(&scenario, &outcome, Scope::Run);
+    let ties = if arguments.no_tie_check {
+        TieEffects::default()
+    } else {
+        ties::effects(&scenario, &outcome, Scope::Run)
+    };
     publish(arguments, &scenario, &info, &outcome, &Findings { raft, page, remedies, ties, comparison })?;
     if arguments.format == Format::Text {
         for error in outcome.command_errors.iter().take(COMMAND_ERRORS_MAX) {

@@ -3,7 +3,7 @@ use reports::{PlacementExplanation, Run, Text, UnknownSubject, task_name, why_in
 use scenarios::kubernetes::{self, Comparison, End};
 use scenarios::reporting::finished_run;
 use scenarios::runner::{self, RunOptions};
-use scenarios::ties::Scope;
+use scenarios::ties::{Scope, TieEffects};
 use scenarios::{Scenario, suggest};
 use serde_json::{Value, json};
 use sim_core::record::Keep;
@@ -100,7 +100,8 @@ fn under_swarm(
             Format::Text | Format::Json => Vec::new(),
         };
         let answer = answer.with_remedies(&remedies);
-        let ties = ties::effects(scenario, &outcome, Scope::Subject(answer.subject()));
+        let check = || ties::effects(scenario, &outcome, Scope::Subject(answer.subject()));
+        let ties = if arguments.no_tie_check { TieEffects::default() } else { check() };
         if arguments.format == Format::Json {
             let mut object = answer.json_value();
             object["ties"] = ties.json();
