@@ -38,9 +38,9 @@ pub(crate) fn changes_access_at(service: ServiceId, time: SimTime, recording: &R
 /// The spec that a service has at a time, and the one before.
 fn specs_at(service: ServiceId, time: SimTime, recording: &Recording) -> Option<[&ServiceSpec; 2]> {
     let name = &recording.census.service(service)?.name;
-    let specs: Vec<&ServiceSpec> = recording.specs.until(name, time).collect();
-    let [.., before, after] = specs[..] else { return None };
-    Some([before, after])
+    let mut specs = recording.specs.until(name, time).rev();
+    let after = specs.next()?;
+    Some([specs.next()?, after])
 }
 
 /// True if a command at this time should have changed services, succeeded, and left them all as they were.

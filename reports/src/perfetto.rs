@@ -9,6 +9,7 @@ use sim_core::Recording;
 use sim_core::kernel::SimTime;
 use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord, HostId, ObjectId, TaskId};
 
+use crate::updates::origin_of;
 use crate::words::typed;
 
 /// The process with commands and faults.
@@ -124,10 +125,10 @@ impl Trace<'_> {
 
     /// An arrow from the command or fault that led to a fact.
     fn arrow(&mut self, fact: FactId, (process, thread): Track, time: SimTime) {
-        let is_origin = |record: &&FactRecord| {
-            matches!(record.fact, Fact::Command { .. }) || crate::fault_groups::is_fault_cause(&record.fact)
+        let Some(origin) = origin_of(self.recording, fact).and_then(|origin| self.recording.fact(origin))
+        else {
+            return;
         };
-        let Some(origin) = self.recording.causes(fact).find(is_origin) else { return };
         let arrow = |phase: &str, process: usize, thread: usize, at: u64| {
             json!({
                 "ph": phase, "bp": "e", "name": "because", "cat": "cause", "id": fact.0,

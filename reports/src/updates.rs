@@ -1,7 +1,7 @@
 //! Intervals in which services were updated or rolled back.
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
-use sim_core::model::{Fact, FactId, FactRecord, RequestsFailed, ServiceId, UpdateState};
+use sim_core::model::{Fact, FactId, RequestsFailed, ServiceId, UpdateState};
 
 /// An update or a rollback.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,8 +69,7 @@ pub(crate) fn updates(recording: &Recording) -> Vec<ServiceUpdate> {
 
 /// The command or fault at which the chain of causes of a fact begins.
 pub(crate) fn origin_of(recording: &Recording, of: FactId) -> Option<FactId> {
-    let is_origin = |cause: &&FactRecord| {
-        matches!(cause.fact, Fact::Command { .. }) || crate::fault_groups::is_fault_cause(&cause.fact)
-    };
-    recording.causes(of).find(is_origin).map(|origin| origin.id)
+    let origin = recording.origins.nearest(recording.fact(of)?.cause)?;
+    // A run without an end forgets old facts.
+    recording.fact(origin).map(|origin| origin.id)
 }

@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 use self::wait::{Awaited, Wait};
 use crate::cluster::{LeaderAnswer, View};
-use crate::kernel::{SimDuration, SimTime, SortIndirect};
+use crate::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use crate::manager::api::find_service;
 use crate::model::command::{ClientWait, DockerCommand, ServiceCommand, ServiceCreate, StackCommand};
 use crate::model::setup::{Setup, Stimulus};
@@ -73,7 +73,14 @@ pub struct Clients {
     hosts: BTreeMap<CommandId, HostId>,
     /// Time after which an engine ends a call that gets no answer.
     call_limit: SimDuration,
-    waiting: Vec<Client>,
+    /// By the number of their answer.
+    waiting: SortedMap<u64, Client>,
+    /// The next poll of each of them.
+    polls: SortedSet<(SimTime, u64)>,
+    /// Who waits for each service, now or later.
+    by_service: SortedSet<(ServiceId, u64)>,
+    /// The answer that all waiting clients of a host get. `None` if that has to be found out.
+    reaches: SortedMap<HostId, Option<LeaderAnswer>>,
     over: Vec<ServiceProgress>,
 }
 
@@ -99,8 +106,41 @@ impl Clients {
                 commands.insert(typed.id, Arc::clone(&typed.command));
             }
         }
-        let call_limit = setup.settings.call_limit;
-        Clients { commands, hosts: BTreeMap::new(), call_limit, waiting: Vec::new(), over: Vec::new() }
+        Clients { commands, ..Clients::empty(setup.settings.call_limit) }
+    }
+
+    fn empty(call_limit: SimDuration) -> Self {
+        Clients {
+            commands: BTreeMap::new(),
+            hosts: BTreeMap::new(),
+            call_limit,
+            waiting: SortedMap::new(),
+            polls: SortedSet::new(),
+            by_service: SortedSet::new(),
+            reaches: SortedMap::new(),
+            over: Vec::new(),
+        }
+    }
+
+    fn add(&mut self, number: u64, client: Client) {
+        self.polls.insert((client.waits[0].next_look(), number));
+        self.by_service.extend(client.waits.iter().map(|wait| (wait.id(), number)));
+        let known = self.reaches.entry(client.host).or_default();
+        known.take_if(|known| *known != client.reach);
+        self.waiting.insert(number, client);
+    }
+
+    /// Passes a fact to the waits that it may concern.
+    fn tell(&mut self, fact: &Fact, store: &Store, seed: u64) {
+        let tell =
+            |client: &mut Client| client.waits.iter_mut().for_each(|wait| wait.fact(fact, store, seed));
+        let Some(service) = wait::only_service(fact, store) else {
+            return self.waiting.values_mut().for_each(tell);
+        };
+        for (_, number) in self.by_service.range((service, 0)..=(service, u64::MAX)) {
+            let waits = self.waiting.get_mut(number).into_iter().flat_map(|client| &mut client.waits);
+            waits.filter(|wait| wait.id() == service).for_each(|wait| wait.fact(fact, store, seed));
+        }
     }
 
     /// Processes a fact. All polls due before its time come first, because they see the state before it.
@@ -111,9 +151,7 @@ impl Clients {
             && wait::may_concern(fact)
             && let Some(store) = view.store()
         {
-            for wait in self.waiting.iter_mut().flat_map(|client| &mut client.waits) {
-                wait.fact(fact, store, view.seed());
-            }
+            self.tell(fact, store, view.seed());
         }
         if let Fact::Command { command, host, .. } = fact {
             self.hosts.insert(*command, *host);
@@ -121,7 +159,7 @@ impl Clients {
                 self.commands.insert(*command, Arc::clone(typed));
             }
         } else if let Fact::Answer { command, exit, stdout, .. } = fact {
-            self.begin(*command, *exit == 0, stdout, record.time, view);
+            self.begin(*command, *exit == 0, stdout, record, view);
         } else if let Fact::Fault { fault } = fact {
             self.apply_fault(fault, record.time);
         }
@@ -130,13 +168,20 @@ impl Clients {
     /// Ends an instant: runs all polls that are due. True if a client has finished.
     pub(crate) fn instant_over(&mut self, time: SimTime, view: View<'_>) -> bool {
         let ended = self.over.len();
-        if !self.waiting.is_empty() {
-            self.look_before(time, view.seed());
+        self.look_before(time, view.seed());
+        if self.waiting.is_empty() {
+            self.reaches.clear();
+            self.by_service.clear();
         }
-        for client in &mut self.waiting {
-            let reach = view.reach(client.host);
-            if reach != client.reach {
-                (client.reach, client.since) = (reach, time);
+        for (host, known) in self.reaches.iter_mut() {
+            let reach = view.reach(*host);
+            if known.as_ref() != Some(&reach) {
+                for client in
+                    self.waiting.values_mut().filter(|client| client.host == *host && client.reach != reach)
+                {
+                    (client.reach, client.since) = (reach.clone(), time);
+                }
+                *known = Some(reach);
             }
         }
         self.look_before(time + SimDuration::from_nanos(1), view.seed());
@@ -146,7 +191,7 @@ impl Clients {
     /// The state of a command's client at its last poll.
     #[must_use]
     pub fn state(&self, command: CommandId) -> ClientState<'_> {
-        if self.waiting.iter().any(|client| client.command == command) {
+        if self.waiting.values().any(|client| client.command == command) {
             return ClientState::Waiting;
         }
         let ends = self.over.iter().filter(|one| one.command == command);
@@ -170,22 +215,20 @@ impl Clients {
     /// the client still waits.
     #[must_use]
     pub fn waits_of(&self, command: CommandId, now: SimTime, seed: u64) -> Vec<ServiceProgress> {
-        let mut only = Clients {
-            commands: BTreeMap::new(),
-            hosts: BTreeMap::new(),
-            call_limit: self.call_limit,
-            waiting: self.waiting.iter().filter(|client| client.command == command).cloned().collect(),
-            over: self.over.iter().filter(|one| one.command == command).cloned().collect(),
-        };
+        let over = self.over.iter().filter(|one| one.command == command).cloned().collect();
+        let mut only = Clients { over, ..Clients::empty(self.call_limit) };
+        for (number, client) in self.waiting.iter().filter(|(_, client)| client.command == command) {
+            only.add(*number, client.clone());
+        }
         only.look_before(now, seed);
-        let waiting = only.waiting.iter().map(|client| progress(command, &client.waits[0], None));
+        let waiting = only.waiting.values().map(|client| progress(command, &client.waits[0], None));
         only.over.iter().cloned().chain(waiting).collect()
     }
 
     /// Ends the run, after all facts up to and including `end`.
     pub(crate) fn finish(mut self, end: SimTime, seed: u64) -> Vec<ServiceProgress> {
         self.look_before(end + SimDuration::from_nanos(1), seed);
-        for client in &self.waiting {
+        for client in self.waiting.values() {
             self.over.push(progress(client.command, &client.waits[0], None));
         }
         self.over.sort_indirect_by_key(|progress| (progress.command, progress.began));
@@ -193,44 +236,55 @@ impl Clients {
     }
 
     /// After the API's answer, a client without `--detach` begins to wait for the services that it has changed.
-    fn begin(&mut self, command: CommandId, all_well: bool, stdout: &str, now: SimTime, view: View<'_>) {
+    fn begin(
+        &mut self,
+        command: CommandId,
+        all_well: bool,
+        stdout: &str,
+        answer: &FactRecord,
+        view: View<'_>,
+    ) {
         let (Some(typed), Some(host)) = (self.commands.get(&command), self.hosts.get(&command)) else {
             return;
         };
-        let Some(store) = view.store() else { return };
+        let (Some(store), now) = (view.store(), answer.time) else { return };
         let services = awaited(typed, all_well, stdout, store, view.seed());
         let waits: VecDeque<Wait> =
             services.into_iter().map(|awaited| Wait::begin(awaited, now, store, view.seed())).collect();
         if !waits.is_empty() {
-            let reach = view.reach(*host);
-            self.waiting.push(Client { command, host: *host, reach, since: now, waits });
+            let client = Client { command, host: *host, reach: view.reach(*host), since: now, waits };
+            self.add(answer.id.0, client);
         }
     }
 
     /// Runs all polls before a time. A client whose wait is over continues with its next service, or exits.
     fn look_before(&mut self, time: SimTime, seed: u64) {
-        let (over, limit) = (&mut self.over, self.call_limit);
-        self.waiting.retain_mut(|client| {
+        let mut due = Vec::new();
+        while self.polls.first().is_some_and(|(next, _)| *next < time) {
+            due.extend(self.polls.pop_first().map(|(_, number)| number));
+        }
+        for number in due {
+            // A client that was lost with its host has left its poll behind.
+            let Some(client) = self.waiting.get_mut(&number) else { continue };
             while let Some(wait) = client.waits.front_mut() {
-                let Some((at, end)) = wait.look_before(time, (&client.reach, client.since), limit, seed)
-                else {
-                    return true;
-                };
-                over.push(progress(client.command, wait, Some((at, wait.told(end)))));
+                let reach = (&client.reach, client.since);
+                let Some((at, end)) = wait.look_before(time, reach, self.call_limit, seed) else { break };
+                self.over.push(progress(client.command, wait, Some((at, wait.told(end)))));
                 client.waits.pop_front();
-                if let Some(next) = client.waits.front_mut() {
-                    next.begin_looking(at);
-                }
+                client.waits.front_mut().into_iter().for_each(|next| next.begin_looking(at));
             }
-            false
-        });
+            match client.waits.front() {
+                Some(wait) => _ = self.polls.insert((wait.next_look(), number)),
+                None => _ = self.waiting.remove(&number),
+            }
+        }
     }
 
     /// Ends the clients on hosts that lose power.
     fn apply_fault(&mut self, fault: &Fault, now: SimTime) {
         let (Fault::Crash { hosts } | Fault::LoseDisk { hosts }) = fault else { return };
         let over = &mut self.over;
-        self.waiting.retain(|client| {
+        self.waiting.retain(|_, client| {
             let lives = !hosts.contains(&client.host);
             if !lives {
                 over.push(progress(client.command, &client.waits[0], Some((now, ProgressEnd::Lost))));

@@ -6,6 +6,7 @@
 mod addresses;
 mod change;
 mod facts;
+mod jobs;
 mod known_hashes;
 mod ports;
 mod slots;
@@ -14,12 +15,14 @@ mod transaction;
 pub use addresses::AddressUse;
 pub use change::{Change, ChangeSet, Delta, ObjectChange};
 pub(crate) use facts::emit_facts;
+pub(crate) use jobs::Completed;
 pub(crate) use known_hashes::KnownHashes;
 pub(crate) use transaction::Ids;
 pub use transaction::{StoreError, Transaction};
 
 use std::sync::Arc;
 
+use self::jobs::JobIndex;
 use self::ports::PublishedPorts;
 use self::slots::SlotIndex;
 use crate::kernel::{Digest, SortedMap, StateDigest};
@@ -46,6 +49,7 @@ pub struct Store {
     networks: PagedMap<NetworkId, Arc<Network>>,
     files: PagedMap<FileId, Arc<File>>,
     tasks_of_service: SlotIndex,
+    jobs: JobIndex,
     /// The tasks of each node, in id order.
     tasks_of_node: PagedMap<NodeId, Vec<TaskId>>,
     /// Services by name in lower case, because names are unique regardless of case.
@@ -139,6 +143,17 @@ impl Store {
         self.tasks_of_service.of_service(service).map(|task| self.indexed(task))
     }
 
+    /// The tasks of a job that have not ended, or have failed and are still meant to complete. They are ordered by slot,
+    /// then by id.
+    pub(crate) fn open_tasks_of_job(&self, service: ServiceId) -> impl Iterator<Item = &Arc<Task>> {
+        self.jobs.open(service).map(|task| self.indexed(task))
+    }
+
+    /// The completed tasks of one iteration of a job, if it has any.
+    pub(crate) fn completed_tasks(&self, service: ServiceId, iteration: u64) -> Option<&Completed> {
+        self.jobs.completed(service, iteration)
+    }
+
     /// The tasks of one slot of a service, in id order.
     pub fn tasks_of_slot(&self, service: ServiceId, slot: Slot) -> impl Iterator<Item = &Arc<Task>> {
         self.tasks_of_service.of_slot(service, slot).map(|task| self.indexed(task))
@@ -228,7 +243,10 @@ impl Store {
     }
 
     fn put_task(&mut self, old: &Option<Arc<Task>>, new: &Option<Arc<Task>>) {
-        let id = old.as_ref().or(new.as_ref()).expect("a change has an object").id;
+        let Task { id, job_iteration, .. } = **old.as_ref().or(new.as_ref()).expect("a change has an object");
+        if job_iteration.is_some() {
+            self.jobs.replace(old.as_deref(), new.as_deref());
+        }
         if old.is_none() || new.is_none() {
             if let Some(old) = old {
                 self.tasks_of_service.remove(old);
@@ -318,6 +336,7 @@ impl StateDigest for Store {
             networks: _,
             files: _,
             tasks_of_service: _,
+            jobs: _,
             tasks_of_node: _,
             service_names: _,
             network_names: _,

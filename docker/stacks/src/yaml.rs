@@ -175,6 +175,11 @@ impl<'a> Resolver<'a> {
             return Ok(());
         }
         let mut merged = None;
+        let mut known: BTreeSet<String> = if is_inherited {
+            entries.iter().map(|(own, _)| own.text.clone()).collect()
+        } else {
+            BTreeSet::new()
+        };
         for (key, value) in written {
             if self.is_merge_key(*key) {
                 merged = Some(*value);
@@ -185,7 +190,7 @@ impl<'a> Resolver<'a> {
                 let help = "write `{{ ... }}` in quotes, or fill in the template first";
                 return Err(fault(at, &format!("invalid map key: {}", go_syntax(&node.value)), help));
             }
-            if !is_inherited || entries.iter().all(|(own, _)| own.text != text) {
+            if !is_inherited || known.insert(text.to_owned()) {
                 let is_text = is_inherited || node.text().is_some() && !self.has_tag(*key);
                 entries.push((Key { text: text.to_owned(), at, is_text }, self.read(*value)?));
             }

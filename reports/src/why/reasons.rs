@@ -364,11 +364,12 @@ fn end_of_predecessor<'a>(fact: &FactRecord, recording: &'a Recording) -> Option
     let is_end = |record: &&FactRecord| matches!(record.fact, Fact::TaskState { to, .. } if to.is_terminal());
     let named = recording.causes(fact.id).find(|cause| explains(&cause.fact)).filter(is_end)?;
     let (own, name) = (recording.census.task(task)?, recording.census.task_name(task));
-    let ends = recording.census.tasks().filter(|(other, entry)| {
-        let is_same = entry.service == own.service && entry.slot == own.slot;
-        *other < task && is_same && recording.census.task_name(*other) == name
-    });
-    let end = recording.fact(ends.last()?.1.ended?).filter(is_end)?;
+    let mut earlier =
+        (0..task.0).rev().map(TaskId).filter_map(|other| Some((other, recording.census.task(other)?)));
+    let (_, predecessor) = earlier.find(|(other, entry)| {
+        entry.service == own.service && entry.slot == own.slot && recording.census.task_name(*other) == name
+    })?;
+    let end = recording.fact(predecessor.ended?).filter(is_end)?;
     (named.id < end.id && end.id < fact.id).then_some(end)
 }
 

@@ -1,6 +1,8 @@
 //! The state of nodes, services and tasks.
-use sim_core::metrics::TaskEntry;
-use sim_core::model::{Availability, NodeRole, NodeState, TaskId, TaskState, UpdateState};
+use std::collections::BTreeMap;
+
+use sim_core::metrics::{ServiceEntry, TaskEntry};
+use sim_core::model::{Availability, NodeRole, NodeState, ServiceId, TaskId, TaskState, UpdateState};
 
 use super::{Cluster, QueryError};
 use crate::ManagerCondition;
@@ -97,28 +99,43 @@ impl Cluster {
     /// name is an error.
     #[must_use]
     pub fn service(&self, name: &str) -> ServiceStatus {
-        let (objects, view) = (self.objects(), self.simulation().view());
-        let mut services = objects.services();
-        let service = services.find(|(_, service)| !service.removed && service.name == name);
-        let runs = |id: TaskId, task: &TaskEntry| {
-            let host = task.node.and_then(|node| objects.node(node)).map(|node| node.host);
-            !task.removed
-                && task.state == TaskState::Running
-                && matches!(task.desired, TaskState::Running | TaskState::Complete)
-                && host.is_some_and(|host| view.runs_task(host, id))
-        };
-        let count = |service| {
-            let tasks = objects.tasks().filter(|(_, task)| task.service == Some(service));
-            tasks.filter(|(id, task)| runs(*id, task)).count() as u64
-        };
-        service.map_or_else(ServiceStatus::default, |(id, service)| ServiceStatus {
+        let objects = self.objects();
+        let service = objects.services().find(|(_, service)| !service.removed && service.name == name);
+        service.map_or_else(ServiceStatus::default, |(id, service)| {
+            let tasks = objects.tasks().filter(|(_, task)| task.service == Some(id));
+            self.status(id, service, tasks.filter(|(id, task)| self.runs(*id, task)).count() as u64)
+        })
+    }
+
+    /// The same for all services, by name. It takes as long as [`Cluster::service`] takes for one.
+    #[must_use]
+    pub fn service_statuses(&self) -> BTreeMap<&str, ServiceStatus> {
+        let (objects, mut running) = (self.objects(), BTreeMap::new());
+        for (_, task) in objects.tasks().filter(|(id, task)| self.runs(*id, task)) {
+            *running.entry(task.service).or_default() += 1;
+        }
+        let services = objects.services().filter(|(_, service)| !service.removed);
+        let count = |id| running.get(&Some(id)).copied().unwrap_or(0);
+        services.map(|(id, service)| (service.name.as_str(), self.status(id, service, count(id)))).collect()
+    }
+
+    fn runs(&self, id: TaskId, task: &TaskEntry) -> bool {
+        let host = || Some(self.objects().node(task.node?)?.host);
+        !task.removed
+            && task.state == TaskState::Running
+            && matches!(task.desired, TaskState::Running | TaskState::Complete)
+            && host().is_some_and(|host| self.simulation().view().runs_task(host, id))
+    }
+
+    fn status(&self, id: ServiceId, service: &ServiceEntry, running: u64) -> ServiceStatus {
+        ServiceStatus {
             exists: true,
-            running: count(id),
-            alive: objects.alive_of_service(id),
+            running,
+            alive: self.objects().alive_of_service(id),
             reported: service.counts.running,
             wanted: service.desired(),
             update: service.update,
-        })
+        }
     }
 
     /// The names of all services, in the order of their creation.

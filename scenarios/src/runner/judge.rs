@@ -1,5 +1,6 @@
 //! Keeps all expectations of a run, and updates each when something that it concerns changes.
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use reports::locale::Locale;
 use sim_core::View;
@@ -63,6 +64,10 @@ pub(super) struct Judge<'a> {
     /// The open trackers that depend on when something changed. All others look once, at the end: if every answer
     /// concerned each expectation about a command, the time would grow with the square of their number.
     watching: Vec<usize>,
+    /// The trackers that name each time.
+    by_time: Arc<BTreeMap<SimTime, Vec<usize>>>,
+    /// The trackers that have to see instants without facts too, and some that no longer do.
+    restless: Vec<usize>,
     answers: BTreeMap<CommandId, Answered>,
     begun: BTreeSet<CommandId>,
     changes: Changes,
@@ -77,7 +82,14 @@ impl<'a> Judge<'a> {
         let watching =
             all.filter(|(_, expectation)| is_watching(expectation)).map(|(index, _)| index).collect();
         let (answers, begun) = (BTreeMap::new(), BTreeSet::new());
-        Judge { trackers, watching, answers, begun, changes: Changes::default() }
+        let mut by_time: BTreeMap<SimTime, Vec<usize>> = BTreeMap::new();
+        for (index, expectation) in scenario.expectations.iter().enumerate() {
+            let mut times = super::named_times(expectation.when);
+            times.dedup();
+            times.into_iter().for_each(|time| by_time.entry(time).or_default().push(index));
+        }
+        let (by_time, restless) = (Arc::new(by_time), Vec::new());
+        Judge { trackers, watching, by_time, restless, answers, begun, changes: Changes::default() }
     }
 
     /// A fact was recorded.
@@ -124,16 +136,21 @@ impl<'a> Judge<'a> {
 
     /// True while an expectation has to see instants without facts too.
     pub(super) fn needs_every_instant(&self) -> bool {
-        self.watching.iter().any(|index| self.trackers[*index].needs_every_instant())
+        self.restless.iter().any(|index| self.trackers[*index].needs_every_instant())
     }
 
     /// The run pauses at a time that expectations can name: checks all of them.
     pub(super) fn pause(&mut self, time: SimTime, recorder: &Recorder, view: View<'_>) {
         let scene = context(&self.answers, &self.begun, recorder, view);
-        for tracker in self.trackers.iter_mut().filter(|tracker| tracker.is_open() && tracker.names(time)) {
-            tracker.look(time, &scene);
-            tracker.decide(time);
+        for index in self.by_time.get(&time).into_iter().flatten() {
+            let tracker = &mut self.trackers[*index];
+            if tracker.is_open() {
+                tracker.look(time, &scene);
+                tracker.decide(time);
+                self.restless.push(*index);
+            }
         }
+        self.restless.retain(|index| self.trackers[*index].needs_every_instant());
     }
 
     /// The errors of each command that failed because an object does not exist, if it has no `id` in the scenario.

@@ -54,11 +54,6 @@ impl<'a> Tracker<'a> {
         self.has_begun && self.is_open() && changes_silently(self.subject())
     }
 
-    /// True if the expectation itself names this time.
-    pub(super) fn names(&self, time: SimTime) -> bool {
-        super::named_times(self.expectation.when).contains(&time)
-    }
-
     /// Checks the cluster after all events of this instant.
     pub(super) fn look(&mut self, time: SimTime, scene: &ConditionContext<'_>) {
         let observation = observe(self.expectation, scene);

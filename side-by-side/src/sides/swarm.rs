@@ -166,7 +166,9 @@ impl<'a> Reader<'a> {
                     (NodeState::Down, NodeState::Ready) => " Ready",
                     _ => return None,
                 };
-                let is_left = matches!(self.recording.causes(record.id).last()?.fact, Fact::Command { .. });
+                let origin =
+                    self.recording.origins.nearest(record.id).and_then(|origin| self.recording.fact(origin));
+                let is_left = origin.is_some_and(|origin| matches!(origin.fact, Fact::Command { .. }));
                 Some(Sentence::new(
                     census.node_name(*node),
                     IS,

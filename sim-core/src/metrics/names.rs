@@ -281,8 +281,7 @@ impl ObjectIndex {
     #[must_use]
     pub fn unique_service_name(&self, service: ServiceId) -> String {
         let name = self.service_name(service);
-        let namesakes = self.services().filter(|(_, other)| other.name == name);
-        let namesakes: Vec<ServiceId> = namesakes.map(|(id, _)| id).collect();
+        let namesakes: Vec<ServiceId> = self.namesakes(&name).collect();
         match namesakes.iter().position(|id| *id == service) {
             Some(index) if index + 1 < namesakes.len() => format!("{name}#{}", index + 1),
             Some(_) | None => name,

@@ -17,12 +17,12 @@ pub use self::entries::{NodeEntry, ServiceEntry, TaskCounts, TaskEntry};
 pub use self::infrastructure::AllocatedNetwork;
 use super::ReachabilityChange;
 use super::names::Names;
-use crate::kernel::{BitSet, Shared, SimTime, SortedSet};
+use crate::kernel::{BitSet, Shared, SimTime, SortedMap, SortedSet};
 use crate::model::details::DetailsByCommand;
 use crate::model::setup::{Extensions, Images, Setup};
 use crate::model::{
     ContainerEvent, ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, HostId, IdMap, NetworkId, NodeId,
-    ProxyFact, ProxyFailure, ServiceId, ServiceMode, Subject, TaskId, TaskState,
+    ProxyFact, ProxyFailure, Service, ServiceId, ServiceMode, Subject, TaskId, TaskState,
 };
 use crate::store::Store;
 use crate::volumes::Volumes;
@@ -38,6 +38,8 @@ pub struct ObjectIndex {
     nodes_of_host: IdMap<HostId, u32>,
     latest_node: IdMap<HostId, NodeId>,
     services: IdMap<ServiceId, ServiceEntry>,
+    /// The services that have had each name.
+    namesakes: SortedMap<String, SortedSet<ServiceId>>,
     tasks: IdMap<TaskId, TaskEntry>,
     networks: IdMap<NetworkId, String>,
     containers: LiveContainers,
@@ -57,7 +59,7 @@ pub struct ObjectIndex {
     /// The networks with their subnets, likewise.
     pub(crate) allocated_networks: Vec<AllocatedNetwork>,
     /// The extended faults so far, by the note that stands for each.
-    extended_faults: crate::kernel::SortedMap<FactId, (SimTime, Arc<crate::model::ExtendedFault>)>,
+    extended_faults: SortedMap<FactId, (SimTime, Arc<crate::model::ExtendedFault>)>,
     /// The extended facts, likewise.
     pub(crate) extended_facts: Vec<ExtendedRecord>,
     /// The ledger of volumes, likewise.
@@ -76,6 +78,7 @@ impl ObjectIndex {
             nodes_of_host: IdMap::new(),
             latest_node: IdMap::new(),
             services: IdMap::new(),
+            namesakes: SortedMap::new(),
             tasks: IdMap::new(),
             networks: IdMap::new(),
             containers: LiveContainers::default(),
@@ -87,7 +90,7 @@ impl ObjectIndex {
             command_details: DetailsByCommand::default(),
             reachability: Vec::new(),
             allocated_networks: Vec::new(),
-            extended_faults: crate::kernel::SortedMap::new(),
+            extended_faults: SortedMap::new(),
             extended_facts: Vec::new(),
             volumes: Shared::default(),
             horizon: None,
@@ -104,6 +107,10 @@ impl ObjectIndex {
         self.horizon = self.horizon.max(Some(horizon));
         self.tasks.retain_among(tasks);
         self.services.retain_among(services);
+        self.namesakes.retain(|_, ids| {
+            ids.retain(|id| self.services.contains(*id));
+            !ids.is_empty()
+        });
     }
 
     /// The names of hosts, zones and traffic sources.
@@ -349,7 +356,7 @@ impl ObjectIndex {
             }
         }
         for service in store.services() {
-            self.services.get_or_insert_with(service.id, || ServiceEntry::of(service));
+            self.insert_service(service, false);
         }
         for network in store.networks() {
             self.network_created(network.id, Some(store));
@@ -406,9 +413,21 @@ impl ObjectIndex {
             .insert(id, stored.map_or_else(String::new, |network| network.spec.annotations.name.clone()));
     }
 
+    fn insert_service(&mut self, service: &Arc<Service>, removed: bool) {
+        self.services.get_or_insert_with(service.id, || {
+            self.namesakes.entry(service.name().to_owned()).or_default().insert(service.id);
+            ServiceEntry { removed, ..ServiceEntry::of(service) }
+        });
+    }
+
+    /// The services that have had a name, in id order.
+    pub(super) fn namesakes(&self, name: &str) -> impl Iterator<Item = ServiceId> {
+        self.namesakes.get(name).into_iter().flat_map(|ids| ids.iter().copied())
+    }
+
     fn service_created(&mut self, id: ServiceId, removed: bool, store: Option<&Store>) {
         if let Some(stored) = store.and_then(|store| store.service(id)) {
-            self.services.get_or_insert_with(id, || ServiceEntry { removed, ..ServiceEntry::of(stored) });
+            self.insert_service(stored, removed);
         }
         self.touched.insert(id);
     }

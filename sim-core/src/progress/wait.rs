@@ -24,6 +24,14 @@ pub(super) fn may_concern(fact: &Fact) -> bool {
     !is_elsewhere && matches!(fact.subject(), Subject::Service(_) | Subject::Task(_) | Subject::Node(_))
 }
 
+/// The only service whose wait a fact can concern, if that is known.
+pub(super) fn only_service(fact: &Fact, store: &Store) -> Option<ServiceId> {
+    if let Subject::Task(task) = fact.subject() {
+        return store.task(task)?.service;
+    }
+    if let Subject::Service(service) = fact.subject() { Some(service) } else { None }
+}
+
 /// A service that a client waits for.
 #[derive(Clone, Debug)]
 pub(super) struct Awaited {
@@ -85,6 +93,10 @@ impl Wait {
 
     pub(super) fn id(&self) -> ServiceId {
         self.awaited.id
+    }
+
+    pub(super) fn next_look(&self) -> SimTime {
+        self.next_look
     }
 
     pub(super) fn began(&self) -> SimTime {

@@ -10,7 +10,11 @@ use crate::store::Store;
 
 /// All specs that services have had.
 #[derive(Clone, Debug, Default)]
-pub struct SpecHistory(SortedMap<ServiceId, Vec<Version>>);
+pub struct SpecHistory {
+    versions: SortedMap<ServiceId, Vec<Version>>,
+    /// The services that have had each name.
+    by_name: SortedMap<String, SortedSet<ServiceId>>,
+}
 
 /// The spec of a service from some time on.
 #[derive(Clone, Debug)]
@@ -48,7 +52,7 @@ impl SpecHistory {
 
     /// Replaces all specs with those of another swarm.
     pub(super) fn follow(&mut self, since: SimTime, store: &Store) {
-        let known = self.0.keys().copied();
+        let known = self.versions.keys().copied();
         let all: SortedSet<ServiceId> = known.chain(store.services().map(|service| service.id)).collect();
         for id in all {
             self.change(id, since, store.service(id).map(|service| Arc::clone(&service.spec)));
@@ -56,11 +60,19 @@ impl SpecHistory {
     }
 
     pub(super) fn retain(&mut self, keeps: impl Fn(ServiceId) -> bool) {
-        self.0.retain(|service, _| keeps(*service));
+        self.versions.retain(|service, _| keeps(*service));
+        self.by_name.retain(|_, services| {
+            services.retain(|service| keeps(*service));
+            !services.is_empty()
+        });
     }
 
     fn change(&mut self, service: ServiceId, since: SimTime, spec: Option<Arc<ServiceSpec>>) {
-        self.0.entry(service).or_default().push(Version { since, spec });
+        let versions = self.versions.entry(service).or_default();
+        if let (true, Some(spec)) = (versions.is_empty(), &spec) {
+            self.by_name.entry(spec.annotations.name.clone()).or_default().insert(service);
+        }
+        versions.push(Version { since, spec });
     }
 
     /// The state at a time of the latest service with this name.
@@ -73,17 +85,15 @@ impl SpecHistory {
     }
 
     /// All specs up to a time of the latest service with this name, in order.
-    pub fn until(&self, name: &str, time: SimTime) -> impl Iterator<Item = &ServiceSpec> {
-        self.versions(name, time).filter_map(|version| version.spec.as_deref())
+    pub fn until(&self, name: &str, time: SimTime) -> impl DoubleEndedIterator<Item = &ServiceSpec> {
+        self.versions(name, time).iter().filter_map(|version| version.spec.as_deref())
     }
 
-    fn versions(&self, name: &str, time: SimTime) -> impl Iterator<Item = &Version> {
-        let bears = |versions: &&Vec<Version>| {
-            let first = versions.first().filter(|version| version.since <= time);
-            first.and_then(|version| version.spec.as_ref()).is_some_and(|spec| spec.annotations.name == name)
-        };
-        let versions = self.0.values().rfind(bears).into_iter().flatten();
-        versions.take_while(move |version| version.since <= time)
+    fn versions(&self, name: &str, time: SimTime) -> &[Version] {
+        let services = self.by_name.get(name).into_iter().flat_map(|services| services.iter().rev());
+        let mut all = services.filter_map(|service| self.versions.get(service));
+        let versions = all.find(|versions| versions[0].since <= time).map_or(&[][..], Vec::as_slice);
+        &versions[..versions.partition_point(|version| version.since <= time)]
     }
 
     /// The specs of all services that existed at a time.
@@ -93,7 +103,7 @@ impl SpecHistory {
 
     /// The same, each with the id of its service.
     pub fn present_with_ids(&self, time: SimTime) -> impl Iterator<Item = (ServiceId, &ServiceSpec)> {
-        self.0.iter().filter_map(move |(service, versions)| {
+        self.versions.iter().filter_map(move |(service, versions)| {
             let latest = versions.iter().rfind(|version| version.since <= time)?;
             Some((*service, latest.spec.as_deref()?))
         })

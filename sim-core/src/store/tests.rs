@@ -143,3 +143,38 @@ fn missing_and_duplicate_objects_have_their_own_errors() {
     let missing = fixture.commit(|transaction| transaction.delete_task(TaskId(77)));
     assert_eq!(missing.unwrap_err().to_string(), "object does not exist");
 }
+
+proptest::proptest! {
+    #[test]
+    fn the_index_of_jobs_agrees_with_a_look_at_all_tasks(
+        steps in proptest::collection::vec((0..12_usize, 0..6_u32, 0..2_u64, 0..5_usize), 0..60),
+    ) {
+        const STATES: [TaskState; 3] = [TaskState::Running, TaskState::Complete, TaskState::Failed];
+        let (mut store, job) = (Store::default(), ServiceId(0));
+        for (number, slot, iteration, change) in steps {
+            let old = store.task(TaskId(number as u32)).cloned();
+            let mut task = old.as_deref().cloned().unwrap_or_else(|| Task {
+                service: Some(job),
+                slot: Slot(slot),
+                job_iteration: Some(iteration),
+                desired_state: TaskState::Complete,
+                ..Task::new(TaskId(number as u32), Arc::new(TaskSpec::default()), SimTime::ZERO)
+            });
+            match STATES.get(change) {
+                Some(state) => task.status.state = *state,
+                None => task.desired_state = TaskState::Shutdown,
+            }
+            let new = (change < 4 || old.is_none()).then(|| Arc::new(task));
+            store.put_task(&old, &new);
+            let is_complete = |task: &&Arc<Task>| task.status.state == TaskState::Complete;
+            let is_open = |task: &&Arc<Task>| {
+                !is_complete(task) && (task.status.state <= TaskState::Running || task.desired_state == TaskState::Complete)
+            };
+            assert!(store.open_tasks_of_job(job).eq(store.tasks_of_service(job).filter(is_open)));
+            let completed = || store.tasks_of_service(job).filter(is_complete).filter(|task| task.job_iteration == Some(0));
+            let indexed = store.completed_tasks(job, 0).cloned().unwrap_or_default();
+            assert_eq!(indexed.count(), completed().count() as u64);
+            assert!(indexed.gaps(8).eq((0..8).map(Slot).filter(|slot| completed().all(|task| task.slot != *slot))));
+        }
+    }
+}

@@ -41,15 +41,17 @@ impl fmt::Display for Effect {
 
 /// What the simultaneous crash of hosts does to each service that serves.
 pub(crate) fn effects(cluster: &Cluster, serving: &Serving, hosts: &[&String]) -> BTreeMap<String, Effect> {
-    let services = cluster.services().filter(|service| serving.harm(cluster, service).is_none());
+    let before = serving.look(cluster);
+    let services = cluster.services().filter(|service| before(service).is_ok());
     let mut effects: BTreeMap<String, Effect> =
         services.map(|name| (name.to_owned(), Effect::Unharmed)).collect();
     let mut cluster = cluster.fork();
     hosts.iter().for_each(|host| cluster.crash(host));
     for second in 1..=RECOVERY_TIME.as_secs() {
         cluster.run_for(SimDuration::from_secs(1));
+        let look = serving.look(&cluster);
         for (service, effect) in &mut effects {
-            match (serving.harm(&cluster, service), *effect) {
+            match (look(service).err(), *effect) {
                 (Some(harm), _) => *effect = Effect::Lasting(harm),
                 (None, Effect::Lasting(_)) => *effect = Effect::Pause(second),
                 (None, Effect::Unharmed | Effect::Pause(_)) => {}

@@ -48,8 +48,9 @@ impl Serving {
         let is_published =
             |spec: &ServiceSpec| spec.endpoint.iter().any(|endpoint| !endpoint.ports.is_empty());
         let mut proxies: BTreeMap<String, Vec<String>> = BTreeMap::new();
-        for proxy in specs.iter().filter(|spec| cluster.service(&spec.annotations.name).running() > 0) {
-            let Some(setup) = view.setup().extensions().proxy_of(&proxy.task.container.image) else {
+        for proxy in &specs {
+            let setup = view.setup().extensions().proxy_of(&proxy.task.container.image);
+            let Some(setup) = setup.filter(|_| cluster.service(&proxy.annotations.name).running() > 0) else {
                 continue;
             };
             let others = specs.iter().filter(|spec| spec.annotations.name != proxy.annotations.name);
@@ -73,9 +74,16 @@ impl Serving {
         self.proxies.get(service).map_or(&[], Vec::as_slice)
     }
 
-    /// Why a service does not serve in a later state of the cluster. None if it does.
-    pub(crate) fn harm(&self, cluster: &Cluster, service: &str) -> Option<Harm> {
-        let runs = |service: &str| cluster.service(service).running() > 0;
+    /// For a later state of the cluster: why each service does not serve, or else how many of its tasks run.
+    pub(crate) fn look<'a>(&'a self, cluster: &'a Cluster) -> impl Fn(&str) -> Result<u64, Harm> {
+        let statuses = cluster.service_statuses();
+        move |service| {
+            let running = |service: &str| statuses.get(service).map_or(0, |status| status.running());
+            self.harm(cluster, service, |service| running(service) > 0).map_or(Ok(running(service)), Err)
+        }
+    }
+
+    fn harm(&self, cluster: &Cluster, service: &str, runs: impl Fn(&str) -> bool) -> Option<Harm> {
         let proxies = self.proxies_of(service);
         if !runs(service) {
             return Some(Harm::TasksDown);

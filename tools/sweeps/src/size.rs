@@ -55,14 +55,15 @@ pub fn availability(scenario: &Scenario, days: f64) -> Option<Availability> {
 pub fn sizing(scenario: &Scenario, days: f64) -> Option<Sizing> {
     let cluster = run_to_end(scenario, scenario.seed);
     let services: Vec<String> = cluster.services().map(str::to_owned).collect();
-    if !services.iter().all(|name| cluster.service(name).is_complete()) {
+    let statuses = cluster.service_statuses();
+    if !statuses.values().all(|status| status.is_complete()) {
         return None;
     }
-    let desired: Vec<u64> = services.iter().map(|name| cluster.service(name).wanted()).collect();
+    let desired: Vec<u64> = services.iter().map(|name| statuses[name.as_str()].wanted()).collect();
     let hosts = scenario.setup.hosts.values();
     let copies: Vec<(String, Cluster)> = hosts.map(|host| (host.name.clone(), cluster.fork())).collect();
     let by_host: Vec<Vec<Cost>> =
-        copies.into_par_iter().map(|(host, cluster)| costs(cluster, &host, &services)).collect();
+        copies.into_par_iter().map(|(host, cluster)| costs(cluster, &host, &services, &desired)).collect();
     // Summed in the order of the hosts, so that rounding is the same everywhere.
     let lost: Vec<f64> = (0..services.len())
         .map(|index| by_host.iter().map(|costs| costs[index].replica_seconds).sum())
@@ -90,34 +91,35 @@ pub fn sizing(scenario: &Scenario, days: f64) -> Option<Sizing> {
 
 /// The replica seconds that each service loses while a host is down. A task is missing as soon as
 /// its container is gone, long before the managers notice; without a quorum, nothing replaces it.
-fn costs(mut cluster: Cluster, host: &str, services: &[String]) -> Vec<Cost> {
+fn costs(mut cluster: Cluster, host: &str, services: &[String], desired: &[u64]) -> Vec<Cost> {
     let serving = Serving::of(&cluster);
     let mut harms = vec![BTreeSet::new(); services.len()];
     let (second, minute) = (SimDuration::from_secs(1), SimDuration::from_secs(60));
     let mut running: Vec<(SimDuration, Vec<u64>)> = Vec::new();
-    let on_host = |name: &String| (cluster.service(name).wanted(), running_on(&cluster, name).contains(host));
-    let before: Vec<(u64, bool)> = services.iter().map(on_host).collect();
-    let crashed = cluster.now();
+    // A global service needs no task on the lost host, even if no manager is left to say so.
+    let global = cluster.objects().services().filter(|(_, service)| service.mode == ServiceMode::Global);
+    let names = global.map(|(_, service)| &service.name);
+    let is_spared: BTreeSet<String> =
+        names.filter(|name| running_on(&cluster, name).contains(host)).cloned().collect();
+    let (crashed, mut seen) = (cluster.now(), None);
     cluster.crash(host);
     while cluster.now().since(crashed) < REPAIR_TIME {
         let step = if cluster.now().since(crashed) < minute.times(3) { second } else { minute };
-        let serve = |(name, harms): (&String, &mut BTreeSet<Harm>)| {
-            let harm = serving.harm(&cluster, name);
-            harms.extend(harm);
-            if harm.is_some() { 0 } else { cluster.service(name).running() }
-        };
-        running.push((step, services.iter().zip(&mut harms).map(serve).collect()));
+        let changes = Some(cluster.simulation().change_count());
+        if let Some((span, _)) = running.last_mut().filter(|_| seen == changes) {
+            *span = *span + step;
+        } else {
+            let look = serving.look(&cluster);
+            let serve = |(name, harms): (&String, &mut BTreeSet<Harm>)| {
+                look(name).inspect_err(|harm| _ = harms.insert(*harm)).unwrap_or(0)
+            };
+            running.push((step, services.iter().zip(&mut harms).map(serve).collect()));
+        }
+        seen = changes;
         cluster.run_for(step);
     }
-    // A global service needs no task on the lost host, even if no manager is left to say so.
-    let is_global = |name: &str| {
-        let mut services = cluster.objects().services();
-        services.any(|(_, service)| service.name == name && service.mode == ServiceMode::Global)
-    };
-    let wanted = services
-        .iter()
-        .zip(&before)
-        .map(|(name, (wanted, is_there))| wanted - u64::from(*is_there && is_global(name)));
+    let wanted =
+        services.iter().zip(desired).map(|(name, wanted)| wanted - u64::from(is_spared.contains(name)));
     let lost = |(index, wanted): (usize, u64)| {
         let missing = running.iter().map(|(step, running)| {
             #[expect(clippy::cast_precision_loss, reason = "an hour has few seconds")]

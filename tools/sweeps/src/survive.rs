@@ -391,12 +391,13 @@ impl Experiment {
             self.domains[&domain].iter().for_each(|host| cluster.crash(host));
             lost.push(domain);
             cluster.run_for(RECOVERY_TIME);
+            let look = self.serving.look(&cluster);
             for service in &services {
                 if gone.contains_key(*service) {
                     continue;
                 }
                 let loss = |harm| FatalLoss { domains: lost.clone(), seed: self.seed, harm };
-                let harm = self.serving.harm(&cluster, service);
+                let harm = look(service).err();
                 gone.extend(harm.map(|harm| ((*service).to_owned(), loss(harm))));
                 if harm != Some(Harm::TasksDown) && self.serving.has_left_any_data(&cluster, service) {
                     without_data.entry((*service).to_owned()).or_insert_with(|| loss(Harm::DataLeft));

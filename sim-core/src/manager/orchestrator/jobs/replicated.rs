@@ -6,12 +6,11 @@ use std::sync::Arc;
 use super::super::step::OrchestratorStep;
 use super::super::task::NewTask;
 use crate::model::{Service, Slot, Task, TaskState};
-use crate::store::Store;
+use crate::store::{Completed, Store};
 
-/// Counts the tasks of the current iteration, and collects the steps for other tasks.
+/// Counts the open tasks of the current iteration, and collects the steps for other tasks.
 #[derive(Default)]
 struct SlotCounts {
-    completed: u64,
     running: u64,
     taken: SortedSet<Slot>,
     ended: Vec<OrchestratorStep>,
@@ -30,23 +29,24 @@ pub(super) fn reconcile(
 ) -> Vec<OrchestratorStep> {
     let iteration = service.job_status.map_or(0, |status| status.iteration);
     let mut objects = SlotCounts::default();
-    for task in store.tasks_of_service(service.id) {
+    for task in store.open_tasks_of_job(service.id) {
         objects.count(task, iteration);
     }
-    let SlotCounts { completed, running, mut taken, ended, outdated } = objects;
+    let SlotCounts { running, taken, ended, outdated } = objects;
+    let none = Completed::default();
+    let completed = store.completed_tasks(service.id, iteration).unwrap_or(&none);
     // SwarmKit uses unsigned numbers, which wrap around below zero.
     let room = max_concurrent.wrapping_sub(running);
-    let missing = total_completions.wrapping_sub(completed).wrapping_sub(running);
+    let missing = total_completions.wrapping_sub(completed.count()).wrapping_sub(running);
     let count = room.min(missing);
     if count > total_completions {
         return Vec::new();
     }
     let mut steps = Vec::new();
-    let mut free = free_slots(total_completions);
+    let mut free = completed.gaps(u32::try_from(total_completions).unwrap_or(u32::MAX));
     for _ in 0..count {
         // Slot 0 if none is free, as in the real system.
         let slot = free.find(|slot| !taken.contains(slot)).unwrap_or(Slot(0));
-        taken.insert(slot);
         let (service, iteration) = (Arc::clone(service), Some(iteration));
         steps.push(OrchestratorStep::Create(NewTask { service, slot, node: None, iteration }));
     }
@@ -64,9 +64,6 @@ impl SlotCounts {
             if observed <= TaskState::Running && task.desired_state != TaskState::Remove {
                 self.outdated.push(OrchestratorStep::Remove(task.id));
             }
-        } else if observed == TaskState::Complete {
-            self.completed += 1;
-            self.taken.insert(task.slot);
         } else if task.desired_state <= TaskState::Complete {
             self.running += 1;
             self.taken.insert(task.slot);
@@ -75,8 +72,4 @@ impl SlotCounts {
             }
         }
     }
-}
-
-fn free_slots(total_completions: u64) -> impl Iterator<Item = Slot> {
-    (0..u32::try_from(total_completions).unwrap_or(u32::MAX)).map(Slot)
 }
