@@ -375,3 +375,15 @@ fn the_kubelet_of_a_deleted_node_stops_its_containers() {
     };
     assert_eq!(counts.iter().sum::<u64>(), 3);
 }
+
+#[test]
+fn a_line_about_several_services_says_when_it_held_for_the_last_one() {
+    let create = |name| format!("at: 0s, docker: service create -d --name {name} {name}");
+    let timeline = ["a", "b", "c", "slow"].map(create);
+    let keys = format!("{THREE}\nimages: {{ slow: {{ start: 9s }} }}");
+    let json = compare(&keys, &timeline.each_ref().map(String::as_str)).json();
+    let mut story = json["story"].as_array().expect("a list").iter();
+    let line = story.rfind(|line| line["system"] == "kubernetes").expect("it has a story");
+    expect!["a, b, c and slow have all replicas serving (the last at 9 s)"]
+        .assert_eq(line["text"].as_str().expect("text"));
+}

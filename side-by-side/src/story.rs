@@ -87,6 +87,6 @@ fn join(group: &[&(SimTime, Sentence)]) -> String {
     } else if group.len() > subjects.len() {
         format!("{text} ({} times until {})", group.len(), time(rounded(*last)))
     } else {
-        format!("{text} (until {})", time(rounded(*last)))
+        format!("{text} (the last at {})", time(rounded(*last)))
     }
 }
