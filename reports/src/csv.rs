@@ -3,24 +3,36 @@
 //! A sampled metric has a line for every change, any other metric one line at the end of the run. Each label has its
 //! own column, empty if a metric does not have it, so that a spreadsheet can filter by it. A fault has two columns, as
 //! in JSON: its description, and the id of its fact, which distinguishes equal faults.
+use std::io::{self, Write};
+
 use sim_core::Recording;
 use sim_core::metrics::{Label, Measurement};
+
+use crate::text::written;
 
 /// The table with a header line.
 #[must_use]
 pub fn metrics_csv(recording: &Recording) -> String {
-    let mut csv = String::from("metric,service,node,host,fault,fact,traffic,cause,time_ns,value\n");
+    written(|out| write_metrics_csv(recording, out))
+}
+
+/// Writes the same piece by piece, which saves memory after a long run.
+///
+/// # Errors
+/// Those of `out`.
+pub fn write_metrics_csv(recording: &Recording, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "metric,service,node,host,fault,fact,traffic,cause,time_ns,value")?;
     for measurement in &recording.measurements {
         let prefix = prefix(measurement, recording);
         for (time, value) in &measurement.history {
-            csv.push_str(&format!("{prefix},{},{value}\n", time.as_nanos()));
+            writeln!(out, "{prefix},{},{value}", time.as_nanos())?;
         }
         if measurement.history.is_empty() {
             let value = measurement.value.map_or_else(String::new, |value| value.to_string());
-            csv.push_str(&format!("{prefix},{},{value}\n", recording.ended.as_nanos()));
+            writeln!(out, "{prefix},{},{value}", recording.ended.as_nanos())?;
         }
     }
-    csv
+    Ok(())
 }
 
 fn prefix(measurement: &Measurement, recording: &Recording) -> String {

@@ -71,25 +71,6 @@ pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
     object
 }
 
-/// Only the metrics, with the history of the sampled ones.
-#[must_use]
-pub fn metrics_json(run: &Run<'_>) -> String {
-    let histories = run.recording.measurements.iter().map(|measurement| {
-        let steps: Vec<Value> =
-            measurement.history.iter().map(|(time, value)| json!([time.as_nanos(), value])).collect();
-        let mut object = metric(measurement, run.recording);
-        object["history"] = steps.into();
-        object
-    });
-    pretty(&json!({
-        "schema": "swarm-sim/metrics/1",
-        "scenario": run.scenario.name,
-        "seed": run.scenario.seed,
-        "ended_ns": run.recording.ended.as_nanos(),
-        "metrics": histories.collect::<Vec<_>>(),
-    }))
-}
-
 /// A hash in the format that all outputs use.
 pub(crate) fn hash(hash: u64) -> String {
     format!("{hash:016x}")
@@ -264,7 +245,7 @@ fn metrics(recording: &Recording) -> Vec<Value> {
     recording.measurements.iter().map(|measurement| metric(measurement, recording)).collect()
 }
 
-fn metric(measurement: &Measurement, recording: &Recording) -> Value {
+pub(crate) fn metric(measurement: &Measurement, recording: &Recording) -> Value {
     let mut labels = Map::new();
     for label in &measurement.labels {
         let (key, value) = match label {

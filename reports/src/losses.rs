@@ -256,7 +256,9 @@ impl<'a> Losses<'a> {
             {
                 key.reason = Reason::Need(origin, service);
             }
-            by_key.entry(key).or_insert_with(|| LostRequests::new(record, failed)).add(record, failed);
+            let lost = by_key.entry(key).or_insert_with(|| LostRequests::new(record, failed));
+            lost.add(record, failed);
+            lost.tasks.extend(run.recording.repetitions().merged_into(record.id).into_iter().flatten());
         }
         let mut by_key: Vec<(Key, LostRequests)> = by_key.into_iter().collect();
         by_key.sort_by_key(|(key, loss)| (loss.first_sent, *key));

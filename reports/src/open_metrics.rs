@@ -1,16 +1,25 @@
 //! All metrics in the text format of OpenMetrics, with virtual times: Prometheus can import them.
 //!
 //! Durations are in seconds, as is usual there. A sampled metric has a sample for every change.
-use std::fmt::Write;
+use std::io::{self, Write};
 
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{Label, METRICS, Measurement};
 
+use crate::text::written;
+
 /// The whole text. Times count from the beginning of the run.
 #[must_use]
 pub fn open_metrics(recording: &Recording) -> String {
-    let mut text = String::new();
+    written(|out| write_open_metrics(recording, out))
+}
+
+/// Writes the same piece by piece, which saves memory after a long run.
+///
+/// # Errors
+/// Those of `out`.
+pub fn write_open_metrics(recording: &Recording, out: &mut dyn Write) -> io::Result<()> {
     for (index, kind) in METRICS.iter().enumerate() {
         let own = recording.measurements.iter().filter(|measurement| measurement.metric == index);
         let own: Vec<&Measurement> = own.collect();
@@ -24,25 +33,24 @@ pub fn open_metrics(recording: &Recording) -> String {
             (None, None) => format!("swarm_sim_{}", kind.name),
         };
         let (kind_name, suffix) = if counts.is_some() { ("counter", "_total") } else { ("gauge", "") };
-        let _ = writeln!(text, "# TYPE {family} {kind_name}");
+        writeln!(out, "# TYPE {family} {kind_name}")?;
         if kind.is_time() {
-            let _ = writeln!(text, "# UNIT {family} seconds");
+            writeln!(out, "# UNIT {family} seconds")?;
         }
-        let _ = writeln!(text, "# HELP {family} {}", kind.meaning);
+        writeln!(out, "# HELP {family} {}", kind.meaning)?;
         for measurement in own {
             let labels = labels(measurement, recording);
             let mut sample = |time: SimTime, value: u64| {
                 let value = if kind.is_time() { seconds(value) } else { value.to_string() };
-                let _ = writeln!(text, "{family}{suffix}{labels} {value} {}", seconds(time.as_nanos()));
+                writeln!(out, "{family}{suffix}{labels} {value} {}", seconds(time.as_nanos()))
             };
-            measurement.history.iter().for_each(|(time, value)| sample(*time, *value));
+            measurement.history.iter().try_for_each(|(time, value)| sample(*time, *value))?;
             if let Some(value) = measurement.value.filter(|_| measurement.history.is_empty()) {
-                sample(recording.ended, value);
+                sample(recording.ended, value)?;
             }
         }
     }
-    text.push_str("# EOF\n");
-    text
+    writeln!(out, "# EOF")
 }
 
 /// Nanoseconds as seconds, without needless zeros.

@@ -26,6 +26,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 use sim_core::kernel::SimTime;
+use sim_core::metrics::TaskEntry;
 use sim_core::model::{BackendEvent, Fact, FailureCause, Fault, ObjectId, ServiceId, TaskId};
 
 use self::facts::FactTable;
@@ -115,10 +116,16 @@ impl Indices {
     fn of(run: &Run<'_>) -> Self {
         let objects = &run.recording.census;
         Indices {
-            tasks: objects.tasks().enumerate().map(|(index, (id, _))| (id, index)).collect(),
+            tasks: shown_tasks(run).enumerate().map(|(index, (id, _))| (id, index)).collect(),
             services: objects.services().enumerate().map(|(index, (id, _))| (id, index)).collect(),
         }
     }
+}
+
+/// The tasks on the page, in order: all whose facts the recording has.
+fn shown_tasks<'a>(run: &Run<'a>) -> impl Iterator<Item = (TaskId, &'a TaskEntry)> {
+    let recording = run.recording;
+    recording.census.tasks().filter(|(task, _)| !recording.repetitions().has_task(*task))
 }
 
 /// What was typed, and what docker printed.
@@ -182,7 +189,8 @@ fn traffic(run: &Run<'_>, locale: Locale) -> Vec<Value> {
     let sources = plans.zip(&run.recording.tallies).map(|(plan, tally)| {
         let causes: Vec<FailureCause> =
             FailureCause::ALL.into_iter().filter(|cause| tally.total().failed_by(*cause) > 0).collect();
-        let seconds = tally.seconds().map(|(start, counts)| {
+        let shown = tally.seconds().filter(|(start, _)| !run.recording.repetitions().covers(*start));
+        let seconds = shown.map(|(start, counts)| {
             let lost = causes.iter().map(|cause| counts.failed_by(*cause));
             let numbers = [start.as_nanos() / 1_000_000_000, counts.sent];
             numbers.into_iter().chain(lost).collect::<Vec<u64>>()

@@ -39,20 +39,33 @@ pub(crate) fn json(failure: &ProxyFailure, objects: &ObjectIndex) -> Value {
     })
 }
 
-/// Why requests failed at a proxy or behind it. `plain` says it without the proxy; `tasks` names those that the requests
-/// went to, with their number. Of several failures, `failure` is the last.
+/// Where lost requests went.
+#[derive(Clone, Copy)]
+pub(crate) enum LostAt<'a> {
+    /// The names of tasks, and their number.
+    Tasks(&'a str, usize),
+    /// The name of a replica whose tasks end again and again.
+    Loop(&'a str),
+}
+
+/// Why requests failed at a proxy or behind it. `plain` says it without the proxy. Of several failures, `failure` is the
+/// last.
 pub(crate) fn failure(
     failure: &ProxyFailure,
     plain: &str,
-    tasks: (&str, usize),
+    lost_at: LostAt<'_>,
     objects: &ObjectIndex,
     locale: Locale,
 ) -> String {
     let proxy = proxy_name(failure.proxy, objects);
     let service = failure.service.map(|service| objects.service_name(service));
-    let (tasks, count) = tasks;
+    let (tasks, count, repeats) = match lost_at {
+        LostAt::Tasks(tasks, count) => (tasks, count, false),
+        LostAt::Loop(replica) => (replica, 1, true),
+    };
     let poll = match (failure.poll_problem, failure.next_poll.map(|next| locale.time(next))) {
         (Some(problem), _) => say!(locale, "proxy-cannot-poll", obstacle = obstacle(problem, locale)),
+        (None, Some(_)) if repeats => say!(locale, "proxy-until-poll"),
         (None, Some(next)) if failure.hears_events => say!(locale, "proxy-polls-at-event", next),
         (None, Some(next)) if count > 1 && failure.ended.is_some() => {
             say!(locale, "proxy-each-stays", next)
@@ -75,6 +88,7 @@ pub(crate) fn failure(
             }
             None => sentence(problem, &proxy, service.as_deref(), "", locale),
         },
+        (None, Some(_)) if repeats => say!(locale, "proxy-lists-task-of-loop", proxy, tasks, poll),
         (None, Some(_)) if count > 1 => say!(locale, "proxy-lists-ended-tasks", proxy, tasks, poll),
         (None, Some(ended)) => {
             say!(locale, "proxy-lists-ended-task", proxy, tasks, at = locale.time(ended), poll)

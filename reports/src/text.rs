@@ -119,3 +119,10 @@ impl fmt::Display for Text {
         self.spans.iter().try_for_each(|(_, text)| f.write_str(text))
     }
 }
+
+/// What a function writes, which must be UTF-8.
+pub(crate) fn written(write: impl FnOnce(&mut dyn std::io::Write) -> std::io::Result<()>) -> String {
+    let mut bytes = Vec::new();
+    write(&mut bytes).expect("writing to memory does not fail");
+    String::from_utf8(bytes).expect("only text was written")
+}

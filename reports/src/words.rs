@@ -17,7 +17,7 @@ pub(crate) use facts::{
 };
 pub(crate) use kinds::{FactKind, Weight};
 pub(crate) use needs::{absence, needed};
-pub(crate) use requests::cause_name;
+pub(crate) use requests::{cause_name, requests_failed};
 pub(crate) use tasks::{Replica, TaskNames, first_of_name, initial_tasks, namesakes, replica};
 
 use sim_core::metrics::ObjectIndex;
@@ -64,6 +64,11 @@ pub(crate) fn typed(line: &str) -> String {
         Some("docker") => line.to_owned(),
         Some(_) | None => format!("docker {line}"),
     }
+}
+
+/// The sentence that says that a recording lacks repetitions, if it does.
+pub(crate) fn omitted(recording: &sim_core::Recording, locale: Locale) -> Option<String> {
+    (!recording.repetitions().is_empty()).then(|| say!(locale, "page-repetitions-omitted"))
 }
 
 /// The sentence that says what a recording lacks, if anything.

@@ -182,6 +182,12 @@ impl Cluster {
         Arc::make_mut(&mut self.recorder).omit_learned_backends();
     }
 
+    /// Saves memory in a long crash loop: see [`Recorder::omit_repetitions`].
+    pub fn omit_repetitions(&mut self) {
+        let now = self.now();
+        Arc::make_mut(&mut self.recorder).omit_repetitions(now);
+    }
+
     /// Saves memory in a long run: see [`Recorder::forget_before`]. Metrics and reports then lack what was forgotten.
     pub fn forget_before(&mut self, horizon: SimTime) {
         Arc::make_mut(&mut self.recorder).forget_before(horizon);

@@ -33,6 +33,8 @@ use crate::{Scenario, When};
 const SLICES: u64 = 200;
 /// A longer run has more slices, so that its progress shows.
 const SLICE_MAX: SimDuration = SimDuration::from_secs(600);
+/// With fewer facts, a run keeps them all even if it may omit repetitions.
+pub const ALL_FACTS_MAX: usize = 100_000;
 
 /// Options of a run.
 #[derive(Clone, Debug, Default)]
@@ -65,6 +67,12 @@ pub trait RunObserver {
     fn needs_capture(&self) -> bool {
         false
     }
+
+    /// From how many kept facts on those that only repeat others are left out: see [`Recorder::omit_repetitions`]. With None,
+    /// all are kept. The observer sees them all in either case.
+    fn omits_repetitions_from(&self) -> Option<usize> {
+        None
+    }
 }
 
 /// Observes nothing.
@@ -72,6 +80,15 @@ pub trait RunObserver {
 pub struct NoRunObserver;
 
 impl RunObserver for NoRunObserver {}
+
+/// Observes nothing, and lets a long run omit repetitions.
+pub(crate) struct WithoutRepetitions;
+
+impl RunObserver for WithoutRepetitions {
+    fn omits_repetitions_from(&self) -> Option<usize> {
+        Some(ALL_FACTS_MAX)
+    }
+}
 
 /// A finished run.
 pub struct RunOutcome {
@@ -154,6 +171,8 @@ pub(crate) struct ScenarioRun<'a> {
     progress: Progress<'a>,
     slice: SimDuration,
     observer: &'a mut dyn RunObserver,
+    /// The number of facts that remained when repetitions were last omitted.
+    remained: Option<usize>,
 }
 
 impl<'a> ScenarioRun<'a> {
@@ -168,7 +187,7 @@ impl<'a> ScenarioRun<'a> {
         if observer.needs_capture() {
             progress.cluster.start_capture();
         }
-        ScenarioRun { progress, slice, observer }
+        ScenarioRun { progress, slice, observer, remained: None }
     }
 
     /// Keeps only the facts that the texts of reports need.
@@ -188,7 +207,20 @@ impl<'a> ScenarioRun<'a> {
             self.progress.stop(stop, self.observer);
         }
         self.observer.reached(end.min(stop));
+        self.omit_repetitions();
         true
+    }
+
+    /// Omits repetitions whenever the facts have doubled, which keeps the cost linear, and once more at the end.
+    fn omit_repetitions(&mut self) {
+        let Some(min) = self.observer.omits_repetitions_from() else { return };
+        let Progress { cluster, stops, .. } = &mut self.progress;
+        let is_due =
+            cluster.facts().len() >= self.remained.map_or(min, |remained| (2 * remained).max(min / 4));
+        if is_due || stops.is_empty() && self.remained.is_some() {
+            cluster.omit_repetitions();
+            self.remained = Some(cluster.facts().len());
+        }
     }
 
     /// The current state of the simulation.

@@ -131,19 +131,43 @@ impl<'a> SourceText<'a> {
 
 /// The first line of a text, or its first characters if it has more than `most`.
 fn first_of_line(text: &str, most: usize) -> &str {
-    let ends = |(count, (_, c)): &(usize, (usize, char))| *count == most || matches!(c, '\n' | '\r');
-    text.char_indices().enumerate().find(ends).map_or(text, |(_, (end, _))| &text[..end])
+    let (bytes, mut end, mut count) = (text.as_bytes(), 0, 0);
+    while end < bytes.len() && !matches!(bytes[end], b'\n' | b'\r') {
+        if begins_character(bytes[end]) {
+            if count == most {
+                break;
+            }
+            count += 1;
+        }
+        end += 1;
+    }
+    &text[..end]
 }
 
 /// The last line of a text, or its last characters if it has more than `most`.
 fn last_of_line(text: &str, most: usize) -> &str {
-    let ends = |(count, (_, c)): &(usize, (usize, char))| *count == most || matches!(c, '\n' | '\r');
-    text.char_indices().rev().enumerate().find(ends).map_or(text, |(_, (at, c))| &text[at + c.len_utf8()..])
+    let (bytes, mut start, mut count) = (text.as_bytes(), text.len(), 0);
+    while start > 0 && count < most && !matches!(bytes[start - 1], b'\n' | b'\r') {
+        start -= 1;
+        count += usize::from(begins_character(bytes[start]));
+    }
+    &text[start..]
+}
+
+/// False for the further bytes of a character in UTF-8.
+fn begins_character(byte: u8) -> bool {
+    byte & 0xc0 != 0x80
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn parts_of_a_line_are_counted_in_characters() {
+        assert_eq!([0, 2, 9].map(|most| first_of_line("é한x\r\nb", most)), ["", "é한", "é한x"]);
+        assert_eq!([0, 2, 9].map(|most| last_of_line("a\nxé한", most)), ["", "é한", "xé한"]);
+    }
 
     #[test]
     fn a_place_shows_its_line_and_a_long_line_only_around_the_mark() {

@@ -14,6 +14,7 @@ mod metrics;
 mod option_values;
 mod placement;
 mod placement_flags;
+mod repetitions;
 mod robustness;
 mod runner;
 mod storm;

@@ -30,6 +30,7 @@ mod tests;
 
 use self::availability::AvailabilityTracker;
 pub use self::names::Names;
+pub(crate) use self::object_index::proxy_failure;
 pub use self::object_index::{AllocatedNetwork, NodeEntry, ObjectIndex, ServiceEntry, TaskCounts, TaskEntry};
 pub use self::origins::{FaultRecord, Origins};
 pub use crate::compat::metrics::*;

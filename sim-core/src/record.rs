@@ -5,8 +5,10 @@
 mod forgetting;
 mod networks;
 mod reachability;
+mod repetitions;
 mod specs;
 
+pub use repetitions::Repetitions;
 pub use specs::{Existence, SpecHistory};
 
 use self::reachability::ReachabilityHistory;
@@ -43,6 +45,7 @@ pub struct Recorder {
     extended_facts: Vec<ExtendedRecord>,
     /// The kept facts about backends, if those that follow from them are left out.
     backends: Option<BitSet>,
+    repetitions: Repetitions,
     specs: SpecHistory,
     /// Empty unless facts are kept.
     reachability: ReachabilityHistory,
@@ -88,6 +91,7 @@ impl Recorder {
             facts: Vec::new(),
             extended_facts: Vec::new(),
             backends: None,
+            repetitions: Repetitions::default(),
             specs: SpecHistory::default(),
             reachability: ReachabilityHistory::default(),
             networks: networks::NetworkHistory::default(),
@@ -183,6 +187,7 @@ impl Recorder {
         objects.reachability = self.reachability.changes;
         objects.allocated_networks = self.networks.allocated;
         objects.extended_facts = self.extended_facts;
+        objects.repetitions = self.repetitions;
         Recording {
             facts: self.facts,
             specs: self.specs,
@@ -249,11 +254,7 @@ impl Recording {
     /// The index of a fact among those that were kept.
     #[must_use]
     pub fn place(&self, id: FactId) -> Option<usize> {
-        let usual = usize::try_from(id.0).ok()?;
-        match self.facts.get(usual) {
-            Some(record) if record.id == id => Some(usual),
-            Some(_) | None => self.facts.binary_search_by_key(&id, |record| record.id).ok(),
-        }
+        place(&self.facts, id)
     }
 
     /// Returns a check for facts that the swarm shown at the end never had, because another swarm recorded
@@ -336,6 +337,15 @@ impl Observer for Recorder {
             self.reachability.sample(time, view);
             self.networks.sample(view);
         }
+    }
+}
+
+/// The index of a fact in a list that may lack some.
+fn place(facts: &[FactRecord], id: FactId) -> Option<usize> {
+    let usual = usize::try_from(id.0).ok()?;
+    match facts.get(usual) {
+        Some(record) if record.id == id => Some(usual),
+        Some(_) | None => facts.binary_search_by_key(&id, |record| record.id).ok(),
     }
 }
 

@@ -26,6 +26,7 @@ mod knowledge;
 mod losses;
 mod request;
 mod retransmission;
+mod seconds;
 mod sending;
 mod server;
 mod serving;

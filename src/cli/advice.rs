@@ -12,7 +12,8 @@ use crate::{parallel, progress};
 /// The changes that were tried, with the losses that remain. Empty if the run lost no requests.
 pub(crate) fn remedies(scenario: &Scenario, outcome: &RunOutcome) -> Vec<Remedy> {
     let mut remedies = Vec::new();
-    if losses(outcome).is_empty() {
+    let has_failures = outcome.recording.tallies.iter().any(|tally| tally.total().failed() > 0);
+    if !has_failures || losses(outcome).is_empty() {
         return remedies;
     }
     advice::search(scenario, outcome, |trials| {

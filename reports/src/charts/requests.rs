@@ -186,10 +186,11 @@ fn draw_stack(axes: &mut Axes<'_, '_>, buckets: &[Bucket], causes: &[(FailureCau
     }
 }
 
-/// The columns at which tasks of the service start, and those at which they end. Symbols that would overlap are left out.
+/// The columns at which tasks of the service start, and those at which they end. Symbols that would overlap are left out,
+/// and all of them if the recording lacks some.
 fn task_signs(frame: &Frame<'_>, source: &Shown<'_>, recording: &Recording) -> (Vec<i32>, Vec<i32>) {
     let (mut starts, mut ends) = (Vec::new(), Vec::new());
-    for record in &recording.facts {
+    for record in recording.facts.iter().take_while(|_| recording.repetitions().is_empty()) {
         let Fact::TaskState { task, from, to, .. } = record.fact else { continue };
         let Some(entry) = recording.census.task(task) else { continue };
         if entry.service.is_none() || entry.service != source.service || !entry.has_run {

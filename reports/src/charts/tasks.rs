@@ -1,5 +1,7 @@
 //! The tasks of each service over time: desired, alive and listed as running, with the events that explain them. One panel
 //! per service. A task on a dead node is listed as running until the node is Down, so the two lines differ.
+use std::collections::BTreeMap;
+
 use plotters::prelude::*;
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
@@ -32,6 +34,14 @@ struct Panel<'a> {
     lost: &'a [(SimTime, u64)],
 }
 
+impl Panel<'_> {
+    /// True if the lines go up and down so often that they would cover the areas, as in a long crash loop.
+    fn is_crowded(&self, columns: u64) -> bool {
+        let is_peak = |steps: &&[(SimTime, u64)]| steps[1].1 > steps[0].1.max(steps[2].1);
+        self.alive.windows(3).filter(is_peak).count() as u64 > columns / 2
+    }
+}
+
 fn draw(recording: &Recording, scenario: &ScenarioInfo) -> String {
     let services = || recording.census.services().map(|(service, _)| service);
     let panels: Vec<Panel<'_>> = services().take(PANELS_MAX).map(|id| panel(id, recording)).collect();
@@ -51,12 +61,13 @@ fn draw(recording: &Recording, scenario: &ScenarioInfo) -> String {
 /// The entries for what the panels show.
 fn legend(frame: &Frame<'_>, panels: &[Panel<'_>]) -> Vec<(Swatch, String)> {
     let has_losses = panels.iter().any(|panel| !outages(panel, frame.end(), frame.columns()).is_empty());
+    let has_lines = panels.iter().any(|panel| !panel.is_crowded(frame.columns()));
     let entries = [
-        (Swatch::Level(RUN_PALE, RUN), "alive: what really runs"),
-        (Swatch::Dashes(INK), "listed as running: what managers believe"),
-        (Swatch::Level(LINE, SOFT), "desired"),
+        Some((Swatch::Level(RUN_PALE, RUN), "alive: what really runs")),
+        has_lines.then_some((Swatch::Dashes(INK), "listed as running: what managers believe")),
+        Some((Swatch::Level(LINE, SOFT), "desired")),
     ];
-    let entries = entries.into_iter().chain(has_losses.then_some((Swatch::Area(HARM), "lost")));
+    let entries = entries.into_iter().flatten().chain(has_losses.then_some((Swatch::Area(HARM), "lost")));
     entries.filter(|_| !panels.is_empty()).map(|(swatch, words)| (swatch, words.to_owned())).collect()
 }
 
@@ -73,8 +84,10 @@ fn draw_panel(frame: &Frame<'_>, area: &Area<'_>, number: usize, panel: &Panel<'
     let gap = |(from, to, low, high)| Rectangle::new([(from, low), (to, high)], HARM.filled());
     drawn(axes.draw_series(outages.into_iter().map(gap)));
     drawn(axes.draw_series(LineSeries::new(desired, SOFT)));
-    drawn(axes.draw_series(LineSeries::new(alive, RUN.stroke_width(2))));
-    drawn(axes.draw_series(DashedLineSeries::new(listed, 8, 5, INK.stroke_width(3))));
+    if !panel.is_crowded(columns) {
+        drawn(axes.draw_series(LineSeries::new(alive, RUN.stroke_width(2))));
+        drawn(axes.draw_series(DashedLineSeries::new(listed, 8, 5, INK.stroke_width(3))));
+    }
 }
 
 fn panel(service: ServiceId, recording: &Recording) -> Panel<'_> {
@@ -94,16 +107,29 @@ fn outages(panel: &Panel<'_>, end: SimTime, columns: u64) -> Vec<(f64, f64, u64,
     let mut changes: Vec<SimTime> = panel.serving.iter().chain(panel.lost).map(|(time, _)| *time).collect();
     changes.sort_unstable();
     changes.dedup();
-    // Gaps that are narrower than a column are invisible.
-    let column = end.as_nanos() / columns.max(1);
+    let column = (end.as_nanos() / columns.max(1)).max(1);
+    let is_visible = |nanos: u64| nanos * 4 >= column;
+    let is_crowded = panel.is_crowded(columns);
     changes.push(end);
     let mut gaps: Vec<(f64, f64, u64, u64)> = Vec::new();
+    // A narrow gap is invisible. Where there are many, those of one height in a column are drawn as one.
+    let mut narrow = BTreeMap::<(u64, u64, u64), u64>::new();
     for pair in changes.windows(2) {
         let (from, to) = (pair[0], pair[1]);
         let (serving, lost) = (value_at(panel.serving, from), value_at(panel.lost, from));
-        if lost > 0 && to.since(from).as_nanos() * 4 >= column {
+        let nanos = to.since(from).as_nanos();
+        if lost > 0 && is_visible(nanos) {
             gaps.push((seconds(from), seconds(to), serving, serving + lost));
+        } else if lost > 0 && is_crowded {
+            *narrow.entry((from.as_nanos() / column, serving, lost)).or_default() += nanos;
         }
+    }
+    let (mut latest, mut drawn_until) = (None, 0);
+    for ((number, serving, lost), nanos) in narrow {
+        let from = if latest.replace(number) == Some(number) { drawn_until } else { number * column };
+        drawn_until = (from + nanos).min(end.as_nanos());
+        let [from, to] = [from, drawn_until].map(|nanos| seconds(SimTime::from_nanos(nanos)));
+        gaps.push((from, to, serving, serving + lost));
     }
     gaps
 }

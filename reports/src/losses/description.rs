@@ -20,7 +20,14 @@ impl Losses<'_> {
         let (text, objects) = (self.failure_text(key, loss), &self.run.recording.census);
         let Some(at_proxy) = objects.proxy_failure(loss.last) else { return prefix + &text };
         let tasks = TaskNames::new(objects).list(loss.tasks.iter().copied(), locale);
-        prefix + &proxy_words::failure(at_proxy, &text, (&tasks.text, tasks.distinct), objects, locale)
+        prefix
+            + &proxy_words::failure(
+                at_proxy,
+                &text,
+                proxy_words::LostAt::Tasks(&tasks.text, tasks.distinct),
+                objects,
+                locale,
+            )
     }
 
     fn failure_text(&self, key: &Key, loss: &LostRequests) -> String {

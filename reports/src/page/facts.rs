@@ -73,6 +73,7 @@ impl FactTable {
             }
             let reason =
                 recording.fact(record.cause).filter(|cause| record.time.since(cause.time) >= DELAY_MIN);
+            let reason = reason.filter(|_| !recording.repetitions().hides_cause_of(record.id));
             let reason = reason.map_or("", |cause| spent(cause, record));
             let subject = subject(record.fact.subject(), run, indices);
             let (article, text) = phrase(record, !subject.is_empty(), &narrator);

@@ -185,7 +185,7 @@ impl<'a> Objects<'a> {
     }
 
     fn tasks_json(&self) -> Value {
-        differences(self.run.recording.census.tasks().map(|(task, entry)| {
+        differences(super::shown_tasks(self.run).map(|(task, entry)| {
             let track = self.tasks.get(&task);
             let (version, iteration) = track.map_or((0, 0), |track| (track.version, track.iteration));
             let host = entry.node.and_then(|node| host_of(node, self.run)).map_or(NONE, id);

@@ -18,11 +18,12 @@ use super::steps::Steps;
 use super::summary::{SERVICES_MAX, shortage, summary};
 use super::swarm::SwarmTrack;
 use super::tasks::{PHASES, Phase, TaskTrack};
-use super::{Indices, PageView, micros};
+use super::{Indices, PageView, micros, shown_tasks};
 use crate::Run;
 use crate::changes::changes;
 use crate::locale::Locale;
-use crate::words::forgotten;
+use crate::say;
+use crate::words::{forgotten, omitted};
 
 /// Everything that changes over time.
 pub(super) struct Replay<'a> {
@@ -416,6 +417,9 @@ impl<'a> Replay<'a> {
         if let Some((_, sentence)) = self.data_troubles.iter().find(|(since, _)| *since <= now) {
             text = format!("{text} {sentence}");
         }
+        if self.run.recording.repetitions().covers(now) {
+            text = say!(self.locale, "page-in-repetitions");
+        }
         let is_forgotten = self.run.recording.horizon().is_some_and(|horizon| now < horizon);
         self.headlines.set(
             now,
@@ -449,7 +453,8 @@ impl<'a> Replay<'a> {
         let requests = totals.fold((0, 0), |(sent, failed), source| (sent + source.0, failed + source.1));
         let data = self.data_troubles.iter().take(SERVICES_MAX).map(|(_, sentence)| sentence.clone());
         let lacks = forgotten(self.run.recording, self.locale).into_iter();
-        lacks.chain(data).chain(summary(shortages.collect(), requests, self.locale)).collect()
+        let summary = summary(shortages.collect(), requests, self.locale);
+        lacks.chain(data).chain(summary).chain(omitted(self.run.recording, self.locale)).collect()
     }
 
     pub(super) fn headlines(&self) -> &Steps<String> {
@@ -487,9 +492,15 @@ impl<'a> Replay<'a> {
 
     /// Name, and its numbers over time: tasks wanted, and tasks in each phase but the last.
     pub(super) fn services(&self) -> Vec<Value> {
+        let repetitions = self.run.recording.repetitions();
         let services = self.services.iter().map(|(id, service)| {
             let series = |metric: &str| -> Vec<[u64; 2]> {
-                self.history(metric, *id).iter().map(|(time, count)| [micros(*time), *count]).collect()
+                let history = self.history(metric, *id);
+                let is_omitted =
+                    |index: usize| history.get(index).is_some_and(|(time, _)| repetitions.covers(*time));
+                // The last change of a span holds after it.
+                let shown = (0..history.len()).filter(|index| !(is_omitted(*index) && is_omitted(index + 1)));
+                shown.map(|index| [micros(history[index].0), history[index].1]).collect()
             };
             json!({
                 "name": service.name,
@@ -504,7 +515,7 @@ impl<'a> Replay<'a> {
     /// Name, service, and what it is over time: phase and host.
     pub(super) fn tasks(&self, indices: &Indices) -> Vec<Value> {
         let objects = &self.run.recording.census;
-        let tasks = objects.tasks().map(|(id, entry)| {
+        let tasks = shown_tasks(self.run).map(|(id, entry)| {
             let steps = self.tasks.get(&id).map(|task| {
                 task.steps
                     .json(|(phase, host)| json!([*phase as u8, host.map_or(-1, |host| host.index() as i64)]))

@@ -6,8 +6,8 @@ use sim_core::Recording;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
-    CommandId, Fact, FactId, FactRecord, HostId, NoEffect, NodeId, Place, ServiceId, Subject, TaskId,
-    TaskState,
+    CommandId, Fact, FactId, FactRecord, HostId, NoEffect, NodeId, ObjectId, Place, ServiceId, Subject,
+    TaskId, TaskState,
 };
 
 use super::loops::{CrashLoops, is_end, latest_end};
@@ -115,9 +115,11 @@ impl StoryGroups {
             let task = if let Subject::Task(task) = record.fact.subject() { Some(task) } else { None };
             let group = match task.and_then(|task| loops.first(task)) {
                 Some(first) => story_groups.add_repetition(record, first, &recording.census),
-                None => match lost_in_loop(record, loops) {
+                None => match lost_in_loop(record, loops, recording) {
                     Some(lost) => {
-                        story_groups.add(&lost, own, narrator, recording.ended.since(SimTime::ZERO))
+                        let (wording, ever) =
+                            (narrator.describe_repeated(&lost), recording.ended.since(SimTime::ZERO));
+                        Some(story_groups.join(wording, &lost, own, &recording.census, ever))
                     }
                     None => story_groups.add(record, own, narrator, window),
                 },
@@ -263,28 +265,45 @@ impl StoryGroups {
     }
 }
 
-/// Requests that failed at a task of a loop, without its address: they share one line, however far apart they are.
-fn lost_in_loop(record: &FactRecord, loops: &CrashLoops) -> Option<FactRecord> {
+/// Requests that failed at a task of a loop or for want of one, without an address: they share one line, however far apart
+/// they are.
+fn lost_in_loop(record: &FactRecord, loops: &CrashLoops, recording: &Recording) -> Option<FactRecord> {
     let Fact::RequestsFailed(lost) = &record.fact else { return None };
-    loops.first(lost.task?)?;
+    let in_loop = |task: &TaskId| loops.first(*task).is_some();
+    let is_caused_by_loop = || {
+        recording.fact(record.cause).is_some_and(|cause| {
+            matches!(&cause.fact, Fact::Backends { tasks, .. } if !tasks.is_empty() && tasks.iter().all(in_loop))
+                || matches!(cause.fact.subject(), Subject::Task(task) if in_loop(&task))
+        })
+    };
+    let is_repeated = lost.task.as_ref().map_or_else(is_caused_by_loop, in_loop);
+    if !is_repeated && recording.repetitions().merged_into(record.id).is_none() {
+        return None;
+    }
     let mut lost = lost.clone();
-    lost.address = None;
+    lost.address = lost.address.filter(|_| !is_repeated);
     Some(FactRecord { fact: Fact::RequestsFailed(lost), ..record.clone() })
 }
 
 /// The creation facts of tasks that stay NEW for long.
 fn unallocated(recording: &Recording) -> Vec<&FactRecord> {
-    let (mut fresh, mut found) = (BTreeMap::<TaskId, &FactRecord>::new(), Vec::new());
+    // By the index of the task.
+    let (mut fresh, mut found) = (Vec::<Option<&FactRecord>>::new(), Vec::new());
     let is_long = |created: &&FactRecord, until: SimTime| until > created.time + ALLOCATION_LONG;
     for record in &recording.facts {
         let Subject::Task(task) = record.fact.subject() else { continue };
+        let index = task.index();
         if matches!(record.fact, Fact::TaskCreated { .. }) {
-            fresh.insert(task, record);
-        } else if !matches!(record.fact, Fact::TaskDesired { to: TaskState::Running, .. }) {
-            found.extend(fresh.remove(&task).filter(|created| is_long(created, record.time)));
+            fresh.resize(fresh.len().max(index + 1), None);
+            fresh[index] = Some(record);
+        } else if let Some(Some(created)) = fresh.get(index)
+            && !matches!(record.fact, Fact::TaskDesired { to: TaskState::Running, .. })
+        {
+            found.extend(Some(*created).filter(|created| is_long(created, record.time)));
+            fresh[index] = None;
         }
     }
-    found.extend(fresh.into_values().filter(|created| is_long(created, recording.ended)));
+    found.extend(fresh.into_iter().flatten().filter(|created| is_long(created, recording.ended)));
     found.sort_by_key(|created| created.id);
     found
 }

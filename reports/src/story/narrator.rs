@@ -20,7 +20,9 @@ use crate::fault_groups::{AnyFault, FaultGroup, FaultIndex, Links};
 use crate::locale::Locale;
 use crate::say;
 
-use crate::words::{Age, Enumeration, FactKind, TaskNames, Wording, describe_naming, subject_name};
+use crate::words::{
+    Age, Enumeration, FactKind, TaskNames, Wording, describe_naming, requests_failed, subject_name,
+};
 
 /// Maximum number of tasks whose nodes are listed one by one.
 const ASSIGNMENTS_MAX: usize = 8;
@@ -144,8 +146,15 @@ impl<'a> Narrator<'a> {
 
     /// A fact in words, with what only other facts can tell.
     pub(crate) fn describe(&self, record: &FactRecord) -> Wording {
-        let mut wording =
-            describe_naming(record, self.objects(), &|tasks| self.task_list(tasks, record), self.locale);
+        if self.recording.repetitions().merged_into(record.id).is_some() {
+            return self.describe_repeated(record);
+        }
+        let mut wording = describe_naming(
+            record,
+            self.objects(),
+            &|tasks| self.task_list(tasks, record, Age::Older),
+            self.locale,
+        );
         match (wording.kind, wording.subject) {
             (FactKind::Fault | FactKind::Repair, _) => {
                 wording.detail.clone_from(&self.fault(record.id).headline)
@@ -173,8 +182,19 @@ impl<'a> Narrator<'a> {
         wording
     }
 
-    /// The tasks that a fact about something else mentions: `the old web.1`.
-    fn task_list(&self, tasks: &[TaskId], record: &FactRecord) -> String {
+    /// The same for requests that fail in a loop, in words that hold for each of its tasks.
+    pub(super) fn describe_repeated(&self, record: &FactRecord) -> Wording {
+        let list = |tasks: &[TaskId]| self.task_list(tasks, record, Age::Old);
+        let mut wording = describe_naming(record, self.objects(), &list, self.locale);
+        if let Fact::RequestsFailed(failed) = &record.fact {
+            wording.detail = requests_failed((record.id, failed), true, self.objects(), &list, self.locale);
+        }
+        wording
+    }
+
+    /// The tasks that a fact about something else mentions: `the old web.1`. `oldest` is the age of those that were replaced
+    /// more than once.
+    fn task_list(&self, tasks: &[TaskId], record: &FactRecord, oldest: Age) -> String {
         if self.numbers_tasks {
             return self.tasks.list(tasks.iter().copied(), self.locale).text;
         }
@@ -185,6 +205,7 @@ impl<'a> Narrator<'a> {
         for task in tasks {
             let age = match self.replacements.age(*task, record.id, self.objects()) {
                 Age::Current if is_starting && self.replacements.is_successor(*task) => Age::New,
+                Age::Older => oldest,
                 age => age,
             };
             by_age.entry(age).or_default().push(*task);
@@ -250,7 +271,9 @@ impl<'a> Narrator<'a> {
 
     /// How often and until when, if it happened more than once.
     fn extent(&self, group: &Group, names: &Enumeration) -> String {
-        let Enumeration { distinct, total, .. } = *names;
+        let distinct = names.distinct;
+        let total =
+            names.total + group.members.iter().map(|member| self.omitted_after(member)).sum::<usize>();
         // These lines have numbers of their own, or stand for one event of the timeline.
         let is_counted =
             matches!(group.kind, FactKind::RequestsFailed | FactKind::WithoutEffect | FactKind::Note)
@@ -277,11 +300,20 @@ impl<'a> Narrator<'a> {
         let name = StoryName::of(group.members.first()?.subject, self.objects());
         let same =
             group.members.iter().filter(|member| StoryName::of(member.subject, self.objects()) == name);
-        let times: Vec<SimTime> = same.map(|member| member.time).collect();
-        let [first, .., last] = times[..] else { return None };
-        let mean = last.since(first).as_nanos() / (times.len() as u64 - 1);
+        let same: Vec<&GroupMember> = same.collect();
+        let [first, .., last] = same[..] else { return None };
+        let times: usize = same.iter().map(|member| 1 + self.omitted_after(member)).sum();
+        let mean = last.time.since(first.time).as_nanos() / (times as u64 - 1);
         let seconds = (mean + 500_000_000) / 1_000_000_000;
-        (times.len() >= REPEATS_MIN && seconds > 0).then(|| say!(self.locale, "story-interval", seconds))
+        (times >= REPEATS_MIN && seconds > 0).then(|| say!(self.locale, "story-interval", seconds))
+    }
+
+    /// For the end of a task, how many more like it have followed that the recording leaves out.
+    fn omitted_after(&self, member: &GroupMember) -> usize {
+        let Subject::Task(task) = member.subject else { return 0 };
+        let count = self.recording.repetitions().after(task);
+        let is_end = || self.objects().task(task).is_some_and(|entry| entry.ended == Some(member.fact));
+        if count > 0 && is_end() { count as usize } else { 0 }
     }
 
     /// The subjects of a group. What happened to one task of a slot after the other is said of the slot.

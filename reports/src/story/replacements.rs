@@ -2,7 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, FactId, FactRecord, NodeId, NodeState, ServiceId, TaskId, TaskState};
 
@@ -16,7 +16,7 @@ const LONGEST_WAIT: SimDuration = SimDuration::from_secs(59);
 #[derive(Debug, Default)]
 pub(super) struct Replacements {
     /// The latest task of every desired replica.
-    latest: BTreeMap<Replica, TaskId>,
+    latest: SortedMap<Replica, TaskId>,
     /// The latest task of every replica that the user has removed, under the first service of its name.
     removed: BTreeMap<Replica, TaskId>,
     /// Tasks of a replica that came back while its removed task was still running, with that task.

@@ -198,7 +198,7 @@ fn detail(
             say!(locale, "detail-exit-on", code = code.to_string(), host = host(on))
         }
         Fact::Container { host: on, .. } if kind.weight() == Weight::Step => host(on),
-        Fact::RequestsFailed(failed) => requests_failed(record.id, failed, objects, list, locale),
+        Fact::RequestsFailed(failed) => requests_failed((record.id, failed), false, objects, list, locale),
         Fact::Backends { tasks, .. } => list(tasks),
         _ => String::new(),
     }

@@ -3,6 +3,7 @@ use sim_core::metrics::ObjectIndex;
 use sim_core::model::{FactId, Failure, FailureCause, HostId, RequestsFailed, TaskId};
 
 use crate::locale::Locale;
+use crate::proxy_words::{self, LostAt};
 use crate::say;
 
 /// The name of a cause in sentences and tables.
@@ -17,10 +18,11 @@ pub(crate) fn cause_name(cause: FailureCause, locale: Locale) -> String {
     }
 }
 
-/// The failure of requests, and the tasks and nodes involved.
-pub(super) fn requests_failed(
-    id: FactId,
-    failed: &RequestsFailed,
+/// The failure of requests, and the tasks and nodes involved. If it `repeats`, the words hold for each repetition: they
+/// have no times.
+pub(crate) fn requests_failed(
+    (id, failed): (FactId, &RequestsFailed),
+    repeats: bool,
     objects: &ObjectIndex,
     list: &dyn Fn(&[TaskId]) -> String,
     locale: Locale,
@@ -70,7 +72,10 @@ pub(super) fn requests_failed(
         .detail()
         .map_or(what, |detail| crate::failure_details::failure_detail(detail, &entry, &task, locale));
     let what = match objects.proxy_failure(id) {
-        Some(at_proxy) => crate::proxy_words::failure(at_proxy, &what, (&task, 1), objects, locale),
+        Some(at_proxy) => {
+            let tasks = if repeats { LostAt::Loop(&task) } else { LostAt::Tasks(&task, 1) };
+            proxy_words::failure(at_proxy, &what, tasks, objects, locale)
+        }
         None => what,
     };
     let cause = cause_name(failed.failure.cause(), locale);

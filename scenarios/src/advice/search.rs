@@ -13,7 +13,7 @@ use super::change::{Change, Syntax};
 use super::draft::Draft;
 use super::rules::RULES;
 use crate::Scenario;
-use crate::runner::{NoRunObserver, RunOptions, RunOutcome, ScenarioRun, work};
+use crate::runner::{RunOptions, RunOutcome, ScenarioRun, WithoutRepetitions, work};
 
 /// Maximum number of trials after a run.
 const TRIALS_MAX: u64 = 100;
@@ -293,7 +293,7 @@ impl Trial {
 
     fn run_once(&self, scenario: &Scenario) -> Option<RunOutcome> {
         let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-        let mut observer = NoRunObserver;
+        let mut observer = WithoutRepetitions;
         let mut run = ScenarioRun::new(scenario, options, &mut observer).for_story();
         while run.next_slice() {
             if work(run.simulation()) > self.baseline.work * WORK_GROWTH {

@@ -104,14 +104,37 @@ impl Stream {
     #[inline]
     pub fn below(&mut self, bound: u64) -> u64 {
         assert!(bound > 0, "an empty range has no number to draw");
-        // Lemire's method: the high half of a 128-bit product, rejecting the few low halves that would make some
-        // results more likely than others. The exact rejection limit is below the bound and costs a division.
         loop {
-            let product = u128::from(self.next_u64()) * u128::from(bound);
-            let low = product as u64;
-            if low >= bound || low >= bound.wrapping_neg() % bound {
-                return (product >> 64) as u64;
+            if let Some(number) = scaled(self.next_u64(), bound) {
+                return number;
             }
+        }
+    }
+
+    /// Draws as [`below`](Self::below) does, at least once, and until `take` returns false. For long series, this is faster.
+    #[inline(always)]
+    pub(crate) fn draw_while(&mut self, bound: u64, mut take: impl FnMut(u64) -> bool) {
+        assert!(bound > 0, "an empty range has no number to draw");
+        while !self.drawn.is_multiple_of(READY as u64) {
+            if let Some(number) = scaled(self.next_u64(), bound)
+                && !take(number)
+            {
+                return;
+            }
+        }
+        let (generator, mut drawn) = (&mut *self.generator, self.drawn);
+        loop {
+            drawn = drawn.wrapping_add(1);
+            if let Some(number) = scaled(generator.next_u64(), bound)
+                && !take(number)
+            {
+                break;
+            }
+        }
+        self.drawn = drawn;
+        let place = (drawn % READY as u64) as usize;
+        if place > 0 {
+            self.ready[place..].fill_with(|| generator.next_u64());
         }
     }
 
@@ -153,6 +176,17 @@ impl Stream {
             items.rotate_left(start);
         }
     }
+}
+
+/// Random bits as a uniform number in `0..bound`, or None if others must be drawn.
+///
+/// Lemire's method: the high half of a 128-bit product, rejecting the few low halves that would make some results more likely
+/// than others. The exact rejection limit is below the bound and costs a division.
+#[inline]
+fn scaled(bits: u64, bound: u64) -> Option<u64> {
+    let product = u128::from(bits) * u128::from(bound);
+    let low = product as u64;
+    (low >= bound || low >= bound.wrapping_neg() % bound).then_some((product >> 64) as u64)
 }
 
 /// Parses a range of seeds as users write it: `0..50` is fifty seeds.
@@ -209,6 +243,23 @@ mod tests {
             seen[stream.below(10) as usize] += 1;
         }
         assert!(seen.iter().all(|count| (850..1150).contains(count)), "{seen:?}");
+    }
+
+    #[test]
+    fn a_series_has_the_numbers_of_single_draws_and_leaves_the_stream_as_they_do() {
+        // Almost half of the draws for the second bound are rejected.
+        for bound in [1_000, u64::MAX / 2 + 9] {
+            let (mut single, mut series) = (Stream::named(3, "test"), Stream::named(3, "test"));
+            for length in (1..40).chain([1; 8]) {
+                let mut numbers = Vec::new();
+                series.draw_while(bound, |number| {
+                    numbers.push(number);
+                    numbers.len() < length
+                });
+                assert_eq!(numbers, (0..length).map(|_| single.below(bound)).collect::<Vec<_>>());
+                assert_eq!((series.drawn(), series.next_u64()), (single.drawn(), single.next_u64()));
+            }
+        }
     }
 
     #[test]

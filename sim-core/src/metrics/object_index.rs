@@ -24,6 +24,7 @@ use crate::model::{
     ContainerEvent, ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, HostId, IdMap, NetworkId, NodeId,
     ProxyFact, ProxyFailure, Service, ServiceId, ServiceMode, Subject, TaskId, TaskState,
 };
+use crate::record::Repetitions;
 use crate::store::Store;
 use crate::volumes::Volumes;
 
@@ -64,6 +65,8 @@ pub struct ObjectIndex {
     pub(crate) extended_facts: Vec<ExtendedRecord>,
     /// The ledger of volumes, likewise.
     pub(crate) volumes: Shared<Volumes>,
+    /// What is left out of the facts, likewise.
+    pub(crate) repetitions: Repetitions,
     horizon: Option<SimTime>,
 }
 
@@ -93,6 +96,7 @@ impl ObjectIndex {
             extended_faults: SortedMap::new(),
             extended_facts: Vec::new(),
             volumes: Shared::default(),
+            repetitions: Repetitions::default(),
             horizon: None,
         }
     }
@@ -122,10 +126,7 @@ impl ObjectIndex {
     /// The part of a proxy in the failed requests of a fact. It is only known once the run has ended.
     #[must_use]
     pub fn proxy_failure(&self, failed: FactId) -> Option<&ProxyFailure> {
-        let next =
-            self.extended_facts.get(self.extended_facts.partition_point(|record| record.id < failed))?;
-        let ExtendedFact::Proxy(ProxyFact::Loses(failure)) = &next.fact else { return None };
-        (next.cause == failed).then_some(failure)
+        proxy_failure(&self.extended_facts, failed)
     }
 
     pub(crate) fn names_mut(&mut self) -> &mut Names {
@@ -495,6 +496,13 @@ impl ObjectIndex {
             add(&mut node.running, running);
         }
     }
+}
+
+/// The part of a proxy in the failed requests of a fact, which is the next extended fact.
+pub(crate) fn proxy_failure(extended: &[ExtendedRecord], failed: FactId) -> Option<&ProxyFailure> {
+    let next = extended.get(extended.partition_point(|record| record.id < failed))?;
+    let ExtendedFact::Proxy(ProxyFact::Loses(failure)) = &next.fact else { return None };
+    (next.cause == failed).then_some(failure)
 }
 
 fn is_wanted(task: &TaskEntry, goal: TaskState) -> bool {

@@ -19,7 +19,7 @@ pub struct FaultRecord {
 #[derive(Clone, Debug, Default)]
 pub struct Origins {
     /// By fact: index of its nearest origin plus one, or zero if its chain has none.
-    origin_of: Vec<u32>,
+    origin_of: Numbers,
     origins: Vec<Origin>,
     fault_records: Vec<FaultRecord>,
 }
@@ -32,18 +32,51 @@ struct Origin {
     fault: Option<usize>,
 }
 
+/// A list of numbers in which long runs of equal ones take little memory.
+#[derive(Clone, Debug, Default)]
+struct Numbers {
+    /// Each has `BLOCK` numbers, or one that stands for them all.
+    blocks: Vec<Box<[u32]>>,
+    /// Those that do not fill a block yet.
+    rest: Vec<u32>,
+}
+
+const BLOCK: usize = 1_024;
+
+impl Numbers {
+    fn len(&self) -> usize {
+        self.blocks.len() * BLOCK + self.rest.len()
+    }
+
+    fn get(&self, index: usize) -> Option<u32> {
+        match self.blocks.get(index / BLOCK) {
+            Some(block) => block.get(index % BLOCK).or(block.first()).copied(),
+            None => self.rest.get(index - self.blocks.len() * BLOCK).copied(),
+        }
+    }
+
+    fn push(&mut self, number: u32) {
+        self.rest.push(number);
+        if self.rest.len() == BLOCK {
+            let is_uniform = self.rest.iter().all(|other| *other == number);
+            self.blocks.push(self.rest[..if is_uniform { 1 } else { BLOCK }].into());
+            self.rest.clear();
+        }
+    }
+}
+
 impl Origins {
     /// Processes a fact. Facts must come in the order of their ids.
     pub fn learn(&mut self, record: &FactRecord) {
         if record.id.0 != self.origin_of.len() as u64 {
             assert!(record.id.0 > self.origin_of.len() as u64, "facts come in order");
             // The ids in between are those of extended facts.
-            self.origin_of.resize(record.id.0 as usize, 0);
+            (self.origin_of.len() as u64..record.id.0).for_each(|_| self.origin_of.push(0));
         }
         if matches!(record.fact, Fact::Command { .. } | Fact::Fault { .. } | Fact::Note { .. }) {
             return self.add_origin(record);
         }
-        self.origin_of.push(self.origin_of.get(record.cause.0 as usize).copied().unwrap_or(0));
+        self.origin_of.push(self.origin_of.get(record.cause.0 as usize).unwrap_or(0));
     }
 
     #[cold]
@@ -64,7 +97,7 @@ impl Origins {
     }
 
     fn origin(&self, fact: FactId) -> Option<&Origin> {
-        let number = *self.origin_of.get(fact.0 as usize)?;
+        let number = self.origin_of.get(fact.0 as usize)?;
         self.origins.get((number as usize).checked_sub(1)?)
     }
 
@@ -102,5 +135,20 @@ impl Origins {
     #[must_use]
     pub fn fault_records(&self) -> &[FaultRecord] {
         &self.fault_records
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbers_are_read_back_from_uniform_and_mixed_blocks() {
+        let all: Vec<u32> =
+            (0..4 * BLOCK + 7).map(|index| u32::from(index > 2_500) + u32::from(index == 4_100)).collect();
+        let mut numbers = Numbers::default();
+        all.iter().for_each(|number| numbers.push(*number));
+        assert_eq!(numbers.blocks.iter().map(|block| block.len()).collect::<Vec<_>>(), [1, 1, BLOCK, 1]);
+        assert!((0..all.len() + 2 * BLOCK).all(|index| numbers.get(index) == all.get(index).copied()));
     }
 }

@@ -1,10 +1,10 @@
 //! Forgets removed tasks and services, so that a run without an end needs little more memory than its cluster.
 //!
 //! An object is forgotten as a whole, with all its facts. What remains reads like a run in which it never existed.
-use super::{Recorder, Recording};
+use super::{Recorder, Recording, place};
 use crate::kernel::{BitSet, SimTime};
 use crate::metrics::ObjectIndex;
-use crate::model::{Fact, FactId, FactRecord, ObjectId, Subject};
+use crate::model::{Fact, FactRecord, ObjectId, Subject};
 
 /// How many causes of a fact are remembered. In a crash loop, the chain would otherwise lead through all earlier tasks.
 const CAUSES_MAX: u8 = 32;
@@ -119,8 +119,4 @@ impl Remembered {
             | Subject::Traffic(_) => true,
         }
     }
-}
-
-fn place(facts: &[FactRecord], id: FactId) -> Option<usize> {
-    facts.binary_search_by_key(&id, |record| record.id).ok()
 }

@@ -129,7 +129,10 @@ fn paths(service: &Arc<str>, records: &[EndpointRecord]) -> Vec<(NetworkId, Back
         let ports: Vec<_> = ports.collect();
         if ports.is_empty() { vec![(network, BackendPath::Names(Arc::clone(service)))] } else { ports }
     };
-    records.iter().flat_map(of_record).collect()
+    let mut paths: Vec<_> = records.iter().flat_map(of_record).collect();
+    // They are kept for each task that has ever run.
+    paths.shrink_to_fit();
+    paths
 }
 
 impl End {
@@ -144,7 +147,9 @@ impl End {
 /// All processes that have ever run, by task.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Servers {
-    by_task: IdMap<TaskId, Server>,
+    by_task: IdMap<TaskId, Box<Server>>,
+    /// The task of each service that has started last.
+    latest: SortedMap<Arc<str>, TaskId>,
     /// The running tasks of each service, in order.
     running: SortedMap<Arc<str>, Vec<TaskId>>,
     departures: Departures,
@@ -152,11 +157,11 @@ pub(super) struct Servers {
 
 impl Servers {
     pub(super) fn get(&self, task: TaskId) -> Option<&Server> {
-        self.by_task.get(task)
+        self.by_task.get(task).map(Box::as_ref)
     }
 
     pub(super) fn get_mut(&mut self, task: TaskId) -> Option<&mut Server> {
-        self.by_task.get_mut(task)
+        self.by_task.get_mut(task).map(Box::as_mut)
     }
 
     /// How the process of a task ended, or `None` if it runs.
@@ -195,15 +200,23 @@ impl Servers {
     }
 
     /// Adds a process, unless it is already running.
-    pub(super) fn start(&mut self, task: TaskId, server: Server) {
+    pub(super) fn start(&mut self, task: TaskId, mut server: Server) {
         if self.by_task.get(task).is_some_and(|known| known.end.is_none()) {
             return;
+        }
+        // Processes are kept after their end, so they share what is equal.
+        let latest = self.latest.insert(Arc::clone(&server.service), task);
+        if let Some(latest) = latest.and_then(|latest| self.by_task.get(latest)) {
+            server.service = Arc::clone(&latest.service);
+            if latest.behaviour == server.behaviour {
+                server.behaviour = Arc::clone(&latest.behaviour);
+            }
         }
         let running = self.running.entry(Arc::clone(&server.service)).or_default();
         if let Err(place) = running.binary_search(&task) {
             running.insert(place, task);
         }
-        self.by_task.insert(task, server);
+        self.by_task.insert(task, Box::new(server));
     }
 
     /// Records the announcement that a task accepts connections.
@@ -271,7 +284,7 @@ impl Servers {
 impl StateDigest for Servers {
     fn digest(&self, digest: &mut Digest) {
         // The running processes follow from the others, and announcements do not affect the run.
-        let Self { by_task, running: _, departures } = self;
+        let Self { by_task, latest: _, running: _, departures } = self;
         for (task, server) in by_task.iter() {
             digest.u32(task.0);
             digest.time(server.started);

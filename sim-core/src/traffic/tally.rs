@@ -3,6 +3,7 @@ use std::fmt;
 
 use hdrhistogram::Histogram;
 
+use super::seconds::Seconds;
 use crate::kernel::{SimDuration, SimTime, StateDigest};
 use crate::model::{FailureCause, HostId, IdMap, TaskId};
 
@@ -29,6 +30,16 @@ pub struct Counts {
 }
 
 impl Counts {
+    pub(super) const NUMBERS: usize = CAUSES + 3;
+
+    /// All its numbers, by which counts are compared.
+    pub(super) fn numbers(&self) -> [u64; Self::NUMBERS] {
+        let mut numbers = [0; Self::NUMBERS];
+        numbers[..CAUSES].copy_from_slice(&self.failed);
+        numbers[CAUSES..].copy_from_slice(&[self.sent, self.answered, self.late]);
+        numbers
+    }
+
     /// Those of the answered that were late by [`LATE_AFTER`] or more, because of retransmissions, retries, slow links,
     /// queues or frozen hosts.
     #[must_use]
@@ -71,7 +82,7 @@ pub struct Tally {
     total: Counts,
     /// One entry per second in which requests were sent, starting with the first.
     #[digest(skip = "they add up to the total")]
-    seconds: Vec<Counts>,
+    seconds: Seconds,
     first_second: u64,
     retries: u64,
     #[digest(items)]
@@ -91,7 +102,7 @@ impl Tally {
         let latencies = Histogram::new_with_bounds(1, LATENCY_MAX_MICROS, LATENCY_DIGITS);
         Tally {
             total: Counts::default(),
-            seconds: Vec::new(),
+            seconds: Seconds::default(),
             first_second: 0,
             retries: 0,
             answered_by: IdMap::new(),
@@ -115,15 +126,22 @@ impl Tally {
     /// The requests of each second, starting with the first one in which a request was sent. Each entry has the start
     /// of its second.
     pub fn seconds(&self) -> impl Iterator<Item = (SimTime, &Counts)> {
-        let begins = |place: usize| SimTime::from_secs(self.first_second + place as u64);
-        self.seconds.iter().enumerate().map(move |(place, counts)| (begins(place), counts))
+        (0..self.seconds.len()).map(|place| self.second_at(place))
+    }
+
+    fn second_at(&self, place: usize) -> (SimTime, &Counts) {
+        (SimTime::from_secs(self.first_second + place as u64), self.seconds.get(place))
     }
 
     /// The requests sent in the seconds from `from` up to, but not including, `to`.
     #[must_use]
     pub fn between(&self, from: SimTime, to: SimTime) -> Counts {
         let mut sum = Counts::default();
-        self.seconds().filter(|(begins, _)| (from..to).contains(begins)).for_each(|(_, one)| sum.add(one));
+        let [first, end] = [from, to].map(|time| {
+            let place = time.as_nanos().div_ceil(1_000_000_000).saturating_sub(self.first_second);
+            place.min(self.seconds.len() as u64) as usize
+        });
+        (first..end).for_each(|place| sum.add(self.seconds.get(place)));
         sum
     }
 
@@ -194,14 +212,11 @@ impl Tally {
 
     fn second(&mut self, at: SimTime) -> &mut Counts {
         let second = at.as_nanos() / 1_000_000_000;
-        if self.seconds.is_empty() {
+        if self.seconds.len() == 0 {
             self.first_second = second;
         }
         let place = usize::try_from(second - self.first_second).expect("a run has fewer seconds");
-        if place >= self.seconds.len() {
-            self.seconds.resize(place + 1, Counts::default());
-        }
-        &mut self.seconds[place]
+        self.seconds.get_mut(place)
     }
 }
 

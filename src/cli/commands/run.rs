@@ -52,9 +52,12 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     };
     let raft = arguments.raft.then(RaftView::default);
     let page = arguments.report.is_some().then(PageView::default);
-    let mut observer = ProgressAndTrace { trace, raft, page, bar: RunBar::new(scenario.setup.until) };
-    observer.write_line(|| trace_header(&info));
     let RunArguments { check, .. } = *arguments;
+    let reads_each_task =
+        check || explain.is_some() || arguments.perfetto.is_some() || arguments.also.has_kubernetes();
+    let bar = RunBar::new(scenario.setup.until);
+    let mut observer = ProgressAndTrace { trace, raft, page, bar, reads_each_task };
+    observer.write_line(|| trace_header(&info));
     let shows_all = check || arguments.report.is_some() || arguments.perfetto.is_some();
 
     let options = RunOptions { keep: Keep::Facts, check, hash_every_second: check, explain };
@@ -213,6 +216,8 @@ struct ProgressAndTrace {
     raft: Option<RaftView>,
     page: Option<PageView>,
     bar: RunBar,
+    /// True if the facts about every task of a crash loop are needed afterwards.
+    reads_each_task: bool,
 }
 
 impl ProgressAndTrace {
@@ -253,5 +258,9 @@ impl RunObserver for ProgressAndTrace {
 
     fn needs_capture(&self) -> bool {
         self.page.is_some()
+    }
+
+    fn omits_repetitions_from(&self) -> Option<usize> {
+        (!self.reads_each_task).then_some(runner::ALL_FACTS_MAX)
     }
 }

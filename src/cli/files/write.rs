@@ -137,6 +137,16 @@ pub(crate) fn write(path: &Path, text: &str) -> Result<(), CliError> {
     file.finish()
 }
 
+/// The same for content that a function writes piece by piece.
+pub(crate) fn write_with(
+    path: &Path,
+    content: impl FnOnce(&mut dyn Write) -> io::Result<()>,
+) -> Result<(), CliError> {
+    let mut file = NewFile::create(path)?;
+    file.error = content(&mut file.writer).err();
+    file.finish()
+}
+
 /// Removes a file if it exists.
 pub(crate) fn remove(path: &Path) -> Result<(), CliError> {
     match fs::remove_file(path) {

@@ -329,15 +329,17 @@ impl Cell {
         }
         let failed = |row: &Row| row.expectations.values().filter(|held| **held == Some(false)).count();
         let total = |row: &Row, impact: &str| {
-            let values = row.figures.iter().filter(|(name, _)| Metric::from_key(name).name == impact);
+            let is_of_impact = |key: &str| key.starts_with(impact) && Metric::from_key(key).name == impact;
+            let values = row.figures.iter().filter(|(key, _)| is_of_impact(key));
             values.map(|(_, value)| value).sum::<f64>()
         };
+        let harms = rows.iter().map(|row| (row.seed, failed(row), IMPACTS.map(|impact| total(row, impact))));
         // The first of equally bad runs.
-        let worse = |row: &&&Row, other: &&&Row| {
-            let impacts = IMPACTS.iter().map(|name| total(row, name).total_cmp(&total(other, name)));
-            failed(row).cmp(&failed(other)).then_with(|| impacts.fold(Ordering::Equal, Ordering::then))
-        };
-        let worst = rows.iter().rev().max_by(worse).map_or(0, |row| row.seed);
+        let worst = harms.rev().max_by(|(_, failed, impacts), (_, other_failed, others)| {
+            let by_impact = impacts.iter().zip(others).map(|(impact, other)| impact.total_cmp(other));
+            by_impact.fold(failed.cmp(other_failed), Ordering::then)
+        });
+        let worst = worst.map_or(0, |(seed, ..)| seed);
         let reached = expectations.into_iter().filter(|(_, (_, all))| *all > 0);
         Cell {
             values,

@@ -16,6 +16,26 @@ pub(super) struct Deadline {
     armed: Option<(SimTime, TimerId)>,
 }
 
+/// A deadline that is moved ahead of time, in nanoseconds since the start.
+pub(super) struct Ahead {
+    pub(super) due: u64,
+    /// When its timer fires, and how often that was too early.
+    fires: u64,
+    early: u64,
+}
+
+impl Ahead {
+    /// Moves the deadline at a time before it.
+    #[inline]
+    pub(super) fn set(&mut self, now: u64, due: u64) {
+        // Without branches: whether a timer comes too early cannot be predicted.
+        let is_early = self.fires < now;
+        self.early = self.early.wrapping_add(u64::from(is_early));
+        self.fires = std::hint::select_unpredictable(is_early, self.due, self.fires).min(due);
+        self.due = due;
+    }
+}
+
 impl Deadline {
     /// A deadline without a timer, for places that cannot set one. [`Deadline::arm`] sets it later.
     pub(super) fn at(due: SimTime) -> Self {
@@ -42,25 +62,19 @@ impl Deadline {
         self.arm(timer, context);
     }
 
-    /// Moves the deadline again and again while nothing else happens. `next` gets the deadline, and returns the time of
-    /// the next move before it and the new deadline, all in nanoseconds since the start. Returns how often the timer
-    /// would have fired too early.
+    /// Lets `moves` move the deadline again and again while nothing else happens. Returns how often the timer would have
+    /// fired too early.
+    #[inline]
     pub(super) fn run_ahead(
         &mut self,
         timer: LoopTimer,
         context: &mut Context<'_>,
-        mut next: impl FnMut(u64) -> Option<(u64, u64)>,
+        moves: impl FnOnce(&mut Ahead),
     ) -> u64 {
         let (Some(due), Some((armed, id))) = (self.due, self.armed) else { return 0 };
-        let [mut due, mut fires] = [due, armed].map(SimTime::as_nanos);
-        let mut early = 0;
-        while let Some((now, postponed)) = next(due) {
-            // Without branches: whether a timer comes too early cannot be predicted.
-            let is_early = fires < now;
-            early += u64::from(is_early);
-            fires = if is_early { due } else { fires }.min(postponed);
-            due = postponed;
-        }
+        let mut ahead = Ahead { due: due.as_nanos(), fires: armed.as_nanos(), early: 0 };
+        moves(&mut ahead);
+        let Ahead { due, fires, early } = ahead;
         self.due = Some(SimTime::from_nanos(due));
         let fires = SimTime::from_nanos(fires);
         if fires != armed {

@@ -93,20 +93,25 @@ impl Dispatcher {
             return Some(Elided { next, further_events: 0 });
         }
         let registered = self.nodes.get_mut(node)?;
-        let mut choose = self.periods.chooser(registered.host);
-        let mut heartbeats = 0;
+        let (host, periods, mut heartbeats) = (registered.host, &mut self.periods, 0);
         let timer = LoopTimer::HeartbeatExpiry { node };
         // An idle cluster does little else than this, so it counts in nanoseconds.
         let [takes, round_trip] = [takes, round_trip].map(SimDuration::as_nanos);
         let [mut next, quiet_until] = [next, quiet_until].map(SimTime::as_nanos);
         let early_timers = registered.expiry.run_ahead(timer, context, |expiry| {
-            let (sent, answered) = (next, next + round_trip);
-            (answered < quiet_until && sent + takes < expiry).then(|| {
-                heartbeats += 1;
-                let period = choose().as_nanos();
-                next = answered + period;
-                (sent, sent + takes + period * GRACE_PERIODS)
-            })
+            let is_in_time = |sent: u64, due: u64| sent + round_trip < quiet_until && sent + takes < due;
+            if is_in_time(next, expiry.due) {
+                periods.choose_while(
+                    host,
+                    #[inline(always)]
+                    |period| {
+                        heartbeats += 1;
+                        expiry.set(next, next + takes + period * GRACE_PERIODS);
+                        next += round_trip + period;
+                        is_in_time(next, expiry.due)
+                    },
+                );
+            }
         });
         Some(Elided { next: SimTime::from_nanos(next), further_events: heartbeats + early_timers })
     }

@@ -64,19 +64,25 @@ impl HeartbeatPeriods {
 
     /// A period for the node on this host, uniform around that of the cluster.
     pub(super) fn choose(&mut self, host: HostId) -> SimDuration {
-        self.chooser(host)()
+        let (period, epsilon) = (self.period, self.epsilon);
+        if epsilon.is_zero() {
+            return period;
+        }
+        (period + self.stream(host).span(SimDuration::ZERO, epsilon.times(2))).saturating_sub(epsilon)
     }
 
-    /// Chooses any number of periods for the node on this host.
-    pub(super) fn chooser(&mut self, host: HostId) -> impl FnMut() -> SimDuration + use<'_> {
-        let (period, epsilon) = (self.period, self.epsilon);
-        let mut stream = (!epsilon.is_zero()).then(|| self.stream(host));
-        move || match &mut stream {
-            Some(stream) => {
-                let offset = stream.span(SimDuration::ZERO, epsilon.times(2));
-                (period + offset).saturating_sub(epsilon)
-            }
-            None => period,
+    /// Chooses periods likewise, in nanoseconds, until `take` returns false.
+    #[inline(always)]
+    pub(super) fn choose_while(&mut self, host: HostId, mut take: impl FnMut(u64) -> bool) {
+        let [period, epsilon] = [self.period, self.epsilon].map(SimDuration::as_nanos);
+        if epsilon == 0 {
+            while take(period) {}
+        } else {
+            self.stream(host).draw_while(
+                2 * epsilon,
+                #[inline(always)]
+                |offset| take((period + offset).saturating_sub(epsilon)),
+            );
         }
     }
 

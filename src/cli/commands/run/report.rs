@@ -2,7 +2,9 @@
 use std::path::Path;
 
 use reports::locale::Locale;
-use reports::{CHARTS, PageView, Run, metrics_csv, metrics_json, open_metrics, page_json_value};
+use reports::{
+    CHARTS, PageView, Run, page_json_value, write_metrics_csv, write_metrics_json, write_open_metrics,
+};
 use scenarios::Scenario;
 use scenarios::runner::{self, RunOptions, RunOutcome};
 use sim_core::kernel::SimTime;
@@ -10,7 +12,7 @@ use sim_core::record::Keep;
 
 use super::{Findings, ProgressAndTrace, simulate};
 use crate::failure::CliError;
-use crate::files::{self, write};
+use crate::files::{self, write, write_with};
 use crate::progress::{self, RunBar};
 
 const METRICS_JSON: &str = "metrics.json";
@@ -33,10 +35,10 @@ pub(super) fn write_files(folder: &Path, run: &Run<'_>, page: &str) -> Result<()
     for entry in entries.flatten().filter(|entry| files::is_temporary(entry.file_name())) {
         files::remove(&entry.path())?;
     }
-    write(&folder.join(METRICS_JSON), &metrics_json(run))?;
+    write_with(&folder.join(METRICS_JSON), |out| write_metrics_json(run, out))?;
     write(&folder.join(PAGE), &viewer::report(page))?;
-    write(&folder.join(METRICS_CSV), &metrics_csv(run.recording))?;
-    write(&folder.join(OPEN_METRICS), &open_metrics(run.recording))?;
+    write_with(&folder.join(METRICS_CSV), |out| write_metrics_csv(run.recording, out))?;
+    write_with(&folder.join(OPEN_METRICS), |out| write_open_metrics(run.recording, out))?;
     for chart in CHARTS {
         let file = folder.join(chart.file);
         match chart.draw(run.recording, run.scenario) {
@@ -85,7 +87,8 @@ fn continued(scenario: &Scenario, end: SimTime, locale: Locale) -> (RunOutcome, 
     longer.setup.until = end;
     longer.expectations.clear();
     let page = Some(PageView::default());
-    let mut observer = ProgressAndTrace { trace: None, raft: None, page, bar: RunBar::new(end) };
+    let mut observer =
+        ProgressAndTrace { trace: None, raft: None, page, bar: RunBar::new(end), reads_each_task: false };
     let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
     let outcome = runner::run_in(&longer, options, &mut observer, locale);
     (outcome, observer.page.unwrap_or_default())

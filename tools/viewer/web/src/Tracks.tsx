@@ -246,6 +246,15 @@ function Over({ run }: { run: Run }) {
           {t('page-forgotten')}
         </span>
       )}
+      {run.data.outline?.repetitions?.map(
+        ([start, end]) =>
+          end > from &&
+          start < to && (
+            <span key={start} class="forgotten" style={span(Math.max(from, start), Math.min(to, end))}>
+              {t('page-repetitions')}
+            </span>
+          ),
+      )}
       {before > from && <span style={span(from, Math.min(to, before))} />}
       {future && <span style={span(Math.max(from, now.value), to)} />}
       {shownCauses.value.map(

@@ -72,6 +72,8 @@ export interface Outline {
   services: { images: Steps<[string | null]>; scales: boolean }[];
   stops: (number | null)[];
   horizon: number | null;
+  /** The spans of a long run in which the tasks of crash loops and the seconds of traffic are left out. */
+  repetitions?: [number, number][];
 }
 
 /** A line of the shell, and what it printed. */
