@@ -2248,7 +2248,11 @@ page-forgotten = forgotten
 page-forgotten-until = Details before { $time } are forgotten, to keep a long session small.
 page-repetitions = repeats; details left out
 page-repetitions-omitted = In this long run, tasks that only repeat a crash loop are not shown. All totals count them.
-page-in-repetitions = The crash loop goes on. Its tasks are not shown here.
+headline-loops = { $count ->
+    [one] { $names } is in a crash loop, whose tasks are not shown here.
+   *[other] { $names } are in crash loops, whose tasks are not shown here.
+}
+headline-besides = { $loops } Apart from that: { $rest }
 page-why = Why
 page-followed = What followed
 page-all-events = All events

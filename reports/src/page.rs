@@ -9,6 +9,7 @@ mod headline;
 mod hosts;
 mod loops;
 mod network;
+mod omitted;
 mod outline;
 mod placements;
 mod raft;
@@ -26,10 +27,10 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 use sim_core::kernel::SimTime;
-use sim_core::metrics::TaskEntry;
 use sim_core::model::{BackendEvent, Fact, FailureCause, Fault, ObjectId, ServiceId, TaskId};
 
 use self::facts::FactTable;
+use self::omitted::{omitted_loops, shown_tasks, with_omitted};
 use self::replay::Replay;
 use self::tasks::phase_words;
 pub use self::view::PageView;
@@ -42,6 +43,8 @@ use crate::{Remedy, Run};
 
 /// More changes of load balancers than this are left out: in such a cluster every node learns of every task.
 const BACKENDS_MAX: usize = 100_000;
+/// A source with more seconds than this lacks those in which tasks of a crash loop are left out.
+const SECONDS_MAX: usize = 50_000;
 
 /// The run as one JSON object, for the page of the same version. `remedies` are the changes that were tried against lost
 /// requests. The run must have kept its facts, and `view` must have watched it.
@@ -122,12 +125,6 @@ impl Indices {
     }
 }
 
-/// The tasks on the page, in order: all whose facts the recording has.
-fn shown_tasks<'a>(run: &Run<'a>) -> impl Iterator<Item = (TaskId, &'a TaskEntry)> {
-    let recording = run.recording;
-    recording.census.tasks().filter(|(task, _)| !recording.repetitions().has_task(*task))
-}
-
 /// What was typed, and what docker printed.
 fn commands(run: &Run<'_>) -> Vec<Value> {
     let (mut commands, mut indices) = (Vec::new(), BTreeMap::new());
@@ -185,22 +182,28 @@ fn symptom(cause: FailureCause, locale: Locale) -> String {
 
 /// The requests of each source by the second in which they were sent: second, requests, and those lost by cause.
 fn traffic(run: &Run<'_>, locale: Locale) -> Vec<Value> {
-    let plans = run.view.setup().traffic.iter();
+    let (plans, loops) = (run.view.setup().traffic.iter(), omitted_loops(run));
     let sources = plans.zip(&run.recording.tallies).map(|(plan, tally)| {
         let causes: Vec<FailureCause> =
             FailureCause::ALL.into_iter().filter(|cause| tally.total().failed_by(*cause) > 0).collect();
-        let shown = tally.seconds().filter(|(start, _)| !run.recording.repetitions().covers(*start));
+        let omitted = if tally.seconds().nth(SECONDS_MAX).is_some() { &loops[..] } else { &[] };
+        let shown = tally.seconds().filter(|(start, _)| {
+            omitted
+                .get(omitted.partition_point(|span| span.end <= *start))
+                .is_none_or(|span| *start < span.start)
+        });
         let seconds = shown.map(|(start, counts)| {
             let lost = causes.iter().map(|cause| counts.failed_by(*cause));
             let numbers = [start.as_nanos() / 1_000_000_000, counts.sent];
             numbers.into_iter().chain(lost).collect::<Vec<u64>>()
         });
-        json!({
+        let source = json!({
             "name": plan.name,
             "to": plan.service,
             "causes": causes.iter().map(|cause| symptom(*cause, locale)).collect::<Vec<_>>(),
             "seconds": seconds.collect::<Vec<_>>(),
-        })
+        });
+        with_omitted(source, omitted.iter().cloned())
     });
     sources.collect()
 }

@@ -68,7 +68,7 @@ pub(crate) fn typed(line: &str) -> String {
 
 /// The sentence that says that a recording lacks repetitions, if it does.
 pub(crate) fn omitted(recording: &sim_core::Recording, locale: Locale) -> Option<String> {
-    (!recording.repetitions().is_empty()).then(|| say!(locale, "page-repetitions-omitted"))
+    recording.repetitions().services().next().map(|_| say!(locale, "page-repetitions-omitted"))
 }
 
 /// The sentence that says what a recording lacks, if anything.

@@ -86,7 +86,8 @@ pub(crate) struct WithoutRepetitions;
 
 impl RunObserver for WithoutRepetitions {
     fn omits_repetitions_from(&self) -> Option<usize> {
-        Some(ALL_FACTS_MAX)
+        // Several of these runs share the memory.
+        Some(ALL_FACTS_MAX / 4)
     }
 }
 

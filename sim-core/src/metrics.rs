@@ -361,8 +361,7 @@ impl Metrics {
     pub fn read(&self, end: SimTime, gained: Totals<'_>) -> Vec<Measurement> {
         let caught_up = self.availability.is_behind(end + SimDuration::from_nanos(1)).then(|| {
             let mut availability = self.availability.clone();
-            availability.advance(end, &self.objects);
-            availability.instant_over(end, &self.objects);
+            availability.finish(end, &self.objects);
             availability
         });
         let end = RunEnd {
@@ -383,6 +382,11 @@ impl Metrics {
             }
         }
         measurements
+    }
+
+    /// Saves [`Self::read`] memory if no fact follows.
+    pub(crate) fn finish(&mut self, end: SimTime) {
+        self.availability.finish(end, &self.objects);
     }
 
     /// The index and the origins, for reports on the run.

@@ -181,6 +181,7 @@ impl Recorder {
         let ended = simulation.now();
         let seed = view.seed();
         let progress = self.clients.map(|clients| clients.finish(ended, seed)).unwrap_or_default();
+        self.metrics.finish(ended);
         let measurements = self.metrics.read(ended, gained);
         let (mut objects, origins) = self.metrics.into_parts();
         objects.command_details = view.all_command_details().clone();

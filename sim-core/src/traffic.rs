@@ -383,7 +383,7 @@ impl TrafficEngine {
             end: None,
             refuses_until: now,
             own_ports: host_ports.iter().map(|port| (port.protocol, port.published_port)).collect(),
-            paths: Vec::new(),
+            paths: Arc::default(),
             announced: AnnouncedState::Nothing,
             working: Default::default(),
             working_count: 0,

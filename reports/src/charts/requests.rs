@@ -6,6 +6,7 @@
 use plotters::prelude::*;
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
+use sim_core::metrics::keys;
 use sim_core::model::{Fact, FailureCause, ObjectId, ServiceId, TaskState, TrafficId};
 use sim_core::traffic::{Counts, Tally};
 
@@ -186,22 +187,33 @@ fn draw_stack(axes: &mut Axes<'_, '_>, buckets: &[Bucket], causes: &[(FailureCau
     }
 }
 
-/// The columns at which tasks of the service start, and those at which they end. Symbols that would overlap are left out,
-/// and all of them if the recording lacks some.
+/// The columns at which tasks of the service start, and those at which they end. Symbols that would overlap are left out.
 fn task_signs(frame: &Frame<'_>, source: &Shown<'_>, recording: &Recording) -> (Vec<i32>, Vec<i32>) {
     let (mut starts, mut ends) = (Vec::new(), Vec::new());
-    for record in recording.facts.iter().take_while(|_| recording.repetitions().is_empty()) {
+    let mut add = |time: SimTime, is_start: bool| {
+        let (x, columns): (i32, &mut Vec<i32>) =
+            (frame.x(time), if is_start { &mut starts } else { &mut ends });
+        if columns.last().is_none_or(|last| x > last + Swatch::TRIANGLE) {
+            columns.push(x);
+        }
+    };
+    if let Some(service) = source.service
+        && recording.repetitions().spans(service).next().is_some()
+    {
+        // Facts are missing, but the metric is whole.
+        let listed = recording.measurement(keys::TASKS_LISTED_AS_RUNNING, service);
+        let changes = listed.into_iter().flat_map(|listed| listed.history.windows(2));
+        changes.for_each(|pair| add(pair[1].0, pair[1].1 > pair[0].1));
+        return (starts, ends);
+    }
+    for record in &recording.facts {
         let Fact::TaskState { task, from, to, .. } = record.fact else { continue };
         let Some(entry) = recording.census.task(task) else { continue };
         if entry.service.is_none() || entry.service != source.service || !entry.has_run {
             continue;
         }
-        let x = frame.x(record.time);
-        let has_room = |columns: &[i32]| columns.last().is_none_or(|last| x > last + Swatch::TRIANGLE);
-        if to == TaskState::Running && has_room(&starts) {
-            starts.push(x);
-        } else if to > TaskState::Running && from <= TaskState::Running && has_room(&ends) {
-            ends.push(x);
+        if to == TaskState::Running || to > TaskState::Running && from <= TaskState::Running {
+            add(record.time, to == TaskState::Running);
         }
     }
     (starts, ends)

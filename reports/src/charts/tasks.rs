@@ -23,6 +23,9 @@ pub(super) const KIND: ChartKind = ChartKind {
 
 /// Maximum number of services with a panel. The first ones are shown.
 const PANELS_MAX: usize = 12;
+/// Width of a band for which brief outages are summed up, and about how many rows it has for a large service.
+const BAND_COLUMNS: u64 = 16;
+const BAND_ROWS: u64 = 20;
 
 /// The content of a panel.
 struct Panel<'a> {
@@ -61,13 +64,15 @@ fn draw(recording: &Recording, scenario: &ScenarioInfo) -> String {
 /// The entries for what the panels show.
 fn legend(frame: &Frame<'_>, panels: &[Panel<'_>]) -> Vec<(Swatch, String)> {
     let has_losses = panels.iter().any(|panel| !outages(panel, frame.end(), frame.columns()).is_empty());
-    let has_lines = panels.iter().any(|panel| !panel.is_crowded(frame.columns()));
+    let crowded = panels.iter().filter(|panel| panel.is_crowded(frame.columns())).count();
+    let has_lines = crowded < panels.len();
+    let lost = if crowded > 0 { "lost (pale: at times)" } else { "lost" };
     let entries = [
         Some((Swatch::Level(RUN_PALE, RUN), "alive: what really runs")),
         has_lines.then_some((Swatch::Dashes(INK), "listed as running: what managers believe")),
         Some((Swatch::Level(LINE, SOFT), "desired")),
     ];
-    let entries = entries.into_iter().flatten().chain(has_losses.then_some((Swatch::Area(HARM), "lost")));
+    let entries = entries.into_iter().flatten().chain(has_losses.then_some((Swatch::Area(HARM), lost)));
     entries.filter(|_| !panels.is_empty()).map(|(swatch, words)| (swatch, words.to_owned())).collect()
 }
 
@@ -76,12 +81,14 @@ fn draw_panel(frame: &Frame<'_>, area: &Area<'_>, number: usize, panel: &Panel<'
     let lines = [panel.alive, panel.listed, panel.desired];
     let outages = outages(panel, end, columns);
     let counts = lines.iter().copied().flatten().map(|(_, count)| *count);
-    let most = counts.chain(outages.iter().map(|(.., high)| *high)).max().unwrap_or(0);
+    let most = counts.chain(outages.iter().map(|outage| outage.heights.1)).max().unwrap_or(0);
     let mut axes = frame.axes(area, number, (&panel.name, "tasks"), most + (most / 8).max(1));
     let [alive, listed, desired] = lines.map(|history| corners(history, end, columns));
     drawn(axes.draw_series(AreaSeries::new(desired.iter().copied(), 0, LINE.mix(0.6))));
     drawn(axes.draw_series(AreaSeries::new(alive.iter().copied(), 0, RUN_PALE.mix(0.6))));
-    let gap = |(from, to, low, high)| Rectangle::new([(from, low), (to, high)], HARM.filled());
+    let gap = |Outage { from, to, heights: (low, high), share }| {
+        Rectangle::new([(seconds(from), low), (seconds(to), high)], HARM.mix(share).filled())
+    };
     drawn(axes.draw_series(outages.into_iter().map(gap)));
     drawn(axes.draw_series(LineSeries::new(desired, SOFT)));
     if !panel.is_crowded(columns) {
@@ -102,34 +109,43 @@ fn panel(service: ServiceId, recording: &Recording) -> Panel<'_> {
     }
 }
 
-/// The rectangles whose area is the replica time lost: (from, to, serving, serving and lost).
-fn outages(panel: &Panel<'_>, end: SimTime, columns: u64) -> Vec<(f64, f64, u64, u64)> {
+/// A rectangle whose area is replica time lost.
+struct Outage {
+    from: SimTime,
+    to: SimTime,
+    /// The number of serving replicas, and that with the lost ones.
+    heights: (u64, u64),
+    /// The share of the time in which they were lost.
+    share: f64,
+}
+
+/// The outages that are wide enough to be seen. In a crowded panel, the others are summed up for every few columns.
+fn outages(panel: &Panel<'_>, end: SimTime, columns: u64) -> Vec<Outage> {
     let mut changes: Vec<SimTime> = panel.serving.iter().chain(panel.lost).map(|(time, _)| *time).collect();
     changes.sort_unstable();
     changes.dedup();
-    let column = (end.as_nanos() / columns.max(1)).max(1);
-    let is_visible = |nanos: u64| nanos * 4 >= column;
-    let is_crowded = panel.is_crowded(columns);
     changes.push(end);
-    let mut gaps: Vec<(f64, f64, u64, u64)> = Vec::new();
-    // A narrow gap is invisible. Where there are many, those of one height in a column are drawn as one.
-    let mut narrow = BTreeMap::<(u64, u64, u64), u64>::new();
+    let (column, is_crowded) = ((end.as_nanos() / columns.max(1)).max(1), panel.is_crowded(columns));
+    let (mut outages, band) = (Vec::new(), column * BAND_COLUMNS);
+    let row = panel.desired.iter().map(|(_, count)| count / BAND_ROWS).max().unwrap_or(0).max(1);
+    // The time for which the replica at each height was lost, by band.
+    let mut brief = BTreeMap::<(u64, u64), u64>::new();
     for pair in changes.windows(2) {
         let (from, to) = (pair[0], pair[1]);
         let (serving, lost) = (value_at(panel.serving, from), value_at(panel.lost, from));
         let nanos = to.since(from).as_nanos();
-        if lost > 0 && is_visible(nanos) {
-            gaps.push((seconds(from), seconds(to), serving, serving + lost));
-        } else if lost > 0 && is_crowded {
-            *narrow.entry((from.as_nanos() / column, serving, lost)).or_default() += nanos;
+        if lost > 0 && nanos * 4 >= column * if is_crowded { BAND_COLUMNS } else { 1 } {
+            outages.push(Outage { from, to, heights: (serving, serving + lost), share: 1.0 });
+        } else if is_crowded {
+            for height in (serving.next_multiple_of(row)..serving + lost).step_by(row as usize) {
+                *brief.entry((from.as_nanos() / band, height)).or_default() += nanos;
+            }
         }
     }
-    let (mut latest, mut drawn_until) = (None, 0);
-    for ((number, serving, lost), nanos) in narrow {
-        let from = if latest.replace(number) == Some(number) { drawn_until } else { number * column };
-        drawn_until = (from + nanos).min(end.as_nanos());
-        let [from, to] = [from, drawn_until].map(|nanos| seconds(SimTime::from_nanos(nanos)));
-        gaps.push((from, to, serving, serving + lost));
-    }
-    gaps
+    let banded = brief.into_iter().map(|((number, height), nanos)| {
+        let [from, to] = [number, number + 1].map(|number| SimTime::from_nanos(number * band).min(end));
+        let share = nanos as f64 / to.since(from).as_nanos().max(1) as f64;
+        Outage { from, to, heights: (height, height + row), share: (share.min(1.0) * 20.0).round() / 20.0 }
+    });
+    outages.into_iter().chain(banded).collect()
 }

@@ -74,8 +74,26 @@ impl ServiceNow<'_> {
     }
 }
 
+/// The headline of `services`, after a sentence about those whose tasks are left out because they repeat a crash loop.
+pub(super) fn headline_beside_loops(
+    looping: &[&str],
+    services: &[ServiceNow<'_>],
+    cluster: &ClusterNow,
+    locale: Locale,
+) -> String {
+    if looping.is_empty() {
+        return headline(services, cluster, locale);
+    }
+    let names = locale.enumerate(looping.iter().map(|name| (*name).to_owned()));
+    let loops = say!(locale, "headline-loops", names = names.text, count = names.distinct);
+    match services.iter().any(ServiceNow::is_busy) {
+        true => say!(locale, "headline-besides", loops, rest = headline(services, cluster, locale)),
+        false => loops,
+    }
+}
+
 /// `5 of 6 tasks of web are running. No manager has noticed yet.`
-pub(super) fn headline(services: &[ServiceNow<'_>], cluster: &ClusterNow, locale: Locale) -> String {
+fn headline(services: &[ServiceNow<'_>], cluster: &ClusterNow, locale: Locale) -> String {
     let about = |key, names: &[String]| {
         let names = (!names.is_empty()).then(|| locale.enumerate(names.iter().cloned()))?;
         Some(say!(locale, key, names = names.text, count = names.distinct))

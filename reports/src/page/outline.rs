@@ -20,21 +20,14 @@ use crate::Run;
 /// - `roles`: for each host, `manager`, `worker` or `none` over time;
 /// - `services`: for each service, its `images` over time, with null once it is removed, and whether it `scales`;
 /// - `stops`: for each task, when it was told to stop, or null;
-/// - `horizon`: the time before which a long session has forgotten details, or null;
-/// - `repetitions`, only in a long run: the start and the end of each span in which they are left out.
+/// - `horizon`: the time before which a long session has forgotten details, or null.
 pub(super) fn outline(run: &Run<'_>, indices: &Indices) -> Value {
-    let mut outline = json!({
+    json!({
         "roles": Roles::of(run).json(),
         "services": services(run),
         "stops": stops(run, indices),
         "horizon": run.recording.horizon().map(micros),
-    });
-    let repetitions = run.recording.repetitions();
-    if !repetitions.is_empty() {
-        outline["repetitions"] =
-            repetitions.spans().map(|span| json!([micros(span.start), micros(span.end)])).collect();
-    }
-    outline
+    })
 }
 
 /// The part of each host in a swarm, while the facts are replayed.

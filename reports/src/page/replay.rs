@@ -1,5 +1,6 @@
 //! Replays the facts of a run, and records what the page shows at each moment.
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound;
 
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
@@ -12,17 +13,17 @@ use sim_core::model::{
 use sim_core::record::Existence;
 
 use super::cuts::{Cuts, cut_off, lacks_majority};
-use super::headline::{ClusterNow, JobProgress, ServiceNow, headline};
+use super::headline::{ClusterNow, JobProgress, ServiceNow, headline_beside_loops};
 use super::hosts::{Engine, HostTrack, leader};
+use super::omitted::{edges_of_loops, shown_history, shown_tasks, with_omitted};
 use super::steps::Steps;
 use super::summary::{SERVICES_MAX, shortage, summary};
 use super::swarm::SwarmTrack;
 use super::tasks::{PHASES, Phase, TaskTrack};
-use super::{Indices, PageView, micros, shown_tasks};
+use super::{Indices, PageView};
 use crate::Run;
 use crate::changes::changes;
 use crate::locale::Locale;
-use crate::say;
 use crate::words::{forgotten, omitted};
 
 /// Everything that changes over time.
@@ -130,10 +131,12 @@ impl<'a> Replay<'a> {
         };
         replay.open(view);
         let is_elsewhere = run.recording.told_after_parting();
-        let mut now = SimTime::ZERO;
+        let (mut now, edges) = (SimTime::ZERO, edges_of_loops(run));
         for record in facts {
             if record.time > now {
                 replay.instant_over(now);
+                let between = edges.range((Bound::Excluded(now), Bound::Excluded(record.time)));
+                between.for_each(|edge| replay.instant_over(*edge));
                 now = record.time;
             }
             if !is_elsewhere(record) {
@@ -400,6 +403,10 @@ impl<'a> Replay<'a> {
             };
             self.active.extend(next.map(|next| (next, *id)));
         }
+        let looping: Vec<&str> = (active
+            .extract_if(.., |id| self.run.recording.repetitions().covers(*id, now)))
+        .map(|id| self.services[&id].name)
+        .collect();
         let services: Vec<ServiceNow<'_>> = active
             .iter()
             .map(|id| (id, &self.services[id]))
@@ -413,12 +420,9 @@ impl<'a> Replay<'a> {
                 job: service.progress().filter(|_| self.swarm.has_service(*id)),
             })
             .collect();
-        let mut text = headline(&services, &self.cluster(&services), self.locale);
+        let mut text = headline_beside_loops(&looping, &services, &self.cluster(&services), self.locale);
         if let Some((_, sentence)) = self.data_troubles.iter().find(|(since, _)| *since <= now) {
             text = format!("{text} {sentence}");
-        }
-        if self.run.recording.repetitions().covers(now) {
-            text = say!(self.locale, "page-in-repetitions");
         }
         let is_forgotten = self.run.recording.horizon().is_some_and(|horizon| now < horizon);
         self.headlines.set(
@@ -494,20 +498,14 @@ impl<'a> Replay<'a> {
     pub(super) fn services(&self) -> Vec<Value> {
         let repetitions = self.run.recording.repetitions();
         let services = self.services.iter().map(|(id, service)| {
-            let series = |metric: &str| -> Vec<[u64; 2]> {
-                let history = self.history(metric, *id);
-                let is_omitted =
-                    |index: usize| history.get(index).is_some_and(|(time, _)| repetitions.covers(*time));
-                // The last change of a span holds after it.
-                let shown = (0..history.len()).filter(|index| !(is_omitted(*index) && is_omitted(index + 1)));
-                shown.map(|index| [micros(history[index].0), history[index].1]).collect()
-            };
-            json!({
+            let series = |metric: &str| shown_history(self.history(metric, *id), *id, self.run);
+            let track = json!({
                 "name": service.name,
                 "steps": service.steps.json(|counts| json!(counts)),
                 "alive": series(keys::TASKS_ALIVE),
                 "listed": series(keys::TASKS_LISTED_AS_RUNNING),
-            })
+            });
+            with_omitted(track, repetitions.spans(*id))
         });
         services.collect()
     }

@@ -20,6 +20,8 @@ use crate::words::{absence, needed, reason_of_fault};
 
 /// A need that was met in between is told again if it has not been missed for this long.
 const PAUSE_MIN: SimDuration = SimDuration::from_secs(60);
+/// How often the same miss is told at most. The last line counts the further ones.
+const TOLD_MAX: usize = 3;
 
 pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut merger = Merger::new();
@@ -40,7 +42,8 @@ pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
             let key = (service, &missing.name, missing.port, missing.reaction, missing.reason, fault);
             last_reason.insert(recording.census.task_name(task), missing.reason);
             let goes_on = |series: &Series<_>| {
-                at.since(series.until) < PAUSE_MIN
+                series.earlier + 1 == TOLD_MAX
+                    || at.since(series.until) < PAUSE_MIN
                     || last_met.get(&stage).is_none_or(|met| *met < series.until)
             };
             lacking.insert(task);

@@ -15,6 +15,8 @@ pub(super) struct Series<T> {
     pub(super) since: SimTime,
     pub(super) until: SimTime,
     count: usize,
+    /// The number of earlier series with its key.
+    pub(super) earlier: usize,
     pub(super) tasks: BTreeSet<TaskId>,
 }
 
@@ -39,8 +41,15 @@ impl<K: Ord, T> Merger<K, T> {
         let known = self.latest.get(&key).copied().filter(|index| goes_on(&self.series[*index]));
         let index = known.unwrap_or(self.series.len());
         if known.is_none() {
-            self.latest.insert(key, index);
-            self.series.push(Series { first: event, since: at, until: at, count: 0, tasks: BTreeSet::new() });
+            let earlier = self.latest.insert(key, index).map_or(0, |before| self.series[before].earlier + 1);
+            self.series.push(Series {
+                first: event,
+                since: at,
+                until: at,
+                count: 0,
+                earlier,
+                tasks: BTreeSet::new(),
+            });
         }
         let series = &mut self.series[index];
         series.tasks.insert(task);

@@ -99,6 +99,9 @@ impl StoryGroups {
     pub(super) fn collect(narrator: &Narrator<'_>, loops: &CrashLoops, window: SimDuration) -> Self {
         let (recording, replacements) = (narrator.recording, &narrator.replacements);
         let mut story_groups = StoryGroups::default();
+        // Once facts about lost requests are merged, the distance between them is no longer known.
+        let (has_omissions, ever) =
+            (!recording.repetitions().is_empty(), recording.ended.since(SimTime::ZERO));
         story_groups.explanations.reserve_exact(recording.facts.len());
         for record in &recording.facts {
             let mut explanation = story_groups.explanation_of(record, recording);
@@ -116,10 +119,15 @@ impl StoryGroups {
             let group = match task.and_then(|task| loops.first(task)) {
                 Some(first) => story_groups.add_repetition(record, first, &recording.census),
                 None => match lost_in_loop(record, loops, recording) {
-                    Some(lost) => {
-                        let (wording, ever) =
-                            (narrator.describe_repeated(&lost), recording.ended.since(SimTime::ZERO));
-                        Some(story_groups.join(wording, &lost, own, &recording.census, ever))
+                    Some(lost) => Some(story_groups.join(
+                        narrator.describe_repeated(&lost),
+                        &lost,
+                        own,
+                        &recording.census,
+                        ever,
+                    )),
+                    None if has_omissions && matches!(record.fact, Fact::RequestsFailed(_)) => {
+                        story_groups.add(record, own, narrator, ever)
                     }
                     None => story_groups.add(record, own, narrator, window),
                 },

@@ -67,6 +67,13 @@ impl AvailabilityTracker {
         self.services.retain_among(services);
     }
 
+    /// Handles all that is due at the end of a run, and frees what only later facts would need.
+    pub(super) fn finish(&mut self, end: SimTime, objects: &ObjectIndex) {
+        self.advance(end, objects);
+        self.instant_over(end, objects);
+        self.tasks = IdMap::new();
+    }
+
     /// True if [`Self::advance`] or [`Self::instant_over`] has something to do before this time.
     pub(super) fn is_behind(&self, time: SimTime) -> bool {
         !self.changed.is_empty() || self.scheduled.first().is_some_and(|(due, _)| *due < time)

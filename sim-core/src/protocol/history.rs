@@ -6,8 +6,11 @@ use super::container_times::{ContainerIndex, ContainerTimes};
 use super::{EventLog, LogId};
 use crate::kernel::trace::{LogPlace, Trace};
 use crate::kernel::{Shared, SimTime, SortedMap};
-use crate::model::{ExtendedFact, ExtendedRecord, Fact, FactId, HostId, IdMap, NodeId, TaskId};
+use crate::model::{ExtendedFact, ExtendedRecord, Fact, FactId, HostId, NodeId, TaskId};
 use crate::store::{ChangeSet, emit_facts};
+
+/// How many lists of one task are kept for sharing.
+const LISTS_MAX: usize = 1 << 14;
 
 /// The history of a run.
 #[derive(Clone, Debug, Default)]
@@ -28,8 +31,8 @@ pub(crate) struct History {
     pub(crate) silent_changes: u64,
     /// What engines report as `docker events`, if that is kept.
     pub(crate) events: Option<Shared<EventLog>>,
-    /// Lists of one task. Every node of a cluster has facts with the same ones.
-    lists_of_one: IdMap<TaskId, Arc<[TaskId]>>,
+    /// Lists of one task. Every node of a cluster has facts with the same ones. A later task can take the place of one.
+    lists_of_one: Vec<Option<Arc<[TaskId]>>>,
 }
 
 impl History {
@@ -67,7 +70,13 @@ impl History {
     pub(super) fn list(&mut self, tasks: impl ExactSizeIterator<Item = TaskId> + Clone) -> Arc<[TaskId]> {
         match tasks.clone().next() {
             Some(task) if tasks.len() == 1 => {
-                Arc::clone(self.lists_of_one.get_or_insert_with(task, || Arc::from([task])))
+                let place = task.0 as usize % LISTS_MAX;
+                if place >= self.lists_of_one.len() {
+                    self.lists_of_one.resize(place + 1, None);
+                }
+                let list = &mut self.lists_of_one[place];
+                list.take_if(|list| list[0] != task);
+                Arc::clone(list.get_or_insert_with(|| Arc::from([task])))
             }
             _ => tasks.collect(),
         }

@@ -12,8 +12,8 @@ use std::ops::Range;
 use self::loops::Loops;
 use self::spans::QuietSpans;
 use super::{Recorder, Recording, place};
-use crate::kernel::{BitSet, SimTime, SortedMap};
-use crate::model::{ExtendedFact, Fact, FactId, FactRecord, ObjectId, ProxyFact, Subject, TaskId};
+use crate::kernel::{BitSet, SimDuration, SimTime, SortedMap};
+use crate::model::{ExtendedFact, Fact, FactId, FactRecord, ObjectId, ProxyFact, ServiceId, Subject, TaskId};
 
 /// What [`Recorder::omit_repetitions`] has left out.
 #[derive(Clone, Debug, Default)]
@@ -26,15 +26,15 @@ pub struct Repetitions {
     merged: SortedMap<FactId, Vec<TaskId>>,
     /// The remaining facts whose cause is left out.
     shortened: SortedMap<FactId, ()>,
-    /// The end of each span in which something is left out, by its start.
-    spans: SortedMap<SimTime, SimTime>,
+    /// For each service, and by the start of each quiet span: from its first to just after its last fact that is left out.
+    spans: SortedMap<ServiceId, SortedMap<SimTime, Range<SimTime>>>,
 }
 
 impl Repetitions {
     /// True if nothing is left out.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.spans.is_empty()
+        self.spans.is_empty() && self.merged.is_empty()
     }
 
     /// True if the facts about a task are left out.
@@ -61,15 +61,28 @@ impl Repetitions {
         self.shortened.contains_key(&fact)
     }
 
-    /// The spans of time in which something is left out, in order.
-    pub fn spans(&self) -> impl Iterator<Item = Range<SimTime>> {
-        self.spans.iter().map(|(start, end)| *start..*end)
+    /// The services of which tasks are left out.
+    pub fn services(&self) -> impl Iterator<Item = ServiceId> {
+        self.spans.keys().copied()
+    }
+
+    /// The spans of time in which tasks of a service are left out, in order.
+    pub fn spans(&self, service: ServiceId) -> impl Iterator<Item = Range<SimTime>> {
+        self.spans.get(&service).into_iter().flat_map(SortedMap::values).cloned()
     }
 
     /// True if a time is in one of these spans.
     #[must_use]
-    pub fn covers(&self, time: SimTime) -> bool {
-        self.spans.range(..=time).next_back().is_some_and(|(_, end)| time < *end)
+    pub fn covers(&self, service: ServiceId, time: SimTime) -> bool {
+        let span = self.spans.get(&service).and_then(|spans| spans.range(..=time).next_back());
+        span.is_some_and(|(_, span)| span.contains(&time))
+    }
+
+    /// Notes the time of a fact that is left out, in the quiet span that begins at `start`.
+    fn cover(&mut self, service: ServiceId, start: SimTime, time: SimTime) {
+        let after = time + SimDuration::from_nanos(1);
+        let span = self.spans.entry(service).or_default().entry(start).or_insert(time..after);
+        *span = span.start.min(time)..span.end.max(after);
     }
 
     fn is_about_omitted_tasks(&self, fact: &Fact) -> bool {
@@ -104,8 +117,11 @@ impl Recorder {
             let record = &mut facts[index];
             if merged.contains(index) || repetitions.is_about_omitted_tasks(&record.fact) {
                 repetitions.shortened.remove(&record.id);
-                if let Some(span) = spans.at(record.time) {
-                    repetitions.spans.insert(span.start, span.end);
+                if let Subject::Task(task) = record.fact.subject()
+                    && let Some(service) = metrics.objects().task(task).and_then(|task| task.service)
+                    && let Some(span) = spans.at(record.time)
+                {
+                    repetitions.cover(service, span.start, record.time);
                 }
                 remaining.push(cause);
                 continue;

@@ -29,7 +29,7 @@ pub(super) struct Server {
     /// Its host-mode ports.
     pub(super) own_ports: Vec<(TransportProtocol, u16)>,
     /// The paths on which it has been a backend, each with its network.
-    pub(super) paths: Vec<(NetworkId, BackendPath)>,
+    pub(super) paths: Arc<[(NetworkId, BackendPath)]>,
     /// What its node has announced about it.
     pub(super) announced: AnnouncedState,
     /// The requests that it is working on, including those that wait for calls to other services.
@@ -129,10 +129,7 @@ fn paths(service: &Arc<str>, records: &[EndpointRecord]) -> Vec<(NetworkId, Back
         let ports: Vec<_> = ports.collect();
         if ports.is_empty() { vec![(network, BackendPath::Names(Arc::clone(service)))] } else { ports }
     };
-    let mut paths: Vec<_> = records.iter().flat_map(of_record).collect();
-    // They are kept for each task that has ever run.
-    paths.shrink_to_fit();
-    paths
+    records.iter().flat_map(of_record).collect()
 }
 
 impl End {
@@ -150,6 +147,8 @@ pub(super) struct Servers {
     by_task: IdMap<TaskId, Box<Server>>,
     /// The task of each service that has started last.
     latest: SortedMap<Arc<str>, TaskId>,
+    /// The paths of the latest backend, which the next one may share.
+    latest_paths: Arc<[(NetworkId, BackendPath)]>,
     /// The running tasks of each service, in order.
     running: SortedMap<Arc<str>, Vec<TaskId>>,
     departures: Departures,
@@ -222,7 +221,11 @@ impl Servers {
     /// Records the announcement that a task accepts connections.
     pub(super) fn gain_backend(&mut self, task: TaskId, records: &[EndpointRecord], because: FactId) {
         if let Some(server) = self.by_task.get_mut(task) {
-            server.paths = paths(&server.service, records);
+            let paths = paths(&server.service, records);
+            if *self.latest_paths != *paths {
+                self.latest_paths = paths.into();
+            }
+            server.paths = Arc::clone(&self.latest_paths);
             server.announced = AnnouncedState::Ready(because);
         }
     }
@@ -231,7 +234,7 @@ impl Servers {
     pub(super) fn lose_backend(&mut self, task: TaskId, because: FactId) {
         let Some(server) = self.by_task.get_mut(task) else { return };
         server.announced = AnnouncedState::Leaving(because);
-        for (_, path) in &server.paths {
+        for (_, path) in server.paths.iter() {
             self.departures.anywhere(path.clone(), because);
         }
     }
@@ -284,7 +287,7 @@ impl Servers {
 impl StateDigest for Servers {
     fn digest(&self, digest: &mut Digest) {
         // The running processes follow from the others, and announcements do not affect the run.
-        let Self { by_task, latest: _, running: _, departures } = self;
+        let Self { by_task, latest: _, latest_paths: _, running: _, departures } = self;
         for (task, server) in by_task.iter() {
             digest.u32(task.0);
             digest.time(server.started);

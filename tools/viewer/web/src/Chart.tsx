@@ -25,6 +25,8 @@ export function Chart({ times, series }: { times: number[]; series: Series[] }) 
       {
         width: target.clientWidth,
         height: target.clientHeight,
+        // Steps that are narrower than a pixel would be rounded away.
+        pxAlign: times.length < target.clientWidth,
         padding: [1, 0, 0, 0],
         legend: { show: false },
         cursor: { show: false },

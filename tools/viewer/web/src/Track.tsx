@@ -1,8 +1,10 @@
 /** One track: its title, and its plot on the common time axis. */
 import type { ComponentChildren } from 'preact';
+import type { Omitted } from './data';
 import { SYSTEMS } from './kubernetes/data';
 import type { Run } from './run';
-import { jump, other, percent, pick, range, run as shownRun, titleOf } from './state';
+import { jump, now, other, percent, pick, range, run as shownRun, titleOf } from './state';
+import { t } from './words';
 
 /** A track, and the span of time in which it is shown. Tracks of two runs stand together if they have the same name. */
 export interface Row {
@@ -22,17 +24,19 @@ interface TrackProps {
   note: string;
   isBad: boolean;
   look?: string;
+  omitted?: Omitted | undefined;
   children: ComponentChildren;
 }
 
-export function Track({ run, system = run.data.kubernetes && SYSTEMS.swarm, name, subject, value, note, isBad, look = '', children }: TrackProps) {
+export function Track({ run, system = run.data.kubernetes && SYSTEMS.swarm, name, subject, value, note, isBad, look = '', omitted, children }: TrackProps) {
+  const isOmitted = omitted?.some(([from, to]) => from <= now.value && now.value <= to);
   const owner = other.value ? titleOf(run) : system;
   const title = (
     <>
       <b>
         {name} {owner && <span>{owner}</span>}
       </b>
-      <em class={isBad ? 'harm' : ''}>{value}</em>
+      <em class={isBad ? 'harm' : ''}>{isOmitted ? '' : value}</em>
       <small>{note}</small>
     </>
   );
@@ -54,6 +58,11 @@ export function Track({ run, system = run.data.kubernetes && SYSTEMS.swarm, name
       )}
       <div class="plot" onClick={go}>
         {children}
+        {omitted?.map(([from, to]) => (
+          <span key={from} class="forgotten" style={span(Math.max(from, range.value[0]), to)}>
+            {t('page-repetitions')}
+          </span>
+        ))}
       </div>
     </div>
   );

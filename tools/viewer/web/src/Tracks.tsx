@@ -104,7 +104,7 @@ function Service({ run, service }: { run: Run; service: number }) {
   const up = runs + leaves;
   const value = t('page-running-of', { running: up, wanted });
   const name = data.name.slice(run.stack.length);
-  const common = { run, name, subject: `s${service}`, value, note: run.imageOfService(service, now.peek()) ?? '', isBad: lost > 0, look: `service ${hueOf(service)}` };
+  const common = { run, name, subject: `s${service}`, value, note: run.imageOfService(service, now.peek()) ?? '', isBad: lost > 0, omitted: data.omitted, look: `service ${hueOf(service)}` };
   if (lanes.length > LANES_MAX) {
     return (
       <Track {...common}>
@@ -147,7 +147,7 @@ function disagreement(run: Run, service: number): number[] | undefined {
 
 /** The containers of a service that are alive, under the line of what the managers list. */
 function Listed({ run, service, times }: { run: Run; service: number; times: number[] }) {
-  const { name = '', alive = [], listed = [] } = run.data.services[service] ?? {};
+  const { name = '', alive = [], listed = [], omitted } = run.data.services[service] ?? {};
   const series = useMemo(
     (): Series[] => [
       { color: 'old', values: times.map((time) => countAt(alive, time)) },
@@ -158,7 +158,7 @@ function Listed({ run, service, times }: { run: Run; service: number; times: num
   );
   const counts = { alive: countAt(alive, now.value), listed: countAt(listed, now.value) };
   return (
-    <Track run={run} name={name.slice(run.stack.length)} value={t('page-alive', counts)} note={t('page-alive-note')} isBad={counts.alive !== counts.listed} look={`listed ${hueOf(service)}`}>
+    <Track run={run} name={name.slice(run.stack.length)} value={t('page-alive', counts)} note={t('page-alive-note')} isBad={counts.alive !== counts.listed} omitted={omitted} look={`listed ${hueOf(service)}`}>
       <Chart times={times} series={series} />
     </Track>
   );
@@ -209,7 +209,7 @@ function Requests({ run, source }: { run: Run; source: number }) {
   const failed = isNow ? lost.reduce((sum, count) => sum + count, 0) : 0;
   const note = failed ? causes.join(', ') : t('page-requests-to', { to: data.to });
   return (
-    <Track run={run} name={data.name} subject={`r${source}`} value={isNow ? t('page-rate', { sent, failed }) : ''} note={note} isBad={failed > 0}>
+    <Track run={run} name={data.name} subject={`r${source}`} value={isNow ? t('page-rate', { sent, failed }) : ''} note={note} isBad={failed > 0} omitted={data.omitted}>
       <Chart times={charts.times} series={charts.series} />
     </Track>
   );
@@ -245,15 +245,6 @@ function Over({ run }: { run: Run }) {
         <span class="forgotten" style={span(from, Math.min(to, horizon))}>
           {t('page-forgotten')}
         </span>
-      )}
-      {run.data.outline?.repetitions?.map(
-        ([start, end]) =>
-          end > from &&
-          start < to && (
-            <span key={start} class="forgotten" style={span(Math.max(from, start), Math.min(to, end))}>
-              {t('page-repetitions')}
-            </span>
-          ),
       )}
       {before > from && <span style={span(from, Math.min(to, before))} />}
       {future && <span style={span(Math.max(from, now.value), to)} />}

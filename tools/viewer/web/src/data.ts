@@ -37,7 +37,7 @@ export interface RunData {
   hosts: HostData[];
   /** Tasks wanted, then tasks in each phase but the last. */
   /** `alive` counts the containers that really run, and `listed` the tasks that the managers list as running. */
-  services: { name: string; steps: Steps<number[]>; alive: Steps<[number]>; listed: Steps<[number]> }[];
+  services: { name: string; steps: Steps<number[]>; alive: Steps<[number]>; listed: Steps<[number]>; omitted?: Omitted }[];
   /** Name, number of the service, and phase and host over time. */
   tasks: [string, number | null, Steps<[Phase, number]> | null][];
   /** Reports of earlier versions have none. */
@@ -60,7 +60,7 @@ export interface RunData {
   backends: [number, number, boolean, number[] | null][] | null;
   loops: LoopData;
   placements: PlacementData | null;
-  traffic: { name: string; to: string; causes: string[]; seconds: number[][] }[];
+  traffic: { name: string; to: string; causes: string[]; seconds: number[][]; omitted?: Omitted }[];
   losses: { source: string; first_sent_ns: number; last_sent_ns: number; because: string | null; saved_by: string | null }[];
 }
 
@@ -72,8 +72,6 @@ export interface Outline {
   services: { images: Steps<[string | null]>; scales: boolean }[];
   stops: (number | null)[];
   horizon: number | null;
-  /** The spans of a long run in which the tasks of crash loops and the seconds of traffic are left out. */
-  repetitions?: [number, number][];
 }
 
 /** A line of the shell, and what it printed. */
@@ -130,3 +128,6 @@ export type PageData =
   | { engine: 'wasm' }
   | { engine: 'session'; grammar: Grammar }
   | string;
+
+/** The spans of a long crash loop that a track lacks: start and end. */
+export type Omitted = [number, number][];
