@@ -1,6 +1,6 @@
 //! A long crash loop is reported alike whether its repetitions are kept or not.
 use reports::locale::Locale;
-use reports::{Text, metrics_csv, report_in, run_json, story};
+use reports::{PageView, Text, metrics_csv, page_json_value, report_in, run_json, story};
 use scenarios::reporting::{describe, finished_run};
 use scenarios::runner::{RunObserver, RunOptions, run_for_story};
 use scenarios::{Scenario, ScenarioOptions};
@@ -38,16 +38,21 @@ fn outputs(scenario: &Scenario, omits_from: Option<usize>) -> Outputs {
     }
 }
 
-/// Runs 40 minutes of an image and a timeline with and without repetitions.
-#[track_caller]
-fn check(image: &str, timeline: &[&str]) {
+/// 40 minutes of a timeline with the image `app`.
+fn scenario(image: &str, timeline: &[&str]) -> Scenario {
     let text = format!(
         "name: loop\ncluster: {{ managers: 1, workers: 2 }}\nuntil: 40m\n\
          images: {{ app: {image}, traefik: {{ proxy: traefik }} }}\ntimeline: [ {} ]",
         timeline.join(", ")
     );
-    let scenario = Scenario::parse(&text, "loop.yaml", &ScenarioOptions::default())
-        .unwrap_or_else(|errors| panic!("{errors}"));
+    Scenario::parse(&text, "loop.yaml", &ScenarioOptions::default())
+        .unwrap_or_else(|errors| panic!("{errors}"))
+}
+
+/// Runs it with and without repetitions.
+#[track_caller]
+fn check(image: &str, timeline: &[&str]) {
+    let scenario = scenario(image, timeline);
     let (all, few) = (outputs(&scenario, None), outputs(&scenario, Some(500)));
     assert!(few.facts * 10 < all.facts * 8, "{} of {} facts are kept", few.facts, all.facts);
     assert!(few.story == all.story, "with all facts:\n{}\nwithout repetitions:\n{}", all.story, few.story);
@@ -107,6 +112,32 @@ fn a_loop_with_a_fault_in_its_middle() {
 #[test]
 fn a_loop_that_an_update_ends() {
     check(EXITS, &[CREATE, USERS, "{ at: 30m, docker: 'service update -d --image fixed web' }"]);
+}
+
+#[test]
+fn a_program_that_hangs_for_good() {
+    check("{ server: { hangs_after: 1m } }", &[CREATE, USERS]);
+}
+
+#[test]
+fn the_page_says_of_which_service_it_lacks_tasks() {
+    let healthy = "{ at: 0s, docker: 'service create -d --name db postgres' }";
+    let scenario = scenario(EXITS, &[CREATE, healthy, USERS]);
+    let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
+    let outcome = run_for_story(&scenario, options, &mut OmitsFrom(Some(500)));
+    let info = describe(&scenario, "loop.yaml");
+    let page =
+        page_json_value(&finished_run(&info, &outcome, &[]), &PageView::default(), &[], Locale::ENGLISH);
+    let [web, db] = [0, 1].map(|service| &page["services"][service]["omitted"]);
+    let [from, to] = [0, 1].map(|edge| web[0][edge].as_u64().expect("web has a span") / 1_000_000);
+    assert!((300..330).contains(&from) && (2_070..2_100).contains(&to) && db.is_null(), "{web} and {db}");
+    let headlines = page["headlines"].as_array().expect("a list");
+    let in_between =
+        headlines.iter().rfind(|step| step[0].as_u64() < Some(1_200_000_000)).expect("one holds");
+    assert_eq!(
+        in_between[1],
+        "web is in a crash loop, whose tasks are not shown here. Apart from that: The only task of db is running."
+    );
 }
 
 #[test]

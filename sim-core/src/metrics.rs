@@ -14,6 +14,7 @@ mod listed_as_healed;
 mod names;
 mod object_index;
 mod origins;
+mod repetitions;
 mod replica_time_lost;
 mod requests;
 mod series;
@@ -33,6 +34,7 @@ pub use self::names::Names;
 pub(crate) use self::object_index::proxy_failure;
 pub use self::object_index::{AllocatedNetwork, NodeEntry, ObjectIndex, ServiceEntry, TaskCounts, TaskEntry};
 pub use self::origins::{FaultRecord, Origins};
+pub use self::repetitions::Repetitions;
 pub use crate::compat::metrics::*;
 use crate::kernel::{BitSet, Shared, SimDuration, SimTime};
 use crate::model::{

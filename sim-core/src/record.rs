@@ -8,13 +8,14 @@ mod reachability;
 mod repetitions;
 mod specs;
 
-pub use repetitions::Repetitions;
 pub use specs::{Existence, SpecHistory};
 
 use self::reachability::ReachabilityHistory;
 use crate::cluster::View;
 use crate::kernel::{BitSet, SimTime};
-use crate::metrics::{Label, Measurement, Metrics, ObjectIndex, Origins, ReachabilityChange, Totals};
+use crate::metrics::{
+    Label, Measurement, Metrics, ObjectIndex, Origins, ReachabilityChange, Repetitions, Totals,
+};
 use crate::model::details::CommandDetails;
 use crate::model::{BackendEvent, CommandId, ExtendedRecord, Fact, FactId, FactRecord, ServiceId};
 use crate::progress::{Clients, ServiceProgress};

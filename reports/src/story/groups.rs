@@ -6,8 +6,8 @@ use sim_core::Recording;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
-    CommandId, Fact, FactId, FactRecord, HostId, NoEffect, NodeId, ObjectId, Place, ServiceId, Subject,
-    TaskId, TaskState,
+    CommandId, Fact, FactId, FactRecord, Failure, HostId, NoEffect, NodeId, ObjectId, Place, ServiceId,
+    Subject, TaskId, TaskState, TrafficId,
 };
 
 use super::loops::{CrashLoops, is_end, latest_end};
@@ -99,9 +99,7 @@ impl StoryGroups {
     pub(super) fn collect(narrator: &Narrator<'_>, loops: &CrashLoops, window: SimDuration) -> Self {
         let (recording, replacements) = (narrator.recording, &narrator.replacements);
         let mut story_groups = StoryGroups::default();
-        // Once facts about lost requests are merged, the distance between them is no longer known.
-        let (has_omissions, ever) =
-            (!recording.repetitions().is_empty(), recording.ended.since(SimTime::ZERO));
+        let (merged, ever) = (merged_losses(recording), recording.ended.since(SimTime::ZERO));
         story_groups.explanations.reserve_exact(recording.facts.len());
         for record in &recording.facts {
             let mut explanation = story_groups.explanation_of(record, recording);
@@ -126,7 +124,7 @@ impl StoryGroups {
                         &recording.census,
                         ever,
                     )),
-                    None if has_omissions && matches!(record.fact, Fact::RequestsFailed(_)) => {
+                    None if !merged.is_empty() && loss(record).is_some_and(|loss| merged.contains(&loss)) => {
                         story_groups.add(record, own, narrator, ever)
                     }
                     None => story_groups.add(record, own, narrator, window),
@@ -291,6 +289,19 @@ fn lost_in_loop(record: &FactRecord, loops: &CrashLoops, recording: &Recording) 
     let mut lost = lost.clone();
     lost.address = lost.address.filter(|_| !is_repeated);
     Some(FactRecord { fact: Fact::RequestsFailed(lost), ..record.clone() })
+}
+
+/// The cause, source and failure of lost requests.
+fn loss(record: &FactRecord) -> Option<(FactId, TrafficId, Failure)> {
+    let Fact::RequestsFailed(lost) = &record.fact else { return None };
+    Some((record.cause, lost.traffic, lost.failure))
+}
+
+/// The losses of which the recording has merged facts. The distance between these is no longer known, so they share one line.
+fn merged_losses(recording: &Recording) -> BTreeSet<(FactId, TrafficId, Failure)> {
+    let repetitions = recording.repetitions();
+    let facts = if repetitions.is_empty() { &[] } else { &recording.facts[..] };
+    facts.iter().filter(|record| repetitions.merged_into(record.id).is_some()).filter_map(loss).collect()
 }
 
 /// The creation facts of tasks that stay NEW for long.

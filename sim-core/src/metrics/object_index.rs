@@ -16,6 +16,7 @@ use self::containers::LiveContainers;
 pub use self::entries::{NodeEntry, ServiceEntry, TaskCounts, TaskEntry};
 pub use self::infrastructure::AllocatedNetwork;
 use super::ReachabilityChange;
+use super::Repetitions;
 use super::names::Names;
 use crate::kernel::{BitSet, Shared, SimTime, SortedMap, SortedSet};
 use crate::model::details::DetailsByCommand;
@@ -24,7 +25,6 @@ use crate::model::{
     ContainerEvent, ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, HostId, IdMap, NetworkId, NodeId,
     ProxyFact, ProxyFailure, Service, ServiceId, ServiceMode, Subject, TaskId, TaskState,
 };
-use crate::record::Repetitions;
 use crate::store::Store;
 use crate::volumes::Volumes;
 
