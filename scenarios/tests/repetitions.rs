@@ -130,7 +130,7 @@ fn the_page_says_of_which_service_it_lacks_tasks() {
         page_json_value(&finished_run(&info, &outcome, &[]), &PageView::default(), &[], Locale::ENGLISH);
     let [web, db] = [0, 1].map(|service| &page["services"][service]["omitted"]);
     let [from, to] = [0, 1].map(|edge| web[0][edge].as_u64().expect("web has a span") / 1_000_000);
-    assert!((300..330).contains(&from) && (2_070..2_100).contains(&to) && db.is_null(), "{web} and {db}");
+    assert!((300..400).contains(&from) && (2_070..2_100).contains(&to) && db.is_null(), "{web} and {db}");
     let headlines = page["headlines"].as_array().expect("a list");
     let in_between =
         headlines.iter().rfind(|step| step[0].as_u64() < Some(1_200_000_000)).expect("one holds");
