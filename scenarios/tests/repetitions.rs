@@ -4,13 +4,22 @@ use reports::{PageView, Text, metrics_csv, page_json_value, report_in, run_json,
 use scenarios::reporting::{describe, finished_run};
 use scenarios::runner::{RunObserver, RunOptions, run_for_story};
 use scenarios::{Scenario, ScenarioOptions};
+use sim_core::View;
+use sim_core::kernel::SimTime;
 use sim_core::record::Keep;
 
-struct OmitsFrom(Option<usize>);
+struct Observer {
+    omits_from: Option<usize>,
+    page: PageView,
+}
 
-impl RunObserver for OmitsFrom {
+impl RunObserver for Observer {
+    fn instant_over(&mut self, time: SimTime, view: View<'_>) {
+        self.page.look(time, view);
+    }
+
     fn omits_repetitions_from(&self) -> Option<usize> {
-        self.0
+        self.omits_from
     }
 }
 
@@ -25,7 +34,7 @@ struct Outputs {
 
 fn outputs(scenario: &Scenario, omits_from: Option<usize>) -> Outputs {
     let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-    let outcome = run_for_story(scenario, options, &mut OmitsFrom(omits_from));
+    let outcome = run_for_story(scenario, options, &mut Observer { omits_from, page: PageView::default() });
     let (info, recording) = (describe(scenario, "loop.yaml"), &outcome.recording);
     let run = finished_run(&info, &outcome, &[]);
     let report = report_in(&run, &[], Text::new(), Locale::ENGLISH).to_string();
@@ -124,10 +133,10 @@ fn the_page_says_of_which_service_it_lacks_tasks() {
     let healthy = "{ at: 0s, docker: 'service create -d --name db postgres' }";
     let scenario = scenario(EXITS, &[CREATE, healthy, USERS]);
     let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-    let outcome = run_for_story(&scenario, options, &mut OmitsFrom(Some(500)));
+    let mut observer = Observer { omits_from: Some(500), page: PageView::default() };
+    let outcome = run_for_story(&scenario, options, &mut observer);
     let info = describe(&scenario, "loop.yaml");
-    let page =
-        page_json_value(&finished_run(&info, &outcome, &[]), &PageView::default(), &[], Locale::ENGLISH);
+    let page = page_json_value(&finished_run(&info, &outcome, &[]), &observer.page, &[], Locale::ENGLISH);
     let [web, db] = [0, 1].map(|service| &page["services"][service]["omitted"]);
     let [from, to] = [0, 1].map(|edge| web[0][edge].as_u64().expect("web has a span") / 1_000_000);
     assert!((300..400).contains(&from) && (2_070..2_100).contains(&to) && db.is_null(), "{web} and {db}");
