@@ -4,7 +4,7 @@ use std::ops::Range;
 use crate::kernel::{BitSet, SimDuration, SimTime, SortedMap};
 use crate::model::{Fact, FactId, ObjectId, ServiceId, Subject, TaskId};
 
-/// What [`Recorder::omit_repetitions`](crate::record::Recorder::omit_repetitions) has left out.
+/// What `Recorder::omit_repetitions` has left out.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Repetitions {
