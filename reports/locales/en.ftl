@@ -2247,11 +2247,8 @@ page-expectations-changed = They were written for the scenario without your comm
 page-forgotten = forgotten
 page-forgotten-until = Details before { $time } are forgotten, to keep a long session small.
 page-repetitions = repeats; details left out
-page-repetitions-omitted = In this long run, tasks that only repeat a crash loop are not shown. All totals count them.
-headline-loops = { $count ->
-    [one] { $names } is in a crash loop, whose tasks are not shown here.
-   *[other] { $names } are in crash loops, whose tasks are not shown here.
-}
+page-repetitions-omitted = In this long run, tasks that end as their predecessors did are not shown. All totals count them.
+headline-loops = The tasks of { $names } end again and again, and are not shown here.
 headline-besides = { $loops } Apart from that: { $rest }
 page-why = Why
 page-followed = What followed

@@ -145,7 +145,7 @@ fn the_page_says_of_which_service_it_lacks_tasks() {
         headlines.iter().rfind(|step| step[0].as_u64() < Some(1_200_000_000)).expect("one holds");
     assert_eq!(
         in_between[1],
-        "web is in a crash loop, whose tasks are not shown here. Apart from that: The only task of db is running."
+        "The tasks of web end again and again, and are not shown here. Apart from that: The only task of db is running."
     );
 }
 

@@ -123,14 +123,12 @@ fn draw_all(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Shown<'_
     let top = most + (most / 4).max(1);
     let mut axes = frame.axes(area, number, (&title, "requests/s"), top);
     drawn(axes.draw_series(update_bands(frame, source, recording, top)));
-    drawn(axes.draw_series(buckets.iter().map(|bucket| {
-        let top = bucket.rate(bucket.counts.sent);
-        Rectangle::new([(bucket.from, 0), (bucket.to, top)], RUN_PALE.filled())
-    })));
-    drawn(axes.draw_series(buckets.iter().filter(|bucket| bucket.counts.failed() > 0).map(|bucket| {
-        let top = bucket.rate(bucket.counts.failed());
-        Rectangle::new([(bucket.from, 0), (bucket.to, top)], HARM.filled())
-    })));
+    for bucket in &buckets {
+        bucket.draw(&axes, [0, bucket.counts.sent], RUN_PALE);
+    }
+    for bucket in buckets.iter().filter(|bucket| bucket.counts.failed() > 0) {
+        bucket.draw(&axes, [0, bucket.counts.failed()], HARM);
+    }
     let (starts, ends) = task_signs(frame, source, recording);
     starts.into_iter().for_each(|x| Swatch::Up(RUN).draw(area, (x, SIGNS_Y)));
     ends.into_iter().for_each(|x| Swatch::Down(SOFT).draw(area, (x, SIGNS_Y + 2 * Swatch::TRIANGLE + 2)));
@@ -153,7 +151,7 @@ fn draw_failed(
     drawn(axes.draw_series(update_bands(frame, source, recording, top)));
     let total = source.tally.total();
     let causes: Vec<_> = fills.iter().copied().filter(|(cause, _)| total.failed_by(*cause) > 0).collect();
-    draw_stack(&mut axes, &buckets, &causes);
+    draw_stack(&axes, &buckets, &causes);
     let entry = |(cause, fill)| {
         (Swatch::Area(fill), format!("{} {}", cause_name(cause, Locale::ENGLISH), total.failed_by(cause)))
     };
@@ -176,14 +174,12 @@ fn update_bands<'a>(
 }
 
 /// Failures stacked by cause, in the order of the legend above the panel.
-fn draw_stack(axes: &mut Axes<'_, '_>, buckets: &[Bucket], causes: &[(FailureCause, RGBColor)]) {
+fn draw_stack(axes: &Axes<'_, '_>, buckets: &[Bucket], causes: &[(FailureCause, RGBColor)]) {
     for (place, (cause, fill)) in causes.iter().enumerate() {
-        let bars = buckets.iter().filter(|bucket| bucket.counts.failed_by(*cause) > 0).map(|bucket| {
+        for bucket in buckets.iter().filter(|bucket| bucket.counts.failed_by(*cause) > 0) {
             let below: u64 = causes[..place].iter().map(|(lower, _)| bucket.counts.failed_by(*lower)).sum();
-            let (low, high) = (bucket.rate(below), bucket.rate(below + bucket.counts.failed_by(*cause)));
-            Rectangle::new([(bucket.from, low), (bucket.to, high)], fill.filled())
-        });
-        drawn(axes.draw_series(bars));
+            bucket.draw(axes, [below, below + bucket.counts.failed_by(*cause)], *fill);
+        }
     }
 }
 
@@ -238,6 +234,20 @@ fn buckets(tally: &Tally, frame: &Frame<'_>) -> Vec<Bucket> {
 }
 
 impl Bucket {
+    /// Draws a bar from one number of requests to another, as rates. The axis has only whole numbers, so it counts in pixels.
+    fn draw(&self, axes: &Axes<'_, '_>, [low, high]: [u64; 2], fill: RGBColor) {
+        let area = axes.plotting_area().strip_coord_spec();
+        let (left, top) = area.get_base_pixel();
+        let corner = |time: f64, count: u64| {
+            let [(x, below), (_, above)] =
+                [count / self.length, self.rate(count)].map(|rate| axes.backend_coord(&(time, rate)));
+            let rise = (u64::from(below.abs_diff(above)) * (count % self.length)).div_ceil(self.length);
+            (x - left, below - rise as i32 - top)
+        };
+        drawn(area.draw(&Rectangle::new([corner(self.from, low), corner(self.to, high)], fill.filled())));
+    }
+
+    /// Requests per second, rounded up.
     fn rate(&self, count: u64) -> u64 {
         count.div_ceil(self.length)
     }

@@ -85,7 +85,7 @@ pub(super) fn headline_beside_loops(
         return headline(services, cluster, locale);
     }
     let names = locale.enumerate(looping.iter().map(|name| (*name).to_owned()));
-    let loops = say!(locale, "headline-loops", names = names.text, count = names.distinct);
+    let loops = say!(locale, "headline-loops", names = names.text);
     match services.iter().any(ServiceNow::is_busy) {
         true => say!(locale, "headline-besides", loops, rest = headline(services, cluster, locale)),
         false => loops,
