@@ -31,8 +31,8 @@ use self::events::{Event, Kind};
 use self::harm::{Case, Harm, Length};
 use self::model::Model;
 use self::trial::Outcome;
+use crate::error::PlanError;
 use crate::findings::Level;
-use crate::question::PlanError;
 
 /// The cluster that is audited.
 #[derive(Clone, Copy)]

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 pub use self::digest::{Digests, KEY_VARIABLE};
 pub(crate) use self::objects::readable_error;
 pub(crate) use self::recognize::{has_digest, recognize, take_unknown};
-pub(crate) use self::unchanged::{adopt_defaults, leaves_alone, name_predefined_networks};
+pub(crate) use self::unchanged::{adopt_defaults, name_predefined_networks};
 
 /// The first key of the first object. Its value is the version of the format.
 const MARK: &str = "SwarmSimDump";

@@ -1,10 +1,14 @@
 //! What a deployment does to the users of the services, and what else an operator should know before it.
+pub(crate) mod accept;
+mod advice;
+pub(crate) mod baseline;
 mod causes;
 mod commands;
 pub(crate) mod data;
 mod deployed;
 pub(crate) mod kinds;
 mod places;
+pub(crate) mod reach;
 mod rollout;
 mod versions;
 
@@ -15,10 +19,11 @@ use std::ops::{Deref, DerefMut};
 use sim_core::kernel::SimDuration;
 use stacks::{Location, Stack};
 
+use self::accept::Accepted;
+pub use self::advice::{Advice, Setting};
+pub(crate) use self::advice::{LABELS, in_short, in_words, keys_of};
 use self::kinds::KINDS;
-use crate::advice::Advice;
-use crate::plan::{Action, Runs, ServicePlan};
-use crate::trial::{NodeReason, RequestLoss, ServiceOutcome};
+use crate::trial::{Action, NodeReason, RequestLoss, Runs, ServiceOutcome, ServicePlan, full_name};
 
 /// Something that an operator should know.
 #[derive(Clone, Debug)]
@@ -206,6 +211,7 @@ pub(crate) struct Evidence<'a> {
     pub(crate) services: &'a [ServicePlan],
     /// True if the cluster does not have the stack yet.
     pub(crate) is_new: bool,
+    pub(crate) accepted: &'a Accepted,
 }
 
 impl Evidence<'_> {
@@ -239,9 +245,9 @@ impl Evidence<'_> {
 }
 
 /// Marks what is accepted, and puts the worst first.
-pub(crate) fn rank(findings: &mut [ReportedFinding], runs: &Runs<'_>) {
+pub(crate) fn rank(findings: &mut [ReportedFinding], accepted: &Accepted) {
     for finding in findings.iter_mut() {
-        finding.is_accepted = runs.prepared.accepted.has(finding.service.as_deref(), finding.code);
+        finding.is_accepted = accepted.has(finding.service.as_deref(), finding.code);
     }
     // Data in danger matters more than an outage of its service, also if the harm is not certain.
     let is_danger =
@@ -258,11 +264,6 @@ pub(crate) fn rank(findings: &mut [ReportedFinding], runs: &Runs<'_>) {
         let service = finding.service.clone();
         finding.reasons.retain(|reason| given.insert((service.clone(), reason.clone())));
     }
-}
-
-/// The name of a service in the cluster.
-pub(crate) fn full_name(runs: &Runs<'_>, service: &str) -> String {
-    format!("{}_{service}", runs.prepared.deploy.stack)
 }
 
 /// ` in 3 of 20 runs`, or nothing if it was so in all of them.

@@ -9,7 +9,7 @@ use sim_core::record::Recording;
 use stacks::{ErrorKind, Location, StackError, StackFile};
 
 use crate::findings::Finding;
-use crate::question::Prepared;
+use crate::inputs::Prepared;
 use crate::readable::proxies::readable_setting;
 use crate::readable::{HIDDEN, is_secret_key, readable_place};
 use crate::words::plain;

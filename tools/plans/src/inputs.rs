@@ -1,11 +1,16 @@
 //! The old and the new files of a plan, read so that there is an answer even without variables and private files.
+pub(crate) mod assumed;
 mod counterpart;
+pub(crate) mod data_nodes;
 mod fit;
+pub(crate) mod labels;
 mod neighbours;
 mod placeholders;
+mod question;
 mod reader;
 pub(crate) mod refusal;
 pub(crate) mod shown;
+pub(crate) mod users;
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -19,14 +24,16 @@ use stacks::api::ConfigSpec;
 use stacks::{DetailedError, ErrorDetail, FileError, Objects, Stack};
 
 pub(crate) use self::counterpart::provide_unknown;
+use self::labels::stack_in_labels;
 pub use self::neighbours::Neighbour;
+pub use self::question::{Basis, Question, Target};
+pub(crate) use self::question::{NAME_MAX, NODES_WITH_REQUESTS, Prepared};
 pub use self::reader::relative;
 pub(crate) use self::reader::{ReadStack, read_stack};
 use self::reader::{Reader, Side};
 use crate::assumption::Assumption;
 use crate::dump::{name_predefined_networks, recognize, take_unknown};
-use crate::question::{PlanError, Question, Target};
-use crate::reach::labels::stack_in_labels;
+use crate::error::PlanError;
 use crate::unknown::{Unknown, UnknownSetting};
 use crate::words::key;
 

@@ -2,14 +2,11 @@
 use serde_json::{Map, Value, json};
 use sim_core::kernel::SimDuration;
 
-use crate::advice::{Advice, Setting};
 use crate::assumption::Assumption;
 use crate::fields::Field;
-use crate::findings::ReportedFinding;
-use crate::plan::{Plan, ServicePlan};
-use crate::report::{PlanReport, PlanSet};
-use crate::trial::RequestLoss;
-use crate::what_if::WhatIf;
+use crate::findings::{Advice, ReportedFinding, Setting};
+use crate::plan::{Plan, PlanReport, PlanSet};
+use crate::trial::{RequestLoss, ServicePlan, WhatIf};
 
 impl Plan {
     /// The plan as one JSON object. `docs/plans.md` lists its keys.

@@ -5,46 +5,36 @@
 //!
 //! [`Plan::to_text`], [`Plan::to_markdown`] and [`Plan::to_json`] print the answer. None of them contains values that may be
 //! secret.
-mod accept;
-mod advice;
-mod assumed;
 mod assumption;
 pub mod audit;
-mod baseline;
 mod calls;
-mod data_nodes;
 pub mod dump;
+mod error;
 mod fields;
 mod findings;
-mod fix;
 mod hidden;
 mod inputs;
 mod json;
 mod markdown;
 mod plan;
-mod question;
-mod reach;
 mod readable;
-mod report;
 mod safety;
 mod sarif;
 mod scenario;
+mod specs;
 mod text;
 mod trial;
 mod unknown;
-mod users;
-mod what_if;
 mod words;
 
-pub use accept::{Acceptance, AcceptanceError};
-pub use advice::{Advice, Setting};
+pub use error::PlanError;
 pub use fields::{Change, Field};
-pub use findings::{Finding, Level, ReportedFinding};
-pub use fix::{AppliedAdvice, FixedFiles, fix};
-pub use inputs::{History, Inputs, Neighbour, relative, stack_name};
-pub use plan::{Action, Plan, PlanOptions, ServicePlan, Verdict, plan, plan_report, plan_with};
-pub use question::{Basis, PlanError, Question, Target};
-pub use report::{PlanReport, PlanSet};
+pub use findings::accept::{Acceptance, AcceptanceError};
+pub use findings::{Advice, Finding, Level, ReportedFinding, Setting};
+pub use inputs::{Basis, History, Inputs, Neighbour, Question, Target, relative, stack_name};
+pub use plan::{
+    AppliedAdvice, FixedFiles, Plan, PlanOptions, PlanReport, PlanSet, Verdict, fix, plan, plan_report,
+    plan_with,
+};
 pub use scenario::{FirstScenario, first_scenario, first_scenario_with};
-pub use trial::{NodeMemory, NodeReason, RequestLoss};
-pub use what_if::WhatIf;
+pub use trial::{Action, NodeMemory, NodeReason, RequestLoss, ServicePlan, WhatIf};

@@ -3,12 +3,12 @@ use reports::counted;
 
 use crate::fields::Field;
 use crate::findings::{Level, ReportedFinding};
-use crate::plan::{Action, Plan, ServicePlan};
-use crate::report::{PlanReport, PlanSet};
+use crate::plan::{Plan, PlanReport, PlanSet};
 use crate::text::findings::{Group, folded, own_reasons, place, sentence, yaml};
 use crate::text::services::{FIELDS_MAX, INTENDED, SERVICES_MAX};
 use crate::text::standing::grouped;
 use crate::text::{basis, details, summary};
+use crate::trial::{Action, ServicePlan};
 use crate::words::{list, plain};
 
 /// The most bytes of a comment. GitHub refuses more than 65 536 characters, and a job may add some.

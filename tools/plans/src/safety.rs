@@ -7,8 +7,8 @@ use sim_core::model::setup::image_name;
 use sim_core::model::{RestartCondition, ServiceSpec, Setup};
 
 use crate::dump::has_digest;
+use crate::inputs::users::label_proxy;
 use crate::unknown::Unknown;
-use crate::users::label_proxy;
 use crate::words::key;
 
 /// Words in the name, image or command of a program that changes a schema.

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use crate::findings::kinds::KINDS;
 use crate::findings::{Kind, Level, ReportedFinding};
-use crate::report::{PlanReport, PlanSet};
+use crate::plan::{PlanReport, PlanSet};
 use crate::text::findings::sentence;
 
 impl PlanSet {

@@ -10,12 +10,11 @@ use sim_core::model::setup::{HostSetup, RequestUrl, SwarmPart, image_name};
 use sim_core::model::spec::ServiceMode;
 use sim_core::model::{GenericResource, Labels, Setup};
 
-use crate::assumed::NodeSize;
-use crate::inputs::Inputs;
-use crate::plan::trial;
-use crate::question::{PlanError, Prepared, Question};
-use crate::trial::End;
-use crate::users::{Route, Source, Users, label_proxy, published_ports};
+use crate::error::PlanError;
+use crate::inputs::assumed::NodeSize;
+use crate::inputs::users::{Route, Source, Users, label_proxy, published_ports};
+use crate::inputs::{Inputs, Prepared, Question};
+use crate::trial::{End, Runs};
 use crate::words::{cpus, key};
 
 /// How long users send requests after the deployment.
@@ -54,8 +53,10 @@ pub fn first_scenario_with(
     let prepared = question.prepare(images, &Inputs::default(), NodeSize::Usual)?;
     let known_images = prepared.known_images_sentence();
     let stack = &prepared.deploy.stack;
-    let outcome = trial(&prepared, 1).run();
-    if let Some(refusal) = outcome.refusal {
+    let mut runs = Runs::new(&prepared, &|| ());
+    runs.add([1]);
+    let outcome = &runs.outcomes[0];
+    if let Some(refusal) = &outcome.refusal {
         let problem = format!("docker refuses the deployment: {refusal}");
         let help = refusal.remedy().unwrap_or("`swarm-sim plan -c FILE` says what it leaves behind");
         return Err(PlanError::Refused { problem, help: help.to_owned() });
@@ -96,7 +97,7 @@ pub fn first_scenario_with(
     let _ =
         write!(text, "timeline:\n  - {{at: 0s, docker: {}{}}}\n", scalar(&line), input.unwrap_or_default());
     let took = outcome.services.values().map(|service| service.took).max().unwrap_or_default();
-    let ready = (took + trial(&prepared, 1).time_to_listen()).as_nanos().div_ceil(1_000_000_000) + 5;
+    let ready = (took + runs.trial(1).time_to_listen()).as_nanos().div_ceil(1_000_000_000) + 5;
     // A proxy finds the tasks at its next poll.
     let routes = users.sources.iter().filter_map(Source::route);
     let delay = routes.filter(|route| !route.is_assumed).map(|route| route.poll).max();

@@ -8,8 +8,7 @@ pub(crate) mod summary;
 
 use reports::{Text, Tone};
 
-use crate::plan::Plan;
-use crate::report::{PlanReport, PlanSet};
+use crate::plan::{Plan, PlanReport, PlanSet};
 use crate::words::{WIDTH, wrap};
 
 impl Plan {

@@ -4,10 +4,12 @@ mod outcome;
 mod progress;
 mod refusal;
 mod requests;
+mod runs;
+mod services;
 mod start;
 mod traffic;
+pub(crate) mod what_if;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use scenarios::Cluster;
@@ -25,11 +27,14 @@ use self::progress::{Progress, node_memory};
 pub(crate) use self::refusal::Refusal;
 pub use self::requests::RequestLoss;
 pub(crate) use self::requests::{Cause, WayOutcome};
-pub(crate) use self::start::Starts;
+pub(crate) use self::runs::{Runs, full_name};
+pub use self::services::{Action, ServicePlan};
+use self::start::Starts;
 pub(crate) use self::traffic::Asked;
 use self::traffic::Senders;
-use crate::assumed;
+pub use self::what_if::WhatIf;
 use crate::hidden::Masks;
+use crate::inputs::{Prepared, assumed};
 use crate::words::belongs;
 
 /// How long a service must have all its tasks before it counts as converged.
@@ -42,17 +47,10 @@ pub(crate) const DETECTION_TIME: SimDuration = secs(60);
 /// A run of a deployment.
 #[derive(Clone)]
 pub(crate) struct Trial<'a> {
-    /// The cluster.
+    pub(crate) prepared: &'a Prepared,
+    /// The cluster and the deployment, which may differ from the prepared ones.
     pub(crate) setup: Arc<Setup>,
-    /// What is deployed first, to get the stack as it was.
-    pub(crate) was: Option<&'a StackDeploy>,
     pub(crate) deploy: StackDeploy,
-    /// Requests per second by service; others get the default.
-    pub(crate) load: &'a BTreeMap<String, u64>,
-    /// The images whose time to start nobody waits for.
-    pub(crate) uncalled_images: &'a [String],
-    /// The clusters from which it and other trials begin.
-    pub(crate) starts: &'a Starts,
     pub(crate) seed: u64,
     /// A node that loses power soon after the deployment begins.
     pub(crate) crash: Option<String>,
@@ -74,9 +72,9 @@ pub struct NodeMemory {
 }
 
 impl Trial<'_> {
-    pub(crate) fn run(&self) -> Outcome {
+    fn run(&self, starts: &Starts) -> Outcome {
         let senders = Senders::of(self);
-        let mut cluster = match self.starts.fork(self, senders.urls()) {
+        let mut cluster = match starts.fork(self, senders.urls()) {
             Ok(cluster) => cluster,
             Err(refusal) => return Outcome { refusal: Some(refusal), ..Outcome::default() },
         };
@@ -183,8 +181,12 @@ impl Trial<'_> {
 
     /// How long the programs of the stack as it was need until they have written their data.
     fn time_to_have_data(&self) -> SimDuration {
-        let images =
-            self.was.iter().flat_map(|was| &was.services).map(|create| &create.spec.task.container.image);
+        let images = self
+            .prepared
+            .was
+            .iter()
+            .flat_map(|was| &was.services)
+            .map(|create| &create.spec.task.container.image);
         let with_data = images.filter(|image| self.setup.extensions().data_of(image).is_some());
         with_data
             .map(|image| self.setup.images.profile(image, HostId(0)).server.listens_after)
@@ -211,7 +213,8 @@ impl Trial<'_> {
 
     /// How long programs of the stack need until they listen.
     pub(crate) fn time_to_listen(&self) -> SimDuration {
-        let called = self.setup.images.listed.iter().filter(|(name, _)| !self.uncalled_images.contains(name));
+        let called =
+            self.setup.images.listed.iter().filter(|(name, _)| !self.prepared.uncalled_images.contains(name));
         let listed = called.map(|(_, image)| &image.profile);
         let all = listed.chain([&self.setup.images.unlisted]);
         all.map(|profile| profile.server.listens_after).max().unwrap_or_default()

@@ -18,14 +18,13 @@ use sim_core::record::Keep;
 use super::dead::{self, Death};
 use super::start::{Input, Start};
 use super::trial::{self, Base};
-use crate::data_nodes;
-use crate::findings::{Finding, Level};
-use crate::plan::runs_once;
-use crate::question::{NODES_WITH_REQUESTS, PlanError};
-use crate::reach;
+use crate::error::PlanError;
+use crate::findings::{Finding, Level, reach};
+use crate::inputs::users::{Users, Way, label_proxy};
+use crate::inputs::{NODES_WITH_REQUESTS, data_nodes};
 use crate::safety::{Databases, is_migration, must_run_once};
+use crate::specs::runs_once;
 use crate::trial::DETECTION_TIME;
-use crate::users::{Users, Way, label_proxy};
 
 pub(super) struct Model {
     pub(super) input: Input,

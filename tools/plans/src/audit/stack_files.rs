@@ -15,10 +15,10 @@ use stacks::api;
 
 use super::start::{Input, parse};
 use super::{AuditOptions, AuditedStack};
-use crate::assumed::{self, is_same, provide_prerequisites};
-use crate::inputs::{ReadStack, read_stack};
-use crate::question::{NAME_MAX, PlanError};
-use crate::reach::labels::stack_in_labels;
+use crate::error::PlanError;
+use crate::inputs::assumed::{self, is_same, provide_prerequisites};
+use crate::inputs::labels::stack_in_labels;
+use crate::inputs::{NAME_MAX, ReadStack, read_stack};
 use crate::unknown::Unknown;
 use crate::words::key;
 
@@ -238,13 +238,14 @@ fn proxy(create: &ServiceCreate) -> api::ServiceSpec {
     task.placement.constraints = own.placement.iter().flat_map(|own| own.constraints.clone()).collect();
     let attachment = |name: &String| api::NetworkAttachment { target: name.clone(), ..Default::default() };
     task.networks = create.networks.iter().map(|network| attachment(&network.network)).collect();
-    let port = |port: crate::users::Port| api::PortConfig {
+    let port = |port: crate::inputs::users::Port| api::PortConfig {
         protocol: "tcp".to_owned(),
         target_port: port.target.into(),
         published_port: port.published.into(),
         publish_mode: "host".to_owned(),
     };
-    spec.endpoint_spec.ports = crate::users::published_ports(&create.spec).into_iter().map(port).collect();
+    spec.endpoint_spec.ports =
+        crate::inputs::users::published_ports(&create.spec).into_iter().map(port).collect();
     spec
 }
 

@@ -13,7 +13,7 @@ use stacks::api;
 
 use super::events::{Kind, bad_image};
 use crate::dump::without_secrets;
-use crate::question::PlanError;
+use crate::error::PlanError;
 use crate::unknown::Unknown;
 
 /// A cluster as its inputs describe it.

@@ -15,8 +15,7 @@ use super::trial::{self, PATIENCE, RATE};
 use super::wording::{self, Wording};
 use super::{Audit, Risk, RiskCase, RiskFix, Trials, scenario};
 use crate::findings::Level;
-use crate::inputs::shown;
-use crate::question::NODES_WITH_REQUESTS;
+use crate::inputs::{NODES_WITH_REQUESTS, shown};
 use crate::words::{key, list, plain, span};
 
 /// The most unknown values that the caveats name.

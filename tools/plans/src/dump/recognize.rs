@@ -8,7 +8,7 @@ use stacks::api::{Pairs, ServiceSpec, TaskSpec};
 use super::digest::{self, Digests, KEY_VARIABLE};
 use super::objects::{CONFIG, CREDENTIAL_SPEC};
 use crate::assumption::Assumption;
-use crate::question::PlanError;
+use crate::error::PlanError;
 use crate::unknown::Unknown;
 use crate::words::{key, list, plain};
 

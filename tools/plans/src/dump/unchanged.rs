@@ -7,26 +7,8 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::ExistingService;
 use sim_core::model::spec::{ContainerOptions, DEFAULT_RESTART_DELAY};
-use sim_core::model::{RestartCondition, RestartPolicy, ServiceSpec, TaskSpec};
+use sim_core::model::{RestartCondition, RestartPolicy, TaskSpec};
 use stacks::Objects;
-
-use crate::question::Prepared;
-use crate::trial::ServiceOutcome;
-
-/// True if the deployment gives a service the spec that it and all its tasks have. Tasks that come and go meanwhile were
-/// starting anyway, or end by themselves.
-pub(crate) fn leaves_alone(prepared: &Prepared, seen: &ServiceOutcome) -> bool {
-    let (Some(before), Some(after)) = (&seen.before, &seen.after) else { return false };
-    let comparable = |spec: &ServiceSpec| {
-        let mut task = TaskSpec::clone(&spec.task);
-        task.placement.iter_mut().for_each(|placement| placement.platforms.clear());
-        (task, spec.endpoint.clone(), spec.mode)
-    };
-    let mut existing = prepared.setup.initial.existing.services.iter();
-    let own = existing.find(|service| service.create.spec.annotations.name == after.annotations.name);
-    comparable(before) == comparable(after)
-        && own.is_none_or(|service| service.tasks.iter().all(|task| task.older.is_none()))
-}
 
 /// Only tasks show which IDs the networks `host` and `bridge` have. A service without tasks is on such a network if the
 /// stack says so, and the dump has other networks but not this one.

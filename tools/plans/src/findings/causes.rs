@@ -3,10 +3,9 @@ use reports::proxy_sentence;
 use sim_core::kernel::SimDuration;
 use sim_core::model::{Failure, HostId, ProxyProblem, PublishMode, ServiceMode, UpdateOrder};
 
-use crate::assumed::proxy_name;
-use crate::plan::{Action, Runs, ServicePlan};
-use crate::trial::{Cause, End, Obstacle, ServiceOutcome, WayOutcome};
-use crate::users::{Route, Way};
+use crate::inputs::assumed::proxy_name;
+use crate::inputs::users::{Route, Way};
+use crate::trial::{Action, Cause, End, Obstacle, Runs, ServiceOutcome, ServicePlan, WayOutcome};
 use crate::words::{key, list, plain, span};
 
 /// Why users get no answer.

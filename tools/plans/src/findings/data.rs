@@ -4,9 +4,8 @@ use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataCertainty, DataEvent, UpdateOrder};
 
 use super::kinds::{data_damaged, data_unusable, two_on_one_volume};
-use super::{Kind, ReportedFinding, full_name, how_often};
-use crate::plan::{Runs, ServicePlan};
-use crate::trial::ServiceOutcome;
+use super::{Kind, ReportedFinding, how_often};
+use crate::trial::{Runs, ServiceOutcome, ServicePlan, full_name};
 
 /// What the new tasks have found in their volumes, in all runs.
 fn notes<'a>(seen: &'a [&'a ServiceOutcome]) -> impl Iterator<Item = &'a DataNote> {

@@ -2,10 +2,9 @@
 use scenarios::known_images::{self, KnownImage};
 use sim_core::model::{ContainerSpec, RestartCondition, ServiceSpec};
 
-use super::{Evidence, Kind, ReportedFinding, full_name};
-use crate::plan::ServicePlan;
-use crate::question::Prepared;
-use crate::trial::ServiceOutcome;
+use super::{Evidence, Kind, ReportedFinding};
+use crate::inputs::Prepared;
+use crate::trial::{ServiceOutcome, ServicePlan, full_name};
 
 /// A service of the files.
 pub(super) struct Deployed<'a> {

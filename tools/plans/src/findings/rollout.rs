@@ -3,9 +3,8 @@ use reports::plural;
 use sim_core::model::ServiceMode;
 
 use super::{Level, ReportedFinding, causes, how_often};
-use crate::assumed::is_assumed;
-use crate::plan::{Runs, ServicePlan};
-use crate::trial::{End, Obstacle, ServiceOutcome, TaskEnd};
+use crate::inputs::assumed::is_assumed;
+use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
 /// The first run in which a service does not converge, and how often that is so. None if its data is the cause, which is a
 /// finding of its own.

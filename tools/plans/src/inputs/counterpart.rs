@@ -9,8 +9,8 @@ use stacks::api::{ConfigSpec, ServiceSpec};
 use stacks::{IMAGE_LABEL, Objects};
 
 use super::Draft;
-use crate::assumed::provide_objects;
 use crate::assumption::Assumption;
+use crate::inputs::assumed::provide_objects;
 use crate::unknown::{Missing, Unknown, UnknownSetting};
 use crate::words::{key, list};
 

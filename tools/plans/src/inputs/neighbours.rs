@@ -8,7 +8,7 @@ use sim_core::model::setup::image_name;
 use stacks::{Client, STACK_LABEL, StackFile};
 
 use super::read_stack;
-use crate::assumed::polling_kind;
+use crate::inputs::assumed::polling_kind;
 use crate::unknown::Unknown;
 use crate::words::key;
 

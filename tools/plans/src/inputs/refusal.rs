@@ -1,17 +1,10 @@
-//! Files that docker refuses: errors without secrets, and the plans that need no runs.
-use sim_core::kernel::SimTime;
-use sim_core::model::command::StackDeploy;
-use stacks::{Client, DetailedError, ErrorDetail, ErrorKind, StackError, StackFile};
+//! Files that docker refuses: errors without secrets.
+use stacks::{Client, DetailedError, ErrorDetail, StackError, StackFile};
 
-use super::Inputs;
-use crate::findings::ReportedFinding;
-use crate::findings::kinds::refused;
+use crate::error::PlanError;
 use crate::hidden;
-use crate::plan::Plan;
-use crate::question::{Basis, PlanError, Prepared, Question, Target};
-use crate::report::PlanReport;
 use crate::unknown::Unknown;
-use crate::words::{key, plain};
+use crate::words::plain;
 
 /// How many lines of docker's message a finding has.
 const LINES_MAX: usize = 4;
@@ -47,7 +40,7 @@ pub(super) fn printable(
 }
 
 /// Docker's message on one line. Files are named by their way from the folder of the stack.
-pub(super) fn message(error: &StackError, client: &Client<'_>) -> String {
+pub(crate) fn message(error: &StackError, client: &Client<'_>) -> String {
     let lines: Vec<&str> = error.message.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
     let mut message = String::new();
     for line in lines.iter().take(LINES_MAX) {
@@ -67,73 +60,8 @@ pub(super) fn message(error: &StackError, client: &Client<'_>) -> String {
     if client.folder.len() > 1 { message.replace(&format!("{}/", client.folder), "") } else { message }
 }
 
-/// The finding about new files that the client refuses.
-fn finding(error: &StackError, client: &Client<'_>) -> ReportedFinding {
-    let file = error.at.as_ref().map_or("the files".to_owned(), |at| plain(&at.file));
-    let mut finding =
-        refused::KIND.finding(None, format!("Docker refuses {file}: {}.", message(error, client)));
-    if !error.help.is_empty() {
-        finding.reasons.push(format!(
-            "Help: {}{}",
-            plain(&error.help),
-            if error.help.ends_with('?') { "" } else { "." }
-        ));
-    }
-    if error.kind == ErrorKind::Image && error.at.as_ref().is_some_and(|at| !at.excerpt.contains("image")) {
-        finding.reasons.push("If this file extends another one, give both: `-c BASE -c FILE`.".to_owned());
-    }
-    finding.at = error.at.as_deref().cloned();
-    finding
-}
-
 /// The error about an input that this program cannot read.
 pub(super) fn unreadable(mut error: StackError) -> PlanError {
     let help = std::mem::take(&mut error.help);
     PlanError::Refused { problem: error.to_string().trim_end().to_owned(), help }
-}
-
-/// The answer for new files that the client refuses. Nothing is simulated.
-pub(crate) fn report(question: &Question<'_>, error: &StackError) -> PlanReport {
-    let finding = finding(error, question.client);
-    let mut report =
-        without_runs(question, question.stack.map_or_else(|| question.folder_name(), str::to_owned));
-    report.plan.findings.push(finding.finding.clone());
-    report.findings.push(finding);
-    report
-}
-
-/// The answer for a stack whose files are the same on both sides, if that needs no runs.
-pub(crate) fn unchanged(question: &Question<'_>, inputs: &Inputs, prepared: &Prepared) -> Option<PlanReport> {
-    let was = prepared.was.as_ref().filter(|_| inputs.skips_unchanged)?;
-    let has_same_text =
-        question.files.iter().map(|file| &file.contents).eq(question.was.iter().map(|file| &file.contents));
-    let is_same =
-        has_same_text && StackDeploy { prune: prepared.deploy.prune, ..was.clone() } == prepared.deploy;
-    let names = was.services.iter().map(|create| key(&was.stack, &create.spec.annotations.name).to_owned());
-    is_same.then(|| PlanReport {
-        skipped_services: names.collect(),
-        ..without_runs(question, was.stack.clone())
-    })
-}
-
-fn without_runs(question: &Question<'_>, stack: String) -> PlanReport {
-    let mut basis =
-        Basis { has_older_files: !question.was.is_empty(), has_requests: true, ..Basis::default() };
-    match question.cluster {
-        Target::Dump { name, .. } => basis.cluster = Some(name.to_owned()),
-        Target::Nodes { managers, workers } => basis.nodes = (managers.into(), workers.into()),
-    }
-    PlanReport::of(Plan {
-        stack,
-        is_new: false,
-        services: Vec::new(),
-        new_networks: 0,
-        ignored_keys: Vec::new(),
-        findings: Vec::new(),
-        what_if: Vec::new(),
-        story: String::new(),
-        begins: SimTime::ZERO,
-        memory: Vec::new(),
-        basis,
-    })
 }

@@ -5,8 +5,8 @@ use reports::counted;
 
 use crate::assumption::Assumption;
 use crate::findings::{Level, ReportedFinding, Topic};
-use crate::inputs::shown::{listing, merged};
-use crate::report::PlanReport;
+use crate::inputs::shown::listing;
+use crate::plan::{PlanReport, merged};
 use crate::words::{list, plain};
 
 /// The most characters of the names of unknown values without details.

@@ -4,9 +4,8 @@ use reports::{Table, Text, Tone};
 use super::services::SERVICES_MAX;
 use super::{findings, paragraph};
 use crate::findings::ReportedFinding;
-use crate::report::PlanReport;
-use crate::trial::NodeMemory;
-use crate::what_if::WhatIf;
+use crate::plan::PlanReport;
+use crate::trial::{NodeMemory, WhatIf};
 use crate::words::span;
 
 /// The details, each part after an empty line.

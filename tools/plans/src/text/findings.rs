@@ -3,9 +3,8 @@ use reports::{Table, Text, Tone, counted, plural};
 
 use super::paragraph;
 use super::standing::by_kind;
-use crate::advice::{Advice, Setting};
-use crate::findings::{Level, ReportedFinding, Topic, kinds};
-use crate::report::PlanReport;
+use crate::findings::{Advice, Level, ReportedFinding, Setting, Topic, kinds};
+use crate::plan::PlanReport;
 use crate::words::{WIDTH, list, plain, span, wrap};
 
 /// How many groups of findings are printed in full without details, and how many findings of each.

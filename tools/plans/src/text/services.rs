@@ -2,8 +2,8 @@
 use reports::{Table, Text, Tone, counted, plural};
 
 use crate::fields::{Change, Field, RENEWED};
-use crate::plan::{Action, ServicePlan};
-use crate::report::PlanReport;
+use crate::plan::PlanReport;
+use crate::trial::{Action, ServicePlan};
 use crate::words::{WIDTH, list};
 
 /// How many settings of a service are listed without details.

@@ -4,11 +4,9 @@ use sim_core::kernel::SimDuration;
 
 use super::findings::first_sentence;
 use super::summary::ASSUMED_TIMES;
-use crate::advice::in_short;
-use crate::findings::{Level, ReportedFinding, Topic, kinds};
-use crate::plan::ServicePlan;
-use crate::report::PlanReport;
-use crate::what_if::{self, WhatIf};
+use crate::findings::{Level, ReportedFinding, Topic, in_short, kinds};
+use crate::plan::PlanReport;
+use crate::trial::{ServicePlan, WhatIf, what_if};
 use crate::words::{full_list, list, span};
 
 /// The most kinds of standing findings that one part of the line names.

@@ -3,8 +3,8 @@ use reports::{counted, plural};
 
 use super::standing;
 use crate::findings::{Level, ReportedFinding, Topic, kinds};
-use crate::plan::{Action, ServicePlan};
-use crate::report::{PlanReport, PlanSet};
+use crate::plan::{PlanReport, PlanSet};
+use crate::trial::{Action, ServicePlan};
 use crate::words::{full_list, list, plain, span, spans};
 
 /// What follows a figure that rests on times which no input gives.

@@ -13,9 +13,9 @@ use super::progress::{
     time_to_converge,
 };
 use super::{NodeMemory, Obstacle, Refusal, RequestLoss, Trial, WayOutcome};
-use crate::assumed::as_written;
 use crate::fields::differences;
-use crate::plan::runs_once;
+use crate::inputs::assumed::as_written;
+use crate::specs::runs_once;
 use crate::words::belongs;
 
 /// What a run has shown.
@@ -158,7 +158,7 @@ impl Snapshot {
                 previous: service
                     .previous_spec
                     .as_ref()
-                    .filter(|_| trial.starts.pins.is_empty())
+                    .filter(|_| trial.prepared.pins.is_empty())
                     .map(as_written),
                 idle: progress.desired.saturating_sub(running.len() as u64),
                 running,

@@ -10,7 +10,7 @@ use sim_core::record::Recording;
 
 use super::traffic::{Asked, CLIENT_TIMEOUT, PORT_LOAD, Stream};
 use super::{End, ServiceOutcome};
-use crate::users::{Source, Way};
+use crate::inputs::users::{Source, Way};
 
 const SECOND: u64 = 1_000_000_000;
 /// The problems of a proxy with which requests may not fail in reality.

@@ -9,15 +9,14 @@ use sim_core::model::setup::RequestUrl;
 use sim_core::record::Keep;
 
 use super::{DETECTION_TIME, Refusal, Trial};
+use crate::inputs::Prepared;
 
 /// The most clusters that are kept.
 const KEPT_MAX: usize = 48;
 
 /// The clusters from which trials begin.
 #[derive(Default)]
-pub(crate) struct Starts {
-    /// Further constraints for the first placement of the old tasks, by service.
-    pub(super) pins: BTreeMap<String, Vec<String>>,
+pub(super) struct Starts {
     kept: Mutex<Vec<Arc<Start>>>,
 }
 
@@ -32,28 +31,25 @@ struct Start {
 }
 
 impl Starts {
-    pub(crate) fn with_pins(pins: BTreeMap<String, Vec<String>>) -> Self {
-        Starts { pins, kept: Mutex::default() }
-    }
-
     /// A cluster that runs the stack as it was, and whose sources of requests can ask for these URLs.
     pub(super) fn fork(
         &self,
         trial: &Trial<'_>,
         urls: BTreeMap<String, RequestUrl>,
     ) -> Result<Cluster, Refusal> {
+        let Prepared { was, uncalled_images, .. } = trial.prepared;
         let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
         let is_same = |start: &&Arc<Start>| {
-            (start.seed, &start.urls, start.was.as_ref()) == (trial.seed, &urls, trial.was)
-                && start.uncalled_images == trial.uncalled_images
+            (start.seed, &start.urls, &start.was) == (trial.seed, &urls, was)
+                && start.uncalled_images == *uncalled_images
                 && is_same_cluster(&start.setup, &trial.setup)
         };
         let start = kept.iter().find(is_same).cloned().unwrap_or_else(|| {
             let start = Arc::new(Start {
                 setup: Arc::clone(&trial.setup),
                 urls,
-                was: trial.was.cloned(),
-                uncalled_images: trial.uncalled_images.to_vec(),
+                was: was.clone(),
+                uncalled_images: uncalled_images.clone(),
                 seed: trial.seed,
                 cluster: Mutex::default(),
             });
@@ -64,40 +60,41 @@ impl Starts {
         });
         drop(kept);
         let mut cluster = start.cluster.lock().unwrap_or_else(PoisonError::into_inner);
-        cluster.get_or_insert_with(|| self.simulate(trial, &start.urls)).clone()
+        cluster.get_or_insert_with(|| simulate(trial, &start.urls)).clone()
     }
+}
 
-    fn simulate(&self, trial: &Trial<'_>, urls: &BTreeMap<String, RequestUrl>) -> Result<Cluster, Refusal> {
-        let mut setup = Arc::clone(&trial.setup);
-        if !urls.is_empty() {
-            Arc::make_mut(&mut setup).extensions_mut().urls.extend(urls.clone());
-        }
-        // Only facts say why requests fail.
-        let mut cluster = Cluster::new(setup, trial.seed, Keep::Facts);
-        cluster.omit_learned_backends();
-        if !trial.setup.timeline.is_empty() {
-            cluster.run_for(DETECTION_TIME);
-        }
-        let Some(was) = trial.was else { return Ok(cluster) };
-        // Tasks stay where they are when constraints are removed.
-        let pinned = (!self.pins.is_empty()).then(|| self.pinned(was));
-        for deploy in pinned.iter().chain([was]) {
-            trial.deploy(&mut cluster, deploy)?;
-            trial.converge(&mut cluster, deploy);
-        }
-        Ok(cluster)
+fn simulate(trial: &Trial<'_>, urls: &BTreeMap<String, RequestUrl>) -> Result<Cluster, Refusal> {
+    let mut setup = Arc::clone(&trial.setup);
+    if !urls.is_empty() {
+        Arc::make_mut(&mut setup).extensions_mut().urls.extend(urls.clone());
     }
+    // Only facts say why requests fail.
+    let mut cluster = Cluster::new(setup, trial.seed, Keep::Facts);
+    cluster.omit_learned_backends();
+    if !trial.setup.timeline.is_empty() {
+        cluster.run_for(DETECTION_TIME);
+    }
+    let Some(was) = &trial.prepared.was else { return Ok(cluster) };
+    // Tasks stay where they are when constraints are removed.
+    let pins = &trial.prepared.pins;
+    let pinned = (!pins.is_empty()).then(|| pinned(was, pins));
+    for deploy in pinned.iter().chain([was]) {
+        trial.deploy(&mut cluster, deploy)?;
+        trial.converge(&mut cluster, deploy);
+    }
+    Ok(cluster)
+}
 
-    fn pinned(&self, was: &StackDeploy) -> StackDeploy {
-        let mut pinned = was.clone();
-        for create in &mut pinned.services {
-            if let Some(pins) = self.pins.get(&create.spec.annotations.name) {
-                let placement = Arc::make_mut(&mut create.spec.task).placement.get_or_insert_default();
-                placement.constraints.extend(pins.iter().cloned());
-            }
+fn pinned(was: &StackDeploy, pins: &BTreeMap<String, Vec<String>>) -> StackDeploy {
+    let mut pinned = was.clone();
+    for create in &mut pinned.services {
+        if let Some(pins) = pins.get(&create.spec.annotations.name) {
+            let placement = Arc::make_mut(&mut create.spec.task).placement.get_or_insert_default();
+            placement.constraints.extend(pins.iter().cloned());
         }
-        pinned
     }
+    pinned
 }
 
 /// True if two set-ups of one plan are equal in all that trials change.

@@ -10,7 +10,7 @@ use sim_core::model::{HostId, PublishMode, TrafficId, TransportProtocol};
 
 use super::Trial;
 use crate::calls::Call;
-use crate::users::{Port, Route, Source, Users, Way};
+use crate::inputs::users::{Port, Route, Source, Users, Way};
 use crate::words::belongs;
 
 /// Requests per second to a published port, unless the user says otherwise. Many sources share [`LOAD_MAX`].
@@ -72,7 +72,7 @@ impl Senders {
         }
         let running = setup.initial.existing.services.iter().map(|service| &service.create);
         let running = running.filter(|create| belongs(&create.spec.annotations.labels, stack));
-        let old = by_name(running.chain(trial.was.iter().flat_map(|was| &was.services)));
+        let old = by_name(running.chain(trial.prepared.was.iter().flat_map(|was| &was.services)));
         let stays = old.values().copied().filter(|_| !trial.deploy.prune);
         let new = by_name(stays.chain(&trial.deploy.services));
         let [before, after] = [&old, &new]
@@ -168,7 +168,8 @@ impl Senders {
                 Way::Call(call) => (Some(from_caller(call, cluster)), CALL_LOAD, Vec::new()),
             };
             let Some(requests) = requests else { continue };
-            let rate = trial.load.get(&sender.source.service).copied().unwrap_or(usual.min(share)).max(1);
+            let rate =
+                trial.prepared.load.get(&sender.source.service).copied().unwrap_or(usual.min(share)).max(1);
             let id = cluster.send(requests.every(SimDuration::from_nanos(1_000_000_000 / rate)));
             let is_host_port = matches!(sender.source.way, Way::Port(port) if port.mode == PublishMode::Host);
             streams.push(Stream { sender, id, rate, nodes: if is_host_port { nodes } else { Vec::new() } });

@@ -10,7 +10,7 @@ use crate::audit::harm::{Cause, Harm, Length};
 use crate::audit::model::Service;
 use crate::audit::remedy::{Reason, Remedy};
 use crate::audit::rows::Family;
-use crate::data_nodes::CHECK_COPIES;
+use crate::inputs::data_nodes::CHECK_COPIES;
 use crate::words::{list, span};
 
 const NONE_KNOWN: &str = "No fix tried: the audit knows no safe one for this.";

@@ -1,5 +1,5 @@
 //! A file accepts something that cannot be accepted.
-use crate::accept::{AcceptanceError, KEYS};
+use crate::findings::accept::{AcceptanceError, KEYS};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 
 pub(crate) const KIND: Kind = Kind {
@@ -7,7 +7,7 @@ pub(crate) const KIND: Kind = Kind {
     level: Level::Note,
     topic: Topic::Settings,
     meaning: "a word under `accept` is not a kind that can be accepted",
-    find: |evidence| evidence.runs.prepared.accepted.mistakes.iter().map(finding).collect(),
+    find: |evidence| evidence.accepted.mistakes.iter().map(finding).collect(),
 };
 
 fn finding((service, error): &(Option<String>, AcceptanceError)) -> ReportedFinding {

@@ -3,8 +3,7 @@ use reports::plural;
 use sim_core::model::PublishMode;
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
-use crate::plan::{Runs, ServicePlan};
-use crate::trial::ServiceOutcome;
+use crate::trial::{Runs, ServiceOutcome, ServicePlan};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {

@@ -3,9 +3,9 @@ use sim_core::model::{HostId, ServiceSpec};
 
 use crate::findings::commands::{self, file_name};
 use crate::findings::deployed::{self, Deployed};
+use crate::findings::reach::listening;
 use crate::findings::versions::shown;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::reach::listening;
 use crate::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {

@@ -1,6 +1,6 @@
 //! The plan cannot tell if a secret or config has changed.
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::question::Prepared;
+use crate::inputs::Prepared;
 use crate::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {

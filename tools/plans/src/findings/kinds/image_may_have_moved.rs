@@ -2,7 +2,7 @@
 use reports::counted;
 
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::plan::{Action, ServicePlan};
+use crate::trial::{Action, ServicePlan};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {

@@ -3,10 +3,9 @@ use std::collections::BTreeSet;
 
 use scenarios::suggest::closest;
 
-use crate::assumed::{added, is_assumed, wanted};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::plan::{Runs, ServicePlan};
-use crate::trial::ServiceOutcome;
+use crate::inputs::assumed::{added, is_assumed, wanted};
+use crate::trial::{Runs, ServiceOutcome, ServicePlan};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {

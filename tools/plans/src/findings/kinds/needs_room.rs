@@ -1,10 +1,9 @@
 //! A service reserves more than a usual node has, and no dump shows that one is large enough.
 use sim_core::model::ServiceSpec;
 
-use crate::assumed::usual_resources;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::{Runs, ServicePlan};
-use crate::trial::ServiceOutcome;
+use crate::inputs::assumed::usual_resources;
+use crate::trial::{Runs, ServiceOutcome, ServicePlan};
 use crate::words::{cpus, list, memory};
 
 pub(crate) const KIND: Kind = Kind {

@@ -2,8 +2,8 @@
 use reports::{counted, plural};
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, rollout};
-use crate::plan::{Runs, ServicePlan, replicas};
-use crate::trial::{End, Obstacle, ServiceOutcome};
+use crate::specs::replicas;
+use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
     code: "never-converges",

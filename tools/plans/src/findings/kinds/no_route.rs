@@ -7,8 +7,9 @@ use sim_core::model::ProxyProblem;
 use sim_core::model::setup::ProxyKind;
 use sim_core::proxy::{DeclaredRoute, Notice, RouteKind};
 
+use crate::findings::reach::{self, Layout, Proxy, Routed, in_labels, listening};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::reach::{self, Layout, Proxy, Routed, in_labels, labels, listening};
+use crate::inputs::labels;
 use crate::readable::proxies::is_readable_label;
 use crate::words::list;
 

@@ -1,7 +1,6 @@
 //! Only one node can run a service.
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::{Action, Runs, ServicePlan};
-use crate::trial::ServiceOutcome;
+use crate::trial::{Action, Runs, ServiceOutcome, ServicePlan};
 use crate::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {

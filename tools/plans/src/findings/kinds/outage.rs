@@ -2,8 +2,8 @@
 use sim_core::kernel::SimDuration;
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often, rollout};
-use crate::plan::{Action, Runs, ServicePlan, replicas};
-use crate::trial::ServiceOutcome;
+use crate::specs::replicas;
+use crate::trial::{Action, Runs, ServiceOutcome, ServicePlan};
 use crate::words::{span, spans};
 
 pub(crate) const KIND: Kind = Kind {

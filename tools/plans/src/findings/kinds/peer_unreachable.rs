@@ -5,9 +5,9 @@ use scenarios::suggest::closest;
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 use sim_core::model::spec::{Mount, MountKind};
 
+use crate::findings::reach::mentions::{self, Mention};
+use crate::findings::reach::{self, Layout, full_name, is_private, listening, networks, variable};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::reach::mentions::{self, Mention};
-use crate::reach::{self, Layout, full_name, is_private, listening, networks, variable};
 use crate::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {

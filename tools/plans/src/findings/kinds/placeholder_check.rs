@@ -1,7 +1,6 @@
 //! A health check runs the placeholder that advice shows for a command that only the user knows.
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::ServicePlan;
-use crate::trial::ServiceOutcome;
+use crate::trial::{ServiceOutcome, ServicePlan};
 
 const PLACEHOLDER: &str = "your-check";
 

@@ -5,9 +5,8 @@ use reports::plural;
 use sim_core::model::{ServiceSpec, TransportProtocol};
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::{Runs, ServicePlan};
-use crate::trial::{Asked, ServiceOutcome};
-use crate::users::Way;
+use crate::inputs::users::Way;
+use crate::trial::{Asked, Runs, ServiceOutcome, ServicePlan};
 use crate::words::{list, span};
 
 pub(crate) const KIND: Kind = Kind {

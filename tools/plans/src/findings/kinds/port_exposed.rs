@@ -3,8 +3,8 @@ use scenarios::known_images;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::{PortConfig, PublishMode};
 
+use crate::findings::reach::{self, Layout, full_name, listening};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::reach::{self, Layout, full_name, listening};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {

@@ -3,9 +3,9 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ProxyKind, ProxySetup};
 use sim_core::proxy::requests_for;
 
-use crate::assumed::polling_kind;
+use crate::findings::reach::{full_name, is_private, networks};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::reach::{full_name, is_private, networks};
+use crate::inputs::assumed::polling_kind;
 use crate::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {

@@ -4,9 +4,9 @@ use sim_core::model::setup::ProxyKind;
 use sim_core::model::{ProxyProblem, PublishMode};
 use sim_core::proxy::{INGRESS, RouteKind};
 
-use crate::assumed;
+use crate::findings::reach::{self, Layout, Proxy, Routed, is_private, listening, networks};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::reach::{self, Layout, Proxy, Routed, is_private, listening, networks};
+use crate::inputs::assumed;
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {

@@ -8,8 +8,8 @@ use sim_core::model::constraint::{Constraint, Operator};
 use sim_core::model::setup::{ProxyKind, SwarmPart};
 use sim_core::proxy::Notice;
 
+use crate::findings::reach::{self, Layout, Proxy, full_name, is_private, mentions, networks, variable};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::reach::{self, Layout, Proxy, full_name, is_private, mentions, networks, variable};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {

@@ -8,9 +8,8 @@ use sim_core::model::details::{self, ObjectChange};
 
 use crate::fields::RENEWED;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
-use crate::plan::{self, Runs, ServicePlan};
-use crate::question::Prepared;
-use crate::trial::Refusal;
+use crate::inputs::Prepared;
+use crate::trial::{Refusal, Runs, ServicePlan};
 use crate::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -81,8 +80,9 @@ pub(crate) fn intended(runs: &Runs<'_>) -> Vec<ServicePlan> {
         let container = &mut Arc::make_mut(&mut create.spec.task).container;
         container.configs.iter_mut().chain(&mut container.secrets).for_each(|file| rename(&mut file.name));
     }
-    let other = Runs { prepared: runs.prepared, outcomes: runs.all(vec![trial]), tick: runs.tick };
-    let mut services = if other.outcomes[0].refusal.is_none() { plan::services(&other) } else { Vec::new() };
+    let mut other = runs.variant(runs.prepared, []);
+    other.outcomes = runs.all(vec![trial]);
+    let mut services = if other.outcomes[0].refusal.is_none() { other.services() } else { Vec::new() };
     services.retain(|service| !service.stays());
     let fields = services.iter_mut().flat_map(|service| &mut service.fields);
     for (_, value) in fields.filter_map(|field| field.values.as_mut()) {

@@ -1,8 +1,7 @@
 //! More than a few requests to a service fail.
 use super::outage::{is_meant_to_answer, outage};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often};
-use crate::plan::{Runs, ServicePlan};
-use crate::trial::ServiceOutcome;
+use crate::trial::{Runs, ServiceOutcome, ServicePlan};
 use crate::words::span;
 
 pub(crate) const KIND: Kind = Kind {

@@ -1,7 +1,6 @@
 //! An update fails and is undone.
 use crate::findings::{Kind, Level, ReportedFinding, Topic, rollout};
-use crate::plan::{Runs, ServicePlan};
-use crate::trial::{End, ServiceOutcome};
+use crate::trial::{End, Runs, ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
     code: "rolled-back",

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use sim_core::model::setup::RequestUrl;
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
+use crate::findings::reach::{self, Layout, Routed, full_name};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::replicas;
-use crate::reach::{self, Layout, Routed, full_name};
+use crate::specs::replicas;
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {

@@ -5,8 +5,8 @@ use sim_core::model::ProxyProblem;
 use sim_core::model::setup::{ProxyKind, image_name};
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
+use crate::findings::reach::{self, Layout, Routed, full_name};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::reach::{self, Layout, Routed, full_name};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {

@@ -1,7 +1,7 @@
 //! A service that ran gets no replicas.
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::replicas;
+use crate::specs::replicas;
 
 pub(crate) const KIND: Kind = Kind {
     code: "scaled-to-zero",

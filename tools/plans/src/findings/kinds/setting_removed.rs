@@ -5,8 +5,7 @@ use sim_core::model::ServiceSpec;
 use crate::fields::Change;
 use crate::findings::commands::disables_check;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::ServicePlan;
-use crate::trial::ServiceOutcome;
+use crate::trial::{ServiceOutcome, ServicePlan};
 use crate::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {

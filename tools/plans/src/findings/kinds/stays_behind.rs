@@ -1,6 +1,6 @@
 //! A service that the files no longer have keeps running.
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::{Action, ServicePlan};
+use crate::trial::{Action, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
     code: "stays-behind",

@@ -3,8 +3,7 @@ use reports::counted;
 use sim_core::model::ServiceMode;
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::ServicePlan;
-use crate::trial::ServiceOutcome;
+use crate::trial::{ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
     code: "stops-at-once",

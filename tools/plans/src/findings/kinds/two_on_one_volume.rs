@@ -8,7 +8,7 @@ use crate::findings::data::has_shown;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::Kept;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::replicas;
+use crate::specs::replicas;
 
 pub(crate) const KIND: Kind = Kind {
     code: "two-on-one-volume",

@@ -2,8 +2,7 @@
 use sim_core::model::ObjectId;
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::ServicePlan;
-use crate::trial::ServiceOutcome;
+use crate::trial::{ServiceOutcome, ServicePlan};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {

@@ -3,11 +3,11 @@ use sim_core::model::constraint::{Constraint, Operator};
 use sim_core::model::{ServiceSpec, Storage};
 
 use super::starts_without_data::is_new_volume;
-use crate::data_nodes::{CHECK_COPIES, DataNodes};
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::{Kept, is_external};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::plan::replicas;
+use crate::inputs::data_nodes::{CHECK_COPIES, DataNodes};
+use crate::specs::replicas;
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use sim_core::model::TransportProtocol;
 use sim_core::model::command::ServiceCreate;
 
+use crate::findings::reach::mentions::{self, Mention};
+use crate::findings::reach::{self, Layout, Routed, full_name, listening};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::reach::mentions::{self, Mention};
-use crate::reach::{self, Layout, Routed, full_name, listening};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {

@@ -1,4 +1,5 @@
 //! Findings that are intended: a stack file or the command line accepts their kind, for a service or for all of them.
+use std::collections::BTreeSet;
 use std::fmt;
 use std::str::FromStr;
 
@@ -7,9 +8,7 @@ use stacks::Stack;
 
 use crate::findings::Topic;
 use crate::findings::kinds::KINDS;
-use crate::question::PlanError;
-use crate::report::{PlanReport, PlanSet};
-use crate::words::{list, plain};
+use crate::words::plain;
 
 /// The keys under which a file accepts kinds, at its top or in a service.
 pub(crate) const KEYS: [&str; 2] = ["x-swarm-sim", "accept"];
@@ -66,30 +65,6 @@ fn code(word: &str) -> Result<&'static str, AcceptanceError> {
     Err(AcceptanceError(problem))
 }
 
-impl PlanSet {
-    /// Checks that each service that is named belongs to one of the stacks. A refused file may have any service.
-    ///
-    /// # Errors
-    /// If none of them has it.
-    pub fn check_services(&self, accepted: &[Acceptance]) -> Result<(), PlanError> {
-        let services = self.reports.iter().flat_map(|report| &report.plan.services);
-        let skipped = self.reports.iter().flat_map(|report| &report.skipped_services);
-        let known: Vec<&str> =
-            services.map(|service| &service.name).chain(skipped).map(String::as_str).collect();
-        let mut named = accepted.iter().filter_map(|kind| kind.service.as_deref());
-        match named.find(|service| !known.contains(service)) {
-            Some(unknown) if !self.reports.iter().any(PlanReport::is_refused) => Err(PlanError::Refused {
-                problem: format!("there is no service `{}` to accept findings of", plain(unknown)),
-                help: match closest(unknown, &known) {
-                    Some(name) => format!("did you mean `{name}`?"),
-                    None => format!("name it as the file does: {}", list(&known)),
-                },
-            }),
-            Some(_) | None => Ok(()),
-        }
-    }
-}
-
 /// All that is accepted for a stack.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Accepted {
@@ -102,10 +77,12 @@ pub(crate) struct Accepted {
 
 impl Accepted {
     /// What the files of a stack accept.
-    pub(crate) fn of<'a>(stack: &Stack, services: impl Iterator<Item = &'a str>) -> Self {
+    pub(crate) fn of(stack: &Stack) -> Self {
+        let services: BTreeSet<String> =
+            stack.service_keys().into_iter().map(|(service, _)| service).collect();
         let mut accepted =
             Accepted { allows_key_in_service: stack.allows_extensions_in_services(), ..Accepted::default() };
-        let own = services.map(|service| (Some(service.to_owned()), stack.service_words(service, &KEYS)));
+        let own = services.iter().map(|service| (Some(service.clone()), stack.service_words(service, &KEYS)));
         for (service, words) in std::iter::once((None, stack.words(&KEYS))).chain(own) {
             for word in words.into_iter().filter(|word| !RETIRED.contains(&word.as_str())) {
                 match code(&word) {

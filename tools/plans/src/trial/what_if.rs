@@ -6,9 +6,8 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::setup::{Exit, ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec};
 
-use crate::findings::full_name;
-use crate::plan::{Action, Runs, ServicePlan, runs_once};
-use crate::trial::{End, Outcome, RequestLoss, Trial};
+use crate::specs::runs_once;
+use crate::trial::{Action, End, Outcome, RequestLoss, Runs, ServicePlan, Trial, full_name};
 use crate::words::span;
 
 /// What happens to a service in such a case.

@@ -22,69 +22,10 @@ use self::remedy::{Drafter, Remedy};
 use self::search::Impact;
 use self::trial::{Candidate, Goal, Verdict};
 use crate::findings::data::{is_overlap, is_overlap_in_update};
-use crate::findings::{Evidence, Finding, Level, ReportedFinding, full_name, kinds};
-use crate::fix::{AppliedAdvice, FixedFiles};
-use crate::plan::Runs;
+use crate::findings::{Advice, Evidence, Finding, Level, ReportedFinding, in_words, kinds};
+use crate::plan::{AppliedAdvice, FixedFiles};
 use crate::safety::must_run_once;
-use crate::trial::End;
-use crate::words::full_list;
-
-/// Settings that help together.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Advice {
-    /// The settings below the service, each with its value and perhaps a remark.
-    pub settings: Vec<Setting>,
-    /// The number of requests that still fail, in the worst run.
-    pub lost: u64,
-    /// How long the service still does not answer, in the worst run.
-    pub silence: SimDuration,
-    /// How long the deployment of the service takes, in the slowest run.
-    pub took: SimDuration,
-    /// What remains with each of several changes alone: its name, and how long the service does not answer then.
-    pub alone: Vec<(String, SimDuration)>,
-}
-
-/// A setting of a stack file.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Setting {
-    /// Its path below the service: `deploy.update_config.order`.
-    pub path: String,
-    /// Its value as YAML.
-    pub value: String,
-    /// A comment for the stack file; may be empty.
-    pub remark: String,
-}
-
-impl Setting {
-    /// True if it sets a label of the service.
-    pub(crate) fn is_label(&self) -> bool {
-        self.path.starts_with(LABELS)
-    }
-
-    /// Its keys below the service. The name of a label is one key, although it has dots.
-    pub(crate) fn keys(&self) -> Vec<&str> {
-        keys_of(&self.path)
-    }
-}
-
-const LABELS: &str = "deploy.labels.";
-
-fn keys_of(path: &str) -> Vec<&str> {
-    path.strip_prefix(LABELS)
-        .map_or_else(|| path.split('.').collect(), |label| vec!["deploy", "labels", label])
-}
-
-/// `a health check, start-first and traefik.swarm.lbswarm=true`.
-pub(crate) fn in_short(settings: &[Setting]) -> String {
-    let words = |setting: &Setting| match setting.keys().as_slice() {
-        ["healthcheck", "test"] => Some("a health check".to_owned()),
-        ["healthcheck", ..] | [] => None,
-        ["deploy", "labels", label] => Some(format!("{label}={}", setting.value)),
-        [.., "order"] => Some(setting.value.clone()),
-        [.., last] => Some(format!("{last}: {}", setting.value)),
-    };
-    full_list(&settings.iter().filter_map(words).collect::<Vec<_>>())
-}
+use crate::trial::{End, full_name};
 
 /// A finding that remedies may help against.
 struct Case {
@@ -106,7 +47,7 @@ pub(crate) fn add_to(
     is_for_files: bool,
 ) -> Option<FixedFiles> {
     let runs = evidence.runs;
-    let cases = cases(findings, runs);
+    let cases = cases(findings, evidence);
     let mut fixed = None;
     for round in 0..cases.iter().map(|case| case.alternatives.len()).max().unwrap_or(0) {
         let cases: Vec<&Case> = cases.iter().filter(|case| round < case.alternatives.len()).collect();
@@ -155,26 +96,21 @@ pub(crate) fn add_to(
     findings
         .iter_mut()
         .filter(|finding| finding.is_about_requests())
-        .for_each(|finding| explain_missing_advice(finding, runs));
+        .for_each(|finding| explain_missing_advice(finding, evidence));
     fixed
-}
-
-/// `deploy.replicas: 2, deploy.update_config.delay: 5s`.
-pub(crate) fn in_words(settings: &[Setting]) -> String {
-    let settings = settings.iter().map(|setting| format!("{}: {}", setting.path, setting.value));
-    settings.collect::<Vec<_>>().join(", ")
 }
 
 /// At most one for each service. A task without a node comes first, since it is the cause of any outage. Requests are not
 /// saved for a service whose tasks share data.
-fn cases(findings: &[ReportedFinding], runs: &Runs<'_>) -> Vec<Case> {
+fn cases(findings: &[ReportedFinding], evidence: &Evidence<'_>) -> Vec<Case> {
+    let runs = evidence.runs;
     let (mut stuck, mut losing, mut sharing) = (Vec::new(), Vec::new(), Vec::new());
     let overlaps: Vec<&ReportedFinding> = findings.iter().filter(|own| is_overlap(own, runs)).collect();
     for (index, finding) in findings.iter().enumerate() {
         let Some(name) = finding.service.as_deref() else { continue };
         let service = full_name(runs, name);
         let is_known = stuck.iter().chain(&losing).chain(&sharing).any(|(_, known)| *known == service);
-        if is_known || finding.level == Level::Note || runs.prepared.accepts(name, finding.code) {
+        if is_known || finding.level == Level::Note || evidence.accepted.has(Some(name), finding.code) {
             continue;
         }
         if !finding.nodes.is_empty() {
@@ -252,7 +188,8 @@ fn explain_missing_diff(files: &Files<'_>, unwritten: Option<Unwritten>, remedy:
 }
 
 /// If no remedy saves all requests of a service, says why the usual ones are missing.
-fn explain_missing_advice(finding: &mut Finding, runs: &Runs<'_>) {
+fn explain_missing_advice(finding: &mut Finding, evidence: &Evidence<'_>) {
+    let runs = evidence.runs;
     let Some(name) = finding.service.clone() else { return };
     let service = full_name(runs, &name);
     let Some(worst) = runs.of(&service).max_by_key(|run| (run.outage(), run.failed_requests())) else {
@@ -273,7 +210,7 @@ fn explain_missing_advice(finding: &mut Finding, runs: &Runs<'_>) {
     }
     let is_lasting = worst.requests.as_ref().map_or(worst.is_down, |requests| requests.is_lasting);
     if finding.code == kinds::outage::KIND.code && finding.advice.is_empty() && !is_lasting {
-        let hint = runs.prepared.accepted.hint(&name, finding.code);
+        let hint = evidence.accepted.hint(&name, finding.code);
         finding.reasons.push(format!("If the outage is intended, {hint}."));
     }
 }

@@ -1,9 +1,10 @@
 //! Applies the advice of a plan to the stack files.
 use stacks::StackFile;
 
-use crate::advice::{Setting, in_words};
+use crate::error::PlanError;
+use crate::findings::{Setting, in_words};
+use crate::inputs::Question;
 use crate::plan::{PlanOptions, plan_report};
-use crate::question::{PlanError, Question};
 use crate::words::plain;
 
 /// The most plans of one fix. Advice can uncover a finding that further advice helps against.

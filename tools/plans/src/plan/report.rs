@@ -1,11 +1,16 @@
 //! A plan together with what [`Plan`] has no field for, and the plans of several stacks.
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::advice::Setting;
+use docker_commands::suggest::closest;
+
 use crate::assumption::Assumption;
-use crate::findings::{Level, ReportedFinding, Topic};
-use crate::fix::FixedFiles;
-use crate::plan::{Action, Plan, ServicePlan, Verdict};
+use crate::error::PlanError;
+use crate::findings::accept::Acceptance;
+use crate::findings::{Level, ReportedFinding, Setting, Topic};
+use crate::inputs::shown::{UNKNOWN, listing};
+use crate::plan::{FixedFiles, Plan, Verdict};
+use crate::trial::{Action, ServicePlan};
+use crate::words::{list, plain};
 
 /// The answer of [`plan_report`](crate::plan_report). All formats are printed from it.
 #[derive(Clone, Debug)]
@@ -139,4 +144,41 @@ impl PlanSet {
     pub fn changes(&self) -> bool {
         self.reports.iter().any(|report| report.plan.changes())
     }
+
+    /// Checks that each service that is named belongs to one of the stacks. A refused file may have any service.
+    ///
+    /// # Errors
+    /// If none of them has it.
+    pub fn check_services(&self, accepted: &[Acceptance]) -> Result<(), PlanError> {
+        let services = self.reports.iter().flat_map(|report| &report.plan.services);
+        let skipped = self.reports.iter().flat_map(|report| &report.skipped_services);
+        let known: Vec<&str> =
+            services.map(|service| &service.name).chain(skipped).map(String::as_str).collect();
+        let mut named = accepted.iter().filter_map(|kind| kind.service.as_deref());
+        match named.find(|service| !known.contains(service)) {
+            Some(unknown) if !self.reports.iter().any(PlanReport::is_refused) => Err(PlanError::Refused {
+                problem: format!("there is no service `{}` to accept findings of", plain(unknown)),
+                help: match closest(unknown, &known) {
+                    Some(name) => format!("did you mean `{name}`?"),
+                    None => format!("name it as the file does: {}", list(&known)),
+                },
+            }),
+            Some(_) | None => Ok(()),
+        }
+    }
+}
+
+/// The assumptions of several plans, with one line for all that is unknown in them.
+pub(crate) fn merged(reports: &[&PlanReport]) -> Vec<Assumption> {
+    let mut all: Vec<Assumption> = reports.iter().flat_map(|report| report.assumptions.clone()).collect();
+    let lines = || all.iter().filter(|assumption| assumption.code == UNKNOWN);
+    let subjects: BTreeSet<String> = lines().flat_map(|line| line.subjects.clone()).collect();
+    if lines().count() > 1 && !subjects.is_empty() {
+        let subjects: Vec<String> = subjects.into_iter().collect();
+        let has_before = reports.iter().any(|report| !report.plan.is_new);
+        let text = format!("{}.", listing(&subjects, subjects.len(), has_before));
+        all.retain(|assumption| assumption.code != UNKNOWN);
+        all.insert(0, Assumption { code: UNKNOWN, subjects, text });
+    }
+    all
 }

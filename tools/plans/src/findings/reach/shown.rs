@@ -2,9 +2,8 @@
 use std::collections::BTreeMap;
 
 use crate::findings::{ReportedFinding, how_often};
-use crate::plan::Runs;
-use crate::trial::{Asked, Cause, WayOutcome};
-use crate::users::Way;
+use crate::inputs::users::Way;
+use crate::trial::{Asked, Cause, Runs, WayOutcome};
 use crate::words::{key, plain};
 
 /// A way to a service that the deployment cuts off.

@@ -1,6 +1,5 @@
 //! Who can reach whom, as far as the specs of services show it. The kinds of findings about reachability judge a [`Layout`],
 //! and compare it with the one before the deployment.
-pub(crate) mod labels;
 pub(crate) mod listening;
 pub(crate) mod mentions;
 mod proxies;
@@ -13,12 +12,11 @@ use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 use stacks::{IgnoredNetworking, Stack};
 
 pub(crate) use self::proxies::{Proxy, Routed, in_labels};
-use crate::assumed;
 use crate::findings::kinds::{
     no_route, peer_unreachable, port_exposed, proxy_network, proxy_settings, route_conflict, wrong_port,
 };
 use crate::findings::{Evidence, Kind, Level, ReportedFinding};
-use crate::question::Prepared;
+use crate::inputs::{Prepared, assumed};
 use crate::unknown::Unknown;
 use crate::words::{belongs, key, plain};
 

@@ -3,13 +3,11 @@ use std::collections::BTreeMap;
 
 use scenarios::advice::{ServiceOption, Symptom};
 
-use super::Setting;
 use super::files::Files;
 use super::remedy::{Drafter, Remedy, sets};
-use super::trial::{added_findings, prepare, run};
-use crate::findings::{Evidence, ReportedFinding, full_name};
-use crate::plan;
-use crate::what_if::{self, WhatIf};
+use super::trial::{added_findings, prepare};
+use crate::findings::{Evidence, ReportedFinding, Setting};
+use crate::trial::{WhatIf, full_name, what_if};
 
 /// A plan that can afford fewer runs than these does without the three of this trial.
 const RUNS_MIN: usize = 6;
@@ -50,9 +48,9 @@ pub(crate) fn against_bad_release(
     }
     let (_, edited) = files.write(&remedies.iter().collect::<Vec<_>>());
     let prepared = prepare(runs.prepared, files, edited.as_ref(), remedies.iter());
-    let good = run(runs, &prepared, 1..=1);
+    let good = runs.variant(&prepared, [1]);
     let added = added_findings(evidence, findings, &good);
-    let bad = what_if::bad_releases(&good, &plan::services(&good));
+    let bad = what_if::bad_releases(&good, &good.services());
     let helps = |remedy: &&Remedy| {
         let mut own = bad.iter().filter(|case| case.service == remedy.name).peekable();
         let harms_others = |name: &String| remedies.iter().all(|other| other.name != *name);

@@ -12,8 +12,7 @@ use super::document::{Document, ROOT};
 use super::edit::{self, Edit, New, Splice, quoted};
 use super::remedy::{Remedy, Step};
 use crate::fields::differences;
-use crate::inputs::read_stack;
-use crate::question::{Prepared, Question};
+use crate::inputs::{Prepared, Question, read_stack};
 
 /// The new files of a stack.
 pub(crate) struct Files<'a> {

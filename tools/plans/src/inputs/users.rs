@@ -8,10 +8,10 @@ use sim_core::model::setup::{ProxyKind, ProxySetup, RequestUrl};
 use sim_core::model::{PortConfig, PublishMode, ServiceSpec, Setup, TransportProtocol};
 use sim_core::proxy::{poll_interval, requests_for};
 
-use crate::assumed;
 use crate::assumption::Assumption;
 use crate::calls::{self, Call};
-use crate::plan::{replicas, runs_once};
+use crate::inputs::assumed;
+use crate::specs::{replicas, runs_once};
 use crate::words::{belongs, key, list, plain};
 
 /// The ports that get the requests for a route if it applies on several, the best first.

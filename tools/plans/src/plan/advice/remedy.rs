@@ -10,10 +10,10 @@ use sim_core::model::command::{ServiceCreate, StackDeploy};
 use sim_core::model::{HostId, ServiceSpec, Setup, UpdateOrder};
 
 use super::edit::quoted;
-use super::{LABELS, Setting, keys_of};
-use crate::plan::Runs;
+use crate::findings::{LABELS, Setting, keys_of};
+use crate::inputs::users::{Route, Source, Users};
 use crate::safety::{Databases, must_run_once};
-use crate::users::{Route, Source, Users};
+use crate::trial::Runs;
 use crate::words::key;
 
 /// Rules that are applied to a service together.
@@ -63,7 +63,7 @@ impl Remedy {
     /// True if an update with it never stops the last task before a new one runs.
     pub(super) fn keeps_a_task(&self) -> bool {
         self.spec.update.unwrap_or_default().order == UpdateOrder::StartFirst
-            || crate::plan::replicas(&self.spec) != Some(1)
+            || crate::specs::replicas(&self.spec) != Some(1)
     }
 
     pub(super) fn has_label(&self) -> bool {

@@ -1,26 +1,24 @@
 //! What a plan is asked about: the files of a stack, and the cluster to which they are deployed.
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
 use std::sync::Arc;
 use std::time::SystemTime;
 
 use scenarios::dump::{Dump, Values};
 use scenarios::known_images::{self, ImagesFile};
-use scenarios::{Scenario, ScenarioErrors, ScenarioOptions};
+use scenarios::{Scenario, ScenarioOptions};
 use sim_core::kernel::SimTime;
 use sim_core::model::command::{STACK_LABEL, StackDeploy};
 use sim_core::model::setup::{ExistingService, Images, Ties};
 use sim_core::model::{FileSpec, ServiceSpec, Setup};
-use stacks::{Client, Stack, StackError, StackFile};
+use stacks::{Client, Stack, StackFile};
 
-use crate::accept::Accepted;
-use crate::assumed::{self, NodeSize, is_same, provide_prerequisites};
 use crate::assumption::Assumption;
-use crate::data_nodes::{self, DataNodes};
+use crate::error::PlanError;
+use crate::inputs::assumed::{self, NodeSize, is_same, provide_prerequisites};
+use crate::inputs::data_nodes::{self, DataNodes};
+use crate::inputs::users::Users;
 use crate::inputs::{self, Gaps, Inputs, Neighbour, Sides};
-use crate::trial::Starts;
 use crate::unknown::Unknown;
-use crate::users::Users;
 use crate::words::{belongs, key, list};
 
 /// A deployment that is planned.
@@ -66,40 +64,6 @@ pub enum Target<'a> {
     },
 }
 
-/// Why there is no plan.
-#[derive(Debug)]
-pub enum PlanError {
-    /// Docker refuses a file.
-    Stack(StackError),
-    /// The dump does not make a cluster.
-    Cluster(ScenarioErrors),
-    /// Anything else.
-    Refused {
-        /// What is wrong.
-        problem: String,
-        /// How to fix it.
-        help: String,
-    },
-}
-
-impl fmt::Display for PlanError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            PlanError::Stack(error) => error.fmt(f),
-            PlanError::Cluster(errors) => errors.fmt(f),
-            PlanError::Refused { problem, .. } => f.write_str(problem),
-        }
-    }
-}
-
-impl std::error::Error for PlanError {}
-
-impl From<StackError> for PlanError {
-    fn from(error: StackError) -> Self {
-        PlanError::Stack(error)
-    }
-}
-
 /// The inputs and assumptions of a plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Basis {
@@ -143,8 +107,6 @@ pub(crate) struct Prepared {
     pub(crate) deploy: StackDeploy,
     /// Requests per second by full name.
     pub(crate) load: BTreeMap<String, u64>,
-    /// The kinds of findings that are accepted.
-    pub(crate) accepted: Accepted,
     /// Secrets and configs whose content the dump does not have.
     pub(crate) unknown_files: Vec<String>,
     /// The entries of images that the user has written, or that come from the dump.
@@ -153,8 +115,8 @@ pub(crate) struct Prepared {
     pub(crate) known_images: Vec<String>,
     /// Those of them that neither users nor other programs connect to.
     pub(crate) uncalled_images: Vec<String>,
-    /// The clusters from which trials begin.
-    pub(crate) starts: Arc<Starts>,
+    /// Further constraints for the first placement of the old tasks, by service.
+    pub(crate) pins: BTreeMap<String, Vec<String>>,
     /// What is taken for granted. Each part of a plan adds its own.
     pub(crate) assumptions: Vec<Assumption>,
     /// The stand-ins for unset variables, placeholders and missing files.
@@ -176,11 +138,6 @@ impl Prepared {
     /// The line that names the known images, if there are any.
     pub(crate) fn known_images_sentence(&self) -> Option<String> {
         known_images::sentence(&self.setup, &self.known_images, &self.specs())
-    }
-
-    /// True if the files accept findings of this kind for a service.
-    pub(crate) fn accepts(&self, service: &str, code: &str) -> bool {
-        self.accepted.has(Some(service), code)
     }
 }
 
@@ -276,12 +233,11 @@ impl Question<'_> {
             was,
             load: self.load.iter().map(|(service, rate)| (format!("{name}_{service}"), *rate)).collect(),
             was_stack: was_stack.map(Arc::new),
-            accepted: Accepted::of(&stack, services.iter().copied()),
             unknown_files,
             described_images,
             known_images,
             uncalled_images,
-            starts: Arc::new(Starts::with_pins(pins)),
+            pins,
             assumptions,
             unknown,
             gaps,

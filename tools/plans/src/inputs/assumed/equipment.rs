@@ -8,7 +8,7 @@ use sim_core::model::{GenericResource, Resources, ServiceSpec, Setup, ZoneId};
 
 use super::nodes::eligible;
 use crate::assumption::Assumption;
-use crate::plan::replicas;
+use crate::specs::replicas;
 use crate::words::{cpus, list, memory, plain};
 
 const CPU: i64 = 1_000_000_000;

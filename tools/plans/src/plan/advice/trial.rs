@@ -1,15 +1,13 @@
 //! The last trial of advice: the edited files are deployed, and all kinds of findings judge the result.
 use sim_core::model::command::StackDeploy;
 
-use super::Advice;
 use super::files::{Edited, Files, Patch, Unwritten};
 use super::remedy::{Remedy, with_remedies};
 use super::search::{Impact, last_seeds};
 use crate::findings::data::is_overlap;
-use crate::findings::{Evidence, Level, ReportedFinding, Topic};
-use crate::plan::{self, Runs};
-use crate::question::Prepared;
-use crate::trial::ServiceOutcome;
+use crate::findings::{Advice, Evidence, Level, ReportedFinding, Topic};
+use crate::inputs::Prepared;
+use crate::trial::{Runs, ServiceOutcome};
 
 /// How often the remedies that remain are tried again after others have failed.
 const ATTEMPTS_MAX: usize = 3;
@@ -68,7 +66,7 @@ pub(super) fn together(
         let remedies = tried.iter().map(|(index, _)| candidates[*index].remedy);
         let prepared = prepare(evidence.runs.prepared, files, edited.as_ref(), remedies);
         let has_proxy = tried.iter().any(|(index, _)| candidates[*index].remedy.is_behind_proxy);
-        let runs = run(evidence.runs, &prepared, last_seeds(evidence.runs, has_proxy));
+        let runs = evidence.runs.variant(&prepared, last_seeds(evidence.runs, has_proxy));
         let is_about = |finding: &ReportedFinding, index: usize| {
             finding.service.as_ref() == Some(&candidates[index].remedy.name)
         };
@@ -130,15 +128,8 @@ pub(super) fn prepare<'a>(
     Prepared { deploy, ..prepared.clone() }
 }
 
-/// The runs of another deployment.
-pub(super) fn run<'a>(runs: &Runs<'a>, prepared: &'a Prepared, seeds: impl Iterator<Item = u64>) -> Runs<'a> {
-    let mut other = Runs { prepared, outcomes: Vec::new(), tick: runs.tick };
-    other.outcomes = other.all(seeds.map(|seed| other.trial(seed)).collect());
-    other
-}
-
 fn findings_of(evidence: &Evidence<'_>, runs: &Runs<'_>) -> Vec<ReportedFinding> {
-    Evidence { runs, services: &plan::services(runs), is_new: evidence.is_new }.findings()
+    Evidence { runs, services: &runs.services(), ..*evidence }.findings()
 }
 
 /// The findings of other runs that the plan does not have.

@@ -10,7 +10,7 @@ use sim_core::model::setup::{HostSetup, SwarmPart};
 use sim_core::model::{Constraint, PublishMode, ServiceMode, ServiceSpec, Setup};
 
 use crate::assumption::Assumption;
-use crate::plan::replicas;
+use crate::specs::replicas;
 use crate::words::{key, list, plain};
 
 /// Keys whose values cannot be chosen for a simulated node. A label of the same name stands for each.

@@ -12,7 +12,7 @@ use sim_core::model::{
 use sim_core::proxy::{poll_interval, requests_for};
 
 use crate::assumption::Assumption;
-use crate::users::{label_proxy, published_ports};
+use crate::inputs::users::{label_proxy, published_ports};
 use crate::words::{belongs, key, list, plain, span};
 
 /// What the names of its service and of its image begin with.

@@ -8,9 +8,8 @@ use scenarios::advice::{Rule, ServiceOption, Symptom};
 use sim_core::kernel::SimDuration;
 
 use super::remedy::{Drafter, Remedy, sets, sets_label, with_remedies};
-use crate::plan::{self, Runs};
-use crate::question::Prepared;
-use crate::trial::{End, Outcome, Trial};
+use crate::inputs::Prepared;
+use crate::trial::{End, Outcome, Runs};
 
 /// The most runs with each remedy.
 const RUNS_MAX: usize = 3;
@@ -210,9 +209,7 @@ fn try_all(
     let all =
         remedies.iter().zip(&*searches).filter_map(|(remedy, search)| remedy.as_ref().or(search.best()));
     let deploy = with_remedies(&runs.prepared.deploy, all);
-    let outcomes = runs.all(
-        seeds(runs).map(|seed| Trial { deploy: deploy.clone(), ..plan::trial(prepared, seed) }).collect(),
-    );
+    let outcomes = runs.variant(&Prepared { deploy, ..prepared.clone() }, seeds(runs)).outcomes;
     for (search, remedy) in searches.iter_mut().zip(remedies) {
         let Some(remedy) = remedy else { continue };
         let impact = Impact::worst_of(&outcomes, &search.service);

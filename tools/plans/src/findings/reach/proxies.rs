@@ -7,9 +7,10 @@ use sim_core::model::setup::{ProxyKind, ProxySetup, image_name};
 use sim_core::model::{ContainerSpec, ProxyProblem};
 use sim_core::proxy::{Declared, DeclaredPort, Notice, ProxySettings, Reviewer, RouteKind};
 
-use super::{Layout, full_name, labels, networks};
-use crate::plan::replicas;
-use crate::users::label_proxy;
+use super::{Layout, full_name, networks};
+use crate::inputs::labels;
+use crate::inputs::users::label_proxy;
+use crate::specs::replicas;
 use crate::words::list;
 
 /// A proxy that reads labels.

@@ -11,14 +11,12 @@ use sim_core::model::command::{ResolveImage, STACK_IMAGE_LABEL, StackDeploy};
 use sim_core::model::setup::{ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec};
 
-use crate::accept::Accepted;
 use crate::fields::{Change, Field};
+use crate::findings::accept::Accepted;
 use crate::findings::data::is_overlap_in_update;
-use crate::findings::{Evidence, Level, ReportedFinding, Topic, full_name, kinds};
-use crate::inputs::Gaps;
-use crate::plan::{self, Action, Runs, ServicePlan};
-use crate::question::Prepared;
-use crate::trial::{End, ServiceOutcome};
+use crate::findings::{Evidence, Level, ReportedFinding, Topic, kinds};
+use crate::inputs::{Gaps, Prepared};
+use crate::trial::{Action, End, Runs, ServiceOutcome, ServicePlan, full_name};
 use crate::words::{belongs, span};
 
 /// The runs of the baseline that are made at first. Only a finding that they leave open costs more.
@@ -43,7 +41,7 @@ const ROLLOUT_SETTINGS: [&str; 12] = [
 /// Sets `is_new` of all findings.
 pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
     findings.iter_mut().for_each(|finding| finding.is_passing = is_passing(finding, evidence.runs));
-    let is_open = |finding: &ReportedFinding| finding.is_new && may_be_standing(finding, evidence);
+    let is_open = |finding: &ReportedFinding| finding.is_new && may_be_preexisting(finding, evidence);
     if evidence.is_new || !findings.iter().any(is_open) {
         return;
     }
@@ -55,16 +53,14 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
         .map(|service| full_name(runs, &service.name))
         .collect();
     let prepared = prepare(runs, &released);
-    let mut baseline = Runs { prepared: &prepared, outcomes: Vec::new(), tick: runs.tick };
+    let mut baseline = runs.variant(&prepared, []);
     let all = if released.is_empty() { 1 } else { runs.outcomes.len() };
     let mut standing = Vec::new();
     for count in [FIRST_RUNS.min(all), all] {
-        let seeds = baseline.outcomes.len() as u64 + 1..=count as u64;
-        let mut outcomes = baseline.all(seeds.map(|seed| baseline.trial(seed)).collect());
+        baseline.add(baseline.outcomes.len() as u64 + 1..=count as u64);
         // A release undoes nothing.
-        let services = outcomes.iter_mut().flat_map(|outcome| outcome.services.values_mut());
+        let services = baseline.outcomes.iter_mut().flat_map(|outcome| outcome.services.values_mut());
         services.for_each(|service| service.previous = None);
-        baseline.outcomes.extend(outcomes);
         standing = findings_of(&baseline, &released);
         for finding in findings.iter_mut().filter(|finding| is_open(finding)) {
             finding.is_new = match finding.is_passing {
@@ -120,7 +116,7 @@ fn excuse(finding: &mut ReportedFinding) {
 }
 
 /// False for what only this very change can cause, and for an update of a running service that fails.
-fn may_be_standing(finding: &ReportedFinding, evidence: &Evidence<'_>) -> bool {
+fn may_be_preexisting(finding: &ReportedFinding, evidence: &Evidence<'_>) -> bool {
     let is_failure = finding.level == Level::Problem
         && (matches!(finding.topic(), Some(Topic::Rollout | Topic::Requests))
             || finding.code == kinds::data_unusable::KIND.code);
@@ -162,7 +158,6 @@ fn prepare(runs: &Runs<'_>, released: &BTreeSet<String>) -> Prepared {
     if let Some(stack) = &prepared.was_stack {
         prepared.stack = Arc::clone(stack);
     }
-    prepared.accepted = Accepted::default();
     prepared.unknown_files.clear();
     prepared.gaps = Gaps::default();
     prepared
@@ -211,7 +206,7 @@ fn findings_of(baseline: &Runs<'_>, released: &BTreeSet<String>) -> Vec<Reported
     if baseline.outcomes.iter().any(|outcome| outcome.refusal.is_some()) {
         return Vec::new();
     }
-    let mut services = plan::services(baseline);
+    let mut services = baseline.services();
     for service in
         services.iter_mut().filter(|service| released.contains(&full_name(baseline, &service.name)))
     {
@@ -219,7 +214,7 @@ fn findings_of(baseline: &Runs<'_>, released: &BTreeSet<String>) -> Vec<Reported
         service.fields.push(Field { path, change: Change::Changed, values: None, replaces_tasks: true });
         service.action = Action::Update;
     }
-    Evidence { runs: baseline, services: &services, is_new: false }.findings()
+    Evidence { runs: baseline, services: &services, is_new: false, accepted: &Accepted::default() }.findings()
 }
 
 /// True if a finding of the baseline is the same one, and no less severe.

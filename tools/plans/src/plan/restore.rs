@@ -1,0 +1,66 @@
+//! Puts the files' own words into a report, in place of the stand-ins for unknown values.
+use super::PlanReport;
+use crate::fields::{Change, Field};
+use crate::findings::Finding;
+use crate::trial::ServicePlan;
+use crate::unknown::{Unknown, UnknownSetting};
+
+/// Replaces all stand-ins in a report.
+pub(super) fn restore(report: &mut PlanReport, unknown: &Unknown) {
+    if unknown.is_empty() {
+        return;
+    }
+    let show = |text: &mut String| *text = unknown.show(text);
+    let plan = &mut report.plan;
+    plan.services
+        .iter_mut()
+        .chain(&mut report.intended)
+        .for_each(|service| restore_service(service, unknown));
+    let reported = report.findings.iter_mut().map(|reported| &mut reported.finding);
+    plan.findings.iter_mut().chain(reported).for_each(|finding| restore_finding(finding, unknown));
+    report.findings.iter_mut().filter_map(|finding| finding.at.as_mut()).for_each(|at| show(&mut at.excerpt));
+    plan.what_if.iter_mut().for_each(|case| show(&mut case.text));
+    plan.memory.iter_mut().for_each(|node| show(&mut node.node));
+    show(&mut plan.story);
+    report.known_images.iter_mut().for_each(show);
+    for assumption in &mut report.assumptions {
+        assumption.subjects.iter_mut().chain([&mut assumption.text]).for_each(show);
+    }
+}
+
+fn restore_service(service: &mut ServicePlan, unknown: &Unknown) {
+    service.image = unknown.show(&service.image);
+    service.nodes.iter_mut().for_each(|node| *node = unknown.show(node));
+    service.ports.retain(|port| !unknown.is_port(*port));
+    service.fields.iter_mut().for_each(|field| restore_field(field, &service.name, unknown));
+}
+
+fn restore_field(field: &mut Field, service: &str, unknown: &Unknown) {
+    if let Some(file) = field.path.strip_prefix("environment.").and_then(|name| unknown.file_of(name)) {
+        let (none, file) = ("none".to_owned(), file.to_owned());
+        field.values = Some(if field.change == Change::Added { (none, file) } else { (file, none) });
+        "env_file".clone_into(&mut field.path);
+    }
+    let written = |settings: &[UnknownSetting]| {
+        let setting =
+            settings.iter().rfind(|setting| setting.service == service && setting.path == field.path);
+        setting.map(|setting| setting.text.clone())
+    };
+    let written = [written(&unknown.old_settings), written(&unknown.settings)];
+    if let Some((old, new)) = &mut field.values {
+        for (value, written) in [old, new].into_iter().zip(written) {
+            *value = unknown.show(written.as_ref().unwrap_or(value));
+        }
+    }
+    field.path = unknown.show(&field.path);
+}
+
+fn restore_finding(finding: &mut Finding, unknown: &Unknown) {
+    let nodes =
+        finding.nodes.iter_mut().flat_map(|reason| reason.names.iter_mut().chain([&mut reason.detail]));
+    let settings = finding.advice.iter_mut().flat_map(|advice| &mut advice.settings);
+    let settings = settings.map(|setting| &mut setting.value);
+    for text in std::iter::once(&mut finding.text).chain(&mut finding.reasons).chain(nodes).chain(settings) {
+        *text = unknown.show(text);
+    }
+}

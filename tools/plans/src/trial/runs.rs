@@ -1,0 +1,64 @@
+//! The runs of a deployment, with several seeds.
+use std::sync::Arc;
+
+use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
+
+use super::start::Starts;
+use super::{Outcome, ServiceOutcome, Trial};
+use crate::inputs::Prepared;
+
+/// The runs of a deployment.
+pub(crate) struct Runs<'a> {
+    pub(crate) prepared: &'a Prepared,
+    pub(crate) outcomes: Vec<Outcome>,
+    /// Shared by all deployments that one plan tries.
+    starts: Arc<Starts>,
+    /// Called after each run.
+    tick: &'a (dyn Fn() + Sync),
+}
+
+impl<'a> Runs<'a> {
+    /// A deployment that has not run yet.
+    pub(crate) fn new(prepared: &'a Prepared, tick: &'a (dyn Fn() + Sync)) -> Self {
+        Runs { prepared, outcomes: Vec::new(), starts: Arc::default(), tick }
+    }
+
+    /// The runs of another deployment to the same cluster.
+    pub(crate) fn variant(&self, prepared: &'a Prepared, seeds: impl IntoIterator<Item = u64>) -> Self {
+        let mut runs = Runs { starts: Arc::clone(&self.starts), ..Runs::new(prepared, self.tick) };
+        runs.add(seeds);
+        runs
+    }
+
+    /// Runs the deployment with further seeds.
+    pub(crate) fn add(&mut self, seeds: impl IntoIterator<Item = u64>) {
+        let outcomes = self.all(seeds.into_iter().map(|seed| self.trial(seed)).collect());
+        self.outcomes.extend(outcomes);
+    }
+
+    /// A run of the deployment as it is.
+    pub(crate) fn trial(&self, seed: u64) -> Trial<'a> {
+        let (setup, deploy) = (Arc::clone(&self.prepared.setup), self.prepared.deploy.clone());
+        Trial { prepared: self.prepared, setup, deploy, seed, crash: None, keeps_story: false }
+    }
+
+    /// Runs several trials at once.
+    pub(crate) fn all(&self, trials: Vec<Trial<'_>>) -> Vec<Outcome> {
+        let run = |trial: Trial<'_>| {
+            let outcome = trial.run(&self.starts);
+            (self.tick)();
+            outcome
+        };
+        trials.into_par_iter().with_max_len(1).map(run).collect()
+    }
+
+    /// What the runs have shown about a service.
+    pub(crate) fn of(&self, service: &str) -> impl Iterator<Item = &ServiceOutcome> {
+        self.outcomes.iter().filter_map(move |outcome| outcome.services.get(service))
+    }
+}
+
+/// The name of a service in the cluster.
+pub(crate) fn full_name(runs: &Runs<'_>, service: &str) -> String {
+    format!("{}_{service}", runs.prepared.deploy.stack)
+}
