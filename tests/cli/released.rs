@@ -1,6 +1,8 @@
-//! What the release fb6fe456 has written, opened by today's program.
+//! What the releases have written, opened by today's program.
 #[path = "../compat/tests/corrected.rs"]
 mod corrected;
+mod interface;
+mod pins;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -8,35 +10,111 @@ use std::path::{Path, PathBuf};
 
 use crate::common::{files, folder, run};
 
+/// The releases after the first, oldest first.
+const PINNED: [&str; 1] = ["f7024f69"];
+
+fn compat() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/compat")
+}
+
 fn released(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/compat/fb6fe456").join(name)
+    compat().join("fb6fe456").join(name)
+}
+
+/// A copy of the stored files of a release, with its library. A release keeps only the scenarios that are new or changed.
+fn stored(release: &str, test: &str) -> PathBuf {
+    let folder = folder(&format!("released-{release}-{test}"));
+    copy(&compat().join(release).join("stored"), &folder);
+    let earlier = PINNED.into_iter().take_while(|earlier| *earlier != release);
+    for release in ["fb6fe456"].into_iter().chain(earlier).chain([release]) {
+        copy(&compat().join(release).join("library"), &folder.join("library"));
+    }
+    folder
+}
+
+fn copy(from: &Path, to: &Path) {
+    if from.is_dir() {
+        fs::create_dir_all(to).expect("the folder can be made");
+        files(from).iter().for_each(|name| copy(&from.join(name), &to.join(name)));
+    } else {
+        fs::copy(from, to).expect("it can be copied");
+    }
 }
 
 #[test]
-fn its_library_passes_with_its_pinned_hashes_except_for_the_listed_corrections() {
-    let ran = run(&released(".."), &["test", "fb6fe456/library"]);
+fn the_first_library_passes_with_its_pinned_hashes_except_for_the_listed_corrections() {
+    check_library("fb6fe456", &released(""));
+}
+
+#[test]
+fn later_libraries_pass_with_their_pinned_hashes_and_keep_their_names() {
+    for release in PINNED {
+        let folder = stored(release, "library");
+        check_library(release, &folder);
+        for name in files(&folder.join("library")).iter().filter_map(|name| name.strip_suffix(".yaml")) {
+            assert!(scenarios::library::text(name).is_some(), "the library has lost {name}");
+        }
+    }
+}
+
+fn check_library(release: &str, folder: &Path) {
+    let ran = run(folder, &["test", "library"]);
     let (mut changes, mut runs, mut name) = (BTreeSet::new(), 0, "");
     for line in ran.stdout.lines() {
         if let Some(heading) = line.strip_prefix("PASS ").or_else(|| line.strip_prefix("FAIL ")) {
             name = heading.split(' ').next().expect("a run has a name");
             runs += 1;
         } else if line.starts_with("  the trace hash is ") {
-            changes.insert(format!("fb6fe456/library/{name}.yaml hash"));
-        } else if let Some((_, place)) = line.rsplit_once(" (fb6fe456/library") {
+            changes.insert(format!("{release}/library/{name}.yaml hash"));
+        } else if let Some((_, place)) = line.rsplit_once(" (library") {
             let (_, number) = place.trim_end_matches(')').rsplit_once(':').expect("a place has a line");
-            changes.insert(format!("fb6fe456/library/{name}.yaml:{number}"));
+            changes.insert(format!("{release}/library/{name}.yaml:{number}"));
         } else if let Some(detail) = line.strip_prefix("  ") {
             // No correction excuses a violated invariant or an internal error.
-            let known = [" ", "FAIL", "it was pinned by swarm-sim 0.1.0", "a docker command failed"];
+            let known = [" ", "FAIL", "it was pinned by swarm-sim", "a docker command failed"];
             assert!(known.iter().any(|start| detail.starts_with(start)), "{name}: {detail}");
         }
     }
-    assert_eq!((runs, ran.code), (82, i32::from(!changes.is_empty())), "{}{}", ran.stdout, ran.stderr);
-    corrected::assert_listed("fb6fe456/library/", &changes, &ran.stdout);
+    let hashes = fs::read_to_string(folder.join("library/hashes.txt")).expect("the hashes are pinned");
+    let pinned = hashes.lines().filter(|line| !line.starts_with('#')).count();
+    assert_eq!((runs, ran.code), (pinned, i32::from(!changes.is_empty())), "{}{}", ran.stdout, ran.stderr);
+    corrected::assert_listed(&format!("{release}/library/"), &changes, &ran.stdout);
 }
 
 #[test]
-fn a_sweep_that_it_planned_and_began_ends_with_the_results_of_this_version() {
+fn stamped_sweeps_are_resumed_and_merged() {
+    for release in PINNED {
+        let folder = stored(release, "sweep");
+        let read = |file: &str| fs::read_to_string(folder.join(file)).expect("it is there");
+        let sweep = |words: &str| {
+            let ran = run(&folder, &format!("sweep {words}").split(' ').collect::<Vec<_>>());
+            assert_eq!(ran.code, 0, "{words}: {}", ran.stderr);
+            ran.stderr
+        };
+        let (rows, stamp) =
+            (read("sweep/runs.jsonl"), format!(r#""program":"{}""#, env!("CARGO_PKG_VERSION")));
+        let before = hashes(&read("sweep/runs.csv"));
+        fs::write(folder.join("sweep/runs.jsonl"), rows.split_inclusive('\n').take(4).collect::<String>())
+            .expect("it can be written");
+        let resumed = sweep("small.yaml --seeds 0..3 --vary replicas=2,3 --out sweep");
+        let notice = if rows.contains(&stamp) { "4 runs are done already" } else { "another version" };
+        assert!(resumed.contains(notice), "{resumed}");
+        assert_eq!(hashes(&read("sweep/runs.csv")), before);
+
+        sweep("--shard shards/shard-0001.json");
+        sweep("--merge shards");
+        sweep("small.yaml --seeds 0..4 --out whole");
+        assert_eq!(hashes(&read("shards/runs.csv")), hashes(&read("whole/runs.csv")));
+    }
+}
+
+/// The last column of the runs of a sweep.
+fn hashes(csv: &str) -> Vec<String> {
+    csv.lines().filter_map(|line| Some(line.rsplit_once(',')?.1.to_owned())).collect()
+}
+
+#[test]
+fn a_sweep_that_the_first_release_planned_and_began_ends_with_the_results_of_this_version() {
     let folder = folder("released-sweep");
     for name in files(&released("sweep")) {
         fs::copy(released("sweep").join(&name), folder.join(name)).expect("it can be copied");
@@ -59,14 +137,11 @@ fn a_sweep_that_it_planned_and_began_ends_with_the_results_of_this_version() {
         csv.lines().take(1).flat_map(|header| header.split(',')).map(str::to_owned).collect()
     };
     assert!(columns(&runs).is_superset(&columns(&old)), "{runs}");
-    let hashes = |csv: &str| -> Vec<String> {
-        csv.lines().filter_map(|line| Some(line.rsplit_once(',')?.1.to_owned())).collect()
-    };
     assert_eq!(hashes(&runs), hashes(&old));
 }
 
 #[test]
 fn a_saved_session_with_requests_of_the_api_keeps_its_hash() {
-    let ran = run(&released(".."), &["test", "sessions"]);
+    let ran = run(&compat(), &["test", "sessions"]);
     assert!(ran.code == 0 && ran.stdout.contains("PASS api-services"), "{}{}", ran.stdout, ran.stderr);
 }

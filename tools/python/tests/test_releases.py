@@ -1,0 +1,39 @@
+"""The package has the public names of each release. `PIN_RELEASE=RELEASE` writes them to `tests/compat/RELEASE`."""
+
+import dataclasses
+import inspect
+import os
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import swarm_sim
+
+COMPAT = Path(__file__).parents[3] / "tests/compat"
+
+
+def items(name: str, value: Any) -> Iterator[str]:
+    """A name, its members, and each way to pass an argument to it."""
+    yield name
+    if inspect.isclass(value):
+        if dataclasses.is_dataclass(value):
+            yield from (f"{name}.{field.name}" for field in dataclasses.fields(value))
+        for member, inner in vars(value).items():
+            if not member.startswith("_") or member in ("__init__", "__enter__", "_repr_html_"):
+                yield from items(f"{name}.{member}", inner)
+    elif inspect.isfunction(value):
+        parameters = list(inspect.signature(value).parameters.values())
+        named = [one for one in parameters if one.kind not in (one.VAR_POSITIONAL, one.VAR_KEYWORD)]
+        yield f"{name} requires ({', '.join(one.name for one in named if one.default is one.empty)})"
+        for place, one in enumerate(parameters):
+            written = one.replace(annotation=one.empty)
+            yield f"{name} takes {written}" + (f" at {place}" if one.kind is one.POSITIONAL_OR_KEYWORD else "")
+
+
+def test_the_package_keeps_its_names_and_parameters() -> None:
+    today = [item for name in swarm_sim.__all__ for item in items(name, getattr(swarm_sim, name))]
+    if release := os.environ.get("PIN_RELEASE"):
+        (COMPAT / release / "python.txt").write_text("".join(f"{item}\n" for item in today))
+    pinned = [item for file in COMPAT.glob("*/python.txt") for item in file.read_text().splitlines()]
+    assert pinned
+    assert [item for item in pinned if item not in today] == []
