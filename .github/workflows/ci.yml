@@ -8,15 +8,15 @@ concurrency: { group: "ci-${{ github.ref }}", cancel-in-progress: true }
 jobs:
   check:
     runs-on: ubuntu-latest
-    # The instruction counts are those of this compiler, and .ci/run installs Debian's packages.
+    # .ci/run installs Debian's packages.
     container: rust:1.95-bookworm
-    timeout-minutes: 90
+    timeout-minutes: 40
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: 22 }
       - run: rustup component add clippy rustfmt
-      - run: apt-get update && apt-get install -y procps python3-venv
+      - run: apt-get update && apt-get install -y python3-venv
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: Swatinem/rust-cache@v2
       - run: bash .ci/run

@@ -5,6 +5,8 @@ on:
   workflow_dispatch:
 permissions: { contents: read }
 jobs:
+  full:
+    uses: ./.github/workflows/full.yml
   build:
     strategy:
       fail-fast: false
@@ -24,7 +26,7 @@ jobs:
         with: { name: "${{ matrix.os }}", path: target/packages/*, if-no-files-found: error }
   publish:
     if: github.ref_type == 'tag'
-    needs: build
+    needs: [full, build]
     runs-on: ubuntu-latest
     permissions: { contents: write }
     steps:

@@ -49,7 +49,9 @@ def test_the_schema_is_valid_and_describes_every_key(schema: dict[str, Any]) -> 
 
 def test_every_scenario_of_the_repository_is_valid(schema: dict[str, Any]) -> None:
     files = [file for folder in FOLDERS for file in (ROOT / folder).rglob("*.yaml") if file.parent != ERRORS]
-    documents = {file: load(file.read_text(encoding="utf-8")) for file in files}
+    # The releases keep copies of many files.
+    texts = {file.read_text(encoding="utf-8"): file for file in files}
+    documents = {file: load(text) for text, file in texts.items() if "cluster" in text}
     scenarios = {file: document for file, document in documents.items() if "cluster" in document}
     assert len(scenarios) > 500
     assert {str(file): found for file, document in scenarios.items() if (found := problems(schema, document))} == {}

@@ -91,7 +91,8 @@ async function play(page: Page, name: string, isKorean: boolean): Promise<void> 
   await look('reached');
 }
 
-describe.each(['en', 'ko'])('the course in %s', (locale) => {
+// `.ci/full` plays it in Korean.
+describe.each([process.env.COURSE_LANGUAGE ?? 'en'])('the course in %s', (locale) => {
   test('can be played from the first mission to the last', { timeout: 1_200_000 }, async () => {
     const { page, errors } = await open('', { ...LAPTOP, locale });
     await page.locator('.mission .chapter').first().waitFor();
@@ -110,7 +111,6 @@ describe.each(['en', 'ko'])('the course in %s', (locale) => {
     await page.locator('.mission .chapter').first().waitFor();
     expect(await page.locator('.mission .mark.holds').count()).toBe(links.length);
     expect(errors).toEqual([]);
-    await page.close();
   });
 });
 

@@ -6,20 +6,23 @@ import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
+import { onTestFinished } from 'vitest';
 
 const root = join(import.meta.dirname, '../../../..');
-export const program = join(process.env.CARGO_TARGET_DIR ?? join(root, 'target'), 'debug/swarm-sim');
+export const program = process.env.SWARM_SIM ?? join(process.env.CARGO_TARGET_DIR ?? join(root, 'target'), 'debug/swarm-sim');
 
 /** Where Chromium is, if it is not found by this name. */
 const browserPath = process.env.CHROMIUM ?? '/usr/bin/chromium';
 
 export function startBrowser(): Promise<Browser> {
-  return chromium.launch({ executablePath: browserPath });
+  // Without a graphics card, Chromium would emulate one for every frame.
+  return chromium.launch({ executablePath: browserPath, args: ['--disable-gpu', '--disable-software-rasterizer'] });
 }
 
-/** A page in which every error fails the test. */
+/** A page in which every error fails the test. It is closed with the test, since its clock may be running. */
 export async function openPage(browser: Browser, url: string, options: BrowserContextOptions = {}): Promise<{ page: Page; errors: string[] }> {
   const page = await browser.newPage({ viewport: { width: 1600, height: 900 }, ...options });
+  onTestFinished(() => page.close());
   const errors: string[] = [];
   page.on('console', (message) => {
     if (message.type() === 'error') errors.push(message.text());

@@ -1,0 +1,20 @@
+# Runs the checks that take too long for each change: every night, and before a release.
+name: full
+on:
+  schedule: [{ cron: "17 2 * * *" }]
+  workflow_call:
+  workflow_dispatch:
+permissions: { contents: read }
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    # The instruction counts are those of this compiler, and .ci/full installs Debian's packages.
+    container: rust:1.95-bookworm
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 22 }
+      - run: apt-get update && apt-get install -y procps python3-venv
+      - uses: Swatinem/rust-cache@v2
+      - run: bash .ci/full
