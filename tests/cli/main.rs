@@ -10,6 +10,7 @@ mod dump;
 mod explain;
 mod exports;
 mod files;
+mod findings;
 #[cfg(unix)]
 mod fix;
 mod headlines;
