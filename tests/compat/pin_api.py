@@ -38,8 +38,8 @@ PRELUDE = {
     *("IntoIterator", "Iterator", "Option", "Ord", "PartialEq", "PartialOrd", "Send", "Sized", "String", "Sync"),
     *("Unpin", "Vec"),
 }
-# A procedural macro and a WebAssembly module have no items that a program could use like this.
-NOT_LIBRARIES = {"browser", "sim_derive"}
+# A procedural macro, a WebAssembly module, tests and examples have no items that a program could use like this.
+NOT_LIBRARIES = {"browser", "compat", "fuzz", "own_policy", "sim_derive"}
 # Implements all traits of a crate.
 OWN_TYPE = "#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)] struct Own;"
 # Traits that programs cannot name, or need not.
@@ -70,6 +70,9 @@ def exports(crate: Json, module: Json, path: str) -> Iterator[tuple[str, Json | 
             yield from exports(crate, item, path)
             continue
         inner = f"{path}::{use['name'] if use else item['name']}"
+        if inner.endswith("::internal"):
+            # What only crosses the crates of the workspace is not promised.
+            continue
         yield inner, item
         if item and "module" in item["inner"]:
             yield from exports(crate, item, inner)

@@ -26,3 +26,22 @@ mod fb6fe456 {
     mod sweeps;
     mod viewer;
 }
+
+#[rustfmt::skip]
+mod f7024f69 {
+    mod benches;
+    mod conformance;
+    mod daemon;
+    mod docker_api;
+    mod docker_commands;
+    mod kubernetes;
+    mod plans;
+    mod reports;
+    mod scenarios;
+    mod side_by_side;
+    mod sim_core;
+    mod stacks;
+    mod swarm_sim;
+    mod sweeps;
+    mod viewer;
+}
