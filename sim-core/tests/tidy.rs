@@ -27,7 +27,7 @@ const LOOPS: &[&str] =
 
 /// The crates of the workspace from the bottom up, each with its folder. A crate uses those of lower layers only.
 const CRATES: &[&[(&str, &str)]] = &[
-    &[("sim-derive", "sim-core/derive"), ("allocator", "src/allocator"), ("docker-api", "docker/api")],
+    &[("sim-derive", "sim-core/derive"), ("docker-api", "docker/api")],
     &[("sim-core", "sim-core"), ("stacks", "docker/stacks")],
     &[("reports", "reports"), ("docker-commands", "docker/commands"), ("kubernetes", "kubernetes")],
     &[("side-by-side", "side-by-side")],

@@ -24,7 +24,9 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use crate::arguments::{Arguments, CliCommand};
 use crate::failure::CliError;
 
-use allocator as _;
+/// The engine creates and drops many small objects, which this allocator does faster than that of most systems.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// The result of a command that ran to its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

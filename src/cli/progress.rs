@@ -1,15 +1,20 @@
 //! Progress bars on standard error, if that is a terminal.
 use std::io::IsTerminal;
 use std::sync::LazyLock;
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
-use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle, WeakProgressBar};
 use scenarios::runner::RunObserver;
 use sim_core::kernel::SimTime;
 
 /// A command that ends sooner shows no progress.
 const DELAY: Duration = Duration::from_secs(1);
 const REDRAW_INTERVAL: Duration = Duration::from_millis(100);
+/// After this many seconds of work, an unoptimized program says how to get a fast one.
+const SLOW_SECONDS: u32 = 5;
+const UNOPTIMIZED: &str = "note: this build of swarm-sim is not optimized. For a program that is several times as fast, use \
+    `cargo run --release` or `cargo install --locked --path .`";
 
 /// When the first bar was created. The delay applies to the whole command, which may have many short phases.
 static START: LazyLock<Instant> = LazyLock::new(Instant::now);
@@ -31,8 +36,23 @@ pub(crate) fn bar(length: u64, template: &str) -> ProgressBar {
             bar.set_draw_target(ProgressDrawTarget::stderr());
             bar.enable_steady_tick(REDRAW_INTERVAL);
         }
+        if env!("OPT_LEVEL") == "0" {
+            note_slow_build(&weak);
+        }
     });
     bar
+}
+
+/// Counts the seconds for which bars are shown, so that waiting for the user or a client does not count as work.
+fn note_slow_build(bar: &WeakProgressBar) {
+    static WORKED: AtomicU32 = AtomicU32::new(1);
+    while WORKED.load(Ordering::Relaxed) < SLOW_SECONDS {
+        std::thread::sleep(Duration::from_secs(1));
+        let Some(bar) = bar.upgrade().filter(|bar| !bar.is_finished()) else { return };
+        if WORKED.fetch_add(1, Ordering::Relaxed) + 1 == SLOW_SECONDS {
+            bar.suspend(|| crate::output::print_remark(UNOPTIMIZED));
+        }
+    }
 }
 
 /// A spinner for work of unknown length.
