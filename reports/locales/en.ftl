@@ -571,7 +571,6 @@ fault-cut = cut { $target }
 fault-heal = recovery of the network { $target }
 fault-slow = delay of { $by } { $target }
 fault-loss = loss of { $rate } { $target }
-fault-block = block of port { $number } { $target }
 fault-gossip-loss = loss of { $rate } of the gossip { $target }
 fault-kill-task = SIGKILL to the container of { $target }
 fault-stop-task = `docker stop` for the container of { $target }
@@ -978,6 +977,8 @@ loss-entry-silent = { $entries ->
 loss-no-common-network = { $client } and { $service } share no network
 loss-no-name = the name does not resolve
 loss-need = because { $service } lacks what it needs
+loss-memory-limit = because the kernel kills { $service } at its memory limit of { $limit }
+loss-memory-host = because { $host } runs out of memory
 loss-during-update = { $until ->
     [0] during the update of { $name } from { $began } on
    *[other] during the update of { $name } from { $began } to { $until }

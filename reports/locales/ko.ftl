@@ -229,7 +229,6 @@ fault-cut = { $target } 단절
 fault-heal = { $target } 네트워크 복구
 fault-slow = { $target } { $by } 지연
 fault-loss = { $target } 패킷 { $rate } 유실
-fault-block = { $target } { $number }번 포트 차단
 fault-gossip-loss = { $target } 가십 { $rate } 유실
 fault-kill-task = { $target } 컨테이너에 SIGKILL
 fault-stop-task = { $target } 컨테이너에 `docker stop`
@@ -510,6 +509,8 @@ loss-entry-silent = { $nodes } 노드가 응답하지 않음
 loss-no-common-network = { $client } 서비스와 { $service } 서비스가 함께 쓰는 네트워크가 없음
 loss-no-name = 이름이 조회되지 않음
 loss-need = 원인: { $service } 서비스에 필요한 것이 없음
+loss-memory-limit = 원인: { $service } 서비스가 메모리 한도({ $limit })에 도달해 커널이 종료함
+loss-memory-host = 원인: { $host } 호스트의 메모리가 바닥남
 loss-during-update = { $until ->
     [0] { $name } 서비스 업데이트 중({ $began }부터)
    *[other] { $name } 서비스 업데이트 중({ $began }~{ $until })

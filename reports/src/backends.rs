@@ -2,10 +2,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::SimTime;
-use sim_core::model::{
-    BackendEvent, Fact, FactRecord, Failure, Fault, HostId, RequestsFailed, TaskId, TrafficId,
-};
+use sim_core::model::{BackendEvent, Fact, FactRecord, Failure, HostId, RequestsFailed, TaskId, TrafficId};
 
 /// A backend in the load balancer of one node.
 pub(crate) type Known = (HostId, TaskId);
@@ -35,7 +34,7 @@ impl StaleBackends {
         }
         let mut ends = BTreeMap::<Known, BTreeSet<SimTime>>::new();
         for record in &recording.facts {
-            for known in left(record, &failures) {
+            for known in left(record, &failures, recording) {
                 ends.entry(known).or_default().insert(record.time);
             }
         }
@@ -81,8 +80,8 @@ pub(crate) fn stale(failed: &RequestsFailed) -> Option<Known> {
 }
 
 /// The backends to which a node sends no new connections after a fact.
-fn left(record: &FactRecord, of: &BTreeMap<Known, BTreeSet<SimTime>>) -> Vec<Known> {
-    if let Fact::Fault { fault } = &record.fact {
+fn left(record: &FactRecord, of: &BTreeMap<Known, BTreeSet<SimTime>>, recording: &Recording) -> Vec<Known> {
+    if let Some(fault) = recording.census.fault(record) {
         return of.keys().copied().filter(|(host, _)| forgets(fault, *host)).collect();
     }
     let Fact::Backends { host, event: BackendEvent::Disabled | BackendEvent::Removed, tasks, .. } =
@@ -94,8 +93,9 @@ fn left(record: &FactRecord, of: &BTreeMap<Known, BTreeSet<SimTime>>) -> Vec<Kno
 }
 
 /// True if a host has no backends after a fault, because it lost power or a new engine starts.
-fn forgets(fault: &Fault, host: HostId) -> bool {
-    let (Fault::Crash { hosts } | Fault::LoseDisk { hosts } | Fault::Restart { hosts }) = fault else {
+fn forgets(fault: &FaultKind, host: HostId) -> bool {
+    let (FaultKind::Crash { hosts } | FaultKind::LoseDisk { hosts } | FaultKind::Restart { hosts }) = fault
+    else {
         return false;
     };
     hosts.contains(&host)

@@ -4,17 +4,24 @@
 //! reader who asks why it failed wants to know what made it fail, not who started it.
 mod ingress;
 mod links;
+mod memory;
 mod standing;
 mod unmet;
 
 use sim_core::Recording;
+use sim_core::internal::Faults;
 use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord, NodeState, Subject, TaskState};
 
 pub(crate) use self::ingress::NewIngress;
 pub(crate) use self::links::LinkFaults;
+pub(crate) use self::memory::Shortage;
 pub(crate) use self::standing::{StandingCause, standing_causes};
 pub(crate) use self::unmet::UnmetNeeds;
-use crate::fault_groups::AnyFault;
+
+/// True if a fact that is the cause of another one is a fault. The note of an author causes nothing.
+pub(crate) fn is_fault_cause(cause: &Fact) -> bool {
+    sim_core::internal::is_fault_or_note(cause)
+}
 
 /// True if a program ended or became unhealthy by itself, or if requests were lost because of that: nothing since its
 /// start explains it. Also true if a node became Ready although the explanation is a fault. `explanation` is the nearest
@@ -22,7 +29,7 @@ use crate::fault_groups::AnyFault;
 pub(crate) fn is_own_doing(record: &FactRecord, explanation: FactId, recording: &Recording) -> bool {
     if matches!(record.fact, Fact::NodeStatus { to: NodeState::Ready, .. }) {
         // After a fault, the next leader or the node itself brings it back.
-        let explains = |cause| AnyFault::of(cause, &recording.census).is_some_and(|fault| !fault.is_repair);
+        let explains = |cause| recording.census.fault(cause).is_some_and(|fault| !fault.is_repair());
         return recording.fact(explanation).is_some_and(explains);
     }
     let mut since = recording.causes(record.id).take_while(|cause| cause.id != explanation);

@@ -6,6 +6,7 @@
 use std::io::{self, Write};
 
 use sim_core::Recording;
+use sim_core::internal::Faults;
 use sim_core::metrics::{Label, Measurement};
 
 use crate::text::written;
@@ -44,9 +45,8 @@ fn prefix(measurement: &Measurement, recording: &Recording) -> String {
             Label::Node(id) => node = recording.census.node_name(*id),
             Label::Host(id) => host = recording.census.names().host(*id).to_owned(),
             Label::Fault(id) => {
-                let fault_record =
-                    recording.origins.fault_record(*id).expect("labels name faults that struck");
-                (fault, fact) = (recording.census.names().fault(&fault_record.fault), id.0.to_string());
+                let applied = recording.census.faults().get(*id).expect("labels name faults that struck");
+                (fault, fact) = (recording.census.fault_name(&applied.kind), id.0.to_string());
             }
             Label::Traffic(id) => traffic = recording.census.names().traffic(*id).to_owned(),
             Label::Cause(failure) => cause = failure.name().to_owned(),

@@ -2,10 +2,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::{Event, EventRecord, Events};
 use sim_core::kernel::SimTime;
 use sim_core::model::{
-    Absence, ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, MissingNeed, NeedFact, NeedReaction,
-    ServiceId, TaskId, TaskState,
+    Absence, Fact, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, TaskId, TaskState,
 };
 
 use crate::cycles::{arrows, cycles};
@@ -42,27 +42,23 @@ pub(crate) struct Deadlocks<'a> {
 impl<'a> Deadlocks<'a> {
     pub(crate) fn of(recording: &'a Recording) -> Self {
         let mut deadlocks = Deadlocks::default();
-        let mut released = recording.facts.iter().peekable();
-        for record in recording.extended_facts() {
-            let ExtendedFact::Need { event } = &record.fact else { continue };
-            while let Some(earlier) = released.next_if(|earlier| earlier.id < record.id) {
-                deadlocks.follow(earlier, recording);
-            }
-            deadlocks.follow_need(record, event, recording);
-        }
-        if !deadlocks.blocked.is_empty() {
-            released.for_each(|record| deadlocks.follow(record, recording));
+        if recording.further_events().any(|record| matches!(record.fact, Event::Need(_))) {
+            recording.events().for_each(|record| deadlocks.follow(&record, recording));
         }
         deadlocks
     }
 
-    fn follow(&mut self, record: &FactRecord, recording: &Recording) {
-        if let Fact::ServiceCreated { .. } | Fact::ServiceUpdated { .. } = record.fact {
+    fn follow(&mut self, record: &EventRecord<'a>, recording: &Recording) {
+        if let Event::Need(event) = record.fact {
+            return self.follow_need(record, event, recording);
+        }
+        let Event::Core(fact) = record.fact else { return };
+        if let Fact::ServiceCreated { .. } | Fact::ServiceUpdated { .. } = *fact {
             self.last_change = Some(record.id);
-        } else if let Fact::ServiceRemoved { service } = record.fact {
+        } else if let Fact::ServiceRemoved { service } = *fact {
             self.last_change = Some(record.id);
             self.unblock(service);
-        } else if let Fact::TaskState { task, to: TaskState::Running, .. } = record.fact
+        } else if let Fact::TaskState { task, to: TaskState::Running, .. } = *fact
             && !self.lacking.contains(&task)
             && let Some(service) = recording.census.task(task).and_then(|task| task.service)
         {
@@ -70,7 +66,7 @@ impl<'a> Deadlocks<'a> {
         }
     }
 
-    fn follow_need(&mut self, record: &ExtendedRecord, event: &'a NeedFact, recording: &Recording) {
+    fn follow_need(&mut self, record: &EventRecord<'_>, event: &'a NeedFact, recording: &Recording) {
         let Some(service) = recording.census.task(event.task()).and_then(|task| task.service) else { return };
         let NeedFact::Missing(missing) = event else {
             self.lacking.remove(&event.task());

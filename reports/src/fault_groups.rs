@@ -1,18 +1,17 @@
 //! Faults as readers see them: the same fault on several hosts, tasks or links at one instant is one event with one
 //! name. Traces, JSON and CSV list each fault by itself.
-mod extended;
 mod nouns;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::{AppliedFault, FaultKind, Faults};
 use sim_core::kernel::SimTime;
-use sim_core::metrics::{FaultRecord, Names};
-use sim_core::model::{FactId, Fault, HostId, Place, SwarmPort};
+use sim_core::metrics::Names;
+use sim_core::model::{FactId, HostId, Place};
 
-pub(crate) use self::extended::{AnyFault, is_fault_cause};
 pub(crate) use self::nouns::no_effect;
-use self::nouns::noun;
+use self::nouns::{Target, noun, packets_name, port_name};
 use crate::locale::Locale;
 use crate::say;
 
@@ -65,12 +64,12 @@ impl FaultIndex {
 
 /// All faults of a run in order.
 pub(crate) fn fault_groups(recording: &Recording, locale: Locale) -> Vec<FaultGroup> {
-    let records = recording.origins.fault_records();
-    let mut groups: Vec<FaultGroup> = extended::groups(recording, locale).collect();
+    let records = recording.census.faults().all();
+    let mut groups: Vec<FaultGroup> = Vec::new();
     for simultaneous in records.chunk_by(|first, second| first.time == second.time) {
-        let mut kinds: Vec<(Fault, Vec<&FaultRecord>)> = Vec::new();
+        let mut kinds: Vec<(FaultKind, Vec<&AppliedFault>)> = Vec::new();
         for record in simultaneous {
-            let kind = without_target(&record.fault);
+            let kind = without_target(&record.kind);
             match kinds.iter_mut().find(|(known, _)| *known == kind) {
                 Some((_, members)) => members.push(record),
                 None => kinds.push((kind, vec![record])),
@@ -84,65 +83,93 @@ pub(crate) fn fault_groups(recording: &Recording, locale: Locale) -> Vec<FaultGr
 }
 
 /// A copy that is equal for all faults that differ only in their hosts, task or link.
-fn without_target(fault: &Fault) -> Fault {
+fn without_target(fault: &FaultKind) -> FaultKind {
     let mut fault = fault.clone();
     match &mut fault {
-        Fault::Crash { hosts }
-        | Fault::LoseDisk { hosts }
-        | Fault::Kill { hosts, .. }
-        | Fault::Stop { hosts }
-        | Fault::Restart { hosts }
-        | Fault::Freeze { hosts }
-        | Fault::Thaw { hosts }
-        | Fault::SlowDisk { hosts, .. } => hosts.clear(),
-        Fault::Cut { from, to, .. }
-        | Fault::Heal { from, to, .. }
-        | Fault::Slow { from, to, .. }
-        | Fault::Loss { from, to, .. }
-        | Fault::Block { from, to, .. }
-        | Fault::GossipLoss { from, to, .. } => [*from, *to] = [Place::Host(HostId(0)); 2],
-        Fault::KillTask { task } | Fault::ByHand { task, .. } => task.clear(),
-        Fault::Readdress { .. } | Fault::Push { .. } | Fault::Registry { .. } => {}
+        FaultKind::Crash { hosts }
+        | FaultKind::LoseDisk { hosts }
+        | FaultKind::Kill { hosts, .. }
+        | FaultKind::Stop { hosts }
+        | FaultKind::Restart { hosts }
+        | FaultKind::Freeze { hosts }
+        | FaultKind::Thaw { hosts }
+        | FaultKind::DiskFull { hosts, .. }
+        | FaultKind::FreeDisk { hosts }
+        | FaultKind::SlowDisk { hosts, .. } => hosts.clear(),
+        FaultKind::Cut { from, to, .. }
+        | FaultKind::Heal { from, to, .. }
+        | FaultKind::Slow { from, to, .. }
+        | FaultKind::Loss { from, to, .. }
+        | FaultKind::Block { from, to, .. }
+        | FaultKind::GossipLoss { from, to, .. } => [*from, *to] = [Place::Host(HostId(0)); 2],
+        FaultKind::KillTask { task } | FaultKind::ByHand { task, .. } => task.clear(),
+        FaultKind::Readdress { .. }
+        | FaultKind::Push { .. }
+        | FaultKind::Registry { .. }
+        | FaultKind::BlockPackets(_)
+        | FaultKind::UnblockPackets(_) => {}
     }
     fault
 }
 
 /// Splits faults of links into sets that each connect every place of one side with every place of the other.
-fn split_by_far_end(members: Vec<&FaultRecord>) -> Vec<Vec<&FaultRecord>> {
+fn split_by_far_end(members: Vec<&AppliedFault>) -> Vec<Vec<&AppliedFault>> {
     let mut far_ends = BTreeMap::<Place, BTreeSet<Place>>::new();
-    for (from, to, _) in members.iter().filter_map(|record| record.fault.link()) {
+    for (from, to, _) in members.iter().filter_map(|record| record.kind.link()) {
         far_ends.entry(from).or_default().insert(to);
     }
-    let mut sets = BTreeMap::<Option<&BTreeSet<Place>>, Vec<&FaultRecord>>::new();
+    let mut sets = BTreeMap::<Option<&BTreeSet<Place>>, Vec<&AppliedFault>>::new();
     for record in members {
-        sets.entry(record.fault.link().and_then(|(from, ..)| far_ends.get(&from))).or_default().push(record);
+        sets.entry(record.kind.link().and_then(|(from, ..)| far_ends.get(&from))).or_default().push(record);
     }
     sets.into_values().collect()
 }
 
 /// Puts a group into words. `all` has the faults of the whole run.
-fn describe(members: &[&FaultRecord], all: &[FaultRecord], names: &Names, locale: Locale) -> FaultGroup {
-    let (first, fault) = (members[0], &*members[0].fault);
-    let (noun, headline, past) =
-        match Links::of(members.iter().filter_map(|record| record.fault.link()), names, locale) {
-            Some(links) => {
-                let noun = if let Fault::Block { port, .. } = fault {
-                    say!(locale, "fault-block-of", what = port_name(*port, locale), place = links.firewall())
-                } else {
-                    noun(fault, &links.words(), names, locale)
-                };
-                (noun, link_headline(first, &links, all, locale), None)
-            }
-            None => {
-                let targets =
-                    locale.enumerate(members.iter().flat_map(|record| targets(&record.fault, names)));
-                (
-                    noun(fault, &targets.text, names, locale),
-                    None,
-                    host_past(fault, &targets.text, targets.distinct as u64, locale),
-                )
-            }
-        };
+fn describe(members: &[&AppliedFault], all: &[AppliedFault], names: &Names, locale: Locale) -> FaultGroup {
+    let (first, fault) = (members[0], &*members[0].kind);
+    let links = Links::of(members.iter().flat_map(|record| record.kind.links()), names, locale);
+    let targets = locale.enumerate(members.iter().flat_map(|record| targets(&record.kind, names)));
+    let (count, hosts) = (targets.distinct as u64, &targets.text);
+    let target = links.as_ref().map_or_else(|| hosts.clone(), Links::words);
+    let place = links.as_ref().map_or_else(|| say!(locale, "link-none"), Links::firewall);
+    let noun = noun(fault, &Target { words: &target, count, firewall: &place }, names, locale);
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other faults are told by their name")]
+    let (headline, past) = match fault {
+        FaultKind::Crash { .. } => (None, Some(say!(locale, "fault-crash-past", hosts))),
+        FaultKind::LoseDisk { .. } => (None, Some(say!(locale, "fault-lose-disk-past", hosts, count))),
+        FaultKind::Restart { .. } => (None, Some(say!(locale, "fault-restart-past", hosts))),
+        FaultKind::Kill { .. } => (None, Some(say!(locale, "fault-kill-past", count, hosts))),
+        FaultKind::Stop { .. } => (None, Some(say!(locale, "fault-stop-past", count, hosts))),
+        FaultKind::Freeze { .. } => (None, Some(say!(locale, "fault-freeze-past", count, hosts))),
+        FaultKind::Thaw { .. } => (None, Some(say!(locale, "fault-thaw-past", count, hosts))),
+        FaultKind::DiskFull { .. } => (
+            Some(say!(locale, "fault-disk-full-now", count, hosts)),
+            Some(say!(locale, "fault-disk-full-past", count, hosts)),
+        ),
+        FaultKind::FreeDisk { .. } => (
+            Some(say!(locale, "fault-free-disk-now", count, hosts)),
+            Some(say!(locale, "fault-free-disk-past", hosts)),
+        ),
+        FaultKind::Block { port, .. } => {
+            (Some(say!(locale, "fault-blocked", what = port_name(*port, locale), place)), None)
+        }
+        FaultKind::BlockPackets(rule) => {
+            let what = packets_name(rule.packets, locale);
+            (
+                Some(say!(locale, "fault-blocked", what, place)),
+                Some(say!(locale, "fault-blocked-past", what, place)),
+            )
+        }
+        FaultKind::UnblockPackets(rule) => {
+            let what = packets_name(rule.packets, locale);
+            (
+                Some(say!(locale, "fault-open-again", what, place)),
+                Some(say!(locale, "fault-unblock-past", what, place)),
+            )
+        }
+        _ => (links.and_then(|links| heal_headline(first, &links, all, locale)), None),
+    };
     FaultGroup {
         facts: members.iter().map(|record| record.id).collect(),
         time: first.time,
@@ -154,58 +181,37 @@ fn describe(members: &[&FaultRecord], all: &[FaultRecord], names: &Names, locale
 }
 
 /// The names of the hosts or of the task that a fault hits.
-fn targets(fault: &Fault, names: &Names) -> Vec<String> {
-    if let Fault::KillTask { task } | Fault::ByHand { task, .. } = fault {
+fn targets(fault: &FaultKind, names: &Names) -> Vec<String> {
+    if let FaultKind::KillTask { task } | FaultKind::ByHand { task, .. } = fault {
         return vec![task.clone()];
     }
     fault.hosts().iter().map(|host| names.host(*host).to_owned()).collect()
 }
 
-#[expect(clippy::wildcard_enum_match_arm, reason = "other faults are told by their name")]
-fn host_past(fault: &Fault, hosts: &str, count: u64, locale: Locale) -> Option<String> {
-    Some(match fault {
-        Fault::Crash { .. } => say!(locale, "fault-crash-past", hosts),
-        Fault::LoseDisk { .. } => say!(locale, "fault-lose-disk-past", hosts, count),
-        Fault::Restart { .. } => say!(locale, "fault-restart-past", hosts),
-        Fault::Kill { .. } => say!(locale, "fault-kill-past", count, hosts),
-        Fault::Stop { .. } => say!(locale, "fault-stop-past", count, hosts),
-        Fault::Freeze { .. } => say!(locale, "fault-freeze-past", count, hosts),
-        Fault::Thaw { .. } => say!(locale, "fault-thaw-past", count, hosts),
-        _ => return None,
-    })
-}
-
-/// A sentence for a blocked port, and for a repair, which depends on what it repairs.
-fn link_headline(record: &FaultRecord, links: &Links, all: &[FaultRecord], locale: Locale) -> Option<String> {
-    if let Fault::Block { port, .. } = *record.fault {
-        return Some(say!(locale, "fault-blocked", what = port_name(port, locale), place = links.firewall()));
-    }
-    let Fault::Heal { from, to, .. } = *record.fault else { return None };
-    let is_same_link = |earlier: &&FaultRecord| {
-        earlier.fault.link().is_some_and(|(near, far, _)| [(near, far), (far, near)].contains(&(from, to)))
+/// A sentence for the repair of links, which depends on what it repairs.
+fn heal_headline(
+    record: &AppliedFault,
+    links: &Links,
+    all: &[AppliedFault],
+    locale: Locale,
+) -> Option<String> {
+    let FaultKind::Heal { from, to, .. } = *record.kind else { return None };
+    let is_same_link = |earlier: &&AppliedFault| {
+        earlier.kind.link().is_some_and(|(near, far, _)| [(near, far), (far, near)].contains(&(from, to)))
     };
     let earlier = &all[..all.partition_point(|earlier| earlier.id < record.id)];
-    let repaired = earlier.iter().rev().find(is_same_link).map(|earlier| &*earlier.fault);
+    let repaired = earlier.iter().rev().find(is_same_link).map(|earlier| &*earlier.kind);
     Some(match repaired {
-        Some(Fault::Cut { .. }) => {
+        Some(FaultKind::Cut { .. }) => {
             let [near, far] =
                 [&links.near, &links.far].map(|side| locale.enumerate(side.iter().cloned()).text);
             say!(locale, "fault-reaches-again", near, far)
         }
-        Some(Fault::Block { port, .. }) => {
+        Some(FaultKind::Block { port, .. }) => {
             say!(locale, "fault-open-again", what = port_name(*port, locale), place = links.firewall())
         }
         _ => say!(locale, "fault-back-to-normal", links = links.words()),
     })
-}
-
-fn port_name(port: SwarmPort, locale: Locale) -> String {
-    let purpose = match port {
-        SwarmPort::Management => say!(locale, "port-management"),
-        SwarmPort::Gossip => say!(locale, "port-gossip"),
-        SwarmPort::Data => say!(locale, "port-data"),
-    };
-    say!(locale, "port-name", number = port.number(), purpose)
 }
 
 /// The links from each place of one side to each place of the other.

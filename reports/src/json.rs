@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 use sim_core::Recording;
+use sim_core::internal::Faults;
 use sim_core::metrics::{Label, Measurement};
 use sim_core::model::{Fact, NodeId, PortConfig, ServiceId, Task};
 use sim_core::progress::{ProgressEnd, ServiceProgress};
@@ -255,9 +256,9 @@ pub(crate) fn metric(measurement: &Measurement, recording: &Recording) -> Value 
             Label::Traffic(traffic) => ("traffic", recording.census.names().traffic(*traffic).into()),
             Label::Cause(cause) => ("cause", cause.name().into()),
             Label::Fault(fact) => {
-                let fault = recording.origins.fault_record(*fact).expect("labels name faults that struck");
+                let fault = recording.census.faults().get(*fact).expect("labels name faults that struck");
                 labels.insert("fact".to_owned(), fact.0.into());
-                ("fault", recording.census.names().fault(&fault.fault).into())
+                ("fault", recording.census.fault_name(&fault.kind).into())
             }
         };
         labels.insert(key.to_owned(), value);

@@ -2,7 +2,7 @@
 //!
 //! Facts record failures second by second. Here, all requests of one source that failed in the same way for the same
 //! reason are one entry. The reason is an update of the target service, if the requests were sent during the update and
-//! it is to blame. Otherwise it is the command or fault at the start of their chain of causes.
+//! it is to blame. Otherwise it is a kill for lack of memory, or the command or fault at the start of their chain of causes.
 mod data;
 mod description;
 mod remedy;
@@ -24,7 +24,8 @@ pub use self::remedy::{LossCounts, Remedy};
 
 pub(crate) use self::scene::{has_check, is_misconfigured};
 use crate::backends::{Known, StaleBackends, stale};
-use crate::causes::{StandingCause, UnmetNeeds, standing_causes};
+use crate::causes::is_fault_cause;
+use crate::causes::{Shortage, StandingCause, UnmetNeeds, standing_causes};
 use crate::changes::changes_access_at;
 
 use crate::fault_groups::{FaultGroup, fault_groups};
@@ -60,7 +61,7 @@ impl Key {
             Reason::Origin(id) => Reason::Origin(
                 fault_group_of(id, fault_groups).map_or(id, |fault_group| fault_group.facts[0]),
             ),
-            reason @ (Reason::Update(_) | Reason::Need(..) | Reason::Start) => reason,
+            reason @ (Reason::Update(_) | Reason::Need(..) | Reason::Memory(..) | Reason::Start) => reason,
         };
         Key {
             reason,
@@ -92,6 +93,8 @@ enum Reason {
     Origin(FactId),
     /// A need that a service lacks, with the command that created the service.
     Need(FactId, ServiceId),
+    /// Kills by the kernel, whatever had started the program.
+    Memory(Shortage),
     /// The initial state of the run.
     Start,
 }
@@ -159,7 +162,7 @@ pub(crate) fn losses_json(run: &Run<'_>, remedies: &[Remedy], locale: Locale) ->
     let object = |(key, loss): &(Key, LostRequests)| {
         let update = match key.reason {
             Reason::Update(index) => Some(&losses.updates[index]),
-            Reason::Origin(_) | Reason::Need(..) | Reason::Start => None,
+            Reason::Origin(_) | Reason::Need(..) | Reason::Memory(..) | Reason::Start => None,
         };
         let mut object = json!({
             "source": objects.names().traffic(key.traffic),
@@ -256,6 +259,13 @@ impl<'a> Losses<'a> {
             {
                 key.reason = Reason::Need(origin, service);
             }
+            if matches!(key.reason, Reason::Origin(_) | Reason::Start)
+                && !standing.contains_key(&record.id)
+                && let Some(shortage) = Shortage::behind(record, key.failure, run.recording)
+                && !is_misconfigured(record, run)
+            {
+                key.reason = Reason::Memory(shortage);
+            }
             let lost = by_key.entry(key).or_insert_with(|| LostRequests::new(record, failed));
             lost.add(record, failed);
             lost.tasks.extend(run.recording.repetitions().merged_into(record.id).into_iter().flatten());
@@ -334,6 +344,7 @@ impl<'a> Losses<'a> {
         let recording = self.run.recording;
         match reason {
             Reason::Start => None,
+            Reason::Memory(shortage) => Some(shortage.because(recording, locale)),
             Reason::Need(_, service) => {
                 Some(say!(locale, "loss-need", service = recording.census.service_name(service)))
             }
@@ -402,8 +413,7 @@ fn reason(
     updates: &[ServiceUpdate],
     run: &Run<'_>,
 ) -> Reason {
-    let is_fault =
-        |id| run.recording.fact(id).is_some_and(|cause| crate::fault_groups::is_fault_cause(&cause.fact));
+    let is_fault = |id| run.recording.fact(id).is_some_and(|cause| is_fault_cause(&cause.fact));
     let behind_proxy = run.recording.proxy_failure(record.id).and_then(|at_proxy| at_proxy.service);
     let service = behind_proxy.or_else(|| service_of(failed.via.unwrap_or(failed.traffic), run));
     let leaves_access_alone = |id| {

@@ -26,8 +26,9 @@ mod view;
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
+use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::SimTime;
-use sim_core::model::{BackendEvent, Fact, FailureCause, Fault, ObjectId, ServiceId, TaskId};
+use sim_core::model::{BackendEvent, Fact, FailureCause, ObjectId, ServiceId, TaskId};
 
 use self::facts::FactTable;
 use self::omitted::{omitted_loops, shown_tasks, with_omitted};
@@ -150,8 +151,9 @@ fn backends(run: &Run<'_>, indices: &Indices) -> Value {
     let mut changes = Vec::new();
     let mut size = 0;
     for record in &run.recording.facts {
-        if let Fact::Fault { fault } = &record.fact
-            && let Fault::Crash { hosts } | Fault::LoseDisk { hosts } | Fault::Kill { hosts, .. } = &**fault
+        if let Some(
+            FaultKind::Crash { hosts } | FaultKind::LoseDisk { hosts } | FaultKind::Kill { hosts, .. },
+        ) = run.recording.census.fault(record)
         {
             // What a load balancer knew is lost with it.
             changes.extend(hosts.iter().map(|host| json!([micros(record.time), host.index(), false, null])));

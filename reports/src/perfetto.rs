@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
+use sim_core::internal::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord, HostId, ObjectId, TaskId};
 
@@ -42,10 +43,9 @@ pub fn perfetto_json(recording: &Recording) -> String {
                 let took = answers.get(command).copied().unwrap_or(0);
                 trace.instant(record, &typed(line), took);
             }
-            Fact::Note { text } if recording.census.extended_fault(record.id).is_some() => {
-                trace.instant(record, text, 0)
+            _ if let Some(fault) = recording.census.fault(record) => {
+                trace.instant(record, &recording.census.fault_name(fault), 0)
             }
-            Fact::Fault { fault } => trace.instant(record, &names.fault(fault), 0),
             Fact::Leadership { host, active: true } => {
                 trace.open.insert((process(*host), MANAGER), ("leads", record.time));
             }

@@ -1,6 +1,6 @@
 //! What the story, `why` and the page say about programs: their data, their memory, what they need, and proxies.
 //!
-//! Each topic has a file, which reads the extended facts of a run or draws conclusions from the released ones. A topic says
+//! Each topic has a file, which is given its events or draws conclusions from the facts. A topic says
 //! what repeats only once, so that a crash loop does not fill the story.
 pub(crate) mod check_commands;
 mod data;
@@ -12,22 +12,39 @@ mod series;
 
 use crate::locale::Locale;
 use sim_core::Recording;
+use sim_core::internal::{Event, Events};
 use sim_core::kernel::SimTime;
 use sim_core::model::Subject;
 
 pub use self::data::data_sentence;
+pub(crate) use self::memory::kill_clause;
 
-/// The topics. Remarks of the same instant keep this order.
-const TOPICS: &[fn(&Recording, Locale) -> Vec<Remark>] = &[
-    infrastructure::remarks,
-    proxies::remarks,
-    data::remarks,
-    check_commands::remarks,
-    needs::remarks,
-    memory::remarks,
-];
+/// The topics that have events of their own.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Topic {
+    Infrastructure,
+    Proxies,
+    Needs,
+    Memory,
+}
 
-/// A line of the story that is not a group of released facts.
+/// The topic that tells an event. None if the story has a line for it, or if the ledger of volumes does.
+fn topic(event: Event<'_>) -> Option<Topic> {
+    match event {
+        Event::Core(_) | Event::Fault(_) | Event::Note(_) | Event::Data(_) => None,
+        Event::DiskNotFull { .. }
+        | Event::NoSpace { .. }
+        | Event::LogTorn { .. }
+        | Event::LogRepaired { .. }
+        | Event::TokenExpired { .. }
+        | Event::DataPathPort { .. } => Some(Topic::Infrastructure),
+        Event::Proxy(_) => Some(Topic::Proxies),
+        Event::Need(_) => Some(Topic::Needs),
+        Event::OutOfMemory(_) | Event::MemoryInUse(_) => Some(Topic::Memory),
+    }
+}
+
+/// A line of the story that is not a group of facts.
 #[derive(Clone, Debug)]
 pub(crate) struct Remark {
     pub(crate) at: SimTime,
@@ -41,7 +58,19 @@ pub(crate) struct Remark {
 
 /// All remarks on a run, in order of time.
 pub(crate) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
-    let mut remarks: Vec<Remark> = TOPICS.iter().flat_map(|topic| topic(recording, locale)).collect();
+    let events = |wanted| {
+        recording.further_events().filter(|record| topic(record.fact) == Some(wanted)).collect::<Vec<_>>()
+    };
+    // Remarks of the same instant keep this order.
+    let mut remarks = [
+        infrastructure::remarks(&events(Topic::Infrastructure), recording, locale),
+        proxies::remarks(&events(Topic::Proxies), recording, locale),
+        data::remarks(recording, locale),
+        check_commands::remarks(recording, locale),
+        needs::remarks(&events(Topic::Needs), recording, locale),
+        memory::remarks(&events(Topic::Memory), recording, locale),
+    ]
+    .concat();
     remarks.sort_by_key(|remark| remark.at);
     remarks
 }

@@ -29,6 +29,7 @@ pub(crate) mod waits;
 use std::ops::RangeInclusive;
 
 use sim_core::Recording;
+use sim_core::internal::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{CommandId, ExplainRequest, Fact, FactRecord, HostId, NodeId, Subject, TaskState};
@@ -164,8 +165,7 @@ fn concerns(record: &FactRecord, subject: Subject, recording: &Recording) -> boo
 }
 
 fn concerns_host(record: &FactRecord, host: HostId, objects: &ObjectIndex) -> bool {
-    let is_hit =
-        crate::fault_groups::AnyFault::of(record, objects).is_some_and(|fault| fault.hosts.contains(&host));
+    let is_hit = objects.fault(record).is_some_and(|fault| fault.hosts().contains(&host));
     is_hit || record.fact.subject() == Subject::Host(host)
 }
 

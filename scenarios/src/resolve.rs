@@ -32,7 +32,7 @@ use sim_core::model::setup::{Extensions, Images, Initial, Origin, Traffic};
 use stacks::Client;
 
 pub(crate) use self::cluster::FIRST_ADDRESS;
-pub(crate) use self::faults::{ResolvedFaults, healing};
+pub(crate) use self::faults::ResolvedFaults;
 use self::names::PlaceNames;
 use self::reader::{Pointer, Reader};
 use self::scripts::{ScriptEntry, Scripts};

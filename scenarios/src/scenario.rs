@@ -68,8 +68,12 @@ impl Scenario {
     ) -> Result<Self, ScenarioErrors> {
         let text = parse::with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(text));
         let source = SourceText::new(file_name, &text);
-        let resolve =
-            |file| client.with_file_budget(|client| resolve::resolve(file, &source, options, client));
+        let resolve = |file| {
+            let mut scenario =
+                client.with_file_budget(|client| resolve::resolve(file, &source, options, client))?;
+            sim_core::internal::secure_extensions(&mut scenario.setup);
+            Ok(scenario)
+        };
         let file = parse::parse(&text, &source, &options.sets, &[])?;
         let scenario = resolve(&file)?;
         if file.images.0.iter().all(|(_, image)| image.value.like.is_none()) {

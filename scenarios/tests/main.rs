@@ -6,6 +6,7 @@ mod docs;
 mod dump;
 mod errors;
 mod event_order;
+mod every_fault;
 mod flag_effects;
 mod good;
 mod known_images;

@@ -16,6 +16,7 @@ use std::sync::Arc;
 use kubernetes::setup::{Action, NodeSpec};
 use reports::{Tone, on_one_line, phrases};
 use sim_core::Recording;
+use sim_core::internal::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Stimulus;
 use sim_core::model::{Availability, CommandId, Fact, HostId, NodeId, NodeRole, Setup};
@@ -131,7 +132,7 @@ impl Translator<'_> {
             self.now = record.time;
             if let Fact::Command { command, host, line } = &record.fact {
                 self.command(*command, *host, line);
-            } else if let Fact::Fault { fault } = &record.fact {
+            } else if let Some(fault) = self.recording.census.fault(record) {
                 self.fault(fault);
             } else if let Fact::NodeCreated { node, host } = record.fact {
                 self.join(node, host);
@@ -144,10 +145,6 @@ impl Translator<'_> {
     /// Names what the recording has no fact for.
     fn name_the_rest(&mut self) {
         let swarm = self.swarm;
-        let faults = swarm.timeline.iter().filter(|entry| entry.at <= self.recording.ended);
-        for fault in faults.filter_map(|entry| swarm.extensions().fault_of(&entry.stimulus)) {
-            self.extended_fault(fault);
-        }
         let listed = swarm.timeline.iter().filter(|entry| entry.at <= self.recording.ended).map(|entry| {
             if let Stimulus::Commands { commands, .. } = &entry.stimulus { commands.len() } else { 0 }
         });

@@ -42,9 +42,11 @@ use self::quiet::Quiet;
 use crate::kernel::queue::TimerId;
 use crate::kernel::{Shared, SimDuration, SimTime, SortedMap, SortedSet};
 use crate::manager::Manager;
+use crate::model::RunInput;
 use crate::model::details::DetailsByCommand;
-use crate::model::setup::Setup;
-use crate::model::{CommandId, DockerCommand, FactId, Fault, Heading, HostId, NodeId, RecordChange};
+use crate::model::{
+    CommandId, DockerCommand, FactId, FaultKind, FaultLog, Heading, HostId, NodeId, RecordChange,
+};
 use crate::net::Net;
 use crate::node::{DockerClients, refused_handshake};
 use crate::protocol::{
@@ -56,7 +58,7 @@ use crate::traffic::TrafficEngine;
 /// All hosts and the network between them.
 #[derive(Clone, Debug)]
 pub(crate) struct SimulatedCluster {
-    pub(crate) setup: Arc<Setup>,
+    pub(crate) setup: Arc<RunInput>,
     pub(crate) seed: u64,
     pub(crate) hosts: HostTable,
     /// The hosts whose manager runs, or ran before the current step. Searching all hosts would be too slow.
@@ -66,6 +68,7 @@ pub(crate) struct SimulatedCluster {
     pub(crate) messages: u64,
     /// The facts of the faults that have occurred, by their position in the timeline.
     pub(crate) fault_facts: SortedMap<usize, FactId>,
+    pub(crate) faults: Shared<FaultLog>,
     /// What slows down the disk of each host, with the fact that caused it. The last entry applies.
     pub(crate) slow_disks: SortedMap<HostId, Vec<(FactId, SimDuration)>>,
     /// Pairs of a host that has lost power and a peer that still considers their old connection open.
@@ -295,13 +298,13 @@ impl SimulatedCluster {
     /// Applies a link fault, or ends the one that it heals. False if nothing changes.
     pub(crate) fn apply_link_fault(
         &mut self,
-        fault: &Fault,
+        fault: &FaultKind,
         fact: FactId,
         ended: Option<FactId>,
         effects: &mut Effects,
     ) -> bool {
         let is_change = match (fault, ended) {
-            (Fault::Heal { from, to, one_way }, Some(ended)) => {
+            (FaultKind::Heal { from, to, one_way }, Some(ended)) => {
                 self.net.end((*from, *to), *one_way, ended, fact)
             }
             _ => self.net.apply(fault, fact),

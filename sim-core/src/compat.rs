@@ -1,6 +1,11 @@
-//! Names of earlier versions. Each stays at its old path, so that programs that use it still compile.
+//! The released forms of set-ups, faults and facts, their translation, and the names of earlier versions.
 //!
-//! Each module here holds the old names of the module with the same name, which re-exports them.
+//! Each inline module holds the old names of the module with the same name, which re-exports them.
+pub(crate) mod events;
+pub(crate) mod faults;
+pub(crate) mod notes;
+pub(crate) mod setup;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::gossip::{Gossip, Payload};
@@ -27,13 +32,15 @@ pub mod explanation {
 
 /// Old names in `metrics`.
 pub mod metrics {
+    pub use super::events::FaultRecord;
+
     /// The old name of [`ObjectIndex`](crate::metrics::ObjectIndex).
     #[deprecated(note = "renamed to ObjectIndex")]
     pub type Census = crate::metrics::ObjectIndex;
 
     /// The old name of [`FaultRecord`](crate::metrics::FaultRecord).
     #[deprecated(note = "renamed to FaultRecord")]
-    pub type Strike = crate::metrics::FaultRecord;
+    pub type Strike = FaultRecord;
 }
 
 /// Old names in `progress`.

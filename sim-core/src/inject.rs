@@ -3,84 +3,73 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use crate::cluster::{Power, SimulatedCluster, View};
+use crate::compat::events::record_note;
 use crate::kernel::SimDuration;
-use crate::model::setup::{NotedFault, Stimulus, TimelineEntry};
 use crate::model::{
-    ContainerAction, Fact, FactId, Fault, HostId, InfrastructureEvent, NoEffect, TaskId, TaskState,
+    Action, AppliedFault, ContainerAction, Fact, FactId, FaultKind, HostId, InfrastructureEvent, NoEffect,
+    TaskId, TaskState,
 };
 use crate::node::DockerClients;
-use crate::protocol::Effects;
+use crate::protocol::{Effects, FullDisk};
 
 /// Applies one entry of the timeline.
 pub(crate) fn stimulate(cluster: &mut SimulatedCluster, entry: usize, effects: &mut Effects) {
     let setup = Arc::clone(&cluster.setup);
     cluster.end_quiet(effects.now());
     effects.set_cause(FactId::START);
-    let TimelineEntry { at, stimulus } = &setup.timeline[entry];
-    cluster.awaited.remove(&(*at, entry as u32));
-    match stimulus {
-        Stimulus::Commands { host, commands } => {
-            let adopted = commands.iter().find_map(|one| setup.extensions().adopted_addresses.get(&one.id));
-            if let Some((host, address)) = host.zip(adopted) {
-                effects.addresses.set_next(host, *address);
+    let (time, action) = &setup.timeline[entry];
+    cluster.awaited.remove(&(*time, entry as u32));
+    match action {
+        Action::Commands { host, commands } => {
+            if let Some((host, address)) =
+                host.zip(commands.iter().find_map(|one| setup.command(one.id).address))
+            {
+                effects.addresses.set_next(host, address);
                 effects.addresses.take_next(host);
             }
             cluster.run_commands(*host, commands.iter().cloned().collect(), effects);
         }
-        Stimulus::Fault(fault) => {
-            let fact = apply_fault(cluster, fault, None, effects);
-            cluster.fault_facts.insert(entry, fact);
+        Action::Fault { kind, ends, released } => {
+            // The start of the run is no fault, so the end of a fault that has not begun ends nothing.
+            let ends = ends.map(|of| cluster.fault_facts.get(&of).copied().unwrap_or(FactId::START));
+            let id = released.record(ends, effects);
+            cluster.fault_facts.insert(entry, id);
+            cluster.faults.add(AppliedFault {
+                id,
+                time: *time,
+                kind: Arc::clone(kind),
+                ends,
+                released: released.clone(),
+            });
+            apply_fault(cluster, kind, id, ends, effects);
+            cluster.capture_links(kind, effects);
         }
-        Stimulus::Healing { of, fault } => {
-            let ended = cluster.fault_facts[of];
-            effects.set_cause(ended);
-            apply_fault(cluster, fault, Some(ended), effects);
-        }
-        Stimulus::Note(text) => {
-            let note = effects.fact(Fact::Note { text: Arc::clone(text) });
-            if let Some(noted) = setup.extensions().fault_notes.get(stimulus) {
-                effects.because(note, |effects| apply_extended_fault(noted, effects));
-            }
-        }
-        Stimulus::Traffic(traffic) => cluster.begin_traffic(*traffic, effects),
+        Action::Note(text) => record_note(text, effects),
+        Action::Traffic(traffic) => cluster.begin_traffic(*traffic, effects),
     }
-    cluster.capture_links(stimulus, effects);
     cluster.machine_changed(effects);
 }
 
-/// Applies the fault for which a note stands. That note is the current cause.
-fn apply_extended_fault(NotedFault { fault, ends, .. }: &NotedFault, effects: &mut Effects) {
-    effects.infrastructure_event(InfrastructureEvent::Fault { fault: Arc::clone(fault) });
-    for host in fault.hosts().iter().filter(|_| fault.is_repair() && ends.is_none()) {
-        if effects.infrastructure.full_disk(*host).is_none() {
-            effects.infrastructure_event(InfrastructureEvent::DiskNotFull { host: *host });
-        }
-    }
-    let note = effects.cause();
-    effects.infrastructure.apply(fault, ends.as_ref(), note);
-}
-
-/// Applies a fault. `ended` is the earlier fault that this one repairs, if its duration is over.
+/// Applies the fault that a fact has recorded. `ended` is the earlier fault that this one repairs, if its duration is over.
 fn apply_fault(
     cluster: &mut SimulatedCluster,
-    fault: &Arc<Fault>,
+    fault: &FaultKind,
+    fact: FactId,
     ended: Option<FactId>,
     effects: &mut Effects,
-) -> FactId {
-    let fact = effects.fact(Fact::Fault { fault: Arc::clone(fault) });
-    effects.set_cause(fact);
-    match &**fault {
-        Fault::Crash { hosts } => each(cluster, hosts, fact, effects, crash),
-        Fault::Kill { hosts, containers_survive } => {
+) {
+    match fault {
+        FaultKind::Crash { hosts } => each(cluster, hosts, fact, effects, crash),
+        FaultKind::Kill { hosts, containers_survive } => {
             let survive = *containers_survive;
             each(cluster, hosts, fact, effects, |cluster, host, effects| {
                 kill(cluster, host, survive, effects)
             });
         }
-        Fault::LoseDisk { hosts } => each(cluster, hosts, fact, effects, lose_disk),
-        Fault::Stop { hosts } => each(cluster, hosts, fact, effects, stop),
-        Fault::Restart { hosts } => each(cluster, hosts, fact, effects, restart),
-        Fault::Readdress { host, address } => {
+        FaultKind::LoseDisk { hosts } => each(cluster, hosts, fact, effects, lose_disk),
+        FaultKind::Stop { hosts } => each(cluster, hosts, fact, effects, stop),
+        FaultKind::Restart { hosts } => each(cluster, hosts, fact, effects, restart),
+        FaultKind::Readdress { host, address } => {
             let running = cluster.host_mut(*host);
             if running.power == Power::On && !running.node.engine_ends() {
                 without_effect(NoEffect::EngineRuns(*host), effects);
@@ -88,28 +77,45 @@ fn apply_fault(
                 effects.addresses.set_next(*host, *address);
             }
         }
-        Fault::Freeze { hosts } => each(cluster, hosts, fact, effects, freeze),
-        Fault::Thaw { hosts } => each(cluster, hosts, fact, effects, thaw),
-        Fault::Cut { from, to, one_way }
-        | Fault::Heal { from, to, one_way }
-        | Fault::Slow { from, to, one_way, .. }
-        | Fault::Loss { from, to, one_way, .. }
-        | Fault::Block { from, to, one_way, .. }
-        | Fault::GossipLoss { from, to, one_way, .. } => {
+        FaultKind::Freeze { hosts } => each(cluster, hosts, fact, effects, freeze),
+        FaultKind::Thaw { hosts } => each(cluster, hosts, fact, effects, thaw),
+        FaultKind::Cut { from, to, one_way }
+        | FaultKind::Heal { from, to, one_way }
+        | FaultKind::Slow { from, to, one_way, .. }
+        | FaultKind::Loss { from, to, one_way, .. }
+        | FaultKind::Block { from, to, one_way, .. }
+        | FaultKind::GossipLoss { from, to, one_way, .. } => {
             let heals_all = fault.is_repair() && ended.is_none();
             let opens_firewall = heals_all && effects.infrastructure.heal(*from, *to, *one_way);
             if !cluster.apply_link_fault(fault, fact, ended, effects) && !opens_firewall {
                 without_effect(NoEffect::SameLink { from: *from, to: *to, one_way: *one_way }, effects);
             }
         }
-        Fault::Registry { .. } | Fault::Push { .. } => Arc::make_mut(&mut effects.registries).apply(fault),
-        Fault::KillTask { task } => kill_task(cluster, task, effects),
-        Fault::ByHand { task, action } => act_on_container(cluster, task, *action, effects),
-        Fault::SlowDisk { hosts, by } => each(cluster, hosts, fact, effects, |cluster, host, effects| {
+        FaultKind::Registry { .. } | FaultKind::Push { .. } => {
+            Arc::make_mut(&mut effects.registries).apply(fault)
+        }
+        FaultKind::KillTask { task } => kill_task(cluster, task, effects),
+        FaultKind::ByHand { task, action } => act_on_container(cluster, task, *action, effects),
+        FaultKind::SlowDisk { hosts, by } => each(cluster, hosts, fact, effects, |cluster, host, effects| {
             slow_disk(cluster, host, *by, ended, effects);
         }),
+        FaultKind::DiskFull { hosts, log } => {
+            hosts
+                .iter()
+                .for_each(|host| effects.infrastructure.fill_disk(*host, FullDisk { fact, log: *log }));
+        }
+        FaultKind::FreeDisk { hosts } => {
+            for host in hosts {
+                if ended.is_none() && effects.infrastructure.full_disk(*host).is_none() {
+                    let event = InfrastructureEvent::DiskNotFull { host: *host };
+                    effects.because(fact, |effects| effects.infrastructure_event(event));
+                }
+            }
+            hosts.iter().for_each(|host| effects.infrastructure.free_disk(*host, ended, fact));
+        }
+        FaultKind::BlockPackets(firewall) => effects.infrastructure.close(firewall, fact),
+        FaultKind::UnblockPackets(firewall) => effects.infrastructure.open(firewall, ended),
     }
-    fact
 }
 
 fn each(

@@ -30,7 +30,7 @@ use self::seen::Seen;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::{SimTime, SortedMap};
 use crate::manager::Manager;
-use crate::model::{ExtendedRecord, FactRecord, HostId, IdMap, Setup};
+use crate::model::{EventRecord, HostId, IdMap, Setup};
 use crate::protocol::LogId;
 
 /// Log indexes kept for comparison. A member that lags further behind is compared again once it has caught up.
@@ -68,13 +68,8 @@ pub(crate) trait Invariant: fmt::Debug + Send + CloneInvariant {
         Ok(())
     }
 
-    /// Checks a new fact.
-    fn after_fact(&mut self, _record: &FactRecord) -> Result<(), String> {
-        Ok(())
-    }
-
-    /// Checks a new extended fact.
-    fn after_extended_fact(&mut self, _record: &ExtendedRecord) -> Result<(), String> {
+    /// Checks what has just been recorded.
+    fn after_fact(&mut self, _record: &EventRecord<'_>) -> Result<(), String> {
         Ok(())
     }
 
@@ -155,16 +150,11 @@ impl Checks {
         each(invariants, &mut self.violations, (time, event), check);
     }
 
-    pub(crate) fn after_fact(&mut self, record: &FactRecord, event: u64) {
+    pub(crate) fn after_fact(&mut self, record: &EventRecord<'_>, event: u64) {
         for invariants in self.histories.values_mut().chain([&mut self.run]) {
             let check = |invariant: &mut dyn Invariant| invariant.after_fact(record);
             each(invariants, &mut self.violations, (record.time, event), check);
         }
-    }
-
-    pub(crate) fn after_extended_fact(&mut self, record: &ExtendedRecord, event: u64) {
-        let check = |invariant: &mut dyn Invariant| invariant.after_extended_fact(record);
-        each(&mut self.run, &mut self.violations, (record.time, event), check);
     }
 
     pub(crate) fn sweep(&mut self, cluster: &SimulatedCluster, time: SimTime, event: u64) {

@@ -15,6 +15,8 @@ mod compat;
 #[doc(hidden)]
 pub mod gossip;
 mod inject;
+#[doc(hidden)]
+pub mod internal;
 mod invariants;
 pub mod kernel;
 mod manager;

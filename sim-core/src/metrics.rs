@@ -33,12 +33,13 @@ use self::availability::AvailabilityTracker;
 pub use self::names::Names;
 pub(crate) use self::object_index::proxy_failure;
 pub use self::object_index::{AllocatedNetwork, NodeEntry, ObjectIndex, ServiceEntry, TaskCounts, TaskEntry};
-pub use self::origins::{FaultRecord, Origins};
+pub use self::origins::Origins;
 pub use self::repetitions::Repetitions;
 pub use crate::compat::metrics::*;
 use crate::kernel::{BitSet, Shared, SimDuration, SimTime};
 use crate::model::{
-    ExtendedRecord, Fact, FactId, FactRecord, FailureCause, HostId, IdMap, NodeId, ServiceId, TrafficId,
+    AppliedFault, EventRecord, Fact, FactId, FactRecord, FailureCause, HostId, IdMap, NodeId, ServiceId,
+    TrafficId,
 };
 use crate::store::Store;
 use crate::traffic::Tally;
@@ -177,6 +178,18 @@ pub(crate) struct MetricContext<'a> {
     pub(crate) origins: &'a Origins,
 }
 
+impl<'a> MetricContext<'a> {
+    /// The nearest fault or repair in the chain of causes of a fact.
+    fn fault_behind(&self, fact: FactId) -> Option<&'a AppliedFault> {
+        self.objects.faults.get(self.origins.nearest_fault(fact)?)
+    }
+
+    /// The fault that did the damage, if this one is a repair.
+    fn damage(&self, fault: &'a AppliedFault) -> Option<&'a AppliedFault> {
+        self.objects.faults.damage(fault)
+    }
+}
+
 /// What a metric can read at the end of a run.
 pub(crate) struct RunEnd<'a> {
     time: SimTime,
@@ -214,11 +227,8 @@ crate::kernel::clone_boxed!(pub(crate) CloneMetric for Metric);
 
 /// Computes one metric during a run.
 pub(crate) trait Metric: std::fmt::Debug + Send + Sync + CloneMetric {
-    /// Called for each fact.
-    fn fact(&mut self, _record: &FactRecord, _context: MetricContext<'_>) {}
-
-    /// Called for each extended fact.
-    fn extended_fact(&mut self, _record: &ExtendedRecord, _context: MetricContext<'_>) {}
+    /// Called for each event.
+    fn event(&mut self, _record: &EventRecord<'_>, _context: MetricContext<'_>) {}
 
     /// Called at the end of each instant in which services changed.
     fn instant_over(&mut self, _time: SimTime, _context: MetricContext<'_>) {}
@@ -310,7 +320,7 @@ impl Metrics {
     }
 
     /// Notes whether a host is frozen after a fault.
-    pub(crate) fn set_frozen(&mut self, host: HostId, is_frozen: bool, fault: &FactRecord) {
+    pub(crate) fn set_frozen(&mut self, host: HostId, is_frozen: bool, fault: &AppliedFault) {
         self.availability.set_frozen(host, is_frozen, fault, &self.objects);
     }
 
@@ -325,23 +335,25 @@ impl Metrics {
         self.objects.learn(record, &store);
         self.origins.learn(record);
         let context = MetricContext { objects: &self.objects, origins: &self.origins };
-        self.availability.fact(record, context, store);
+        let event = self.objects.faults.event(record);
+        self.availability.event(&event, context, store);
         // No metric is about load balancers.
-        if self.objects.is_elsewhere(record) || matches!(record.fact, Fact::Backends { .. }) {
-            return;
-        }
-        for metric in &mut self.metrics {
-            metric.fact(record, context);
+        if !self.objects.is_elsewhere(record) && !matches!(record.fact, Fact::Backends { .. }) {
+            self.metrics.iter_mut().for_each(|metric| metric.event(&event, context));
         }
     }
 
-    /// Processes an extended fact.
-    pub(crate) fn extended_fact(&mut self, record: &ExtendedRecord) {
-        self.advance(record.time);
-        self.availability.extended_fact(record, &self.objects);
-        self.objects.learn_fault(record);
+    /// Learns a fault, before its fact is processed.
+    pub(crate) fn add_fault(&mut self, fault: &AppliedFault) {
+        self.objects.faults.add(fault.clone());
+    }
+
+    /// Processes an event that has no fact.
+    pub(crate) fn further_event(&mut self, event: &EventRecord<'_>) {
+        self.advance(event.time);
         let context = MetricContext { objects: &self.objects, origins: &self.origins };
-        self.metrics.iter_mut().for_each(|metric| metric.extended_fact(record, context));
+        self.availability.event(event, context, || None);
+        self.metrics.iter_mut().for_each(|metric| metric.event(event, context));
     }
 
     /// Ends an instant: no more facts follow at this time.

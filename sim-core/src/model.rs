@@ -8,15 +8,18 @@ pub mod command;
 pub mod constraint;
 pub mod details;
 pub mod endpoint;
+pub(crate) mod event;
 pub mod explanation;
 pub mod extended_fault;
 pub mod fact;
 pub mod failure;
 pub mod fault;
+pub(crate) mod fault_kind;
 pub mod file;
 pub mod generic;
 pub mod ids;
 pub mod image;
+mod input;
 #[doc(hidden)]
 pub mod journal;
 pub mod network;
@@ -44,6 +47,7 @@ pub use endpoint::{
     AttachedNetwork, BackendChange, BackendEvent, EndpointId, EndpointRecord, RecordChange, RecordEvent,
     ServiceRecord,
 };
+pub(crate) use event::{AppliedFault, Event, EventRecord, FaultLog};
 pub use explanation::{ExplainRequest, Explanation, Explanations};
 pub use extended_fault::{ExtendedFault, Firewall, LogOnFullDisk, Packets};
 pub use fact::InfrastructureEvent;
@@ -57,10 +61,12 @@ pub use fact::{ProxyFact, ProxyFailure, ProxyProblem};
 pub use failure::{Failure, FailureCause, FailureDetail};
 pub(crate) use fault::Heading;
 pub use fault::{ContainerAction, EndSignal, Fault, Place, RegistryState, SwarmPort};
+pub(crate) use fault_kind::FaultKind;
 pub use file::{File, FileKind, FileReference, FileSpec, FileTarget};
 pub use ids::{
     ClusterId, FileId, HostId, IdMap, NetworkId, NodeId, ObjectId, ServiceId, TaskId, TrafficId, ZoneId,
 };
+pub(crate) use input::{Action, CommandOptions, ImageBehaviour, RunInput};
 pub use network::{
     AllocatedSubnet, Endpoint, Network, NetworkAttachment, NetworkSpec, Subnet, SubnetSpec, VirtualIp,
 };

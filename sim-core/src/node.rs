@@ -49,7 +49,7 @@ use self::phase::{Components, Membership, Phase};
 pub(crate) use self::requests::EngineAnswer;
 use crate::kernel::{Shared, SimDuration, Streams};
 use crate::manager::{Manager, ManagerDisk};
-use crate::model::setup::Setup;
+use crate::model::RunInput;
 use crate::model::{Cluster, FactId, HostId, NodeId, NodeRole};
 use crate::protocol::{
     CallError, CallId, CallResult, Component, Effects, Generations, LocalState, LogId, NodeTimer,
@@ -84,7 +84,7 @@ pub(crate) struct SwarmNode {
 
 impl SwarmNode {
     /// The node of a host outside a swarm.
-    pub(crate) fn new(host: HostId, setup: &Arc<Setup>, streams: &mut Streams) -> Self {
+    pub(crate) fn new(host: HostId, setup: &Arc<RunInput>, streams: &mut Streams) -> Self {
         SwarmNode {
             generations: Generations::default(),
             agent: None,

@@ -133,6 +133,12 @@ pub fn rejection(extensions: &Extensions, container: &ContainerSpec) -> Option<(
     program(extensions.proxy_of(&container.image)?, container).rejection()
 }
 
+/// True if there is such a reason.
+pub(crate) fn is_rejected(input: &crate::model::RunInput, container: &ContainerSpec) -> bool {
+    let proxy = input.program(&container.image).proxy.as_ref();
+    proxy.is_some_and(|proxy| program(proxy, container).rejection().is_some())
+}
+
 /// A request for each route with a host name that the labels of a service ask of the proxy in a container, whether or not
 /// the route works. Routes that are not simulated are left out. Only proxies that read labels have any.
 #[must_use]

@@ -2,6 +2,7 @@
 //!
 //! A run with ten thousand tasks has a million facts, and most tests need none of them. Reports that print
 //! facts or follow causes must request them before the run.
+pub(crate) mod events;
 mod forgetting;
 mod networks;
 mod reachability;
@@ -12,6 +13,7 @@ pub use specs::{Existence, SpecHistory};
 
 use self::reachability::ReachabilityHistory;
 use crate::cluster::View;
+use crate::compat::events::{event_of, is_fault_or_note};
 use crate::kernel::{BitSet, SimTime};
 use crate::metrics::{
     Label, Measurement, Metrics, ObjectIndex, Origins, ReachabilityChange, Repetitions, Totals,
@@ -85,7 +87,7 @@ impl Recorder {
     pub fn new(simulation: &Simulation, keep: Keep) -> Self {
         let view = simulation.view();
         let objects = ObjectIndex::new(view.setup(), view.seed());
-        let clients = (keep != Keep::Nothing).then(|| Clients::new(view.setup()));
+        let clients = (keep != Keep::Nothing).then(|| Clients::new(view.input()));
         Recorder {
             metrics: Metrics::new(objects),
             keep,
@@ -109,7 +111,7 @@ impl Recorder {
 
     /// Follows waiting clients even if no facts are kept. Call this before the run.
     pub fn follow_clients(&mut self, simulation: &Simulation) {
-        self.clients.get_or_insert_with(|| Clients::new(simulation.view().setup()));
+        self.clients.get_or_insert_with(|| Clients::new(simulation.view().input()));
     }
 
     /// From now on, does not keep the facts that a node learned of a backend from another one. A large cluster has one
@@ -291,7 +293,11 @@ impl Observer for Recorder {
             }
             return;
         }
-        if may_change_swarm(&record.fact) {
+        let fault = is_fault_or_note(&record.fact).then(|| view.faults().get(record.id)).flatten();
+        if let Some(fault) = fault {
+            self.metrics.add_fault(fault);
+        }
+        if fault.is_some() || may_change_swarm(&record.fact) {
             self.look_for_swarm(record, view);
         }
         // The set-up lists what was added during the run; names from the start are known.
@@ -304,9 +310,9 @@ impl Observer for Recorder {
         }
         let store = || record.commit.map_or_else(|| view.store(), |place| view.store_of(place.log));
         self.metrics.fact(record, store);
-        if let Fact::Fault { fault } = &record.fact {
-            for host in fault.hosts() {
-                self.metrics.set_frozen(*host, view.is_frozen(*host), record);
+        if let Some(fault) = fault {
+            for host in fault.kind.hosts() {
+                self.metrics.set_frozen(*host, view.is_frozen(*host), fault);
             }
         }
         if let Some(clients) = &mut self.clients {
@@ -322,7 +328,9 @@ impl Observer for Recorder {
     }
 
     fn extended_fact(&mut self, record: &ExtendedRecord, _view: View<'_>) {
-        self.metrics.extended_fact(record);
+        if let Some(event) = event_of(record) {
+            self.metrics.further_event(&event);
+        }
         if self.keep != Keep::Nothing {
             self.extended_facts.push(record.clone());
         }
@@ -353,5 +361,5 @@ fn place(facts: &[FactRecord], id: FactId) -> Option<usize> {
 
 /// True if another swarm may be shown after a fact: a manager has gained or lost the leadership, or is gone.
 fn may_change_swarm(fact: &Fact) -> bool {
-    matches!(fact, Fact::Start | Fact::Fault { .. } | Fact::Leadership { .. } | Fact::Manager { .. })
+    matches!(fact, Fact::Start | Fact::Leadership { .. } | Fact::Manager { .. })
 }

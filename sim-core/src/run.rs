@@ -6,13 +6,13 @@ use std::sync::Arc;
 
 pub use self::hosts::HostState;
 use crate::cluster::{EngineQuery, EngineRefusal, EngineView, SimulatedCluster, View};
+use crate::compat::events::event_of;
 use crate::inject;
 use crate::invariants::Checks;
 pub use crate::invariants::Violation;
 use crate::kernel::{Digest, Shared, SimDuration, SimTime, StateDigest};
-use crate::model::command::ExtendedCommand;
-use crate::model::setup::{ClientNetwork, RequestUrl, Setup, Stimulus, TimelineEntry, Traffic};
-use crate::model::{CommandId, ExplainRequest, Explanation, ExtendedRecord, FactRecord, HostId, TrafficId};
+use crate::model::setup::{Setup, Stimulus, TimelineEntry, Traffic};
+use crate::model::{ExplainRequest, Explanation, ExtendedRecord, FactRecord, HostId, RunInput, TrafficId};
 use crate::policy::{PolicyExplanation, SharedPolicy};
 use crate::protocol::{Effects, Event};
 use crate::volumes::Volumes;
@@ -52,7 +52,7 @@ impl Observer for NoObserver {
 /// A run, which can be continued step by step. A clone continues like the original, and shares its memory.
 #[derive(Clone)]
 pub struct Simulation {
-    cluster: SimulatedCluster,
+    pub(crate) cluster: SimulatedCluster,
     effects: Effects,
     facts: Vec<FactRecord>,
     events: u64,
@@ -74,14 +74,14 @@ impl Simulation {
     /// The same with a placement policy, which the scheduler of every leader uses instead of the set-up's strategy.
     #[must_use]
     pub fn with_policy(setup: Arc<Setup>, seed: u64, policy: Option<SharedPolicy>) -> Self {
-        let mut effects = Effects::new();
+        let (setup, mut effects) = (Arc::new(RunInput::from(setup)), Effects::new());
         effects.policy = policy;
         effects.infrastructure = crate::protocol::Infrastructure::of(&setup);
         let mut cluster = SimulatedCluster::new(Arc::clone(&setup), seed, &mut effects);
-        for (place, entry) in setup.timeline.iter().enumerate() {
+        for (place, (at, _)) in setup.timeline.iter().enumerate() {
             let place = u32::try_from(place).expect("a timeline has fewer than four billion entries");
-            cluster.awaited.insert((entry.at, place));
-            effects.queue.push(entry.at, Event::Stimulus(place));
+            cluster.awaited.insert((*at, place));
+            effects.queue.push(*at, Event::Stimulus(place));
         }
         Simulation {
             cluster,
@@ -316,34 +316,13 @@ impl Simulation {
         self.cluster.awaited.first().map(|(at, _)| *at)
     }
 
-    /// Says which command really runs when a client is given the one with this id, which has not begun yet.
-    pub fn extend_command(&mut self, id: CommandId, command: ExtendedCommand) {
-        Arc::make_mut(&mut self.cluster.setup).extensions_mut().commands.insert(id, Arc::new(command));
-    }
-
-    /// Returns the stimulus that applies an extended fault, and the one that ends just this fault unless it is a repair.
-    pub fn add_fault(&mut self, fault: crate::model::ExtendedFault) -> (Stimulus, Option<Stimulus>) {
-        self.cluster.add_fault(fault)
-    }
-
-    /// Gives a `docker swarm init` that has not begun its flags for networks, for which the command has no fields.
-    pub fn add_init_networking(
-        &mut self,
-        command: CommandId,
-        networking: crate::model::setup::SwarmNetworking,
-    ) {
-        Arc::make_mut(&mut self.cluster.setup).extensions_mut().init_networking.insert(command, networking);
+    pub(crate) fn input_mut(&mut self) -> &mut RunInput {
+        Arc::make_mut(&mut self.cluster.setup)
     }
 
     /// Adds a source of requests, which begins with its entry in the timeline.
     pub fn add_traffic(&mut self, traffic: Traffic) -> TrafficId {
         self.cluster.add_traffic(traffic)
-    }
-
-    /// Says what the requests of a source ask a proxy for, and from which network they come. Call this before the source
-    /// with this name is added.
-    pub fn describe_traffic(&mut self, name: &str, url: Option<RequestUrl>, network: Option<ClientNetwork>) {
-        self.cluster.describe_traffic(name, url, network);
     }
 
     /// Handles traffic up to `due`, advances the clock to it and counts the event there.
@@ -403,8 +382,8 @@ impl Simulation {
             while let Some(record) = facts.next_if(|record| record.id < extended.id) {
                 self.show_fact(record, observer);
             }
-            if let Some(checks) = &mut self.checks {
-                checks.after_extended_fact(&extended, self.events);
+            if let Some((checks, event)) = self.checks.as_mut().zip(event_of(&extended)) {
+                checks.after_fact(&event, self.events);
             }
             observer.extended_fact(&extended, self.view());
         }
@@ -414,7 +393,7 @@ impl Simulation {
     #[inline(always)]
     fn show_fact(&mut self, record: &FactRecord, observer: &mut dyn Observer) {
         if let Some(checks) = &mut self.checks {
-            checks.after_fact(record, self.events);
+            checks.after_fact(&self.cluster.faults.event(record), self.events);
         }
         observer.fact(record, self.view());
     }

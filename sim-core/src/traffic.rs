@@ -53,7 +53,8 @@ pub use self::tally::{Counts, LATE_AFTER, Tally};
 use crate::kernel::{
     EventQueue, Shared, SimDuration, SimTime, SortedMap, SortedSet, StateDigest, Stream, Streams,
 };
-use crate::model::setup::{Load, ProxySetup, Setup, Traffic as Plan};
+use crate::model::RunInput;
+use crate::model::setup::{Load, ProxySetup, Traffic as Plan};
 use crate::model::{
     BackendChange, BackendEvent, FactId, Failure, HostId, ObjectId, PortConfig, ProxyFailure, RequestsFailed,
     TaskId, TrafficId, TransportProtocol,
@@ -97,7 +98,7 @@ enum Step {
 #[derive(Clone, Debug, StateDigest)]
 pub(crate) struct TrafficEngine {
     #[digest(skip = "constant during a run")]
-    setup: Arc<Setup>,
+    setup: Arc<RunInput>,
     #[digest(items)]
     sources: Vec<RequestSource>,
     /// True if sources may be added during the run, or proxies may run without any.
@@ -131,7 +132,7 @@ pub(crate) struct TrafficEngine {
 
 impl TrafficEngine {
     /// Creates the engine with all planned sources, none of which has begun.
-    pub(crate) fn new(setup: &Arc<Setup>, streams: &mut Streams) -> Self {
+    pub(crate) fn new(setup: &Arc<RunInput>, streams: &mut Streams) -> Self {
         TrafficEngine {
             sources: setup
                 .traffic
@@ -140,7 +141,7 @@ impl TrafficEngine {
                     RequestSource::new(plan, setup, streams.stream(&RequestSource::stream_name(plan)))
                 })
                 .collect(),
-            is_open: setup.expects_traffic || setup.extensions().proxies.values().any(ProxySetup::forwards),
+            is_open: setup.expects_traffic || setup.proxies().any(ProxySetup::forwards),
             setup: Arc::clone(setup),
             requests: Requests::default(),
             servers: Shared::default(),
@@ -173,7 +174,7 @@ impl TrafficEngine {
     }
 
     /// Takes over a set-up that describes further sources.
-    pub(crate) fn use_setup(&mut self, setup: &Arc<Setup>) {
+    pub(crate) fn use_setup(&mut self, setup: &Arc<RunInput>) {
         self.setup = Arc::clone(setup);
     }
 

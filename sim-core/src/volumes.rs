@@ -16,7 +16,7 @@ pub use self::uses::cannot_hold_data;
 use self::containers::ContainerMounts;
 use self::replicas::{Content, Replica, ReplicaKey, Start};
 use crate::kernel::{Digest, SimTime, SortedMap, StateDigest};
-use crate::model::setup::Setup;
+use crate::model::RunInput;
 use crate::model::{DataCertainty, DataCopy, DataEvent, DataFact, HostId, TaskId, Volume};
 
 /// The volumes of all hosts, and what has happened to the data in them.
@@ -69,7 +69,7 @@ pub(crate) enum VolumeChange {
 /// The engine that acts, and the time.
 #[derive(Clone, Copy)]
 pub(crate) struct VolumeSite<'a> {
-    pub(crate) setup: &'a Setup,
+    pub(crate) setup: &'a RunInput,
     pub(crate) host: HostId,
     pub(crate) seed: u64,
     pub(crate) now: SimTime,

@@ -5,10 +5,11 @@
 use std::collections::BTreeMap;
 
 use sim_core::Recording;
+use sim_core::internal::{AppliedFault, Event, Events, FaultKind};
 use sim_core::kernel::SimTime;
 use sim_core::model::{
-    ExtendedFact, Fact, FactId, FactRecord, Failure, Fault, HostId, InfrastructureEvent, ObjectId,
-    PublishMode, RequestsFailed, Setup, SwarmPort, TaskId, TaskState, TrafficId,
+    Fact, FactId, FactRecord, Failure, HostId, ObjectId, PublishMode, RequestsFailed, Setup, SwarmPort,
+    TaskId, TaskState, TrafficId,
 };
 use sim_core::record::Existence;
 
@@ -60,7 +61,7 @@ pub(crate) fn standing_causes(
         };
         if let Some(barriers) = barriers {
             let cause =
-                |fault: &FactRecord| (record.id, StandingCause { origin: fault.id, since: fault.time });
+                |fault: &AppliedFault| (record.id, StandingCause { origin: fault.id, since: fault.time });
             causes.extend(barriers.before_all_tasks(failed).map(cause));
             continue;
         }
@@ -131,23 +132,18 @@ impl<'a> Barriers<'a> {
                 }
             }
         }
-        let has_own_port = recording.extended_facts().iter().any(|record| {
-            matches!(
-                record.fact,
-                ExtendedFact::Infrastructure { event: InfrastructureEvent::DataPathPort { .. } }
-            )
-        });
+        let has_own_port =
+            recording.further_events().any(|record| matches!(record.fact, Event::DataPathPort { .. }));
         Barriers { recording, links, starts, proven, has_own_port }
     }
 
     /// False for a block of port 4789 in a swarm that uses another one.
-    fn closes_data_path(&self, record: &FactRecord) -> bool {
-        !self.has_own_port
-            || matches!(&record.fact, Fact::Fault { fault } if matches!(**fault, Fault::Cut { .. }))
+    fn closes_data_path(&self, fault: &AppliedFault) -> bool {
+        !self.has_own_port || matches!(*fault.kind, FaultKind::Cut { .. })
     }
 
     /// A fault that separated the node from the last task of every replica when these requests were sent.
-    fn before_all_tasks(&self, failed: &RequestsFailed) -> Option<&'a FactRecord> {
+    fn before_all_tasks(&self, failed: &RequestsFailed) -> Option<&'a AppliedFault> {
         let (entry, sent) = (failed.entry?, failed.first_sent);
         let service = self.recording.census.names().traffic_service(failed.via.unwrap_or(failed.traffic));
         let Existence::Present(spec) = self.recording.specs.at(service, sent) else { return None };
@@ -161,16 +157,12 @@ impl<'a> Barriers<'a> {
         hosts.extend(starts.map(|(_, replica, host)| (*replica, *host)));
         let faults: Vec<_> = hosts.values().map(|host| self.links.between([entry, *host], sent)).collect();
         let closing = |wanted: SwarmPort| {
-            let closes = move |fault: &Fault| {
-                matches!(fault, Fault::Cut { .. })
-                    || matches!(fault, Fault::Block { port, .. } if *port == wanted)
+            let closes = move |fault: &FaultKind| {
+                matches!(fault, FaultKind::Cut { .. })
+                    || matches!(fault, FaultKind::Block { port, .. } if *port == wanted)
             };
-            let is_complete = faults.iter().all(|link| link.iter().any(|(_, fault)| closes(fault)));
-            faults
-                .iter()
-                .flatten()
-                .filter(move |(_, fault)| is_complete && closes(fault))
-                .map(|(record, _)| *record)
+            let is_complete = faults.iter().all(|link| link.iter().any(|fault| closes(&fault.kind)));
+            faults.iter().flatten().filter(move |fault| is_complete && closes(&fault.kind)).copied()
         };
         // Gossip can take a detour, and a node remembers what it has learned, so the block must have had this effect.
         let proven = self.proven.get(&(failed.traffic, entry)).map_or(&[][..], Vec::as_slice);

@@ -2,7 +2,8 @@
 use std::collections::BTreeMap;
 
 use sim_core::Recording;
-use sim_core::model::{ExtendedFact, Fact, FactId, Failure, NeedFact, ServiceId};
+use sim_core::internal::{Event, Events};
+use sim_core::model::{Fact, FactId, Failure, NeedFact, ServiceId};
 
 use crate::updates::origin_of;
 
@@ -22,8 +23,8 @@ pub(crate) struct UnmetNeeds {
 impl UnmetNeeds {
     pub(crate) fn of(recording: &Recording) -> Self {
         let mut unmet = UnmetNeeds::default();
-        for record in recording.extended_facts() {
-            if let ExtendedFact::Need { event } = &record.fact
+        for record in recording.further_events() {
+            if let Event::Need(event) = record.fact
                 && let Some(service) = recording.census.task(event.task()).and_then(|task| task.service)
             {
                 unmet

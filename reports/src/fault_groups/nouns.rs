@@ -1,52 +1,94 @@
 //! The names of faults in the language of a report. Traces have the English ones of [`Names`].
+use sim_core::internal::FaultKind;
 use sim_core::kernel::Ppm;
 use sim_core::metrics::Names;
-use sim_core::model::{ContainerAction, Fault, NoEffect, RegistryState};
+use sim_core::model::{ContainerAction, NoEffect, Packets, RegistryState, SwarmPort};
 
 use crate::locale::Locale;
 use crate::say;
 
-/// A fault as a noun. `target` has its hosts, its task or its link.
-pub(super) fn noun(fault: &Fault, target: &str, names: &Names, locale: Locale) -> String {
+/// What a group of faults hits.
+pub(super) struct Target<'a> {
+    /// Its hosts, its tasks or its links.
+    pub(super) words: &'a str,
+    /// The number of hosts or tasks.
+    pub(super) count: u64,
+    /// Its links as the place of a firewall.
+    pub(super) firewall: &'a str,
+}
+
+/// A fault as a noun.
+pub(super) fn noun(fault: &FaultKind, target: &Target<'_>, names: &Names, locale: Locale) -> String {
+    let Target { words: target, count, firewall: place } = *target;
     match fault {
-        Fault::Crash { .. } => say!(locale, "fault-crash", target),
-        Fault::LoseDisk { .. } => say!(locale, "fault-lose-disk", target),
-        Fault::Kill { containers_survive: false, .. } => say!(locale, "fault-kill", target),
-        Fault::Kill { containers_survive: true, .. } => {
+        FaultKind::Crash { .. } => say!(locale, "fault-crash", target),
+        FaultKind::LoseDisk { .. } => say!(locale, "fault-lose-disk", target),
+        FaultKind::Kill { containers_survive: false, .. } => say!(locale, "fault-kill", target),
+        FaultKind::Kill { containers_survive: true, .. } => {
             say!(locale, "fault-kill-survived", target)
         }
-        Fault::Stop { .. } => say!(locale, "fault-stop", target),
-        Fault::Restart { .. } => say!(locale, "fault-restart", target),
-        Fault::Readdress { host, address } => {
+        FaultKind::Stop { .. } => say!(locale, "fault-stop", target),
+        FaultKind::Restart { .. } => say!(locale, "fault-restart", target),
+        FaultKind::Readdress { host, address } => {
             say!(locale, "fault-readdress", address = address.to_string(), host = names.host(*host))
         }
-        Fault::Freeze { .. } => say!(locale, "fault-freeze", target),
-        Fault::Thaw { .. } => say!(locale, "fault-thaw", target),
-        Fault::Cut { .. } => say!(locale, "fault-cut", target),
-        Fault::Heal { .. } => say!(locale, "fault-heal", target),
-        Fault::Slow { by, .. } => say!(locale, "fault-slow", by = by.to_string(), target),
-        Fault::Loss { rate, .. } => say!(locale, "fault-loss", rate = percent(*rate), target),
-        Fault::Block { port, .. } => say!(locale, "fault-block", number = port.number(), target),
-        Fault::GossipLoss { rate, .. } => say!(locale, "fault-gossip-loss", rate = percent(*rate), target),
-        Fault::KillTask { .. } => say!(locale, "fault-kill-task", target),
-        Fault::ByHand { action: ContainerAction::Stop(_), .. } => {
+        FaultKind::Freeze { .. } => say!(locale, "fault-freeze", target),
+        FaultKind::Thaw { .. } => say!(locale, "fault-thaw", target),
+        FaultKind::Cut { .. } => say!(locale, "fault-cut", target),
+        FaultKind::Heal { .. } => say!(locale, "fault-heal", target),
+        FaultKind::Slow { by, .. } => say!(locale, "fault-slow", by = by.to_string(), target),
+        FaultKind::Loss { rate, .. } => say!(locale, "fault-loss", rate = percent(*rate), target),
+        FaultKind::Block { port, .. } => {
+            say!(locale, "fault-block-of", what = port_name(*port, locale), place)
+        }
+        FaultKind::BlockPackets(rule) => {
+            say!(locale, "fault-block-of", what = packets_name(rule.packets, locale), place)
+        }
+        FaultKind::UnblockPackets(rule) => {
+            say!(locale, "fault-unblock", what = packets_name(rule.packets, locale), place)
+        }
+        FaultKind::DiskFull { .. } => say!(locale, "fault-disk-full", count, hosts = target),
+        FaultKind::FreeDisk { .. } => say!(locale, "fault-free-disk", count, hosts = target),
+        FaultKind::GossipLoss { rate, .. } => {
+            say!(locale, "fault-gossip-loss", rate = percent(*rate), target)
+        }
+        FaultKind::KillTask { .. } => say!(locale, "fault-kill-task", target),
+        FaultKind::ByHand { action: ContainerAction::Stop(_), .. } => {
             say!(locale, "fault-stop-task", target)
         }
-        Fault::ByHand { action: ContainerAction::Restart(_), .. } => {
+        FaultKind::ByHand { action: ContainerAction::Restart(_), .. } => {
             say!(locale, "fault-restart-task", target)
         }
-        Fault::ByHand { action: ContainerAction::Signal(signal), .. } => {
+        FaultKind::ByHand { action: ContainerAction::Signal(signal), .. } => {
             say!(locale, "fault-signal-task", signal = signal.name(), target)
         }
-        Fault::Push { image } => say!(locale, "fault-push", image),
-        Fault::Registry { name, state } => match state {
+        FaultKind::Push { image } => say!(locale, "fault-push", image),
+        FaultKind::Registry { name, state } => match state {
             RegistryState::Well => say!(locale, "fault-registry-well", name),
             RegistryState::Slow(by) => say!(locale, "fault-registry-slow", by = by.to_string(), name),
             RegistryState::Away => say!(locale, "fault-registry-away", name),
             RegistryState::Closed => say!(locale, "fault-registry-closed", name),
         },
-        Fault::SlowDisk { .. } if fault.is_repair() => say!(locale, "fault-fast-disk", target),
-        Fault::SlowDisk { by, .. } => say!(locale, "fault-slow-disk", by = by.to_string(), target),
+        FaultKind::SlowDisk { .. } if fault.is_repair() => say!(locale, "fault-fast-disk", target),
+        FaultKind::SlowDisk { by, .. } => say!(locale, "fault-slow-disk", by = by.to_string(), target),
+    }
+}
+
+pub(super) fn port_name(port: SwarmPort, locale: Locale) -> String {
+    let purpose = match port {
+        SwarmPort::Management => say!(locale, "port-management"),
+        SwarmPort::Gossip => say!(locale, "port-gossip"),
+        SwarmPort::Data => say!(locale, "port-data"),
+    };
+    say!(locale, "port-name", number = port.number(), purpose)
+}
+
+pub(super) fn packets_name(packets: Packets, locale: Locale) -> String {
+    if let Packets::DataPathPort(number) = packets {
+        let purpose = say!(locale, "port-data");
+        say!(locale, "port-name", number, purpose)
+    } else {
+        format!("{} ({})", packets.name(), say!(locale, "port-encrypted"))
     }
 }
 

@@ -4,15 +4,14 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
+use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Load;
-use sim_core::model::{
-    CommandId, ContainerEvent, ExtendedFault, Fact, FactRecord, FailureCause, Fault, ObjectId, TaskState,
-    TrafficId,
-};
+use sim_core::model::{CommandId, ContainerEvent, Fact, FailureCause, ObjectId, TaskState, TrafficId};
 
 use super::{Key, Losses, Reason, WritableMount, fault_group_of};
 use crate::Run;
+use crate::causes::Shortage;
 use crate::locale::Locale;
 use crate::say;
 use crate::text::{Text, Tone};
@@ -67,16 +66,14 @@ enum Occasion {
     Update(String, Option<CommandId>),
     Command(CommandId),
     /// A group of faults: their time, and the first of them.
-    Fault(SimTime, Arc<Fault>),
-    /// An extended fault and its time.
-    ExtendedFault(SimTime, ExtendedFault),
+    Fault(SimTime, Arc<FaultKind>),
+    Memory(Shortage),
     Start,
 }
 
 impl Occasion {
     fn is_closed_port(&self) -> bool {
-        matches!(self, Occasion::Fault(_, fault) if matches!(**fault, Fault::Block { .. }))
-            || matches!(self, Occasion::ExtendedFault(_, ExtendedFault::Block(_)))
+        matches!(self, Occasion::Fault(_, fault) if matches!(**fault, FaultKind::Block { .. } | FaultKind::BlockPackets(_)))
     }
 }
 
@@ -98,8 +95,8 @@ fn struck_services(recording: &Recording) -> BTreeSet<(SimTime, String)> {
                 let service = objects.task(task).and_then(|task| task.service).filter(|_| is_victim);
                 struck.extend(service.map(|service| (record.time, objects.service_name(service))));
             }
-        } else if let Fact::Fault { fault } = &record.fact {
-            if matches!(**fault, Fault::KillTask { .. }) {
+        } else if let Some(fault) = objects.fault(record) {
+            if matches!(fault, FaultKind::KillTask { .. }) {
                 killed_at = Some(record.time);
             }
             let tasks = containers.iter().filter(|(_, host)| fault.hosts().contains(*host));
@@ -147,11 +144,10 @@ impl LossCounts {
             traffic: key.traffic,
             count: loss.count,
         });
-        let faults = run.recording.origins.fault_records().iter();
-        let blocks = faults.filter(|record| matches!(*record.fault, Fault::Block { .. })).count();
-        let extended = run.recording.census.extended_faults();
-        let blocks =
-            blocks + extended.filter(|(_, _, fault)| matches!(fault, ExtendedFault::Block(_))).count();
+        let faults = run.recording.census.faults().all().iter();
+        let blocks = faults
+            .filter(|fault| matches!(*fault.kind, FaultKind::Block { .. } | FaultKind::BlockPackets(_)))
+            .count();
         LossCounts { counts: counts.collect(), blocks, struck: struck_services(run.recording) }
     }
 
@@ -170,7 +166,7 @@ impl LossCounts {
     /// True if a change avoids the losses of a fault only because its tasks happen to be elsewhere: it leaves closed ports
     /// closed, or the hosts that fail no longer have a task of the service.
     fn is_accidental(&self, remedy: &Remedy, occasion: &Occasion) -> bool {
-        let (Occasion::Fault(time, _) | Occasion::ExtendedFault(time, _)) = occasion else { return false };
+        let Occasion::Fault(time, _) = occasion else { return false };
         let struck = (*time, remedy.service.clone());
         occasion.is_closed_port() && remedy.losses.blocks == self.blocks
             || !occasion.is_closed_port()
@@ -211,17 +207,11 @@ impl Losses<'_> {
                 let name = recording.census.service_name(update.service);
                 Occasion::Update(name, update.first_command().and_then(command_of))
             }
-            Reason::Origin(id) | Reason::Need(id, _) => match recording.fact(id) {
-                Some(FactRecord { fact: Fact::Command { command, .. }, .. }) => Occasion::Command(*command),
-                Some(FactRecord { fact: Fact::Fault { fault }, time, .. }) => {
-                    Occasion::Fault(*time, Arc::clone(fault))
-                }
-                Some(record) => match recording.census.extended_fault(id) {
-                    Some(fault) => Occasion::ExtendedFault(record.time, fault.clone()),
-                    None => Occasion::Start,
-                },
-                None => Occasion::Start,
+            Reason::Origin(id) | Reason::Need(id, _) => match recording.census.faults().get(id) {
+                Some(fault) => Occasion::Fault(fault.time, Arc::clone(&fault.kind)),
+                None => command_of(id).map_or(Occasion::Start, Occasion::Command),
             },
+            Reason::Memory(shortage) => Occasion::Memory(shortage),
         }
     }
 
@@ -324,7 +314,7 @@ impl Losses<'_> {
         let applies = match reason {
             Reason::Update(_) => true,
             Reason::Origin(id) => fault_group_of(id, &self.fault_groups).is_some(),
-            Reason::Need(..) | Reason::Start => false,
+            Reason::Need(..) | Reason::Memory(_) | Reason::Start => false,
         };
         let mut notes = BTreeSet::new();
         for (key, loss) in self.by_key.iter().filter(|(key, _)| applies && key.reason == reason) {

@@ -1,9 +1,10 @@
 //! Which places cannot reach each other.
 use std::collections::{BTreeMap, BTreeSet};
 
+use sim_core::internal::FaultKind;
 use sim_core::metrics::Names;
 use sim_core::model::setup::Setup;
-use sim_core::model::{Fault, HostId, Place};
+use sim_core::model::{HostId, Place};
 
 use crate::locale::Locale;
 use crate::say;
@@ -14,11 +15,11 @@ pub(super) struct Cuts(BTreeSet<(Place, Place)>);
 
 impl Cuts {
     /// Learns a fault. True if it changes which links are cut.
-    pub(super) fn learn(&mut self, fault: &Fault, setup: &Setup) -> bool {
-        if let Fault::Cut { from, to, .. } = *fault {
+    pub(super) fn learn(&mut self, fault: &FaultKind, setup: &Setup) -> bool {
+        if let FaultKind::Cut { from, to, .. } = *fault {
             return self.0.insert((from, to));
         }
-        let Fault::Heal { from, to, .. } = *fault else { return false };
+        let FaultKind::Heal { from, to, .. } = *fault else { return false };
         let before = self.0.len();
         self.0.retain(|(one, other)| {
             let heals = |from, to| lies_in(*one, from, setup) && lies_in(*other, to, setup);

@@ -2,13 +2,13 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
+use sim_core::internal::Faults;
 use sim_core::kernel::SimDuration;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, FactRecord, ObjectId, Subject};
 
 use super::spent::{actor, actor_name, spent};
 use super::{Indices, micros};
-use crate::fault_groups::AnyFault;
 use crate::locale::Locale;
 use crate::story::{Event, Narrator, events, span};
 use crate::words::{FactKind, Weight, kind_of, typed};
@@ -40,8 +40,8 @@ fn symbol(record: &FactRecord, objects: &ObjectIndex) -> &'static str {
     if let Fact::Command { .. } = record.fact {
         return "command";
     }
-    let Some(fault) = AnyFault::of(record, objects) else { return "" };
-    if fault.is_repair { "repair" } else { "fault" }
+    let Some(fault) = objects.fault(record) else { return "" };
+    if fault.is_repair() { "repair" } else { "fault" }
 }
 
 impl FactTable {
@@ -67,8 +67,8 @@ impl FactTable {
             }
             let number = facts.len();
             numbers.push(number);
-            if let Some(fault) = AnyFault::of(record, objects) {
-                let hosts: Vec<usize> = fault.hosts.iter().map(|host| host.index()).collect();
+            if let Some(fault) = objects.fault(record) {
+                let hosts: Vec<usize> = fault.hosts().iter().map(|host| host.index()).collect();
                 faults.push(json!([number, hosts]));
             }
             let reason =

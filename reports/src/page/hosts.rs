@@ -1,6 +1,7 @@
 //! What a host is at a moment, and what the managers think of it.
 use sim_core::client::pretty;
-use sim_core::model::{Availability, Fault, HostId, NodeState, RaftRole};
+use sim_core::internal::FaultKind;
+use sim_core::model::{Availability, HostId, NodeState, RaftRole};
 
 use super::steps::Steps;
 use crate::locale::Locale;
@@ -65,14 +66,14 @@ impl HostTrack {
 
     /// Learns a fault that strikes the host.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other faults leave the engine as it is")]
-    pub(super) fn strike(&mut self, fault: &Fault) {
+    pub(super) fn strike(&mut self, fault: &FaultKind) {
         let has_power = self.engine != Engine::NoPower;
         match fault {
-            Fault::Crash { .. } | Fault::LoseDisk { .. } => self.engine = Engine::NoPower,
-            Fault::Kill { .. } | Fault::Stop { .. } if has_power => self.engine = Engine::Down,
-            Fault::Freeze { .. } if self.engine == Engine::Runs => self.engine = Engine::Frozen,
-            Fault::Thaw { .. } if self.engine == Engine::Frozen => self.engine = Engine::Runs,
-            Fault::Restart { .. } => self.engine = Engine::Runs,
+            FaultKind::Crash { .. } | FaultKind::LoseDisk { .. } => self.engine = Engine::NoPower,
+            FaultKind::Kill { .. } | FaultKind::Stop { .. } if has_power => self.engine = Engine::Down,
+            FaultKind::Freeze { .. } if self.engine == Engine::Runs => self.engine = Engine::Frozen,
+            FaultKind::Thaw { .. } if self.engine == Engine::Frozen => self.engine = Engine::Runs,
+            FaultKind::Restart { .. } => self.engine = Engine::Runs,
             _ => return,
         }
         if self.engine != Engine::Runs {

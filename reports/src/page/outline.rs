@@ -2,11 +2,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
+use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::model::command::SwarmCommand;
 use sim_core::model::setup::{Start, Stimulus, SwarmPart};
 use sim_core::model::{
-    CommandId, DockerCommand, Fact, FactRecord, Fault, HostId, NodeId, NodeRole, ServiceId, ServiceMode,
+    CommandId, DockerCommand, Fact, FactRecord, HostId, NodeId, NodeRole, ServiceId, ServiceMode,
     SessionEvent, TaskState,
 };
 use sim_core::record::Existence;
@@ -92,8 +93,8 @@ impl<'a> Roles<'a> {
                 self.leaving.insert(*command, *host);
                 return;
             }
-            Fact::Fault { fault } if matches!(**fault, Fault::LoseDisk { .. }) => {
-                fault.hosts().iter().for_each(|host| self.set(*host, record.time, SwarmPart::None));
+            _ if let Some(FaultKind::LoseDisk { hosts }) = self.run.recording.census.fault(record) => {
+                hosts.iter().for_each(|host| self.set(*host, record.time, SwarmPart::None));
                 return;
             }
             Fact::Answer { command, exit: 0, .. } => (self.leaving.remove(command), SwarmPart::None),

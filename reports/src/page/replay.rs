@@ -3,11 +3,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 
 use serde_json::{Value, json};
+use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::keys;
 use sim_core::model::setup::{Start, SwarmPart};
 use sim_core::model::{
-    Fact, FactRecord, Fault, HostId, ManagerEvent, NodeId, NodeState, ObjectId, Place, RaftRole, ServiceId,
+    Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, ObjectId, Place, RaftRole, ServiceId,
     ServiceMode, ServiceSpec, Subject, TaskId, TaskState, UpdateState,
 };
 use sim_core::record::Existence;
@@ -209,7 +210,7 @@ impl<'a> Replay<'a> {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change nothing that is shown")]
     fn learn(&mut self, record: &FactRecord) {
         match &record.fact {
-            Fact::Fault { fault } => self.strike(record, fault),
+            _ if let Some(fault) = self.run.recording.census.fault(record) => self.strike(record, fault),
             Fact::RaftRole { host, role, term, .. } => self.host(*host).raft = Some((*role, *term)),
             Fact::Manager { host, event } if *event != ManagerEvent::Started => {
                 let host = self.host(*host);
@@ -285,7 +286,7 @@ impl<'a> Replay<'a> {
         }
     }
 
-    fn strike(&mut self, record: &FactRecord, fault: &Fault) {
+    fn strike(&mut self, record: &FactRecord, fault: &FaultKind) {
         for host in fault.hosts() {
             self.host(*host).strike(fault);
         }

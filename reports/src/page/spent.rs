@@ -22,8 +22,8 @@ pub(super) fn actor(fact: &Fact) -> &'static str {
         | Fact::Command { .. }
         | Fact::Answer { .. }
         | Fact::Fault { .. }
-        | Fact::WithoutEffect(_)
         | Fact::Note { .. }
+        | Fact::WithoutEffect(_)
         | Fact::Container { event: ContainerEvent::Lost, .. }
         | Fact::Traffic { .. }
         | Fact::RequestsFailed(_) => "",

@@ -3,6 +3,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde_json::{Value, json};
+use sim_core::internal::Faults;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::{Exchange, ShellSession};
 use sim_core::model::{Fact, FactId, ObjectId};
@@ -54,8 +55,8 @@ fn last_consequence(run: &Run<'_>, line: &Exchange) -> SimTime {
     let later = facts[facts.partition_point(|record| record.time < line.at)..].iter();
     let (mut caused, mut last) = (BTreeSet::<FactId>::new(), line.ended);
     for record in later.take_while(|record| record.time <= line.ended + CONSEQUENCES_MAX) {
-        let is_deed =
-            record.time <= line.ended && matches!(record.fact, Fact::Command { .. } | Fact::Fault { .. });
+        let is_deed = record.time <= line.ended
+            && (matches!(record.fact, Fact::Command { .. }) || run.recording.census.fault(record).is_some());
         if is_deed || caused.contains(&record.cause) {
             caused.insert(record.id);
             last = last.max(record.time);

@@ -3,10 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::{Event, Events};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{
-    ExtendedFact, Fact, NeedFact, NeedReaction, NetworkId, ServiceId, ServiceSpec, Subject,
-};
+use sim_core::model::{Fact, NeedFact, NeedReaction, NetworkId, ServiceId, ServiceSpec, Subject};
 
 use super::Remark;
 use crate::cycles::{arrows, cycles};
@@ -47,8 +46,8 @@ pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
 
 /// The services whose checks have needs in this run.
 fn simulated(recording: &Recording) -> BTreeSet<ServiceId> {
-    let of_checks = recording.extended_facts().iter().filter_map(|record| {
-        let ExtendedFact::Need { event } = &record.fact else { return None };
+    let of_checks = recording.further_events().filter_map(|record| {
+        let Event::Need(event) = record.fact else { return None };
         let is_of_check = matches!(event, NeedFact::MetInCheck { .. })
             || matches!(event, NeedFact::Missing(missing) if missing.reaction == NeedReaction::FailsCheck);
         recording.census.task(event.task()).filter(|_| is_of_check)?.service

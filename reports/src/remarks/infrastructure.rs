@@ -2,12 +2,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::{Event, EventRecord, FaultKind, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::AllocatedNetwork;
-use sim_core::model::{
-    ExtendedFact, ExtendedFault, ExtendedRecord, FactId, Fault, HostId, InfrastructureEvent, Packets,
-    ServiceId, ServiceMode, Subject, Subnet, SwarmPort, TaskId,
-};
+use sim_core::model::{FactId, HostId, Packets, ServiceId, ServiceMode, Subject, Subnet, SwarmPort, TaskId};
 
 use super::Remark;
 use crate::locale::Locale;
@@ -24,7 +22,7 @@ struct Victims {
     hosts: BTreeSet<HostId>,
 }
 
-pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
+pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut remarks: Vec<Remark> = recording
         .allocated_networks()
         .iter()
@@ -32,28 +30,22 @@ pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
         .collect();
     let mut without_space = BTreeMap::<(FactId, HostId), Victims>::new();
     let mut without_token = BTreeMap::<(Option<ServiceId>, SimTime, SimTime), Victims>::new();
-    for (record, event) in events(recording) {
-        if let InfrastructureEvent::NoSpace { task, host } = *event {
+    for record in events {
+        if let Event::NoSpace { task, host } = record.fact {
             Victims::add(&mut without_space, (record.cause, host), record.time, task, host);
-        } else if let InfrastructureEvent::TokenExpired { task, host, issued, expired } = *event {
+        } else if let Event::TokenExpired { task, host, issued, expired } = record.fact {
             let service = recording.census.task(task).and_then(|task| task.service);
             Victims::add(&mut without_token, (service, issued, expired), record.time, task, host);
         } else {
-            remarks.extend(of_event(record.time, event, recording, locale));
+            remarks.extend(of_event(record.time, record.fact, recording, locale));
         }
     }
     remarks.extend(without_space.into_values().map(|victims| no_space(&victims, recording, locale)));
     remarks.extend(
         without_token.iter().map(|(token, victims)| expired_token(*token, victims, recording, locale)),
     );
-    remarks.extend(unused_port(recording, locale));
+    remarks.extend(unused_port(events, recording, locale));
     remarks
-}
-
-fn events(recording: &Recording) -> impl Iterator<Item = (&ExtendedRecord, &InfrastructureEvent)> {
-    recording.extended_facts().iter().filter_map(|record| {
-        if let ExtendedFact::Infrastructure { event } = &record.fact { Some((record, event)) } else { None }
-    })
 }
 
 impl Victims {
@@ -130,50 +122,37 @@ fn expired_token(
     ))
 }
 
-#[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
-fn of_event(
-    at: SimTime,
-    event: &InfrastructureEvent,
-    recording: &Recording,
-    locale: Locale,
-) -> Option<Remark> {
+#[expect(clippy::wildcard_enum_match_arm, reason = "other events are told in sums")]
+fn of_event(at: SimTime, event: Event<'_>, recording: &Recording, locale: Locale) -> Option<Remark> {
     let name = |host| recording.census.names().host(host);
-    let (host, sentence, is_warning) = match *event {
-        InfrastructureEvent::DiskNotFull { host } => {
-            (host, say!(locale, "remark-disk-not-full", host = name(host)), false)
-        }
-        InfrastructureEvent::LogTorn { host, is_repairable } => {
+    let (host, sentence, is_warning) = match event {
+        Event::DiskNotFull { host } => (host, say!(locale, "remark-disk-not-full", host = name(host)), false),
+        Event::LogTorn { host, is_repairable } => {
             let sentence = say!(locale, "remark-log-torn", host = name(host), repairable = is_repairable);
             (host, sentence, true)
         }
-        InfrastructureEvent::LogRepaired { host } => {
-            (host, say!(locale, "remark-log-repaired", host = name(host)), false)
-        }
+        Event::LogRepaired { host } => (host, say!(locale, "remark-log-repaired", host = name(host)), false),
         _ => return None,
     };
     Some(Remark { at, sentence, is_warning, about: vec![Subject::Host(host), Subject::Run] })
 }
 
 /// Says that a firewall closes a port for overlay traffic that no swarm of the run uses, or drops ESP that no network needs.
-fn unused_port(recording: &Recording, locale: Locale) -> Vec<Remark> {
-    let moved = events(recording).filter_map(|(record, event)| {
-        if let InfrastructureEvent::DataPathPort { port, .. } = event {
-            Some((record.time, *port))
-        } else {
-            None
-        }
+fn unused_port(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
+    let moved = events.iter().find_map(|record| {
+        if let Event::DataPathPort { port, .. } = record.fact { Some((record.time, port)) } else { None }
     });
-    let moved: Vec<(SimTime, u64)> = moved.collect();
-    let mut faults = recording.origins.fault_records().iter();
-    let usual = faults.find(|record| matches!(*record.fault, Fault::Block { port: SwarmPort::Data, .. }));
+    let faults = recording.census.faults().all();
+    let usual =
+        faults.iter().find(|record| matches!(*record.kind, FaultKind::Block { port: SwarmPort::Data, .. }));
     let usual = usual
-        .zip(moved.first())
-        .map(|(block, (since, port))| (block.time.max(*since), say!(locale, "remark-other-data-port", port)));
+        .zip(moved)
+        .map(|(block, (since, port))| (block.time.max(since), say!(locale, "remark-other-data-port", port)));
     let drops_esp =
-        |fault: &ExtendedFault| matches!(fault, ExtendedFault::Block(rule) if rule.packets == Packets::Esp);
+        |fault: &FaultKind| matches!(fault, FaultKind::BlockPackets(rule) if rule.packets == Packets::Esp);
     let encrypts = recording.allocated_networks().iter().any(|allocated| allocated.network.is_encrypted());
-    let esp = recording.census.extended_faults().find(|(_, _, fault)| !encrypts && drops_esp(fault));
-    let esp = esp.map(|(_, at, _)| (at, say!(locale, "remark-no-esp")));
+    let esp = faults.iter().find(|fault| !encrypts && drops_esp(&fault.kind));
+    let esp = esp.map(|fault| (fault.time, say!(locale, "remark-no-esp")));
     usual.into_iter().chain(esp).map(Remark::aside).collect()
 }
 

@@ -1,20 +1,21 @@
 //! Programs that the kernel kills for lack of memory. Docker's own output only shows the exit code 137.
 use sim_core::Recording;
-use sim_core::model::{ExtendedFact, MemoryShare, OomKill, OomScope, Subject, size_text};
+use sim_core::internal::{Event, EventRecord};
+use sim_core::model::{MemoryShare, OomKill, OomScope, Subject, size_text};
 
 use super::Remark;
 use super::series::{Merger, Series};
 use crate::locale::Locale;
 use crate::say;
 
-pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
+pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut merger = Merger::new();
     let mut shares = Vec::new();
-    for record in recording.extended_facts() {
-        if let ExtendedFact::MemoryInUse { share } = record.fact {
+    for record in events {
+        if let Event::MemoryInUse(&share) = record.fact {
             shares.push(share);
         }
-        let ExtendedFact::OutOfMemory { kill } = &record.fact else { continue };
+        let Event::OutOfMemory(kill) = record.fact else { continue };
         let service = recording.census.task(kill.task).and_then(|task| task.service);
         let host = (kill.scope == OomScope::Host).then_some(kill.host);
         let key = (service, host, kill.available_bytes, kill.is_child);
@@ -23,21 +24,28 @@ pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
     merger.series.iter().map(|series| remark(series, recording, locale)).collect()
 }
 
-fn remark(series: &Series<(&OomKill, Vec<MemoryShare>)>, recording: &Recording, locale: Locale) -> Remark {
-    let ((kill, shares), replicas) = (&series.first, series.replicas(recording, locale));
-    let size = |bytes: u64| size_text(i64::try_from(bytes).unwrap_or(i64::MAX));
-    let (who, available, used) = (&replicas.text, size(kill.available_bytes), size(kill.used_bytes));
-
+/// `the kernel kills web.1 at the memory limit of 200 MiB`. `who` names the tasks.
+pub(crate) fn kill_clause(kill: &OomKill, who: &str, recording: &Recording, locale: Locale) -> String {
+    let (available, used) = (size(kill.available_bytes), size(kill.used_bytes));
     let victim = say!(locale, "memory-victim", who, child = kill.is_child);
-    let mut about = series.subjects();
-    let what = if kill.scope == OomScope::Host {
-        about.push(Subject::Host(kill.host));
+    if kill.scope == OomScope::Host {
         let host = recording.census.names().host(kill.host);
         say!(locale, "memory-host", host, available, victim, used)
     } else {
         let wanted = (used != available).then_some(&used);
         say!(locale, "memory-limit", victim, available, wanted)
-    };
+    }
+}
+
+fn size(bytes: u64) -> String {
+    size_text(i64::try_from(bytes).unwrap_or(i64::MAX))
+}
+
+fn remark(series: &Series<(&OomKill, Vec<MemoryShare>)>, recording: &Recording, locale: Locale) -> Remark {
+    let ((kill, shares), replicas) = (&series.first, series.replicas(recording, locale));
+    let what = kill_clause(kill, &replicas.text, recording, locale);
+    let mut about = series.subjects();
+    about.extend((kill.scope == OomScope::Host).then_some(Subject::Host(kill.host)));
     let rest = match kill.is_child {
         true => format!("; {}", say!(locale, "memory-keeps-running", count = replicas.distinct)),
         false => String::new(),

@@ -2,10 +2,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::{Event, EventRecord, FaultKind};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{
-    Absence, ExtendedFact, FactId, Fault, MissingNeed, NeedFact, NeedReaction, ServiceId, Subject, SwarmPort,
-    TaskId,
+    Absence, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, Subject, SwarmPort, TaskId,
 };
 
 use super::Remark;
@@ -23,7 +23,7 @@ const PAUSE_MIN: SimDuration = SimDuration::from_secs(60);
 /// How often the same miss is told at most. The last line counts the further ones.
 const TOLD_MAX: usize = 3;
 
-pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
+pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut merger = Merger::new();
     let mut remarks = Vec::new();
     // By service, and by whether it is about the health check: when the needs were last met, and if that is news.
@@ -32,8 +32,8 @@ pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut lacking = BTreeSet::new();
     // By the name of a replica: why it has last missed something.
     let mut last_reason = BTreeMap::new();
-    for record in recording.extended_facts() {
-        let ExtendedFact::Need { event } = &record.fact else { continue };
+    for record in events {
+        let Event::Need(event) = record.fact else { continue };
         let (at, task) = (record.time, event.task());
         let service = recording.census.task(task).and_then(|task| task.service);
         if let NeedFact::Missing(missing) = event {
@@ -106,14 +106,15 @@ fn obstacle(
     let own = host(missing.task)?;
     let providers = objects.tasks().filter(|(_, task)| task.service == Some(provider));
     let hosts: BTreeSet<_> = providers.filter_map(|(task, _)| host(task)).collect();
-    let (record, _) = hosts.into_iter().flat_map(|other| links.between([own, other], series.since)).find(
-        |(_, fault)| {
+    let record =
+        hosts.into_iter().flat_map(|other| links.between([own, other], series.since)).find(|fault| {
             matches!(
-                fault,
-                Fault::Cut { .. } | Fault::GossipLoss { .. } | Fault::Block { port: SwarmPort::Gossip, .. }
+                *fault.kind,
+                FaultKind::Cut { .. }
+                    | FaultKind::GossipLoss { .. }
+                    | FaultKind::Block { port: SwarmPort::Gossip, .. }
             )
-        },
-    )?;
+        })?;
     // Gossip can take a detour, so the fault need not be the cause.
     group(record.id).map(|group| {
         format!(

@@ -2,9 +2,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::{Event, EventRecord};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{ExtendedFact, ProxyFact, ProxyProblem, ServiceId, Subject, TaskId};
+use sim_core::model::{ProxyFact, ProxyProblem, ServiceId, Subject, TaskId};
 
 use super::Remark;
 use crate::locale::Locale;
@@ -30,7 +31,7 @@ struct Told<'a> {
     notices: BTreeSet<String>,
 }
 
-pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
+pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let objects = &recording.census;
     let mut told = Told {
         objects,
@@ -42,8 +43,8 @@ pub(super) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
         failing: BTreeMap::new(),
         notices: BTreeSet::new(),
     };
-    for record in recording.extended_facts() {
-        if let ExtendedFact::Proxy(fact) = &record.fact {
+    for record in events {
+        if let Event::Proxy(fact) = record.fact {
             told.add(record.time, fact);
         }
     }

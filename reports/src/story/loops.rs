@@ -5,6 +5,7 @@ use sim_core::Recording;
 use sim_core::model::{Fact, FactId, FactRecord, TaskId, TaskState};
 
 use super::replacements::Replacements;
+use crate::causes::is_fault_cause;
 use crate::locale::Locale;
 use crate::words::{FactKind, describe};
 
@@ -64,10 +65,10 @@ fn end(task: TaskId, recording: &Recording) -> Option<(FactKind, String)> {
 fn follows_an_end(created: &FactRecord, before: TaskId, recording: &Recording) -> bool {
     let decides = |fact: &Fact| {
         is_end(fact)
+            || is_fault_cause(fact)
             || matches!(
                 fact,
                 Fact::Command { .. }
-                    | Fact::Fault { .. }
                     | Fact::Leadership { .. }
                     | Fact::NodeStatus { .. }
                     | Fact::ServiceUpdateStatus { .. }

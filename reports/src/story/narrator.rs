@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
 use sim_core::Recording;
+use sim_core::internal::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
@@ -16,7 +17,7 @@ use super::groups::{Group, GroupMember};
 use super::replacements::Replacements;
 use crate::causes::{StandingCause, standing_causes};
 use crate::changes::changes_at;
-use crate::fault_groups::{AnyFault, FaultGroup, FaultIndex, Links};
+use crate::fault_groups::{FaultGroup, FaultIndex, Links};
 use crate::locale::Locale;
 use crate::say;
 
@@ -229,7 +230,7 @@ impl<'a> Narrator<'a> {
 
     /// A single fact as a sentence. A command or a fault is a noun phrase: `crash of w1`.
     pub(crate) fn fact(&self, record: &FactRecord) -> String {
-        if AnyFault::of(record, self.objects()).is_some() {
+        if self.objects().fault(record).is_some() {
             return self.fault(record.id).words();
         }
         let group = Group::alone(self.describe(record), record);

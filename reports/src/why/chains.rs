@@ -1,8 +1,11 @@
 //! The chain of causes of a fact, one cause per line.
-use sim_core::model::{Fact, FactRecord};
+use sim_core::internal::{Event, Events};
+use sim_core::model::{Fact, FactRecord, Subject};
 
 use super::{INDENT, answer, line};
 use crate::Run;
+use crate::causes::is_fault_cause;
+use crate::remarks::kill_clause;
 use crate::say;
 use crate::story::{Narrator, span};
 use crate::text::{Text, Tone};
@@ -17,18 +20,22 @@ const EARLIEST: usize = 3;
 /// A fact and all its causes, nearest first.
 pub(super) fn whole(last: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
     line(span(last).0, &sentence(last, run, narrator), text);
+    reason_line(last, run, narrator, text);
     run.recording.causes(last.id).for_each(|cause| cause_line(cause, run, narrator, text));
 }
 
 /// The same without the steps of a long chain, and if it is still long, without its middle.
 pub(super) fn shortened(last: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
     line(span(last).0, &sentence(last, run, narrator), text);
+    reason_line(last, run, narrator, text);
     let mut causes: Vec<&FactRecord> = match narrator.standing_cause(last.id) {
         Some(cause) => vec![cause],
         None => run.recording.causes(last.id).collect(),
     };
     if causes.len() > CAUSES_MAX {
-        causes.retain(|cause| narrator.describe(cause).kind.weight() != Weight::Step);
+        causes.retain(|cause| {
+            narrator.describe(cause).kind.weight() != Weight::Step || run.recording.reason(cause).is_some()
+        });
     }
     let hidden = if causes.len() > CAUSES_MAX { NEAREST..causes.len() - EARLIEST } else { 0..0 };
     for (index, cause) in causes.into_iter().enumerate() {
@@ -49,12 +56,21 @@ fn sentence(record: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>) -> Stri
 }
 
 fn cause_line(cause: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
-    let is_noun =
-        matches!(cause.fact, Fact::Command { .. }) || crate::fault_groups::is_fault_cause(&cause.fact);
+    let is_noun = matches!(cause.fact, Fact::Command { .. }) || is_fault_cause(&cause.fact);
     let key = if is_noun { "why-because-of" } else { "story-because" };
     line(
         cause.time,
         &format!("  {}", say!(narrator.locale, key, clause = sentence(cause, run, narrator))),
         text,
     );
+    reason_line(cause, run, narrator, text);
+}
+
+/// The reason of a fact, if it has one besides its cause.
+fn reason_line(record: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
+    if let Some(Event::OutOfMemory(kill)) = run.recording.reason(record).map(|reason| reason.fact) {
+        let clause =
+            kill_clause(kill, &narrator.name(Subject::Task(kill.task)), run.recording, narrator.locale);
+        line(record.time, &format!("  {}", say!(narrator.locale, "story-because", clause)), text);
+    }
 }

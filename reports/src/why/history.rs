@@ -43,7 +43,7 @@ pub(super) fn history<'a>(facts: &[&'a FactRecord], narrator: &Narrator<'_>) -> 
                 && entry.group.kind == kind
                 && entry.group.detail == wording.detail
         };
-        if matches!(record.fact, Fact::Fault { .. }) && entries.last().is_some_and(is_told) {
+        if kind.is_fault() && entries.last().is_some_and(is_told) {
             continue;
         }
         // Events from the timeline and headlines get a line each.

@@ -2,9 +2,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::model::{ExtendedFact, Fact, FactId, FactRecord, HostId, InfrastructureEvent, Subject};
+use sim_core::internal::{Event, Events, Faults};
+use sim_core::model::{Fact, FactId, FactRecord, HostId, Subject};
 
-use crate::fault_groups::AnyFault;
 use crate::locale::Locale;
 use crate::say;
 
@@ -22,10 +22,8 @@ impl<'a> Unaffected<'a> {
                 hosts.entry(record.cause).or_default().extend(reason.host());
             }
         }
-        for record in recording.extended_facts() {
-            if let ExtendedFact::Infrastructure { event: InfrastructureEvent::DiskNotFull { host } } =
-                record.fact
-            {
+        for record in recording.further_events() {
+            if let Event::DiskNotFull { host } = record.fact {
                 hosts.entry(record.cause).or_default().insert(host);
             }
         }
@@ -35,13 +33,13 @@ impl<'a> Unaffected<'a> {
     /// True for a fault that had no effect on any of its hosts, or none on the host in question.
     pub(super) fn is_vain(&self, record: &FactRecord, asked: Subject) -> bool {
         let objects = &self.recording.census;
-        let Some((fault, spared)) = AnyFault::of(record, objects).zip(self.hosts.get(&record.id)) else {
+        let Some((fault, spared)) = objects.fault(record).zip(self.hosts.get(&record.id)) else {
             return false;
         };
         let is_asked = |host: &HostId| {
             asked == Subject::Host(*host) || objects.node_of_host(*host).map(Subject::Node) == Some(asked)
         };
-        !spared.is_empty() && fault.hosts.iter().all(|host| spared.contains(host))
+        !spared.is_empty() && fault.hosts().iter().all(|host| spared.contains(host))
             || spared.iter().any(is_asked)
     }
 

@@ -1,7 +1,8 @@
 //! Two tasks of one slot whose containers ran at the same time, although the service did not ask for that.
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim_core::model::{ContainerEvent, Fact, FactRecord, Fault, NodeId, NodeState, Subject, TaskId};
+use sim_core::internal::{FaultKind, Faults};
+use sim_core::model::{ContainerEvent, Fact, FactRecord, NodeId, NodeState, Subject, TaskId};
 
 use super::reasons::because;
 use crate::losses::WritableMount;
@@ -81,9 +82,9 @@ fn down_reason(down: &FactRecord, old: &str, run: &Run<'_>, narrator: &Narrator<
     let locale = narrator.locale;
     let Subject::Node(node) = down.fact.subject() else { return None };
     let origin = origin_of(run.recording, down.id).and_then(|origin| run.recording.fact(origin));
-    if origin.is_some_and(
-        |origin| matches!(&origin.fact, Fact::Fault { fault } if matches!(**fault, Fault::Freeze { .. })),
-    ) {
+    if origin
+        .is_some_and(|origin| matches!(run.recording.census.fault(origin), Some(FaultKind::Freeze { .. })))
+    {
         return None;
     }
     let because = origin.map(|origin| because(origin, narrator));

@@ -1,14 +1,14 @@
 //! Whether the managers can have a leader: how many are up, how many are needed, and what keeps the others away.
 use std::collections::{BTreeMap, BTreeSet};
 
+use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::Ppm;
-use sim_core::model::{Fact, FactId, FactRecord, Fault, HostId, ManagerEvent, NodeRole, Subject, SwarmPort};
+use sim_core::model::{Fact, FactId, FactRecord, HostId, ManagerEvent, NodeRole, Subject, SwarmPort};
 use sim_core::{RaftMember, Recording};
 
 use super::reasons::because;
 use crate::Run;
 use crate::causes::LinkFaults;
-use crate::fault_groups::AnyFault;
 use crate::locale::Locale;
 use crate::say;
 
@@ -56,12 +56,12 @@ impl Managers {
     fn cut_off_from(&self, host: HostId, run: &Run<'_>) -> Vec<HostId> {
         let links = LinkFaults::of(run.recording, Some(run.view.setup()));
         // One direction is enough: a message and its answer each travel on a connection that the sender opens.
-        let stops_raft = |fault: &Fault| {
-            matches!(fault, Fault::Cut { .. } | Fault::Block { port: SwarmPort::Management, .. })
-                || matches!(fault, Fault::Loss { rate, .. } if *rate == Ppm(1_000_000))
+        let stops_raft = |fault: &FaultKind| {
+            matches!(fault, FaultKind::Cut { .. } | FaultKind::Block { port: SwarmPort::Management, .. })
+                || matches!(fault, FaultKind::Loss { rate, .. } if *rate == Ppm(1_000_000))
         };
         let is_cut_off = |other: &HostId| {
-            links.between([host, *other], run.recording.ended).iter().any(|(_, fault)| stops_raft(fault))
+            links.between([host, *other], run.recording.ended).iter().any(|fault| stops_raft(&fault.kind))
         };
         self.up.iter().map(|member| member.host).filter(is_cut_off).collect()
     }
@@ -133,28 +133,31 @@ pub(super) fn concerns(record: &FactRecord, recording: &Recording) -> bool {
         recording.census.nodes().any(|(_, node)| node.host == *host && node.role == NodeRole::Manager)
     };
     matches!(record.fact, Fact::Leadership { .. } | Fact::RaftMember { .. } | Fact::Manager { .. })
-        || matches!(&record.fact, Fact::Fault { fault } if fault.link().is_some())
+        || recording.census.fault(record).is_some_and(|fault| fault.link().is_some())
         || matches!(&record.fact, Fact::WithoutEffect(reason) if reason.host().iter().any(is_manager))
-        || AnyFault::of(record, &recording.census).is_some_and(|fault| fault.hosts.iter().any(is_manager))
+        || recording.census.fault(record).is_some_and(|fault| fault.hosts().iter().any(is_manager))
 }
 
 /// The fault that keeps the engine of a host from working, before a fact or at the end of the run.
 fn outage(host: HostId, before: Option<FactId>, recording: &Recording) -> Option<FactId> {
-    let faults = recording.origins.fault_records().iter();
+    let faults = recording.census.faults().all().iter();
     let earlier = faults.take_while(|record| before.is_none_or(|before| record.id < before));
     let (mut down, mut frozen) = (None, None);
-    for record in earlier.filter(|record| record.fault.hosts().contains(&host)) {
-        let fault: &Fault = &record.fault;
+    for record in earlier.filter(|record| record.kind.hosts().contains(&host)) {
+        let fault: &FaultKind = &record.kind;
         if matches!(
             fault,
-            Fault::Crash { .. } | Fault::LoseDisk { .. } | Fault::Kill { .. } | Fault::Stop { .. }
+            FaultKind::Crash { .. }
+                | FaultKind::LoseDisk { .. }
+                | FaultKind::Kill { .. }
+                | FaultKind::Stop { .. }
         ) {
             (down, frozen) = (down.or(Some(record.id)), None);
-        } else if matches!(fault, Fault::Freeze { .. }) && down.is_none() {
+        } else if matches!(fault, FaultKind::Freeze { .. }) && down.is_none() {
             frozen = frozen.or(Some(record.id));
-        } else if matches!(fault, Fault::Restart { .. }) {
+        } else if matches!(fault, FaultKind::Restart { .. }) {
             down = None;
-        } else if matches!(fault, Fault::Thaw { .. }) {
+        } else if matches!(fault, FaultKind::Thaw { .. }) {
             frozen = None;
         }
     }
@@ -170,10 +173,12 @@ fn absences(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<
     let mut by_reason = BTreeMap::<(Option<FactId>, bool), Vec<String>>::new();
     for host in managers.absent() {
         let lost_disk = || {
-            let faults = recording.origins.fault_records().iter();
+            let faults = recording.census.faults().all().iter();
             faults
                 .rev()
-                .find(|record| matches!(&*record.fault, Fault::LoseDisk { hosts } if hosts.contains(&host)))
+                .find(
+                    |record| matches!(&*record.kind, FaultKind::LoseDisk { hosts } if hosts.contains(&host)),
+                )
                 .map(|record| record.id)
         };
         let left = || {
@@ -183,8 +188,10 @@ fn absences(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<
             let last = recording.facts.iter().rfind(is_own)?;
             let origin = recording.fact(origin_of(recording, last.id)?)?;
             let has_ended = matches!(last.fact, Fact::Manager { event: ManagerEvent::Ended, .. });
-            (has_ended && matches!(origin.fact, Fact::Command { .. } | Fact::Note { .. }))
-                .then_some(origin.id)
+            (has_ended
+                && (matches!(origin.fact, Fact::Command { .. })
+                    || matches!(recording.census.fault(origin), Some(FaultKind::DiskFull { .. }))))
+            .then_some(origin.id)
         };
         let down = outage(host, None, recording);
         let key = (down.or_else(left).or_else(lost_disk), down.is_some());
@@ -212,13 +219,14 @@ fn separations(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> O
     let mut faults = BTreeSet::new();
     for (index, first) in managers.up.iter().enumerate() {
         for second in &managers.up[..index] {
-            for (record, fault) in links.between([first.host, second.host], run.recording.ended) {
+            for record in links.between([first.host, second.host], run.recording.ended) {
+                let fault = &*record.kind;
                 if matches!(
                     fault,
-                    Fault::Cut { .. }
-                        | Fault::Loss { .. }
-                        | Fault::Slow { .. }
-                        | Fault::Block { port: SwarmPort::Management, .. }
+                    FaultKind::Cut { .. }
+                        | FaultKind::Loss { .. }
+                        | FaultKind::Slow { .. }
+                        | FaultKind::Block { port: SwarmPort::Management, .. }
                 ) {
                     faults.insert(narrator.fault(record.id).facts[0]);
                 }

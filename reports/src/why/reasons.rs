@@ -2,6 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::explanation::{PlacementOutcome, WonBy};
@@ -14,9 +15,9 @@ use sim_core::progress::{ProgressEnd, ServiceProgress};
 
 use super::no_effect::Unaffected;
 use super::{joins, obstacles};
+use crate::causes::is_fault_cause;
 use crate::causes::is_own_doing;
 use crate::changes::changes_nothing;
-use crate::fault_groups::{AnyFault, is_fault_cause};
 use crate::locale::Locale;
 use crate::losses::{Incident, incidents, is_misconfigured};
 use crate::say;
@@ -71,9 +72,7 @@ pub(super) fn reasons<'a>(
     decisive.reverse();
     let explained = decisive.into_iter().map(|fact| explain(fact, None, subject, run, narrator));
     let mut reasons: Vec<Reason<'_>> = explained.collect();
-    for reason in
-        reasons.iter_mut().filter(|reason| AnyFault::of(reason.fact, &run.recording.census).is_some())
-    {
+    for reason in reasons.iter_mut().filter(|reason| run.recording.census.fault(reason.fact).is_some()) {
         reason.sentence.extend(unaffected.note(&narrator.fault(reason.fact.id).facts, locale));
     }
     if let Subject::Traffic(traffic) = subject {
@@ -236,7 +235,7 @@ fn explain<'a>(
     let is_own = |link: &&FactRecord| link.fact.subject() == fact.fact.subject();
     let is_asked = |link: &&FactRecord| matches!(asked, Subject::Command(_)) && link.fact.subject() == asked;
     let is_complete = matches!(fact.fact, Fact::Command { .. })
-        || AnyFault::of(fact, &recording.census).is_some()
+        || recording.census.fault(fact).is_some()
         || links.first().is_some_and(is_asked)
         || matches!(fact.fact, Fact::Answer { .. }) && links.first().is_none_or(is_own);
     if !is_complete && !is_misconfigured(fact, run) {
@@ -428,7 +427,7 @@ pub(super) fn clause(record: &FactRecord, narrator: &Narrator<'_>) -> String {
     if let Fact::Command { line, host, .. } = &record.fact {
         return say!(locale, "why-was-run", line = typed(line), host = objects.names().host(*host), at);
     }
-    if AnyFault::of(record, objects).is_some() {
+    if objects.fault(record).is_some() {
         return say!(locale, "fact-at", sentence = narrator.fault(record.id).past, at);
     }
     let Wording { kind, subject, detail, .. } = narrator.describe(record);

@@ -9,6 +9,7 @@ use sim_core::{Recording, UpdatePhase, UpdateWaits};
 
 use super::history::task_failures;
 use super::reasons::clause;
+use crate::causes::is_fault_cause;
 use crate::causes::is_own_doing;
 use crate::locale::Locale;
 use crate::story::Narrator;
@@ -147,9 +148,7 @@ fn first_failure<'a>(
         let Fact::TaskCreated { task, service: of, .. } = record.fact else { return None };
         let end = recording.fact(recording.census.task(task).filter(|_| of == Some(service))?.ended?)?;
         let is_by_fault = |origin| {
-            let is_fault = recording
-                .fact(origin)
-                .is_some_and(|origin| crate::fault_groups::is_fault_cause(&origin.fact));
+            let is_fault = recording.fact(origin).is_some_and(|origin| is_fault_cause(&origin.fact));
             is_fault && !is_own_doing(end, origin, recording)
         };
         // A fault that strikes after the update has nothing to do with it.

@@ -1,5 +1,6 @@
 //! Gives each fact its kind and its detail. Docker's own messages become plain words where they are known.
 use sim_core::client::pretty;
+use sim_core::internal::{Event, Faults};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::node::{CallFailure, NodeMessage};
 use sim_core::model::task::NonZeroExit;
@@ -73,10 +74,8 @@ pub(crate) fn kind_of(record: &FactRecord, objects: &ObjectIndex) -> FactKind {
         Fact::Start => FactKind::Start,
         Fact::Command { .. } => FactKind::Command,
         Fact::Answer { .. } => FactKind::Answer,
-        Fact::Fault { fault } if fault.is_repair() => FactKind::Repair,
-        Fact::Fault { .. } => FactKind::Fault,
         Fact::WithoutEffect(_) => FactKind::WithoutEffect,
-        Fact::Note { .. } => match objects.extended_fault(record.id) {
+        Fact::Fault { .. } | Fact::Note { .. } => match objects.fault(record) {
             Some(fault) if fault.is_repair() => FactKind::Repair,
             Some(_) => FactKind::Fault,
             None => FactKind::Note,
@@ -164,7 +163,7 @@ fn detail(
             say!(locale, "detail-answer", exit, took = locale.span(took.as_nanos()))
         }
         Fact::WithoutEffect(reason) => no_effect(reason, objects.names(), locale),
-        Fact::Note { text } if kind == FactKind::Note => crate::on_one_line(text),
+        _ if let Event::Note(text) = objects.event(record) => crate::on_one_line(text),
         Fact::RaftRole { role: RaftRole::Follower, leader: Some(leader), .. } => host(leader),
         Fact::RaftRole { term, .. } => term.to_string(),
         Fact::NodeFailed { error, .. } if CallFailure::of(error) == CallFailure::Unreachable => {

@@ -2,7 +2,8 @@
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
-use sim_core::model::setup::Stimulus;
+use sim_core::internal::{FaultKind, end_in, fault_of};
+use sim_core::model::setup::TimelineEntry;
 use sim_core::model::{CommandId, Fact, HostId, Service, TrafficId};
 use sim_core::progress::ServiceProgress;
 
@@ -33,12 +34,14 @@ impl Cluster {
         self.recorder.clients().map(|clients| clients.waits_of(command, self.now(), seed)).unwrap_or_default()
     }
 
-    /// Repairs the fault with this index in the timeline, and no other.
-    pub(crate) fn end_fault(&mut self, of: usize) {
-        if let Stimulus::Fault(fault) = &self.simulation.view().setup().timeline[of].stimulus
-            && let Some(repair) = resolve::healing(fault)
-        {
-            self.stimulate(Stimulus::Healing { of, fault: Arc::new(repair) });
+    /// Ends the latest fault like this one, and no other.
+    pub(crate) fn end_fault(&mut self, fault: &FaultKind) {
+        let setup = self.simulation.view().setup();
+        let is_same =
+            |entry: &TimelineEntry| fault_of(&entry.stimulus, setup.extensions()).as_ref() == Some(fault);
+        let of = setup.timeline.iter().rposition(is_same).expect("the fault has begun");
+        if let Some(end) = end_in(&mut self.simulation, of) {
+            self.stimulate(end);
         }
     }
 

@@ -1,6 +1,7 @@
 //! Faults in a running cluster. Methods that name a host panic if the cluster has none of that name.
 use std::sync::Arc;
 
+use sim_core::internal::{FaultKind, end_in, fault_in, plain_fault};
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::Stimulus;
 use sim_core::model::{ExtendedFault, Fault, LogOnFullDisk, Place};
@@ -95,6 +96,11 @@ impl Cluster {
     /// # Errors
     /// If the text is wrong.
     pub fn parse_fault(&self, text: &str) -> Result<Vec<Fault>, ScenarioErrors> {
+        Ok(self.faults_in(text)?.into_iter().filter_map(plain_fault).collect())
+    }
+
+    /// The same with all its faults.
+    pub(crate) fn faults_in(&self, text: &str) -> Result<Vec<FaultKind>, ScenarioErrors> {
         Ok(resolve::fault(text, self.simulation.view().setup())?.faults)
     }
 
@@ -103,20 +109,14 @@ impl Cluster {
     /// # Errors
     /// If the text is wrong.
     pub fn fault_after(&mut self, span: SimDuration, text: &str) -> Result<(), ScenarioErrors> {
-        let ResolvedFaults { faults, extended, lasts } =
-            resolve::fault(text, self.simulation.view().setup())?;
-        for fault in extended {
-            let (beginning, end) = self.simulation.add_fault(fault);
-            self.schedule(span, beginning);
-            if let Some((lasts, end)) = lasts.zip(end) {
-                self.schedule(span + lasts, end);
-            }
-        }
+        let ResolvedFaults { faults, lasts } = resolve::fault(text, self.simulation.view().setup())?;
         for fault in faults {
-            let healing = lasts.and_then(|lasts| Some((span + lasts, resolve::healing(&fault)?)));
-            let of = self.schedule(span, Stimulus::Fault(Arc::new(fault)));
-            if let Some((end, fault)) = healing {
-                self.schedule(end, Stimulus::Healing { of, fault: Arc::new(fault) });
+            let beginning = fault_in(&mut self.simulation, fault);
+            let of = self.schedule(span, beginning);
+            if let Some((lasts, end)) =
+                lasts.and_then(|lasts| Some((lasts, end_in(&mut self.simulation, of)?)))
+            {
+                self.schedule(span + lasts, end);
             }
         }
         Ok(())

@@ -1,10 +1,8 @@
 //! All that the shell does to a cluster.
 use std::net::Ipv4Addr;
-use std::sync::Arc;
 
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
-use sim_core::model::setup::Stimulus;
 use sim_core::model::{CommandId, HostId, Setup, TrafficId};
 
 use crate::docker::ParsedCommand;
@@ -95,13 +93,7 @@ impl Action {
             }
             Deed::Fault(text) => cluster.fault(text).expect(CHECKED),
             Deed::EndOfFault(text) => {
-                for fault in cluster.parse_fault(text).expect(CHECKED) {
-                    let begun = Stimulus::Fault(Arc::new(fault));
-                    let timeline = &cluster.simulation().view().setup().timeline;
-                    cluster.end_fault(
-                        timeline.iter().rposition(|entry| entry.stimulus == begun).expect(CHECKED),
-                    );
-                }
+                cluster.faults_in(text).expect(CHECKED).iter().for_each(|fault| cluster.end_fault(fault));
             }
             Deed::Traffic(text) => performed.traffic = Some(cluster.start_traffic(text).expect(CHECKED)),
         }

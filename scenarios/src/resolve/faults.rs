@@ -1,9 +1,8 @@
 //! `fault`: the kind of fault, its targets, its duration and its repair.
+use sim_core::internal::FaultKind;
 use sim_core::kernel::SimDuration;
 use sim_core::model::image::ImageReference;
-use sim_core::model::{
-    ContainerAction, EndSignal, ExtendedFault, Fault, Firewall, HostId, Place, RegistryState,
-};
+use sim_core::model::{ContainerAction, EndSignal, Firewall, HostId, Place, RegistryState};
 
 use super::cluster::read_address;
 use super::infrastructure::{ClosedPorts, closed_ports, log_on_full_disk};
@@ -18,8 +17,7 @@ use crate::yaml::Spanned;
 /// The faults of one entry. A fault of links between groups of hosts is one fault per pair.
 #[derive(Debug)]
 pub(crate) struct ResolvedFaults {
-    pub(crate) faults: Vec<Fault>,
-    pub(crate) extended: Vec<ExtendedFault>,
+    pub(crate) faults: Vec<FaultKind>,
     /// The time until they are repaired.
     pub(crate) lasts: Option<SimDuration>,
 }
@@ -78,16 +76,13 @@ pub(super) fn resolve(
     check_keys(reader, file, kind, &at, pointer);
     check_names(reader, file, kind, key, pointer);
     let lasts = reader.given(file.lasts.as_ref(), &pointer.key("for"), Reader::positive_duration);
-    let mut extended = Vec::new();
     let faults = match kind {
         Kind::DiskFull(hosts) => {
             let hosts = reader.hosts(names, hosts, &pointer.key(key));
-            extended.push(ExtendedFault::DiskFull { hosts, log: log_on_full_disk(reader, file, pointer) });
-            Vec::new()
+            vec![FaultKind::DiskFull { hosts, log: log_on_full_disk(reader, file, pointer) }]
         }
         Kind::FreeDisk(hosts) => {
-            extended.push(ExtendedFault::FreeDisk { hosts: reader.hosts(names, hosts, &pointer.key(key)) });
-            Vec::new()
+            vec![FaultKind::FreeDisk { hosts: reader.hosts(names, hosts, &pointer.key(key)) }]
         }
         Kind::Hosts(kind, hosts) => {
             let hosts = reader.hosts(names, hosts, &pointer.key(key));
@@ -101,45 +96,14 @@ pub(super) fn resolve(
         }
         Kind::Registry(name) => vec![registry_fault(reader, file, name, pointer)?],
         Kind::Push(image) => {
-            vec![Fault::Push { image: reader.given(Some(image), &pointer.key(key), read_tag)? }]
+            vec![FaultKind::Push { image: reader.given(Some(image), &pointer.key(key), read_tag)? }]
         }
         Kind::Links(kind, sides) => {
             let pairs = pairs(reader, sides, names, &pointer.key(key));
-            link_faults(reader, file, kind, pairs, &mut extended, pointer)
+            link_faults(reader, file, kind, pairs, pointer)
         }
     };
-    (reader.errors.len() == errors).then_some(ResolvedFaults { faults, extended, lasts })
-}
-
-/// The repair of a fault, if there is one.
-pub(crate) fn healing(fault: &Fault) -> Option<Fault> {
-    match fault {
-        Fault::Crash { hosts }
-        | Fault::LoseDisk { hosts }
-        | Fault::Kill { hosts, .. }
-        | Fault::Stop { hosts } => Some(Fault::Restart { hosts: hosts.clone() }),
-        Fault::Freeze { hosts } => Some(Fault::Thaw { hosts: hosts.clone() }),
-        Fault::SlowDisk { hosts, .. } => {
-            Some(Fault::SlowDisk { hosts: hosts.clone(), by: SimDuration::ZERO })
-        }
-        Fault::Cut { from, to, one_way }
-        | Fault::Slow { from, to, one_way, .. }
-        | Fault::Loss { from, to, one_way, .. }
-        | Fault::Block { from, to, one_way, .. }
-        | Fault::GossipLoss { from, to, one_way, .. } => {
-            Some(Fault::Heal { from: *from, to: *to, one_way: *one_way })
-        }
-        Fault::Registry { name, .. } => {
-            Some(Fault::Registry { name: name.clone(), state: RegistryState::Well })
-        }
-        Fault::Restart { .. }
-        | Fault::Thaw { .. }
-        | Fault::Heal { .. }
-        | Fault::KillTask { .. }
-        | Fault::ByHand { .. }
-        | Fault::Readdress { .. }
-        | Fault::Push { .. } => None,
-    }
+    (reader.errors.len() == errors).then_some(ResolvedFaults { faults, lasts })
 }
 
 /// The key that determines the kind of fault, and the kind.
@@ -251,21 +215,21 @@ fn host_fault(
     kind: HostKind,
     hosts: Vec<HostId>,
     pointer: &Pointer,
-) -> Fault {
+) -> FaultKind {
     let containers =
         reader.given(file.containers.as_ref(), &pointer.key("containers"), |reader, text, at| {
             reader.word(text, at, "container behaviour", &[("survive", true), ("die", false)])
         });
     let by = reader.given(file.by.as_ref(), &pointer.key("by"), Reader::duration);
     match kind {
-        HostKind::Crash => Fault::Crash { hosts },
-        HostKind::LoseDisk => Fault::LoseDisk { hosts },
-        HostKind::Kill => Fault::Kill { hosts, containers_survive: containers.unwrap_or(false) },
-        HostKind::Stop => Fault::Stop { hosts },
-        HostKind::Restart => Fault::Restart { hosts },
-        HostKind::Freeze => Fault::Freeze { hosts },
-        HostKind::Thaw => Fault::Thaw { hosts },
-        HostKind::SlowDisk => Fault::SlowDisk { hosts, by: by.unwrap_or_default() },
+        HostKind::Crash => FaultKind::Crash { hosts },
+        HostKind::LoseDisk => FaultKind::LoseDisk { hosts },
+        HostKind::Kill => FaultKind::Kill { hosts, containers_survive: containers.unwrap_or(false) },
+        HostKind::Stop => FaultKind::Stop { hosts },
+        HostKind::Restart => FaultKind::Restart { hosts },
+        HostKind::Freeze => FaultKind::Freeze { hosts },
+        HostKind::Thaw => FaultKind::Thaw { hosts },
+        HostKind::SlowDisk => FaultKind::SlowDisk { hosts, by: by.unwrap_or_default() },
     }
 }
 
@@ -275,7 +239,7 @@ fn new_address(
     file: &FaultFile,
     hosts: &[HostId],
     pointer: &Pointer,
-) -> Option<Fault> {
+) -> Option<FaultKind> {
     let text = file.ip.as_ref()?;
     let address = reader.given(Some(text), &pointer.key("ip"), read_address)?;
     let [host] = hosts else {
@@ -284,7 +248,7 @@ fn new_address(
         reader.fail(at, problem, "write one entry per host");
         return None;
     };
-    Some(Fault::Readdress { host: *host, address })
+    Some(FaultKind::Readdress { host: *host, address })
 }
 
 fn registry_fault(
@@ -292,7 +256,7 @@ fn registry_fault(
     file: &FaultFile,
     name: &YamlText,
     pointer: &Pointer,
-) -> Option<Fault> {
+) -> Option<FaultKind> {
     let name = reader.given(Some(name), &pointer.key("registry"), Reader::text)?;
     let by = reader.given(file.by.as_ref(), &pointer.key("by"), Reader::duration).unwrap_or_default();
     let words = [
@@ -306,7 +270,7 @@ fn registry_fault(
     });
     // Without a state, the most common one is meant.
     let state = if file.is.is_some() { state? } else { RegistryState::Away };
-    Some(Fault::Registry { name, state })
+    Some(FaultKind::Registry { name, state })
 }
 
 /// An image whose tag can move.
@@ -325,7 +289,7 @@ fn task_fault(
     kind: TaskKind,
     task: String,
     pointer: &Pointer,
-) -> Fault {
+) -> FaultKind {
     let signal = reader
         .given(file.signal.as_ref(), &pointer.key("signal"), |reader, text, at| {
             let signals = [EndSignal::Term, EndSignal::Int, EndSignal::Quit];
@@ -337,23 +301,22 @@ fn task_fault(
         })
         .flatten();
     let action = match (kind, signal) {
-        (TaskKind::Kill, None) => return Fault::KillTask { task },
+        (TaskKind::Kill, None) => return FaultKind::KillTask { task },
         (TaskKind::Kill, Some(signal)) => ContainerAction::Signal(signal),
         (TaskKind::Stop, _) => ContainerAction::Stop(ContainerAction::KILL_AFTER),
         (TaskKind::Restart, _) => ContainerAction::Restart(ContainerAction::KILL_AFTER),
     };
-    Fault::ByHand { task, action }
+    FaultKind::ByHand { task, action }
 }
 
-/// The faults of links. Those that only an [`ExtendedFault`] can express are added to `extended`.
+/// The faults of links.
 fn link_faults(
     reader: &mut Reader<'_>,
     file: &FaultFile,
     kind: LinkKind,
     pairs: Vec<(Place, Place)>,
-    extended: &mut Vec<ExtendedFault>,
     pointer: &Pointer,
-) -> Vec<Fault> {
+) -> Vec<FaultKind> {
     let one_way =
         reader.given(file.one_way.as_ref(), &pointer.key("one_way"), Reader::boolean).unwrap_or(false);
     let by = reader.given(file.by.as_ref(), &pointer.key("by"), Reader::duration).unwrap_or_default();
@@ -369,16 +332,17 @@ fn link_faults(
         return Vec::new();
     }
     let rules = packets.into_iter().map(|packets| Firewall::new(pairs.clone(), one_way, packets));
-    extended.extend(rules.map(ExtendedFault::Block));
     let faults = |(from, to)| match kind {
-        LinkKind::Cut => vec![Fault::Cut { from, to, one_way }],
-        LinkKind::Heal => vec![Fault::Heal { from, to, one_way }],
-        LinkKind::Slow => vec![Fault::Slow { from, to, one_way, by }],
-        LinkKind::Loss => vec![Fault::Loss { from, to, one_way, rate }],
-        LinkKind::GossipLoss => vec![Fault::GossipLoss { from, to, one_way, rate }],
-        LinkKind::Block => ports.iter().map(|port| Fault::Block { from, to, one_way, port: *port }).collect(),
+        LinkKind::Cut => vec![FaultKind::Cut { from, to, one_way }],
+        LinkKind::Heal => vec![FaultKind::Heal { from, to, one_way }],
+        LinkKind::Slow => vec![FaultKind::Slow { from, to, one_way, by }],
+        LinkKind::Loss => vec![FaultKind::Loss { from, to, one_way, rate }],
+        LinkKind::GossipLoss => vec![FaultKind::GossipLoss { from, to, one_way, rate }],
+        LinkKind::Block => {
+            ports.iter().map(|port| FaultKind::Block { from, to, one_way, port: *port }).collect()
+        }
     };
-    pairs.into_iter().flat_map(faults).collect()
+    rules.map(FaultKind::BlockPackets).chain(pairs.iter().copied().flat_map(faults)).collect()
 }
 
 /// All pairs of places of two sides. `all` means every host that is not on the other side.

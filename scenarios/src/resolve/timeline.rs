@@ -2,13 +2,13 @@
 mod commands;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
+use sim_core::internal::{FaultKind, end_stimulus, fault_stimulus, note_stimulus};
 use sim_core::kernel::SimTime;
 use sim_core::model::command::{NetworkReference, ServiceCreate};
 use sim_core::model::setup::{ExistingObjects, HostSetup, Images, Origin, Stimulus, TimelineEntry, Traffic};
 use sim_core::model::template::{self, TemplateValues};
-use sim_core::model::{CommandId, ExtendedFault, Fault, HostId, IdMap, Labels, ObjectId, TrafficId};
+use sim_core::model::{CommandId, HostId, IdMap, Labels, ObjectId, TrafficId};
 use stacks::Client;
 
 use self::commands::GivenToClient;
@@ -209,11 +209,10 @@ fn in_order(drafts: Vec<Draft>) -> Vec<TimelineEntry> {
         places[*index] = place;
     }
     let mut entries: Vec<(usize, TimelineEntry)> = Vec::new();
-    for (index, Draft { at, heals, stimulus }) in drafts.into_iter().enumerate() {
-        let stimulus = match (heals, stimulus) {
-            (Some(draft), Stimulus::Fault(fault)) => Stimulus::Healing { of: places[draft], fault },
-            (_, stimulus) => stimulus,
-        };
+    for (index, Draft { at, mut stimulus, .. }) in drafts.into_iter().enumerate() {
+        if let Stimulus::Healing { of, .. } = &mut stimulus {
+            *of = places[*of];
+        }
         entries.push((places[index], TimelineEntry { at, stimulus }));
     }
     entries.sort_by_key(|(place, _)| *place);
@@ -278,7 +277,7 @@ impl Timeline<'_> {
             self.add_traffic(reader, time, traffic, &pointer.key("traffic"));
         }
         if let Some(text) = reader.given(note.as_ref(), &pointer.key("note"), Reader::text) {
-            self.push(time, None, Stimulus::Note(text.into()));
+            self.push(time, None, note_stimulus(&text, &mut reader.extensions));
         }
     }
 
@@ -320,28 +319,16 @@ impl Timeline<'_> {
             return;
         }
         let Some(resolved) = faults::resolve(reader, file, self.names, pointer) else { return };
-        if let Err(exceeded) = self.faults.spend(
-            resolved.faults.len() + resolved.extended.iter().map(ExtendedFault::target_count).sum::<usize>(),
-        ) {
+        if let Err(exceeded) =
+            self.faults.spend(resolved.faults.iter().map(|fault| fault.links().len().max(1)).sum())
+        {
             return reader.exceed(reader.place(file.at, pointer), exceeded);
         }
-        for fault in resolved.extended {
-            let (names, place) = (self.names, self.drafts.len());
-            let name = |place| names.name(place);
-            let fault = reader.extensions.add_fault(fault, &name);
-            let end = resolved
-                .lasts
-                .and_then(|span| Some((span, reader.extensions.add_end_of_fault(&fault, &name)?)));
-            self.push(time, None, fault);
-            if let Some((span, end)) = end {
-                self.push(time + span, Some(place), end);
-            }
-        }
         for fault in resolved.faults {
-            if let (Fault::Readdress { host, address }, Some(text)) = (&fault, &file.value.ip) {
+            if let (FaultKind::Readdress { host, address }, Some(text)) = (&fault, &file.value.ip) {
                 self.addresses.change(time, *host, *address, reader.place(text.at, &pointer.key("ip")));
             }
-            if let Fault::KillTask { task } | Fault::ByHand { task, .. } = &fault {
+            if let FaultKind::KillTask { task } | FaultKind::ByHand { task, .. } = &fault {
                 let at = reader.place(file.at, pointer);
                 let faults::FaultFile { kill_task, stop_task, restart_task, .. } = &file.value;
                 let named = kill_task.as_ref().or(stop_task.as_ref()).or(restart_task.as_ref());
@@ -351,11 +338,15 @@ impl Timeline<'_> {
                     None => return,
                 }
             }
-            let healing = resolved.lasts.and_then(|span| Some((span, faults::healing(&fault)?)));
-            let place = self.drafts.len();
-            self.push(time, None, Stimulus::Fault(Arc::new(fault)));
-            if let Some((span, healing)) = healing {
-                self.push(time + span, Some(place), Stimulus::Fault(Arc::new(healing)));
+            let (names, place) = (self.names, self.drafts.len());
+            let name = |place| names.name(place);
+            let fault = fault_stimulus(fault, &mut reader.extensions, &name);
+            let end = resolved
+                .lasts
+                .and_then(|span| Some((span, end_stimulus((place, &fault), &mut reader.extensions, &name)?)));
+            self.push(time, None, fault);
+            if let Some((span, end)) = end {
+                self.push(time + span, Some(place), end);
             }
         }
     }

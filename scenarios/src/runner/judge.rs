@@ -109,7 +109,9 @@ impl<'a> Judge<'a> {
                 self.changes.leaders = true;
             }
             // Clients can die with their hosts.
-            Fact::Fault { .. } => (self.changes.leaders, self.changes.answers) = (true, true),
+            Fact::Fault { .. } | Fact::Note { .. } => {
+                (self.changes.leaders, self.changes.answers) = (true, true)
+            }
             Fact::Traffic { .. } | Fact::RequestsFailed(_) => self.changes.traffic = true,
             _ => {}
         }

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::Events;
 use sim_core::metrics::TaskEntry;
 use sim_core::model::{ContainerEvent, Fact, ObjectId, Subject, TaskId, TaskState};
 
@@ -200,7 +201,7 @@ fn tasks_named<'a>(recording: &'a Recording, name: &'a str) -> impl Iterator<Ite
 /// The services with a task that was lost or told to end because of a fault.
 fn services_hit(recording: &Recording) -> BTreeSet<&str> {
     let census = &recording.census;
-    let caused = recording.facts.iter().filter(|record| recording.origins.fault_record(record.id).is_some());
+    let caused = recording.facts.iter().filter(|record| recording.fault_behind(record.id).is_some());
     let tasks = caused.filter_map(|record| {
         if let Fact::Container { task, event, .. } = record.fact {
             matches!(event, ContainerEvent::Lost | ContainerEvent::Exited { .. }).then_some(task)

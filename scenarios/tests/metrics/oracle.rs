@@ -2,10 +2,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios::runner::RunOutcome;
+use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{Label, METRICS, Measurement, keys};
 use sim_core::model::{
-    ContainerEvent, Fact, FactRecord, Fault, HostId, NodeState, ServiceId, ServiceMode, Subject, TaskState,
+    ContainerEvent, Fact, FactRecord, HostId, NodeState, ServiceId, ServiceMode, Subject, TaskState,
 };
 
 use super::trace::{TaskAt, Trace, event};
@@ -290,9 +291,13 @@ fn incident(task: &TaskAt<'_>, now: SimTime, trace: &Trace<'_>) -> Option<(Optio
     let origin = trace.fault_behind(last).filter(|(record, _)| record.id > started.id);
     let fault = origin.and_then(|(record, fault)| {
         let is_damage = |earlier: &&FactRecord| {
-            matches!(&earlier.fact, Fact::Fault { fault: damage } if !damage.is_repair()
-                && !matches!(**damage, Fault::Readdress { .. })
-                && damage.hosts().iter().any(|host| fault.hosts().contains(host)))
+            trace.recording.census.fault(earlier).is_some_and(|damage| {
+                !damage.is_repair()
+                    && !matches!(damage, FaultKind::Readdress { .. })
+                    && matches!(damage, FaultKind::DiskFull { .. })
+                        == matches!(fault, FaultKind::FreeDisk { .. })
+                    && damage.hosts().iter().any(|host| fault.hosts().contains(host))
+            })
         };
         let mut earlier = trace.recording.facts.iter().filter(|earlier| earlier.id < record.id);
         if fault.is_repair() { earlier.rfind(is_damage) } else { Some(record) }
@@ -316,9 +321,17 @@ fn check_time_to_lead(own: &[&Measurement], trace: &Trace<'_>, has_leader: bool,
             assert!(!has_leader, "{context}");
             continue;
         };
-        let struck = trace.recording.fact(fault).expect("faults are kept").time;
         let (first, host) =
             takeovers.iter().find(|(record, _)| record.id > fault).expect("a leader took over");
+        let applied = trace.recording.census.faults().get(fault).expect("faults are kept");
+        // A leader with a full disk works until it steps down.
+        let steps_down = |record: &&FactRecord| {
+            matches!(
+                (&*applied.kind, &record.fact),
+                (FaultKind::DiskFull { .. }, Fact::Leadership { active: false, .. })
+            ) && (fault..first.id).contains(&record.id)
+        };
+        let struck = trace.recording.facts.iter().find(steps_down).map_or(applied.time, |record| record.time);
         assert_eq!(
             (took, found.labels[1]),
             (first.time.since(struck).as_nanos(), Label::Host(*host)),

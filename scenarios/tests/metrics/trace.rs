@@ -2,6 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Setup;
 use sim_core::model::spec::RestartCondition;
@@ -231,9 +232,7 @@ impl<'a> Trace<'a> {
     }
 
     /// The nearest fault among the causes of a fact.
-    pub fn fault_behind(&self, record: &FactRecord) -> Option<(&'a FactRecord, &'a Fault)> {
-        self.recording.causes(record.id).find_map(|cause| {
-            if let Fact::Fault { fault } = &cause.fact { Some((cause, &**fault)) } else { None }
-        })
+    pub fn fault_behind(&self, record: &FactRecord) -> Option<(&'a FactRecord, &'a FaultKind)> {
+        self.recording.causes(record.id).find_map(|cause| Some((cause, self.recording.census.fault(cause)?)))
     }
 }

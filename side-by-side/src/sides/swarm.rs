@@ -2,13 +2,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::{Events, FaultKind};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{Label, keys};
 use sim_core::model::details::ErrorKind;
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{
-    BackendEvent, CommandId, ContainerEvent, Fact, FactRecord, FailureCause, Fault, HostId, NodeState,
-    ServiceId, ServiceSpec, Setup, TaskId, TaskState, UpdateState,
+    BackendEvent, CommandId, ContainerEvent, Fact, FactRecord, FailureCause, HostId, NodeState, ServiceId,
+    ServiceSpec, Setup, TaskId, TaskState, UpdateState,
 };
 use sim_core::record::Existence;
 
@@ -178,9 +179,11 @@ impl<'a> Reader<'a> {
             Fact::Leadership { host, active: true }
                 if std::mem::replace(&mut self.has_led, true) && time > SimTime::ZERO =>
             {
-                let fault = self.recording.origins.fault_record(record.id).map(|origin| &*origin.fault);
-                let is_loss =
-                    matches!(fault, Some(Fault::Crash { .. } | Fault::Kill { .. } | Fault::Cut { .. }));
+                let fault = self.recording.fault_behind(record.id).map(|origin| &*origin.kind);
+                let is_loss = matches!(
+                    fault,
+                    Some(FaultKind::Crash { .. } | FaultKind::Kill { .. } | FaultKind::Cut { .. })
+                );
                 let rule = if is_loss { ": managers wait 10 to 20 s for a leader" } else { "" };
                 Some(Sentence::new(census.names().host(*host), IS, format!(" elected{rule}")))
             }

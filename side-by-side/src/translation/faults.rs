@@ -1,11 +1,10 @@
 //! Faults of hosts, links and containers.
 use kubernetes::setup::{Action, Place, Victim};
-use sim_core::model::{self, ExtendedFault, Fault, HostId};
+use sim_core::internal::{FaultKind, Faults};
+use sim_core::model::{self, HostId};
 
 use super::Translator;
 use super::nodes::node_of;
-
-const FIREWALLS: &str = "closed ports, because Kubernetes uses others";
 
 fn place(place: model::Place) -> Place {
     match place {
@@ -15,31 +14,33 @@ fn place(place: model::Place) -> Place {
 }
 
 impl Translator<'_> {
-    pub(super) fn fault(&mut self, fault: &Fault) {
-        self.reason = self.recording.census.names().fault(fault).into();
+    pub(super) fn fault(&mut self, fault: &FaultKind) {
+        self.reason = self.recording.census.fault_name(fault).into();
         match fault {
-            Fault::Crash { hosts } => self.stop(hosts, Action::PowerOff),
-            Fault::LoseDisk { hosts } => {
+            FaultKind::Crash { hosts } => self.stop(hosts, Action::PowerOff),
+            FaultKind::LoseDisk { hosts } => {
                 self.stop(hosts, Action::PowerOff);
                 self.left.extend(hosts);
             }
-            Fault::Kill { hosts, .. } | Fault::Stop { hosts } => {
+            FaultKind::Kill { hosts, .. } | FaultKind::Stop { hosts } => {
                 self.stop(hosts, Action::StopKubelet);
                 let remark = "an engine that ends is a kubelet that ends, with its member of the control plane, while containers run on";
                 self.done.assumed.add(remark, "");
             }
-            Fault::Restart { hosts } => {
+            FaultKind::Restart { hosts } => {
                 for host in hosts {
                     if self.down.remove(host) && !self.left.contains(host) {
                         self.step(Action::Start(node_of(*host)));
                     }
                 }
             }
-            Fault::Freeze { hosts } => {
+            FaultKind::Freeze { hosts } => {
                 hosts.iter().for_each(|host| self.step(Action::Freeze(node_of(*host))))
             }
-            Fault::Thaw { hosts } => hosts.iter().for_each(|host| self.step(Action::Thaw(node_of(*host)))),
-            Fault::Cut { from, to, one_way } | Fault::Heal { from, to, one_way } => {
+            FaultKind::Thaw { hosts } => {
+                hosts.iter().for_each(|host| self.step(Action::Thaw(node_of(*host))))
+            }
+            FaultKind::Cut { from, to, one_way } | FaultKind::Heal { from, to, one_way } => {
                 let action = if fault.is_repair() { Action::Heal } else { Action::Cut };
                 self.step(action(place(*from), place(*to)));
                 if !one_way {
@@ -47,24 +48,23 @@ impl Translator<'_> {
                 }
                 self.done.assumed.add("in both systems, a container behind a cut counts as serving", "");
             }
-            Fault::KillTask { task } => self.kill_container(task),
-            Fault::ByHand { task, .. } => {
+            FaultKind::KillTask { task } => self.kill_container(task),
+            FaultKind::ByHand { task, .. } => {
                 self.kill_container(task);
                 self.done.assumed.add("a container that is stopped by hand is killed", "");
             }
-            Fault::Slow { .. } | Fault::Loss { .. } | Fault::GossipLoss { .. } => {
+            FaultKind::Slow { .. } | FaultKind::Loss { .. } | FaultKind::GossipLoss { .. } => {
                 self.no_fault("slow and lossy links")
             }
-            Fault::Block { .. } => self.no_fault(FIREWALLS),
-            Fault::Readdress { .. } => self.no_fault("new addresses of hosts"),
-            Fault::Push { .. } => self.no_fault("tags that are pushed again"),
-            Fault::Registry { .. } => self.no_fault("faults of registries"),
-            Fault::SlowDisk { .. } => self.no_fault("slow disks"),
+            FaultKind::Block { .. } | FaultKind::BlockPackets(_) | FaultKind::UnblockPackets(_) => {
+                self.no_fault("closed ports, because Kubernetes uses others")
+            }
+            FaultKind::DiskFull { .. } | FaultKind::FreeDisk { .. } => self.no_fault("full disks"),
+            FaultKind::Readdress { .. } => self.no_fault("new addresses of hosts"),
+            FaultKind::Push { .. } => self.no_fault("tags that are pushed again"),
+            FaultKind::Registry { .. } => self.no_fault("faults of registries"),
+            FaultKind::SlowDisk { .. } => self.no_fault("slow disks"),
         }
-    }
-
-    pub(super) fn extended_fault(&mut self, fault: &ExtendedFault) {
-        self.no_fault(if fault.hosts().is_empty() { FIREWALLS } else { "full disks" });
     }
 
     fn no_fault(&mut self, what: &str) {

@@ -101,7 +101,8 @@ impl ProxyBench {
         script.extend(requests_from.map(|at| (at, Happening::Traffic)));
         script.sort_by_key(|(at, _)| *at);
 
-        let mut traffic = TrafficEngine::new(&Arc::new(self.setup.clone()), &mut Streams::new(0));
+        let mut traffic =
+            TrafficEngine::new(&crate::model::RunInput::shared(self.setup.clone()), &mut Streams::new(0));
         let (own, (setup, spec)) = (TaskId::from_index(self.tasks.len()), &self.proxy);
         traffic.follow(SimTime::ZERO, HOST, FactId::START, &start(own, &spec.container.image));
         let proxy = RunningProxy::new((own, HOST), (SimTime::ZERO, FactId::START), setup, &spec.container, 0);

@@ -4,19 +4,23 @@
 use std::sync::Arc;
 
 use crate::kernel::SortIndirect;
-use crate::model::Setup;
+use crate::model::RunInput;
 use crate::model::command::{DockerCommand, StackCommand};
 use crate::model::setup::Ties;
 
 /// The command, with the services of a deployment shuffled if ties are seeded. All deployments of a run use one order.
-pub(crate) fn in_deploy_order(command: &Arc<DockerCommand>, setup: &Setup, seed: u64) -> Arc<DockerCommand> {
+pub(crate) fn in_deploy_order(
+    command: &Arc<DockerCommand>,
+    setup: &RunInput,
+    seed: u64,
+) -> Arc<DockerCommand> {
     let mut command = Arc::clone(command);
     if setup.settings.ties == Ties::Seeded
         && matches!(*command, DockerCommand::Stack(StackCommand::Deploy(_)))
         && let DockerCommand::Stack(StackCommand::Deploy(deploy)) = Arc::make_mut(&mut command)
     {
         // An odd factor keeps the draws of one seed apart from the neighbouring seeds.
-        let seed = seed ^ setup.extensions().tie_seed.wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        let seed = seed ^ setup.tie_seed.wrapping_mul(0xbf58_476d_1ce4_e5b9);
         deploy.services.sort_indirect_by_key(|create| shuffle_key(seed, &create.spec.annotations.name));
     }
     command

@@ -15,7 +15,8 @@ use crate::kernel::{Ppm, Shared, SimDuration, SimTime, SortedMap, SortedSet, Str
 use crate::manager::Manager;
 use crate::manager::bootstrap::{PREDEFINED_NETWORKS, ingress_network, predefined_network};
 use crate::manager::dispatcher::{HeartbeatAtStart, SessionAtStart};
-use crate::model::setup::{HostSetup, InitialService, Setup, Start, SwarmPart};
+use crate::model::RunInput;
+use crate::model::setup::{HostSetup, InitialService, Start, SwarmPart};
 use crate::model::{
     self, AllocatedSubnet, FactId, HostId, IdMap, Network, NetworkAttachment, NetworkId, Node, NodeId,
     NodeRole, NodeSpec, NodeState, NodeStatus, ObjectId, Service, Subnet, Task, TaskState,
@@ -39,7 +40,7 @@ const VXLAN_FIRST: u32 = 4096;
 
 impl SimulatedCluster {
     /// Builds the cluster at time zero.
-    pub(crate) fn new(setup: Arc<Setup>, seed: u64, effects: &mut Effects) -> Self {
+    pub(crate) fn new(setup: Arc<RunInput>, seed: u64, effects: &mut Effects) -> Self {
         let mut streams = Streams::new(seed);
         let net_streams =
             setup.hosts.iter().map(|(id, host)| (id, streams.stream(&format!("net/{}", host.name))));
@@ -54,6 +55,7 @@ impl SimulatedCluster {
             seed,
             messages: 0,
             fault_facts: SortedMap::new(),
+            faults: Shared::default(),
             slow_disks: SortedMap::new(),
             half_open_connections: SortedSet::new(),
             outbox: Vec::new(),
@@ -207,7 +209,7 @@ impl SimulatedCluster {
     }
 }
 
-fn idle_host(setup: &Arc<Setup>, id: HostId, streams: &mut Streams) -> Host {
+fn idle_host(setup: &Arc<RunInput>, id: HostId, streams: &mut Streams) -> Host {
     Host {
         power: Power::On,
         frozen: None,
@@ -226,7 +228,7 @@ fn collect<I: ObjectId, T>(items: impl IntoIterator<Item = (I, T)>) -> IdMap<I, 
     map
 }
 
-fn topology(setup: &Setup) -> Topology {
+fn topology(setup: &RunInput) -> Topology {
     let constant = |latency| Link { latency, jitter: SimDuration::ZERO, loss: Ppm(0) };
     let mut topology = Topology::new(constant(setup.settings.latency_between_zones));
     for _ in setup.zones.ids() {
@@ -244,10 +246,16 @@ fn topology(setup: &Setup) -> Topology {
 }
 
 /// The store of a swarm with its initial services.
-fn store_at_start(setup: &Setup, members: &[HostId], ready: bool, seed: u64, effects: &mut Effects) -> Store {
+fn store_at_start(
+    setup: &RunInput,
+    members: &[HostId],
+    ready: bool,
+    seed: u64,
+    effects: &mut Effects,
+) -> Store {
     let mut store = Store::default();
     let cluster = effects.ids.mint_cluster();
-    let networking = &setup.extensions().networking;
+    let networking = &setup.networking;
     effects.found_swarm(cluster, setup.managers().next().unwrap_or(HostId(0)), networking);
     let (now, cause) = (SimTime::ZERO, effects.cause());
     let mut transaction =

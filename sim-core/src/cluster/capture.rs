@@ -1,8 +1,7 @@
 //! Describes hosts and links for the capture of a run. Nothing here changes the cluster.
 use super::{Power, SimulatedCluster, View};
 use crate::kernel::Shared;
-use crate::model::setup::Stimulus;
-use crate::model::{ExtendedFault, HostId, Place};
+use crate::model::{FaultKind, HostId};
 use crate::protocol::Effects;
 use crate::protocol::capture::{Capture, HostCondition, HostState, LinkFaults};
 
@@ -53,25 +52,11 @@ impl SimulatedCluster {
         }
     }
 
-    /// Notes the links that an entry of the timeline has changed, if the run is captured.
-    pub(crate) fn capture_links(&self, stimulus: &Stimulus, effects: &mut Effects) {
+    /// Notes the links that a fault has changed, if the run is captured.
+    pub(crate) fn capture_links(&self, fault: &FaultKind, effects: &mut Effects) {
         let now = effects.now();
         let Some(capture) = &mut effects.capture else { return };
-        let links: Vec<(Place, Place)> = match stimulus {
-            Stimulus::Fault(fault) | Stimulus::Healing { fault, .. } => {
-                fault.link().map(|(from, to, _)| (from, to)).into_iter().collect()
-            }
-            Stimulus::Note(_) => {
-                match self.setup.extensions().fault_notes.get(stimulus).map(|one| &*one.fault) {
-                    Some(ExtendedFault::Block(rule) | ExtendedFault::Unblock(rule)) => rule.links.clone(),
-                    Some(ExtendedFault::DiskFull { .. } | ExtendedFault::FreeDisk { .. }) | None => {
-                        Vec::new()
-                    }
-                }
-            }
-            Stimulus::Commands { .. } | Stimulus::Traffic(_) => Vec::new(),
-        };
-        for way in links.into_iter().flat_map(|(from, to)| [(from, to), (to, from)]) {
+        for way in fault.links().into_iter().flat_map(|(from, to, _)| [(from, to), (to, from)]) {
             let faults = LinkFaults { dropped: effects.infrastructure.dropped(way), ..self.net.faults(way) };
             capture.links.set(now, way, Some(faults).filter(|faults| *faults != LinkFaults::default()));
         }

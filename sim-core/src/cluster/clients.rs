@@ -65,7 +65,7 @@ impl SimulatedCluster {
     /// Handles an expired timer of the clients of a host. A list of commands may continue on another host.
     pub(super) fn fire_client_timer(&mut self, id: HostId, timer: ClientTimer, effects: &mut Effects) {
         if let ClientTimer::Next(command) = timer
-            && let Some(host) = self.setup.extensions().host_changes.get(&command).copied()
+            && let Some(host) = self.setup.command(command).moves_to
         {
             let commands = self.host_mut(id).clients.take_commands(command);
             return self.run_commands(host, commands, effects);

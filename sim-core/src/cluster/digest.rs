@@ -14,6 +14,7 @@ impl StateDigest for SimulatedCluster {
             net,
             messages,
             fault_facts: _,
+            faults: _,
             // The managers contain the delays that apply.
             slow_disks: _,
             half_open_connections,

@@ -16,7 +16,7 @@ use self::start::StartProgress;
 use super::SimulatedCluster;
 use crate::kernel::queue::TimerId;
 use crate::kernel::{Shared, SimTime, SortedMap, SortedSet, StateDigest};
-use crate::model::setup::Setup;
+use crate::model::RunInput;
 use crate::model::{Absence, FactId, HostId, ServiceId, Task, TaskId};
 use crate::protocol::{Effects, Event, NetworkOrder, ProgramTimer};
 use crate::worker::CheckSeries;
@@ -79,10 +79,9 @@ enum Finding {
 
 impl Programs {
     /// No programs yet, or `None` if the set-up gives no reason to follow them.
-    pub(super) fn of(setup: &Setup) -> Option<Shared<Programs>> {
-        let extensions = setup.extensions();
-        let has_needs = extensions.needs.values().any(|needs| !needs.is_empty());
-        (has_needs || extensions.memory.values().any(|memory| !memory.is_none())).then(Shared::default)
+    pub(super) fn of(setup: &RunInput) -> Option<Shared<Programs>> {
+        let mut programs = setup.programs.values();
+        programs.any(|program| !program.needs.is_empty() || !program.memory.is_none()).then(Shared::default)
     }
 
     fn get_mut(&mut self, task: TaskId) -> &mut RunningProgram {
@@ -160,7 +159,7 @@ impl SimulatedCluster {
     ) {
         if let NetworkOrder::Start { program, .. } = order
             && self.programs.is_none()
-            && crate::proxy::rejection(self.setup.extensions(), &program.spec.container).is_some()
+            && crate::proxy::is_rejected(&self.setup, &program.spec.container)
         {
             self.programs = Some(Shared::default());
         }

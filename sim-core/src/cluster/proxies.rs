@@ -34,7 +34,7 @@ impl SimulatedCluster {
         order: &NetworkOrder,
         effects: &mut Effects,
     ) {
-        if self.setup.extensions().proxies.is_empty() {
+        if self.setup.proxies().next().is_none() {
             return;
         }
         let now = effects.now();
@@ -42,7 +42,7 @@ impl SimulatedCluster {
             capture.routes.set(now, *task, None);
         }
         if let NetworkOrder::Start { task, program, .. } = order
-            && let Some(setup) = self.setup.extensions().proxy_of(&program.image)
+            && let Some(setup) = self.setup.program(&program.image).proxy.as_ref()
             && setup.forwards()
             && !self.traffic.proxies.contains_key(task)
         {

@@ -65,6 +65,15 @@ impl<'a> View<'a> {
         &self.cluster.setup
     }
 
+    pub(crate) fn input(&self) -> &'a crate::model::RunInput {
+        &self.cluster.setup
+    }
+
+    /// The faults and repairs so far.
+    pub(crate) fn faults(&self) -> &'a crate::model::FaultLog {
+        &self.cluster.faults
+    }
+
     /// The data path port and the address pools of the swarm that is shown, if there is one.
     #[must_use]
     pub fn networking(&self) -> Option<&'a crate::model::setup::SwarmNetworking> {

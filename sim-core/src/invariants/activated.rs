@@ -4,7 +4,7 @@
 use super::Invariant;
 use crate::kernel::{SortedMap, SortedSet};
 use crate::model::{
-    BackendEvent, ContainerEvent, Fact, FactId, FactRecord, Fault, HostId, NetworkId, TaskId,
+    BackendEvent, ContainerEvent, Event, EventRecord, Fact, FactId, FaultKind, HostId, NetworkId, TaskId,
 };
 
 /// Follows the facts about backends.
@@ -22,14 +22,16 @@ impl Invariant for ActivatedBackends {
         "backends were activated by their owners"
     }
 
-    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
-        if let Fact::Container { task, host, event: ContainerEvent::Started } = &record.fact {
+    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
+        if let Event::Core(Fact::Container { task, host, event: ContainerEvent::Started }) = record.fact {
             self.owners.insert(*task, *host);
         }
-        if let Fact::Fault { fault } = &record.fact {
+        if let Event::Fault(fault) = record.fact {
             self.forget(fault);
         }
-        let Fact::Backends { host, network, event, tasks, .. } = &record.fact else { return Ok(()) };
+        let Event::Core(Fact::Backends { host, network, event, tasks, .. }) = record.fact else {
+            return Ok(());
+        };
         // Containers that run from the start have no fact of their own.
         if record.cause == FactId::START {
             for task in tasks.iter() {
@@ -75,12 +77,12 @@ impl ActivatedBackends {
     }
 
     /// A restarted engine no longer knows which backends are disabled.
-    fn forget(&mut self, fault: &Fault) {
-        let (Fault::Crash { hosts }
-        | Fault::Kill { hosts, .. }
-        | Fault::LoseDisk { hosts }
-        | Fault::Stop { hosts }
-        | Fault::Restart { hosts }) = fault
+    fn forget(&mut self, fault: &FaultKind) {
+        let (FaultKind::Crash { hosts }
+        | FaultKind::Kill { hosts, .. }
+        | FaultKind::LoseDisk { hosts }
+        | FaultKind::Stop { hosts }
+        | FaultKind::Restart { hosts }) = fault
         else {
             return;
         };

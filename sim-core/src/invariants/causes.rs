@@ -8,7 +8,7 @@
 
 use super::Invariant;
 use crate::kernel::{SimTime, SortedSet};
-use crate::model::{ExtendedRecord, Fact, FactId, FactRecord, Setup};
+use crate::model::{Event, EventRecord, Fact, FactId, Setup};
 
 /// The earlier facts that the next one is compared with.
 #[derive(Clone, Debug)]
@@ -25,10 +25,13 @@ impl CauseChains {
         CauseChains { last: None, faults: SortedSet::new(), has_services_from_the_start }
     }
 
-    /// Checks that a fact has the next id, and is not earlier than the last one.
+    /// Checks that an event has the next id, and is not earlier than the last one. A fault may take two ids.
     fn follow(&mut self, id: FactId, time: SimTime) -> Result<(), String> {
         match self.last.replace((id, time)) {
-            Some((last, before)) if id.0 != last.0 + 1 || time < before => {
+            Some((last, before))
+                if !(last.0 + 1..=last.0 + 1 + u64::from(self.faults.contains(&last))).contains(&id.0)
+                    || time < before =>
+            {
                 Err(format!("fact {id:?} at {time} follows {last:?} at {before}"))
             }
             Some(_) | None => Ok(()),
@@ -54,38 +57,37 @@ impl Invariant for CauseChains {
         "chains of causes have a root"
     }
 
-    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
-        let FactRecord { id, time, cause, fact, .. } = record;
+    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
+        let EventRecord { id, time, cause, fact, .. } = record;
         self.follow(*id, *time)?;
         let is_root = *cause == FactId::START;
-        let is_fault = matches!(fact, Fact::Fault { .. });
-        let fits = match origin(fact) {
+        let is_fault = matches!(fact, Event::Fault(_));
+        let fits = match origin(*fact) {
             CauseOrigin::Start => *id == FactId::START && is_root,
             CauseOrigin::Outside => cause < id && (is_root || (is_fault && self.faults.contains(cause))),
             CauseOrigin::SinceStart => cause < id,
             CauseOrigin::Reason => cause < id && (!is_root || self.has_services_from_the_start),
         };
         if !fits {
-            return Err(format!("fact {id:?} ({}) is caused by {cause:?}", fact.kind()));
+            return Err(format!("fact {id:?} ({fact:?}) is caused by {cause:?}"));
         }
         if is_fault {
             self.faults.insert(*id);
         }
         Ok(())
     }
-
-    fn after_extended_fact(&mut self, record: &ExtendedRecord) -> Result<(), String> {
-        self.follow(record.id, record.time)
-    }
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "all other facts are consequences")]
-fn origin(fact: &Fact) -> CauseOrigin {
+fn origin(event: Event<'_>) -> CauseOrigin {
+    let fact = match event {
+        Event::Core(fact) => fact,
+        Event::Fault(_) | Event::Note(_) => return CauseOrigin::Outside,
+        _ => return CauseOrigin::SinceStart,
+    };
     match fact {
         Fact::Start => CauseOrigin::Start,
-        Fact::Command { .. } | Fact::Fault { .. } | Fact::Note { .. } | Fact::Traffic { .. } => {
-            CauseOrigin::Outside
-        }
+        Fact::Command { .. } | Fact::Traffic { .. } => CauseOrigin::Outside,
         Fact::RaftRole { .. }
         | Fact::Leadership { .. }
         | Fact::Manager { .. }

@@ -2,7 +2,7 @@
 
 use super::Invariant;
 use crate::kernel::SortedSet;
-use crate::model::{ContainerEvent, DataEvent, ExtendedFact, ExtendedRecord, Fact, FactRecord, TaskId};
+use crate::model::{ContainerEvent, DataEvent, DataFact, Event, EventRecord, Fact, TaskId};
 
 /// Follows the facts about containers and their data.
 #[derive(Clone, Debug, Default)]
@@ -18,8 +18,11 @@ impl Invariant for OpenData {
         "only running programs have data open"
     }
 
-    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
-        let Fact::Container { task, event, .. } = record.fact else { return Ok(()) };
+    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
+        if let Event::Data(fact) = record.fact {
+            return self.after_data(fact);
+        }
+        let Event::Core(&Fact::Container { task, event, .. }) = record.fact else { return Ok(()) };
         if event == ContainerEvent::Started {
             self.ended.remove(&task);
             self.refused.remove(&task);
@@ -30,9 +33,10 @@ impl Invariant for OpenData {
         }
         Ok(())
     }
+}
 
-    fn after_extended_fact(&mut self, record: &ExtendedRecord) -> Result<(), String> {
-        let ExtendedFact::Data(fact) = &record.fact else { return Ok(()) };
+impl OpenData {
+    fn after_data(&mut self, fact: &DataFact) -> Result<(), String> {
         if let DataEvent::SecondWriter { first, .. } = fact.event
             && (self.ended.contains(&first) || self.refused.contains(&first))
         {

@@ -12,7 +12,7 @@ impl Invariant for Forwarding {
     }
 
     fn sweep(&mut self, cluster: &SimulatedCluster) -> Result<(), String> {
-        if cluster.setup.extensions().proxies.is_empty() {
+        if cluster.setup.proxies().next().is_none() {
             return Ok(());
         }
         if let Some(task) = cluster.traffic.proxies.keys().find(|task| !cluster.traffic.runs(**task)) {

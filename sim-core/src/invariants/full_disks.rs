@@ -1,10 +1,7 @@
 //! Nothing is pulled on a host whose disk is full, and a manager whose log is torn does not lead.
 use super::Invariant;
 use crate::kernel::{SortedMap, SortedSet};
-use crate::model::{
-    ContainerEvent, ExtendedFact, ExtendedFault, ExtendedRecord, Fact, FactId, FactRecord, Fault, HostId,
-    InfrastructureEvent, ManagerEvent,
-};
+use crate::model::{ContainerEvent, Event, EventRecord, Fact, FactId, FaultKind, HostId, ManagerEvent};
 
 /// Follows the faults of disks.
 #[derive(Clone, Debug, Default)]
@@ -20,42 +17,36 @@ impl Invariant for FullDisks {
         "full disks take no writes"
     }
 
-    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
-        if self.full.is_empty() && self.torn.is_empty() {
-            return Ok(());
-        }
-        if let Fact::Container { task, host, event: ContainerEvent::Pulling } = &record.fact
-            && let Some(fault) = self.full.get(host)
-        {
-            return Err(format!("{host:?} pulls for {task:?}, although {fault:?} has filled its disk"));
-        } else if let Fact::Leadership { host, active: true } = &record.fact
-            && self.torn.contains(host)
-        {
-            return Err(format!("{host:?} leads with a torn log"));
-        } else if let Fact::Manager { host, event: ManagerEvent::Started } = &record.fact {
-            // A manager that joins or creates a swarm has a new log.
-            self.torn.remove(host);
-        } else if let Fact::Fault { fault } = &record.fact
-            && let Fault::LoseDisk { hosts } = &**fault
-        {
-            self.full.retain(|host, _| !hosts.contains(host));
-        }
-        Ok(())
-    }
-
-    fn after_extended_fact(&mut self, record: &ExtendedRecord) -> Result<(), String> {
-        let ExtendedFact::Infrastructure { event } = &record.fact else { return Ok(()) };
-        if let InfrastructureEvent::Fault { fault } = event {
-            for host in fault.hosts() {
-                match matches!(**fault, ExtendedFault::DiskFull { .. }) {
-                    true => self.full.insert(*host, record.cause),
-                    false => self.full.remove(host),
-                };
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events are not about disks")]
+    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
+        match record.fact {
+            Event::Core(Fact::Container { task, host, event: ContainerEvent::Pulling }) => {
+                if let Some(fault) = self.full.get(host) {
+                    return Err(format!(
+                        "{host:?} pulls for {task:?}, although {fault:?} has filled its disk"
+                    ));
+                }
             }
-        } else if let InfrastructureEvent::LogTorn { host, .. } = event {
-            self.torn.insert(*host);
-        } else if let InfrastructureEvent::LogRepaired { host } = event {
-            self.torn.remove(host);
+            Event::Core(Fact::Leadership { host, active: true }) if self.torn.contains(host) => {
+                return Err(format!("{host:?} leads with a torn log"));
+            }
+            // A manager that joins or creates a swarm has a new log.
+            Event::Core(&Fact::Manager { host, event: ManagerEvent::Started })
+            | Event::LogRepaired { host } => {
+                self.torn.remove(&host);
+            }
+            Event::LogTorn { host, .. } => {
+                self.torn.insert(host);
+            }
+            Event::Fault(FaultKind::DiskFull { hosts, .. }) => {
+                for host in hosts {
+                    self.full.insert(*host, record.id);
+                }
+            }
+            Event::Fault(FaultKind::FreeDisk { hosts } | FaultKind::LoseDisk { hosts }) => {
+                self.full.retain(|host, _| !hosts.contains(host));
+            }
+            _ => {}
         }
         Ok(())
     }

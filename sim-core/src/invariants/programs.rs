@@ -2,9 +2,7 @@
 
 use super::Invariant;
 use crate::kernel::SortedSet;
-use crate::model::{
-    ContainerEvent, ExtendedFact, ExtendedRecord, Fact, FactRecord, NeedFact, OomKill, OomScope, TaskId,
-};
+use crate::model::{ContainerEvent, Event, EventRecord, Fact, NeedFact, OomKill, OomScope, TaskId};
 
 /// Follows the facts about needs and memory.
 #[derive(Clone, Debug, Default)]
@@ -20,9 +18,10 @@ impl Invariant for Programs {
         "programs follow their needs and their memory"
     }
 
-    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
+    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
+        let Event::Core(fact) = record.fact else { return self.after_other(record.fact) };
         let killed = self.killed.take();
-        let Fact::Container { task, event, .. } = record.fact else {
+        let Fact::Container { task, event, .. } = *fact else {
             return killed.map_or(Ok(()), |task| Err(format!("{task:?} survives its kill")));
         };
         if killed.is_some_and(|killed| (killed, ContainerEvent::Exited { code: 137 }) != (task, event)) {
@@ -36,15 +35,17 @@ impl Invariant for Programs {
         }
         Ok(())
     }
+}
 
-    fn after_extended_fact(&mut self, record: &ExtendedRecord) -> Result<(), String> {
-        if let ExtendedFact::Need { event } = &record.fact {
+impl Programs {
+    fn after_other(&mut self, event: Event<'_>) -> Result<(), String> {
+        if let Event::Need(event) = event {
             match event {
                 NeedFact::Missing(missing) => self.lacking.insert(missing.task),
                 NeedFact::Met { task, .. } | NeedFact::MetInCheck { task } => self.lacking.remove(task),
             };
         }
-        let ExtendedFact::OutOfMemory { kill } = &record.fact else { return Ok(()) };
+        let Event::OutOfMemory(kill) = event else { return Ok(()) };
         let OomKill { task, scope, available_bytes, used_bytes, is_child, .. } = *kill;
         self.killed = (!is_child).then_some(task);
         if scope == OomScope::Container && used_bytes < available_bytes {

@@ -5,7 +5,7 @@ use super::Invariant;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use crate::model::setup::Origin;
-use crate::model::{ContainerEvent, Fact, FactRecord, IdMap, ObjectId, TaskId, TrafficId};
+use crate::model::{ContainerEvent, Event, EventRecord, Fact, IdMap, ObjectId, TaskId, TrafficId};
 use crate::traffic::{Counts, Tally};
 
 /// Interval at which all seconds of a run are summed. A long run that did this at every sweep would do little else.
@@ -34,11 +34,11 @@ impl Invariant for Requests {
         "requests are conserved"
     }
 
-    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
-        if let Fact::RequestsFailed(failed) = &record.fact {
+    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
+        if let Event::Core(Fact::RequestsFailed(failed)) = record.fact {
             *self.told.entry(failed.traffic).or_default() += failed.count;
         }
-        if let Fact::Container { task, event, .. } = &record.fact {
+        if let Event::Core(Fact::Container { task, event, .. }) = record.fact {
             if matches!(event, ContainerEvent::Exited { .. } | ContainerEvent::Lost) {
                 self.ended.insert(*task, record.time);
             } else if *event == ContainerEvent::Started {
@@ -114,7 +114,7 @@ impl Requests {
             let is_late = |end: &&SimTime| **end < self.looked && self.looked.since(self.hindered) > timeout;
             // An answer can wait at a proxy.
             if let Some(end) = self.ended.get(&task).filter(is_late)
-                && cluster.setup.extensions().proxies.is_empty()
+                && cluster.setup.proxies().next().is_none()
             {
                 return Err(format!(
                     "{task:?} has answered {id:?} since {}, but ended at {end}",

@@ -1,6 +1,6 @@
 //! Neither the observed nor the desired state of a task ever decreases (spec control-plane 10, I-S4).
 use super::Invariant;
-use crate::model::{Fact, FactRecord};
+use crate::model::{Event, EventRecord, Fact};
 
 /// Checks every state change of a task.
 #[derive(Clone, Debug)]
@@ -11,8 +11,9 @@ impl Invariant for TaskStates {
         "task states move forward"
     }
 
-    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
-        let (Fact::TaskState { task, from, to, .. } | Fact::TaskDesired { task, from, to }) = &record.fact
+    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
+        let Event::Core(Fact::TaskState { task, from, to, .. } | Fact::TaskDesired { task, from, to }) =
+            record.fact
         else {
             return Ok(());
         };

@@ -10,10 +10,11 @@ use std::sync::Arc;
 pub(super) use self::replicas::{OutageCause, OutageEnd, ServiceReplicas};
 use super::{MetricContext, ObjectIndex};
 use crate::kernel::{BitSet, SimTime, SortedSet};
+use crate::model::setup::by_image;
 use crate::model::spec::RestartCondition;
 use crate::model::{
-    Availability, ContainerEvent, ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, HostId, IdMap,
-    NeedFact, NodeId, NodeState, ServiceId, TaskId, TaskSpec, TaskState,
+    AppliedFault, Availability, ContainerEvent, Event, EventRecord, Fact, FactId, HostId, IdMap, NeedFact,
+    NodeId, NodeState, ServiceId, TaskId, TaskSpec, TaskState,
 };
 use crate::store::Store;
 use crate::worker::has_health_check;
@@ -97,16 +98,43 @@ impl AvailabilityTracker {
         }
     }
 
-    /// Processes a fact that the index knows already. `store` returns the store that contains its object.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no replica")]
-    pub(super) fn fact<'a>(
+    /// Processes an event that the index knows already. `store` returns the store that contains its object.
+    pub(super) fn event<'a>(
         &mut self,
-        record: &FactRecord,
+        record: &EventRecord<'_>,
+        context: MetricContext<'_>,
+        store: impl Fn() -> Option<&'a Store>,
+    ) {
+        match record.fact {
+            Event::Core(fact) => self.fact(record, fact, context, store),
+            Event::Need(NeedFact::Met { task, .. }) => self.needs_met(*task, record.time, context.objects),
+            // What these do to containers has facts of its own. A freeze has none: see `set_frozen`.
+            Event::Fault(_)
+            | Event::Note(_)
+            | Event::DiskNotFull { .. }
+            | Event::NoSpace { .. }
+            | Event::LogTorn { .. }
+            | Event::LogRepaired { .. }
+            | Event::TokenExpired { .. }
+            | Event::DataPathPort { .. }
+            | Event::Proxy(_)
+            | Event::OutOfMemory(_)
+            | Event::MemoryInUse(_)
+            | Event::Need(_)
+            | Event::Data(_) => {}
+        }
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no replica")]
+    fn fact<'a>(
+        &mut self,
+        record: &EventRecord<'_>,
+        fact: &Fact,
         context: MetricContext<'_>,
         store: impl Fn() -> Option<&'a Store>,
     ) {
         let objects = context.objects;
-        match &record.fact {
+        match fact {
             Fact::Start => self.adopt(record, objects, store()),
             Fact::Container { task, host, event } => {
                 if *event == ContainerEvent::Started && !self.tasks.contains(*task) {
@@ -118,7 +146,7 @@ impl AvailabilityTracker {
                 self.track(*task, objects, store());
                 self.review_task(*task);
             }
-            _ if objects.is_elsewhere(record) => {}
+            _ if objects.is_of_other_log(record.commit) => {}
             Fact::TaskDesired { task, to, .. } if *to > TaskState::Complete => {
                 self.retire(*task, objects);
                 self.review_task(*task);
@@ -137,13 +165,11 @@ impl AvailabilityTracker {
         }
     }
 
-    /// Processes an extended fact: the time until a program with needs listens begins when they are met.
-    pub(super) fn extended_fact(&mut self, record: &ExtendedRecord, objects: &ObjectIndex) {
-        if let ExtendedFact::Need { event: NeedFact::Met { task, .. } } = record.fact
-            && let Some(TrackedTask { spec, container: Some(container), .. }) = self.tasks.get_mut(task)
-        {
+    /// The time until a program with needs listens begins when they are met.
+    fn needs_met(&mut self, task: TaskId, now: SimTime, objects: &ObjectIndex) {
+        if let Some(TrackedTask { spec, container: Some(container), .. }) = self.tasks.get_mut(task) {
             let profile = objects.images().profile(&spec.container.image, container.host);
-            container.listens_at = record.time + profile.server.listens_after;
+            container.listens_at = now + profile.server.listens_after;
             self.scheduled.insert((container.listens_at, task));
         }
     }
@@ -153,7 +179,7 @@ impl AvailabilityTracker {
         &mut self,
         host: HostId,
         is_frozen: bool,
-        fault: &FactRecord,
+        fault: &AppliedFault,
         objects: &ObjectIndex,
     ) {
         let is_change = if is_frozen { self.frozen.insert(host) } else { self.frozen.remove(&host) };
@@ -192,7 +218,7 @@ impl AvailabilityTracker {
     }
 
     /// Adds the tasks that a cluster has from the start. Those that run are healthy and listen.
-    fn adopt(&mut self, start: &FactRecord, objects: &ObjectIndex, store: Option<&Store>) {
+    fn adopt(&mut self, start: &EventRecord<'_>, objects: &ObjectIndex, store: Option<&Store>) {
         self.review_all(objects);
         for (task, _) in objects.tasks() {
             self.track(task, objects, store);
@@ -228,7 +254,7 @@ impl AvailabilityTracker {
 
     fn container_event(
         &mut self,
-        record: &FactRecord,
+        record: &EventRecord<'_>,
         id: TaskId,
         host: HostId,
         event: ContainerEvent,
@@ -249,11 +275,12 @@ impl AvailabilityTracker {
         }
     }
 
-    fn start_container(&mut self, record: &FactRecord, id: TaskId, host: HostId, objects: &ObjectIndex) {
+    fn start_container(&mut self, record: &EventRecord<'_>, id: TaskId, host: HostId, objects: &ObjectIndex) {
         let Some(task) = self.tasks.get_mut(id) else { return };
-        let (now, is_new) = (record.time, record.fact != Fact::Start);
+        let (now, is_new) = (record.time, record.fact != Event::Core(&Fact::Start));
         let profile = objects.images().profile(&task.spec.container.image, host);
-        let waits = !objects.extensions.needs_of(&task.spec.container.image).start.is_empty();
+        let waits = by_image(&objects.programs, &task.spec.container.image)
+            .is_some_and(|program| !program.needs.start.is_empty());
         let listens_at = if waits { SimTime::FAR_FUTURE } else { now + profile.server.listens_after };
         let container = Container {
             host,
@@ -275,7 +302,7 @@ impl AvailabilityTracker {
 
     fn end_container(
         &mut self,
-        record: &FactRecord,
+        record: &EventRecord<'_>,
         id: TaskId,
         event: ContainerEvent,
         context: MetricContext<'_>,
@@ -289,8 +316,8 @@ impl AvailabilityTracker {
         let has_finished =
             runs_once && !container.is_signalled && event == ContainerEvent::Exited { code: 0 };
         // The chain of causes also leads to the fault that made this container necessary, which did not end it.
-        let origin = context.origins.fault_record(record.id).filter(|fault| fault.id > container.started);
-        let fault = origin.and_then(|origin| context.origins.damage(origin));
+        let origin = context.fault_behind(record.id).filter(|fault| fault.id > container.started);
+        let fault = origin.and_then(|origin| context.damage(origin));
         let retirement = task.retirement.filter(|_| container.is_signalled && event != ContainerEvent::Lost);
         let cause =
             retirement.or(fault.map(|fault| OutageCause::Fault(fault.id))).unwrap_or(OutageCause::Other);

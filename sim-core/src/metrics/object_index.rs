@@ -10,6 +10,7 @@ mod containers;
 mod entries;
 mod infrastructure;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use self::containers::LiveContainers;
@@ -20,10 +21,11 @@ use super::Repetitions;
 use super::names::Names;
 use crate::kernel::{BitSet, Shared, SimTime, SortedMap, SortedSet};
 use crate::model::details::DetailsByCommand;
-use crate::model::setup::{Extensions, Images, Setup};
+use crate::model::setup::{Images, Setup};
 use crate::model::{
-    ContainerEvent, ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, HostId, IdMap, NetworkId, NodeId,
-    ProxyFact, ProxyFailure, Service, ServiceId, ServiceMode, Subject, TaskId, TaskState,
+    ContainerEvent, ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, FaultLog, HostId, IdMap,
+    ImageBehaviour, NetworkId, NodeId, ProxyFact, ProxyFailure, Service, ServiceId, ServiceMode, Subject,
+    TaskId, TaskState,
 };
 use crate::store::Store;
 use crate::volumes::Volumes;
@@ -45,22 +47,20 @@ pub struct ObjectIndex {
     networks: IdMap<NetworkId, String>,
     containers: LiveContainers,
     images: Arc<Images>,
-    /// The extensions of the set-up.
-    pub(super) extensions: Arc<Extensions>,
+    pub(super) programs: Arc<BTreeMap<String, ImageBehaviour>>,
     /// Number of nodes that are READY.
     ready: u64,
     /// Services whose counts or spec changed at this instant.
     touched: SortedSet<ServiceId>,
     /// Nodes whose state or counts changed at this instant.
     touched_nodes: SortedSet<NodeId>,
+    pub(crate) faults: FaultLog,
     /// The details of commands. They are filled in when the recording ends.
     pub(crate) command_details: DetailsByCommand,
     /// The changes of the reachability of managers, likewise.
     pub(crate) reachability: Vec<ReachabilityChange>,
     /// The networks with their subnets, likewise.
     pub(crate) allocated_networks: Vec<AllocatedNetwork>,
-    /// The extended faults so far, by the note that stands for each.
-    extended_faults: SortedMap<FactId, (SimTime, Arc<crate::model::ExtendedFault>)>,
     /// The extended facts, likewise.
     pub(crate) extended_facts: Vec<ExtendedRecord>,
     /// The ledger of volumes, likewise.
@@ -86,14 +86,14 @@ impl ObjectIndex {
             networks: IdMap::new(),
             containers: LiveContainers::default(),
             images: Arc::new(setup.images.clone()),
-            extensions: Arc::new(setup.extensions().clone()),
+            programs: Arc::new(crate::compat::setup::programs(setup)),
             ready: 0,
             touched: SortedSet::new(),
             touched_nodes: SortedSet::new(),
             command_details: DetailsByCommand::default(),
             reachability: Vec::new(),
             allocated_networks: Vec::new(),
-            extended_faults: SortedMap::new(),
+            faults: FaultLog::default(),
             extended_facts: Vec::new(),
             volumes: Shared::default(),
             repetitions: Repetitions::default(),
@@ -228,7 +228,11 @@ impl ObjectIndex {
     /// True if a fact comes from a swarm that is not shown.
     #[must_use]
     pub fn is_elsewhere(&self, record: &FactRecord) -> bool {
-        record.commit.zip(self.log).is_some_and(|(place, log)| place.log != log)
+        self.is_of_other_log(record.commit)
+    }
+
+    pub(super) fn is_of_other_log(&self, commit: Option<crate::kernel::trace::LogPlace>) -> bool {
+        commit.zip(self.log).is_some_and(|(place, log)| place.log != log)
     }
 
     /// The latest node object of a host.
@@ -269,6 +273,7 @@ impl ObjectIndex {
     /// Processes a fact. `store` is called only when an object appears or its spec changes.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no object")]
     pub fn learn<'a>(&mut self, record: &FactRecord, store: impl Fn() -> Option<&'a Store>) {
+        self.faults.learn(record);
         let elsewhere = self.is_elsewhere(record);
         if elsewhere && self.is_present(record.fact.subject()) {
             return;

@@ -2,7 +2,7 @@
 
 use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
 use crate::kernel::{SimDuration, SortedMap};
-use crate::model::{Fact, FactId, FactRecord, NodeId, NodeState};
+use crate::model::{Event, EventRecord, Fact, FactId, NodeId, NodeState};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "time_to_detect_ns",
@@ -15,9 +15,9 @@ pub(super) const KIND: MetricKind = MetricKind {
 struct TimeToDetect(SortedMap<(FactId, NodeId), SimDuration>);
 
 impl Metric for TimeToDetect {
-    fn fact(&mut self, record: &FactRecord, context: MetricContext<'_>) {
-        let Fact::NodeStatus { node, to: NodeState::Down, .. } = record.fact else { return };
-        if let Some(fault_record) = context.origins.fault_record(record.id) {
+    fn event(&mut self, record: &EventRecord<'_>, context: MetricContext<'_>) {
+        let Event::Core(&Fact::NodeStatus { node, to: NodeState::Down, .. }) = record.fact else { return };
+        if let Some(fault_record) = context.fault_behind(record.id) {
             self.0.entry((fault_record.id, node)).or_insert(record.time.since(fault_record.time));
         }
     }

@@ -1,8 +1,8 @@
 //! Time for which the swarm had no working leader because of a fault. `None` if it has none at the end.
 
-use super::{FaultRecord, Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
-use crate::kernel::{SimDuration, SortedMap};
-use crate::model::{Fact, FactId, FactRecord, HostId};
+use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
+use crate::kernel::{SimDuration, SimTime, SortedMap};
+use crate::model::{AppliedFault, Event, EventRecord, Fact, FactId, FaultKind, HostId};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "time_to_lead_ns",
@@ -16,18 +16,18 @@ struct TimeToLead {
     times: SortedMap<FactId, (HostId, SimDuration)>,
     /// The host that took over last, and the fact that says so. None while the first leader of the run leads.
     leader: Option<(HostId, FactId)>,
-    /// The fault that made this leader step down.
-    ousted_by: Option<FaultRecord>,
+    /// The fault that made this leader step down, and when it did.
+    ousted_by: Option<(AppliedFault, SimTime)>,
 }
 
 impl Metric for TimeToLead {
-    fn fact(&mut self, record: &FactRecord, context: MetricContext<'_>) {
-        let Fact::Leadership { host, active } = record.fact else { return };
-        let origin = context.origins.fault_record(record.id);
+    fn event(&mut self, record: &EventRecord<'_>, context: MetricContext<'_>) {
+        let Event::Core(&Fact::Leadership { host, active }) = record.fact else { return };
+        let origin = context.fault_behind(record.id);
         if !active {
             // A leader that is cut off may step down after its successor has taken over.
             if self.leader.is_none_or(|(leader, _)| leader == host) {
-                self.ousted_by = origin.cloned();
+                self.ousted_by = origin.map(|fault| (fault.clone(), record.time));
             }
             return;
         }
@@ -35,13 +35,16 @@ impl Metric for TimeToLead {
         let Some(origin) = origin else { return };
         // An election can lead back to an old cut although its repair ended the last leadership. Any other repair
         // that leads to an election counts for the fault that it repairs.
-        let fault = match &ousted_by {
-            Some(ousted_by) if ousted_by.id >= origin.id => ousted_by,
-            _ => context.origins.damage(origin).unwrap_or(origin),
+        let (fault, stepped_down) = match &ousted_by {
+            Some((ousted_by, at)) if ousted_by.id >= origin.id => (ousted_by, Some(*at)),
+            _ => (context.damage(origin).unwrap_or(origin), None),
         };
+        // With a full disk, a leader works until its next write.
+        let since =
+            stepped_down.filter(|_| matches!(*fault.kind, FaultKind::DiskFull { .. })).unwrap_or(fault.time);
         // If a leader has taken over since the fault, the time since then was not without one.
         if previous.is_none_or(|(_, took_over)| took_over < fault.id) {
-            self.times.insert(fault.id, (host, record.time.since(fault.time)));
+            self.times.insert(fault.id, (host, record.time.since(since)));
         }
     }
 
@@ -49,7 +52,7 @@ impl Metric for TimeToLead {
         let reading = |(fault, (host, time)): (&FactId, &(HostId, SimDuration))| {
             Reading::new(vec![Label::Fault(*fault), Label::Host(*host)], time.as_nanos())
         };
-        let origin = end.leaderless_since.and_then(|fact| end.context.origins.fault_record(fact));
+        let origin = end.leaderless_since.and_then(|fact| end.context.fault_behind(fact));
         let unfinished = origin.map(|fault| Reading::new(vec![Label::Fault(fault.id)], None));
         self.times.iter().map(reading).chain(unfinished).collect()
     }

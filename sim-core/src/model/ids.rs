@@ -1,9 +1,7 @@
 //! Ids are small numbers in order of creation. Real ids are random; where the real system sorts by id, the simulator
 //! uses the order of creation. The 25-character text is computed only when something is printed.
 use std::fmt;
-use std::sync::Arc;
 
-use super::setup::Extensions;
 use crate::kernel::{BitSet, Digest, StateDigest};
 
 /// An id that is a dense number, counted from zero.
@@ -120,13 +118,12 @@ pub struct IdMap<I, T> {
     slots: Vec<Option<T>>,
     length: usize,
     id: std::marker::PhantomData<I>,
-    /// Only set in the zones of a `Setup`, whose own fields are all public (ARCHITECTURE.md: how released types grow).
-    pub(super) extensions: Option<Arc<Extensions>>,
+    pub(crate) hidden: crate::compat::setup::Hidden,
 }
 
 impl<I, T> Default for IdMap<I, T> {
     fn default() -> Self {
-        IdMap { slots: Vec::new(), length: 0, id: std::marker::PhantomData, extensions: None }
+        IdMap { slots: Vec::new(), length: 0, id: std::marker::PhantomData, hidden: None }
     }
 }
 

@@ -163,7 +163,7 @@ impl DockerClients {
         let fact = effects.fact(Fact::Command { command: command.id, host: effects.host(), line });
         let ordered = in_deploy_order(&command.command, &engine_state.setup, self.seed);
         let mut run = CommandRun::new(ordered, self.seed, engine_state);
-        if let Some(extended) = engine_state.setup.extensions().commands.get(&command.id) {
+        if let Some(extended) = &engine_state.setup.command(command.id).extended {
             run.extend(extended.clone());
         }
         Client { command, run, then, started: effects.now(), fact, blame: None }
@@ -223,10 +223,7 @@ impl DockerClients {
             }
             Ask::Engine(request) => {
                 let call = effects.ids.mint_call(Component::Client);
-                let request = match (
-                    request,
-                    engine_state.setup.extensions().init_networking.get(&client.command.id),
-                ) {
+                let request = match (request, &engine_state.setup.command(client.command.id).networking) {
                     (EngineRequest::Swarm(init), Some(flags)) => {
                         EngineRequest::Swarm(SwarmRequest::WithNetworking(Box::new(init), flags.clone()))
                     }

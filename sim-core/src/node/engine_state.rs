@@ -5,7 +5,8 @@ use std::sync::Arc;
 use super::Engine;
 use crate::client::{ContainerLog, LogSource, ManagerState, OwnHost, Program};
 use crate::kernel::{SimDuration, SimTime};
-use crate::model::setup::{PullRefusal, Registries, Setup, SwarmNetworking};
+use crate::model::RunInput;
+use crate::model::setup::{PullRefusal, Registries, SwarmNetworking};
 use crate::model::{Cluster, HostId, Network, NodeId, Platform, Service, Task, TaskState};
 use crate::protocol::{ContainerTimes, Effects};
 use crate::worker::expanded;
@@ -27,7 +28,7 @@ pub(crate) struct EngineState {
     /// The networks that were removed from the swarm, and that the engine keeps until its last container on them stops.
     pub(crate) removed_networks: Vec<Arc<Network>>,
     /// Contains the names of the hosts.
-    pub(crate) setup: Arc<Setup>,
+    pub(crate) setup: Arc<RunInput>,
     /// The current state of the swarm.
     pub(crate) swarm: Option<Arc<Cluster>>,
     /// The options of the swarm that the host is in.

@@ -58,7 +58,7 @@ impl SwarmNode {
             self.life.clients.refuse(client, ErrorKind::Other, LIVE_RESTORE);
         } else if self.identity().is_none() {
             self.life.phase.give_up_join(effects);
-            let networking = self.life.setup.extensions().networking.clone();
+            let networking = self.life.setup.networking.clone();
             self.init(client, availability, &networking, effects);
         } else if self.manager.is_none() {
             self.life.clients.refuse(client, ErrorKind::Unavailable, NO_MANAGER);

@@ -122,7 +122,7 @@ impl SwarmNode {
         flags: &SwarmNetworking,
         effects: &mut Effects,
     ) {
-        let networking = flags.or(&self.life.setup.extensions().networking);
+        let networking = flags.or(&self.life.setup.networking);
         match request {
             SwarmRequest::WithNetworking(request, flags) => {
                 self.begin_request(call, *request, &flags, effects)

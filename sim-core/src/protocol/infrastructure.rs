@@ -1,14 +1,13 @@
 //! The state of what a swarm depends on, as far as no component owns it: full disks, firewalls, the options of each swarm's
 //! networks, and the tokens that registries have issued.
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use super::Effects;
 use crate::kernel::{SimDuration, SimTime, SortedMap};
-use crate::model::setup::{Setup, SwarmNetworking, by_image};
+use crate::model::setup::{SwarmNetworking, by_image};
 use crate::model::{
-    ClusterId, ContainerSpec, ExtendedFact, ExtendedFault, FactId, Firewall, HostId, InfrastructureEvent,
-    LogOnFullDisk, Packets, Place,
+    ClusterId, ContainerSpec, ExtendedFact, FactId, Firewall, HostId, ImageBehaviour, InfrastructureEvent,
+    LogOnFullDisk, Packets, Place, RunInput,
 };
 
 static DEFAULT_NETWORKING: SwarmNetworking = SwarmNetworking::DEFAULT;
@@ -16,25 +15,17 @@ static DEFAULT_NETWORKING: SwarmNetworking = SwarmNetworking::DEFAULT;
 /// All of it follows from the timeline, so the state hash leaves it out.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Infrastructure {
-    full_disks: SortedMap<HostId, Vec<InForce<LogOnFullDisk>>>,
+    full_disks: SortedMap<HostId, Vec<FullDisk>>,
     /// The last repair of each disk.
     freed_by: SortedMap<HostId, FactId>,
-    /// By the direction of a link.
-    firewalls: SortedMap<(Place, Place), Vec<InForce<Packets>>>,
+    /// By the direction of a link: each fault in force, and what it drops.
+    firewalls: SortedMap<(Place, Place), Vec<(FactId, Packets)>>,
     /// The swarms that were created with options. The released cluster object has no fields for them.
     swarms: SortedMap<ClusterId, SwarmNetworking>,
     /// How long tokens are valid, by image.
-    token_lifetimes: BTreeMap<String, SimDuration>,
+    token_lifetimes: BTreeMap<String, Option<SimDuration>>,
     /// When each token that expires was issued.
     tokens: SortedMap<String, SimTime>,
-}
-
-/// A fault that has not been repaired.
-#[derive(Clone, Debug)]
-struct InForce<T> {
-    fact: FactId,
-    fault: Arc<ExtendedFault>,
-    effect: T,
 }
 
 /// A disk without space.
@@ -46,44 +37,35 @@ pub(crate) struct FullDisk {
 }
 
 impl Infrastructure {
-    pub(crate) fn of(setup: &Setup) -> Self {
-        let token_lifetimes = setup.extensions().token_lifetimes.clone();
-        Infrastructure { token_lifetimes, ..Infrastructure::default() }
+    pub(crate) fn of(setup: &RunInput) -> Self {
+        let lifetime = |(image, program): (&String, &ImageBehaviour)| (image.clone(), program.token_lifetime);
+        Infrastructure { token_lifetimes: setup.programs.iter().map(lifetime).collect(), ..Self::default() }
     }
 
-    /// Applies a fault, which a fact has recorded. A repair `ends` one fault, or else all of its kind and targets.
-    pub(crate) fn apply(
-        &mut self,
-        fault: &Arc<ExtendedFault>,
-        ends: Option<&Arc<ExtendedFault>>,
-        fact: FactId,
-    ) {
-        let stays = |other: &Arc<ExtendedFault>| ends.is_some_and(|ended| !Arc::ptr_eq(ended, other));
-        match &**fault {
-            ExtendedFault::DiskFull { hosts, log } => {
-                for host in hosts {
-                    let full = InForce { fact, fault: Arc::clone(fault), effect: *log };
-                    self.full_disks.entry(*host).or_default().push(full);
-                }
-            }
-            ExtendedFault::FreeDisk { hosts } => {
-                for host in hosts {
-                    self.full_disks.entry(*host).or_default().retain(|full| stays(&full.fault));
-                    self.freed_by.insert(*host, fact);
-                }
-            }
-            ExtendedFault::Block(firewall) => {
-                for way in directions(firewall) {
-                    let block = InForce { fact, fault: Arc::clone(fault), effect: firewall.packets };
-                    self.firewalls.entry(way).or_default().push(block);
-                }
-            }
-            ExtendedFault::Unblock(firewall) => {
-                for way in directions(firewall) {
-                    let blocks = self.firewalls.entry(way).or_default();
-                    blocks.retain(|block| block.effect != firewall.packets || stays(&block.fault));
-                }
-            }
+    pub(crate) fn fill_disk(&mut self, host: HostId, full: FullDisk) {
+        self.full_disks.entry(host).or_default().push(full);
+    }
+
+    /// Ends one fault of a disk, or else all. `fact` records the repair.
+    pub(crate) fn free_disk(&mut self, host: HostId, ends: Option<FactId>, fact: FactId) {
+        self.full_disks.entry(host).or_default().retain(|full| ends.is_some_and(|ended| ended != full.fact));
+        self.freed_by.insert(host, fact);
+    }
+
+    /// Adds the rule of a firewall, which a fact has recorded.
+    pub(crate) fn close(&mut self, firewall: &Firewall, fact: FactId) {
+        for way in directions(firewall) {
+            self.firewalls.entry(way).or_default().push((fact, firewall.packets));
+        }
+    }
+
+    /// Removes the rule of one fault, or else all for the same packets and links.
+    pub(crate) fn open(&mut self, firewall: &Firewall, ends: Option<FactId>) {
+        for way in directions(firewall) {
+            let stays = |(fact, packets): &(FactId, Packets)| {
+                *packets != firewall.packets || ends.is_some_and(|ended| ended != *fact)
+            };
+            self.firewalls.entry(way).or_default().retain(stays);
         }
     }
 
@@ -93,8 +75,7 @@ impl Infrastructure {
         if self.full_disks.is_empty() {
             return None;
         }
-        let full = self.full_disks.get(&host)?.last()?;
-        Some(FullDisk { fact: full.fact, log: full.effect })
+        self.full_disks.get(&host)?.last().copied()
     }
 
     /// The last repair that has freed space on a disk.
@@ -130,12 +111,12 @@ impl Infrastructure {
             .into_iter()
             .flat_map(|one| other.into_iter().flat_map(move |other| [(one, other), (other, one)]));
         let blocks = ways.filter_map(|way| self.firewalls.get(&way)).flatten();
-        blocks.filter(|block| drops(block.effect)).map(|block| block.fact).min()
+        blocks.filter(|(_, packets)| drops(*packets)).map(|(fact, _)| *fact).min()
     }
 
     /// The packets that the rules for one direction between two places drop.
     pub(crate) fn dropped(&self, way: (Place, Place)) -> Vec<Packets> {
-        self.firewalls.get(&way).into_iter().flatten().map(|block| block.effect).collect()
+        self.firewalls.get(&way).into_iter().flatten().map(|(_, packets)| *packets).collect()
     }
 
     /// The options with which a swarm was created.
@@ -145,7 +126,7 @@ impl Infrastructure {
 
     /// Replaces the credentials that a client has just sent with a token of this time, if those for the image expire.
     pub(crate) fn issue_token(&mut self, container: &mut ContainerSpec, now: SimTime) {
-        if by_image(&self.token_lifetimes, &container.image).is_some() {
+        if by_image(&self.token_lifetimes, &container.image).is_some_and(Option::is_some) {
             let token = format!("token-{}", self.tokens.len() + 1);
             self.tokens.insert(token.clone(), now);
             container.pull_options = Some(token);
@@ -155,9 +136,9 @@ impl Infrastructure {
     /// When the token of a container was issued and when it expires, if it does. A token that no command of the run has sent
     /// for this image is as old as the run.
     pub(crate) fn token_validity(&self, container: &ContainerSpec) -> Option<(SimTime, SimTime)> {
-        let lifetime = by_image(&self.token_lifetimes, &container.image)?;
+        let lifetime = (*by_image(&self.token_lifetimes, &container.image)?)?;
         let issued = self.tokens.get(container.pull_options.as_ref()?).copied().unwrap_or(SimTime::ZERO);
-        Some((issued, issued + *lifetime))
+        Some((issued, issued + lifetime))
     }
 }
 

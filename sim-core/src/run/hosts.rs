@@ -1,10 +1,9 @@
 //! What a person at the console of a host can see and change.
-use std::net::{IpAddr, Ipv4Addr};
-use std::sync::Arc;
+use std::net::IpAddr;
 
 use super::Simulation;
 use crate::cluster::Power;
-use crate::model::{CommandId, HostId};
+use crate::model::HostId;
 
 /// How much of a host runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,11 +45,5 @@ impl Simulation {
     #[must_use]
     pub fn address_of(&self, host: HostId) -> IpAddr {
         self.effects.addresses.of(host, self.cluster.setup.hosts.get(host).expect("the host exists"))
-    }
-
-    /// Lets the host of a command that has not begun take an address just before it. See
-    /// [`Extensions::adopted_addresses`](crate::model::setup::Extensions::adopted_addresses).
-    pub fn adopt_address(&mut self, command: CommandId, address: Ipv4Addr) {
-        Arc::make_mut(&mut self.cluster.setup).extensions_mut().adopted_addresses.insert(command, address);
     }
 }

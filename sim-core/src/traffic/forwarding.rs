@@ -59,7 +59,7 @@ impl TrafficEngine {
         let Some(proxy) = self.proxies.get(&task) else { return false };
         let request = self.requests.get_mut(id).expect("the request is open");
         let source = &self.sources[request.source.index()];
-        let url = self.setup.extensions().urls.get(&source.plan.name);
+        let url = self.setup.urls.get(&source.plan.name);
         if request.forwarding.is_some()
             || source.plan.sends_datagrams()
             || url.is_none() && !proxy.forwards_all

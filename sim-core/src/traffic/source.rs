@@ -7,7 +7,8 @@ use super::request::List;
 use super::sockets::Sockets;
 use super::tally::Tally;
 use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest, Stream};
-use crate::model::setup::{ClientBehaviour, ClientNetwork, Load, Origin, Setup, Traffic as Plan};
+use crate::model::RunInput;
+use crate::model::setup::{ClientBehaviour, ClientNetwork, Load, Origin, Traffic as Plan};
 use crate::model::{FactId, HostId};
 
 /// A source and its state.
@@ -43,7 +44,7 @@ impl RequestSource {
         format!("traffic/{}", plan.name)
     }
 
-    pub(super) fn new(plan: &Plan, setup: &Setup, rng: Stream) -> Self {
+    pub(super) fn new(plan: &Plan, setup: &RunInput, rng: Stream) -> Self {
         let entries = match &plan.origin {
             Origin::Outside { through, check } => EntryNodes::new(through, *check),
             Origin::Tasks { .. } | Origin::Calls { .. } => EntryNodes::default(),
@@ -51,7 +52,7 @@ impl RequestSource {
         RequestSource {
             rng,
             plan: plan.clone(),
-            network: setup.extensions().clients.get(&plan.name).copied().unwrap_or_default(),
+            network: setup.client_networks.get(&plan.name).copied().unwrap_or_default(),
             sockets: Sockets::default(),
             path: BackendPath::of(plan),
             begun: FactId(0),

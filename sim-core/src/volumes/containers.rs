@@ -78,7 +78,7 @@ impl Volumes {
         site: VolumeSite<'_>,
     ) {
         self.remove_container(task.id, true, site.now);
-        let behaviour = site.setup.extensions().data_of(&task.spec.container.image);
+        let behaviour = site.setup.program(&task.spec.container.image).data.as_ref();
         self.takes_part |= behaviour.is_some();
         let certainty = if behaviour.is_some() { DataCertainty::Declared } else { DataCertainty::Likely };
         let own = DataCopy::new(Storage::Container, Some(site.host), &task.id.container_id(site.seed), 0);

@@ -139,7 +139,7 @@ impl Volumes {
     /// The process of a container opens its data. Returns how it ends if it cannot. One that was running before the run always can.
     pub(crate) fn open(&mut self, task: &Task, was_running: bool, site: VolumeSite<'_>) -> Option<Exit> {
         let uses = self.containers.get(&task.id)?.uses.clone();
-        let behaviour = site.setup.extensions().data_of(&task.spec.container.image);
+        let behaviour = site.setup.program(&task.spec.container.image).data.as_ref();
         let program = |data: &DataUse| behaviour.filter(|_| data.certainty == Some(DataCertainty::Declared));
         for data in uses.iter().filter(|_| !was_running) {
             if let Some(behaviour) = program(data)
@@ -181,7 +181,7 @@ impl Volumes {
             return;
         }
         let image = &task.spec.container.image;
-        let ready_at = match site.setup.extensions().needs_of(image).start.is_empty() {
+        let ready_at = match site.setup.program(image).needs.start.is_empty() {
             true => site.now + site.setup.images.profile(image, site.host).server.listens_after,
             false => SimTime::FAR_FUTURE,
         };

@@ -25,7 +25,7 @@ impl Volumes {
     /// The copy in a folder of a host.
     pub(super) fn copy_of_path(&self, path: &str, site: VolumeSite<'_>) -> DataCopy {
         let path = cleaned(path);
-        if is_shared_folder(site.setup, &path) {
+        if is_shared_folder(&site.setup.shared_folders, &path) {
             return DataCopy::new(Storage::SharedFolder, None, &path, 0);
         }
         let disk = self.lost_disks.get(&site.host).copied().unwrap_or(0);
@@ -66,14 +66,15 @@ impl Mount {
             MountKind::Cluster => (Storage::Plugin, self.source.clone()),
             MountKind::Tmpfs | MountKind::NamedPipe => (Storage::Container, String::new()),
         };
-        let is_shared = storage == Storage::HostPath && is_shared_folder(setup, &source);
+        let is_shared =
+            storage == Storage::HostPath && is_shared_folder(&setup.extensions().shared_folders, &source);
         (if is_shared { Storage::SharedFolder } else { storage }, source)
     }
 }
 
 /// True if all hosts see the same files at this path.
-pub(crate) fn is_shared_folder(setup: &Setup, path: &str) -> bool {
-    setup.extensions().shared_folders.iter().any(|folder| relative(path, folder).is_some())
+pub(crate) fn is_shared_folder(shared: &[String], path: &str) -> bool {
+    shared.iter().any(|folder| relative(path, folder).is_some())
 }
 
 /// The server and path of a share, such as `10.0.0.5:/export`. It has no credentials, so that reports can show it.

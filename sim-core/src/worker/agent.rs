@@ -5,7 +5,7 @@ use super::executor::{Executor, HealthVerdict};
 use super::reporter::{Delivery, Reporter};
 use super::session::{AgentStreams, Session};
 use crate::kernel::{Shared, SimDuration, SimTime, SortedSet, StateDigest};
-use crate::model::setup::Setup;
+use crate::model::RunInput;
 use crate::model::{
     ContainerAction, HostId, Network, NetworkAttachment, Node, NodeDescription, NodeId, Task, TaskId,
     TransportProtocol,
@@ -25,7 +25,7 @@ pub(crate) struct AgentConfig {
     pub(crate) local_manager: bool,
     /// The managers known at first, from the join address or from the list on disk.
     pub(crate) managers: Arc<[HostId]>,
-    pub(crate) setup: Arc<Setup>,
+    pub(crate) setup: Arc<RunInput>,
     /// The seed of the run. Container names contain the texts of ids, which depend on it.
     pub(crate) seed: u64,
 }

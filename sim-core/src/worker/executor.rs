@@ -33,7 +33,8 @@ use self::task_manager::TaskManager;
 pub(crate) use self::templates::expanded;
 use super::reporter::Reporter;
 use crate::kernel::{SortedMap, SortedSet, StateDigest};
-use crate::model::setup::{ImageProfile, Setup};
+use crate::model::RunInput;
+use crate::model::setup::ImageProfile;
 use crate::model::{
     AttachedNetwork, ContainerAction, FactId, FileId, FileKind, HostId, NetworkAttachment, NetworkId, Task,
     TaskId, TaskState, TransportProtocol,
@@ -93,7 +94,7 @@ impl Provided {
 #[derive(Clone, Debug)]
 struct ExecutorHost {
     host: HostId,
-    setup: Arc<Setup>,
+    setup: Arc<RunInput>,
     seed: u64,
 }
 
@@ -125,7 +126,7 @@ impl Context<'_> {
 }
 
 impl Executor {
-    pub(super) fn new(host: HostId, setup: Arc<Setup>, seed: u64) -> Self {
+    pub(super) fn new(host: HostId, setup: Arc<RunInput>, seed: u64) -> Self {
         Executor {
             site: ExecutorHost { host, setup, seed },
             tasks: SortedMap::new(),

@@ -2,14 +2,13 @@
 use std::collections::BTreeMap;
 
 use serde_json::Value;
+use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Origin;
-use sim_core::model::{
-    BackendEvent, ContainerEvent, Fact, FactRecord, Fault, HostId, ObjectId, ServiceId, TaskId,
-};
+use sim_core::model::{BackendEvent, ContainerEvent, Fact, FactRecord, HostId, ObjectId, ServiceId, TaskId};
 
 use crate::Run;
-use crate::fault_groups::is_fault_cause;
+use crate::causes::is_fault_cause;
 use crate::page::Indices;
 use crate::page::rows::{NONE, differences, id, number, time};
 
@@ -51,8 +50,9 @@ impl<'a> Balancers<'a> {
     }
 
     pub(super) fn learn(&mut self, record: &FactRecord) {
-        if let Fact::Fault { fault } = &record.fact
-            && let Fault::Crash { hosts } | Fault::LoseDisk { hosts } | Fault::Kill { hosts, .. } = &**fault
+        if let Some(
+            FaultKind::Crash { hosts } | FaultKind::LoseDisk { hosts } | FaultKind::Kill { hosts, .. },
+        ) = self.run.recording.census.fault(record)
         {
             // What a load balancer knew is lost with it.
             for host in hosts {

@@ -2,6 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
+use sim_core::internal::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Start;
 use sim_core::model::{Availability, Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, ObjectId};
@@ -84,7 +85,7 @@ impl<'a> Nodes<'a> {
                 return self.change_node(*node, now, |host| host.availability = *to);
             }
             Fact::NodeRemoved { node } => return self.change_node(*node, now, |host| host.status = None),
-            Fact::Fault { fault } => {
+            _ if let Some(fault) = self.run.recording.census.fault(record) => {
                 fault.hosts().iter().for_each(|host| self.change(*host, now, |host| host.strike(fault)));
             }
             Fact::RaftRole { host, role, term, .. } => {

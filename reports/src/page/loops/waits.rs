@@ -1,5 +1,6 @@
 //! The timers of the leader, each for as long as it really ran.
 use serde_json::Value;
+use sim_core::internal::Faults;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::journal::{Wait, WaitKind};
 use sim_core::model::{HostId, NodeState, ObjectId};
@@ -7,7 +8,6 @@ use sim_core::model::{HostId, NodeState, ObjectId};
 use super::host_of;
 use super::nodes::Nodes;
 use crate::Run;
-use crate::fault_groups::AnyFault;
 use crate::page::Indices;
 use crate::page::rows::{differences, number, time};
 
@@ -23,8 +23,8 @@ pub(super) const KINDS: [&str; 6] =
 pub(super) fn waits_json(run: &Run<'_>, nodes: &Nodes<'_>, indices: &Indices) -> Value {
     let Some(journal) = run.view.journal() else { return Value::Array(Vec::new()) };
     let faults: Vec<(SimTime, &[HostId])> = (run.recording.facts.iter())
-        .filter_map(|record| Some((record.time, AnyFault::of(record, &run.recording.census)?)))
-        .filter_map(|(time, fault)| (!fault.is_repair).then_some((time, fault.hosts)))
+        .filter_map(|record| Some((record.time, run.recording.census.fault(record)?)))
+        .filter_map(|(time, fault)| (!fault.is_repair()).then_some((time, fault.hosts())))
         .collect();
     let row = |wait: &Wait| {
         let task = |task| indices.tasks.get(&task).copied();

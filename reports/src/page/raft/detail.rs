@@ -3,8 +3,9 @@
 //! A long run has too many of them. What follows directly on a command, a fault or a change of role is worth the most, so
 //! the same number is kept after each of these.
 use sim_core::capture::RaftCapture;
+use sim_core::internal::Faults;
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::Fact;
+use sim_core::model::{Fact, FactRecord};
 
 use crate::Run;
 
@@ -26,9 +27,11 @@ impl Detail {
     pub(super) fn of(run: &Run<'_>, capture: &RaftCapture) -> Self {
         let facts = &run.recording.facts;
         let budget = if facts.len() < LARGE_RUN_FACTS { ITEMS_MAX } else { ITEMS_OF_LARGE_RUN_MAX };
-        let is_turn =
-            |fact: &Fact| matches!(fact, Fact::Command { .. } | Fact::Fault { .. } | Fact::RaftRole { .. });
-        let turns: Vec<SimTime> = facts.iter().filter(|one| is_turn(&one.fact)).map(|one| one.time).collect();
+        let is_turn = |one: &FactRecord| {
+            matches!(one.fact, Fact::Command { .. } | Fact::RaftRole { .. })
+                || run.recording.census.fault(one).is_some()
+        };
+        let turns: Vec<SimTime> = facts.iter().filter(|one| is_turn(one)).map(|one| one.time).collect();
         let since = capture.messages_since()[1];
         let sent = capture.messages().filter(|one| !one.body.is_about_leadership()).map(|one| one.sent);
         let mut times: Vec<SimTime> = sent.chain(capture.logs.iter().map(|(at, ..)| at)).collect();

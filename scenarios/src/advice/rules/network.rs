@@ -1,11 +1,12 @@
 //! Advice on the path of a request: firewalls, load balancers, published ports and networks.
 use std::sync::Arc;
 
+use sim_core::internal::{FaultKind, fault_of};
 use sim_core::kernel::{Ppm, SimDuration};
 use sim_core::model::command::NetworkReference;
 use sim_core::model::setup::{EntryCheck, Origin, Stimulus, SwarmPart, image_name};
 use sim_core::model::spec::{PortConfig, PublishMode};
-use sim_core::model::{ExtendedFault, Failure, Fault, HostId, Packets, SwarmPort, TransportProtocol};
+use sim_core::model::{Failure, Fault, HostId, Packets, SwarmPort, TransportProtocol};
 
 use super::{DataRisk, Rule};
 use crate::advice::change::{Change, ServiceOption};
@@ -65,8 +66,8 @@ pub(super) const OPEN_ESP: Rule = Rule {
 fn let_through(draft: &mut Draft, is_wanted: fn(Packets) -> bool) -> Option<Change> {
     let mut change = None;
     for index in 0..draft.setup.timeline.len() {
-        if let Some(ExtendedFault::Block(rule)) =
-            draft.setup.extensions().fault_of(&draft.setup.timeline[index].stimulus)
+        if let Some(FaultKind::BlockPackets(rule)) =
+            fault_of(&draft.setup.timeline[index].stimulus, draft.setup.extensions())
             && is_wanted(rule.packets)
         {
             change = Some(Change::LetThrough(rule.packets));

@@ -2,7 +2,8 @@
 use std::collections::BTreeSet;
 
 use serde_json::Value;
-use sim_core::model::{Fault, HostId, TrafficId};
+use sim_core::internal::FaultKind;
+use sim_core::model::{HostId, TrafficId};
 
 use super::super::action::Deed;
 use super::super::job::{Job, MISUSE, Outcome, Stop};
@@ -23,15 +24,15 @@ impl Job<'_> {
 
     /// Applies a fault, written as between the braces after `fault:`.
     pub(super) fn inject(&mut self, text: String) -> Result<(), Stop> {
-        let faults = self.cluster().parse_fault(&text).map_err(|errors| self.reject("fault", &errors))?;
+        let faults = self.cluster().faults_in(&text).map_err(|errors| self.reject("fault", &errors))?;
         for fault in &faults {
-            let (Fault::KillTask { task } | Fault::ByHand { task, .. }) = fault else { continue };
+            let (FaultKind::KillTask { task } | FaultKind::ByHand { task, .. }) = fault else { continue };
             if let Err(error) = self.cluster().find_task(task) {
                 return Err(Stop::Exit(self.refuse(&format!("fault: {error}"), "")));
             }
         }
         self.act(Deed::Fault(text))?;
-        if faults.iter().any(|fault| matches!(fault, Fault::Heal { .. })) {
+        if faults.iter().any(|fault| matches!(fault, FaultKind::Heal { .. })) {
             self.restore_firewalls()?;
         }
         Ok(())

@@ -6,8 +6,9 @@ use crate::client::NodeIds;
 use crate::kernel::{SimTime, SortIndirect};
 use crate::manager::allocator::{AllocatorStep, Need, NewAllocator, write};
 use crate::manager::api::existing_spec;
+use crate::model::RunInput;
 use crate::model::command::ServiceCreate;
-use crate::model::setup::{ExistingObjects, ExistingService, ExistingTask, Setup};
+use crate::model::setup::{ExistingObjects, ExistingService, ExistingTask};
 use crate::model::{
     File, HostId, JobStatus, Meta, Network, NodeId, ObjectId, Service, ServiceSpec, Task, TaskState,
     TaskStatus, UpdateStatus,
@@ -20,7 +21,7 @@ const FORMER_SPEC: u64 = 0;
 const PRESENT_SPEC: u64 = 1;
 
 /// Adds the objects. Nodes are numbered in the order of `members`.
-pub(super) fn add(setup: &Setup, members: &[HostId], seed: u64, store: &mut Store, effects: &mut Effects) {
+pub(super) fn add(setup: &RunInput, members: &[HostId], seed: u64, store: &mut Store, effects: &mut Effects) {
     let existing = &setup.initial.existing;
     if *existing == ExistingObjects::default() {
         return;
@@ -48,7 +49,7 @@ pub(super) fn add(setup: &Setup, members: &[HostId], seed: u64, store: &mut Stor
             transaction.create_file(file).expect("files of a kind have different names");
         }
     });
-    let mut allocator = NewAllocator::of(store, &setup.extensions().networking);
+    let mut allocator = NewAllocator::of(store, &setup.networking);
     for need in [Need::Networks, Need::Services, Need::Tasks, Need::Nodes] {
         // Services refer to networks, so they come after them.
         if matches!(need, Need::Services) {

@@ -14,7 +14,7 @@ impl SimulatedCluster {
     pub(super) fn begin_checks(&mut self, task: TaskId, is_new: bool, effects: &mut Effects) {
         let program = self.program(task);
         let container = &program.task.spec.container;
-        if self.setup.extensions().needs_of(&container.image).is_empty() {
+        if self.setup.program(&container.image).needs.is_empty() {
             return;
         }
         let profile = self.setup.images.profile(&container.image, program.host);
@@ -45,7 +45,7 @@ impl SimulatedCluster {
         }
         let image = &program.task.spec.container.image;
         let behaviour = &setup.images.profile(image, host).health;
-        let needs = &setup.extensions().needs_of(image).health;
+        let needs = &setup.program(image).needs.health;
         let own =
             checks.of_program(behaviour, age, program.start.working_since.map(|since| now.since(since)));
         effects.set_cause(program.started_by);

@@ -104,7 +104,7 @@ impl Programs {
 
 impl SimulatedCluster {
     fn memory_use(&self, task: TaskId) -> MemoryUse {
-        self.setup.extensions().memory_of(&self.program(task).task.spec.container.image)
+        self.setup.program(&self.program(task).task.spec.container.image).memory
     }
 
     /// Schedules the first allocation of a program that uses memory.

@@ -28,13 +28,13 @@ impl SimulatedCluster {
     /// Lets a new program look for its needs. One that runs from the start of the run has found them.
     pub(super) fn begin_start(&mut self, task: TaskId, is_new: bool, effects: &mut Effects) {
         let container = &self.program(task).task.spec.container;
-        if crate::proxy::rejection(self.setup.extensions(), container).is_some() {
+        if crate::proxy::is_rejected(&self.setup, container) {
             self.traffic.set_listens_from(task, SimTime::FAR_FUTURE);
             let exit = ProgramTimer::Exit(task, REJECTION_CODE);
             return self.programs_mut().wake(task, exit, effects.now() + EXIT_TAKES, effects);
         }
         let image = &container.image;
-        if is_new && !self.setup.extensions().needs_of(image).start.is_empty() {
+        if is_new && !self.setup.program(image).needs.start.is_empty() {
             self.traffic.set_listens_from(task, SimTime::FAR_FUTURE);
             return self.programs_mut().wake(task, ProgramTimer::Attempt(task), effects.now(), effects);
         }
@@ -51,7 +51,7 @@ impl SimulatedCluster {
         let profile = setup.images.profile(&container.image, program.host);
         let listens_at = now + profile.server.listens_after;
         // The engine knows the end of a program without needs in advance.
-        if !setup.extensions().needs_of(&container.image).start.is_empty() {
+        if !setup.program(&container.image).needs.start.is_empty() {
             if let Some(exit) = profile.exit.or_else(|| setup.images.natural_end(container)) {
                 self.programs_mut().wake(
                     task,
@@ -72,7 +72,7 @@ impl SimulatedCluster {
     /// Looks for the needs that the program has not found yet.
     pub(super) fn attempt_start(&mut self, task: TaskId, effects: &mut Effects) {
         let (setup, program, now) = (Arc::clone(&self.setup), self.program(task), effects.now());
-        let needs = &setup.extensions().needs_of(&program.task.spec.container.image).start;
+        let needs = &setup.program(&program.task.spec.container.image).needs.start;
         let (started, found) = (program.started, program.start.found);
         effects.set_cause(program.started_by);
         for (position, wanted) in needs.iter().enumerate().skip(found) {

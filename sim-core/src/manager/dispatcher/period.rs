@@ -2,6 +2,7 @@
 use std::sync::Arc;
 
 use crate::kernel::{SimDuration, StateDigest, Stream};
+use crate::model::RunInput;
 use crate::model::setup::Setup;
 use crate::model::{HostId, IdMap};
 
@@ -10,7 +11,7 @@ use crate::model::{HostId, IdMap};
 #[derive(Clone, Debug, StateDigest)]
 pub(crate) struct HeartbeatPeriods {
     #[digest(skip = "constant during a run")]
-    setup: Arc<Setup>,
+    setup: Arc<RunInput>,
     #[digest(skip = "constant during a run")]
     seed: u64,
     #[digest(skip = "constant during a run")]
@@ -32,7 +33,7 @@ pub(crate) struct HeartbeatAtStart {
 
 impl HeartbeatPeriods {
     /// The periods that the manager on this host sends to agents.
-    pub(crate) fn new(setup: Arc<Setup>, seed: u64, manager: HostId, epsilon: SimDuration) -> Self {
+    pub(crate) fn new(setup: Arc<RunInput>, seed: u64, manager: HostId, epsilon: SimDuration) -> Self {
         let period = setup.settings.cluster.heartbeat_period;
         HeartbeatPeriods { setup, seed, manager, period, epsilon, streams: IdMap::new() }
     }
@@ -126,7 +127,7 @@ mod tests {
             setup.hosts.insert(HostId(id as u32), host);
         }
         setup.settings.cluster.heartbeat_period = SimDuration::from_millis(period_ms);
-        HeartbeatPeriods::new(Arc::new(setup), seed, HostId(0), SimDuration::from_millis(epsilon_ms))
+        HeartbeatPeriods::new(RunInput::shared(setup), seed, HostId(0), SimDuration::from_millis(epsilon_ms))
     }
 
     #[test]

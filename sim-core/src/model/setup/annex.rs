@@ -10,7 +10,7 @@ use std::sync::Arc;
 pub struct Annex(Option<Arc<dyn Any + Send + Sync + RefUnwindSafe>>);
 
 impl Annex {
-    pub(super) const EMPTY: Annex = Annex(None);
+    pub(crate) const EMPTY: Annex = Annex(None);
 
     /// An annex with this value.
     #[must_use]

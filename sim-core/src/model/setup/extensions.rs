@@ -1,14 +1,12 @@
-//! The part of a set-up that is newer than the released struct [`Setup`], which cannot get further fields.
+//! The part of a set-up that is newer than the released struct [`Setup`](super::Setup), which cannot get further fields.
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::{
-    ClientNetwork, DataBehaviour, MemoryUse, Needs, OnStop, ProxySetup, RequestUrl, Setup, by_image,
-};
+use super::{ClientNetwork, DataBehaviour, MemoryUse, Needs, OnStop, ProxySetup, RequestUrl, by_image};
 use crate::model::command::ExtendedCommand;
 use crate::model::{CommandId, HostId};
 
-/// Settings, and properties of hosts, images and traffic sources, that [`Setup`] has no field for.
+/// Settings, and properties of hosts, images and traffic sources, that [`Setup`](super::Setup) has no field for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Extensions {
@@ -23,7 +21,7 @@ pub struct Extensions {
     /// image name. Default: for ever.
     pub token_lifetimes: BTreeMap<String, crate::kernel::SimDuration>,
     /// See [`Extensions::add_fault`].
-    pub(crate) fault_notes: super::fault_notes::FaultNotes,
+    pub(crate) notes: crate::compat::notes::Notes,
     /// Selects other random choices for seeded ties and the scheduler `classic-random`, while all other random numbers
     /// of the run stay the same. Default: 0.
     pub tie_seed: u64,
@@ -67,40 +65,5 @@ impl Extensions {
     #[must_use]
     pub fn on_stop_of(&self, reference: &str) -> OnStop {
         by_image(&self.on_stop, reference).copied().unwrap_or_default()
-    }
-}
-
-/// The extensions of a set-up that has none.
-static NONE: Extensions = Extensions {
-    host_changes: BTreeMap::new(),
-    networking: super::SwarmNetworking::DEFAULT,
-    init_networking: BTreeMap::new(),
-    token_lifetimes: BTreeMap::new(),
-    fault_notes: super::fault_notes::FaultNotes::new(),
-    tie_seed: 0,
-    clients: BTreeMap::new(),
-    proxies: BTreeMap::new(),
-    urls: BTreeMap::new(),
-    on_stop: BTreeMap::new(),
-    needs: BTreeMap::new(),
-    memory: BTreeMap::new(),
-    data: BTreeMap::new(),
-    shared_folders: Vec::new(),
-    commands: BTreeMap::new(),
-    adopted_addresses: BTreeMap::new(),
-    shell: None,
-    annex: super::Annex::EMPTY,
-};
-
-impl Setup {
-    /// Its extensions. Clones and struct updates keep them, unless they replace `zones`, which is where they are stored.
-    #[must_use]
-    pub fn extensions(&self) -> &Extensions {
-        self.zones.extensions.as_deref().unwrap_or(&NONE)
-    }
-
-    /// Its extensions, for changing them.
-    pub fn extensions_mut(&mut self) -> &mut Extensions {
-        Arc::make_mut(self.zones.extensions.get_or_insert_default())
     }
 }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use crate::client::ClientError;
 use crate::kernel::{SimDuration, Streams};
+use crate::model::RunInput;
 use crate::model::command::RemoteAddress;
 use crate::model::setup::{HostSetup, Setup};
 use crate::model::token::join_token;
@@ -54,7 +55,7 @@ impl NodeHarness {
         }
         NodeHarness {
             effects: Effects::new(),
-            node: SwarmNode::new(HERE, &Arc::new(setup), &mut Streams::new(SEED)),
+            node: SwarmNode::new(HERE, &RunInput::shared(setup), &mut Streams::new(SEED)),
             answers: true,
             role: NodeRole::Worker,
             session: None,

@@ -1,9 +1,12 @@
 //! The spans of a run in which nothing new happens.
 use std::ops::Range;
 
+use crate::compat::events::{event_of, is_fault_or_note};
 use crate::kernel::{SimDuration, SimTime, SortedMap};
 use crate::metrics::ObjectIndex;
-use crate::model::{ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, Fault, NeedFact, Place};
+use crate::model::{
+    AppliedFault, Event, ExtendedRecord, Fact, FactId, FactRecord, FaultKind, NeedFact, Place,
+};
 
 /// All facts remain for this long before and after something new, and before the end.
 const MARGIN: SimDuration = SimDuration::from_secs(300);
@@ -31,7 +34,9 @@ impl QuietSpans {
                 end_span(time, &barriers);
             }
             end_span(record.time, &barriers);
-            barriers.learn(record);
+            if let Some(fault) = objects.faults.get(record.id) {
+                barriers.learn(fault);
+            }
         }
         changes_of_needs.chain([now]).for_each(|time| end_span(time, &barriers));
         QuietSpans(spans)
@@ -53,23 +58,22 @@ impl QuietSpans {
 }
 
 fn is_news(fact: &Fact) -> bool {
-    matches!(
-        fact,
-        Fact::Command { .. }
-            | Fact::Fault { .. }
-            | Fact::Note { .. }
-            | Fact::Traffic { .. }
-            | Fact::Leadership { .. }
-            | Fact::NodeStatus { .. }
-            | Fact::ServiceUpdateStatus { .. }
-    )
+    is_fault_or_note(fact)
+        || matches!(
+            fact,
+            Fact::Command { .. }
+                | Fact::Traffic { .. }
+                | Fact::Leadership { .. }
+                | Fact::NodeStatus { .. }
+                | Fact::ServiceUpdateStatus { .. }
+        )
 }
 
 /// When a service began or ceased to lack a need.
 fn changes_of_needs(extended: &[ExtendedRecord], objects: &ObjectIndex) -> Vec<SimTime> {
     let (mut lacks, mut changes) = (SortedMap::new(), Vec::new());
-    for record in extended {
-        if let ExtendedFact::Need { event } = &record.fact
+    for record in extended.iter().filter_map(event_of) {
+        if let Event::Need(event) = record.fact
             && let Some(service) = objects.task(event.task()).and_then(|task| task.service)
         {
             let is_missing = matches!(event, NeedFact::Missing(_));
@@ -87,15 +91,14 @@ fn changes_of_needs(extended: &[ExtendedRecord], objects: &ObjectIndex) -> Vec<S
 struct Barriers(Vec<(FactId, (Place, Place, bool))>);
 
 impl Barriers {
-    fn learn(&mut self, record: &FactRecord) {
-        let Fact::Fault { fault } = &record.fact else { return };
-        let Some(link) = fault.link() else { return };
-        if matches!(**fault, Fault::Cut { .. } | Fault::Block { .. }) {
-            self.0.push((record.id, link));
-        } else if fault.is_repair() {
+    fn learn(&mut self, fault: &AppliedFault) {
+        let Some(link) = fault.kind.link() else { return };
+        if matches!(*fault.kind, FaultKind::Cut { .. } | FaultKind::Block { .. }) {
+            self.0.push((fault.id, link));
+        } else if fault.kind.is_repair() {
             // The end of a fault with a duration leaves the others in force.
-            let ends_one = self.0.iter().any(|(id, _)| *id == record.cause);
-            self.0.retain(|(id, other)| *other != link || ends_one && *id != record.cause);
+            let ended = fault.ends.filter(|ended| self.0.iter().any(|(id, _)| id == ended));
+            self.0.retain(|(id, other)| *other != link || ended.is_some_and(|ended| ended != *id));
         }
     }
 }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use crate::kernel::{Digest, Ppm, SimDuration, SimTime, SortedMap, SortedSet, StateDigest, Streams};
 use crate::mesh::{Mesh, Refusal, Target};
+use crate::model::RunInput;
 use crate::model::*;
 use crate::net::Link;
 use crate::protocol::{NetworkOrder, Program};
@@ -72,7 +73,7 @@ impl TrafficHarness {
             loss: Ppm(0),
             version: 0,
         };
-        let traffic = TrafficEngine::new(&Arc::new(setup), &mut Streams::new(1));
+        let traffic = TrafficEngine::new(&RunInput::shared(setup), &mut Streams::new(1));
         TrafficHarness { world, traffic, now: SimTime::ZERO, facts: 0, losses: Vec::new() }
     }
 

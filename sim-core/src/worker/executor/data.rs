@@ -21,7 +21,7 @@ impl Owner<'_> {
 
     pub(super) fn mount_volumes(&self, effects: &mut Effects) {
         let container = &self.task.spec.container;
-        if container.mounts.is_empty() && self.site.setup.extensions().data_of(&container.image).is_none() {
+        if container.mounts.is_empty() && self.site.setup.program(&container.image).data.is_none() {
             return;
         }
         let mut mounts = mounts_of(self.task, self.site).into_owned();

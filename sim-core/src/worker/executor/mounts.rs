@@ -63,7 +63,7 @@ impl ExecutorHost {
         let exists = |source: &str| {
             let here = hosts.get(self.host).expect("hosts come from the set-up");
             here.folders.iter().any(|folder| Path::new(folder).starts_with(source))
-                || is_shared_folder(&self.setup, source)
+                || is_shared_folder(&self.setup.shared_folders, source)
                 || hosts.values().all(|host| host.folders.is_empty())
         };
         let mut bound = mounts.iter().filter(|mount| mount.kind == MountKind::Bind);

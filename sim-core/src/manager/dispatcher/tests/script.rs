@@ -17,6 +17,7 @@ use std::sync::Arc;
 use super::world::DispatcherWorld;
 use crate::kernel::{SimDuration, SimTime};
 use crate::manager::dispatcher::{HeartbeatAtStart, HeartbeatPeriods, SessionAtStart};
+use crate::model::RunInput;
 use crate::model::setup::{HostSetup, Setup};
 use crate::model::{
     Availability, Cluster, ClusterId, ClusterSpec, HostId, Node, NodeDescription, NodeId, NodeRole, NodeSpec,
@@ -51,7 +52,7 @@ impl Script {
             setup.hosts.insert(HostId(id as u32), HostSetup::new(&line[0], ZoneId(0), address));
         }
         setup.settings.cluster.heartbeat_period = duration(command.get("period").unwrap_or("5s"));
-        let setup = Arc::new(setup);
+        let setup = RunInput::shared(setup);
         let epsilon = duration(command.get("epsilon").unwrap_or("0s"));
         let seed = command.get("seed").map_or(1, |seed| seed.parse().expect("a number"));
         let periods = HeartbeatPeriods::new(Arc::clone(&setup), seed, HostId(0), epsilon);

@@ -6,7 +6,7 @@ use crate::kernel::{SimDuration, SimTime, SortedMap};
 use crate::manager::dispatcher::{Dispatcher, HeartbeatPeriods};
 use crate::manager::loops::{LeaderLoops, WriteError};
 use crate::manager::tie_breaker::TieBreaker;
-use crate::model::setup::Setup;
+use crate::model::RunInput;
 use crate::model::{Fact, FactId, FactRecord, HostId, Loss, NodeId, SessionEvent, TaskId};
 use crate::protocol::{
     Assignment, CallError, CallId, CallResult, Component, Effects, Event, Generations, LogId, MemberList,
@@ -18,7 +18,7 @@ use crate::store::{ChangeSet, Delta, ObjectChange, Store, StoreError, Transactio
 const LEADER: HostId = HostId(0);
 
 pub(super) struct DispatcherWorld {
-    pub(super) setup: Arc<Setup>,
+    pub(super) setup: Arc<RunInput>,
     /// Names of nodes in id order.
     pub(super) node_names: Vec<String>,
     /// Names of tasks in id order, and the reverse map.
@@ -42,7 +42,7 @@ pub(super) struct DispatcherWorld {
 }
 
 impl DispatcherWorld {
-    pub(super) fn new(setup: Arc<Setup>, periods: HeartbeatPeriods, commit_delay: SimDuration) -> Self {
+    pub(super) fn new(setup: Arc<RunInput>, periods: HeartbeatPeriods, commit_delay: SimDuration) -> Self {
         DispatcherWorld {
             setup,
             node_names: Vec::new(),

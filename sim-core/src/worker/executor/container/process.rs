@@ -368,7 +368,7 @@ impl Owner<'_> {
     }
 
     fn needs(&self) -> &Needs {
-        self.site.setup.extensions().needs_of(&self.task.spec.container.image)
+        &self.site.setup.program(&self.task.spec.container.image).needs
     }
 
     fn health_check(&self) -> Option<HealthCheck> {

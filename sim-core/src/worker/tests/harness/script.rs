@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::words::{behaviour, changed_task, failure, host, hosts, image, span, task_id};
 use super::{AgentHarness, agent};
+use crate::model::RunInput;
 use crate::model::setup::{Images, Setup};
 use crate::model::{Fact, FactId, Task};
 use crate::protocol::Assignment;
@@ -104,7 +105,7 @@ impl AgentHarness {
         let setup = Setup { images: Images { listed, ..Images::default() }, ..Setup::default() };
         let managers = Arc::clone(&self.managers);
         *self = AgentHarness { managers, shown: std::mem::take(&mut self.shown), ..AgentHarness::new() };
-        self.agent = agent(Arc::new(setup), &self.managers, local, seed);
+        self.agent = agent(RunInput::shared(setup), &self.managers, local, seed);
     }
 
     fn instruct(&mut self, command: &Command<'_>) {

@@ -1,0 +1,208 @@
+//! Every kind of fault reaches every reader: the metrics, the story, `why` and the exports.
+use std::collections::BTreeSet;
+use std::fmt::Write as _;
+use std::sync::Arc;
+
+use expect_test::{expect, expect_file};
+use reports::{Run, metrics_csv, run_json, story};
+use scenarios::reporting::{describe, finished_run};
+use scenarios::runner::{NoRunObserver, RunOptions, run};
+use scenarios::{Scenario, ScenarioOptions};
+use sim_core::internal::{FaultKind, Faults};
+use sim_core::kernel::SimTime;
+use sim_core::metrics::Label;
+use sim_core::model::{IdMap, Setup};
+use sim_core::{Keep, NoObserver, Simulation};
+
+/// The faults of one run, and the subject about which `why` has to name the first of them. m1 leads, `web.1` runs on w1,
+/// requests enter through m2, and the service is scaled at 25 s.
+const CASES: &[(&str, &str)] = &[
+    ("crash: w1, for: 40s", "w1"),
+    ("lose_disk: w1", "w1"),
+    ("kill: m1", "leader"),
+    ("stop: m1", "leader"),
+    ("stop: w1 } }, { at: 24s, fault: { restart: w1, ip: 10.9.9.9", "w1"),
+    ("freeze: w1, for: 40s", "w1"),
+    ("slow_disk: m1, by: 40s", "leader"),
+    ("disk_full: m1, for: 50s", "leader"),
+    ("cut: [w1, all], for: 40s", "w1"),
+    ("slow: [w1, all], by: 20s", "w1"),
+    ("loss: [w1, all], rate: 100%", "w1"),
+    ("block: [w1, all], port: 2377", "w1"),
+    ("block: [w1, all], port: esp, for: 10s", "users"),
+    ("gossip_loss: [w1, all], rate: 100%", "leader"),
+    ("kill_task: web.1", "web.1"),
+    ("stop_task: web.1", "web.1"),
+    ("push: \"nginx:latest\"", ""),
+    ("registry: docker.io, is: away", ""),
+];
+
+/// A number for each variant. A new variant does not compile until it has one, and then needs a case.
+fn number(fault: &FaultKind) -> usize {
+    match fault {
+        FaultKind::Crash { .. } => 0,
+        FaultKind::LoseDisk { .. } => 1,
+        FaultKind::Kill { .. } => 2,
+        FaultKind::Stop { .. } => 3,
+        FaultKind::Restart { .. } => 4,
+        FaultKind::Readdress { .. } => 5,
+        FaultKind::Freeze { .. } => 6,
+        FaultKind::Thaw { .. } => 7,
+        FaultKind::SlowDisk { .. } => 8,
+        FaultKind::DiskFull { .. } => 9,
+        FaultKind::FreeDisk { .. } => 10,
+        FaultKind::Cut { .. } => 11,
+        FaultKind::Heal { .. } => 12,
+        FaultKind::Slow { .. } => 13,
+        FaultKind::Loss { .. } => 14,
+        FaultKind::Block { .. } => 15,
+        FaultKind::GossipLoss { .. } => 16,
+        FaultKind::BlockPackets(_) => 17,
+        FaultKind::UnblockPackets(_) => 18,
+        FaultKind::KillTask { .. } => 19,
+        FaultKind::ByHand { .. } => 20,
+        FaultKind::Push { .. } => 21,
+        FaultKind::Registry { .. } => 22,
+    }
+}
+
+const VARIANTS: usize = 23;
+
+fn scenario(text: &str) -> Scenario {
+    Scenario::parse(text, "faults.yaml", &ScenarioOptions::default())
+        .unwrap_or_else(|errors| panic!("{errors}"))
+}
+
+fn with_run<T>(scenario: &Scenario, read: impl FnOnce(&Run<'_>) -> T) -> T {
+    let outcome =
+        run(scenario, RunOptions { keep: Keep::Facts, ..RunOptions::default() }, &mut NoRunObserver);
+    read(&finished_run(&describe(scenario, "faults.yaml"), &outcome, &[]))
+}
+
+fn why(run: &Run<'_>, subject: &str) -> String {
+    reports::why(run, subject).expect("the subject exists").text().to_string()
+}
+
+fn swarm_with(fault: &str) -> Scenario {
+    scenario(&format!(
+        "name: faults\ncluster: {{ managers: [m1, m2, m3], workers: [w1] }}\nuntil: 120s\ntimeline: [
+          {{ at: 0s, docker: 'network create -d overlay --opt encrypted safe' }},
+          {{ at: 1s, docker: 'service create -d --name web --network safe --constraint node.role==worker nginx' }},
+          {{ at: 1s, docker: 'service create -d --name client --network safe --constraint node.hostname==m2 nginx' }},
+          {{ at: 15s, traffic: {{ name: users, from: client, to: 'web:80', rate: 1/s, for: 20s }} }},
+          {{ at: 20s, fault: {{ {fault} }} }},
+          {{ at: 25s, on: m2, docker: 'service scale -d client=2' }} ]"
+    ))
+}
+
+#[test]
+fn every_kind_of_fault_is_told_explained_and_measured() {
+    let (mut seen, mut transcript) = (BTreeSet::new(), String::new());
+    for (fault, subject) in CASES {
+        with_run(&swarm_with(fault), |run| {
+            let (recording, told) = (run.recording, story(run.recording).to_string());
+            let faults = recording.census.faults().all();
+            seen.extend(faults.iter().map(|fault| number(&fault.kind)));
+            let lines: Vec<&str> = told
+                .lines()
+                .filter(|line| line.contains(" s  fault: ") || line.contains(" s  repair: "))
+                .collect();
+            let times: BTreeSet<SimTime> = faults.iter().map(|fault| fault.time).collect();
+            assert!(lines.len() >= times.len(), "{fault}:\n{told}");
+            writeln!(transcript, "{fault}\n{}", lines.join("\n")).expect("written");
+            if !subject.is_empty() {
+                let answer = why(run, subject);
+                let naming = answer.lines().find(|line| {
+                    line.contains(" at 20 s")
+                        || line.starts_with("   20.000 s  ") && !line.contains("request")
+                });
+                writeln!(
+                    transcript,
+                    "  why {subject}: {}",
+                    naming.unwrap_or_else(|| panic!("{fault}:\n{answer}")).trim()
+                )
+                .expect("written");
+            }
+            let (csv, json) = (metrics_csv(recording), run_json(run));
+            for measurement in &recording.measurements {
+                let Some(Label::Fault(id)) = measurement.labels.first() else { continue };
+                let name =
+                    recording.census.fault_name(&recording.census.faults().get(*id).expect("a fault").kind);
+                assert!(csv.contains(&name) && json.contains(&name), "{name}");
+                let millis =
+                    measurement.value.map_or("never".to_owned(), |nanos| format!("{} ms", nanos / 1_000_000));
+                writeln!(transcript, "  {}, {name}: {millis}", measurement.kind().label).expect("written");
+            }
+        });
+    }
+    assert_eq!(seen, (0..VARIANTS).collect(), "each variant needs a case");
+    expect_file!["../testdata/every-fault.txt"].assert_eq(&transcript);
+}
+
+#[test]
+fn a_kill_by_the_kernel_is_the_reason_for_the_requests_that_it_costs() {
+    let cache = |cluster: &str, flags: &str| {
+        scenario(&format!(
+            "name: memory\ncluster: {cluster}\nimages: {{ cache: {{ memory: {{ start: 100M, grows: 2M/s }} }} }}\nuntil: 140s\ntimeline: [
+              {{ at: 0s, docker: 'service create --name cache --publish 8080:80 {flags} cache:1' }},
+              {{ at: 10s, traffic: {{ name: users, to: 'cache:8080', through: m1, rate: 5/s, for: 120s }} }} ]"
+        ))
+    };
+    let reasons = |scenario: Scenario| {
+        let answer = with_run(&scenario, |run| why(run, "users"));
+        answer
+            .lines()
+            .filter(|line| line.contains("memory") && !line.contains("docker"))
+            .map(|line| format!("{}\n", line.trim()))
+            .collect::<String>()
+    };
+    expect![[r#"
+        54 of 600 requests failed because the kernel kills cache at its memory limit of 200 MiB: m1 has no backends
+        because the kernel kills cache at its memory limit of 200 MiB
+        106.270 s    because the kernel kills cache.1#2 at the memory limit of 200 MiB
+        50.753 s    because the kernel kills cache.1#1 at the memory limit of 200 MiB
+    "#]].assert_eq(&reasons(cache("{ managers: [m1] }", "--limit-memory 200M")));
+    expect![[r#"
+        54 of 600 requests failed because m1 runs out of memory: m1 has no backends
+        because m1 runs out of memory
+        106.270 s    because m1 runs out of its 200 MiB of memory: the kernel kills cache.1#2 (highest OOM score, 200 MiB)
+        50.753 s    because m1 runs out of its 200 MiB of memory: the kernel kills cache.1#1 (highest OOM score, 200 MiB)
+    "#]].assert_eq(&reasons(cache("{ managers: [{ name: m1, memory: 200M }] }", "")));
+}
+
+fn trace_hash(setup: Setup) -> u64 {
+    let mut simulation = Simulation::new(Arc::new(setup), 0);
+    simulation.run_until(SimTime::from_secs(100), &mut NoObserver);
+    simulation.trace_hash()
+}
+
+#[test]
+fn equal_setups_give_equal_runs() {
+    let overlapping = "disk_full: m1, for: 50s } }, { at: 22s, fault: { disk_full: m1, log: spared, for: 2s";
+    let (first, second) = (swarm_with(overlapping).setup, swarm_with(overlapping).setup);
+    assert_eq!((&first.timeline, first.extensions()), (&second.timeline, second.extensions()));
+    let expected = trace_hash(first.clone());
+    assert_eq!(trace_hash(Setup { timeline: second.timeline, ..first.clone() }), expected);
+    let mut zones = IdMap::new();
+    for (id, name) in first.zones.iter() {
+        zones.insert(id, name.clone());
+    }
+    assert_eq!(trace_hash(Setup { zones, ..first }), expected);
+}
+
+#[test]
+fn a_note_that_reads_like_a_fault_stays_a_note() {
+    let (note, fault) = ("note: 'fault: full disk on m1'", "fault: { disk_full: m1 }");
+    for [(first, at), (second, later)] in [[(note, 10), (fault, 20)], [(fault, 20), (note, 30)]] {
+        let scenario = scenario(&format!(
+            "name: notes\ncluster: {{ managers: [m1] }}\nuntil: 40s\ntimeline: [
+              {{ at: {at}s, {first} }}, {{ at: {later}s, {second} }} ]"
+        ));
+        with_run(&scenario, |run| {
+            let times: Vec<SimTime> =
+                run.recording.census.faults().all().iter().map(|fault| fault.time).collect();
+            assert_eq!(times, [SimTime::from_secs(20)]);
+            assert!(story(run.recording).to_string().contains("note: fault: full disk on m1\n"));
+        });
+    }
+}

@@ -1,0 +1,8 @@
+//! What only the other crates of swarm-sim use. Nothing here is promised to programs, and all enums are exhaustive.
+pub use crate::compat::events::is_fault_or_note;
+pub use crate::compat::faults::plain_fault;
+pub use crate::compat::notes::{end_stimulus, fault_of, fault_stimulus, note_stimulus};
+pub use crate::compat::setup::{end_in, fault_in, secure_extensions};
+pub use crate::model::event::{AppliedFault, Event, EventRecord, FaultLog};
+pub use crate::model::fault_kind::FaultKind;
+pub use crate::record::events::{Events, Faults};
