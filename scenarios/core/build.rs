@@ -5,7 +5,7 @@ use std::{env, fs};
 
 fn main() {
     let library =
-        Path::new(&env::var_os("CARGO_MANIFEST_DIR").expect("cargo names the crate")).join("library");
+        Path::new(&env::var_os("CARGO_MANIFEST_DIR").expect("cargo names the crate")).join("../library");
     println!("cargo::rerun-if-changed={}", library.display());
     let entries = fs::read_dir(&library).expect("the library is a folder");
     let mut files: Vec<PathBuf> =

@@ -31,6 +31,13 @@ const CRATES: &[&[(&str, &str)]] = &[
     &[("sim-core", "sim-core"), ("stacks", "docker/stacks")],
     &[("reports", "reports"), ("docker-commands", "docker/commands"), ("kubernetes", "kubernetes")],
     &[("side-by-side", "side-by-side")],
+    &[("scenarios-core", "scenarios/core")],
+    &[
+        ("advice", "scenarios/advice"),
+        ("dumps", "scenarios/dumps"),
+        ("missions", "scenarios/missions"),
+        ("storms", "scenarios/storms"),
+    ],
     &[("scenarios", "scenarios")],
     &[
         ("plans", "tools/plans"),

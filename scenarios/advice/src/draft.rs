@@ -3,6 +3,7 @@ use std::mem::discriminant;
 use std::sync::Arc;
 
 use reports::WritableMount;
+use scenarios_core::known_images;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{
     DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand, StackDeploy,
@@ -12,7 +13,6 @@ use sim_core::model::spec::ContainerSpec;
 use sim_core::model::{HostId, ObjectId, PublishMode, ServiceMode, ServiceSpec, TrafficId, UpdateOrder};
 
 use super::change::Syntax;
-use crate::known_images;
 
 /// A set-up that is being edited to help one service.
 #[derive(Clone, Debug)]

@@ -4,6 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use scenarios_core::Scenario;
+use scenarios_core::internal::{ScenarioRun, WithoutRepetitions, work};
+use scenarios_core::runner::{RunOptions, RunOutcome};
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
 use sim_core::model::{Fact, Failure, ObjectId, ServiceSpec, TaskSpec, TrafficId, UpdateState};
@@ -12,8 +15,6 @@ use sim_core::record::{Existence, Keep};
 use super::change::{Change, Syntax};
 use super::draft::Draft;
 use super::rules::RULES;
-use crate::Scenario;
-use crate::runner::{RunOptions, RunOutcome, ScenarioRun, WithoutRepetitions, work};
 
 /// Maximum number of trials after a run.
 const TRIALS_MAX: u64 = 100;

@@ -159,15 +159,8 @@ impl Cluster {
         ClusterBuilder::default()
     }
 
-    /// The cluster of a set-up, with its whole timeline still to come. Certificates are renewed only up to its `until`, so
-    /// a cluster that is to run for months needs [`SimTime::FAR_FUTURE`] there.
-    #[must_use]
-    pub fn new(setup: Arc<Setup>, seed: u64, keep: Keep) -> Self {
-        Cluster::around(Simulation::new(crate::lab::for_seed(setup, seed), seed), keep)
-    }
-
-    /// Wraps a simulation that has not started.
-    fn around(simulation: Simulation, keep: Keep) -> Self {
+    /// Wraps a simulation that has not started, and whose scripts have been played.
+    pub(crate) fn around(simulation: Simulation, keep: Keep) -> Self {
         let commands = simulation.view().setup().timeline.iter().map(|entry| match &entry.stimulus {
             Stimulus::Commands { commands, .. } => commands.len(),
             Stimulus::Fault(_) | Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => 0,

@@ -30,17 +30,6 @@ pub mod runner {
     pub type Outcome = crate::runner::RunOutcome;
 }
 
-/// Of `storm`.
-pub mod storm {
-    /// The old name of [`StormPlan`](crate::storm::StormPlan).
-    #[deprecated(note = "renamed to StormPlan")]
-    pub type Plan = crate::storm::StormPlan;
-
-    /// The old name of [`StormFailure`](crate::storm::StormFailure).
-    #[deprecated(note = "renamed to StormFailure")]
-    pub type Failure = crate::storm::StormFailure;
-}
-
 impl Scenario {
     /// The old name of [`Scenario::explain_request`].
     ///

@@ -10,7 +10,7 @@ use crate::error::ScenarioErrors;
 use crate::parse;
 use crate::source::SourceText;
 use crate::units;
-use crate::yaml::{YamlEntries, YamlNode, YamlValue};
+use crate::yaml::{YamlEntries, YamlNode, YamlValue, to_json};
 
 /// Adds an entry to the timeline, where its time belongs. `entry` is written as it is, such as
 /// `{"at": "30s", "docker": "service ls"}`.
@@ -155,18 +155,6 @@ fn with_scalar(text: &str, file_name: &str, key: &str, value: &str) -> Result<St
 #[must_use]
 pub fn value(text: &str) -> Option<Value> {
     parse::tree(text, &SourceText::new("", text)).ok().map(to_json)
-}
-
-/// A YAML value as JSON, with all scalars as strings.
-pub(crate) fn to_json(node: YamlNode) -> Value {
-    match node.value {
-        YamlValue::Empty => Value::Null,
-        YamlValue::Text(text) => text.into(),
-        YamlValue::List(items) => items.into_iter().map(to_json).collect(),
-        YamlValue::Table(entries) => {
-            Value::Object(entries.into_iter().map(|(key, value)| (key.value, to_json(value))).collect())
-        }
-    }
 }
 
 /// The keys of the whole file with their values.

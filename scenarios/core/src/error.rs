@@ -165,7 +165,8 @@ pub enum Problem {
 
 impl ScenarioErrors {
     /// The errors in the order of the file.
-    pub(crate) fn new(mut errors: Vec<ScenarioError>) -> Self {
+    #[doc(hidden)]
+    pub fn new(mut errors: Vec<ScenarioError>) -> Self {
         assert!(!errors.is_empty(), "there is at least one error");
         errors.sort_by_key(|error| (error.at.line, error.at.column));
         errors.iter_mut().for_each(ScenarioError::name_deceptive);

@@ -1,4 +1,4 @@
-//! The expectations of a scenario: time, subject and conditions.
+//! The parts of an expectation: time, subject and conditions.
 //!
 //! Names are already resolved; the runner checks the conditions. A condition is checked at one instant, and the time
 //! form determines which instants count.
@@ -8,30 +8,6 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{
     Availability, CommandId, FailureCause, HostId, NodeState, TaskState, TrafficId, UpdateState,
 };
-
-use crate::error::Location;
-
-/// An expectation.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Expectation {
-    /// The instants that count.
-    pub when: When,
-    /// The subject and its conditions.
-    pub subject: ExpectationSubject,
-    /// The explanation by the author.
-    pub because: Option<String>,
-    /// Where it is written.
-    pub at: Location,
-}
-
-impl Expectation {
-    /// Further conditions that must hold, beside those in `subject`. They are stored in `at`, so clones and struct updates
-    /// keep them unless they replace it.
-    #[must_use]
-    pub fn extended_conditions(&self) -> &[ExtendedCondition] {
-        &self.at.conditions
-    }
-}
 
 /// A condition that the released enums, such as [`ServiceCondition`], have no variant for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,6 +19,15 @@ pub enum ExtendedCondition {
     Late(Bounds),
     /// For a service: what has become of its data.
     Data(DataCondition),
+}
+
+/// The key of such a condition in scenario files.
+pub fn extended_key(condition: &ExtendedCondition) -> &'static str {
+    match condition {
+        ExtendedCondition::Alive(_) => "alive",
+        ExtendedCondition::Late(_) => "late",
+        ExtendedCondition::Data(_) => "data",
+    }
 }
 
 /// What has become of the data of a service so far. Of several replicas, the one that is worst off counts.

@@ -10,19 +10,17 @@ mod data;
 mod expectations;
 mod images;
 mod kubernetes;
-mod mission;
 mod programs;
 mod proxy;
-mod shapes;
+pub(crate) mod shapes;
 mod timeline;
 mod unknown_keys;
 
 pub(crate) use self::cluster::*;
 pub(crate) use self::data::*;
-pub(crate) use self::expectations::*;
+pub use self::expectations::*;
 pub(crate) use self::images::*;
 pub(crate) use self::kubernetes::*;
-pub(crate) use self::mission::*;
 pub(crate) use self::programs::*;
 pub(crate) use self::proxy::*;
 use self::shapes::tables;
@@ -34,9 +32,9 @@ pub(crate) use self::timeline::*;
 use crate::yaml::Spanned;
 
 /// One name or a list of names.
-pub(crate) type NameList = TextOrList<YamlText>;
+pub type NameList = TextOrList<YamlText>;
 /// A number, or its bounds.
-pub(crate) type NumberOrBounds = TextOrTable<BoundsFile>;
+pub type NumberOrBounds = TextOrTable<BoundsFile>;
 /// A duration that can vary.
 pub(crate) type DurationOrSpread = TextOrTable<SpreadFile>;
 

@@ -36,10 +36,10 @@ pub use self::action::{Action, Performed, Workbench};
 pub use self::commands::adopted_address;
 pub use self::completion::{completions, words};
 pub use self::grammar::grammar;
-pub(crate) use self::player::{Player, Script, Wording, for_seed};
+pub(crate) use self::player::{Player, Wording};
 pub use self::shell::Shell;
 pub use self::statements::is_incomplete;
-use crate::{Cluster, Scenario, ScenarioErrors, ScenarioOptions, edit};
+use crate::{Cluster, Scenario, ScenarioErrors, edit};
 
 /// The name of [`PLAYGROUND`].
 pub const PLAYGROUND_NAME: &str = "playground";
@@ -79,30 +79,20 @@ pub struct Lab {
 }
 
 impl Lab {
-    /// Starts the cluster of a scenario, and plays its scripts. The rest of its timeline happens as time passes.
-    ///
-    /// # Errors
-    /// If the text is not a scenario.
-    pub fn new(
+    /// A session in a scenario that was read from `text`, with `seed` if that is not the seed of the text.
+    pub(crate) fn of(
+        scenario: Scenario,
         text: &str,
         label: &str,
-        options: &ScenarioOptions,
+        seed: Option<u64>,
         client: &Client<'_>,
-    ) -> Result<Self, ScenarioErrors> {
-        let scenario = Scenario::parse_beside(text, label, options, client)?;
+    ) -> Self {
         let (wording, until) = (Wording::of(&scenario, Locale::ENGLISH), scenario.setup.until);
         let played = Player::repeating(&scenario.setup, scenario.seed, wording.clone());
         let mut player =
             played.unwrap_or_else(|| Player::new(scenario.setup, scenario.seed, client, wording));
         player.shell.has_ended = false;
-        Ok(Lab {
-            text: text.to_owned(),
-            label: label.to_owned(),
-            seed: options.seed,
-            until,
-            player,
-            entries: Vec::new(),
-        })
+        Lab { text: text.to_owned(), label: label.to_owned(), seed, until, player, entries: Vec::new() }
     }
 
     /// Lets `why` answer in a language from now on.

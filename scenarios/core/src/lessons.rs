@@ -3,7 +3,7 @@
 //! The texts are Markdown files, one for each language, with the same lessons in the same order. Each lesson names an
 //! expectation of its scenario as proof of its answer, so that it cannot become false unnoticed.
 //!
-//! The program and the page teach with [`missions`](crate::missions), which have scenarios of their own and so cannot be
+//! The program and the page teach with missions, which have scenarios of their own and so cannot be
 //! given as lessons. Missions 1 to 12 have the same subjects.
 use crate::error::width;
 
@@ -43,8 +43,8 @@ pub struct Lesson {
 #[must_use]
 pub fn all(language: Language) -> Vec<Lesson> {
     let text = match language {
-        Language::English => include_str!("../lessons/en.md"),
-        Language::Korean => include_str!("../lessons/ko.md"),
+        Language::English => include_str!("../../lessons/en.md"),
+        Language::Korean => include_str!("../../lessons/ko.md"),
     };
     let text = text.trim_start_matches("# ");
     text.split("\n# ")

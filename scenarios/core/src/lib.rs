@@ -1,47 +1,26 @@
-//! Docker Swarm clusters that run in virtual time: as a value, and from scenario files.
+//! Scenario files, the cluster as a value, and the lab shell. Programs use them through the crate `scenarios`.
 //!
-//! ```
-//! use scenarios::cluster::{Cluster, secs};
-//!
-//! # fn main() -> Result<(), Box<dyn std::error::Error>> {
-//! let mut swarm = Cluster::builder().managers(3).workers(3).seed(7).start();
-//! swarm.docker("service create --name web --replicas 6 --publish 8080:80 nginx")?;
-//! swarm.run_for(secs(30));
-//! swarm.crash("worker-2");
-//! swarm.run_until(|swarm| swarm.service("web").running() == 6, secs(60))?;
-//! assert!(swarm.try_why("web.5")?.to_string().contains("worker-2"));
-//! # Ok(())
-//! # }
-//! ```
-//!
-//! | to | use |
-//! |---|---|
-//! | drive a cluster call by call, copy it and look at it | [`Cluster`] |
-//! | read a scenario file and run it with its expectations | [`Scenario`], [`runner::run`] |
-//! | type what tutorials type | [`lab::Lab`] |
-//! | search for runs that break an invariant | [`storm`] |
-//!
-//! A file is read in two steps. `file` mirrors the text, and `resolve` turns it into a [`Scenario`] with ids, integer
-//! times and resolved names. Errors are reported as [`ScenarioError`]s with the place, the problem and a hint. Files are
-//! only read for `docker stack deploy` and the like: by [`Cluster::docker`] from the working directory, and by
-//! [`Scenario::parse_beside`] through its client.
+//! | step | module | result |
+//! |---|---|---|
+//! | read | `parse`, `file` | types that mirror the text |
+//! | resolve | `resolve` | a [`Scenario`] with ids, integer times and resolved names |
+//! | play | `load`, with `lab` | the same, with all that its scripts did as ordinary entries of the timeline |
+//! | run | `runner`, with `cluster` | a recording, and a verdict for each expectation |
 
-#[doc(hidden)]
-pub mod advice;
 pub mod cluster;
 mod compat;
-pub mod dump;
 pub mod edit;
 mod error;
 mod expect;
 mod explain;
+#[doc(hidden)]
 mod file;
 pub mod known_images;
 pub mod kubernetes;
 pub mod lab;
 pub mod lessons;
 pub mod library;
-pub mod missions;
+mod load;
 mod parse;
 mod prompt;
 #[doc(hidden)]
@@ -50,11 +29,12 @@ mod resolve;
 pub mod runner;
 mod scenario;
 mod schema;
+#[doc(hidden)]
 mod source;
-pub mod storm;
 #[doc(hidden)]
 pub mod ties;
 mod words;
+#[doc(hidden)]
 mod yaml;
 pub mod zones;
 
@@ -66,12 +46,24 @@ pub use docker_commands::{api, deploy_of_objects, shell, stack_deploy};
 pub use docker_commands::{suggest, units};
 pub use error::{CommandProblem, Location, NameKind, Problem, ScenarioError, ScenarioErrors};
 pub use expect::{
-    Bounds, ClusterCondition, CommandOutcome, DataCondition, Expectation, ExpectationSubject,
-    ExtendedCondition, ManagerCondition, NodeCondition, Replica, RequestCount, ServiceCondition,
-    TaskCondition, TaskName, TrafficCondition, When,
+    Bounds, ClusterCondition, CommandOutcome, DataCondition, ExpectationSubject, ExtendedCondition,
+    ManagerCondition, NodeCondition, Replica, RequestCount, ServiceCondition, TaskCondition, TaskName,
+    TrafficCondition, When,
 };
 pub use explain::NoSuchTask;
 pub use parse::{BYTES_MAX, is_stack_file, keys, text_of};
-pub use scenario::{Scenario, ScenarioOptions};
+pub use scenario::{Expectation, Scenario, ScenarioOptions};
 pub use schema::json_schema;
 pub use stacks::limits;
+
+/// What only the crates of this workspace use. It may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::expect::extended_key;
+    pub use crate::file::shapes::*;
+    pub use crate::file::{BoundsFile, NameList, NumberOrBounds};
+    pub use crate::parse::{any_size, shape_errors, tree};
+    pub use crate::runner::progress::{ScenarioRun, Unmet, WithoutRepetitions, run_for_unmet, work};
+    pub use crate::source::SourceText;
+    pub use crate::yaml::{Spanned, YamlNode, YamlPosition, YamlValue, to_json};
+}

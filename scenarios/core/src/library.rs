@@ -53,6 +53,6 @@ mod tests {
         let mut all: Vec<&str> = names().collect();
         listed.sort_unstable();
         all.sort_unstable();
-        assert_eq!(listed, all, "add a new scenario to `TOPICS` in scenarios/src/library/topics.rs");
+        assert_eq!(listed, all, "add a new scenario to `TOPICS` in scenarios/core/src/library/topics.rs");
     }
 }

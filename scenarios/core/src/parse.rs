@@ -1,13 +1,11 @@
 //! Parses a file into a [`ScenarioFile`]: size limits, YAML, and the errors of the YAML parser.
 use std::borrow::Cow;
 
-use sim_core::model::ServiceSpec;
-
 use crate::error::{self, Problem, ScenarioError, ScenarioErrors};
 use crate::file::{FromNode, Mistakes, ScenarioFile};
+use crate::limits;
 use crate::source::SourceText;
 use crate::yaml::{self, Spanned, YamlError, YamlErrorKind, YamlNode, YamlPosition, YamlValue};
-use crate::{known_images, limits};
 
 /// Maximum size of a file.
 pub const BYTES_MAX: usize = limits::SCENARIO_FILE.max as usize;
@@ -33,7 +31,7 @@ pub fn text_of(bytes: &[u8], file_name: &str) -> Result<String, ScenarioErrors> 
 }
 
 /// Decodes UTF-8 or UTF-16 without a size limit. None if it is neither.
-pub(crate) fn any_size(bytes: &[u8]) -> Option<Cow<'_, str>> {
+pub fn any_size(bytes: &[u8]) -> Option<Cow<'_, str>> {
     let unit: fn([u8; 2]) -> u16 = match bytes {
         [0xff, 0xfe, ..] => u16::from_le_bytes,
         [0xfe, 0xff, ..] => u16::from_be_bytes,
@@ -83,12 +81,11 @@ fn not_text(bytes: &[u8], file_name: &str) -> ScenarioErrors {
     ScenarioError { at, problem: Problem::NotText, help }.into()
 }
 
-/// Reads a scenario file. Its known images are fitted to `services`; `sets` are the parameters of the command line.
+/// Reads a scenario file. `complete` may add to its tree first, and returns the errors that it has found.
 pub(crate) fn parse(
     text: &str,
     source: &SourceText<'_>,
-    sets: &[(String, String)],
-    services: &[ServiceSpec],
+    complete: impl FnOnce(&mut YamlNode) -> Vec<ScenarioError>,
 ) -> Result<ScenarioFile, ScenarioErrors> {
     let whole = |problem, help: &str| {
         let at = source.whole();
@@ -105,9 +102,9 @@ pub(crate) fn parse(
         return whole(Problem::Empty, "a scenario needs at least a name and a cluster");
     }
     let mut mistakes = Mistakes::new(source);
-    let mut root = yaml::load(text).map_err(|error| described(error, source))?;
+    let mut root = tree(text, source)?;
     check_compose(&root, source)?;
-    mistakes.errors = known_images::expand(&mut root, source, sets, services);
+    mistakes.errors = complete(&mut root);
     let file = ScenarioFile::read(root, &mut mistakes);
     match file {
         Some(mut file) if mistakes.errors.is_empty() => {
@@ -118,16 +115,22 @@ pub(crate) fn parse(
     }
 }
 
+/// The unknown keys and the values of the wrong type in the tree of a scenario file.
+pub fn shape_errors(root: YamlNode, source: &SourceText<'_>) -> Vec<ScenarioError> {
+    let mut mistakes = Mistakes::new(source);
+    ScenarioFile::read(root, &mut mistakes);
+    mistakes.errors
+}
+
 /// Parses any YAML document.
-pub(crate) fn tree(text: &str, source: &SourceText<'_>) -> Result<YamlNode, ScenarioErrors> {
+pub fn tree(text: &str, source: &SourceText<'_>) -> Result<YamlNode, ScenarioErrors> {
     yaml::load(text).map_err(|error| described(error, source).into())
 }
 
 /// A single fault or traffic source of a timeline.
 pub(crate) fn table<T: FromNode>(text: &str, source: &SourceText<'_>) -> Result<Spanned<T>, ScenarioErrors> {
     let mut mistakes = Mistakes::new(source);
-    let root = yaml::load(text).map_err(|error| described(error, source))?;
-    match Spanned::read(root, &mut mistakes) {
+    match Spanned::read(tree(text, source)?, &mut mistakes) {
         Some(table) if mistakes.errors.is_empty() => Ok(table),
         _ => Err(ScenarioErrors::new(mistakes.errors)),
     }

@@ -1,8 +1,8 @@
 //! What reports need to know about a scenario and its run.
 use reports::{ExpectationResult, ExpectationStatus, Run, ScenarioInfo};
 
-use crate::Scenario;
 use crate::runner::{Judgement, RunOutcome, Verdict};
+pub use crate::scenario::describe;
 
 /// A finished run as the input of reports. `info` comes from [`describe`], and `expectations` from [`expectations`].
 #[must_use]
@@ -13,20 +13,6 @@ pub fn finished_run<'a>(
 ) -> Run<'a> {
     let run = Run::new(info, &outcome.recording, &outcome.simulation);
     Run { state_hashes: &outcome.state_hashes, expectations, ..run }
-}
-
-/// The description of a scenario. `label` names the file that it was read from.
-#[must_use]
-pub fn describe(scenario: &Scenario, label: &str) -> ScenarioInfo {
-    let names = scenario.command_names.iter();
-    ScenarioInfo {
-        name: scenario.name.clone(),
-        about: scenario.about.clone(),
-        file: label.to_owned(),
-        seed: scenario.seed,
-        params: scenario.parameters.clone().into_iter().collect(),
-        command_names: names.flat_map(|(name, ids)| ids.iter().map(|id| (*id, name.clone()))).collect(),
-    }
 }
 
 /// The expectations of a run with their results.

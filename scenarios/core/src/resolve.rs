@@ -27,6 +27,7 @@ mod timeline;
 mod traffic;
 
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::metrics::ObjectIndex;
 use sim_core::model::Setup;
 use sim_core::model::setup::{Extensions, Images, Initial, Origin, Traffic};
 use stacks::Client;
@@ -35,7 +36,7 @@ pub(crate) use self::cluster::FIRST_ADDRESS;
 pub(crate) use self::faults::ResolvedFaults;
 use self::names::PlaceNames;
 use self::reader::{Pointer, Reader};
-use self::scripts::{ScriptEntry, Scripts};
+pub(crate) use self::scripts::{Script, ScriptEntry, Scripts};
 pub(crate) use self::timeline::created;
 use self::timeline::{KnownServices, ResolvedTimeline};
 use crate::error::{NameKind, Problem, ScenarioErrors};
@@ -48,9 +49,9 @@ use crate::source::SourceText;
 const AFTERWARDS: SimDuration = SimDuration::from_secs(30);
 
 /// A scenario in which no script has been played.
-struct Draft {
-    scenario: Scenario,
-    scripts: Vec<ScriptEntry>,
+pub(crate) struct Unplayed {
+    pub(crate) scenario: Scenario,
+    pub(crate) scripts: Vec<ScriptEntry>,
 }
 
 pub(crate) fn resolve(
@@ -58,20 +59,8 @@ pub(crate) fn resolve(
     source: &SourceText<'_>,
     options: &ScenarioOptions,
     client: &Client<'_>,
-) -> Result<Scenario, ScenarioErrors> {
-    if file.timeline.iter().any(|entry| entry.value.script.is_some()) {
-        return scripts::resolve(file, source, options, client);
-    }
-    draft(file, source, options, client, Scripts::NONE).map(|draft| draft.scenario)
-}
-
-fn draft(
-    file: &ScenarioFile,
-    source: &SourceText<'_>,
-    options: &ScenarioOptions,
-    client: &Client<'_>,
     scripts: Scripts<'_>,
-) -> Result<Draft, ScenarioErrors> {
+) -> Result<Unplayed, ScenarioErrors> {
     let mut reader = Reader::new(source);
     let (of_scripts, added_hosts, end_of_scripts, expect) = match scripts {
         Scripts::Played { services, hosts, end } => (services, hosts, end, &file.expect[..]),
@@ -146,7 +135,7 @@ fn draft(
             && options.until.is_none_or(|time| time == until),
         is_cut_short: options.until.is_some_and(|time| time < until),
     };
-    Ok(Draft { scenario, scripts: timeline.scripts })
+    Ok(Unplayed { scenario, scripts: timeline.scripts })
 }
 
 /// Reads only the images of a file, and adds their properties to the extensions of another set-up.
@@ -181,18 +170,23 @@ pub(crate) fn fault(text: &str, setup: &Setup) -> Result<ResolvedFaults, Scenari
 
 /// Reads a traffic source of a running cluster: what a timeline has between the braces after `traffic:`. Returns it with
 /// the extensions that describe it.
-pub(crate) fn traffic(text: &str, cluster: &crate::Cluster) -> Result<(Traffic, Extensions), ScenarioErrors> {
-    let (text, setup) = (format!("{{ {text} }}"), cluster.simulation().view().setup());
+pub(crate) fn traffic(
+    text: &str,
+    setup: &Setup,
+    objects: &ObjectIndex,
+    service_called: impl Fn(&str, Option<&str>) -> Option<String>,
+) -> Result<(Traffic, Extensions), ScenarioErrors> {
+    let text = format!("{{ {text} }}");
     let source = SourceText::new("traffic", &text);
     let file = parse::table(&text, &source)?;
     let mut reader = Reader::new(&source);
     reader.extensions.proxies.clone_from(&setup.extensions().proxies);
     let read = traffic::source(&mut reader, &file, &PlaceNames::of(setup), &Pointer::default());
     let Some((mut traffic, target)) = read else { return Err(ScenarioErrors::new(reader.errors)) };
-    let services = || cluster.objects().services().map(|(_, service)| service);
+    let services = || objects.services().map(|(_, service)| service);
     let known = services().map(|service| service.name.clone()).collect();
     let sender = if let Origin::Tasks { service } = &traffic.origin { Some(service.as_str()) } else { None };
-    traffic.service = cluster.service_called(&traffic.service, sender).unwrap_or(traffic.service);
+    traffic.service = service_called(&traffic.service, sender).unwrap_or(traffic.service);
     for name in sender.into_iter().chain([traffic.service.as_str()]) {
         timeline::service(&mut reader, &known, name, &target.at);
     }
@@ -224,7 +218,7 @@ fn check_times(
     reader: &mut Reader<'_>,
     until: SimTime,
     entries: &[(SimTime, crate::error::Location)],
-    expectations: &[crate::expect::Expectation],
+    expectations: &[crate::Expectation],
 ) {
     let expected =
         expectations.iter().filter_map(|expectation| Some((expectation.when.last()?, &expectation.at)));

@@ -8,31 +8,26 @@ mod alike;
 mod condition;
 mod data;
 mod judge;
+pub(crate) mod progress;
 mod text;
 mod tracker;
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use reports::locale::Locale;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{ExplainRequest, ExtendedRecord, FactRecord, Setup};
-use sim_core::record::{Keep, Recorder, Recording};
+use sim_core::model::{ExplainRequest, ExtendedRecord, FactRecord};
+use sim_core::record::{Keep, Recording};
 use sim_core::{Simulation, View};
 
 pub use self::alike::{Alike, families};
-use self::judge::Judge;
-pub(crate) use self::judge::Unmet;
-pub use self::judge::{Judgement, Verdict};
-use crate::cluster::{Cluster, Watcher};
+use self::progress::{ScenarioRun, run_on};
+use crate::cluster::{Cluster, Harness, RunFailure};
 pub use crate::compat::runner::*;
-use crate::{Scenario, When};
+pub use crate::scenario::{Judgement, Verdict};
+use crate::{Scenario, load};
 
-/// Number of slices of a run. Observers learn after each how far the run is.
-const SLICES: u64 = 200;
-/// A longer run has more slices, so that its progress shows.
-const SLICE_MAX: SimDuration = SimDuration::from_secs(600);
 /// With fewer facts, a run keeps them all even if it may omit repetitions.
 pub const ALL_FACTS_MAX: usize = 100_000;
 
@@ -68,7 +63,7 @@ pub trait RunObserver {
         false
     }
 
-    /// From how many kept facts on those that only repeat others are left out: see [`Recorder::omit_repetitions`]. With None,
+    /// From how many kept facts on those that only repeat others are left out: see [`Cluster::omit_repetitions`]. With None,
     /// all are kept. The observer sees them all in either case.
     fn omits_repetitions_from(&self) -> Option<usize> {
         None
@@ -80,16 +75,6 @@ pub trait RunObserver {
 pub struct NoRunObserver;
 
 impl RunObserver for NoRunObserver {}
-
-/// Observes nothing, and lets a long run omit repetitions.
-pub(crate) struct WithoutRepetitions;
-
-impl RunObserver for WithoutRepetitions {
-    fn omits_repetitions_from(&self) -> Option<usize> {
-        // Several of these runs share the memory.
-        Some(ALL_FACTS_MAX / 4)
-    }
-}
 
 /// A finished run.
 pub struct RunOutcome {
@@ -117,9 +102,7 @@ impl RunOutcome {
 
 /// Runs a scenario to its end.
 pub fn run(scenario: &Scenario, options: RunOptions, observer: &mut dyn RunObserver) -> RunOutcome {
-    let mut run = ScenarioRun::new(scenario, options, observer);
-    while run.next_slice() {}
-    run.finish()
+    run_in(scenario, options, observer, Locale::ENGLISH)
 }
 
 /// Like [`run`], with the words of its judgements in a language.
@@ -129,243 +112,31 @@ pub fn run_in(
     observer: &mut dyn RunObserver,
     locale: Locale,
 ) -> RunOutcome {
-    let mut run = ScenarioRun::new(scenario, options, observer);
-    while run.next_slice() {}
-    run.progress.finish(locale)
+    ScenarioRun::new(scenario, options, observer).complete(locale)
 }
 
-/// Like [`run`], but keeps only the facts that the texts of reports need: see [`Recorder::omit_learned_backends`].
+/// Like [`run`], but keeps only the facts that the texts of reports need: see [`Cluster::omit_learned_backends`].
 pub fn run_for_story(scenario: &Scenario, options: RunOptions, observer: &mut dyn RunObserver) -> RunOutcome {
-    let mut run = ScenarioRun::new(scenario, options, observer).for_story();
-    while run.next_slice() {}
-    run.finish()
+    ScenarioRun::new(scenario, options, observer).for_story().complete(Locale::ENGLISH)
 }
 
-/// Runs a scenario, and returns for each expectation what it saw if it failed before the end.
-pub(crate) fn run_for_unmet(scenario: &Scenario, locale: Locale) -> (RunOutcome, Vec<Option<Unmet>>) {
-    let mut observer = NoRunObserver;
-    let mut run = ScenarioRun::new(scenario, RunOptions::default(), &mut observer);
-    while run.next_slice() {}
-    let unmet = run.progress.judge.unmet();
-    (run.progress.finish(locale), unmet)
-}
-
-/// Runs a scenario on its cluster, which has not started, and returns the result of each expectation.
-pub(crate) fn run_on(cluster: &mut Cluster, scenario: &Scenario) -> Vec<Judgement> {
-    let mut progress = Progress::on(cluster.clone(), scenario, RunOptions::default());
-    while let Some(stop) = progress.stops.pop_first() {
-        progress.stop(stop, &mut NoRunObserver);
-    }
-    *cluster = progress.cluster;
-    let (simulation, recorder) = cluster.parts_mut();
-    progress.judge.finish(scenario, recorder, simulation.view(), Locale::ENGLISH)
-}
-
-/// The number of events and requests so far.
-pub(crate) fn work(simulation: &Simulation) -> u64 {
-    let requests = simulation.view().tallies().map(|(_, tally)| tally.total().sent);
-    simulation.events() + requests.sum::<u64>()
-}
-
-/// A run in progress, executed in slices.
-pub(crate) struct ScenarioRun<'a> {
-    progress: Progress<'a>,
-    slice: SimDuration,
-    observer: &'a mut dyn RunObserver,
-    /// The number of facts that remained when repetitions were last omitted.
-    remained: Option<usize>,
-}
-
-impl<'a> ScenarioRun<'a> {
-    pub(crate) fn new(
-        scenario: &'a Scenario,
-        options: RunOptions,
-        observer: &'a mut dyn RunObserver,
-    ) -> Self {
-        let setup = Arc::new(scenario.setup.clone());
-        let slice = SimDuration::from_nanos((setup.until.as_nanos() / SLICES).max(1)).min(SLICE_MAX);
-        let mut progress = Progress::new(scenario, setup, scenario.seed, options);
-        if observer.needs_capture() {
-            progress.cluster.start_capture();
-        }
-        ScenarioRun { progress, slice, observer, remained: None }
+impl Harness {
+    /// Runs a scenario to its end, and returns the cluster as it is then.
+    ///
+    /// # Errors
+    /// The first broken invariant, or else the expectations of the scenario that failed.
+    pub fn run(&self, scenario: &Scenario) -> Result<Cluster, RunFailure> {
+        let mut cluster = self.start(scenario);
+        let judgements = cluster.try_run(|cluster| run_on(cluster, scenario));
+        let mut failed = judgements.map_err(RunFailure::Invariant)?;
+        failed.retain(|judgement| judgement.verdict == Verdict::Failed);
+        if failed.is_empty() { Ok(cluster) } else { Err(RunFailure::Expectations(failed)) }
     }
 
-    /// Keeps only the facts that the texts of reports need.
-    pub(crate) fn for_story(mut self) -> Self {
-        self.progress.cluster.omit_learned_backends();
-        self
-    }
-
-    /// Continues by a slice, or to the next stop if that is nearer. Returns false if the run is over.
-    pub(crate) fn next_slice(&mut self) -> bool {
-        let Some(stop) = self.progress.stops.first().copied() else { return false };
-        let end = self.simulation().now() + self.slice;
-        if end < stop {
-            self.progress.go_on(stop, end, self.observer);
-        } else {
-            self.progress.stops.pop_first();
-            self.progress.stop(stop, self.observer);
-        }
-        self.observer.reached(end.min(stop));
-        self.omit_repetitions();
-        true
-    }
-
-    /// Omits repetitions whenever the facts have doubled, which keeps the cost linear, and once more at the end.
-    fn omit_repetitions(&mut self) {
-        let Some(min) = self.observer.omits_repetitions_from() else { return };
-        let Progress { cluster, stops, .. } = &mut self.progress;
-        let is_due =
-            cluster.facts().len() >= self.remained.map_or(min, |remained| (2 * remained).max(min / 4));
-        if is_due || stops.is_empty() && self.remained.is_some() {
-            cluster.omit_repetitions();
-            self.remained = Some(cluster.facts().len());
-        }
-    }
-
-    /// The current state of the simulation.
-    pub(crate) fn simulation(&self) -> &Simulation {
-        self.progress.cluster.simulation()
-    }
-
-    pub(crate) fn finish(self) -> RunOutcome {
-        self.progress.finish(Locale::ENGLISH)
-    }
-}
-
-/// How far a run is. Its copies can go on differently.
-#[derive(Clone)]
-struct Progress<'a> {
-    scenario: &'a Scenario,
-    cluster: Cluster,
-    judge: Judge<'a>,
-    /// The remaining times at which expectations look at the cluster, or its state is hashed.
-    stops: BTreeSet<SimTime>,
-    hashed: BTreeSet<SimTime>,
-    state_hashes: Vec<(SimTime, u64)>,
-}
-
-impl<'a> Progress<'a> {
-    fn new(scenario: &'a Scenario, setup: Arc<Setup>, seed: u64, options: RunOptions) -> Self {
-        Progress::on(Cluster::new(setup, seed, options.keep), scenario, options)
-    }
-
-    fn on(mut cluster: Cluster, scenario: &'a Scenario, options: RunOptions) -> Self {
-        let (simulation, recorder) = cluster.parts_mut();
-        if options.check {
-            simulation.check_invariants();
-        }
-        if let Some(request) = options.explain {
-            simulation.explain(request);
-        }
-        let judge = Judge::new(scenario);
-        if judge.asks_for_clients() {
-            recorder.follow_clients(simulation);
-        }
-        let hashed = hashed_times(scenario, options.hash_every_second);
-        let stops = stops(scenario, &hashed, judge.asks_for_clients());
-        Progress { scenario, cluster, judge, stops, hashed, state_hashes: Vec::new() }
-    }
-
-    /// Runs to a time before the next stop.
-    fn go_on(&mut self, stop: SimTime, to: SimTime, observer: &mut dyn RunObserver) {
-        let Progress { cluster, judge, .. } = self;
-        cluster.run_towards(stop, to, &mut Judged { judge, observer });
-    }
-
-    /// Runs to the end of an instant, and checks the expectations that name it.
-    fn stop(&mut self, stop: SimTime, observer: &mut dyn RunObserver) {
-        self.go_on(stop, stop, observer);
-        let Progress { cluster, judge, .. } = self;
-        let (simulation, recorder) = cluster.parts_mut();
-        if recorder.clients_look(stop, simulation.view()) {
-            judge.client_ended();
-        }
-        judge.pause(stop, recorder, simulation.view());
-        if self.hashed.contains(&stop) {
-            self.state_hashes.push((stop, simulation.state_hash()));
-        }
-    }
-
-    fn finish(self, locale: Locale) -> RunOutcome {
-        let Progress { scenario, cluster, judge, state_hashes, .. } = self;
-        let (simulation, recorder) = cluster.into_parts();
-        let command_errors = judge.command_errors(scenario, simulation.view());
-        let judgements = judge.finish(scenario, &recorder, simulation.view(), locale);
-        let recording = recorder.finish(&simulation);
-        RunOutcome { recording, judgements, state_hashes, simulation, command_errors }
-    }
-}
-
-/// All times at which expectations look at the cluster, or its state is hashed. The last one is the end.
-fn stops(scenario: &Scenario, hashed: &BTreeSet<SimTime>, asks_for_clients: bool) -> BTreeSet<SimTime> {
-    let until = scenario.setup.until;
-    let mut stops = hashed.clone();
-    if asks_for_clients {
-        // A docker client can end without a fact, which is noticed at the next stop.
-        stops.extend((1..SLICES).map(|slice| SimTime::from_nanos(until.as_nanos() / SLICES * slice)));
-    }
-    for expectation in &scenario.expectations {
-        stops.extend(named_times(expectation.when));
-    }
-    stops.retain(|stop| *stop <= until);
-    stops.insert(until);
-    stops
-}
-
-fn hashed_times(scenario: &Scenario, every_second: bool) -> BTreeSet<SimTime> {
-    let until = scenario.setup.until;
-    let mut times: BTreeSet<SimTime> =
-        scenario.expectations.iter().filter_map(|expectation| expectation.when.last()).collect();
-    if every_second {
-        times.extend((0..=until.as_nanos() / 1_000_000_000).map(SimTime::from_secs));
-    }
-    times.retain(|time| *time <= until);
-    times.insert(until);
-    times
-}
-
-fn named_times(when: When) -> Vec<SimTime> {
-    match when {
-        When::At(time) | When::By(time) => vec![time],
-        When::Between(first, last)
-        | When::Always(first, last)
-        | When::Never(first, last)
-        | When::Sometimes(first, last) => vec![first, last],
-        When::Over(..) | When::AtEnd => Vec::new(),
-    }
-}
-
-/// Checks the expectations, and passes everything on to the observer of the run.
-struct Judged<'a, 'b> {
-    judge: &'a mut Judge<'b>,
-    observer: &'a mut dyn RunObserver,
-}
-
-impl Watcher for Judged<'_, '_> {
-    fn fact(&mut self, record: &FactRecord, recorder: &Recorder) {
-        self.judge.fact(record);
-        self.observer.fact(record, recorder.objects());
-    }
-
-    fn extended_fact(&mut self, record: &ExtendedRecord, recorder: &Recorder) {
-        self.observer.extended_fact(record, recorder.objects());
-    }
-
-    fn instant_over(&mut self, time: SimTime, client_ended: bool, recorder: &Recorder, view: View<'_>) {
-        if client_ended {
-            self.judge.client_ended();
-        }
-        self.judge.instant_over(time, recorder, view);
-        self.observer.instant_over(time, view);
-    }
-
-    fn silent_instant_over(&mut self, time: SimTime, recorder: &Recorder, view: View<'_>) {
-        self.judge.instant_over(time, recorder, view);
-    }
-
-    fn needs_every_instant(&self) -> bool {
-        self.judge.needs_every_instant()
+    /// The cluster of a scenario at time zero. Its timeline happens as you let time pass; its expectations are not checked.
+    #[must_use]
+    pub fn start(&self, scenario: &Scenario) -> Cluster {
+        let setup = load::played_with(Arc::new(scenario.setup.clone()), scenario.seed);
+        self.start_setup(setup, scenario.seed, Keep::Facts)
     }
 }

@@ -1,15 +1,12 @@
-//! A scenario that is ready to run.
+//! A scenario that is ready to run, its expectations, and their results.
 use std::collections::BTreeMap;
 
+use reports::ScenarioInfo;
 use sim_core::kernel::SimTime;
 use sim_core::model::{CommandId, Setup};
 
-use stacks::Client;
-
-use crate::error::ScenarioErrors;
-use crate::expect::Expectation;
-use crate::source::SourceText;
-use crate::{known_images, parse, resolve};
+use crate::error::Location;
+use crate::expect::{ExpectationSubject, ExtendedCondition, When};
 
 /// A scenario. All names are resolved and all units are integers, so it cannot be invalid any more.
 #[derive(Clone, Debug)]
@@ -46,68 +43,64 @@ pub struct ScenarioOptions {
     pub until: Option<SimTime>,
 }
 
-impl Scenario {
-    /// Reads a scenario. The file name is only used in errors.
-    ///
-    /// # Errors
-    /// All errors that can be found, or the first one that hides the rest.
-    pub fn parse(text: &str, file_name: &str, options: &ScenarioOptions) -> Result<Self, ScenarioErrors> {
-        Self::parse_beside(text, file_name, options, &Client::without_files())
-    }
+/// An expectation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Expectation {
+    /// The instants that count.
+    pub when: When,
+    /// The subject and its conditions.
+    pub subject: ExpectationSubject,
+    /// The explanation by the author.
+    pub because: Option<String>,
+    /// Where it is written.
+    pub at: Location,
+}
 
-    /// Reads a scenario whose commands may refer to files, such as `docker stack deploy -c FILE`. They are those of
-    /// `client`.
-    ///
-    /// # Errors
-    /// As for [`Scenario::parse`].
-    pub fn parse_beside(
-        text: &str,
-        file_name: &str,
-        options: &ScenarioOptions,
-        client: &Client<'_>,
-    ) -> Result<Self, ScenarioErrors> {
-        let text = parse::with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(text));
-        let source = SourceText::new(file_name, &text);
-        let resolve = |file| {
-            let mut scenario =
-                client.with_file_budget(|client| resolve::resolve(file, &source, options, client))?;
-            sim_core::internal::secure_extensions(&mut scenario.setup);
-            Ok(scenario)
-        };
-        let file = parse::parse(&text, &source, &options.sets, &[])?;
-        let scenario = resolve(&file)?;
-        if file.images.0.iter().all(|(_, image)| image.value.like.is_none()) {
-            return Ok(scenario);
-        }
-        // Known images depend on the tags and settings of their services, which only the timeline tells.
-        let fitted =
-            parse::parse(&text, &source, &options.sets, &known_images::services_of(&scenario.setup))?;
-        resolve(&fitted)
+impl Expectation {
+    /// Further conditions that must hold, beside those in `subject`. They are stored in `at`, so clones and struct updates
+    /// keep them unless they replace it.
+    #[must_use]
+    pub fn extended_conditions(&self) -> &[ExtendedCondition] {
+        &self.at.conditions
     }
+}
 
-    /// Reads a scenario from the bytes of a file.
-    ///
-    /// # Errors
-    /// As for [`Scenario::parse`], and if the bytes are neither UTF-8 nor UTF-16 with a byte order mark.
-    pub fn parse_bytes(
-        bytes: &[u8],
-        file_name: &str,
-        options: &ScenarioOptions,
-    ) -> Result<Self, ScenarioErrors> {
-        Self::parse_bytes_beside(bytes, file_name, options, &Client::without_files())
-    }
+/// The result of an expectation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// It held.
+    Passed,
+    /// It did not hold.
+    Failed,
+    /// The run ended before it could be decided.
+    NotReached,
+}
 
-    /// Reads the bytes of a scenario whose commands may refer to files; see [`Scenario::parse_beside`].
-    ///
-    /// # Errors
-    /// As for [`Scenario::parse_bytes`].
-    pub fn parse_bytes_beside(
-        bytes: &[u8],
-        file_name: &str,
-        options: &ScenarioOptions,
-        client: &Client<'_>,
-    ) -> Result<Self, ScenarioErrors> {
-        let text = parse::decoded(bytes, file_name)?;
-        Self::parse_beside(&text, file_name, options, client)
+/// An expectation in words, and its result.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Judgement {
+    /// Where it is written.
+    pub at: Location,
+    /// The expectation: `at 29s, service web: running 6`.
+    pub expected: String,
+    /// The observed state, and since when. For a failure, what was expected instead: `expected no failed request, saw 131`.
+    pub seen: String,
+    /// The author's explanation.
+    pub because: Option<String>,
+    /// The result.
+    pub verdict: Verdict,
+}
+
+/// The description of a scenario. `label` names the file that it was read from.
+#[must_use]
+pub fn describe(scenario: &Scenario, label: &str) -> ScenarioInfo {
+    let names = scenario.command_names.iter();
+    ScenarioInfo {
+        name: scenario.name.clone(),
+        about: scenario.about.clone(),
+        file: label.to_owned(),
+        seed: scenario.seed,
+        params: scenario.parameters.clone().into_iter().collect(),
+        command_names: names.flat_map(|(name, ids)| ids.iter().map(|id| (*id, name.clone()))).collect(),
     }
 }

@@ -12,33 +12,33 @@ const CONTEXT: usize = 40;
 
 /// A scenario file, without a byte order mark.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct SourceText<'a> {
+pub struct SourceText<'a> {
     name: &'a str,
     text: &'a str,
 }
 
 impl<'a> SourceText<'a> {
-    pub(crate) fn new(name: &'a str, text: &'a str) -> Self {
+    pub fn new(name: &'a str, text: &'a str) -> Self {
         SourceText { name, text }
     }
 
     /// The file as a whole.
-    pub(crate) fn whole(&self) -> Location {
+    pub fn whole(&self) -> Location {
         Location { file: self.name.to_owned(), ..Location::default() }
     }
 
     /// A line by its number; empty if there is none.
-    pub(crate) fn line(&self, number: usize) -> &'a str {
+    pub fn line(&self, number: usize) -> &'a str {
         number.checked_sub(1).and_then(|index| self.text.lines().nth(index)).unwrap_or_default()
     }
 
     /// A value as it is written.
-    pub(crate) fn written(&self, position: YamlPosition) -> &'a str {
+    pub fn written(&self, position: YamlPosition) -> &'a str {
         self.text.get(position.bytes.0..position.bytes.1).unwrap_or_default()
     }
 
     /// A place reported by the YAML parser.
-    pub(crate) fn location(&self, position: YamlPosition, pointer: &str) -> Location {
+    pub fn location(&self, position: YamlPosition, pointer: &str) -> Location {
         let YamlPosition { line, column, bytes: (start, end), .. } = position;
         if start < end && self.text.get(start..end).is_some() {
             self.mark(line, column, start, end, pointer)
@@ -59,7 +59,7 @@ impl<'a> SourceText<'a> {
     }
 
     /// The first occurrence of `part` within a place, or the whole place if the text does not contain it literally.
-    pub(crate) fn narrowed(&self, location: &Location, part: &str) -> Location {
+    pub fn narrowed(&self, location: &Location, part: &str) -> Location {
         let (start, end) = location.bytes;
         let inside = &self.text[start..end];
         let Some(offset) = inside.find(part).filter(|_| !part.is_empty()) else { return location.clone() };
@@ -74,7 +74,7 @@ impl<'a> SourceText<'a> {
 
     /// One line of a `|` block, counted from 0 without blank lines at the beginning, and all lines after it. An alias of
     /// a block is a single place.
-    pub(crate) fn row(&self, block: &Location, row: usize) -> Location {
+    pub fn row(&self, block: &Location, row: usize) -> Location {
         let (start, end) = block.bytes;
         let inside = &self.text[start..end];
         if inside.starts_with('*') {

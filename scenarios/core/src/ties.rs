@@ -17,7 +17,8 @@ use sim_core::record::Keep;
 
 use self::outcome::{Aspect, Outcome};
 use crate::Scenario;
-use crate::runner::{NoRunObserver, RunOptions, RunOutcome, ScenarioRun, work};
+use crate::runner::progress::{ScenarioRun, work};
+use crate::runner::{NoRunObserver, RunOptions, RunOutcome};
 use crate::words::{Words, words};
 
 /// Maximum number of draws. They miss an outcome that has a probability of 20 % in one of 200 cases.

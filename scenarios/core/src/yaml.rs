@@ -7,6 +7,7 @@ pub(crate) mod hints;
 use std::collections::BTreeMap;
 
 use granit_parser::{Event, Parser, ScalarStyle, ScanError, Span, Tag};
+use serde_json::Value;
 
 use crate::limits::{self, Budget, Exceeded};
 
@@ -15,29 +16,29 @@ const DEPTH_MAX: usize = limits::YAML_DEPTH.max as usize;
 
 /// The place of a value. Lines and columns start at 1, bytes at 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct YamlPosition {
-    pub(crate) line: usize,
-    pub(crate) column: usize,
+pub struct YamlPosition {
+    pub line: usize,
+    pub column: usize,
     /// The first byte, and the one after the last.
-    pub(crate) bytes: (usize, usize),
+    pub bytes: (usize, usize),
     /// True for a text in a `|` block, which keeps its lines.
-    pub(crate) is_block: bool,
+    pub is_block: bool,
 }
 
 /// A value and its place.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Spanned<T> {
-    pub(crate) value: T,
-    pub(crate) at: YamlPosition,
+pub struct Spanned<T> {
+    pub value: T,
+    pub at: YamlPosition,
 }
 
 /// A value of the document.
-pub(crate) type YamlNode = Spanned<YamlValue>;
+pub type YamlNode = Spanned<YamlValue>;
 /// The entries of a table, in the order of the file.
-pub(crate) type YamlEntries = Vec<(Spanned<String>, YamlNode)>;
+pub type YamlEntries = Vec<(Spanned<String>, YamlNode)>;
 
 #[derive(Clone, Debug, Default)]
-pub(crate) enum YamlValue {
+pub enum YamlValue {
     /// Nothing, `~` or `null`.
     #[default]
     Empty,
@@ -64,6 +65,18 @@ pub(crate) enum YamlErrorKind {
     DuplicateKey(String),
     /// Aliases that expand to too much, or too much nesting.
     TooComplex(String),
+}
+
+/// A YAML value as JSON, with all scalars as strings.
+pub fn to_json(node: YamlNode) -> Value {
+    match node.value {
+        YamlValue::Empty => Value::Null,
+        YamlValue::Text(text) => text.into(),
+        YamlValue::List(items) => items.into_iter().map(to_json).collect(),
+        YamlValue::Table(entries) => {
+            Value::Object(entries.into_iter().map(|(key, value)| (key.value, to_json(value))).collect())
+        }
+    }
 }
 
 /// Reads the only document of a text. A text without a value is [`YamlValue::Empty`].

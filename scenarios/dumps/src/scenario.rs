@@ -1,6 +1,7 @@
 //! Writes a dump as a scenario that starts where the cluster was.
 use std::collections::{BTreeMap, BTreeSet};
 
+use scenarios_core::edit::yaml;
 use serde_json::{Map, Value, json};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use stacks::api;
@@ -9,7 +10,6 @@ use super::Dump;
 use super::objects::{DumpedNode, DumpedService, DumpedTask};
 use super::read::time;
 use super::redact::{self, Values};
-use crate::edit::yaml;
 
 /// How long a task usually needs from its creation until it runs, if its node has the image.
 const USUAL_START_MS: u128 = 700;

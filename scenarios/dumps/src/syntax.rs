@@ -1,8 +1,8 @@
 //! Splits the file of a dump into JSON documents, and explains what else got into it.
+use scenarios_core::internal::any_size;
 use serde_json::Value;
 
 use super::{DumpError, DumpFile};
-use crate::parse;
 
 /// How a dump is made.
 pub(super) const HOW_TO: &str =
@@ -12,7 +12,7 @@ const QUOTE_MAX: usize = 60;
 
 /// The documents of a file; at least one.
 pub(super) fn documents(file: &DumpFile) -> Result<Vec<Value>, DumpError> {
-    let text = parse::any_size(&file.contents).ok_or_else(|| not_unicode(file))?;
+    let text = any_size(&file.contents).ok_or_else(|| not_unicode(file))?;
     let mut documents = Vec::new();
     let mut rest: &str = &text;
     loop {

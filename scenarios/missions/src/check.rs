@@ -6,17 +6,16 @@ use std::cell::LazyCell;
 
 use reports::locale::Locale;
 use reports::say;
+use scenarios_core::internal::{YamlValue, run_for_unmet};
+use scenarios_core::kubernetes::{self, End};
+use scenarios_core::lab::{self, Exchange, Printed};
+use scenarios_core::runner::Verdict;
+use scenarios_core::{NameKind, Problem, Scenario, ScenarioErrors, limits};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::HostId;
 
 use super::stage::{Lines, Stage, node};
 use super::{Claim, Mission, Probe, seen};
-use crate::error::{NameKind, Problem, ScenarioErrors};
-use crate::kubernetes::{self, End};
-use crate::lab::{self, Exchange, Printed};
-use crate::runner::{self, Verdict};
-use crate::yaml::YamlValue;
-use crate::{Scenario, limits};
 
 /// The number of runs in which a goal must hold.
 pub const RUNS: u64 = 20;
@@ -272,7 +271,7 @@ impl Mission {
                 failures[check] = Some(trial.failure(at, seen, output));
             }
         };
-        let (outcome, unmet) = runner::run_for_unmet(scenario, locale);
+        let (outcome, unmet) = run_for_unmet(scenario, locale);
         let checks = self.goal.checks.iter().enumerate();
         let owners = checks.flat_map(|(index, check)| check.expectations.iter().map(move |_| index));
         for (index, check) in owners.enumerate() {

@@ -3,15 +3,14 @@ use std::ops::RangeInclusive;
 
 use reports::locale::Locale;
 use reports::say;
+use scenarios_core::internal::{BoundsFile, NumberOrBounds, Spanned, TextOrTable, YamlText};
+use scenarios_core::{Problem, Scenario};
 use side_by_side::{Comparison, Measure, Value};
 use sim_core::kernel::SimTime;
 
 use super::read::Reader;
 use super::seen;
-use crate::Scenario;
-use crate::error::Problem;
-use crate::file::{BoundsFile, ClaimFile, NumberOrBounds, TextOrTable, YamlText};
-use crate::yaml::Spanned;
+use crate::file::ClaimFile;
 
 /// One figure of the run under Kubernetes, and its bounds.
 #[derive(Clone, Debug)]

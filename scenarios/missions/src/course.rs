@@ -28,7 +28,7 @@ macro_rules! chapters {
     ($($chapter:literal: $($number:literal $name:literal),*;)*) => {
         &[$(Chapter {
             name: $chapter,
-            entries: &[$(Entry { number: $number, name: $name, text: include_str!(concat!("../../missions/", $name, ".yaml")) }),*],
+            entries: &[$(Entry { number: $number, name: $name, text: include_str!(concat!("../", $name, ".yaml")) }),*],
         }),*]
     };
 }
@@ -60,7 +60,7 @@ pub fn find(name: &str) -> Option<Entry> {
 #[must_use]
 pub fn help(wrong: &str) -> String {
     let names: Vec<_> = entries().map(|entry| entry.name).collect();
-    match crate::suggest::closest(wrong, &names) {
+    match scenarios_core::suggest::closest(wrong, &names) {
         Some(name) => format!("did you mean `{name}`? `swarm-sim learn` lists all missions"),
         None => format!("`swarm-sim learn` lists all {} missions", names.len()),
     }

@@ -1,7 +1,5 @@
 //! The types of a mission file. The parts that belong to a scenario stay YAML, and are read when one is made of them.
-use super::shapes::tables;
-use super::{NameList, NamedTable, NumberOrBounds, YamlText};
-use crate::yaml::{Spanned, YamlNode};
+use scenarios_core::internal::{NameList, NamedTable, NumberOrBounds, Spanned, YamlNode, YamlText, tables};
 
 tables! {
     /// A mission: a prediction, steps that show the answer, and a goal.

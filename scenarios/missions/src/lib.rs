@@ -1,11 +1,11 @@
 //! Missions: a learner predicts, does, sees, and then reaches a goal unaided.
 //!
 //! A mission is one YAML file, which `docs/teaching.md` describes. [`course`] has those that are built in. A solution is a
-//! text of lines for the [lab shell](crate::lab), and [`Mission::check`] tries it with [`RUNS`] seeds.
+//! text of lines for the [lab shell](scenarios_core::lab), and [`Mission::check`] tries it with [`RUNS`] seeds.
 //!
 //! | file | task |
 //! |---|---|
-//! | `read` | turns a file into a [`Mission`] |
+//! | `file`, `read` | turn a file into a [`Mission`] |
 //! | `stage` | makes scenarios from the parts of a mission, and reports their errors in its file |
 //! | `check` | tries a solution |
 //! | `claims` | reads and tests what must come out under Kubernetes |
@@ -14,19 +14,20 @@
 mod check;
 mod claims;
 pub mod course;
+mod file;
 mod read;
 mod seen;
 mod stage;
 mod verify;
 
+use scenarios_core::ScenarioErrors;
+use scenarios_core::internal::{Spanned, YamlNode, YamlPosition};
 use sim_core::kernel::{SimDuration, SimTime};
 
 pub use self::check::{CheckResult, Failure, RUNS, Report};
 use self::claims::Claim;
 use self::stage::Stage;
 pub use self::verify::Flaw;
-use crate::error::ScenarioErrors;
-use crate::yaml::{Spanned, YamlNode, YamlPosition};
 
 /// The views of the page that a step can choose.
 const VIEWS: [&str; 5] = ["hosts", "loop", "placement", "network", "raft"];
@@ -189,7 +190,7 @@ impl Mission {
 /// True for the text of a mission, as opposed to that of a scenario or a stack.
 #[must_use]
 pub fn is_mission(bytes: &[u8]) -> bool {
-    crate::keys(bytes)
+    scenarios_core::keys(bytes)
         .is_some_and(|keys| ["predict", "goal"].iter().any(|own| keys.iter().any(|key| key == own)))
 }
 

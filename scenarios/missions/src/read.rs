@@ -1,24 +1,21 @@
 //! Turns the text of a mission into a [`Mission`], without simulating anything.
+use scenarios_core::internal::{
+    FromNode, Mistakes, NameList, SourceText, Spanned, YamlNode, YamlPosition, YamlText, YamlValue, tree,
+};
+use scenarios_core::{Problem, ScenarioError, ScenarioErrors, limits, suggest, text_of, units};
 use sim_core::kernel::{SimDuration, SimTime};
 
 use super::{Check, Goal, Mission, Output, Probe, RUNS, Start, Step, VIEWS, letter};
-use crate::error::{Problem, ScenarioError, ScenarioErrors};
-use crate::file::{
-    FromNode, GoalCheckFile, GoalFile, MissionFile, Mistakes, NameList, ProbeFile, StartFile, StepFile,
-    YamlText,
-};
-use crate::source::SourceText;
-use crate::yaml::{Spanned, YamlNode, YamlPosition, YamlValue};
-use crate::{limits, parse, suggest, units};
+use crate::file::{GoalCheckFile, GoalFile, MissionFile, ProbeFile, StartFile, StepFile};
 
 /// How many answers a prediction has.
 const ANSWERS: std::ops::RangeInclusive<usize> = 2..=9;
 
 pub(super) fn mission(text: &str, file_name: &str) -> Result<Mission, ScenarioErrors> {
-    let text = parse::text_of(text.as_bytes(), file_name)?;
+    let text = text_of(text.as_bytes(), file_name)?;
     let source = SourceText::new(file_name, &text);
     let mut reader = Reader { source: &source, mistakes: Mistakes::new(&source) };
-    let file = MissionFile::read(parse::tree(&text, &source)?, &mut reader.mistakes);
+    let file = MissionFile::read(tree(&text, &source)?, &mut reader.mistakes);
     let mission = file.map(|file| reader.mission(file, (file_name.to_owned(), text.clone())));
     match mission {
         Some(mission) if reader.mistakes.errors.is_empty() => Ok(mission),

@@ -1,15 +1,16 @@
 //! Says what a failed expectation saw, in the learner's language.
 use reports::locale::Locale;
 use reports::say;
+use scenarios_core::internal::{Unmet, extended_key};
+use scenarios_core::runner::RunOutcome;
+use scenarios_core::{
+    ClusterCondition, ExpectationSubject, NodeCondition, Replica, RequestCount, Scenario, ServiceCondition,
+    TaskCondition, TrafficCondition, When,
+};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::traffic::Tally;
 
 use super::check::host_name;
-use crate::runner::{RunOutcome, Unmet};
-use crate::{
-    ClusterCondition, ExpectationSubject, ExtendedCondition, NodeCondition, Replica, RequestCount, Scenario,
-    ServiceCondition, TaskCondition, TrafficCondition, When,
-};
 
 /// A time in seconds, with one decimal.
 pub(super) fn seconds(time: SimTime) -> String {
@@ -61,7 +62,7 @@ pub(super) fn of_expectation(
         }
         ExpectationSubject::Command { .. } => return as_written(),
     };
-    properties.extend(expectation.extended_conditions().iter().map(of_extended));
+    properties.extend(expectation.extended_conditions().iter().map(extended_key));
     match (condition, expectation.when) {
         (Some((index, value)), _) => {
             (at, say!(locale, &format!("mission-seen-{subject}.{}", properties[*index]), name, value))
@@ -128,13 +129,5 @@ fn of_cluster(condition: &ClusterCondition) -> &'static str {
     match condition {
         ClusterCondition::Leader(_) => "leader",
         ClusterCondition::Ready(_) => "ready",
-    }
-}
-
-fn of_extended(condition: &ExtendedCondition) -> &'static str {
-    match condition {
-        ExtendedCondition::Alive(_) => "alive",
-        ExtendedCondition::Late(_) => "late",
-        ExtendedCondition::Data(_) => "data",
     }
 }

@@ -1,14 +1,12 @@
 //! Makes a scenario from the parts of a mission. Each part keeps its place in the mission's file, where errors are shown.
+use scenarios_core::internal::{
+    SourceText, Spanned, YamlNode, YamlPosition, YamlValue, shape_errors, to_json,
+};
+use scenarios_core::{Problem, Scenario, ScenarioError, ScenarioErrors, ScenarioOptions, edit, units};
 use serde_json::Value;
 use sim_core::kernel::{SimDuration, SimTime};
 
 use super::{Mission, Opening, Start};
-use crate::edit::{self, to_json};
-use crate::error::{Problem, ScenarioError, ScenarioErrors};
-use crate::file::{FromNode, Mistakes, ScenarioFile};
-use crate::source::SourceText;
-use crate::yaml::{Spanned, YamlNode, YamlPosition, YamlValue};
-use crate::{Scenario, ScenarioOptions, units};
 
 /// The keys of entries and expectations whose values are times.
 const TIMES: [&str; 7] = ["at", "by", "between", "always", "never", "sometimes", "over"];
@@ -200,10 +198,9 @@ impl<'a> Stage<'a> {
     fn in_mission(&self, errors: &ScenarioErrors) -> ScenarioErrors {
         let (source, tree) = (self.source(), self.tree());
         // Errors about keys and shapes have no pointers, but the tree itself knows their places.
-        let mut mistakes = Mistakes::new(&source);
-        ScenarioFile::read(tree.clone(), &mut mistakes);
-        if !mistakes.errors.is_empty() {
-            return ScenarioErrors::new(mistakes.errors);
+        let of_shapes = shape_errors(tree.clone(), &source);
+        if !of_shapes.is_empty() {
+            return ScenarioErrors::new(of_shapes);
         }
         let moved = |error: &ScenarioError| ScenarioError {
             at: source.location(place_of(&tree, &error.at.pointer), ""),

@@ -3,15 +3,14 @@ use std::cell::LazyCell;
 
 use reports::locale::Locale;
 use reports::say;
+use scenarios_core::kubernetes::{self, End};
+use scenarios_core::runner::{self, NoRunObserver, RunOptions, Verdict};
+use scenarios_core::{Problem, Scenario, ScenarioErrors, lab};
 use sim_core::kernel::SimTime;
 
 use super::check::{end_of_lines, printed};
 use super::stage::{Lines, Stage};
 use super::{Mission, RUNS, Report};
-use crate::error::{Problem, ScenarioErrors};
-use crate::kubernetes::{self, End};
-use crate::runner::{self, NoRunObserver, RunOptions, Verdict};
-use crate::{Scenario, lab};
 
 /// Something that is wrong with a mission, although its file is valid.
 #[derive(Clone, Debug, PartialEq, Eq)]

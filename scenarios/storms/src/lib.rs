@@ -6,6 +6,7 @@
 //! A storm that fails is shrunk by delta debugging to the few steps that make it fail. Its result is a
 //! normal scenario file, which the caller writes.
 mod application;
+mod compat;
 mod excuse;
 mod fault_generator;
 mod minimise;
@@ -19,18 +20,19 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+use scenarios_core::internal::ScenarioRun;
+use scenarios_core::runner::{Judgement, RunOptions, RunOutcome, Verdict};
+use scenarios_core::{Scenario, ScenarioOptions};
 use sim_core::Violation;
 use sim_core::kernel::SimTime;
 use sim_core::model::Sabotage;
 
+pub use self::compat::*;
 pub use self::excuse::Excuse;
 use self::plan::Expected;
 pub use self::plan::{CONVERGENCE_BOUND, StormPlan};
 use self::storm_observer::{StormObserver, no_node_accepts_tasks};
 pub use self::waiver::Waiver;
-pub use crate::compat::storm::*;
-use crate::runner::{Judgement, RunOptions, RunOutcome, ScenarioRun, Verdict};
-use crate::{Scenario, ScenarioOptions};
 
 /// A problem found by a storm.
 #[derive(Clone, Debug, PartialEq, Eq)]

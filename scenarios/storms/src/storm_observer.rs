@@ -1,13 +1,13 @@
 //! Observes what can keep a storm from recovering in time, as in the real system.
 use std::collections::BTreeSet;
 
+use scenarios_core::runner::RunObserver;
 use sim_core::View;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Availability, Fact, FactRecord, HostId, Loss, NodeId, NodeState, SessionEvent};
 
 use super::Excuse;
-use crate::runner::RunObserver;
 
 /// Observes a storm.
 #[derive(Debug, Default)]
@@ -111,8 +111,9 @@ impl RunObserver for StormObserver {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::runner::{RunOptions, ScenarioRun};
-    use crate::{Scenario, ScenarioOptions};
+    use scenarios_core::internal::ScenarioRun;
+    use scenarios_core::runner::RunOptions;
+    use scenarios_core::{Scenario, ScenarioOptions};
 
     /// The engine of the only worker is down for this time; the manager accepts no tasks.
     fn storm_of(away: &str) -> (StormObserver, MisreportedNodes, bool) {

@@ -118,10 +118,17 @@ fn arguments(text: &str) -> Vec<&str> {
 #[test]
 fn the_code_gives_each_message_its_values() {
     let (english, mut wrong, mut calls) = (keys(Locale::ENGLISH), Vec::new(), 0);
-    for path in ["reports/src", "scenarios/src", "src/cli", "tools/viewer/src"]
-        .map(Path::new)
-        .into_iter()
-        .flat_map(files)
+    for path in [
+        "reports/src",
+        "scenarios/core/src",
+        "scenarios/advice/src",
+        "scenarios/missions/src",
+        "src/cli",
+        "tools/viewer/src",
+    ]
+    .map(Path::new)
+    .into_iter()
+    .flat_map(files)
     {
         let text = fs::read_to_string(&path).unwrap_or_default();
         for (name, skipped) in [("say!(", 1), ("words!(", 0)] {

@@ -3,8 +3,8 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::Failure;
 
 use super::{DataRisk, Rule};
-use crate::advice::change::Change;
-use crate::advice::draft::{Draft, whole_seconds};
+use crate::change::Change;
+use crate::draft::{Draft, whole_seconds};
 
 pub(super) const NO_DNS_CACHE: Rule = Rule {
     name: "no DNS cache",

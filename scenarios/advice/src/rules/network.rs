@@ -9,8 +9,8 @@ use sim_core::model::spec::{PortConfig, PublishMode};
 use sim_core::model::{Failure, Fault, HostId, Packets, SwarmPort, TransportProtocol};
 
 use super::{DataRisk, Rule};
-use crate::advice::change::{Change, ServiceOption};
-use crate::advice::draft::Draft;
+use crate::change::{Change, ServiceOption};
+use crate::draft::Draft;
 
 /// The node that received the request could not pass it on.
 const ENTRY: &[Failure] =

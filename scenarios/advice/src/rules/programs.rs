@@ -5,8 +5,8 @@ use sim_core::model::command::SpecChange;
 use sim_core::model::setup::OnStop;
 
 use super::{DataRisk, Rule, Symptom};
-use crate::advice::change::{Change, ServiceOption, Setting, SettingValue};
-use crate::advice::draft::{Draft, whole_seconds};
+use crate::change::{Change, ServiceOption, Setting, SettingValue};
+use crate::draft::{Draft, whole_seconds};
 
 /// Docker's time between SIGTERM and SIGKILL.
 const DEFAULT_GRACE_PERIOD: SimDuration = SimDuration::from_secs(10);

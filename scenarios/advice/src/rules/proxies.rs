@@ -6,8 +6,8 @@ use sim_core::model::{Failure, Labels, UpdateOrder};
 use sim_core::proxy::poll_interval;
 
 use super::{DataRisk, Rule, Symptom};
-use crate::advice::change::{Change, ServiceOption, Setting};
-use crate::advice::draft::{Draft, whole_seconds};
+use crate::change::{Change, ServiceOption, Setting};
+use crate::draft::{Draft, whole_seconds};
 
 /// The proxy still listed a task that had ended, or had none.
 const OUTDATED: &[Failure] = &[Failure::Gone, Failure::PortClosed, Failure::Unreachable, Failure::NoBackend];

@@ -3,8 +3,8 @@ use sim_core::model::Failure;
 use sim_core::model::command::SpecChange;
 
 use super::{DataRisk, NO_TASK, Rule, Symptom};
-use crate::advice::change::{Change, ServiceOption};
-use crate::advice::draft::Draft;
+use crate::change::{Change, ServiceOption};
+use crate::draft::Draft;
 
 const MIB: i64 = 1 << 20;
 const GIB: i64 = 1 << 30;

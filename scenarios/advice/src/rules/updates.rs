@@ -4,8 +4,8 @@ use sim_core::model::command::{SpecChange, UpdateConfigChange};
 use sim_core::model::{Failure, FailureAction, ServiceMode, UpdateOrder};
 
 use super::{DataRisk, NO_TASK, Rule, Symptom};
-use crate::advice::change::{Change, ServiceOption, Setting};
-use crate::advice::draft::{Draft, whole_seconds};
+use crate::change::{Change, ServiceOption, Setting};
+use crate::draft::{Draft, whole_seconds};
 
 pub(super) const START_FIRST: Rule = Rule {
     name: "order",

@@ -1,6 +1,7 @@
 //! Describes a cluster before it starts.
 use std::fmt;
 use std::net::Ipv4Addr;
+use std::sync::Arc;
 
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::{
@@ -213,6 +214,6 @@ impl ClusterBuilder {
         }
         setup.until = SimTime::FAR_FUTURE;
         let keep = if drops_facts { Keep::Nothing } else { Keep::Facts };
-        harness.start_setup(setup, seed, keep)
+        harness.start_setup(Arc::new(setup), seed, keep)
     }
 }

@@ -3,7 +3,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
 use sim_core::internal::{FaultKind, end_in, fault_of};
-use sim_core::model::setup::TimelineEntry;
+use sim_core::model::setup::{Extensions, TimelineEntry, Traffic};
 use sim_core::model::{CommandId, Fact, HostId, Service, TrafficId};
 use sim_core::progress::ServiceProgress;
 
@@ -65,13 +65,14 @@ impl Cluster {
     }
 
     /// Reads a traffic source, as a timeline has it between the braces after `traffic:`, and starts nothing.
-    pub(crate) fn check_traffic(&self, text: &str) -> Result<(), ScenarioErrors> {
-        resolve::traffic(text, self).map(drop)
+    pub(crate) fn read_traffic(&self, text: &str) -> Result<(Traffic, Extensions), ScenarioErrors> {
+        let setup = self.simulation.view().setup();
+        resolve::traffic(text, setup, self.objects(), |name, sender| self.service_called(name, sender))
     }
 
     /// Starts such a traffic source.
     pub(crate) fn start_traffic(&mut self, text: &str) -> Result<TrafficId, ScenarioErrors> {
-        let (traffic, mut extensions) = resolve::traffic(text, self)?;
+        let (traffic, mut extensions) = self.read_traffic(text)?;
         let (url, network) =
             (extensions.urls.remove(&traffic.name), extensions.clients.remove(&traffic.name));
         self.simulation.describe_traffic(&traffic.name, url, network);

@@ -1,4 +1,4 @@
-//! Runs scenarios with your own placement policy and invariants.
+//! Your own placement policy and invariants, for any number of clusters.
 use std::fmt;
 use std::sync::Arc;
 
@@ -9,8 +9,7 @@ use sim_core::record::Keep;
 
 use super::invariant::Invariant;
 use super::{Cluster, InvariantFailure};
-use crate::Scenario;
-use crate::runner::{self, Judgement, Verdict};
+use crate::scenario::Judgement;
 
 /// What a test adds to scenarios: a placement policy, invariants and checks. One harness can run any number of them.
 ///
@@ -73,27 +72,8 @@ impl Harness {
         self
     }
 
-    /// Runs a scenario to its end, and returns the cluster as it is then.
-    ///
-    /// # Errors
-    /// The first broken invariant, or else the expectations of the scenario that failed.
-    pub fn run(&self, scenario: &Scenario) -> Result<Cluster, RunFailure> {
-        let mut cluster = self.start(scenario);
-        let judgements = cluster.try_run(|cluster| runner::run_on(cluster, scenario));
-        let mut failed = judgements.map_err(RunFailure::Invariant)?;
-        failed.retain(|judgement| judgement.verdict == Verdict::Failed);
-        if failed.is_empty() { Ok(cluster) } else { Err(RunFailure::Expectations(failed)) }
-    }
-
-    /// The cluster of a scenario at time zero. Its timeline happens as you let time pass; its expectations are not checked.
-    #[must_use]
-    pub fn start(&self, scenario: &Scenario) -> Cluster {
-        self.start_setup(scenario.setup.clone(), scenario.seed, Keep::Facts)
-    }
-
-    pub(super) fn start_setup(&self, setup: Setup, seed: u64, keep: Keep) -> Cluster {
-        let mut simulation =
-            Simulation::with_policy(crate::lab::for_seed(Arc::new(setup), seed), seed, self.policy.clone());
+    pub(crate) fn start_setup(&self, setup: Arc<Setup>, seed: u64, keep: Keep) -> Cluster {
+        let mut simulation = Simulation::with_policy(setup, seed, self.policy.clone());
         simulation.expect_traffic();
         if self.is_checked {
             simulation.check_invariants();

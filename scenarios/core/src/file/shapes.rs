@@ -5,35 +5,35 @@ use crate::suggest;
 use crate::yaml::{self, Spanned, YamlEntries, YamlNode, YamlPosition, YamlValue};
 
 /// A scalar as written, with its position.
-pub(crate) type YamlText = Spanned<String>;
+pub type YamlText = Spanned<String>;
 
 /// A scalar, or a list of `T`.
 #[derive(Debug)]
-pub(crate) enum TextOrList<T> {
+pub enum TextOrList<T> {
     Text(YamlText),
     List(Spanned<Vec<T>>),
 }
 
 /// A scalar, or a table that is a `T`.
 #[derive(Debug)]
-pub(crate) enum TextOrTable<T> {
+pub enum TextOrTable<T> {
     Text(YamlText),
     Table(Spanned<T>),
 }
 
 /// A list of `L`, or a table that is a `T`.
 #[derive(Debug)]
-pub(crate) enum ListOrTable<L, T> {
+pub enum ListOrTable<L, T> {
     List(Vec<L>),
     Table(T),
 }
 
 /// A table whose keys are names, in the order of the file.
 #[derive(Debug)]
-pub(crate) struct NamedTable<V>(pub(crate) Vec<(YamlText, V)>);
+pub struct NamedTable<V>(pub Vec<(YamlText, V)>);
 
 impl<T> TextOrList<T> {
-    pub(crate) fn at(&self) -> YamlPosition {
+    pub fn at(&self) -> YamlPosition {
         match self {
             TextOrList::Text(text) => text.at,
             TextOrList::List(list) => list.at,
@@ -43,7 +43,7 @@ impl<T> TextOrList<T> {
 
 impl TextOrList<YamlText> {
     /// The single text, or all texts of the list.
-    pub(crate) fn texts(&self) -> &[YamlText] {
+    pub fn texts(&self) -> &[YamlText] {
         match self {
             TextOrList::Text(text) => std::slice::from_ref(text),
             TextOrList::List(list) => &list.value,
@@ -53,13 +53,13 @@ impl TextOrList<YamlText> {
 
 /// Collects type errors of a file.
 #[derive(Debug)]
-pub(crate) struct Mistakes<'a> {
+pub struct Mistakes<'a> {
     source: &'a SourceText<'a>,
-    pub(crate) errors: Vec<ScenarioError>,
+    pub errors: Vec<ScenarioError>,
 }
 
 impl<'a> Mistakes<'a> {
-    pub(crate) fn new(source: &'a SourceText<'a>) -> Self {
+    pub fn new(source: &'a SourceText<'a>) -> Self {
         Mistakes { source, errors: Vec::new() }
     }
 
@@ -99,18 +99,20 @@ impl<'a> Mistakes<'a> {
 
 /// Defines tables with fixed keys. A key has the name of its field, or the one after `as`. Errors show the example after
 /// `like`. Every field needs a doc comment, which becomes its description in the JSON Schema.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! tables {
     ($($(#[doc = $about:literal])+ $(#[derive($derive:ident)])? struct $name:ident $(like $example:literal)? {
         $($(#[doc = $doc:literal])+ $field:ident $(as $key:literal)?: $type:ty,)*
     })*) => {$(
         $(#[doc = $about])+
         #[derive(Debug $(, $derive)?)]
-        pub(crate) struct $name {
-            $($(#[doc = $doc])+ pub(crate) $field: $type,)*
+        pub struct $name {
+            $($(#[doc = $doc])+ pub $field: $type,)*
         }
 
         const _: () = {
-            use $crate::file::shapes::{Fields, FromNode, KeyShape, Mistakes, Shape, TableShape, key};
+            use $crate::internal::{Fields, FromNode, KeyShape, Mistakes, Shape, TableShape, key};
 
             static TABLE: TableShape = TableShape {
                 name: stringify!($name),
@@ -126,7 +128,7 @@ macro_rules! tables {
             impl FromNode for $name {
                 const SHAPE: Shape = Shape::Table(|| &TABLE);
 
-                fn read(node: $crate::yaml::YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self> {
+                fn read(node: $crate::internal::YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self> {
                     let mut fields =
                         Fields::of(node, &[$(key!($field $($key)?)),*], concat!($($example)?), mistakes)?;
                     $(let $field = fields.take(key!($field $($key)?), mistakes);)*
@@ -136,9 +138,11 @@ macro_rules! tables {
         };
     )*};
 }
-pub(super) use tables;
+pub use tables;
 
 /// The name of a key in the file.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! key {
     ($field:ident) => {
         stringify!($field)
@@ -147,11 +151,11 @@ macro_rules! key {
         $key
     };
 }
-pub(super) use key;
+pub use key;
 
 /// The YAML values that a type accepts.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Shape {
+pub enum Shape {
     /// Any value.
     Any,
     /// Nothing, `~` or `null`.
@@ -170,27 +174,27 @@ pub(crate) enum Shape {
 
 /// A table with fixed keys.
 #[derive(Debug)]
-pub(crate) struct TableShape {
+pub struct TableShape {
     /// The name of its Rust type.
-    pub(crate) name: &'static str,
-    pub(crate) description: &'static str,
-    pub(crate) keys: &'static [KeyShape],
+    pub name: &'static str,
+    pub description: &'static str,
+    pub keys: &'static [KeyShape],
 }
 
 /// A key of such a table.
 #[derive(Debug)]
-pub(crate) struct KeyShape {
-    pub(crate) name: &'static str,
-    pub(crate) description: &'static str,
-    pub(crate) shape: Shape,
-    pub(crate) is_required: bool,
+pub struct KeyShape {
+    pub name: &'static str,
+    pub description: &'static str,
+    pub shape: Shape,
+    pub is_required: bool,
 }
 
 /// Keys with this prefix are free for the author, for example for anchors, as in Compose files.
-pub(crate) const EXTENSION_PREFIX: &str = "x-";
+pub const EXTENSION_PREFIX: &str = "x-";
 
 /// A type of the scenario file.
-pub(crate) trait FromNode: Sized {
+pub trait FromNode: Sized {
     /// What [`read`](Self::read) accepts.
     const SHAPE: Shape;
     /// Makes the value of a missing key. `None` if the key is required.
@@ -340,7 +344,7 @@ fn as_table(value: &YamlValue, known: &[&str], example: &str) -> String {
 
 /// The entries of a table with fixed keys.
 #[derive(Debug)]
-pub(super) struct Fields {
+pub struct Fields {
     entries: YamlEntries,
     /// The position at which a missing key is reported: the first key, or the table if it is empty. None if there is an
     /// unknown key, because that can be a misspelling of the missing one.
@@ -351,7 +355,7 @@ pub(super) struct Fields {
 
 impl Fields {
     /// Records all unknown keys.
-    pub(super) fn of(
+    pub fn of(
         node: YamlNode,
         known: &[&'static str],
         example: &'static str,
@@ -390,7 +394,7 @@ impl Fields {
     }
 
     /// The value of a key. `None` if it is invalid, or missing although required; both are recorded.
-    pub(super) fn take<T: FromNode>(&mut self, key: &'static str, mistakes: &mut Mistakes<'_>) -> Option<T> {
+    pub fn take<T: FromNode>(&mut self, key: &'static str, mistakes: &mut Mistakes<'_>) -> Option<T> {
         let found = self.entries.iter().position(|(found, _)| found.value == key);
         let value = match found {
             Some(index) => {

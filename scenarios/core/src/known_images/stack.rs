@@ -7,10 +7,10 @@ use sim_core::model::setup::image_name;
 use sim_core::model::{HostId, ServiceSpec, Setup, TransportProtocol};
 
 use super::fit::Usage;
-use super::{KnownImage, of_reference, tag_of, texts};
+use super::{KnownImage, expand, of_reference, tag_of, texts};
 use crate::error::ScenarioErrors;
 use crate::source::SourceText;
-use crate::{Scenario, ScenarioOptions, edit, parse, resolve};
+use crate::{edit, parse, resolve};
 
 /// The most images that the sentence about them names.
 const NAMED_MAX: usize = 12;
@@ -18,28 +18,11 @@ const NAMED_MAX: usize = 12;
 /// The user's own descriptions of images: a scenario of which only the key `images` counts.
 #[derive(Clone, Debug)]
 pub struct ImagesFile {
-    name: String,
-    text: String,
+    pub(crate) name: String,
+    pub(crate) text: String,
 }
 
 impl ImagesFile {
-    /// Reads a scenario, or a file that has nothing but `images`. The name is only used in errors.
-    ///
-    /// # Errors
-    /// As for [`Scenario::parse`].
-    pub fn parse(text: &str, name: &str) -> Result<Self, ScenarioErrors> {
-        let mut text = text.to_owned();
-        // A file that is not YAML has no keys, and the parser explains its mistake.
-        let keys = parse::keys(text.as_bytes());
-        for (key, value) in [("name", "images"), ("cluster", "{managers: 1}")] {
-            if keys.as_ref().is_some_and(|keys| keys.iter().all(|known| known != key)) {
-                text = edit::with_key(&text, key, value);
-            }
-        }
-        Scenario::parse(&text, name, &ScenarioOptions::default())?;
-        Ok(ImagesFile { name: name.to_owned(), text })
-    }
-
     /// Its entries as they are written.
     #[must_use]
     pub fn entries(&self) -> Map<String, Value> {
@@ -54,7 +37,7 @@ impl ImagesFile {
     /// If an entry contradicts its known image as these services use it.
     pub fn add_to(&self, setup: &mut Setup, services: &[ServiceSpec]) -> Result<(), ScenarioErrors> {
         let source = SourceText::new(&self.name, &self.text);
-        let file = parse::parse(&self.text, &source, &[], services)?;
+        let file = parse::parse(&self.text, &source, |root| expand(root, &source, &[], services))?;
         let mut images = resolve::only_images(&file, &source, setup.extensions_mut())?;
         for image in images.listed.values_mut() {
             image

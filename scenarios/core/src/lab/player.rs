@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use reports::ScenarioInfo;
 use reports::locale::Locale;
+use sim_core::Simulation;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::{
     Exchange, HostSetup, ScriptSource, ShellSession, Stimulus, SwarmPart, TimelineEntry,
@@ -17,10 +18,8 @@ use stacks::{Client, FileError};
 use super::action::{Action, Performed, Workbench};
 use super::shell::{MissingHost, Shell};
 use super::statements;
+use crate::resolve::Script;
 use crate::{Cluster, Scenario};
-
-/// A script with its time, and with the host that its entry names.
-pub(crate) type Script = (SimTime, Option<HostId>, String);
 
 /// A shell with its own cluster, and everything that it has done.
 #[derive(Clone)]
@@ -51,7 +50,7 @@ pub(crate) struct Wording {
 
 impl Wording {
     pub(crate) fn of(scenario: &Scenario, locale: Locale) -> Self {
-        Wording { info: crate::reporting::describe(scenario, &scenario.name), locale }
+        Wording { info: crate::scenario::describe(scenario, &scenario.name), locale }
     }
 }
 
@@ -77,7 +76,7 @@ impl Player {
     fn at_start(base: Setup, source: ScriptSource, wording: Wording) -> Self {
         // The end is not known yet. The engine leaves out what is due after it, such as the renewal of certificates.
         let setup = Setup { until: SimTime::FAR_FUTURE, expects_traffic: true, ..base.clone() };
-        let cluster = Cluster::new(Arc::new(setup), source.seed, Keep::Facts);
+        let cluster = Cluster::around(Simulation::new(Arc::new(setup), source.seed), Keep::Facts);
         let shell = Shell { host_count: Some(source.first_host), ..Shell::default() };
         Player {
             base,
@@ -196,13 +195,6 @@ impl Player {
     }
 }
 
-/// A set-up whose scripts were played with this seed. Their ids, tokens and waiting times depend on it.
-pub(crate) fn for_seed(setup: Arc<Setup>, seed: u64) -> Arc<Setup> {
-    let fits = setup.extensions().shell.as_ref().is_none_or(|session| session.source.seed == seed);
-    if fits { None } else { Player::repeating(&setup, seed, Wording::default()) }
-        .map_or(setup, |player| Arc::new(player.setup()))
-}
-
 /// A set-up as it was before its scripts were played, but with the hosts that they added.
 fn without_scripts(setup: &Setup, source: &ScriptSource) -> Setup {
     let is_added = |index: &usize| source.entries.binary_search(index).is_ok();
@@ -263,7 +255,8 @@ impl Workbench for OwnBench {
         let view = self.cluster.simulation().view();
         let answer =
             self.cluster.try_why_in(name, &self.wording.info, self.wording.locale, |span, prepare| {
-                let mut copy = Cluster::new(Arc::new(view.setup().clone()), view.seed(), Keep::Nothing);
+                let simulation = Simulation::new(Arc::new(view.setup().clone()), view.seed());
+                let mut copy = Cluster::around(simulation, Keep::Nothing);
                 copy.run_for(span.start().since(copy.now()));
                 prepare(&mut copy);
                 copy.run_for(span.end().since(copy.now()));

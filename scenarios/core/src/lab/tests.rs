@@ -4,6 +4,7 @@ use proptest::prelude::*;
 use sim_core::record::Keep;
 
 use super::*;
+use crate::ScenarioOptions;
 
 fn playground() -> Lab {
     Lab::new(PLAYGROUND, PLAYGROUND_NAME, &ScenarioOptions::default(), &Client::without_files())

@@ -51,7 +51,7 @@ pub(super) fn resolve(reader: &mut Reader<'_>, file: &ClusterFile, names: &Place
 
 /// Reads a value of the Docker Engine API.
 fn read<T: FromJson + Default>(reader: &mut Reader<'_>, node: &YamlNode, pointer: &Pointer) -> Option<T> {
-    let json = crate::edit::to_json(filled(reader, node, pointer)?);
+    let json = crate::yaml::to_json(filled(reader, node, pointer)?);
     let error = match docker_api::from_value_with(&json, Scalars::Strings) {
         Ok(value) => return Some(value),
         Err(error) => error,

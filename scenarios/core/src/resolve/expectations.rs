@@ -13,8 +13,9 @@ use super::cluster::ResolvedCluster;
 use super::names::PlaceNames;
 use super::reader::{Pointer, Reader};
 use super::timeline::ResolvedTimeline;
+use crate::Expectation;
 use crate::error::{Location, Problem};
-use crate::expect::{Bounds, DataCondition, Expectation, ExpectationSubject, ExtendedCondition, When};
+use crate::expect::{Bounds, DataCondition, ExpectationSubject, ExtendedCondition, When};
 use crate::file::{self, ExpectationFile, NumberOrBounds, TextOrTable, YamlText};
 use crate::yaml::Spanned;
 

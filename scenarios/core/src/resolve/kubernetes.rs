@@ -28,7 +28,7 @@ pub(super) fn resolve(
 }
 
 /// Settings with those from the command line, whose errors [`resolve`] has reported.
-pub(super) fn with_flags(
+pub(crate) fn with_flags(
     mut settings: Settings,
     source: &SourceText<'_>,
     sets: &[(String, String)],

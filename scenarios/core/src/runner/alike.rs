@@ -6,7 +6,8 @@ use sim_core::kernel::SimTime;
 use sim_core::model::Setup;
 use sim_core::model::setup::TimelineEntry;
 
-use super::{Judged, NoRunObserver, Progress, RunOptions, RunOutcome};
+use super::progress::{Judged, Progress};
+use super::{NoRunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
 
 /// A scenario with its index in the list.

@@ -10,44 +10,11 @@ use sim_core::model::{CommandId, Fact, FactRecord};
 use sim_core::record::Recorder;
 
 use super::condition::{Changes, ConditionContext};
+use super::progress::Unmet;
 use super::text;
 use super::tracker::Tracker;
-use crate::{Expectation, ExpectationSubject, Location, Scenario, When};
-
-/// The result of an expectation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
-    /// It held.
-    Passed,
-    /// It did not hold.
-    Failed,
-    /// The run ended before it could be decided.
-    NotReached,
-}
-
-/// An expectation in words, and its result.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Judgement {
-    /// Where it is written.
-    pub at: Location,
-    /// The expectation: `at 29s, service web: running 6`.
-    pub expected: String,
-    /// The observed state, and since when. For a failure, what was expected instead: `expected no failed request, saw 131`.
-    pub seen: String,
-    /// The author's explanation.
-    pub because: Option<String>,
-    /// The result.
-    pub verdict: Verdict,
-}
-
-/// When an expectation failed, and why.
-#[derive(Clone, Debug)]
-pub(crate) struct Unmet {
-    pub(crate) at: SimTime,
-    /// The index of the first condition that did not hold, and the value that it saw. None if the subject was missing, or
-    /// if the conditions held although they must not.
-    pub(crate) condition: Option<(usize, String)>,
-}
+use crate::scenario::{Judgement, Verdict};
+use crate::{Expectation, ExpectationSubject, Scenario, When};
 
 /// The answer of a command.
 #[derive(Clone, Debug)]

@@ -2,7 +2,8 @@
 use sim_core::kernel::SimTime;
 
 use super::condition::{ConditionContext, Observation, changes_silently, observe};
-use super::judge::{Unmet, Verdict};
+use super::progress::Unmet;
+use crate::scenario::Verdict;
 use crate::words::{Words, words};
 use crate::{Expectation, ExpectationSubject, When};
 

@@ -50,7 +50,7 @@ impl Job<'_> {
         }
         let table = yaml::inline(&source);
         let text = table.trim_start_matches('{').strip_suffix('}').unwrap_or_default().trim().to_owned();
-        self.cluster().check_traffic(&text).map_err(|errors| self.reject(prefix, &errors))?;
+        self.cluster().read_traffic(&text).map_err(|errors| self.reject(prefix, &errors))?;
         self.act(Deed::Traffic(text))?.traffic.ok_or(Stop::Exit(1))
     }
 }

@@ -1,0 +1,127 @@
+//! The constructors that take all steps up to a run: they read a text, resolve it, and play its scripts.
+mod scripts;
+
+use std::sync::Arc;
+
+use sim_core::model::{ServiceSpec, Setup};
+use sim_core::{Keep, Simulation};
+use stacks::Client;
+
+pub(crate) use self::scripts::played_with;
+use self::scripts::resolve_and_play;
+use crate::known_images::{self, ImagesFile};
+use crate::lab::Lab;
+use crate::source::SourceText;
+use crate::{Cluster, Scenario, ScenarioErrors, ScenarioOptions, edit, parse};
+
+impl Scenario {
+    /// Reads a scenario, and plays its scripts. The file name is only used in errors.
+    ///
+    /// # Errors
+    /// All errors that can be found, or the first one that hides the rest.
+    pub fn parse(text: &str, file_name: &str, options: &ScenarioOptions) -> Result<Self, ScenarioErrors> {
+        Self::parse_beside(text, file_name, options, &Client::without_files())
+    }
+
+    /// Reads a scenario whose commands may refer to files, such as `docker stack deploy -c FILE`. They are those of
+    /// `client`.
+    ///
+    /// # Errors
+    /// As for [`Scenario::parse`].
+    pub fn parse_beside(
+        text: &str,
+        file_name: &str,
+        options: &ScenarioOptions,
+        client: &Client<'_>,
+    ) -> Result<Self, ScenarioErrors> {
+        let text = parse::with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(text));
+        let source = SourceText::new(file_name, &text);
+        let read = |services: &[ServiceSpec]| {
+            parse::parse(&text, &source, |root| known_images::expand(root, &source, &options.sets, services))
+        };
+        let load = |file| {
+            let mut scenario = client.with_file_budget(|client| resolve_and_play(file, &source, options, client))?;
+            sim_core::internal::secure_extensions(&mut scenario.setup);
+            Ok(scenario)
+        };
+        let file = read(&[])?;
+        let scenario = load(&file)?;
+        if file.images.0.iter().all(|(_, image)| image.value.like.is_none()) {
+            return Ok(scenario);
+        }
+        // Known images depend on the tags and settings of their services, which only the timeline tells.
+        let fitted = read(&known_images::services_of(&scenario.setup))?;
+        load(&fitted)
+    }
+
+    /// Reads a scenario from the bytes of a file.
+    ///
+    /// # Errors
+    /// As for [`Scenario::parse`], and if the bytes are neither UTF-8 nor UTF-16 with a byte order mark.
+    pub fn parse_bytes(
+        bytes: &[u8],
+        file_name: &str,
+        options: &ScenarioOptions,
+    ) -> Result<Self, ScenarioErrors> {
+        Self::parse_bytes_beside(bytes, file_name, options, &Client::without_files())
+    }
+
+    /// Reads the bytes of a scenario whose commands may refer to files; see [`Scenario::parse_beside`].
+    ///
+    /// # Errors
+    /// As for [`Scenario::parse_bytes`].
+    pub fn parse_bytes_beside(
+        bytes: &[u8],
+        file_name: &str,
+        options: &ScenarioOptions,
+        client: &Client<'_>,
+    ) -> Result<Self, ScenarioErrors> {
+        let text = parse::decoded(bytes, file_name)?;
+        Self::parse_beside(&text, file_name, options, client)
+    }
+}
+
+impl Cluster {
+    /// The cluster of a set-up, with its whole timeline still to come. Certificates are renewed only up to its `until`, so
+    /// a cluster that is to run for months needs `SimTime::FAR_FUTURE` there. Scripts that were played with
+    /// another seed are played again first.
+    #[must_use]
+    pub fn new(setup: Arc<Setup>, seed: u64, keep: Keep) -> Self {
+        Cluster::around(Simulation::new(played_with(setup, seed), seed), keep)
+    }
+}
+
+impl Lab {
+    /// Starts the cluster of a scenario, and plays its scripts. The rest of its timeline happens as time passes.
+    ///
+    /// # Errors
+    /// If the text is not a scenario.
+    pub fn new(
+        text: &str,
+        label: &str,
+        options: &ScenarioOptions,
+        client: &Client<'_>,
+    ) -> Result<Self, ScenarioErrors> {
+        let scenario = Scenario::parse_beside(text, label, options, client)?;
+        Ok(Lab::of(scenario, text, label, options.seed, client))
+    }
+}
+
+impl ImagesFile {
+    /// Reads a scenario, or a file that has nothing but `images`. The name is only used in errors.
+    ///
+    /// # Errors
+    /// As for [`Scenario::parse`].
+    pub fn parse(text: &str, name: &str) -> Result<Self, ScenarioErrors> {
+        let mut text = text.to_owned();
+        // A file that is not YAML has no keys, and the parser explains its mistake.
+        let keys = parse::keys(text.as_bytes());
+        for (key, value) in [("name", "images"), ("cluster", "{managers: 1}")] {
+            if keys.as_ref().is_some_and(|keys| keys.iter().all(|known| known != key)) {
+                text = edit::with_key(&text, key, value);
+            }
+        }
+        Scenario::parse(&text, name, &ScenarioOptions::default())?;
+        Ok(ImagesFile { name: name.to_owned(), text })
+    }
+}

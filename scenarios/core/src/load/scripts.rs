@@ -1,0 +1,91 @@
+//! Plays the scripts of a scenario: the step between reading and running. What they do becomes a part of the set-up.
+use std::sync::Arc;
+
+use reports::locale::Locale;
+use sim_core::model::setup::{Exchange, Printed};
+use sim_core::model::{HostId, Setup};
+use stacks::Client;
+
+use crate::error::{Problem, ScenarioError, ScenarioErrors};
+use crate::file::ScenarioFile;
+use crate::lab::{Player, Wording};
+use crate::resolve::{ScriptEntry, Scripts, Unplayed, kubernetes, resolve};
+use crate::scenario::{Scenario, ScenarioOptions};
+use crate::source::SourceText;
+
+/// The scenario of a file, with its scripts played.
+///
+/// The rest of the file is needed to play a script, and may name the services and hosts that it creates. So a file with
+/// scripts is resolved twice: before them, and with what they have created.
+pub(super) fn resolve_and_play(
+    file: &ScenarioFile,
+    source: &SourceText<'_>,
+    options: &ScenarioOptions,
+    client: &Client<'_>,
+) -> Result<Scenario, ScenarioErrors> {
+    if file.timeline.iter().all(|entry| entry.value.script.is_none()) {
+        return Ok(resolve(file, source, options, client, Scripts::NONE)?.scenario);
+    }
+    let first = resolve(file, source, options, client, Scripts::Unplayed)?;
+    let mut player = play(&first, client);
+    check(&player, &first.scripts, source)?;
+    let added =
+        player.cluster().simulation().view().setup().hosts.iter().skip(first.scenario.setup.hosts.len());
+    let hosts: Vec<(String, HostId)> = added.map(|(id, host)| (host.name.clone(), id)).collect();
+    let played =
+        Scripts::Played { services: &player.shell.created, hosts: &hosts, end: player.cluster().now() };
+    let second = resolve(file, source, options, client, played)?;
+    // The target of requests can be the alias of a service that a script creates.
+    if second.scenario.setup.traffic != first.scenario.setup.traffic {
+        player = play(&second, client);
+    }
+    let mut setup = Setup { until: second.scenario.setup.until, ..player.setup() };
+    if let Some(settings) = player.shell.kubernetes {
+        kubernetes::with_flags(settings, source, &options.sets).override_in(&mut setup);
+    }
+    Ok(Scenario { setup, ..second.scenario })
+}
+
+/// A set-up whose scripts were played with this seed. Their ids, tokens and waiting times depend on it.
+pub(crate) fn played_with(setup: Arc<Setup>, seed: u64) -> Arc<Setup> {
+    let fits = setup.extensions().shell.as_ref().is_none_or(|session| session.source.seed == seed);
+    if fits { None } else { Player::repeating(&setup, seed, Wording::default()) }
+        .map_or(setup, |player| Arc::new(player.setup()))
+}
+
+fn play(Unplayed { scenario, scripts }: &Unplayed, client: &Client<'_>) -> Player {
+    let mut player =
+        Player::new(scenario.setup.clone(), scenario.seed, client, Wording::of(scenario, Locale::ENGLISH));
+    scripts.iter().for_each(|entry| player.play(entry.script.clone(), client));
+    player
+}
+
+/// Reports the lines that the shell has not understood.
+fn check(player: &Player, scripts: &[ScriptEntry], source: &SourceText<'_>) -> Result<(), ScenarioErrors> {
+    let lines = player
+        .exchanges
+        .iter()
+        .zip(&player.places)
+        .map(|(exchange, (index, row))| (exchange, &scripts[*index], *row));
+    let mistakes = lines.filter(|(exchange, entry, _)| exchange.is_mistake && !entry.allows_mistakes);
+    let error = |(exchange, entry, row): (&Exchange, &ScriptEntry, usize)| {
+        let (problem, help) = mistake(exchange);
+        let at = if entry.is_block { source.row(&entry.at, row) } else { entry.at.clone() };
+        ScenarioError { at, problem: Problem::Refused(problem), help }
+    };
+    let errors: Vec<ScenarioError> = mistakes.map(error).collect();
+    if errors.is_empty() { Ok(()) } else { Err(ScenarioErrors::new(errors)) }
+}
+
+/// The first line of the last error that a line has printed, and the note after it.
+fn mistake(exchange: &Exchange) -> (String, String) {
+    let (mut problem, mut help) = (String::new(), String::new());
+    for printed in &exchange.output {
+        if let Printed::Error(text) = printed {
+            (problem, help) = (text.lines().next().unwrap_or_default().to_owned(), String::new());
+        } else if let (Printed::Note(key, values), true) = (printed, help.is_empty()) {
+            help = reports::shell::note(key, values, Locale::ENGLISH);
+        }
+    }
+    (problem, help)
+}

@@ -1,0 +1,272 @@
+//! A run in progress: it stops wherever an expectation looks at the cluster.
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use reports::locale::Locale;
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::{ExtendedRecord, FactRecord, Setup};
+use sim_core::record::Recorder;
+use sim_core::{Simulation, View};
+
+use super::judge::Judge;
+use super::{ALL_FACTS_MAX, Judgement, NoRunObserver, RunObserver, RunOptions, RunOutcome};
+use crate::cluster::{Cluster, Watcher};
+use crate::{Scenario, When};
+
+/// Number of slices of a run. Observers learn after each how far the run is.
+const SLICES: u64 = 200;
+/// A longer run has more slices, so that its progress shows.
+const SLICE_MAX: SimDuration = SimDuration::from_secs(600);
+
+/// Observes nothing, and lets a long run omit repetitions.
+pub struct WithoutRepetitions;
+
+impl RunObserver for WithoutRepetitions {
+    fn omits_repetitions_from(&self) -> Option<usize> {
+        // Several of these runs share the memory.
+        Some(ALL_FACTS_MAX / 4)
+    }
+}
+
+/// When an expectation failed, and why.
+#[derive(Clone, Debug)]
+pub struct Unmet {
+    /// The instant.
+    pub at: SimTime,
+    /// The index of the first condition that did not hold, and the value that it saw. None if the subject was missing, or
+    /// if the conditions held although they must not.
+    pub condition: Option<(usize, String)>,
+}
+
+/// Runs a scenario, and returns for each expectation what it saw if it failed before the end.
+pub fn run_for_unmet(scenario: &Scenario, locale: Locale) -> (RunOutcome, Vec<Option<Unmet>>) {
+    let mut observer = NoRunObserver;
+    let mut run = ScenarioRun::new(scenario, RunOptions::default(), &mut observer);
+    while run.next_slice() {}
+    let unmet = run.progress.judge.unmet();
+    (run.progress.finish(locale), unmet)
+}
+
+/// Runs a scenario on its cluster, which has not started, and returns the result of each expectation.
+pub(super) fn run_on(cluster: &mut Cluster, scenario: &Scenario) -> Vec<Judgement> {
+    let mut progress = Progress::on(cluster.clone(), scenario, RunOptions::default());
+    while let Some(stop) = progress.stops.pop_first() {
+        progress.stop(stop, &mut NoRunObserver);
+    }
+    *cluster = progress.cluster;
+    let (simulation, recorder) = cluster.parts_mut();
+    progress.judge.finish(scenario, recorder, simulation.view(), Locale::ENGLISH)
+}
+
+/// The number of events and requests so far.
+pub fn work(simulation: &Simulation) -> u64 {
+    let requests = simulation.view().tallies().map(|(_, tally)| tally.total().sent);
+    simulation.events() + requests.sum::<u64>()
+}
+
+/// A run in progress, executed in slices.
+pub struct ScenarioRun<'a> {
+    progress: Progress<'a>,
+    slice: SimDuration,
+    observer: &'a mut dyn RunObserver,
+    /// The number of facts that remained when repetitions were last omitted.
+    remained: Option<usize>,
+}
+
+impl<'a> ScenarioRun<'a> {
+    /// A run that has not started.
+    pub fn new(scenario: &'a Scenario, options: RunOptions, observer: &'a mut dyn RunObserver) -> Self {
+        let setup = Arc::new(scenario.setup.clone());
+        let slice = SimDuration::from_nanos((setup.until.as_nanos() / SLICES).max(1)).min(SLICE_MAX);
+        let mut progress = Progress::new(scenario, setup, scenario.seed, options);
+        if observer.needs_capture() {
+            progress.cluster.start_capture();
+        }
+        ScenarioRun { progress, slice, observer, remained: None }
+    }
+
+    /// Keeps only the facts that the texts of reports need.
+    pub fn for_story(mut self) -> Self {
+        self.progress.cluster.omit_learned_backends();
+        self
+    }
+
+    /// Continues by a slice, or to the next stop if that is nearer. Returns false if the run is over.
+    pub fn next_slice(&mut self) -> bool {
+        let Some(stop) = self.progress.stops.first().copied() else { return false };
+        let end = self.simulation().now() + self.slice;
+        if end < stop {
+            self.progress.go_on(stop, end, self.observer);
+        } else {
+            self.progress.stops.pop_first();
+            self.progress.stop(stop, self.observer);
+        }
+        self.observer.reached(end.min(stop));
+        self.omit_repetitions();
+        true
+    }
+
+    /// Omits repetitions whenever the facts have doubled, which keeps the cost linear, and once more at the end.
+    fn omit_repetitions(&mut self) {
+        let Some(min) = self.observer.omits_repetitions_from() else { return };
+        let Progress { cluster, stops, .. } = &mut self.progress;
+        let is_due =
+            cluster.facts().len() >= self.remained.map_or(min, |remained| (2 * remained).max(min / 4));
+        if is_due || stops.is_empty() && self.remained.is_some() {
+            cluster.omit_repetitions();
+            self.remained = Some(cluster.facts().len());
+        }
+    }
+
+    /// The current state of the simulation.
+    pub fn simulation(&self) -> &Simulation {
+        self.progress.cluster.simulation()
+    }
+
+    /// Runs to the end, and words the judgements in a language.
+    pub(super) fn complete(mut self, locale: Locale) -> RunOutcome {
+        while self.next_slice() {}
+        self.progress.finish(locale)
+    }
+
+    /// The outcome so far.
+    pub fn finish(self) -> RunOutcome {
+        self.progress.finish(Locale::ENGLISH)
+    }
+}
+
+/// How far a run is. Its copies can go on differently.
+#[derive(Clone)]
+pub(super) struct Progress<'a> {
+    pub(super) scenario: &'a Scenario,
+    pub(super) cluster: Cluster,
+    pub(super) judge: Judge<'a>,
+    /// The remaining times at which expectations look at the cluster, or its state is hashed.
+    pub(super) stops: BTreeSet<SimTime>,
+    hashed: BTreeSet<SimTime>,
+    state_hashes: Vec<(SimTime, u64)>,
+}
+
+impl<'a> Progress<'a> {
+    pub(super) fn new(scenario: &'a Scenario, setup: Arc<Setup>, seed: u64, options: RunOptions) -> Self {
+        Progress::on(Cluster::new(setup, seed, options.keep), scenario, options)
+    }
+
+    pub(super) fn on(mut cluster: Cluster, scenario: &'a Scenario, options: RunOptions) -> Self {
+        let (simulation, recorder) = cluster.parts_mut();
+        if options.check {
+            simulation.check_invariants();
+        }
+        if let Some(request) = options.explain {
+            simulation.explain(request);
+        }
+        let judge = Judge::new(scenario);
+        if judge.asks_for_clients() {
+            recorder.follow_clients(simulation);
+        }
+        let hashed = hashed_times(scenario, options.hash_every_second);
+        let stops = stops(scenario, &hashed, judge.asks_for_clients());
+        Progress { scenario, cluster, judge, stops, hashed, state_hashes: Vec::new() }
+    }
+
+    /// Runs to a time before the next stop.
+    pub(super) fn go_on(&mut self, stop: SimTime, to: SimTime, observer: &mut dyn RunObserver) {
+        let Progress { cluster, judge, .. } = self;
+        cluster.run_towards(stop, to, &mut Judged { judge, observer });
+    }
+
+    /// Runs to the end of an instant, and checks the expectations that name it.
+    pub(super) fn stop(&mut self, stop: SimTime, observer: &mut dyn RunObserver) {
+        self.go_on(stop, stop, observer);
+        let Progress { cluster, judge, .. } = self;
+        let (simulation, recorder) = cluster.parts_mut();
+        if recorder.clients_look(stop, simulation.view()) {
+            judge.client_ended();
+        }
+        judge.pause(stop, recorder, simulation.view());
+        if self.hashed.contains(&stop) {
+            self.state_hashes.push((stop, simulation.state_hash()));
+        }
+    }
+
+    pub(super) fn finish(self, locale: Locale) -> RunOutcome {
+        let Progress { scenario, cluster, judge, state_hashes, .. } = self;
+        let (simulation, recorder) = cluster.into_parts();
+        let command_errors = judge.command_errors(scenario, simulation.view());
+        let judgements = judge.finish(scenario, &recorder, simulation.view(), locale);
+        let recording = recorder.finish(&simulation);
+        RunOutcome { recording, judgements, state_hashes, simulation, command_errors }
+    }
+}
+
+/// All times at which expectations look at the cluster, or its state is hashed. The last one is the end.
+fn stops(scenario: &Scenario, hashed: &BTreeSet<SimTime>, asks_for_clients: bool) -> BTreeSet<SimTime> {
+    let until = scenario.setup.until;
+    let mut stops = hashed.clone();
+    if asks_for_clients {
+        // A docker client can end without a fact, which is noticed at the next stop.
+        stops.extend((1..SLICES).map(|slice| SimTime::from_nanos(until.as_nanos() / SLICES * slice)));
+    }
+    for expectation in &scenario.expectations {
+        stops.extend(named_times(expectation.when));
+    }
+    stops.retain(|stop| *stop <= until);
+    stops.insert(until);
+    stops
+}
+
+fn hashed_times(scenario: &Scenario, every_second: bool) -> BTreeSet<SimTime> {
+    let until = scenario.setup.until;
+    let mut times: BTreeSet<SimTime> =
+        scenario.expectations.iter().filter_map(|expectation| expectation.when.last()).collect();
+    if every_second {
+        times.extend((0..=until.as_nanos() / 1_000_000_000).map(SimTime::from_secs));
+    }
+    times.retain(|time| *time <= until);
+    times.insert(until);
+    times
+}
+
+fn named_times(when: When) -> Vec<SimTime> {
+    match when {
+        When::At(time) | When::By(time) => vec![time],
+        When::Between(first, last)
+        | When::Always(first, last)
+        | When::Never(first, last)
+        | When::Sometimes(first, last) => vec![first, last],
+        When::Over(..) | When::AtEnd => Vec::new(),
+    }
+}
+
+/// Checks the expectations, and passes everything on to the observer of the run.
+pub(super) struct Judged<'a, 'b> {
+    pub(super) judge: &'a mut Judge<'b>,
+    pub(super) observer: &'a mut dyn RunObserver,
+}
+
+impl Watcher for Judged<'_, '_> {
+    fn fact(&mut self, record: &FactRecord, recorder: &Recorder) {
+        self.judge.fact(record);
+        self.observer.fact(record, recorder.objects());
+    }
+
+    fn extended_fact(&mut self, record: &ExtendedRecord, recorder: &Recorder) {
+        self.observer.extended_fact(record, recorder.objects());
+    }
+
+    fn instant_over(&mut self, time: SimTime, client_ended: bool, recorder: &Recorder, view: View<'_>) {
+        if client_ended {
+            self.judge.client_ended();
+        }
+        self.judge.instant_over(time, recorder, view);
+        self.observer.instant_over(time, view);
+    }
+
+    fn silent_instant_over(&mut self, time: SimTime, recorder: &Recorder, view: View<'_>) {
+        self.judge.instant_over(time, recorder, view);
+    }
+
+    fn needs_every_instant(&self) -> bool {
+        self.judge.needs_every_instant()
+    }
+}
