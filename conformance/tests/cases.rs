@@ -4,9 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Folders with tests and their data.
-const TESTED: [&str; 8] = [
+const TESTED: [&str; 7] = [
     "sim-core/src",
-    "sim-core/tests",
     "sim-core/testdata",
     "conformance/src",
     "scenarios/library",

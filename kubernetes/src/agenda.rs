@@ -1,11 +1,10 @@
-//! What is going to happen: timers, and the work queues of all who watch the store.
+//! Timers, and the work queues of everything that watches the store.
 use std::collections::BTreeMap;
 
 use sim_core::kernel::trace::FactId;
 use sim_core::kernel::{EventQueue, SimDuration, SimTime, Stream, TimerId};
 
-use crate::kubelet::Timer;
-use crate::store::{NodeId, PodId, SetId, WorkloadId};
+use crate::ids::{NodeId, PodId, SetId, WorkloadId};
 
 /// Something to look at. As in a work queue of Kubernetes, it is queued once, for the earliest time that was asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,6 +42,24 @@ pub(crate) enum Event {
     Work(Work),
     /// A timer of a pod, and the number of the attempt to run its container that has set it.
     Container(PodId, u32, Timer),
+}
+
+/// What happens next to a container.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Timer {
+    /// Its program begins to listen or to hang.
+    Age,
+    Exit(u8),
+    /// It obeys SIGTERM, or is killed.
+    Stopped,
+    // The others are up to the kubelet.
+    Launch,
+    Start,
+    NoticeStart,
+    NoticeExit(SimTime),
+    Passes,
+    Fails,
+    Signal(SimTime),
 }
 
 /// Events with their causes.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use sim_core::kernel::trace::Record;
 use sim_core::kernel::{Digest, SimDuration, StateDigest};
 
-use crate::store::{NodeId, PodId, SetId, SetStatus, WorkloadId};
+use crate::ids::{NodeId, PodId, SetId, WorkloadId};
 
 /// A fact with its number, time and cause.
 pub type FactRecord = Record<Fact>;
@@ -220,4 +220,16 @@ impl StateDigest for Fact {
     fn digest(&self, digest: &mut Digest) {
         digest.debug(self);
     }
+}
+
+/// The counts of a set.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SetStatus {
+    /// Pods that are not terminating and have not ended.
+    pub active: u64,
+    /// Those of them that are ready.
+    pub ready: u64,
+    /// Those that have been ready for `minReadySeconds`.
+    pub available: u64,
 }

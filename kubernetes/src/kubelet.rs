@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::kernel::{SimDuration, SimTime, Stream};
 
-pub(crate) use self::container::{Process, Timer};
+pub(crate) use self::container::Process;
 use crate::agenda::{Agenda, Rhythm};
 use crate::fact::{ContainerEvent, Fact};
 use crate::hosts::Hosts;

@@ -10,6 +10,7 @@ mod cluster;
 pub mod controllers;
 pub mod fact;
 mod hosts;
+mod ids;
 mod kube_proxy;
 mod kubectl;
 mod kubelet;

@@ -1,4 +1,5 @@
 //! The input of a run: nodes, and everything that comes from outside.
+pub(crate) mod traffic;
 mod workload;
 
 use std::collections::BTreeMap;
@@ -6,11 +7,11 @@ use std::sync::Arc;
 
 use sim_core::kernel::{SimDuration, SimTime};
 
+use self::traffic::Traffic;
 pub use self::workload::{
     Amount, Budget, Exit, JobSpec, Kind, OnSignal, Port, Probes, Program, Requirement, Template, Workload,
 };
-use crate::store::NodeId;
-use crate::traffic::Traffic;
+use crate::ids::NodeId;
 
 /// The label with the zone of a node.
 pub const ZONE: &str = "topology.kubernetes.io/zone";

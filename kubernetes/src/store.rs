@@ -10,16 +10,14 @@ use sim_core::kernel::trace::{FactId, Trace};
 use sim_core::kernel::{SimTime, Stream};
 
 pub(crate) use self::objects::Requested;
-pub use self::objects::{JobStatus, Node, Phase, Pod, PodSet, SetStatus, WorkloadObject};
+pub use self::objects::{JobStatus, Node, Phase, Pod, PodSet, WorkloadObject};
+pub use crate::fact::SetStatus;
 use crate::fact::{Fact, NodeEvent, SetEvent, WorkloadEvent};
+pub use crate::ids::{NodeId, PodId, SetId, WorkloadId};
 use crate::setup::{Kind, NodeSpec, Template, Workload};
 
-macro_rules! ids {
+macro_rules! lists {
     ($($id:ident $list:ident $object:ty),*) => {$(
-        #[doc = concat!("The index of one of the ", stringify!($list), " of a [`Store`], in order of creation.")]
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        pub struct $id(pub usize);
-
         impl Index<$id> for Store {
             type Output = $object;
             fn index(&self, id: $id) -> &$object {
@@ -42,7 +40,7 @@ macro_rules! ids {
     )*};
 }
 
-ids!(NodeId nodes Node, WorkloadId workloads WorkloadObject, SetId sets PodSet, PodId pods Pod);
+lists!(NodeId nodes Node, WorkloadId workloads WorkloadObject, SetId sets PodSet, PodId pods Pod);
 
 /// All objects of a cluster. Index it with their ids.
 #[derive(Clone, Debug)]

@@ -56,13 +56,12 @@ pub use metrics_json::{metrics_json, write_metrics_json};
 pub use open_metrics::{open_metrics, write_open_metrics};
 pub use page::{PageView, page_json, page_json_in, page_json_value};
 pub use perfetto::perfetto_json;
-pub use placement::PlacementExplanation;
 pub use plural::{counted, plural};
 pub use proxy_words::{proxy_sentence, why_proxy_exits};
 pub use raft::{RaftHistory, RaftView};
 pub use remarks::check_commands::hosts_of_check;
 pub use remarks::data_sentence;
-pub use run::{ExpectationResult, ExpectationStatus, Run, ScenarioInfo};
+pub use run::{ExpectationResult, ExpectationStatus, PlacementExplanation, Run, ScenarioInfo};
 pub use story::{story, story_between, story_between_in, story_in};
 pub use summary::{
     expectation_lines, expectation_lines_in, metrics_table, report, report_in, report_with,

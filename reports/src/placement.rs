@@ -8,21 +8,12 @@ use crate::locale::Locale;
 use crate::text::{Text, Tone};
 use crate::why::waits;
 use crate::words::TaskNames;
-use crate::{Run, time};
+use crate::{PlacementExplanation, Run, time};
 
 /// Maximum number of nodes in a table. JSON has all.
 const TABLE_LINES_MAX: usize = 60;
 /// Maximum number of replicas that are listed if the requested one never existed.
 const NAMES_MAX: usize = 12;
-
-/// A request to explain the placement of a task.
-#[derive(Clone, Copy, Debug)]
-pub struct PlacementExplanation<'a> {
-    /// Name of the task, such as `web.2`.
-    pub task: &'a str,
-    /// The explanations that the run recorded. Those of other tasks are ignored.
-    pub decisions: &'a [Explanation],
-}
 
 impl<'a> PlacementExplanation<'a> {
     /// The decisions about the task. Repeated decisions are listed as times of the first one.

@@ -1,9 +1,9 @@
 //! The input of a report.
 use sim_core::kernel::SimTime;
-use sim_core::model::CommandId;
+use sim_core::model::{CommandId, Explanation};
 use sim_core::{Recording, Simulation, View, Violation};
 
-use crate::{PlacementExplanation, RaftHistory};
+use crate::RaftHistory;
 
 /// A finished run with everything that reports need.
 #[derive(Clone, Copy)]
@@ -43,6 +43,15 @@ pub struct ScenarioInfo {
     pub params: Vec<(String, String)>,
     /// Names that its author gave to commands.
     pub command_names: Vec<(CommandId, String)>,
+}
+
+/// A request to explain the placement of a task.
+#[derive(Clone, Copy, Debug)]
+pub struct PlacementExplanation<'a> {
+    /// Name of the task, such as `web.2`.
+    pub task: &'a str,
+    /// The explanations that the run recorded. Those of other tasks are ignored.
+    pub decisions: &'a [Explanation],
 }
 
 /// An expectation with its result.

@@ -35,7 +35,6 @@ use sim_core::metrics::ObjectIndex;
 use sim_core::model::{CommandId, ExplainRequest, Fact, FactRecord, HostId, NodeId, Subject, TaskState};
 
 use self::history::{Entry, history, task_failures};
-pub(crate) use self::reasons::late_effect;
 use self::reasons::{Reason, end_of_client, explains, reasons, updates_of};
 pub use self::subject::UnknownSubject;
 use crate::Run;

@@ -10,7 +10,6 @@
 mod horizon;
 mod json;
 mod metrics;
-mod overrides;
 mod settings;
 mod sides;
 mod story;

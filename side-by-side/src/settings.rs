@@ -2,6 +2,7 @@
 use kubernetes::setup::{Budget, Template, Workload};
 use sim_core::kernel::SimDuration;
 use sim_core::model::Setup;
+use sim_core::model::setup::Annex;
 
 /// What a scenario has under `kubernetes`. Each setting applies to all workloads.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -17,16 +18,30 @@ pub struct Settings {
     pub pre_stop: Option<SimDuration>,
 }
 
+/// The annex of a set-up whose scripts have changed the settings. It keeps the earlier ones, to play them again.
+struct Overridden {
+    before: Settings,
+    now: Settings,
+}
+
 impl Settings {
     /// Those in the annex of a set-up, or else the defaults.
     #[must_use]
     pub fn of(setup: &Setup) -> Self {
         let annex = &setup.extensions().annex;
-        annex
-            .get()
-            .copied()
-            .or_else(|| annex.get().map(|both: &crate::overrides::Overridden| both.now))
-            .unwrap_or_default()
+        annex.get().copied().or_else(|| annex.get().map(|both: &Overridden| both.now)).unwrap_or_default()
+    }
+
+    /// Makes these the settings of a set-up.
+    pub fn override_in(self, setup: &mut Setup) {
+        let before = Settings::before_overrides(setup);
+        setup.extensions_mut().annex = Annex::new(Overridden { before, now: self });
+    }
+
+    /// Those that a set-up had before any [`Settings::override_in`].
+    #[must_use]
+    pub fn before_overrides(setup: &Setup) -> Self {
+        setup.extensions().annex.get::<Overridden>().map_or_else(|| Settings::of(setup), |both| both.before)
     }
 
     /// Overrides in a workload what is set.

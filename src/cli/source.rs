@@ -13,20 +13,11 @@ use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, lab, library, suggest
 use sim_core::model::setup::Ties;
 use stacks::Client;
 
-pub(crate) use self::input::Input;
-pub(crate) use self::stack::{Nodes, StackOptions, deployment_of_files};
+pub(crate) use self::input::{Input, import, parse_dump};
+pub(crate) use self::stack::{Nodes, StackOptions, client, deployment_of_files, read_images, refusal};
 use crate::failure::CliError;
+use crate::files::STANDARD_LABEL;
 use crate::{files, output, ties};
-
-/// The name of standard input as a scenario, and of standard output as a file.
-pub(crate) const STANDARD: &str = "-";
-
-const STANDARD_LABEL: &str = "standard input";
-
-/// What messages call an input that the user has named.
-pub(crate) fn label(name: &str) -> &str {
-    if name == STANDARD { STANDARD_LABEL } else { name }
-}
 
 /// An unparsed scenario.
 #[derive(Clone, Debug)]

@@ -15,6 +15,7 @@ pub mod api;
 mod error;
 mod line;
 pub mod not_simulated;
+mod parsed;
 mod replicas;
 pub mod shell;
 pub mod suggest;
@@ -23,9 +24,9 @@ pub mod units;
 pub use error::{CommandError, CommandProblem};
 pub use line::{
     FindHost, PastedCommand, PastedText, Surroundings, check_shell, deploy_of_objects, ignored_flags,
-    no_command, nth_node, parse_simulated, stack_deploy, typed_key,
+    no_command, nth_node, parse_extended, parse_simulated, stack_deploy, typed_key,
 };
-pub use line::{ParsedCommand, parse_extended};
 pub use line::{address_pool, init_networking};
 pub use line::{command_words, host_names_of_first_line, next_words, split_prompt, straightened, usage};
+pub use parsed::ParsedCommand;
 pub use replicas::ReplicaCount;

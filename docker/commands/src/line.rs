@@ -37,7 +37,6 @@ use sim_core::model::{ContainerAction, DockerCommand, FileKind, HostId};
 
 pub use self::node::nth_node;
 pub use self::pasted::{PastedCommand, PastedText, straightened};
-pub(crate) use self::prompt::after_docker;
 pub use self::prompt::{host_names_of_first_line, split_prompt};
 pub use self::stack::{deploy_of_objects, stack_deploy};
 use self::surroundings::STANDARD_INPUT;
@@ -46,7 +45,7 @@ pub use self::swarm::typed_key;
 pub use self::swarm_networking::{address_pool, init_networking};
 pub use self::usage::{command_words, next_words, usage};
 use crate::error::{CommandError, CommandProblem};
-use crate::shell;
+use crate::{ParsedCommand, shell};
 
 /// Finds a host by name or address.
 pub type FindHost<'a> = &'a dyn Fn(&str) -> Option<HostId>;
@@ -66,28 +65,6 @@ pub fn check_shell(line: &str) -> Result<(), CommandError> {
     match shell::split(line) {
         Err(error) if matches!(error.problem, CommandProblem::Shell(_)) => Err(error),
         _ => Ok(()),
-    }
-}
-
-/// A command line, parsed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct ParsedCommand {
-    /// The command, or the one that stands for it in a timeline.
-    pub command: DockerCommand,
-    /// The command itself, if [`DockerCommand`] has no variant for it.
-    pub extended: Option<ExtendedCommand>,
-}
-
-impl From<DockerCommand> for ParsedCommand {
-    fn from(command: DockerCommand) -> Self {
-        ParsedCommand { command, extended: None }
-    }
-}
-
-impl From<ExtendedCommand> for ParsedCommand {
-    fn from(command: ExtendedCommand) -> Self {
-        ParsedCommand { command: command.stand_in(), extended: Some(command) }
     }
 }
 

@@ -7,6 +7,17 @@ use self::hints::shell_error;
 pub use self::hints::substitution_hint;
 use crate::error::{CommandError, CommandProblem};
 
+/// The rest of a line after `docker` or `sudo docker`.
+pub(crate) fn after_docker(line: &str) -> Option<&str> {
+    let word = |line: &str, word: &str| {
+        let rest = line.strip_prefix(word)?;
+        (rest.is_empty() || rest.starts_with(char::is_whitespace))
+            .then(|| line.len() - rest.trim_start().len())
+    };
+    let line = word(line, "sudo").map_or(line, |end| &line[end..]);
+    word(line, "docker").map(|end| &line[end..])
+}
+
 /// Quotes a word for a POSIX shell and for the command lines of scenarios. A word without special characters stays as it
 /// is.
 #[must_use]

@@ -35,7 +35,8 @@ pub use deploy::{
 };
 pub use docker_api::{Nanoseconds, Version};
 pub use error::{DetailedError, ErrorDetail, ErrorKind, Location, StackError};
+pub use load::StackFile;
 pub use networking::{BoundPort, IgnoredNetworking};
-pub use stack::{Objects, Stack, StackFile};
+pub use stack::{Objects, Stack};
 pub use stand_ins::{Place, StandIns};
 pub use timestamp::Timestamp;

@@ -11,11 +11,17 @@ use crate::error::{DetailedError, ErrorDetail, ErrorKind, StackError};
 use crate::limits::{self, Budget};
 use crate::source::{Fault, Source};
 use crate::stand_ins::{Filler, StandIns};
-use crate::value::{Node, Path};
-use crate::{StackFile, go, interpolate, schema, yaml};
+use crate::value::{Node, Path, Sources};
+use crate::{go, interpolate, schema, yaml};
 
-/// Files as they were read, for locations in errors.
-pub(crate) type Sources = Vec<(Source, Node)>;
+/// A file that `docker stack deploy -c` is given.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StackFile {
+    /// Its name, for errors.
+    pub name: String,
+    /// What it contains, in any encoding that the client reads.
+    pub contents: Vec<u8>,
+}
 
 /// Reads and merges the files. Warnings are added to those that the client prints.
 pub(crate) fn load(

@@ -8,20 +8,12 @@ use crate::client::Client;
 use crate::compose::Compose;
 use crate::convert::{Converter, Problem};
 use crate::error::{DetailedError, ErrorKind, Location, StackError};
-use crate::load::{self, Sources};
+use crate::load::{self, StackFile};
 use crate::source::Position;
 use crate::stand_ins::StandIns;
+use crate::value::Sources;
 use crate::value::{Node, Value};
 use crate::{image, printer};
-
-/// A file that `docker stack deploy -c` is given.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StackFile {
-    /// Its name, for errors.
-    pub name: String,
-    /// What it contains, in any encoding that the client reads.
-    pub contents: Vec<u8>,
-}
 
 /// The files of a stack, read and merged.
 #[derive(Debug)]

@@ -1,7 +1,6 @@
 //! Lets a reader that lacks the variables of the real client put other values in their place.
 use crate::interpolate::{self, Variables};
-use crate::load::Sources;
-use crate::value::{Node, Value};
+use crate::value::{Node, Sources, Value};
 
 /// Chooses values for what is unknown, for [`Stack::read_with`](crate::Stack::read_with).
 pub trait StandIns {

@@ -1,7 +1,8 @@
 //! A stack file as it is written, with its aliases and positions, for programs that edit its text.
 use std::ops::Range;
 
-use crate::{schema, yaml};
+use crate::schema;
+use crate::yaml::parser::{self, Content};
 
 /// A node of the syntax tree. Others refer to it by its index.
 #[derive(Clone, Debug)]
@@ -36,7 +37,16 @@ pub enum Form {
 /// The nodes of the first document of a text in their order, so that the root comes first. None if the text is not YAML.
 #[must_use]
 pub fn parse(text: &str) -> Option<Vec<Written>> {
-    yaml::syntax(text)
+    let node = |parser::Written { at, content }| {
+        let form = match content {
+            Content::Scalar { text, is_plain, .. } => Form::Scalar { text, is_plain },
+            Content::Alias { target, .. } => Form::Alias(target),
+            Content::List(items) => Form::List(items),
+            Content::Map(entries) => Form::Map(entries),
+        };
+        Written { head: at.bytes.0..at.bytes.1, form }
+    };
+    Some(parser::parse(text).ok()?.into_iter().map(node).collect())
 }
 
 /// The first `version` that knows a key such as `["services", "web", "init"]`, if a file of this version does not.

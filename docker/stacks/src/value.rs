@@ -2,8 +2,11 @@
 use std::fmt;
 
 use crate::go;
-use crate::source::Position;
+use crate::source::{Position, Source};
 use crate::timestamp::Timestamp;
+
+/// Files as they were read, for locations in errors.
+pub(crate) type Sources = Vec<(Source, Node)>;
 
 /// A value and its position.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -2,7 +2,7 @@
 //!
 //! The client accepts more than YAML 1.2 allows, such as quoted scalars that continue in column 0, and refuses some of it.
 mod cursor;
-mod parser;
+pub(crate) mod parser;
 mod scalar;
 mod scanner;
 mod text;
@@ -15,7 +15,6 @@ use crate::error::ErrorKind;
 use crate::go;
 use crate::limits::{self, Budget, Exceeded};
 use crate::source::{Fault, Position};
-use crate::syntax::{self, Form};
 use crate::value::{Entries, Key, Node, Value};
 
 pub(crate) use self::scalar::is_text;
@@ -54,20 +53,6 @@ pub(crate) fn parse(text: &str) -> Result<Node, Fault> {
     let Some((at, _)) = resolver.duplicates.first() else { return Ok(root) };
     let lines: Vec<&str> = resolver.duplicates.iter().map(|(_, line)| line.as_str()).collect();
     Err(fault(*at, &format!("unmarshal errors:\n  {}", lines.join("\n  ")), "remove one of the two"))
-}
-
-/// The syntax tree of the first document of a text.
-pub(crate) fn syntax(text: &str) -> Option<Vec<syntax::Written>> {
-    let node = |Written { at, content }| {
-        let form = match content {
-            Content::Scalar { text, is_plain, .. } => Form::Scalar { text, is_plain },
-            Content::Alias { target, .. } => Form::Alias(target),
-            Content::List(items) => Form::List(items),
-            Content::Map(entries) => Form::Map(entries),
-        };
-        syntax::Written { head: at.bytes.0..at.bytes.1, form }
-    };
-    Some(parser::parse(text).ok()?.into_iter().map(node).collect())
 }
 
 fn fault(at: Position, problem: &str, help: &str) -> Fault {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use sim_core::kernel::{SimDuration, SimTime};
 
 use super::{Context, Kubelets};
-use crate::agenda::{Event, back_off};
+use crate::agenda::{Event, Timer, back_off};
 use crate::fact::{ContainerEvent, Fact};
 use crate::setup::Kind;
 use crate::store::{PodId, Store};
@@ -28,24 +28,6 @@ pub(crate) struct Process {
     has_passed: bool,
     is_stopping: bool,
     is_serving: bool,
-}
-
-/// What happens next to a container.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Timer {
-    /// Its program begins to listen or to hang.
-    Age,
-    Exit(u8),
-    /// It obeys SIGTERM, or is killed.
-    Stopped,
-    // The others are up to the kubelet.
-    Launch,
-    Start,
-    NoticeStart,
-    NoticeExit(SimTime),
-    Passes,
-    Fails,
-    Signal(SimTime),
 }
 
 fn record(context: &mut Context<'_>, pod: PodId, event: ContainerEvent) {

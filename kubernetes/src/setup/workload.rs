@@ -6,7 +6,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::setup::Spread;
 
 use super::{Labels, Resources};
-use crate::store::NodeId;
+use crate::ids::NodeId;
 
 /// A Deployment, DaemonSet or Job, with its Service and its disruption budget.
 #[derive(Clone, Debug, PartialEq, Eq)]

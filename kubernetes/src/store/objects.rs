@@ -6,7 +6,7 @@ use sim_core::kernel::SimTime;
 use sim_core::kernel::trace::FactId;
 
 use super::{NodeId, PodId, SetId, WorkloadId};
-use crate::fact::{Endpoint, Progress};
+use crate::fact::{Endpoint, Progress, SetStatus};
 use crate::setup::{NodeSpec, Template, Workload};
 
 /// A node.
@@ -125,18 +125,6 @@ pub struct PodSet {
     pub(crate) sized: FactId,
     /// The deletions of pods that it has yet to replace.
     pub(crate) losses: VecDeque<FactId>,
-}
-
-/// The counts of a set.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct SetStatus {
-    /// Pods that are not terminating and have not ended.
-    pub active: u64,
-    /// Those of them that are ready.
-    pub ready: u64,
-    /// Those that have been ready for `minReadySeconds`.
-    pub available: u64,
 }
 
 /// The phase of a pod.

@@ -11,13 +11,13 @@ use sim_core::progress::{ProgressEnd, ServiceProgress};
 
 use super::groups::{CommandLine, Group, Reason, StoryGroups};
 use super::narrator::{Narrator, StoryName};
+use crate::causes::late_effect;
 use crate::changes::changes_nothing;
 use crate::locale::Locale;
 use crate::remarks::{Remark, remarks};
 use crate::say;
 use crate::text::{Text, Tone};
 use crate::time;
-use crate::why::late_effect;
 use crate::words::{FactKind, Weight, reason_of_command, reason_of_fault, typed};
 
 /// Maximum number of lines of a command's output.

@@ -6,7 +6,6 @@ use sim_core::internal::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::explanation::{PlacementOutcome, WonBy};
-use sim_core::model::node::NodeMessage;
 use sim_core::model::{
     CommandId, ContainerEvent, Fact, FactId, FactRecord, NodeState, ServiceId, Subject, TaskId, TaskState,
     UpdateState,
@@ -15,8 +14,7 @@ use sim_core::progress::{ProgressEnd, ServiceProgress};
 
 use super::no_effect::Unaffected;
 use super::{joins, obstacles};
-use crate::causes::is_fault_cause;
-use crate::causes::is_own_doing;
+use crate::causes::{is_fault_cause, is_own_doing, is_silence, late_effect};
 use crate::changes::changes_nothing;
 use crate::locale::Locale;
 use crate::losses::{Incident, incidents, is_misconfigured};
@@ -315,21 +313,6 @@ pub(super) fn end_of_client(command: CommandId, recording: &Recording, locale: L
     })
 }
 
-/// When a failed command still took effect, because its write was committed later.
-pub(crate) fn late_effect(command: CommandId, recording: &Recording) -> Option<SimTime> {
-    let of_command = |record: &&FactRecord| record.fact.subject() == Subject::Command(command);
-    let typed = recording.facts.iter().find(of_command)?;
-    let answered =
-        |fact: &Fact| matches!(fact, Fact::Answer { command: of, exit, .. } if *of == command && *exit != 0);
-    let later = recording.facts.iter().skip_while(|record| !answered(&record.fact));
-    // Later states of tasks, or a node that goes Down, are consequences, not the requested change itself.
-    let mut committed = later.filter(|record| {
-        let is_consequence = matches!(record.fact.subject(), Subject::Task(_)) || is_silence(record);
-        record.cause == typed.id && record.commit.is_some() && !is_consequence
-    });
-    committed.next().map(|record| record.time)
-}
-
 /// The causes of a fact, nearest first, up to an event that a program caused itself.
 fn links<'a>(fact: &'a FactRecord, recording: &'a Recording) -> Vec<&'a FactRecord> {
     let mut links = Vec::new();
@@ -388,12 +371,6 @@ fn append_chain(fact: &FactRecord, links: &[&FactRecord], narrator: &Narrator<'_
     if let Some(last) = links.last().filter(|_| links.len() > told) {
         *sentence = say!(locale, "why-ultimately", sentence = *sentence, because = because(last, narrator));
     }
-}
-
-/// True if a node went Down because its heartbeats stopped.
-fn is_silence(record: &FactRecord) -> bool {
-    let Fact::NodeStatus { to: NodeState::Down, message, .. } = &record.fact else { return false };
-    matches!(NodeMessage::of(message), Some(NodeMessage::HeartbeatFailure | NodeMessage::NotRegistered))
 }
 
 /// True for the states of an update that mean that something went wrong.

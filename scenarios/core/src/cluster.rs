@@ -25,7 +25,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use sim_core::metrics::{Measurement, ObjectIndex};
-use sim_core::model::setup::{Setup, Stimulus, TimelineEntry, Traffic};
+use sim_core::model::setup::{Stimulus, TimelineEntry, Traffic};
 use sim_core::model::{ExtendedRecord, FactRecord, HostId, TrafficId};
 use sim_core::record::{Keep, Recorder, Recording};
 use sim_core::traffic::Tally;

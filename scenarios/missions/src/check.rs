@@ -15,10 +15,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::HostId;
 
 use super::stage::{Lines, Stage, node};
-use super::{Claim, Mission, Probe, seen};
-
-/// The number of runs in which a goal must hold.
-pub const RUNS: u64 = 20;
+use super::{Claim, Mission, Probe, RUNS, seen};
 
 /// What became of a solution.
 #[derive(Clone, Debug)]
@@ -108,10 +105,6 @@ struct Sent<'a> {
     probe: &'a Probe,
     host: String,
     line: String,
-}
-
-pub(super) fn host_name(scenario: &Scenario, host: HostId) -> String {
-    scenario.setup.hosts.get(host).map(|host| host.name.clone()).unwrap_or_default()
 }
 
 /// When the last line of the shell ended, but not before `earliest`.
@@ -247,7 +240,7 @@ impl Mission {
                 let host = probe
                     .host
                     .as_ref()
-                    .map_or_else(|| host_name(&played, HostId(0)), |host| stage.filled(&host.value));
+                    .map_or_else(|| seen::host_name(&played, HostId(0)), |host| stage.filled(&host.value));
                 let on = node(YamlValue::Text(host.clone()), probe.host.as_ref().unwrap_or(&probe.line).at);
                 let line = stage.filled(&probe.line.value);
                 stage.script(
@@ -290,7 +283,7 @@ impl Mission {
                 later = &later[index + 1..];
                 exchange
             });
-            let on_host = exchange.filter(|exchange| host_name(scenario, exchange.host) == *host);
+            let on_host = exchange.filter(|exchange| seen::host_name(scenario, exchange.host) == *host);
             match on_host.map(|exchange| (exchange, printed(exchange))) {
                 Some((exchange, output)) if exchange.exit == 0 && probe.output.matches(&output) => {}
                 Some((exchange, output)) => {

@@ -24,11 +24,13 @@ use scenarios_core::ScenarioErrors;
 use scenarios_core::internal::{Spanned, YamlNode, YamlPosition};
 use sim_core::kernel::{SimDuration, SimTime};
 
-pub use self::check::{CheckResult, Failure, RUNS, Report};
+pub use self::check::{CheckResult, Failure, Report};
 use self::claims::Claim;
 use self::stage::Stage;
 pub use self::verify::Flaw;
 
+/// The number of runs in which a goal must hold.
+pub const RUNS: u64 = 20;
 /// The views of the page that a step can choose.
 const VIEWS: [&str; 5] = ["hosts", "loop", "placement", "network", "raft"];
 

@@ -8,9 +8,12 @@ use scenarios_core::{
     TaskCondition, TrafficCondition, When,
 };
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::HostId;
 use sim_core::traffic::Tally;
 
-use super::check::host_name;
+pub(super) fn host_name(scenario: &Scenario, host: HostId) -> String {
+    scenario.setup.hosts.get(host).map(|host| host.name.clone()).unwrap_or_default()
+}
 
 /// A time in seconds, with one decimal.
 pub(super) fn seconds(time: SimTime) -> String {

@@ -7,8 +7,10 @@
 //! normal scenario file, which the caller writes.
 mod application;
 mod compat;
+mod draw;
 mod excuse;
 mod fault_generator;
+mod file;
 mod minimise;
 mod plan;
 mod programs;

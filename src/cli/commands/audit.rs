@@ -14,11 +14,10 @@ use viewer::RunSource;
 
 use super::plan::names::{self, NamedStack};
 use super::plan::variables::EnvFiles;
-use super::plan::{client, read_images, refusal};
 use crate::arguments::{AuditArguments, AuditFailOn, AuditFormat};
 use crate::failure::CliError;
-use crate::files::{self, read_input};
-use crate::source::label;
+use crate::files::{self, label, read_input};
+use crate::source::{client, read_images, refusal};
 use crate::{ExitStatus, output, parallel, progress};
 
 /// The most rows whose runs a page has.

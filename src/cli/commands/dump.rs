@@ -13,8 +13,7 @@ use serde_json::Value;
 use self::client::{Answer, Docker, Read};
 use crate::arguments::DumpArguments;
 use crate::failure::CliError;
-use crate::files::NewFile;
-use crate::source::STANDARD;
+use crate::files::{NewFile, STANDARD};
 use crate::{ExitStatus, output, progress};
 
 /// The most IDs in one command. They fit into the 32 767 characters that Windows allows.
@@ -39,7 +38,7 @@ pub(crate) fn run(arguments: &DumpArguments) -> Result<ExitStatus, CliError> {
     let bar = progress::spinner("asking docker");
     let files = Reading::all(&Docker::new(arguments), &bar);
     bar.finish_and_clear();
-    let dump = super::import::parse(&files?)?;
+    let dump = crate::source::parse_dump(&files?)?;
     dump.remarks.iter().for_each(|remark| output::print_remark(remark));
     let text = progress::during("computing digests", || conceal(dump, &digests));
     limits::DUMP_FILES.check(text.len() as u64)?;

@@ -7,8 +7,7 @@ use stacks::StackFile;
 
 use super::plan::guarded;
 use crate::failure::CliError;
-use crate::files::{NewFile, read_regular};
-use crate::source::STANDARD;
+use crate::files::{NewFile, STANDARD, read_regular};
 use crate::{output, progress};
 
 /// Refuses what cannot be edited, before anything is read.

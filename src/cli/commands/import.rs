@@ -1,14 +1,14 @@
 //! `swarm-sim import`: turns dumps of a real cluster into a scenario.
 use std::io::IsTerminal;
 
-use scenarios::dump::{Dump, DumpError, DumpFile, Imported, Values};
+use scenarios::dump::{Dump, DumpFile};
 use scenarios::limits::{self, Budget};
 use sim_core::model::setup::Ties;
 
 use crate::arguments::ImportArguments;
 use crate::failure::CliError;
-use crate::files::read_input;
-use crate::source::{STANDARD, label};
+use crate::files::{STANDARD, label, read_input};
+use crate::source::{import, parse_dump};
 use crate::{ExitStatus, output, ties};
 
 /// How to make a dump, for people who have none yet.
@@ -23,15 +23,9 @@ pub(crate) fn run(arguments: &ImportArguments) -> Result<ExitStatus, CliError> {
     Ok(ExitStatus::Passed)
 }
 
-/// The scenario of a dump. Nothing needs to be removed from the files of `swarm-sim dump`.
-pub(crate) fn import(files: &[DumpFile], with_values: bool) -> Result<Imported, CliError> {
-    let keeps = with_values || files.iter().all(|file| plans::dump::is_concealed(&file.contents));
-    Ok(parse(files)?.to_scenario(if keeps { Values::Keep } else { Values::Remove }))
-}
-
 /// Reads the files of a dump, or standard input if there are none.
 pub(crate) fn read_dump(files: &[String]) -> Result<Dump, CliError> {
-    parse(&read_files(files)?)
+    parse_dump(&read_files(files)?)
 }
 
 fn read_files(files: &[String]) -> Result<Vec<DumpFile>, CliError> {
@@ -50,11 +44,4 @@ fn read_files(files: &[String]) -> Result<Vec<DumpFile>, CliError> {
         Ok(DumpFile { name: label(name).to_owned(), contents })
     };
     files.iter().map(read).collect()
-}
-
-pub(super) fn parse(files: &[DumpFile]) -> Result<Dump, CliError> {
-    Dump::read(files).map_err(|error| {
-        let DumpError { at, problem, help } = error;
-        CliError::refused(format!("{at}: {problem}"), help)
-    })
 }

@@ -14,9 +14,7 @@ use indicatif::ProgressBar;
 use plans::{
     Inputs, Level, Neighbour, PlanError, PlanOptions, PlanReport, PlanSet, Question, Target, Verdict,
 };
-use scenarios::ScenarioError;
 use scenarios::dump::Dump;
-use scenarios::known_images::ImagesFile;
 use scenarios::limits::{self, Budget};
 use stacks::{Client, StackFile};
 
@@ -27,8 +25,8 @@ use super::fix;
 use super::import::read_dump;
 use crate::arguments::{FailOn, PlanArguments, PlanFormat};
 use crate::failure::CliError;
-use crate::files::{client_in, read_input};
-use crate::source::{STANDARD, label};
+use crate::files::{STANDARD, label, read_input};
+use crate::source::{client, read_images, refusal};
 use crate::{ExitStatus, output, progress};
 
 pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
@@ -155,18 +153,6 @@ pub(super) fn guarded<R>(
     result.map_err(|_| bug())?.map_err(refusal)
 }
 
-/// Why there is no plan, as an error of the command.
-pub(crate) fn refusal(error: PlanError) -> CliError {
-    match error {
-        PlanError::Stack(mut error) => {
-            let help = std::mem::take(&mut error.help);
-            CliError::refused(error.to_string().trim_end(), help)
-        }
-        PlanError::Cluster(errors) => CliError::Scenarios(vec![errors]),
-        PlanError::Refused { problem, help } => CliError::refused(problem, help),
-    }
-}
-
 fn fails(report: &PlanReport, fail_on: FailOn) -> bool {
     let plan = &report.plan;
     match fail_on {
@@ -180,17 +166,6 @@ fn fails(report: &PlanReport, fail_on: FailOn) -> bool {
     }
 }
 
-/// A docker client as it would be here: with the environment variables of this process, and in the folder of the first file.
-pub(crate) fn client(first: &str) -> Client<'static> {
-    let here = std::env::current_dir().unwrap_or_default();
-    let mut client = client_in(&here);
-    client.variables = crate::source::variables();
-    if first != STANDARD {
-        client.folder = client.folder_of(first);
-    }
-    client
-}
-
 /// Reads stack files. One of them can be standard input.
 pub(crate) fn read_files(names: &[String]) -> Result<Vec<StackFile>, CliError> {
     let mut total = Budget::new(&limits::REFERENCED_FILES);
@@ -200,25 +175,4 @@ pub(crate) fn read_files(names: &[String]) -> Result<Vec<StackFile>, CliError> {
         Ok(StackFile { name: label(name).to_owned(), contents })
     };
     names.iter().map(read).collect()
-}
-
-/// The images of a scenario, or of a file that has nothing but `images`.
-pub(crate) fn read_images(path: &Path) -> Result<ImagesFile, CliError> {
-    let path = path.to_string_lossy();
-    let (name, bytes) = (label(&path), read_input(&path, &limits::SCENARIO_FILE)?);
-    let text = scenarios::text_of(&bytes, name).map_err(|errors| CliError::Scenarios(vec![errors]))?;
-    // A file that is not YAML has no keys, and the parser explains its mistake.
-    if scenarios::keys(text.as_bytes()).is_some_and(|keys| keys.iter().all(|key| key != "images")) {
-        let help = "write them below `images:`, as in scenario files";
-        return Err(CliError::refused(format!("{name} does not have the key `images`"), help));
-    }
-    let is_call = |error: &ScenarioError| error.at.pointer.contains("/server/calls/");
-    match ImagesFile::parse(&text, name) {
-        Ok(images) => Ok(images),
-        Err(errors) if errors.iter().all(is_call) => {
-            let problem = format!("{name}: a plan does not follow the calls between services");
-            Err(CliError::refused(problem, "leave out `calls`"))
-        }
-        Err(errors) => Err(CliError::Scenarios(vec![errors])),
-    }
 }

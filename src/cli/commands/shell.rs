@@ -11,7 +11,8 @@ use stacks::Client;
 
 use crate::arguments::ShellArguments;
 use crate::failure::CliError;
-use crate::source::{STANDARD, ScenarioSource};
+use crate::files::STANDARD;
+use crate::source::ScenarioSource;
 use crate::terminal::{self, Terminal};
 use crate::{ExitStatus, files, language, output};
 

@@ -13,8 +13,8 @@ use sweeps::{Results, Runner, Sweep, SweepError, Varied};
 use self::folder::{Folder, Purpose, read_results};
 use crate::arguments::{SweepArguments, TiesArgument};
 use crate::failure::CliError;
-use crate::files::write;
-use crate::source::{STANDARD, ScenarioSource, StackOptions, missing_scenario};
+use crate::files::{STANDARD, write};
+use crate::source::{ScenarioSource, StackOptions, missing_scenario};
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &SweepArguments) -> Result<ExitStatus, CliError> {

@@ -7,7 +7,7 @@ use super::paths::{canonical, is_same_file, is_special, is_standard_output, pare
 use super::read::{head, is_input};
 use super::write::{TEMPORARY_SUFFIX, is_chart, is_temporary};
 use crate::failure::CliError;
-use crate::source::STANDARD;
+use crate::files::STANDARD;
 
 /// The start of `metrics.json`, which identifies a folder with a report.
 const REPORT_MARK: &str = "{\n  \"schema\": \"swarm-sim/metrics/";

@@ -2,7 +2,15 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::source::STANDARD;
+/// The name of standard input as a scenario, and of standard output as a file.
+pub(crate) const STANDARD: &str = "-";
+
+pub(crate) const STANDARD_LABEL: &str = "standard input";
+
+/// What messages call an input that the user has named.
+pub(crate) fn label(name: &str) -> &str {
+    if name == STANDARD { STANDARD_LABEL } else { name }
+}
 
 /// True for `-` and for the names that a system has for standard output.
 pub(crate) fn is_standard_output(path: &Path) -> bool {

@@ -8,9 +8,8 @@ use std::sync::{Mutex, PoisonError};
 use scenarios::limits::Limit;
 use stacks::Client;
 
-use super::paths::is_same_file;
+use super::paths::{STANDARD, is_same_file, label};
 use crate::failure::CliError;
-use crate::source::{STANDARD, label};
 
 /// The inputs that this process has read.
 static INPUTS: Mutex<BTreeSet<PathBuf>> = Mutex::new(BTreeSet::new());

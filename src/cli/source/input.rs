@@ -2,15 +2,12 @@
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use scenarios::dump::DumpFile;
+use scenarios::dump::{Dump, DumpError, DumpFile, Imported, Values};
 use scenarios::{is_stack_file, keys, library, limits};
 
-use super::{
-    STANDARD, STANDARD_LABEL, ScenarioSource, StackOptions, label, scenario_help, similar_scenario, stack,
-};
-use crate::commands::import::import;
+use super::{ScenarioSource, StackOptions, scenario_help, similar_scenario, stack};
 use crate::failure::CliError;
-use crate::files::{open_input, read_input};
+use crate::files::{STANDARD, STANDARD_LABEL, label, open_input, read_input};
 use crate::output;
 
 /// A scenario file or a stack file, as it was read.
@@ -102,4 +99,17 @@ fn check_library_name(name: &str) -> Result<(), CliError> {
     }
     let help = similar_scenario(name).unwrap_or_else(scenario_help);
     Err(CliError::refused(format!("unknown scenario `{name}`"), help))
+}
+
+/// The scenario of a dump. Nothing needs to be removed from the files of `swarm-sim dump`.
+pub(crate) fn import(files: &[DumpFile], with_values: bool) -> Result<Imported, CliError> {
+    let keeps = with_values || files.iter().all(|file| plans::dump::is_concealed(&file.contents));
+    Ok(parse_dump(files)?.to_scenario(if keeps { Values::Keep } else { Values::Remove }))
+}
+
+pub(crate) fn parse_dump(files: &[DumpFile]) -> Result<Dump, CliError> {
+    Dump::read(files).map_err(|error| {
+        let DumpError { at, problem, help } = error;
+        CliError::refused(format!("{at}: {problem}"), help)
+    })
 }

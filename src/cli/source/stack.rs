@@ -2,13 +2,14 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use plans::{FirstScenario, Question, Target, first_scenario_with, relative};
-use stacks::StackFile;
+use plans::{FirstScenario, PlanError, Question, Target, first_scenario_with, relative};
+use scenarios::known_images::ImagesFile;
+use scenarios::{ScenarioError, limits};
+use stacks::{Client, StackFile};
 
-use super::{Input, STANDARD, ScenarioSource};
-use crate::commands::plan::{client, read_images, refusal};
+use super::{Input, ScenarioSource};
 use crate::failure::CliError;
-use crate::files::{canonical, folder_of_standard_output};
+use crate::files::{STANDARD, canonical, client_in, folder_of_standard_output, label, read_input};
 use crate::progress;
 
 /// How a stack file becomes a scenario.
@@ -144,5 +145,49 @@ fn csv_field(path: &str) -> String {
         format!("\"{}\"", path.replace('"', "\"\""))
     } else {
         path.to_owned()
+    }
+}
+
+/// Why there is no plan, as an error of the command.
+pub(crate) fn refusal(error: PlanError) -> CliError {
+    match error {
+        PlanError::Stack(mut error) => {
+            let help = std::mem::take(&mut error.help);
+            CliError::refused(error.to_string().trim_end(), help)
+        }
+        PlanError::Cluster(errors) => CliError::Scenarios(vec![errors]),
+        PlanError::Refused { problem, help } => CliError::refused(problem, help),
+    }
+}
+
+/// A docker client as it would be here: with the environment variables of this process, and in the folder of the first file.
+pub(crate) fn client(first: &str) -> Client<'static> {
+    let here = std::env::current_dir().unwrap_or_default();
+    let mut client = client_in(&here);
+    client.variables = super::variables();
+    if first != STANDARD {
+        client.folder = client.folder_of(first);
+    }
+    client
+}
+
+/// The images of a scenario, or of a file that has nothing but `images`.
+pub(crate) fn read_images(path: &Path) -> Result<ImagesFile, CliError> {
+    let path = path.to_string_lossy();
+    let (name, bytes) = (label(&path), read_input(&path, &limits::SCENARIO_FILE)?);
+    let text = scenarios::text_of(&bytes, name).map_err(|errors| CliError::Scenarios(vec![errors]))?;
+    // A file that is not YAML has no keys, and the parser explains its mistake.
+    if scenarios::keys(text.as_bytes()).is_some_and(|keys| keys.iter().all(|key| key != "images")) {
+        let help = "write them below `images:`, as in scenario files";
+        return Err(CliError::refused(format!("{name} does not have the key `images`"), help));
+    }
+    let is_call = |error: &ScenarioError| error.at.pointer.contains("/server/calls/");
+    match ImagesFile::parse(&text, name) {
+        Ok(images) => Ok(images),
+        Err(errors) if errors.iter().all(is_call) => {
+            let problem = format!("{name}: a plan does not follow the calls between services");
+            Err(CliError::refused(problem, "leave out `calls`"))
+        }
+        Err(errors) => Err(CliError::Scenarios(vec![errors])),
     }
 }

@@ -6,7 +6,6 @@ mod fields;
 mod forgetting;
 mod history;
 mod lasting;
-mod layers;
 mod parameters;
 mod streams;
 mod volumes;

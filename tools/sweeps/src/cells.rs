@@ -3,11 +3,32 @@ use std::collections::BTreeSet;
 
 use scenarios::cluster::SimDuration;
 use scenarios::{limits, units};
+use serde::{Deserialize, Serialize};
 
-use crate::sweep::Varied;
+/// A parameter and the values that it gets.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Varied {
+    /// The name of a parameter of the scenario.
+    pub name: String,
+    /// Its values, as `--set` takes them.
+    pub values: Vec<String>,
+}
+
+impl Varied {
+    /// Reads `update_parallelism=1,2,4` or `lost_at=10s..60s/5s`: both ends count, and the step is 1 if there is none.
+    ///
+    /// # Errors
+    /// What is wrong, and what is expected instead.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let expected = "expected NAME=1,2,4 or NAME=10s..60s/5s";
+        let (name, list) = text.split_once('=').ok_or(expected)?;
+        let values = values(list).map_err(|problem| format!("{problem}; {expected}"))?;
+        Ok(Varied { name: name.trim().to_owned(), values })
+    }
+}
 
 /// A list such as `1,2,4`, a range such as `10s..60s/5s`, or both. Each value is kept once.
-pub(crate) fn values(list: &str) -> Result<Vec<String>, String> {
+fn values(list: &str) -> Result<Vec<String>, String> {
     let mut values = Vec::new();
     for part in list.split(',').map(str::trim) {
         match part.split_once("..") {

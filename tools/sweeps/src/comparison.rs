@@ -8,7 +8,8 @@ use crate::metrics::{IMPACTS, Metric, REQUESTS_FAILED_THROUGH, TIME_TO_DETECT, T
 use crate::results::Results;
 use crate::rows::Row;
 use crate::statistics::{MIN_SAMPLES, difference_among, float, share_difference_among};
-use crate::ties::{AT_RANDOM, SETTING, TieEffect};
+use crate::summary::ties::{AT_RANDOM, TieEffect};
+use crate::sweep::TIES_SETTING;
 
 /// How many of the most important metrics are named although they do not differ significantly.
 const NAMED_MAX: usize = 3;
@@ -43,7 +44,7 @@ pub fn compare_results(names: [&str; 2], results: [&Results; 2]) -> String {
     });
     let effects = results.map(|side| TieEffect::new(&side.rows, &side.seeded_ties));
     let mut first_rows = results.iter().filter_map(|side| side.rows.first());
-    let is_about_ties = first_rows.any(|row| row.parameters.contains_key(SETTING));
+    let is_about_ties = first_rows.any(|row| row.parameters.contains_key(TIES_SETTING));
     let remark = TieRemark::new(seeded, &effects).filter(|_| !is_about_ties);
     comparison(names, results.map(|side| &side.rows[..]), remark)
 }

@@ -2,7 +2,6 @@
 //!
 //! A [`Sweep`] contains everything that its runs depend on, so that any machine can run a shard of them. Its rows are the same
 //! on each, and in the same order: by seed, then by the values of the parameters.
-mod answer;
 mod arrow;
 mod assumptions;
 mod cells;
@@ -10,6 +9,7 @@ mod chart;
 mod columns;
 mod comparison;
 mod compat;
+mod end_state;
 mod format;
 mod loss;
 mod metrics;
@@ -25,11 +25,11 @@ mod storms;
 mod summary;
 mod survive;
 mod sweep;
-mod ties;
 mod trouble;
 
 pub use arrow::arrow;
 pub use assumptions::{assumed_labels, assumptions};
+pub use cells::Varied;
 pub use chart::{distribution, heat_map};
 pub use comparison::{compare, compare_results};
 pub use compat::*;
@@ -45,4 +45,4 @@ pub use statistics::{MIN_SAMPLES, Share, Spread, difference};
 pub use storms::storm_remarks;
 pub use summary::{Cell, Summary};
 pub use survive::{Survival, Unit};
-pub use sweep::{Sweep, SweepError, Varied};
+pub use sweep::{Sweep, SweepError};

@@ -7,9 +7,9 @@ use reports::{Table, counted};
 use scenarios::Scenario;
 use scenarios::cluster::{Cluster, SimDuration};
 
+use crate::end_state::run_to_end;
 use crate::format::{COLUMN_GAP, printable};
 use crate::serving::{Harm, Serving};
-use crate::survive::run_to_end;
 
 /// How long the cluster has to replace what was lost.
 pub(crate) const RECOVERY_TIME: SimDuration = SimDuration::from_secs(120);

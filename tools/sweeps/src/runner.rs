@@ -10,8 +10,7 @@ use sim_core::model::Sabotage;
 
 use crate::results::{CheckedResults, Results};
 use crate::rows::Row;
-use crate::sweep::{Sweep, SweepError};
-use crate::ties;
+use crate::sweep::{Sweep, SweepError, seeded_setting};
 
 /// The values of the varied parameters in one combination.
 type Values = Vec<(String, String)>;
@@ -36,7 +35,7 @@ impl Runner {
     pub fn new(sweep: Sweep) -> Result<Self, SweepError> {
         let (scenarios, digest) = sweep.scenarios_and_digest()?;
         let seeded = match scenarios.iter().any(|scenario| sweep.has_fixed_ties(scenario)) {
-            true => sweep.scenarios_with(&[ties::seeded_setting()], &mut |_| {})?,
+            true => sweep.scenarios_with(&[seeded_setting()], &mut |_| {})?,
             false => Vec::new(),
         };
         Ok(Runner { cells: sweep.cells(), sweep, digest, scenarios, seeded })

@@ -4,8 +4,8 @@ use std::fmt;
 use scenarios::Scenario;
 use scenarios::cluster::{Cluster, TaskState};
 
+use crate::end_state::run_to_end;
 use crate::format::printable;
-use crate::survive::run_to_end;
 
 /// A service that runs fewer tasks than it should. Prints as `db runs 0 of 1 task: no suitable node (...)`.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,8 +6,8 @@ use scenarios::Scenario;
 use scenarios::cluster::{Cluster, SimDuration};
 use sim_core::model::ServiceMode;
 
+use crate::end_state::{run_to_end, running_on};
 use crate::serving::{Harm, Serving};
-use crate::survive::{run_to_end, running_on};
 
 /// The time to repair a host.
 const REPAIR_TIME: SimDuration = SimDuration::from_secs(3_600);

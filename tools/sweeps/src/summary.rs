@@ -1,11 +1,15 @@
 //! The statistics of a sweep, for each combination of values.
+mod answer;
+pub(crate) mod ties;
+
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
 use reports::{Table, counted, csv_cell};
 use scenarios::shell::quote_for_terminal;
 
-use crate::answer::Answer;
+use self::answer::Answer;
+use self::ties::{RandomTies, TieEffect};
 use crate::assumptions::assumptions;
 use crate::format::{COLUMN_GAP, list, percent, printable};
 use crate::metrics::{FAILED_COMMANDS, IMPACTS, Metric, TIME_TO_DETECT};
@@ -13,7 +17,6 @@ use crate::results::Results;
 use crate::rows::Row;
 use crate::statistics::{Mean, Share, Spread};
 use crate::sweep::Sweep;
-use crate::ties::{RandomTies, TieEffect};
 use crate::trouble::expects_trouble;
 
 /// The maximum number of metrics in the table.

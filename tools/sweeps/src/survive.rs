@@ -3,19 +3,15 @@ mod orders;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use reports::{Table, counted, plural};
-use scenarios::cluster::{Cluster, TaskState};
+use scenarios::cluster::Cluster;
 use scenarios::{Scenario, ScenarioErrors, edit};
 use serde_json::json;
-use sim_core::metrics::TaskEntry;
-use sim_core::model::Setup;
-use sim_core::model::setup::Stimulus;
-use sim_core::record::Keep;
 
 use self::orders::{nth_permutation, shuffle, splitmix64, worse_at_most};
+use crate::end_state::{run_to_end, running_on};
 use crate::format::{COLUMN_GAP, list};
 use crate::loss::{Effect, RECOVERY_TIME, effects};
 use crate::serving::{Harm, Serving};
@@ -420,36 +416,6 @@ fn keep_shorter(shortest: &mut FatalLosses, losses: FatalLosses) {
             *known = loss;
         }
     }
-}
-
-/// The cluster at the end of its scenario. Nobody sends requests, which would take most of the time.
-pub(crate) fn run_to_end(scenario: &Scenario, seed: u64) -> Cluster {
-    let mut setup = Setup { without_gossip: true, ..scenario.setup.clone() };
-    // Other entries refer to faults by their index, so that nothing may be removed.
-    for entry in &mut setup.timeline {
-        if matches!(entry.stimulus, Stimulus::Traffic(_)) {
-            entry.stimulus = Stimulus::Note("requests are left out".into());
-        }
-    }
-    let mut cluster = Cluster::new(Arc::new(setup), seed, Keep::default());
-    cluster.run_for(scenario.setup.until.since(cluster.now()));
-    cluster
-}
-
-/// The hosts on which a service has running tasks, whether a manager knows it or not.
-pub(crate) fn running_on(cluster: &Cluster, service: &str) -> BTreeSet<String> {
-    let (objects, view) = (cluster.objects(), cluster.simulation().view());
-    let mut services = objects.services();
-    let service = services.find(|(_, entry)| !entry.removed && entry.name == service).map(|(id, _)| id);
-    let is_running = |task: &TaskEntry| {
-        task.service == service && task.state == TaskState::Running && task.desired == TaskState::Running
-    };
-    let tasks = objects.tasks().filter(|(_, task)| !task.removed && is_running(task));
-    let hosts = tasks.filter_map(|(id, task)| Some((id, objects.node(task.node?)?.host)));
-    hosts
-        .filter(|(id, host)| view.runs_task(*host, *id))
-        .map(|(_, host)| view.host_name(host).to_owned())
-        .collect()
 }
 
 /// The hosts of each failure domain, by its name.

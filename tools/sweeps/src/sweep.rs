@@ -7,40 +7,27 @@ use std::ops::Range;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use ring::digest::{Context, SHA256};
+use scenarios::edit::ties_name;
 use scenarios::limits::{self, Exceeded};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions};
 use serde::{Deserialize, Serialize};
 use sim_core::model::setup::Ties;
 use stacks::{Client, FileError};
 
-use crate::cells::{combinations, values};
+use crate::cells::{Varied, combinations};
 use crate::format::printable;
 use crate::results::PROGRAM;
-use crate::ties;
 
 /// The version of the format of sweeps.
 const FORMAT: u32 = 1;
+/// The setting that says how ties are broken.
+pub(crate) const TIES_SETTING: &str = "settings.ties";
+/// At most this many seeds of a sweep are run a second time, so that large sweeps hardly take longer.
+const TIE_SEEDS_MAX: u64 = 200;
 
-/// A parameter and the values that it gets.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Varied {
-    /// The name of a parameter of the scenario.
-    pub name: String,
-    /// Its values, as `--set` takes them.
-    pub values: Vec<String>,
-}
-
-impl Varied {
-    /// Reads `update_parallelism=1,2,4` or `lost_at=10s..60s/5s`: both ends count, and the step is 1 if there is none.
-    ///
-    /// # Errors
-    /// What is wrong, and what is expected instead.
-    pub fn parse(text: &str) -> Result<Self, String> {
-        let expected = "expected NAME=1,2,4 or NAME=10s..60s/5s";
-        let (name, list) = text.split_once('=').ok_or(expected)?;
-        let values = values(list).map_err(|problem| format!("{problem}; {expected}"))?;
-        Ok(Varied { name: name.trim().to_owned(), values })
-    }
+/// The name and value that break ties at random.
+pub(crate) fn seeded_setting() -> (String, String) {
+    (TIES_SETTING.to_owned(), ties_name(Ties::Seeded).to_owned())
 }
 
 /// A scenario with everything that its runs depend on.
@@ -356,14 +343,14 @@ impl Sweep {
 
     /// True if a scenario breaks ties the same way with every seed, although the command line does not ask for that.
     pub(crate) fn has_fixed_ties(&self, scenario: &Scenario) -> bool {
-        let is_varied = self.vary.iter().any(|varied| varied.name == ties::SETTING);
+        let is_varied = self.vary.iter().any(|varied| varied.name == TIES_SETTING);
         !is_varied && scenario.setup.settings.ties == Ties::ById && !scenario.setup.timeline.is_empty()
     }
 
     /// The seeds that are run a second time if ties are fixed: the first ones of the whole sweep.
     pub(crate) fn tie_seeds(&self) -> Range<u64> {
         let first = self.first_seed.unwrap_or(self.seeds.0);
-        first..first.saturating_add(ties::SEEDS_MAX)
+        first..first.saturating_add(TIE_SEEDS_MAX)
     }
 
     fn parse(&self, client: &Client<'_>, settings: &[(String, String)]) -> Result<Vec<Scenario>, SweepError> {

@@ -16,7 +16,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 use stacks::Client;
 
 use crate::missions::{self, Which};
-use crate::runs::page_of;
+use crate::runs::{locale, page_of, with_run};
 
 /// How long a run goes on after a change, so that its consequences can be seen.
 const AFTERWARDS: SimDuration = SimDuration::from_secs(60);
@@ -71,15 +71,6 @@ pub fn answer(question: &str, client: &Client<'_>) -> String {
     answered.unwrap_or_else(|problem| json!({ "problem": problem }).to_string())
 }
 
-/// The language that a question asks for. English if it names none.
-pub(crate) fn locale(lang: Option<&str>) -> Result<Locale, String> {
-    let Some(lang) = lang else { return Ok(Locale::ENGLISH) };
-    Locale::named(lang).ok_or_else(|| {
-        let known: Vec<&str> = Locale::all().map(Locale::code).collect();
-        format!("unknown language `{lang}`: the languages are {}", known.join(", "))
-    })
-}
-
 /// Runs a text after some edits.
 fn run(
     text: &str,
@@ -125,11 +116,6 @@ fn run(
 
 fn time(text: &str) -> Option<SimTime> {
     units::duration(text).ok().map(|span| SimTime::ZERO + span)
-}
-
-/// The answer with a run.
-pub(crate) fn with_run(text: &str, label: &str, run: &str) -> String {
-    format!("{{\"text\":{},\"label\":{},\"run\":{run}}}", Value::from(text), Value::from(label))
 }
 
 fn library_json() -> String {

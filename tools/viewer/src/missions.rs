@@ -34,7 +34,7 @@ struct Typed {
 
 impl Which {
     fn locale(&self) -> Result<Locale, String> {
-        crate::answer::locale(self.lang.as_deref())
+        crate::runs::locale(self.lang.as_deref())
     }
 
     fn find(&self) -> Result<(Mission, Option<Entry>), String> {

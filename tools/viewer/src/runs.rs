@@ -3,6 +3,7 @@ use reports::locale::Locale;
 use reports::{PageView, page_json_in};
 use scenarios::runner::{RunObserver, RunOptions, run_in};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, reporting};
+use serde_json::Value;
 use sim_core::View;
 use sim_core::kernel::SimTime;
 use sim_core::record::Keep;
@@ -52,6 +53,20 @@ pub(crate) fn page_of(scenario: &Scenario, label: &str, locale: Locale) -> Strin
     page_json_in(&reporting::finished_run(&info, &outcome, &expectations), &observer.0, &[], locale)
 }
 
+/// The language that a question asks for. English if it names none.
+pub(crate) fn locale(lang: Option<&str>) -> Result<Locale, String> {
+    let Some(lang) = lang else { return Ok(Locale::ENGLISH) };
+    Locale::named(lang).ok_or_else(|| {
+        let known: Vec<&str> = Locale::all().map(Locale::code).collect();
+        format!("unknown language `{lang}`: the languages are {}", known.join(", "))
+    })
+}
+
+/// The answer with a run.
+pub(crate) fn with_run(text: &str, label: &str, run: &str) -> String {
+    format!("{{\"text\":{},\"label\":{},\"run\":{run}}}", Value::from(text), Value::from(label))
+}
+
 /// The answer that a live page begins with: the run of a scenario.
 ///
 /// # Errors
@@ -70,5 +85,5 @@ pub fn first_run_in(
     locale: Locale,
 ) -> Result<String, ScenarioErrors> {
     let run = play(source, client, locale)?;
-    Ok(crate::answer::with_run(source.text, source.label, &run))
+    Ok(with_run(source.text, source.label, &run))
 }

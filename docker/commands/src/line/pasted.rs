@@ -1,8 +1,9 @@
 //! Docker commands as people paste them: with `docker` and a prompt in front, several in one text, and with the
 //! typographic characters of web pages.
 use super::CommandError;
-use super::prompt::{Prompt, after_docker, host_names_of_first_line};
+use super::prompt::{Prompt, host_names_of_first_line};
 use crate::error::CommandProblem;
+use crate::shell::after_docker;
 
 /// Typographic dashes that replace hyphens on web pages and in word processors.
 const DASHES: [char; 7] =

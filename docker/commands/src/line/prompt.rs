@@ -1,4 +1,5 @@
 //! Shell prompts in front of pasted commands, and the hosts that they name.
+use crate::shell::after_docker;
 
 /// The characters with which prompts end.
 const SIGNS: [char; 5] = ['$', '#', '%', '>', '❯'];
@@ -114,15 +115,4 @@ fn calls_docker(line: &str) -> bool {
         let mut words = command.split_whitespace().skip_while(|word| word.contains('=') || *word == "sudo");
         words.next() == Some("docker")
     })
-}
-
-/// The rest of a line after `docker` or `sudo docker`.
-pub(crate) fn after_docker(line: &str) -> Option<&str> {
-    let word = |line: &str, word: &str| {
-        let rest = line.strip_prefix(word)?;
-        (rest.is_empty() || rest.starts_with(char::is_whitespace))
-            .then(|| line.len() - rest.trim_start().len())
-    };
-    let line = word(line, "sudo").map_or(line, |end| &line[end..]);
-    word(line, "docker").map(|end| &line[end..])
 }

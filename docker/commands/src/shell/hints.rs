@@ -1,6 +1,6 @@
 //! What to write in place of shell syntax.
+use super::after_docker;
 use crate::error::{CommandError, CommandProblem};
-use crate::line::after_docker;
 
 /// The hint for `$(command)` or a command in backquotes. `written` is all of that.
 #[must_use]

@@ -9,12 +9,12 @@ use crate::limits::{self, Budget};
 use crate::source::{Fault, Position};
 
 /// A node of the syntax tree. Others refer to it by its index.
-pub(super) struct Written {
-    pub(super) at: Position,
-    pub(super) content: Content,
+pub(crate) struct Written {
+    pub(crate) at: Position,
+    pub(crate) content: Content,
 }
 
-pub(super) enum Content {
+pub(crate) enum Content {
     Scalar { text: String, is_plain: bool, tag: Option<String> },
     Alias { name: String, target: usize },
     List(Vec<usize>),
@@ -32,7 +32,7 @@ enum Place {
 }
 
 /// The first document of a text. The root comes first; nothing if the text has no document.
-pub(super) fn parse(text: &str) -> Result<Vec<Written>, Fault> {
+pub(crate) fn parse(text: &str) -> Result<Vec<Written>, Fault> {
     let prefixes = BTreeMap::from([("!!".to_owned(), "tag:yaml.org,2002:".to_owned())]);
     let scanner = Scanner::new(text);
     let mut parser = Parser {

@@ -10,10 +10,10 @@ use sim_core::model::{CommandId, Fact, FactRecord};
 use sim_core::record::Recorder;
 
 use super::condition::{Changes, ConditionContext};
-use super::progress::Unmet;
+use super::progress::{Unmet, named_times};
 use super::text;
 use super::tracker::Tracker;
-use crate::scenario::{Judgement, Verdict};
+use crate::scenario::Judgement;
 use crate::{Expectation, ExpectationSubject, Scenario, When};
 
 /// The answer of a command.
@@ -51,7 +51,7 @@ impl<'a> Judge<'a> {
         let (answers, begun) = (BTreeMap::new(), BTreeSet::new());
         let mut by_time: BTreeMap<SimTime, Vec<usize>> = BTreeMap::new();
         for (index, expectation) in scenario.expectations.iter().enumerate() {
-            let mut times = super::named_times(expectation.when);
+            let mut times = named_times(expectation.when);
             times.dedup();
             times.into_iter().for_each(|time| by_time.entry(time).or_default().push(index));
         }

@@ -227,7 +227,7 @@ fn hashed_times(scenario: &Scenario, every_second: bool) -> BTreeSet<SimTime> {
     times
 }
 
-fn named_times(when: When) -> Vec<SimTime> {
+pub(super) fn named_times(when: When) -> Vec<SimTime> {
     match when {
         When::At(time) | When::By(time) => vec![time],
         When::Between(first, last)

@@ -22,8 +22,6 @@ use crate::{ExitStatus, files, output, progress};
 
 /// How far the story of a failed run goes beyond its failure.
 const AFTERMATH: SimDuration = SimDuration::from_secs(2);
-/// The name of standard input.
-const STANDARD: &str = "-";
 
 /// Where the learner's lines come from.
 enum Input {
@@ -60,7 +58,7 @@ pub(super) fn play(
             false => Input::Pipe(VecDeque::new()),
         }
     } else {
-        let text = text_of(&files::read_input(STANDARD, &limits::SOLUTION_FILE)?, "standard input");
+        let text = text_of(&files::read_input(files::STANDARD, &limits::SOLUTION_FILE)?, "standard input");
         Input::Pipe(text.map_err(invalid)?.lines().map(str::to_owned).collect())
     };
     let mut game = Game { mission, locale, input };

@@ -7,11 +7,11 @@ use scenarios::limits::{self, Budget};
 use stacks::{Client, FileError, StackFile};
 
 use super::git::{self, Commit};
+use super::read_files;
 use super::variables::EnvFiles;
-use super::{client, read_files};
 use crate::failure::CliError;
-use crate::files::client_in;
-use crate::source::STANDARD;
+use crate::files::{STANDARD, client_in};
+use crate::source::client;
 
 /// What `--was` names.
 pub(super) enum Older<'a> {

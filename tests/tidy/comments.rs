@@ -4,7 +4,8 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::fs;
-use std::path::{Path, PathBuf};
+
+use crate::sources::{Source, sources, workspace};
 
 const PAGES: [&str; 8] = [
     "proxies",
@@ -16,23 +17,6 @@ const PAGES: [&str; 8] = [
     "volumes",
     "programs",
 ];
-
-fn workspace() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the crate is in a workspace").to_owned()
-}
-
-/// All Rust files below a folder but those of builds, each with its text.
-fn sources(folder: &Path, found: &mut Vec<(PathBuf, String)>) {
-    for entry in fs::read_dir(folder).expect("the folder exists") {
-        let path = entry.expect("folders can be read").path();
-        if path.is_dir() && !path.ends_with("target") && !path.ends_with(".git") {
-            sources(&path, found);
-        } else if path.extension().is_some_and(|extension| extension == "rs") {
-            let text = fs::read_to_string(&path).expect("source files are text");
-            found.push((path, text));
-        }
-    }
-}
 
 /// The comments of a source file as one text, without line breaks.
 fn comments(source: &str) -> String {
@@ -87,9 +71,10 @@ fn every_citation_resolves() {
     let pages: BTreeMap<&str, Page> = PAGES.into_iter().map(|name| (name, page(name))).collect();
     let decisions = fs::read_to_string(workspace().join("docs/decisions.md")).expect("the page exists");
     let decisions = decisions.to_lowercase();
-    let (mut files, mut wrong, mut count) = (Vec::new(), String::new(), 0);
-    sources(&workspace(), &mut files);
-    for (path, text) in files.iter().filter(|(path, _)| !path.ends_with("comments.rs")) {
+    let (mut wrong, mut count) = (String::new(), 0);
+    for Source { path, text } in
+        sources("", ".rs").iter().filter(|source| !source.path.ends_with("comments.rs"))
+    {
         let comments = comments(text);
         for citation in cited(&comments, "(spec ") {
             count += 1;
@@ -125,10 +110,10 @@ fn stumbling(text: &str) -> Option<&str> {
 
 #[test]
 fn comments_are_in_plain_english() {
-    let mut files = Vec::new();
-    sources(&workspace(), &mut files);
     let mut found = String::new();
-    for (path, text) in files.iter().filter(|(path, _)| !path.ends_with("comments.rs")) {
+    for Source { path, text } in
+        sources("", ".rs").iter().filter(|source| !source.path.ends_with("comments.rs"))
+    {
         if let Some(word) = stumbling(&comments(text)) {
             writeln!(found, "{}: {word}", path.display()).expect("a string grows");
         }

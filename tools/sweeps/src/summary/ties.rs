@@ -2,29 +2,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use reports::counted;
-use scenarios::edit::ties_name;
-use sim_core::model::setup::Ties;
 
-use crate::answer::Answer;
+use super::Summary;
+use super::answer::Answer;
 use crate::format::{percent, printable};
 use crate::metrics::Metric;
 use crate::rows::Row;
 use crate::statistics::{difference_among, float};
-use crate::summary::Summary;
 
-/// The setting that says how ties are broken.
-pub(crate) const SETTING: &str = "settings.ties";
-/// At most this many seeds of a sweep are run a second time, so that large sweeps hardly take longer.
-pub(crate) const SEEDS_MAX: u64 = 200;
 /// Introduces the figures of the second runs.
 pub(crate) const AT_RANDOM: &str = "With ties broken at random, as in a real swarm";
 /// Means that differ by less than this fraction of the larger one are not worth a mention.
 const MEAN_TOLERANCE: f64 = 0.1;
-
-/// The name and value that break ties at random.
-pub(crate) fn seeded_setting() -> (String, String) {
-    (SETTING.to_owned(), ties_name(Ties::Seeded).to_owned())
-}
 
 /// The runs of a sweep that break ties at random.
 #[derive(Clone, Debug, PartialEq)]

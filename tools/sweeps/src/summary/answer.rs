@@ -3,10 +3,10 @@ use std::cmp::Ordering;
 
 use reports::counted;
 
+use super::{Cell, Summary};
 use crate::format::{percent, printable};
 use crate::metrics::Metric;
 use crate::statistics::{MIN_SAMPLES, Mean};
-use crate::summary::{Cell, Summary};
 
 /// If combinations beat each other in a cycle, the search for the best one ends after so many steps.
 const STEPS_MAX: usize = 20;
@@ -272,7 +272,7 @@ fn has_similar_pass_rate(cell: &Cell, other: &Cell) -> bool {
 mod tests {
     use super::*;
     use crate::rows::Row;
-    use crate::sweep::{Sweep, Varied};
+    use crate::{Sweep, Varied};
     use stacks::Client;
 
     /// The answer for two values, each with how many of a hundred runs pass and how many requests each run loses.

@@ -1,3 +1,0 @@
-//! All tests of this crate, as one test program, which builds faster than many.
-mod comments;
-mod tidy;

@@ -1,0 +1,40 @@
+//! The cluster at the end of its scenario, from which the questions about lost hosts start.
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use scenarios::Scenario;
+use scenarios::cluster::{Cluster, TaskState};
+use sim_core::metrics::TaskEntry;
+use sim_core::model::Setup;
+use sim_core::model::setup::Stimulus;
+use sim_core::record::Keep;
+
+/// The cluster at the end of its scenario. Nobody sends requests, which would take most of the time.
+pub(crate) fn run_to_end(scenario: &Scenario, seed: u64) -> Cluster {
+    let mut setup = Setup { without_gossip: true, ..scenario.setup.clone() };
+    // Other entries refer to faults by their index, so that nothing may be removed.
+    for entry in &mut setup.timeline {
+        if matches!(entry.stimulus, Stimulus::Traffic(_)) {
+            entry.stimulus = Stimulus::Note("requests are left out".into());
+        }
+    }
+    let mut cluster = Cluster::new(Arc::new(setup), seed, Keep::default());
+    cluster.run_for(scenario.setup.until.since(cluster.now()));
+    cluster
+}
+
+/// The hosts on which a service has running tasks, whether a manager knows it or not.
+pub(crate) fn running_on(cluster: &Cluster, service: &str) -> BTreeSet<String> {
+    let (objects, view) = (cluster.objects(), cluster.simulation().view());
+    let mut services = objects.services();
+    let service = services.find(|(_, entry)| !entry.removed && entry.name == service).map(|(id, _)| id);
+    let is_running = |task: &TaskEntry| {
+        task.service == service && task.state == TaskState::Running && task.desired == TaskState::Running
+    };
+    let tasks = objects.tasks().filter(|(_, task)| !task.removed && is_running(task));
+    let hosts = tasks.filter_map(|(id, task)| Some((id, objects.node(task.node?)?.host)));
+    hosts
+        .filter(|(id, host)| view.runs_task(*host, *id))
+        .map(|(_, host)| view.host_name(host).to_owned())
+        .collect()
+}
