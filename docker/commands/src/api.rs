@@ -130,6 +130,8 @@ pub(crate) fn read<T: FromJson + Default>(body: &str) -> Result<T, String> {
 
 #[cfg(test)]
 mod tests {
+    use sim_core::model::spec::ContainerOptions;
+
     use super::*;
 
     fn created(body: &str) -> ServiceCreate {
@@ -152,12 +154,12 @@ mod tests {
     #[test]
     fn fields_that_stack_files_lack_are_kept() {
         let create = created(
-            r#"{"Name": "web", "TaskTemplate": {"ContainerSpec": {"Image": "nginx:1", "Groups": ["staff", "www"]},
+            r#"{"Name": "web", "TaskTemplate": {"ContainerSpec": {"Image": "nginx:1", "Groups": ["staff", "www,data"]},
                 "Placement": {"Platforms": [{"Architecture": "arm64", "OS": "linux"}]}},
                 "UpdateConfig": {"MaxFailureRatio": 0.7}}"#,
         );
         let task = &create.spec.task;
-        assert_eq!(task.container.other.get("group").map(String::as_str), Some("staff,www"));
+        assert_eq!(ContainerOptions::of(&task.container).groups, ["staff", "www,data"]);
         assert_eq!(task.placement.as_ref().map(|placement| placement.platforms.len()), Some(1));
         assert_eq!(create.spec.update.map(|update| update.max_failure_ratio_ppb), Some(700_000_000));
         let body = r#"{"Name": "in", "Ingress": true,

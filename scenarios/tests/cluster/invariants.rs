@@ -89,7 +89,8 @@ fn an_invariant_is_checked_between_the_events_of_one_instant() {
         let before = std::mem::replace(&mut latest, (swarm.now(), swarm.simulation().events()));
         if latest.0 == before.0 && latest.1 > before.1 { Err("two") } else { Ok(()) }
     });
-    assert!(swarm.try_run(|swarm| swarm.run_for(secs(5))).is_err());
+    let failure = swarm.try_run(|swarm| swarm.run_for(secs(5))).expect_err("events share an instant");
+    assert_eq!((failure.invariant.as_str(), failure.message.as_str()), ("one event per instant", "two"));
 }
 
 #[test]

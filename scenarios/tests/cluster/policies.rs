@@ -104,10 +104,10 @@ fn decisions_and_errors_give_the_reasons_of_the_policy() -> Played {
             worker-1   rejected by the policy: it has a task
             small      rejected by the resources filter: needs 1 GiB, 1 MiB free of 1 MiB
           waits: no suitable node (insufficient resources on 1 node; policy rejects 2 nodes: it has a task)
-        agent.0 at 5.730837779s
+        agent.worker-1 at 5.730837779s
             worker-1  rejected by the policy: it has a task
           waits: policy rejects 1 node: it has a task
-        agent.0 at 5.053481187s
+        agent.small at 5.053481187s
           > small  repeated failures: 0, tasks of the service: 0, all tasks: 0
           goes to small, for which it was created
     "#]]
@@ -115,6 +115,24 @@ fn decisions_and_errors_give_the_reasons_of_the_policy() -> Played {
     let error = "no suitable node (insufficient resources on 1 node; policy rejects 2 nodes: it has a task)";
     assert_eq!(swarm.tasks("web")[2].error, error);
     assert!(swarm.try_why("web.3")?.to_string().contains(error));
+    Ok(())
+}
+
+#[test]
+fn an_explanation_names_a_global_task_by_its_node_and_a_job_by_its_slot() -> Played {
+    for builder in [Cluster::builder(), Cluster::builder().explained(), Cluster::builder().policy(Pack)] {
+        let mut swarm = builder.workers(1).start();
+        swarm.docker("service create --detach --name agent --mode global nginx")?;
+        swarm.docker("service create --detach --name job --mode replicated-job nginx")?;
+        swarm.run_for(secs(5));
+        for task in ["agent.manager-1", "agent.worker-1", "job.0"] {
+            let text = swarm.explain(task)?;
+            assert!(
+                text.trim_start_matches("If it were placed now: ").starts_with(&format!("{task} at ")),
+                "{text}"
+            );
+        }
+    }
     Ok(())
 }
 

@@ -140,16 +140,18 @@ impl Cluster {
     /// If no task has had this name, or if there is no decision to show.
     pub fn explain(&self, task: &str) -> Result<String, QueryError> {
         let (id, simulation) = (self.find_task(task)?, &self.simulation);
-        let name_of = |node| self.objects().node_name(node);
+        let (name, name_of) = (self.objects().task_name(id), |node| self.objects().node_name(node));
         let of_swarmkit = simulation.explanations().iter().rfind(|decision| decision.task == id);
         let of_policy = simulation.policy_explanations().iter().rfind(|decision| decision.task == id);
-        let recorded = of_swarmkit.map(|decision| decision.text(name_of));
-        if let Some(text) = recorded.or_else(|| of_policy.map(|decision| decision.text(name_of))) {
+        let recorded = of_swarmkit.map(|decision| decision.text_about(&name, name_of));
+        if let Some(text) = recorded.or_else(|| of_policy.map(|decision| decision.text_about(&name, name_of)))
+        {
             return Ok(text);
         }
         let (view, now) = (simulation.view(), self.now());
-        let text = view.explain_now(id, now).map(|decision| decision.text(name_of));
-        let text = text.or_else(|| view.explain_policy_now(id, now).map(|decision| decision.text(name_of)));
+        let text = view.explain_now(id, now).map(|decision| decision.text_about(&name, name_of));
+        let text = text
+            .or_else(|| view.explain_policy_now(id, now).map(|decision| decision.text_about(&name, name_of)));
         text.map(|text| format!("If it were placed now: {text}"))
             .ok_or_else(|| QueryError::NoDecision(task.to_owned()))
     }

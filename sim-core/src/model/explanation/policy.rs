@@ -56,8 +56,14 @@ impl PolicyExplanation {
     /// The whole explanation: the time, one line per node, and the decision. `>` marks the node that got the task.
     #[must_use]
     pub fn text(&self, name_of: impl Fn(NodeId) -> String) -> String {
-        let PolicyExplanation { service, slot, time, nodes, .. } = self;
-        let mut text = format!("{service}.{} at {time}\n", slot.0);
+        self.text_about(&format!("{}.{}", self.service, self.slot.0), name_of)
+    }
+
+    /// The same with the name of the task, which for a global service has its node instead of its slot.
+    #[doc(hidden)]
+    pub fn text_about(&self, task: &str, name_of: impl Fn(NodeId) -> String) -> String {
+        let PolicyExplanation { time, nodes, .. } = self;
+        let mut text = format!("{task} at {time}\n");
         let width = nodes.iter().map(|(node, _)| name_of(*node).chars().count()).max().unwrap_or(0);
         for (node, verdict) in nodes {
             let mark = if self.node() == Some(*node) { '>' } else { ' ' };

@@ -14,8 +14,13 @@ impl Explanation {
     /// The whole explanation: the time, the table and the decision.
     #[must_use]
     pub fn text(&self, name_of: impl Fn(NodeId) -> String) -> String {
-        let Explanation { service, slot, time, .. } = self;
-        let mut text = format!("{service}.{} at {time}\n", slot.0);
+        self.text_about(&format!("{}.{}", self.service, self.slot.0), name_of)
+    }
+
+    /// The same with the name of the task, which for a global service has its node instead of its slot.
+    #[doc(hidden)]
+    pub fn text_about(&self, task: &str, name_of: impl Fn(NodeId) -> String) -> String {
+        let mut text = format!("{task} at {}\n", self.time);
         for line in self.table(&name_of).lines() {
             let _ = writeln!(text, "  {line}");
         }
