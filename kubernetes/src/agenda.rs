@@ -9,7 +9,7 @@ use crate::ids::{NodeId, PodId, SetId, WorkloadId};
 /// Something to look at. As in a work queue of Kubernetes, it is queued once, for the earliest time that was asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Work {
-    Controller(Duty),
+    Controller(ControllerWork),
     Scheduler,
     /// The kubelet looks at a pod.
     Pod(PodId),
@@ -23,7 +23,7 @@ pub(crate) enum Work {
 
 /// Work of the leading controller manager.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Duty {
+pub(crate) enum ControllerWork {
     Workload(WorkloadId),
     ReplicaSet(SetId),
     Endpoint(PodId),
@@ -139,40 +139,40 @@ fn reaction(rng: &mut Stream, slowest: SimDuration) -> SimDuration {
     rng.span(SimDuration::from_nanos(slowest.as_nanos() / 4), slowest)
 }
 
-/// Something that happens again and again.
+/// The ticks of a periodic timer.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Rhythm {
+pub(crate) struct Ticker {
     phase: u64,
     period: u64,
 }
 
-impl Rhythm {
+impl Ticker {
     /// With this period, and once at this time.
-    pub(crate) fn new(beat: SimTime, period: SimDuration) -> Self {
+    pub(crate) fn new(tick: SimTime, period: SimDuration) -> Self {
         let period = period.as_nanos().max(1);
-        Rhythm { phase: beat.as_nanos() % period, period }
+        Ticker { phase: tick.as_nanos() % period, period }
     }
 
     pub(crate) fn random(period: SimDuration, rng: &mut Stream) -> Self {
-        Rhythm::new(SimTime::ZERO + rng.span(SimDuration::ZERO, period), period)
+        Ticker::new(SimTime::ZERO + rng.span(SimDuration::ZERO, period), period)
     }
 
-    pub(crate) fn at_or_random(beat: Option<SimTime>, period: SimDuration, rng: &mut Stream) -> Self {
-        beat.map_or_else(|| Rhythm::random(period, rng), |beat| Rhythm::new(beat, period))
+    pub(crate) fn at_or_random(tick: Option<SimTime>, period: SimDuration, rng: &mut Stream) -> Self {
+        tick.map_or_else(|| Ticker::random(period, rng), |tick| Ticker::new(tick, period))
     }
 
-    /// The first beat at or after a time.
+    /// The first tick at or after a time.
     pub(crate) fn next(self, time: SimTime) -> SimTime {
         let wait = (self.phase + self.period - time.as_nanos() % self.period) % self.period;
         time + SimDuration::from_nanos(wait)
     }
 
-    /// The first beat after a time.
+    /// The first tick after a time.
     pub(crate) fn after(self, time: SimTime) -> SimTime {
         self.next(time + SimDuration::from_nanos(1))
     }
 
-    /// The last beat at or before a time, or the start of the run.
+    /// The last tick at or before a time, or the start of the run.
     pub(crate) fn last(self, time: SimTime) -> SimTime {
         self.after(time) - SimDuration::from_nanos(self.period)
     }

@@ -130,10 +130,10 @@ impl<'a> Cluster<'a> {
     fn work(&mut self, work: Work) {
         let Cluster { store, agenda, hosts, election, controllers, .. } = self;
         match work {
-            Work::Controller(duty) if election.controllers_act() => {
-                controllers.work(store, agenda, hosts, duty)
+            Work::Controller(work) if election.controllers_act() => {
+                controllers.work(store, agenda, hosts, work)
             }
-            Work::Controller(duty) => controllers.put_off(store.cause, duty),
+            Work::Controller(work) => controllers.put_off(store.cause, work),
             Work::Scheduler if election.scheduler_acts() => self.scheduler.run(store, agenda),
             Work::Scheduler => {}
             Work::Election => {

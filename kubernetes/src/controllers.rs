@@ -15,7 +15,7 @@ use sim_core::kernel::{SimTime, Stream};
 pub(crate) use self::garbage_collector::ORPHAN_DELAY;
 pub(crate) use self::job::BATCH_PERIOD;
 use self::node_lifecycle::NodeLifecycle;
-use crate::agenda::{Agenda, Duty, Work};
+use crate::agenda::{Agenda, ControllerWork, Work};
 use crate::hosts::Hosts;
 use crate::setup::Kind;
 use crate::store::{NodeId, Store, WorkloadId};
@@ -25,7 +25,7 @@ use crate::store::{NodeId, Store, WorkloadId};
 pub(crate) struct ControllerManager {
     nodes: NodeLifecycle,
     /// The work that came up while nobody could do it.
-    put_off: Vec<(FactId, Duty)>,
+    put_off: Vec<(FactId, ControllerWork)>,
     rng: Stream,
 }
 
@@ -35,14 +35,14 @@ impl ControllerManager {
         ControllerManager { nodes: NodeLifecycle::new(SimTime::ZERO, &mut rng), put_off: Vec::new(), rng }
     }
 
-    pub(crate) fn put_off(&mut self, cause: FactId, duty: Duty) {
-        self.put_off.push((cause, duty));
+    pub(crate) fn put_off(&mut self, cause: FactId, work: ControllerWork) {
+        self.put_off.push((cause, work));
     }
 
     /// Takes up the work that was put off.
     pub(crate) fn resume(&mut self, store: &Store, agenda: &mut Agenda) {
-        for (cause, duty) in self.put_off.drain(..) {
-            agenda.after(store.now, cause, Work::Controller(duty));
+        for (cause, work) in self.put_off.drain(..) {
+            agenda.after(store.now, cause, Work::Controller(work));
         }
     }
 
@@ -61,20 +61,26 @@ impl ControllerManager {
         self.nodes.watch(store, agenda, node);
     }
 
-    pub(crate) fn work(&mut self, store: &mut Store, agenda: &mut Agenda, hosts: &Hosts, duty: Duty) {
+    pub(crate) fn work(
+        &mut self,
+        store: &mut Store,
+        agenda: &mut Agenda,
+        hosts: &Hosts,
+        work: ControllerWork,
+    ) {
         let mut again = None;
-        match duty {
-            Duty::Workload(id) => again = self.sync(store, id),
-            Duty::ReplicaSet(id) => again = replica_set::sync(store, id),
-            Duty::Endpoint(pod) => endpoint_slice::sync(store, pod),
-            Duty::MonitorNodes => self.nodes.monitor(store, agenda, hosts),
-            Duty::SetBrakes => self.nodes.set_brakes(store, agenda),
-            Duty::TaintNodes => again = self.nodes.taint(store),
-            Duty::Evict(pod, taint) => taint_eviction::evict(store, pod, taint),
-            Duty::Orphans(node) => garbage_collector::remove_orphans(store, node),
+        match work {
+            ControllerWork::Workload(id) => again = self.sync(store, id),
+            ControllerWork::ReplicaSet(id) => again = replica_set::sync(store, id),
+            ControllerWork::Endpoint(pod) => endpoint_slice::sync(store, pod),
+            ControllerWork::MonitorNodes => self.nodes.monitor(store, agenda, hosts),
+            ControllerWork::SetBrakes => self.nodes.set_brakes(store, agenda),
+            ControllerWork::TaintNodes => again = self.nodes.taint(store),
+            ControllerWork::Evict(pod, taint) => taint_eviction::evict(store, pod, taint),
+            ControllerWork::Orphans(node) => garbage_collector::remove_orphans(store, node),
         }
         if let Some(time) = again {
-            agenda.at(time, store.cause, Work::Controller(duty));
+            agenda.at(time, store.cause, Work::Controller(work));
         }
     }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use sim_core::kernel::trace::FactId;
 use sim_core::kernel::{SimDuration, SimTime, Stream};
 
-use crate::agenda::Rhythm;
+use crate::agenda::Ticker;
 use crate::setup::{Place, Setup};
 use crate::store::{NodeId, Store};
 
@@ -19,7 +19,7 @@ pub(crate) struct Host {
     pub(crate) has_kubelet: bool,
     /// While the kubelet has no connection to the API: its last renewal, and the fact that ended the connection.
     pub(crate) silence: Option<(SimTime, FactId)>,
-    pub(crate) renewals: Rhythm,
+    pub(crate) renewals: Ticker,
     site: u32,
 }
 
@@ -65,7 +65,7 @@ impl Hosts {
             is_frozen: false,
             has_kubelet: true,
             silence: None,
-            renewals: Rhythm::at_or_random(spec.renews_at, LEASE_PERIOD, &mut rng),
+            renewals: Ticker::at_or_random(spec.renews_at, LEASE_PERIOD, &mut rng),
             site: spec.site,
         });
         let is_external = setup.has_external_control_plane;

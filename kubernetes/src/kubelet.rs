@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::kernel::{SimDuration, SimTime, Stream};
 
 pub(crate) use self::container::Process;
-use crate::agenda::{Agenda, Rhythm};
+use crate::agenda::{Agenda, Ticker};
 use crate::fact::{ContainerEvent, Fact};
 use crate::hosts::Hosts;
 use crate::setup::Setup;
@@ -35,7 +35,7 @@ pub(crate) struct Kubelets {
 
 #[derive(Debug)]
 struct Kubelet {
-    relists: Rhythm,
+    relists: Ticker,
     /// The pods that it has admitted and not finished with.
     pods: BTreeSet<PodId>,
     /// When each image that it pulls is there. It pulls one at a time.
@@ -65,7 +65,7 @@ impl Kubelets {
     pub(crate) fn new(setup: &Setup, seed: u64) -> Self {
         let mut rng = Stream::named(seed, "kubernetes/kubelets");
         let mut kubelet = |_| Kubelet {
-            relists: Rhythm::random(RELIST_PERIOD, &mut rng),
+            relists: Ticker::random(RELIST_PERIOD, &mut rng),
             pods: BTreeSet::new(),
             pulls: BTreeMap::new(),
         };

@@ -1,7 +1,7 @@
 //! The lease of the controller manager. The scheduler's own lease is taken to be held on the same machine.
 use sim_core::kernel::{SimDuration, SimTime, Stream};
 
-use crate::agenda::{Agenda, Rhythm, Work};
+use crate::agenda::{Agenda, Ticker, Work};
 use crate::fact::Fact;
 use crate::hosts::Hosts;
 use crate::store::{NodeId, Store};
@@ -19,7 +19,7 @@ const RENEW_DEADLINE: SimDuration = SimDuration::from_secs(10);
 pub(crate) struct LeaderElection {
     holder: Option<NodeId>,
     vacancy: Option<Vacancy>,
-    renewals: Rhythm,
+    renewals: Ticker,
     rng: Stream,
 }
 
@@ -41,7 +41,7 @@ impl LeaderElection {
         LeaderElection {
             holder: hosts.majority().first().copied().filter(|_| !hosts.is_external()),
             vacancy: (!hosts.api_works()).then_some(vacant),
-            renewals: Rhythm::at_or_random(renews_at, RETRY_PERIOD, &mut rng),
+            renewals: Ticker::at_or_random(renews_at, RETRY_PERIOD, &mut rng),
             rng,
         }
     }

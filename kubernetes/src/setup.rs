@@ -31,7 +31,7 @@ pub struct Setup {
     pub traffic: Vec<Traffic>,
     /// True if the control plane runs on none of the nodes, and never fails. Default false.
     pub has_external_control_plane: bool,
-    /// True for the stand-in of the recordings: kubelets notice everything at once, and know without probes when a program
+    /// True for the fake kubelets of the recordings: kubelets notice everything at once, and know without probes when a program
     /// is ready. Default false.
     pub has_prompt_kubelets: bool,
     /// Each reaction to a change takes between a quarter of this and all of it. Default 20 ms.

@@ -2,7 +2,7 @@
 use sim_core::kernel::SimTime;
 use sim_core::kernel::trace::FactId;
 
-use crate::agenda::{Duty, Work};
+use crate::agenda::{ControllerWork, Work};
 use crate::cluster::Cluster;
 use crate::controllers::{BATCH_PERIOD, ORPHAN_DELAY, taint_eviction};
 use crate::fact::{Fact, FactRecord, NodeEvent, PodEvent, SetEvent, WorkloadEvent};
@@ -16,20 +16,20 @@ impl Cluster<'_> {
         match record.fact {
             Fact::Node(node, event) => self.node_changed(cause, node, event),
             Fact::Workload(id, WorkloadEvent::Applied | WorkloadEvent::Deleted) => {
-                self.duty(now, cause, Duty::Workload(id));
+                self.wake_controller(now, cause, ControllerWork::Workload(id));
                 self.proxies.notify(&self.store, &mut self.agenda, cause, &self.store[id].spec.name);
                 // The workload may have gained or lost its Service.
                 for pod in self.store.pods_of(id).filter(|pod| self.store[*pod].phase == Phase::Running) {
                     if self.store[pod].endpoint.is_some() != self.store[id].spec.has_service {
-                        self.agenda.after(now, cause, Work::Controller(Duty::Endpoint(pod)));
+                        self.agenda.after(now, cause, Work::Controller(ControllerWork::Endpoint(pod)));
                     }
                 }
             }
             Fact::Set(set, event) => {
                 if let SetEvent::Size(_) = event {
-                    self.duty(now, cause, Duty::ReplicaSet(set));
+                    self.wake_controller(now, cause, ControllerWork::ReplicaSet(set));
                 }
-                self.duty(now, cause, Duty::Workload(self.store[set].workload));
+                self.wake_controller(now, cause, ControllerWork::Workload(self.store[set].workload));
             }
             Fact::Pod(pod, ref event) => self.pod_changed(cause, pod, event),
             Fact::Start
@@ -44,8 +44,8 @@ impl Cluster<'_> {
         }
     }
 
-    fn duty(&mut self, time: SimTime, cause: FactId, duty: Duty) {
-        self.agenda.after(time, cause, Work::Controller(duty));
+    fn wake_controller(&mut self, time: SimTime, cause: FactId, work: ControllerWork) {
+        self.agenda.after(time, cause, Work::Controller(work));
     }
 
     fn retry_unschedulable(&mut self, cause: FactId) {
@@ -62,17 +62,19 @@ impl Cluster<'_> {
             }
             NodeEvent::Tainted(false) | NodeEvent::Drained => return,
             NodeEvent::Deleted => {
-                self.duty(now + ORPHAN_DELAY, cause, Duty::Orphans(node));
-                self.duty(now, cause, Duty::SetBrakes);
+                self.wake_controller(now + ORPHAN_DELAY, cause, ControllerWork::Orphans(node));
+                self.wake_controller(now, cause, ControllerWork::SetBrakes);
             }
-            NodeEvent::Joined | NodeEvent::Changed => self.duty(now, cause, Duty::SetBrakes),
+            NodeEvent::Joined | NodeEvent::Changed => {
+                self.wake_controller(now, cause, ControllerWork::SetBrakes)
+            }
             NodeEvent::Cordoned(_) | NodeEvent::Ready(_) => {}
         }
         self.store.because(cause, |store| self.controllers.watch_node(store, &mut self.agenda, node));
         self.retry_unschedulable(cause);
         for (id, workload) in self.store.workloads() {
             if workload.spec.kind == Kind::DaemonSet && !workload.is_deleted {
-                self.agenda.after(now, cause, Work::Controller(Duty::Workload(id)));
+                self.agenda.after(now, cause, Work::Controller(ControllerWork::Workload(id)));
             }
         }
     }
@@ -107,18 +109,20 @@ impl Cluster<'_> {
         let spec = &self.store[owner].spec;
         let (kind, waits_for_ends, has_service) = (spec.kind, spec.recreates, spec.has_service);
         if has_service || self.store[pod].endpoint.is_some() {
-            self.duty(now, cause, Duty::Endpoint(pod));
+            self.wake_controller(now, cause, ControllerWork::Endpoint(pod));
         }
         let is_start = matches!(event, PodEvent::Running | PodEvent::Restarted(_));
         match kind {
             Kind::Deployment(_) | Kind::DaemonSet if is_start => {}
             Kind::Deployment(_) if waits_for_ends && *event == PodEvent::Gone => {
-                self.duty(now, cause, Duty::Workload(owner))
+                self.wake_controller(now, cause, ControllerWork::Workload(owner))
             }
             Kind::Deployment(_) if *event == PodEvent::Gone => {}
-            Kind::Deployment(_) => self.duty(now, cause, Duty::ReplicaSet(self.store[pod].set)),
-            Kind::DaemonSet => self.duty(now, cause, Duty::Workload(owner)),
-            Kind::Job(_) => self.duty(now + BATCH_PERIOD, cause, Duty::Workload(owner)),
+            Kind::Deployment(_) => {
+                self.wake_controller(now, cause, ControllerWork::ReplicaSet(self.store[pod].set))
+            }
+            Kind::DaemonSet => self.wake_controller(now, cause, ControllerWork::Workload(owner)),
+            Kind::Job(_) => self.wake_controller(now + BATCH_PERIOD, cause, ControllerWork::Workload(owner)),
         }
     }
 }

@@ -28,7 +28,7 @@ pub(crate) fn is_fault_cause(cause: &Fact) -> bool {
 /// True if a program ended or became unhealthy by itself, or if requests were lost because of that: nothing since its
 /// start explains it. Also true if a node became Ready although the explanation is a fault. `explanation` is the nearest
 /// cause that a reader would accept as a reason.
-pub(crate) fn is_own_doing(record: &FactRecord, explanation: FactId, recording: &Recording) -> bool {
+pub(crate) fn is_spontaneous(record: &FactRecord, explanation: FactId, recording: &Recording) -> bool {
     if matches!(record.fact, Fact::NodeStatus { to: NodeState::Ready, .. }) {
         // After a fault, the next leader or the node itself brings it back.
         let explains = |cause| recording.census.fault(cause).is_some_and(|fault| !fault.is_repair());

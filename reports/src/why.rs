@@ -102,7 +102,7 @@ pub fn why_in<'a>(run: &'a Run<'a>, name: &str, locale: Locale) -> Result<Answer
     };
     // Facts of a separate swarm do not concern objects of the swarm that is shown.
     let (elsewhere, is_shown) =
-        (run.recording.told_after_parting(), run.recording.census.is_present(subject));
+        (run.recording.recorded_after_log_fork(), run.recording.census.is_present(subject));
     let facts = run.recording.facts.iter().filter(|record| !(is_shown && elsewhere(record)));
     let facts: Vec<&FactRecord> = facts.filter(concerns).collect();
     let narrator = Narrator::numbering_tasks(run.recording, run.view.setup(), locale);

@@ -51,7 +51,7 @@ pub struct Comparison {
 
 impl Comparison {
     /// Runs under Kubernetes what a recording of this set-up has, with the same seed and up to the same time. The facts of
-    /// the recording must have been kept. The [`Settings`] are those in the annex of the set-up.
+    /// the recording must have been kept. The [`Settings`] are those in the user data of the set-up.
     #[must_use]
     pub fn new(setup: &Setup, recording: &Recording, end: End) -> Self {
         let (seed, translation) = (recording.census.names().seed(), Translation::new(setup, recording));

@@ -2,7 +2,7 @@
 use kubernetes::setup::{Budget, Template, Workload};
 use sim_core::kernel::SimDuration;
 use sim_core::model::Setup;
-use sim_core::model::setup::Annex;
+use sim_core::model::setup::UserData;
 
 /// What a scenario has under `kubernetes`. Each setting applies to all workloads.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -18,14 +18,14 @@ pub struct Settings {
     pub pre_stop: Option<SimDuration>,
 }
 
-/// The annex of a set-up whose scripts have changed the settings. It keeps the earlier ones, to play them again.
+/// The user data of a set-up whose scripts have changed the settings. It keeps the earlier ones, to play them again.
 struct Overridden {
     before: Settings,
     now: Settings,
 }
 
 impl Settings {
-    /// Those in the annex of a set-up, or else the defaults.
+    /// Those in the user data of a set-up, or else the defaults.
     #[must_use]
     pub fn of(setup: &Setup) -> Self {
         let annex = &setup.extensions().annex;
@@ -35,7 +35,7 @@ impl Settings {
     /// Makes these the settings of a set-up.
     pub fn override_in(self, setup: &mut Setup) {
         let before = Settings::before_overrides(setup);
-        setup.extensions_mut().annex = Annex::new(Overridden { before, now: self });
+        setup.extensions_mut().annex = UserData::new(Overridden { before, now: self });
     }
 
     /// Those that a set-up had before any [`Settings::override_in`].

@@ -1,4 +1,4 @@
-//! What happened under one system, in terms that fit both.
+//! The series and events of one run, in terms that fit both systems.
 mod kubernetes;
 mod sentences;
 mod swarm;
@@ -12,7 +12,7 @@ pub(crate) use self::sentences::Narrator;
 use crate::words::{HAS, IS, Sentence, Verb};
 
 /// Losses that are further apart than this many seconds are told separately.
-const LOSS_GAP: u64 = 5;
+const LOSS_GAP_SECONDS: u64 = 5;
 /// A sentence names at most this many nodes.
 const NODES_NAMED_MAX: usize = 4;
 
@@ -205,7 +205,7 @@ impl Side {
         for (name, source) in &self.sources {
             let seconds: Vec<(u64, u64)> =
                 source.lost.iter().map(|(second, lost)| (*second, *lost)).collect();
-            for stretch in seconds.chunk_by(|one, next| next.0 - one.0 <= LOSS_GAP) {
+            for stretch in seconds.chunk_by(|one, next| next.0 - one.0 <= LOSS_GAP_SECONDS) {
                 let (from, to) = (stretch[0].0, stretch[stretch.len() - 1].0 + 1);
                 let (lost, seconds) = (stretch.iter().map(|(_, lost)| lost).sum(), to - from);
                 let is_over = SimTime::from_secs(to + 1) < source.ends.min(self.ended);

@@ -43,14 +43,14 @@ impl Comparison {
         });
         let breaks: Vec<SimTime> = inputs.iter().map(|input| input.at).collect();
         let mut lines: Vec<Line> = given.collect();
-        lines.extend(tell(&self.swarm, System::Swarm, &breaks));
-        lines.extend(tell(&self.kubernetes, System::Kubernetes, &breaks));
+        lines.extend(lines_of(&self.swarm, System::Swarm, &breaks));
+        lines.extend(lines_of(&self.kubernetes, System::Kubernetes, &breaks));
         lines.sort_by_key(|line| line.at);
         lines
     }
 }
 
-fn tell(side: &Side, system: System, breaks: &[SimTime]) -> Vec<Line> {
+fn lines_of(side: &Side, system: System, breaks: &[SimTime]) -> Vec<Line> {
     let (mut groups, mut places) = (Vec::<Vec<&(SimTime, Sentence)>>::new(), BTreeMap::new());
     for event @ (at, sentence) in &side.events {
         // With few services, the replicas of each have lines of their own.

@@ -1,4 +1,4 @@
-//! What a run under Swarm was given, as the set-up of a run under Kubernetes.
+//! Translates the input of a run under Swarm into the set-up of a run under Kubernetes.
 //!
 //! It follows the recording, so that both systems get each command at the same moment, also from scripts and from lists
 //! whose commands wait for each other. What Swarm did by itself, such as a rollback, is never passed on.

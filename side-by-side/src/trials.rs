@@ -1,4 +1,4 @@
-//! What would change the outcome under Kubernetes. Each change is tried by a further run, and only what that shows is said.
+//! Settings that would change the outcome under Kubernetes. Each is reported only if a further run confirms it.
 use std::sync::Arc;
 
 use kubernetes::Fact;

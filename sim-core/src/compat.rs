@@ -11,8 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::gossip::{Gossip, Payload};
 use crate::kernel::{EventQueue, SimTime};
 use crate::metrics::{FaultRecord, Metrics, ObjectIndex, Origins};
-use crate::model::{ExplainRequest, Explanations, FactId, HostId, NetworkId};
-use crate::record::Recorder;
+use crate::model::{ExplainRequest, Explanations, FactId, FactRecord, HostId, NetworkId};
+use crate::record::{Recorder, Recording};
 
 /// Old names in `model`.
 pub mod model {
@@ -28,6 +28,13 @@ pub mod explanation {
     /// The old name of [`FilterVerdict`](crate::model::explanation::FilterVerdict).
     #[deprecated(note = "renamed to FilterVerdict")]
     pub type Verdict = crate::model::explanation::FilterVerdict;
+}
+
+/// Old names of `model::setup::user_data`.
+pub mod user_data {
+    /// The old name of [`UserData`](crate::model::setup::UserData).
+    #[deprecated(note = "renamed to UserData")]
+    pub type Annex = crate::model::setup::UserData;
 }
 
 /// Old names in `metrics`.
@@ -87,6 +94,14 @@ impl Metrics {
     #[must_use]
     pub fn census(&self) -> &ObjectIndex {
         self.objects()
+    }
+}
+
+impl Recording {
+    /// The old name of [`Recording::recorded_after_log_fork`].
+    #[deprecated(note = "renamed to recorded_after_log_fork")]
+    pub fn told_after_parting(&self) -> impl Fn(&FactRecord) -> bool + use<> {
+        self.recorded_after_log_fork()
     }
 }
 

@@ -263,7 +263,7 @@ impl Recording {
 
     /// Returns a check for facts that the swarm shown at the end never had, because another swarm recorded
     /// them after the two had split.
-    pub fn told_after_parting(&self) -> impl Fn(&FactRecord) -> bool + use<> {
+    pub fn recorded_after_log_fork(&self) -> impl Fn(&FactRecord) -> bool + use<> {
         let log = self.census.log();
         let mut places = self.facts.iter().filter_map(|record| record.commit);
         let first = places.find(|place| Some(place.log) == log);

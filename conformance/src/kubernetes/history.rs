@@ -5,7 +5,7 @@ use kubernetes::fact::{Deletion, Endpoint, NodeEvent, PodEvent, Progress, SetEve
 use kubernetes::{Fact, Outcome};
 use serde_json::Value;
 
-use super::recording::{Recording, TIME_MAX};
+use super::recording::{Recording, TIME_MAX_MS};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct History {
@@ -143,7 +143,7 @@ const UNKNOWN: &str = "it is of no known kind";
 
 impl Reader<'_> {
     fn read(&mut self, event: &[Value]) -> Result<(), String> {
-        let time = event.first().and_then(Value::as_i64).filter(|time| *time <= TIME_MAX.cast_signed());
+        let time = event.first().and_then(Value::as_i64).filter(|time| *time <= TIME_MAX_MS.cast_signed());
         // The order counts, in which the events were stored.
         self.time = self.time.max(time.ok_or("it must begin with its time")?.try_into().unwrap_or(0));
         let words: Vec<&str> = event[1..].iter().map(|word| word.as_str().unwrap_or("")).collect();

@@ -10,7 +10,7 @@ use super::replay;
 use crate::recordings::distinct;
 
 /// One day.
-pub(super) const TIME_MAX: u64 = 86_400_000;
+pub(super) const TIME_MAX_MS: u64 = 86_400_000;
 const PODS_MAX: u32 = 100_000;
 
 /// A run with all that was done and seen. Every name in it stands for something.
@@ -187,7 +187,7 @@ impl TryFrom<Value> for Number {
 impl Recording {
     pub(super) fn new(line: Line) -> Result<Self, String> {
         let Line { id, lag, until, mut nodes, images, steps, events } = line;
-        if until > TIME_MAX {
+        if until > TIME_MAX_MS {
             return Err(format!("until: {until} is more than can be replayed"));
         }
         if !steps.iter().map(|step| step.at).chain([until]).is_sorted() {

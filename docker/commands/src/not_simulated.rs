@@ -1,4 +1,4 @@
-//! What people look for and the simulator does not have, each with the nearest thing that works. Errors about keys, flags
+//! Features that are not simulated, each with the nearest alternative that works. Errors about keys, flags
 //! and commands take their words from here.
 
 /// Something that is not simulated.

@@ -1,4 +1,4 @@
-//! What a command line or a request is parsed into.
+//! The result of parsing a command line or a request.
 use sim_core::model::DockerCommand;
 use sim_core::model::command::ExtendedCommand;
 

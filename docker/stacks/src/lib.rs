@@ -4,6 +4,7 @@
 //! the same error. A [`Client`] provides the files and the environment.
 pub mod api;
 mod client;
+mod compat;
 mod compose;
 pub mod conform;
 mod convert;
@@ -16,12 +17,12 @@ mod interpolate;
 pub mod limits;
 mod load;
 mod networking;
+mod placeholders;
 mod ports;
 mod printer;
 mod schema;
 mod source;
 mod stack;
-mod stand_ins;
 pub mod syntax;
 mod timestamp;
 pub mod units;
@@ -29,6 +30,7 @@ mod value;
 mod yaml;
 
 pub use client::{Client, FileError};
+pub use compat::*;
 pub use convert::{IMAGE_LABEL, STACK_LABEL};
 pub use deploy::{
     DeployOptions, Deployment, Existing, ExistingNetwork, ExistingObject, Request, ResolveImage, Step, remove,
@@ -37,6 +39,6 @@ pub use docker_api::{Nanoseconds, Version};
 pub use error::{DetailedError, ErrorDetail, ErrorKind, Location, StackError};
 pub use load::StackFile;
 pub use networking::{BoundPort, IgnoredNetworking};
+pub use placeholders::{Place, Placeholders};
 pub use stack::{Objects, Stack};
-pub use stand_ins::{Place, StandIns};
 pub use timestamp::Timestamp;

@@ -9,8 +9,8 @@ use crate::compose::{
 use crate::env_file;
 use crate::error::{DetailedError, ErrorDetail, ErrorKind, StackError};
 use crate::limits::{self, Budget};
+use crate::placeholders::{Filler, Placeholders};
 use crate::source::{Fault, Source};
-use crate::stand_ins::{Filler, StandIns};
 use crate::value::{Node, Path, Sources};
 use crate::{go, interpolate, schema, yaml};
 
@@ -27,7 +27,7 @@ pub struct StackFile {
 pub(crate) fn load(
     files: &[StackFile],
     client: &Client<'_>,
-    stand_ins: Option<&dyn StandIns>,
+    placeholders: Option<&dyn Placeholders>,
     warnings: &mut Vec<String>,
 ) -> Result<(Compose, Sources), DetailedError> {
     let sources: Sources = files.iter().map(parse).collect::<Result<_, _>>()?;
@@ -39,7 +39,7 @@ pub(crate) fn load(
     let mut merged: Option<Compose> = None;
     for (source, file) in &sources {
         let minor = schema::minor(&first_version);
-        let loader = Loader { client, stand_ins, sources: &sources, version: &first_version, minor };
+        let loader = Loader { client, placeholders, sources: &sources, version: &first_version, minor };
         let compose = loader.load(file, warnings).map_err(|fault| source.error(fault))?;
         match &mut merged {
             Some(merged) => merged.merge(compose),
@@ -102,7 +102,7 @@ const FORBIDDEN: [(&str, &str); 8] = [
 /// Reads one file.
 struct Loader<'a> {
     client: &'a Client<'a>,
-    stand_ins: Option<&'a dyn StandIns>,
+    placeholders: Option<&'a dyn Placeholders>,
     sources: &'a Sources,
     /// The version of the first file.
     version: &'a str,
@@ -149,8 +149,8 @@ impl Loader<'_> {
             let value = self.client.variables.get(name)?;
             budget.borrow_mut().spend(value.len()).ok().map(|()| value.clone())
         };
-        if let Some(stand_ins) = self.stand_ins {
-            Filler { stand_ins, variables: &variable, sources: self.sources }.fill(
+        if let Some(placeholders) = self.placeholders {
+            Filler { placeholders, variables: &variable, sources: self.sources }.fill(
                 file,
                 &mut Vec::new(),
                 None,

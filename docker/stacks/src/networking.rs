@@ -1,4 +1,4 @@
-//! What a file says about the networking of a service, and Swarm ignores.
+//! The networking keys of a service that Swarm ignores.
 use crate::Stack;
 
 /// The settings of a service that work with Compose and have no effect in a swarm.

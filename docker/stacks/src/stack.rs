@@ -9,8 +9,8 @@ use crate::compose::Compose;
 use crate::convert::{Converter, Problem};
 use crate::error::{DetailedError, ErrorKind, Location, StackError};
 use crate::load::{self, StackFile};
+use crate::placeholders::Placeholders;
 use crate::source::Position;
-use crate::stand_ins::StandIns;
 use crate::value::Sources;
 use crate::value::{Node, Value};
 use crate::{image, printer};
@@ -47,18 +47,18 @@ impl Stack {
         Ok(Stack::read_with(files, client, None)?)
     }
 
-    /// Like [`Stack::read`], with stand-ins for what the client does not know, and details of its error.
+    /// Like [`Stack::read`], with placeholders for what the client does not know, and details of its error.
     ///
     /// # Errors
     /// If the client refuses a file.
     pub fn read_with(
         files: &[StackFile],
         client: &Client<'_>,
-        stand_ins: Option<&dyn StandIns>,
+        placeholders: Option<&dyn Placeholders>,
     ) -> Result<Self, DetailedError> {
         let mut warnings = Vec::new();
         let (compose, sources) =
-            client.with_file_budget(|client| load::load(files, client, stand_ins, &mut warnings))?;
+            client.with_file_budget(|client| load::load(files, client, placeholders, &mut warnings))?;
         Ok(Stack { compose, sources, warnings })
     }
 

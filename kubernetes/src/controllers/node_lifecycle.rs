@@ -5,7 +5,7 @@ use std::sync::Arc;
 use sim_core::kernel::trace::FactId;
 use sim_core::kernel::{SimDuration, SimTime, Stream};
 
-use crate::agenda::{Agenda, Duty, Rhythm, Work};
+use crate::agenda::{Agenda, ControllerWork, Ticker, Work};
 use crate::fact::{Brake, Fact};
 use crate::hosts::Hosts;
 use crate::setup::ZONE;
@@ -22,7 +22,7 @@ const SMALL_ZONE_MAX: usize = 50;
 
 #[derive(Debug)]
 pub(super) struct NodeLifecycle {
-    looks: Rhythm,
+    looks: Ticker,
     /// When this controller began. It knows of no earlier renewal.
     since: SimTime,
     /// The nodes about which a look could find something, each with its latest change, and whether it is one look late.
@@ -57,8 +57,8 @@ fn zone_of(node: &Node) -> &str {
 impl NodeLifecycle {
     /// A controller that has run for long at time zero, or one that starts now.
     pub(super) fn new(since: SimTime, rng: &mut Stream) -> Self {
-        let random = Rhythm::random(MONITOR_PERIOD, rng);
-        let looks = if since == SimTime::ZERO { random } else { Rhythm::new(since, MONITOR_PERIOD) };
+        let random = Ticker::random(MONITOR_PERIOD, rng);
+        let looks = if since == SimTime::ZERO { random } else { Ticker::new(since, MONITOR_PERIOD) };
         NodeLifecycle {
             looks,
             since,
@@ -70,7 +70,7 @@ impl NodeLifecycle {
 
     pub(super) fn watch(&mut self, store: &Store, agenda: &mut Agenda, node: NodeId) {
         self.watched.insert(node, (store.cause, agenda.misses_turn(MONITOR_PERIOD)));
-        agenda.at(self.looks.next(store.now), store.cause, Work::Controller(Duty::MonitorNodes));
+        agenda.at(self.looks.next(store.now), store.cause, Work::Controller(ControllerWork::MonitorNodes));
     }
 
     /// One look at the leases.
@@ -98,11 +98,15 @@ impl NodeLifecycle {
         }
         // These two race, which decides how many nodes are tainted before a brake acts.
         if let Some(cause) = change {
-            agenda.after(store.now, cause, Work::Controller(Duty::TaintNodes));
-            agenda.after(store.now, cause, Work::Controller(Duty::SetBrakes));
+            agenda.after(store.now, cause, Work::Controller(ControllerWork::TaintNodes));
+            agenda.after(store.now, cause, Work::Controller(ControllerWork::SetBrakes));
         }
         if !self.watched.is_empty() {
-            agenda.at(self.looks.after(store.now), store.cause, Work::Controller(Duty::MonitorNodes));
+            agenda.at(
+                self.looks.after(store.now),
+                store.cause,
+                Work::Controller(ControllerWork::MonitorNodes),
+            );
         }
     }
 
@@ -145,7 +149,7 @@ impl NodeLifecycle {
             let fact = store.record(Fact::Brake(Arc::clone(&name), brake));
             if let Some(period) = zone.period() {
                 zone.next_turn = store.now + period;
-                agenda.at(zone.next_turn, fact, Work::Controller(Duty::TaintNodes));
+                agenda.at(zone.next_turn, fact, Work::Controller(ControllerWork::TaintNodes));
             }
             for node in self.lost.keys().copied().filter(|_| brake == Brake::AllLost) {
                 if store[node].no_execute.is_some() && zone_of(&store[node]) == &*name {

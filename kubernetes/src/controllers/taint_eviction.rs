@@ -1,7 +1,7 @@
 //! The taint eviction controller: it deletes the pods of a lost node when their toleration ends.
 use sim_core::kernel::trace::FactId;
 
-use crate::agenda::{Agenda, Duty, Work};
+use crate::agenda::{Agenda, ControllerWork, Work};
 use crate::fact::Deletion;
 use crate::setup::Kind;
 use crate::store::{NodeId, PodId, Store};
@@ -14,7 +14,7 @@ pub(crate) fn set_timers(store: &Store, agenda: &mut Agenda, node: NodeId, taint
             agenda.at(
                 ends + store.template(pod).toleration,
                 taint,
-                Work::Controller(Duty::Evict(pod, taint)),
+                Work::Controller(ControllerWork::Evict(pod, taint)),
             );
         }
     }

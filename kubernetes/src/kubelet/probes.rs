@@ -1,7 +1,7 @@
 //! When the probes of a container change their result. That is computed in advance, so a healthy container costs nothing.
 use sim_core::kernel::{SimDuration, SimTime};
 
-use crate::agenda::Rhythm;
+use crate::agenda::Ticker;
 use crate::setup::{Probes, Program};
 
 /// The moments at which the probes of a container have a result.
@@ -26,13 +26,13 @@ impl Probes {
         let healthy = program.healthy_from.map_or(SimTime::FAR_FUTURE, |age| started + age);
         let unhealthy = program.unhealthy_from.map_or(SimTime::FAR_FUTURE, |age| started + age);
         let more = |period: SimDuration, failures: u64| period.times(failures.saturating_sub(1));
-        let startup = Rhythm::new(admitted, self.startup_period);
+        let startup = Ticker::new(admitted, self.startup_period);
         let gives_up = startup.after(now) + more(self.startup_period, self.startup_failures);
         let passes = startup.next(healthy).max(startup.after(now));
         if passes > gives_up || passes >= unhealthy {
             return Verdicts { passes: None, fails: Some(gives_up) };
         }
-        let first_failure = Rhythm::new(admitted, self.period).next(unhealthy);
+        let first_failure = Ticker::new(admitted, self.period).next(unhealthy);
         let fails = program.unhealthy_from.map(|_| first_failure + more(self.period, self.failures));
         Verdicts { passes: Some(passes), fails }
     }

@@ -64,7 +64,7 @@ struct Objects<'a> {
 pub(super) fn loops_json<'a>(run: &'a Run<'a>, view: &PageView, indices: &Indices) -> Value {
     let (mut objects, mut nodes) = (Objects::at_start(run, view), Nodes::at_start(run, view));
     let (mut log, mut balancers) = (Log::new(run, indices), Balancers::new(run));
-    let is_elsewhere = run.recording.told_after_parting();
+    let is_elsewhere = run.recording.recorded_after_log_fork();
     for record in run.recording.facts.iter().filter(|record| !is_elsewhere(record)) {
         balancers.learn(record);
         if !matches!(record.fact, Fact::Backends { .. }) {

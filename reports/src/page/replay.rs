@@ -131,7 +131,7 @@ impl<'a> Replay<'a> {
             data_troubles: super::summary::data_troubles(run.recording, locale),
         };
         replay.open(view);
-        let is_elsewhere = run.recording.told_after_parting();
+        let is_elsewhere = run.recording.recorded_after_log_fork();
         let (mut now, edges) = (SimTime::ZERO, edges_of_loops(run));
         for record in facts {
             if record.time > now {

@@ -12,7 +12,7 @@ use sim_core::model::{
 
 use super::loops::{CrashLoops, is_end, latest_end};
 use super::narrator::Narrator;
-use crate::causes::is_own_doing;
+use crate::causes::is_spontaneous;
 use crate::words::{Age, FactKind, Weight, Wording, is_mere_step};
 
 /// How long a task can be NEW before the story mentions it: usually it takes some milliseconds.
@@ -112,7 +112,7 @@ impl StoryGroups {
             if let Some(cause) = narrator.standing_cause(record.id) {
                 explanation = recording.place(cause.id).and_then(|place| story_groups.explanations[place]);
             }
-            let own = explanation.filter(|found| !is_own_doing(record, found.fact, recording));
+            let own = explanation.filter(|found| !is_spontaneous(record, found.fact, recording));
             let task = if let Subject::Task(task) = record.fact.subject() { Some(task) } else { None };
             let group = match task.and_then(|task| loops.first(task)) {
                 Some(first) => story_groups.add_repetition(record, first, &recording.census),

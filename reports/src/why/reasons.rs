@@ -14,7 +14,7 @@ use sim_core::progress::{ProgressEnd, ServiceProgress};
 
 use super::no_effect::Unaffected;
 use super::{joins, obstacles};
-use crate::causes::{is_fault_cause, is_own_doing, is_silence, late_effect};
+use crate::causes::{is_fault_cause, is_silence, is_spontaneous, late_effect};
 use crate::changes::changes_nothing;
 use crate::locale::Locale;
 use crate::losses::{Incident, incidents, is_misconfigured};
@@ -324,7 +324,7 @@ fn links<'a>(fact: &'a FactRecord, recording: &'a Recording) -> Vec<&'a FactReco
     for cause in recording.causes(last.id).filter(|cause| explains(&cause.fact)) {
         // The error of a task that could not start is its reason, unless a fault is behind it.
         let is_settled = has_not_started(last, recording) && !is_fault_cause(&cause.fact);
-        if is_settled || is_own_doing(last, cause.id, recording) {
+        if is_settled || is_spontaneous(last, cause.id, recording) {
             break;
         }
         links.push(cause);

@@ -40,7 +40,8 @@ impl Scenario {
             parse::parse(&text, &source, |root| known_images::expand(root, &source, &options.sets, services))
         };
         let load = |file| {
-            let mut scenario = client.with_file_budget(|client| resolve_and_play(file, &source, options, client))?;
+            let mut scenario =
+                client.with_file_budget(|client| resolve_and_play(file, &source, options, client))?;
             sim_core::internal::secure_extensions(&mut scenario.setup);
             Ok(scenario)
         };

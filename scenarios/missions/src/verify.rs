@@ -74,7 +74,7 @@ impl Mission {
         Ok((stage.parse(None)?, taken))
     }
 
-    /// What the steps claim and do not show, with this seed.
+    /// The claims of the steps that fail with this seed.
     fn flaws_of_steps(&self, seed: u64, locale: Locale) -> Result<Vec<Flaw>, ScenarioErrors> {
         let mut flaws = Vec::new();
         let mut add =

@@ -1,4 +1,4 @@
-//! What may go wrong in a storm because the real system does the same.
+//! Failures that a storm tolerates, because the real system has them too.
 use std::fmt;
 
 /// Why a cluster has not recovered in time although nothing is wrong with the simulator.

@@ -5,8 +5,9 @@ use super::plan::{Step, StormPlan};
 
 /// The faults start after the cluster has had time for its first commands.
 const CALM: SimTime = SimTime::from_secs(20);
-/// Maximum duration of a fault, in seconds.
-const LONGEST: u64 = 150;
+/// The upper bounds for the duration of a fault, of which one is drawn.
+const DURATIONS_MAX: [SimDuration; 3] =
+    [SimDuration::from_secs(5), SimDuration::from_secs(30), SimDuration::from_secs(150)];
 
 /// Generates all steps of a storm, in order of time.
 pub(super) fn steps(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
@@ -209,7 +210,7 @@ impl<'a> FaultGenerator<'a> {
 
     /// The duration of a fault, which ends before everything is repaired.
     pub(super) fn lasts(&mut self, at: SimTime) -> String {
-        let longest = SimDuration::from_secs([5, 30, LONGEST][self.random.below(3) as usize]);
+        let longest = DURATIONS_MAX[self.random.below(3) as usize];
         let longest = longest.min(self.plan.healed.since(at));
         let span = self.random.span(SimDuration::from_millis(1), longest);
         format!("{}ms", (span.as_nanos() / 1_000_000).max(1))

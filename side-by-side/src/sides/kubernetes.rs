@@ -62,7 +62,7 @@ impl Side {
         }
         let narrator = Narrator::new(translation, outcome);
         for record in &outcome.facts {
-            if reader.is_told(record) {
+            if reader.is_in_story(record) {
                 let mut sentence = narrator.sentence(record);
                 if let (Some(sentence), Fact::Container(_, ContainerEvent::Started)) =
                     (&mut sentence, &record.fact)
@@ -95,7 +95,7 @@ impl Reader<'_> {
     }
 
     /// True for the facts that have a line in the story. The others are steps that `why` shows.
-    fn is_told(&mut self, record: &FactRecord) -> bool {
+    fn is_in_story(&mut self, record: &FactRecord) -> bool {
         let store = &self.outcome.store;
         match &record.fact {
             Fact::Refused(_) | Fact::Majority(false) | Fact::Brake(..) => true,

@@ -88,7 +88,7 @@ impl SimulatedCluster {
             setup.hosts.iter().filter(|(_, host)| host.part != SwarmPart::None).map(|(id, _)| id).collect();
         let log_id = effects.ids.mint_log_id();
         let store = store_at_start(&setup, &members, powered, self.seed, effects);
-        effects.history.told_until(log_id, INDEX_AT_START);
+        effects.history.skip_facts_through(log_id, INDEX_AT_START);
         store.nodes().for_each(|node| effects.history.node_at_start(node.host, node.id));
         let managers: Vec<(RaftId, Member)> = store
             .nodes()

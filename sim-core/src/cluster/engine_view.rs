@@ -1,4 +1,4 @@
-//! What the engine of a host knows, as values. Reading changes nothing, and takes no time.
+//! A read-only view of the engine of a host. Reading changes nothing, and takes no time.
 use std::sync::Arc;
 
 use super::{EngineRefusal, Host, SimulatedCluster};

@@ -59,7 +59,7 @@ impl SimulatedCluster {
                 | NetworkOrder::Remove { .. }
                 | NetworkOrder::Detach { .. }
         ) {
-            self.tell_proxies(Some(host), effects);
+            self.notify_proxies(Some(host), effects);
         }
     }
 
@@ -73,16 +73,16 @@ impl SimulatedCluster {
         let Some(store) = View::new(self).store() else { return };
         let versions = store.services().fold((0, 0), |(count, sum), one| (count + 1, sum + one.meta.version));
         if std::mem::replace(&mut self.service_events.versions, versions) != versions {
-            self.tell_proxies(None, effects);
+            self.notify_proxies(None, effects);
         }
     }
 
     /// Gives an event to the proxies of one host, or to all.
-    fn tell_proxies(&mut self, on: Option<HostId>, effects: &mut Effects) {
+    fn notify_proxies(&mut self, on: Option<HostId>, effects: &mut Effects) {
         for (task, proxy) in self.traffic.proxies.iter_mut() {
             let hears = |host| host == proxy.host && proxy.conduct.asks == Informant::OwnEngine;
             if on.is_none_or(hears)
-                && let Some(at) = proxy.hears_event(effects.now())
+                && let Some(at) = proxy.on_event(effects.now())
             {
                 effects.queue.push(at, Event::Poll(*task));
             }
@@ -147,11 +147,11 @@ impl SimulatedCluster {
     fn informant(&self, proxy: &RunningProxy) -> Result<Option<&Store>, ProxyProblem> {
         match proxy.conduct.asks {
             Informant::Resolver => Ok(None),
-            Informant::OwnEngine => self.store_behind(proxy.host).map(Some),
+            Informant::OwnEngine => self.leader_store(proxy.host).map(Some),
             Informant::AnyManager => {
                 let reachable =
                     self.managers().filter(|(host, _)| self.net.data_link(proxy.host, *host).is_ok());
-                let mut answers = reachable.map(|(host, _)| self.store_behind(host));
+                let mut answers = reachable.map(|(host, _)| self.leader_store(host));
                 let first = answers.next().unwrap_or(Err(ProxyProblem::NoEngine));
                 first.or_else(|problem| answers.find_map(Result::ok).ok_or(problem)).map(Some)
             }
@@ -159,7 +159,7 @@ impl SimulatedCluster {
     }
 
     /// The store of the leader that answers the engine of a host.
-    fn store_behind(&self, id: HostId) -> Result<&Store, ProxyProblem> {
+    fn leader_store(&self, id: HostId) -> Result<&Store, ProxyProblem> {
         let host = self.host(id);
         let problem = match self.reach(id) {
             LeaderAnswer::Answered => {

@@ -150,7 +150,7 @@ impl TrafficView<'_> {
 
     /// The link for packets to or from the container with this address.
     #[inline(always)]
-    fn way_for(&self, from: HostId, to: HostId, address: Ipv4Addr) -> Result<Link, FactId> {
+    fn link_for(&self, from: HostId, to: HostId, address: Ipv4Addr) -> Result<Link, FactId> {
         match self.outage(from).or_else(|| self.outage(to)) {
             Some(fault) => Err(fault),
             None if self.effects.infrastructure.has_usual_data_path() => self.net.data_link(from, to),
@@ -172,15 +172,15 @@ impl ClusterView for TrafficView<'_> {
     }
 
     fn way(&self, from: HostId, to: HostId) -> Result<Link, FactId> {
-        self.way_for(from, to, Ipv4Addr::UNSPECIFIED)
+        self.link_for(from, to, Ipv4Addr::UNSPECIFIED)
     }
 
-    fn way_to(&self, entry: HostId, target: Target) -> Result<Link, FactId> {
-        self.way_for(entry, target.host, target.address)
+    fn link_to(&self, entry: HostId, target: Target) -> Result<Link, FactId> {
+        self.link_for(entry, target.host, target.address)
     }
 
-    fn way_back(&self, target: Target, entry: HostId) -> Result<Link, FactId> {
-        self.way_for(target.host, entry, target.address)
+    fn link_back(&self, target: Target, entry: HostId) -> Result<Link, FactId> {
+        self.link_for(target.host, entry, target.address)
     }
 
     fn misroutes_answers(&self, entry: HostId, target: Target, client: Ipv4Addr) -> bool {

@@ -8,8 +8,8 @@ use super::notes::{Meaning, Notes, end_stimulus, fault_stimulus};
 use crate::kernel::SortedMap;
 use crate::model::command::ExtendedCommand;
 use crate::model::setup::{
-    Annex, ClientNetwork, Extensions, RequestUrl, Setup, Stimulus, SwarmNetworking, TimelineEntry, Traffic,
-    by_image,
+    ClientNetwork, Extensions, RequestUrl, Setup, Stimulus, SwarmNetworking, TimelineEntry, Traffic,
+    UserData, by_image,
 };
 use crate::model::{Action, CommandId, CommandOptions, FaultKind, ImageBehaviour, Place, RunInput};
 use crate::run::Simulation;
@@ -36,7 +36,7 @@ static NONE: Extensions = Extensions {
     commands: BTreeMap::new(),
     adopted_addresses: BTreeMap::new(),
     shell: None,
-    annex: Annex::EMPTY,
+    annex: UserData::EMPTY,
 };
 
 impl Setup {

@@ -10,7 +10,7 @@ use crate::store::Store;
 
 /// Sweeps for which a leader may leave a node in the wrong state. With a slow disk, each of its writes takes
 /// seconds, and they wait for each other.
-const PATIENCE: u32 = 180;
+const WRONG_SWEEPS_MAX: u32 = 180;
 
 /// Checks the leader's store.
 #[derive(Clone, Debug, Default)]
@@ -76,7 +76,7 @@ impl IngressAttachments {
                 continue;
             }
             let sweeps = wrong.get(&node.id).map_or(1, |sweeps| sweeps + 1);
-            if sweeps > PATIENCE {
+            if sweeps > WRONG_SWEEPS_MAX {
                 return Err(format!(
                     "{:?} has had {attached:?} instead of {ingress:?} for too long",
                     node.id

@@ -1,4 +1,4 @@
-//! What the facts of a long run no longer tell, because they only repeated others.
+//! Counts of the repeated facts that a long run has omitted.
 use std::ops::Range;
 
 use crate::kernel::{BitSet, SimDuration, SimTime, SortedMap};

@@ -2,7 +2,6 @@
 //!
 //! All names are resolved, all units are integers, and everything has been checked. Only the seed is not part of it.
 //! Where a scenario leaves something out, the defaults of this module apply (decisions: default numbers).
-mod annex;
 mod by_image;
 mod data;
 mod existing;
@@ -20,8 +19,9 @@ mod shell;
 mod small_programs;
 mod timeline;
 mod traffic;
+mod user_data;
 
-pub use annex::Annex;
+pub use crate::compat::user_data::*;
 pub(crate) use by_image::by_image;
 pub use data::{DataBehaviour, DataVersion, Reads, SecondWriter, runs_program};
 pub use existing::{ExistingObjects, ExistingService, ExistingTask};
@@ -41,6 +41,7 @@ pub use traffic::{
     ClientBehaviour, ClientNetwork, EntryCheck, Load, OnStop, Origin, ServerBehaviour, SlowStart, Spread,
     SynRetransmission, Traffic,
 };
+pub use user_data::UserData;
 
 use super::{ClusterSpec, HostId, IdMap, Sabotage, ZoneId};
 use crate::kernel::{SimDuration, SimTime};

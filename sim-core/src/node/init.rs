@@ -84,7 +84,7 @@ impl SwarmNode {
         };
         let log_id = effects.ids.mint_log_id();
         self.life.resources.abandon_log(&disk);
-        effects.history.told_until(log_id, disk.raft.hard_state().commit);
+        effects.history.skip_facts_through(log_id, disk.raft.hard_state().commit);
         disk.resources.log_id = log_id;
         disk.raft.force_new_cluster(disk.raft_id, Member { node: identity.node, host: self.life.host });
         self.life.end_process();

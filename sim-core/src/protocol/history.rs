@@ -138,7 +138,7 @@ impl History {
 
     /// Suppresses the facts of entries up to this index: they were recorded in another history, or existed before the
     /// run.
-    pub(crate) fn told_until(&mut self, log_id: LogId, index: u64) {
+    pub(crate) fn skip_facts_through(&mut self, log_id: LogId, index: u64) {
         self.recorded.insert(log_id, index);
     }
 

@@ -54,12 +54,12 @@ impl Rule {
         }
     }
 
-    /// A URL with a host name for which it holds: the first such host, with one of its paths.
+    /// An example URL with a host name that matches the rule: its first such host, with one of its paths.
     pub(super) fn example(&self) -> Option<RequestUrl> {
         self.examples().into_iter().find(|url| !url.host.is_empty())
     }
 
-    /// The URLs of its hosts and paths for which it holds. Without a host, they have an empty one.
+    /// Example URLs that match the rule. Their host is empty if it names none.
     pub(super) fn examples(&self) -> Vec<RequestUrl> {
         let (mut hosts, mut paths) = (Vec::new(), vec!["/"]);
         let mut pending = vec![self];
@@ -104,7 +104,7 @@ struct Parser<'a> {
 }
 
 impl<'a> Parser<'a> {
-    fn takes(&mut self, token: &str) -> bool {
+    fn eat(&mut self, token: &str) -> bool {
         let rest = self.rest.trim_start().strip_prefix(token);
         self.rest = rest.unwrap_or(self.rest);
         rest.is_some()
@@ -114,11 +114,11 @@ impl<'a> Parser<'a> {
         let mut any = Vec::new();
         loop {
             let mut all = vec![self.operand(depth)?];
-            while self.takes("&&") {
+            while self.eat("&&") {
                 all.push(self.operand(depth)?);
             }
             any.push(Rule::All(all));
-            if !self.takes("||") {
+            if !self.eat("||") {
                 return Some(Rule::Any(any));
             }
         }
@@ -128,23 +128,23 @@ impl<'a> Parser<'a> {
         if depth > DEPTH_MAX {
             return None;
         }
-        if self.takes("!") {
+        if self.eat("!") {
             return Some(Rule::Not(Box::new(self.operand(depth + 1)?)));
         }
-        if self.takes("(") {
-            return self.alternatives(depth + 1).filter(|_| self.takes(")"));
+        if self.eat("(") {
+            return self.alternatives(depth + 1).filter(|_| self.eat(")"));
         }
         let (name, rest) = self.rest.split_once('(')?;
         self.rest = rest;
         let mut arguments = vec![self.quoted()?];
-        while self.takes(",") {
+        while self.eat(",") {
             arguments.push(self.quoted()?);
         }
-        self.takes(")").then(|| (self.functions)(&name.trim().to_ascii_lowercase(), &arguments))?
+        self.eat(")").then(|| (self.functions)(&name.trim().to_ascii_lowercase(), &arguments))?
     }
 
     fn quoted(&mut self) -> Option<&'a str> {
-        let quote = ["`", "\""].into_iter().find(|quote| self.takes(quote))?;
+        let quote = ["`", "\""].into_iter().find(|quote| self.eat(quote))?;
         let (text, rest) = self.rest.split_once(quote)?;
         self.rest = rest;
         Some(text)

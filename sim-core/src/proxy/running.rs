@@ -129,7 +129,7 @@ impl RunningProxy {
     }
 
     /// Its engine has an event. Returns the time of the poll that this causes, unless one is due by then.
-    pub(crate) fn hears_event(&mut self, now: SimTime) -> Option<SimTime> {
+    pub(crate) fn on_event(&mut self, now: SimTime) -> Option<SimTime> {
         let at = now + self.conduct.throttle?;
         if self.next_poll.is_some_and(|next| next <= at) {
             return None;

@@ -1,4 +1,4 @@
-//! What a person at the console of a host can see and change.
+//! The console of a host: its state, and the changes that an operator can make there.
 use std::net::IpAddr;
 
 use super::Simulation;

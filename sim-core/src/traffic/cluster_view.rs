@@ -20,12 +20,12 @@ pub(crate) trait ClusterView {
     fn way(&self, from: HostId, to: HostId) -> Result<Link, FactId>;
 
     /// The link from a node to a backend, or the fault that cuts it for the backend's network.
-    fn way_to(&self, entry: HostId, target: Target) -> Result<Link, FactId> {
+    fn link_to(&self, entry: HostId, target: Target) -> Result<Link, FactId> {
         self.way(entry, target.host)
     }
 
     /// The same in the other direction.
-    fn way_back(&self, target: Target, entry: HostId) -> Result<Link, FactId> {
+    fn link_back(&self, target: Target, entry: HostId) -> Result<Link, FactId> {
         self.way(target.host, entry)
     }
 

@@ -126,7 +126,7 @@ impl TrafficEngine {
         let entry = request.entry.expect("it has an entry");
         let backend = request.target.expect("it has a target");
         let target = backend.host;
-        let link = match cluster.way_back(backend, entry) {
+        let link = match cluster.link_back(backend, entry) {
             Ok(link) => link,
             Err(_) if self.is_kept_for_reader(id, target, cluster) => return,
             Err(fault) => return self.hang(id, cluster_view::no_way(entry, cluster), fault),

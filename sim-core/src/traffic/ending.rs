@@ -83,7 +83,7 @@ impl TrafficEngine {
         let (entry, target) =
             (request.entry.expect("it has an entry"), request.target.expect("it has a target"));
         let trouble = request.trouble.expect("the end of the process was recorded");
-        match cluster.way_back(target, entry) {
+        match cluster.link_back(target, entry) {
             Ok(_) => self.fail(id, trouble, cluster),
             Err(because) => {
                 let failure = cluster_view::no_way(entry, cluster);

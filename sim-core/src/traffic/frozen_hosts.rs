@@ -115,7 +115,7 @@ impl TrafficEngine {
         let request = self.requests.get_mut(id).expect("the request is open");
         let (entry, target) =
             (request.entry.expect("it has an entry"), request.target.expect("it has a target"));
-        match (cluster.way_back(target, entry), request.upstream.as_deref().copied()) {
+        match (cluster.link_back(target, entry), request.upstream.as_deref().copied()) {
             (Err(_), _) => self.answer(id, cluster),
             (Ok(_), Some(failed_attempt)) => self.fail(id, failed_attempt, cluster),
             (Ok(_), None) => self.succeed(id, self.now, cluster),

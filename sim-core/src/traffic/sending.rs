@@ -348,7 +348,7 @@ impl TrafficEngine {
         let request = self.requests.get_mut(id).expect("the request is open");
         let (source, entry, target) = (request.source, request.entry, request.target);
         let (entry, target) = (entry.expect("it has an entry"), target.expect("it has a target"));
-        match cluster.way_to(entry, target) {
+        match cluster.link_to(entry, target) {
             Err(fault) => self.stop(id, cluster_view::no_way(entry, cluster), fault),
             Ok(link) if self.sends_datagrams(source) => self.fly(id, target.host, link, cluster),
             Ok(link) => {
@@ -453,7 +453,7 @@ impl TrafficEngine {
         if network.address.is_some_and(|client| cluster.misroutes_answers(host, target, client)) {
             return Err(*begun);
         }
-        cluster.way_to(host, target).map(|_| ())
+        cluster.link_to(host, target).map(|_| ())
     }
 
     /// Schedules the next request of a user, a think time after the last one has ended.

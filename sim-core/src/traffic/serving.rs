@@ -16,7 +16,7 @@ impl TrafficEngine {
         };
         let (entry, target) =
             (request.entry.expect("it has an entry"), request.target.expect("it has a target"));
-        match cluster.way_to(entry, target) {
+        match cluster.link_to(entry, target) {
             Err(fault) => self.stop(id, cluster_view::no_way(entry, cluster), fault),
             Ok(_) => self.arrive(id, cluster),
         }
@@ -253,7 +253,7 @@ impl TrafficEngine {
         if self.sends_datagrams(source) {
             return self.fly_back(id, cluster);
         }
-        match cluster.way_back(target, entry) {
+        match cluster.link_back(target, entry) {
             Ok(link) => {
                 let now = self.now;
                 let source = self.source(source);

@@ -155,7 +155,7 @@ impl Volumes {
         for data in &uses {
             if let Some(certainty) = data.certainty {
                 if !was_running {
-                    self.meet_other_writer(task, data, program(data), (certainty, site.now));
+                    self.note_other_writer(task, data, program(data), (certainty, site.now));
                 }
                 self.follow(task.id, data, certainty, site.now);
             }
@@ -237,7 +237,7 @@ impl Volumes {
     }
 
     /// Notes a task that has the copy open, unless the two are meant to share it.
-    fn meet_other_writer(
+    fn note_other_writer(
         &mut self,
         task: &Task,
         data: &DataUse,

@@ -65,7 +65,7 @@ struct Line {
 }
 
 /// A request that is about to be answered.
-pub(crate) struct Heard {
+pub(crate) struct Received {
     caller: Caller,
     wording: Wording,
     exchange: Exchange,
@@ -82,13 +82,13 @@ pub(crate) enum Outcome<'a> {
 
 impl Clients {
     /// Finds the words for a request, before it changes what they depend on.
-    pub(crate) fn hear(
+    pub(crate) fn receive(
         &mut self,
         cluster: &Cluster,
         host: HostId,
         caller: Caller,
         request: &Request,
-    ) -> Option<Heard> {
+    ) -> Option<Received> {
         if let Some(connection) = caller.docker.filter(|_| request.path == "/_ping") {
             self.0.retain(|known| known.connection != connection);
             self.0.truncate(INVOCATIONS_MAX - 1);
@@ -110,7 +110,7 @@ impl Clients {
             }
         }
         let exchange = Exchange::new(cluster.now(), host, format!("docker {}", wording.words));
-        Some(Heard { caller, wording, exchange })
+        Some(Received { caller, wording, exchange })
     }
 
     /// The program opens further connections without a ping, such as for the names in a stream of logs.
@@ -122,8 +122,8 @@ impl Clients {
     }
 
     /// Adds a request to the transcript, unless its command is there already.
-    pub(crate) fn note(&mut self, state: &mut State, heard: Heard, outcome: &Outcome<'_>) {
-        let Heard { caller, wording: Wording { words, rank, is_table, .. }, mut exchange } = heard;
+    pub(crate) fn note(&mut self, state: &mut State, received: Received, outcome: &Outcome<'_>) {
+        let Received { caller, wording: Wording { words, rank, is_table, .. }, mut exchange } = received;
         exchange.ended = state.cluster().now();
         let mut awaits = None;
         match outcome {

@@ -4,7 +4,7 @@ use std::time::{Duration, UNIX_EPOCH};
 use sim_core::kernel::{SimDuration, SimTime};
 
 /// The beginning of 2026 as a Unix time, in seconds.
-pub(crate) const START: u64 = 1_767_225_600;
+pub(crate) const START_UNIX_SECONDS: u64 = 1_767_225_600;
 const SECOND: u64 = 1_000_000_000;
 
 /// The current virtual time, and its offset from real time.
@@ -17,7 +17,7 @@ pub(crate) struct Clock {
 
 impl Clock {
     pub(crate) fn unix_nanos(self, time: SimTime) -> u64 {
-        START * SECOND + (time + self.epoch).as_nanos()
+        START_UNIX_SECONDS * SECOND + (time + self.epoch).as_nanos()
     }
 
     pub(crate) fn unix_seconds(self, time: SimTime) -> u64 {
@@ -44,6 +44,8 @@ impl Clock {
         let fraction = format!("{fraction:0<9}").get(..9)?.parse::<u64>().ok()?;
         let seconds = seconds.parse::<i64>().ok()?.max(0).unsigned_abs();
         let nanos = seconds.saturating_mul(SECOND).saturating_add(fraction);
-        Some(SimTime::from_nanos(nanos.saturating_sub(START * SECOND).saturating_sub(self.epoch.as_nanos())))
+        Some(SimTime::from_nanos(
+            nanos.saturating_sub(START_UNIX_SECONDS * SECOND).saturating_sub(self.epoch.as_nanos()),
+        ))
     }
 }

@@ -94,7 +94,7 @@ pub(crate) fn run(state: &mut State, text: &str) -> Result<ControlAnswer, Sessio
     let is_shared =
         matches!(verb, "crash" | "restart" | "freeze" | "thaw" | "cut" | "heal" | "fault" | "why");
     if CONTROL_WORDS.contains(&verb) && !(is_shared && (is_compound || has_more)) {
-        return own(state, line).map(ControlAnswer::Own);
+        return run_builtin(state, line).map(ControlAnswer::Own);
     }
     let is_plain = !is_compound && !has_more;
     enter(state, text, |line| is_plain && line.is_mistake && line.exit == NOT_FOUND, usage_error(verb))
@@ -112,7 +112,7 @@ fn enter(
 }
 
 /// Runs a command of `ctl` itself, other than `docker`.
-fn own(state: &mut State, line: &str) -> Result<String, SessionError> {
+fn run_builtin(state: &mut State, line: &str) -> Result<String, SessionError> {
     let mut words = line.split_whitespace();
     let (verb, arguments): (&str, Vec<&str>) = (words.next().unwrap_or("help"), words.collect());
     match (verb, &arguments[..]) {

@@ -108,15 +108,15 @@ impl Session {
         if let Some(response) = self.failure_response() {
             return Reply::Done(response);
         }
-        let heard = self.clients.hear(self.state.cluster(), host, caller, request);
+        let received = self.clients.receive(self.state.cluster(), host, caller, request);
         let reply = routes::answer(&mut self.state, &mut self.cache, host, request);
-        if let Some(heard) = heard.filter(|_| self.failure().is_none()) {
+        if let Some(received) = received.filter(|_| self.failure().is_none()) {
             let outcome = match &reply {
                 Reply::Done(response) => Outcome::Answered(response),
                 Reply::Pending(pending) => pending.command().map_or(Outcome::Open, Outcome::Awaits),
                 Reply::Events(_) | Reply::Logs(_) | Reply::Repeated(_) => Outcome::Open,
             };
-            self.clients.note(&mut self.state, heard, &outcome);
+            self.clients.note(&mut self.state, received, &outcome);
         }
         self.failure_response().map_or(reply, Reply::Done)
     }

@@ -218,7 +218,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
             let _ = present.cluster.run_until(|cluster| cluster.answer_to(id, entry.at).is_some(), limit);
         })?;
         let now = self.cluster().now();
-        self.waiting.pass_over(entry.at, now);
+        self.waiting.note_elapsed(entry.at, now);
         Ok(SentCommand { id, entry })
     }
 
@@ -282,7 +282,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         }
         let entry = Arc::new(Entry { at: now, action });
         self.branch.script.push(Arc::clone(&entry));
-        self.waiting.look_again();
+        self.waiting.reset_monitored();
         Ok(entry)
     }
 

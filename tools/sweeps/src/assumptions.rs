@@ -1,4 +1,4 @@
-//! What the cluster that was generated for a stack takes for granted.
+//! The assumptions behind the cluster that was generated for a stack.
 use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios::{Scenario, known_images};

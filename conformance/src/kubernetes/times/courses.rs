@@ -8,7 +8,7 @@ use crate::kubernetes::history::{Event, History};
 use crate::kubernetes::recording::{Do, Image, Recording};
 
 /// A wait that is cut to seconds can end this much earlier.
-const CUT: u64 = 1_000;
+const TRUNCATION_MS: u64 = 1_000;
 
 /// A step, and the events up to the next one.
 struct Course<'a> {
@@ -96,7 +96,7 @@ impl Course<'_> {
                 last = *time;
             }
         }
-        (wait >= 2 * CUT).then_some((sizes, last + self.recording.slack() < end))
+        (wait >= 2 * TRUNCATION_MS).then_some((sizes, last + self.recording.slack() < end))
     }
 
     fn duration(&self) -> Option<Duration> {
@@ -145,7 +145,7 @@ impl Course<'_> {
                 pods.div_ceil(in_flight.max(1)),
             )
         };
-        let wave = start + min_ready.saturating_sub(CUT);
+        let wave = start + min_ready.saturating_sub(TRUNCATION_MS);
         let cuts = if min_ready > 0 { pods.min(took / wave.max(1)) } else { 0 };
         Some(Duration { what: "the update", took, shortest: waves * wave, cuts })
     }
@@ -183,7 +183,7 @@ pub(super) fn compare(recording: &Recording, runs: &[&History]) -> Vec<String> {
             }
         }
         if let Some(Duration { what, took, cuts, .. }) = recorded.duration()
-            && !holds(&|course| course.duration().is_some_and(|own| own.took <= took + cuts * CUT))
+            && !holds(&|course| course.duration().is_some_and(|own| own.took <= took + cuts * TRUNCATION_MS))
         {
             let longest = replayed().map(|course| course.duration().map_or(u64::MAX, |own| own.took)).max();
             let model = longest

@@ -6,7 +6,7 @@ use serde::Deserialize;
 use super::{ACTION_MS, Kind, SEEN_LATE_MS, Span};
 
 /// The latest time that is replayed.
-const TIME_MAX: i64 = 3_600_000;
+const TIME_MAX_MS: i64 = 3_600_000;
 /// How long a calm machine took to start a container.
 const START_MS: i64 = 600;
 /// The default delay of a restart.
@@ -82,7 +82,7 @@ impl ChangeRun {
     /// Rejects what cannot be replayed.
     pub(super) fn check(&self) -> Result<(), String> {
         let Requests { first, last, .. } = self.requests;
-        if !(-ACTION_MS / 2..=0).contains(&first) || !(1..=TIME_MAX).contains(&last) {
+        if !(-ACTION_MS / 2..=0).contains(&first) || !(1..=TIME_MAX_MS).contains(&last) {
             return Err(format!(
                 "requests from {first} to {last} ms must begin shortly before the action, and end after it"
             ));

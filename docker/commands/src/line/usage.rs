@@ -1,4 +1,4 @@
-//! What `--help` and completion say about the docker commands that the simulator has.
+//! Help texts and completions for the docker commands that the simulator has.
 use clap::{Arg, ArgAction, Command};
 
 use super::problem::{command_names, leaf};

@@ -11,7 +11,7 @@ use crate::page::{Indices, micros};
 /// The numbers that the page has of the flows, at most. A run with more has longer periods.
 const NUMBERS_MAX: usize = 50_000;
 /// The lengths of a period in seconds, from which the shortest one that fits is taken.
-const PERIODS: [u64; 6] = [1, 2, 5, 10, 30, 60];
+const PERIODS_SECONDS: [u64; 6] = [1, 2, 5, 10, 30, 60];
 /// What a series costs beside its counts, in numbers.
 const SERIES_COST: usize = 8;
 
@@ -31,7 +31,8 @@ pub(super) fn flows(run: &Run<'_>, flows: &Flows, indices: &Indices) -> Value {
     counts.sort_unstable();
     let cost =
         |series: &[Series]| series.iter().map(|(.., counts)| SERIES_COST + counts.len()).sum::<usize>();
-    let (mut periods, mut period, mut since) = (PERIODS.into_iter().skip(1), PERIODS[0], micros(flows.since));
+    let (mut periods, mut period, mut since) =
+        (PERIODS_SECONDS.into_iter().skip(1), PERIODS_SECONDS[0], micros(flows.since));
     let mut all = series(&counts, period);
     while cost(&all) > NUMBERS_MAX {
         if let Some(longer) = periods.next() {

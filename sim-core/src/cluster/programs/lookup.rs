@@ -91,7 +91,7 @@ impl SimulatedCluster {
             let is_refused = failure == Failure::NoBackend;
             lack(if is_refused { Absence::Stopping } else { Absence::Gone }, !is_refused, None)
         })?;
-        let way = view.way_to(from, target).and_then(|_| view.way_back(target, from));
+        let way = view.link_to(from, target).and_then(|_| view.link_back(target, from));
         way.map_err(|fault| lack(Absence::Unreachable, true, Some(fault)))?;
         // Another container may have got the address in the meantime.
         let holder = view.holder(target.host, target.address);

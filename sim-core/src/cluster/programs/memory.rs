@@ -11,7 +11,7 @@ use crate::model::{ExtendedFact, FactId, HostId, MemoryShare, OomKill, OomScope,
 use crate::protocol::{ContainerChange, Effects, Event, ProgramTimer};
 
 /// The time from the start of a process until it has its initial memory.
-const ALLOCATION_TAKES: SimDuration = SimDuration::from_millis(100);
+const ALLOCATION_TIME: SimDuration = SimDuration::from_millis(100);
 /// The exit code of a process that got SIGKILL.
 const EXIT_OF_KILL: u8 = 137;
 /// With this adjustment of its score, the kernel never chooses a process.
@@ -117,7 +117,7 @@ impl SimulatedCluster {
         let idle = HostMemory { bytes: bytes.unsigned_abs(), usage: Usage::default(), timer: None };
         let programs = self.programs_mut();
         programs.memory.entry(host).or_insert(idle);
-        programs.wake(task, ProgramTimer::Memory(task), effects.now() + ALLOCATION_TAKES, effects);
+        programs.wake(task, ProgramTimer::Memory(task), effects.now() + ALLOCATION_TIME, effects);
     }
 
     /// A program takes its initial memory, or reaches its ceiling or its limit.

@@ -9,7 +9,7 @@ use crate::model::{ExtendedFact, NeedFact, NeedReaction, TaskId};
 use crate::protocol::{Effects, ProgramTimer};
 
 /// The time from a failed attempt to the end of a program that does not try again.
-const EXIT_TAKES: SimDuration = SimDuration::from_millis(100);
+const EXIT_TIME: SimDuration = SimDuration::from_millis(100);
 /// The exit code of a proxy that rejects its flags.
 const REJECTION_CODE: u8 = 1;
 
@@ -31,7 +31,7 @@ impl SimulatedCluster {
         if crate::proxy::is_rejected(&self.setup, container) {
             self.traffic.set_listens_from(task, SimTime::FAR_FUTURE);
             let exit = ProgramTimer::Exit(task, REJECTION_CODE);
-            return self.programs_mut().wake(task, exit, effects.now() + EXIT_TAKES, effects);
+            return self.programs_mut().wake(task, exit, effects.now() + EXIT_TIME, effects);
         }
         let image = &container.image;
         if is_new && !self.setup.program(image).needs.start.is_empty() {
@@ -87,7 +87,7 @@ impl SimulatedCluster {
             let is_news = progress.waiting.replace((since, finding)) != Some((since, finding));
             let failed_at =
                 if lack.is_silent { now + ClientBehaviour::default().connect_timeout } else { now };
-            let exit = (ProgramTimer::Exit(task, StartNeed::EXIT_CODE), EXIT_TAKES);
+            let exit = (ProgramTimer::Exit(task, StartNeed::EXIT_CODE), EXIT_TIME);
             let (reaction, (timer, pause)) = match wanted.retry_every {
                 None => (NeedReaction::Exits, exit),
                 Some(_) if wanted.gives_up_after.is_some_and(|most| failed_at >= since + most) => {

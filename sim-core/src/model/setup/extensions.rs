@@ -50,7 +50,7 @@ pub struct Extensions {
     /// What the lab shell did, if the timeline has scripts.
     pub shell: Option<Arc<super::ShellSession>>,
     /// The settings of a scenario that are not about the swarm.
-    pub annex: super::Annex,
+    pub annex: super::UserData,
 }
 
 impl Extensions {

@@ -1,4 +1,4 @@
-//! What a swarm is told about its networks when it is created, and keeps for good (spec hosts-and-networks 3).
+//! The network settings of `swarm init`, which cannot be changed later (spec hosts-and-networks 3).
 use std::net::Ipv4Addr;
 
 use crate::model::{Subnet, SwarmPort};

@@ -1,4 +1,4 @@
-//! What happens to containers because of their programs, when the engine cannot compute it in advance.
+//! Container events that programs cause, and that the engine cannot compute in advance.
 use std::sync::Arc;
 
 use super::container::Owner;

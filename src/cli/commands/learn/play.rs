@@ -81,7 +81,7 @@ pub(super) fn play(
 }
 
 impl Game<'_> {
-    fn tell(&self, key: &str) -> Result<(), CliError> {
+    fn print_message(&self, key: &str) -> Result<(), CliError> {
         output::print(&prose::paragraph("", &say!(self.locale, key)))
     }
 
@@ -229,7 +229,7 @@ impl Game<'_> {
     }
 
     fn attempt(&self) -> Result<Attempt, CliError> {
-        self.tell("mission-fresh")?;
+        self.print_message("mission-fresh")?;
         let lab = self.lab(&self.mission.goal_opening())?;
         Ok(Attempt { lab, solution: String::new(), is_unchecked: false, has_failed: false, failure: None })
     }
@@ -253,7 +253,7 @@ impl Game<'_> {
     /// Lets the learner work on the goal, until it is reached or the input ends.
     fn goal(&mut self) -> Result<ExitStatus, CliError> {
         self.state_goal()?;
-        self.tell("mission-words")?;
+        self.print_message("mission-words")?;
         let (mut attempt, mut hints) = (self.attempt()?, self.mission.hints.iter().enumerate());
         while let Some(lines) = self.read(&attempt.lab)? {
             match lines.split_whitespace().collect::<Vec<_>>()[..] {
@@ -269,7 +269,7 @@ impl Game<'_> {
                 ["show"] => self.show(attempt.failure.as_ref())?,
                 ["save", _, ..] if !lines.trim().contains('\n') => self.save(&lines, &attempt.solution)?,
                 ["hint"] => match hints.next() {
-                    None => self.tell("mission-no-hints")?,
+                    None => self.print_message("mission-no-hints")?,
                     Some((index, hint)) => {
                         let count = self.mission.hints.len();
                         output::print(&prose::heading(&say!(
@@ -331,7 +331,7 @@ impl Game<'_> {
 
     /// Tells the story of a failed run, from the learner's first line to the failure.
     fn show(&self, failure: Option<&Failure>) -> Result<(), CliError> {
-        let Some(failure) = failure else { return self.tell("mission-nothing-to-show") };
+        let Some(failure) = failure else { return self.print_message("mission-nothing-to-show") };
         let name = &self.mission.name;
         let scenario =
             Scenario::parse(&failure.scenario, name, &ScenarioOptions::default()).map_err(invalid)?;
@@ -362,7 +362,7 @@ impl Game<'_> {
     fn save(&self, line: &str, solution: &str) -> Result<(), CliError> {
         // Lines from a pipe may be a student's, and must not write to this machine.
         if !self.is_terminal() {
-            return self.tell("mission-not-saved");
+            return self.print_message("mission-not-saved");
         }
         self.write(line.trim().trim_start_matches("save").trim(), solution).map(drop)
     }

@@ -1,4 +1,4 @@
-//! What an engine refuses in a spec, as far as the docker client could never send it.
+//! Rejects the invalid specs that the docker client would never send.
 use std::net::IpAddr;
 
 use docker_api::{CaConfig, NetworkSpec, ServiceSpec, TaskSpec};

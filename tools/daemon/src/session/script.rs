@@ -1,4 +1,4 @@
-//! What clients have done: it is replayed on checkpoints, and written into the scenario with which the session began.
+//! The log of the commands of clients: it is replayed on checkpoints, and written into the scenario with which the session began.
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 

@@ -46,12 +46,12 @@ impl Waiting {
     }
 
     /// After a command or fault, the docker client has a reason to go on waiting.
-    pub(super) fn look_again(&mut self) {
+    pub(super) fn reset_monitored(&mut self) {
         self.monitored = SimDuration::ZERO;
     }
 
     /// Notes that a span has passed for a client, not because a user asked for it.
-    pub(super) fn pass_over(&mut self, from: SimTime, to: SimTime) {
+    pub(super) fn note_elapsed(&mut self, from: SimTime, to: SimTime) {
         if let Some(write) = self.write.as_mut().filter(|write| write.reached == from) {
             write.reached = to;
         }
@@ -119,7 +119,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     fn run_for_client(&mut self, span: SimDuration) {
         let from = self.cluster().now();
         self.run_for(span);
-        self.waiting.pass_over(from, from + span);
+        self.waiting.note_elapsed(from, from + span);
     }
 }
 

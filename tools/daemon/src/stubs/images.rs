@@ -7,7 +7,7 @@ use sim_core::model::HostId;
 use sim_core::model::setup::Images;
 
 use super::{hex_id, unique};
-use crate::clock::START;
+use crate::clock::START_UNIX_SECONDS;
 use crate::container::{Container, short_id};
 use crate::filters::{Filters, is_true};
 use crate::http::{Request, Response, merge_patch};
@@ -155,6 +155,6 @@ fn matches_glob(text: &str, pattern: &str) -> bool {
 fn summary_json(image: &str) -> Value {
     json!({
         "Id": id(image), "RepoTags": [image], "RepoDigests": [with_digest(image, 0)], "ParentId": "",
-        "Created": START, "Size": 0, "SharedSize": -1, "Containers": -1, "Labels": {},
+        "Created": START_UNIX_SECONDS, "Size": 0, "SharedSize": -1, "Containers": -1, "Labels": {},
     })
 }

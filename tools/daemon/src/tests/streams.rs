@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use sim_core::model::HostId;
 
 use super::{CLUSTER, ask, get, request, session, web};
-use crate::clock::START;
+use crate::clock::START_UNIX_SECONDS;
 use crate::{Events, Reply, Request, Session};
 
 pub(super) fn control(session: &mut Session, lines: &[&str]) {
@@ -121,8 +121,10 @@ fn timestamps_stay_and_streams_end_while_time_stands_still() {
     let mut session = session();
     control(&mut session, &["docker service create -d --name web nginx"]);
     let created = get(&mut session, "/services/web")["CreatedAt"].clone();
-    let mut events =
-        listen(&mut session, &format!(r#"/events?until={}&filters={{"type":["volume"]}}"#, START + 5));
+    let mut events = listen(
+        &mut session,
+        &format!(r#"/events?until={}&filters={{"type":["volume"]}}"#, START_UNIX_SECONDS + 5),
+    );
     session.set_real_time(SimDuration::from_secs(3));
     assert_eq!(session.more_events(&mut events), Some(String::new()));
     session.set_real_time(SimDuration::from_secs(6));
@@ -157,8 +159,10 @@ fn events_have_the_values_of_their_time() {
         values(&starts, "image").iter().map(|image| image.starts_with("nginx:1")).collect();
     assert_eq!(is_old, [[true; 4], [false; 4]].concat());
     control(&mut session, &["docker node update --label-add disk=ssd worker-1"]);
-    let of_nodes =
-        events(&mut session, &format!(r#"/events?since={}&filters={{"type":["node"]}}"#, START + 60));
+    let of_nodes = events(
+        &mut session,
+        &format!(r#"/events?since={}&filters={{"type":["node"]}}"#, START_UNIX_SECONDS + 60),
+    );
     assert_eq!(values(&of_nodes, "name"), ["worker-1"]);
 }
 

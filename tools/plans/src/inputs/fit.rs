@@ -1,7 +1,7 @@
-//! Gives each stand-in the form that docker requires in its place.
+//! Gives each placeholder the form that docker requires in its place.
 use std::cell::RefCell;
 
-use stacks::{Place, StandIns};
+use stacks::{Place, Placeholders};
 
 use crate::unknown::{Missing, Unknown, UnknownSetting, hash};
 
@@ -55,13 +55,13 @@ const SETTINGS: &[(&str, &str, &str)] = &[
     ("shm_size", "64m", ""),
 ];
 
-/// The stand-ins of one reading of the files.
+/// The placeholders of one reading of the files.
 pub(super) struct Fitter<'a> {
     pub(super) unknown: &'a RefCell<Unknown>,
     pub(super) settings: RefCell<Vec<UnknownSetting>>,
 }
 
-impl StandIns for Fitter<'_> {
+impl Placeholders for Fitter<'_> {
     fn variable(&self, name: &str, text: &str) -> String {
         // In `pa$word` or the hash `$apr1$salt$...`, the name is a part of a secret.
         let bare = format!("${name}");

@@ -1,4 +1,4 @@
-//! Reads the files of a stack, with stand-ins for what is unknown.
+//! Reads the files of a stack, with placeholders for what is unknown.
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
@@ -7,7 +7,7 @@ use scenarios::{deploy_of_objects, stack_deploy};
 use sim_core::model::Labels;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::template::{self, TemplateValues};
-use stacks::{Client, DetailedError, FileError, Objects, Stack, StackError, StackFile, StandIns};
+use stacks::{Client, DetailedError, FileError, Objects, Placeholders, Stack, StackError, StackFile};
 
 use super::fit::Fitter;
 use super::{Inputs, placeholders};
@@ -23,7 +23,7 @@ pub(super) enum Side {
     New,
 }
 
-/// Reads both sides with the same stand-ins. The new one must come first.
+/// Reads both sides with the same placeholders. The new one must come first.
 pub(super) struct Reader<'a> {
     client: &'a Client<'a>,
     inputs: &'a Inputs,
@@ -58,9 +58,9 @@ impl<'a> Reader<'a> {
         let filled =
             self.fills_placeholders.then(|| placeholders::filled(files, &mut self.unknown.borrow_mut()));
         let fitter = Fitter { unknown: &self.unknown, settings: RefCell::default() };
-        let stand_ins = self.inputs.allows_unknown.then_some(&fitter as &dyn StandIns);
+        let placeholders = self.inputs.allows_unknown.then_some(&fitter as &dyn Placeholders);
         let files = filled.as_deref().unwrap_or(files);
-        let stack = self.with_client(side, |client| Stack::read_with(files, client, stand_ins))?;
+        let stack = self.with_client(side, |client| Stack::read_with(files, client, placeholders))?;
         Ok((stack, fitter.settings.into_inner()))
     }
 
@@ -222,7 +222,7 @@ pub(crate) struct ReadStack {
     pub(crate) deploy: StackDeploy,
 }
 
-/// Reads files that are taken to be deployable, with stand-ins for what is unknown. These are added to `unknown`, which
+/// Reads files that are taken to be deployable, with placeholders for what is unknown. These are added to `unknown`, which
 /// several stacks can share. [`Unknown::show`] turns them back into what the files have.
 pub(crate) fn read_stack(
     name: &str,

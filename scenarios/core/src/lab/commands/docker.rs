@@ -16,7 +16,7 @@ use crate::docker::{self, CommandError, CommandProblem, ParsedCommand};
 use crate::shell::quote;
 
 /// How long the shell lets a client wait for a service that makes no progress, before it presses Ctrl-C.
-const PATIENCE: SimDuration = SimDuration::from_secs(60);
+const WAIT_TIMEOUT: SimDuration = SimDuration::from_secs(60);
 /// The longest wait for a rolling update that goes on.
 const UPDATE_MAX: SimDuration = SimDuration::from_secs(3_600);
 /// The exit code of docker for a wrong command line.
@@ -216,7 +216,7 @@ impl Job<'_> {
             if seen.replace((*service, progress)) != Some((*service, progress)) {
                 since = cluster.now();
             }
-            (cluster.now() >= since + PATIENCE + pause).then_some(())
+            (cluster.now() >= since + WAIT_TIMEOUT + pause).then_some(())
         })?;
         let mut exit = answer.exit;
         for wait in self.cluster().waits_of(command) {

@@ -1,21 +1,21 @@
-//! A value that travels with a set-up without being a part of the run.
+//! Opaque data that a program attaches to a set-up.
 use std::any::Any;
 use std::fmt;
 use std::panic::RefUnwindSafe;
 use std::sync::Arc;
 
-/// A value of the program that has made a set-up. The engine never reads it, so all annexes compare as equal.
+/// A value of the program that has made a set-up. The engine never reads it, so all values compare as equal.
 #[derive(Clone, Default)]
 #[non_exhaustive]
-pub struct Annex(Option<Arc<dyn Any + Send + Sync + RefUnwindSafe>>);
+pub struct UserData(Option<Arc<dyn Any + Send + Sync + RefUnwindSafe>>);
 
-impl Annex {
-    pub(crate) const EMPTY: Annex = Annex(None);
+impl UserData {
+    pub(crate) const EMPTY: UserData = UserData(None);
 
-    /// An annex with this value.
+    /// Wraps a value.
     #[must_use]
     pub fn new(value: impl Any + Send + Sync + RefUnwindSafe) -> Self {
-        Annex(Some(Arc::new(value)))
+        UserData(Some(Arc::new(value)))
     }
 
     /// The value, if there is one of this type.
@@ -26,16 +26,16 @@ impl Annex {
     }
 }
 
-impl PartialEq for Annex {
+impl PartialEq for UserData {
     fn eq(&self, _: &Self) -> bool {
         true
     }
 }
 
-impl Eq for Annex {}
+impl Eq for UserData {}
 
-impl fmt::Debug for Annex {
+impl fmt::Debug for UserData {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Annex")
+        f.write_str("UserData")
     }
 }

@@ -3,11 +3,11 @@ use crate::interpolate::{self, Variables};
 use crate::value::{Node, Sources, Value};
 
 /// Chooses values for what is unknown, for [`Stack::read_with`](crate::Stack::read_with).
-pub trait StandIns {
+pub trait Placeholders {
     /// The value of a variable that is unset and has no default. `text` is the value that names it.
     fn variable(&self, name: &str, text: &str) -> String;
 
-    /// A value whose variables are replaced, in a form that is valid in its place. None if it has no stand-ins.
+    /// A value whose variables are replaced, in a form that is valid in its place. None if it has no placeholders.
     fn fit(&self, place: &Place<'_>, text: &str) -> Option<String>;
 }
 
@@ -29,9 +29,9 @@ impl Place<'_> {
     }
 }
 
-/// Puts stand-ins into a file before it is interpolated.
+/// Puts placeholders into a file before it is interpolated.
 pub(crate) struct Filler<'a> {
-    pub(crate) stand_ins: &'a dyn StandIns,
+    pub(crate) placeholders: &'a dyn Placeholders,
     pub(crate) variables: Variables<'a>,
     pub(crate) sources: &'a Sources,
 }
@@ -61,9 +61,9 @@ impl Filler<'_> {
 
     /// None leaves the text to the interpolation, which also reports its mistakes.
     fn value(&self, text: &str, place: &Place<'_>) -> Option<Value> {
-        let unset = |name: &str| Some(self.stand_ins.variable(name, text));
+        let unset = |name: &str| Some(self.placeholders.variable(name, text));
         let replaced = interpolate::substitute(text, self.variables, &unset).ok()?;
-        let fitted = self.stand_ins.fit(place, &replaced)?;
+        let fitted = self.placeholders.fit(place, &replaced)?;
         interpolate::cast(fitted.replace('$', "$$"), &place.keys.join(".")).ok()
     }
 }

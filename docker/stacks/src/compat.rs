@@ -1,0 +1,2 @@
+//! Names of earlier versions, kept so that existing programs still compile.
+pub use crate::Placeholders as StandIns;
