@@ -21,6 +21,7 @@ mod losses;
 mod metrics_json;
 mod open_metrics;
 mod page;
+#[doc(hidden)]
 pub mod palette;
 mod perfetto;
 #[doc(hidden)]
@@ -31,6 +32,7 @@ mod proxy_words;
 mod raft;
 mod remarks;
 mod run;
+#[doc(hidden)]
 pub mod shell;
 mod story;
 mod summary;
@@ -49,25 +51,30 @@ mod tests;
 #[cfg(feature = "charts")]
 pub use charts::{CHARTS, ChartKind, CostChart, CostCurve, CostPanel};
 pub use compat::*;
-pub use csv::{csv_cell, metrics_csv, write_metrics_csv};
+pub use csv::{metrics_csv, write_metrics_csv};
 pub use json::{run_json, run_json_value, run_json_with};
-pub use losses::{LossCounts, Remedy, WritableMount};
 pub use metrics_json::{metrics_json, write_metrics_json};
 pub use open_metrics::{open_metrics, write_open_metrics};
 pub use page::{PageView, page_json, page_json_in, page_json_value};
 pub use perfetto::perfetto_json;
-pub use plural::{counted, plural};
-pub use proxy_words::{proxy_sentence, why_proxy_exits};
 pub use raft::{RaftHistory, RaftView};
-pub use remarks::check_commands::hosts_of_check;
-pub use remarks::data_sentence;
 pub use run::{ExpectationResult, ExpectationStatus, PlacementExplanation, Run, ScenarioInfo};
 pub use story::{story, story_between, story_between_in, story_in};
 pub use summary::{
     expectation_lines, expectation_lines_in, metrics_table, report, report_in, report_with,
     report_with_caveat,
 };
-pub use table::Table;
-pub use text::{Text, Tone, char_width, on_one_line, width};
+pub use text::{Text, Tone};
 pub use trace::{extended_trace_line, trace_header, trace_line};
-pub use why::{Answer, UnknownSubject, chain_of_causes, task_name, why, why_in};
+pub use why::{Answer, UnknownSubject, why, why_in};
+#[doc(hidden)]
+pub use {
+    csv::csv_cell,
+    losses::{LossCounts, Remedy, WritableMount},
+    plural::{counted, plural},
+    proxy_words::{proxy_sentence, why_proxy_exits},
+    remarks::{check_commands::hosts_of_check, data_sentence},
+    table::Table,
+    text::{char_width, on_one_line, width},
+    why::{chain_of_causes, task_name},
+};

@@ -11,22 +11,31 @@
 //! The commands are plain data. Nothing here knows a running simulation.
 //!
 //! [`DockerCommand`]: sim_core::model::DockerCommand
+#[doc(hidden)]
 pub mod api;
 mod error;
 mod line;
+#[doc(hidden)]
 pub mod not_simulated;
 mod parsed;
 mod replicas;
+#[doc(hidden)]
 pub mod shell;
+#[doc(hidden)]
 pub mod suggest;
+#[doc(hidden)]
 pub mod units;
 
-pub use error::{CommandError, CommandProblem};
-pub use line::{
-    FindHost, PastedCommand, PastedText, Surroundings, check_shell, deploy_of_objects, ignored_flags,
-    no_command, nth_node, parse_extended, parse_simulated, stack_deploy, typed_key,
+pub use error::CommandProblem;
+#[doc(hidden)]
+pub use {
+    error::CommandError,
+    line::{
+        FindHost, PastedCommand, PastedText, Surroundings, address_pool, check_shell, command_words,
+        deploy_of_objects, host_names_of_first_line, ignored_flags, init_networking, next_words, no_command,
+        nth_node, parse_extended, parse_simulated, split_prompt, stack_deploy, straightened, typed_key,
+        usage,
+    },
+    parsed::ParsedCommand,
+    replicas::ReplicaCount,
 };
-pub use line::{address_pool, init_networking};
-pub use line::{command_words, host_names_of_first_line, next_words, split_prompt, straightened, usage};
-pub use parsed::ParsedCommand;
-pub use replicas::ReplicaCount;

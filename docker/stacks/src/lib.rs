@@ -2,10 +2,12 @@
 //!
 //! The reference is the docker client 28.2.2: the same files give the same networks, secrets, configs and services, or
 //! the same error. A [`Client`] provides the files and the environment.
+#[doc(hidden)]
 pub mod api;
 mod client;
 mod compat;
 mod compose;
+#[doc(hidden)]
 pub mod conform;
 mod convert;
 mod deploy;
@@ -23,22 +25,28 @@ mod printer;
 mod schema;
 mod source;
 mod stack;
+#[doc(hidden)]
 pub mod syntax;
 mod timestamp;
+#[doc(hidden)]
 pub mod units;
 mod value;
 mod yaml;
 
 pub use client::{Client, FileError};
-pub use compat::*;
-pub use convert::{IMAGE_LABEL, STACK_LABEL};
-pub use deploy::{
-    DeployOptions, Deployment, Existing, ExistingNetwork, ExistingObject, Request, ResolveImage, Step, remove,
+#[doc(hidden)]
+pub use {
+    compat::*,
+    convert::{IMAGE_LABEL, STACK_LABEL},
+    deploy::{
+        DeployOptions, Deployment, Existing, ExistingNetwork, ExistingObject, Request, ResolveImage, Step,
+        remove,
+    },
+    docker_api::{Nanoseconds, Version},
+    error::{DetailedError, ErrorDetail, ErrorKind, Location, StackError},
+    load::StackFile,
+    networking::{BoundPort, IgnoredNetworking},
+    placeholders::{Place, Placeholders},
+    stack::{Objects, Stack},
+    timestamp::Timestamp,
 };
-pub use docker_api::{Nanoseconds, Version};
-pub use error::{DetailedError, ErrorDetail, ErrorKind, Location, StackError};
-pub use load::StackFile;
-pub use networking::{BoundPort, IgnoredNetworking};
-pub use placeholders::{Place, Placeholders};
-pub use stack::{Objects, Stack};
-pub use timestamp::Timestamp;

@@ -9,15 +9,18 @@
 
 pub mod cluster;
 mod compat;
+#[doc(hidden)]
 pub mod edit;
 mod error;
 mod expect;
 mod explain;
 #[doc(hidden)]
 mod file;
+#[doc(hidden)]
 pub mod known_images;
 pub mod kubernetes;
 pub mod lab;
+#[doc(hidden)]
 pub mod lessons;
 pub mod library;
 mod load;
@@ -36,14 +39,14 @@ pub mod ties;
 mod words;
 #[doc(hidden)]
 mod yaml;
+#[doc(hidden)]
 pub mod zones;
 
 pub use cluster::Cluster;
 pub use compat::root::*;
 use docker_commands as docker;
-pub use docker_commands::{api, deploy_of_objects, shell, stack_deploy};
 #[doc(hidden)]
-pub use docker_commands::{suggest, units};
+pub use docker_commands::{api, deploy_of_objects, shell, stack_deploy, suggest, units};
 pub use error::{CommandProblem, Location, NameKind, Problem, ScenarioError, ScenarioErrors};
 pub use expect::{
     Bounds, ClusterCondition, CommandOutcome, DataCondition, ExpectationSubject, ExtendedCondition,
@@ -51,6 +54,7 @@ pub use expect::{
     TrafficCondition, When,
 };
 pub use explain::NoSuchTask;
+#[doc(hidden)]
 pub use parse::{BYTES_MAX, is_stack_file, keys, text_of};
 pub use scenario::{Expectation, Scenario, ScenarioOptions};
 pub use schema::json_schema;

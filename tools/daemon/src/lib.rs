@@ -27,9 +27,12 @@ mod stubs;
 #[cfg(test)]
 mod tests;
 
-pub use clients::Caller;
-pub use control::{CONTROL_HELP, CONTROL_WORDS, ControlAnswer};
-pub use http::{Request, Response};
-pub use routes::{Events, Logs, Pending, Reply};
-pub use server::Session;
-pub use session::SessionError;
+#[doc(hidden)]
+pub use {
+    clients::Caller,
+    control::{CONTROL_HELP, CONTROL_WORDS, ControlAnswer},
+    http::{Request, Response},
+    routes::{Events, Logs, Pending, Reply},
+    server::Session,
+    session::SessionError,
+};

@@ -27,22 +27,25 @@ mod survive;
 mod sweep;
 mod trouble;
 
-pub use arrow::arrow;
-pub use assumptions::{assumed_labels, assumptions};
-pub use cells::Varied;
-pub use chart::{distribution, heat_map};
-pub use comparison::{compare, compare_results};
-pub use compat::*;
-pub use loss::compare_losses;
-pub use metrics::Metrics;
-pub use parquet::parquet;
-pub use results::{CheckedResults, Defect, Results};
-pub use rows::{Row, csv};
-pub use runner::Runner;
-pub use shortfall::{Shortfall, shortfalls};
-pub use size::{Availability, Sizing, availability, sizing};
-pub use statistics::{MIN_SAMPLES, Share, Spread, difference};
-pub use storms::storm_remarks;
-pub use summary::{Cell, Summary};
-pub use survive::{Survival, Unit};
-pub use sweep::{Sweep, SweepError};
+#[doc(hidden)]
+pub use {
+    arrow::arrow,
+    assumptions::{assumed_labels, assumptions},
+    cells::Varied,
+    chart::{distribution, heat_map},
+    comparison::{compare, compare_results},
+    compat::*,
+    loss::compare_losses,
+    metrics::Metrics,
+    parquet::parquet,
+    results::{CheckedResults, Defect, Results},
+    rows::{Row, csv},
+    runner::Runner,
+    shortfall::{Shortfall, shortfalls},
+    size::{Availability, Sizing, availability, sizing},
+    statistics::{MIN_SAMPLES, Share, Spread, difference},
+    storms::storm_remarks,
+    summary::{Cell, Summary},
+    survive::{Survival, Unit},
+    sweep::{Sweep, SweepError},
+};

@@ -7,10 +7,13 @@ mod answer;
 mod missions;
 mod runs;
 
-pub use answer::answer;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use miniz_oxide::deflate::compress_to_vec;
-pub use runs::{RunSource, first_run, first_run_in};
+#[doc(hidden)]
+pub use {
+    answer::answer,
+    runs::{RunSource, first_run, first_run_in},
+};
 
 /// The bundled page, with a place for its data.
 const PAGE: &str = include_str!("../assets/page.html");
@@ -26,6 +29,7 @@ const LEVEL: u8 = 2;
 
 /// A page that shows one run. `run` is what [`reports::page_json`] returns.
 #[must_use]
+#[doc(hidden)]
 pub fn report(run: &str) -> String {
     let mut page = if run.len() > PLAIN_MAX {
         page(&format!(
@@ -47,18 +51,21 @@ pub fn report(run: &str) -> String {
 ///
 /// # Errors
 /// If the text is not a scenario.
+#[doc(hidden)]
 pub fn report_of(source: RunSource<'_>) -> Result<String, scenarios::ScenarioErrors> {
     Ok(report(&runs::play(source, &stacks::Client::without_files(), reports::locale::Locale::ENGLISH)?))
 }
 
 /// A page that asks the address it came from to run scenarios. `first` is the answer that it begins with.
 #[must_use]
+#[doc(hidden)]
 pub fn live_page(first: &str) -> String {
     page(&format!("{{\"engine\":\"http\",\"first\":{first}}}"))
 }
 
 /// A page that follows a cluster that is served at the same address.
 #[must_use]
+#[doc(hidden)]
 pub fn session_page() -> String {
     page(&serde_json::json!({ "engine": "session", "grammar": scenarios::lab::grammar() }).to_string())
 }
