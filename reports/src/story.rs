@@ -112,7 +112,7 @@ pub(crate) fn events(narrator: &Narrator<'_>) -> Vec<Event> {
 
 /// The groups of a run, few enough to read.
 fn groups(narrator: &Narrator<'_>) -> StoryGroups {
-    let loops = CrashLoops::of(narrator.recording, &narrator.replacements);
+    let loops = CrashLoops::of(narrator.recording);
     let mut story_groups = StoryGroups::default();
     for window in WINDOWS_MS {
         story_groups = StoryGroups::collect(narrator, &loops, SimDuration::from_millis(window));

@@ -7,6 +7,7 @@ mod forgetting;
 mod networks;
 mod reachability;
 mod repetitions;
+pub(crate) mod restart_loops;
 mod specs;
 
 pub use specs::{Existence, SpecHistory};

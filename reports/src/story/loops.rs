@@ -2,15 +2,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::model::{Fact, FactId, FactRecord, TaskId, TaskState};
+use sim_core::internal::{own_end, uniform_loops};
+use sim_core::model::{Fact, FactId, TaskId};
 
 use super::replacements::Replacements;
-use crate::causes::is_fault_cause;
-use crate::locale::Locale;
-use crate::words::{FactKind, describe};
-
-/// How often a replica must end in the same way.
-const REPEATS_MIN: usize = 3;
 
 /// The loops of a run. In each, a task and its successors ended in the same way.
 #[derive(Debug, Default)]
@@ -22,25 +17,13 @@ pub(super) struct CrashLoops {
 }
 
 impl CrashLoops {
-    pub(super) fn of(recording: &Recording, replacements: &Replacements) -> Self {
-        if replacements.is_empty() {
-            return CrashLoops::default();
+    pub(super) fn of(recording: &Recording) -> Self {
+        let mut loops = CrashLoops::default();
+        for tasks in uniform_loops(&recording.facts, &recording.census) {
+            loops.heads.insert(tasks[0]);
+            loops.first.extend(tasks[1..].iter().map(|task| (*task, tasks[0])));
         }
-        let mut loops = BTreeMap::<TaskId, Vec<TaskId>>::new();
-        let mut first = BTreeMap::<TaskId, TaskId>::new();
-        for record in &recording.facts {
-            let Fact::TaskCreated { task, .. } = record.fact else { continue };
-            let Some(before) = replacements.predecessor(task) else { continue };
-            let (own, last) = (end(task, recording), end(before, recording));
-            if own.is_some() && own == last && follows_an_end(record, before, recording) {
-                let head = first.get(&before).copied().unwrap_or(before);
-                first.insert(task, head);
-                loops.entry(head).or_default().push(task);
-            }
-        }
-        loops.retain(|_, successors| successors.len() + 1 >= REPEATS_MIN);
-        first.retain(|_, head| loops.contains_key(head));
-        CrashLoops { first, heads: loops.into_keys().collect() }
+        loops
     }
 
     /// The first task of the loop, for any other task of it.
@@ -53,41 +36,9 @@ impl CrashLoops {
     }
 }
 
-/// How a task ended by itself.
-fn end(task: TaskId, recording: &Recording) -> Option<(FactKind, String)> {
-    let record = recording.fact(recording.census.task(task)?.ended?)?;
-    let wording = describe(record, &recording.census, Locale::ENGLISH);
-    wording.kind.end_of_task().map(|_| (wording.kind, wording.detail))
-}
-
-/// True if a task was created because another one had ended, and not by an update or after a fault. If `before`, its
-/// predecessor, ended while its own start was still delayed, the chain of causes leads to what began that delay.
-fn follows_an_end(created: &FactRecord, before: TaskId, recording: &Recording) -> bool {
-    let decides = |fact: &Fact| {
-        is_end(fact)
-            || is_fault_cause(fact)
-            || matches!(
-                fact,
-                Fact::Command { .. }
-                    | Fact::Leadership { .. }
-                    | Fact::NodeStatus { .. }
-                    | Fact::ServiceUpdateStatus { .. }
-            )
-    };
-    let ended = recording.census.task(before).and_then(|task| task.ended);
-    let is_older = |cause: &FactRecord| {
-        matches!(cause.fact, Fact::NodeStatus { .. })
-            && ended.is_some_and(|ended| cause.id < ended && ended < created.id)
-    };
-    recording
-        .causes(created.id)
-        .find(|cause| decides(&cause.fact))
-        .is_some_and(|cause| is_end(&cause.fact) || is_older(cause))
-}
-
 /// True if a task has ended by itself.
 pub(super) fn is_end(fact: &Fact) -> bool {
-    matches!(fact, Fact::TaskState { to: TaskState::Complete | TaskState::Failed | TaskState::Rejected, .. })
+    own_end(fact).is_some()
 }
 
 /// The end of the task that a new one replaces, if it was not the end that the chain of causes names: a task can end

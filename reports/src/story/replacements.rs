@@ -47,11 +47,6 @@ impl Replacements {
         replacements
     }
 
-    /// True if no task replaced another one.
-    pub(super) fn is_empty(&self) -> bool {
-        self.predecessors.is_empty()
-    }
-
     /// True if the task replaced another one.
     pub(super) fn is_successor(&self, task: TaskId) -> bool {
         self.predecessors.contains_key(&task)

@@ -3,22 +3,12 @@ use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use sim_core::Recording;
+pub(crate) use sim_core::internal::{Replica, replica};
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{Fact, NodeId, ServiceId, ServiceMode, Slot, TaskId};
+use sim_core::model::{Fact, ServiceId, TaskId};
 
 use super::enumerate::{Enumeration, enumerate_tasks};
 use crate::locale::Locale;
-
-/// What all tasks of one name have in common: the service, and the slot or the node of a global service.
-pub(crate) type Replica = (ServiceId, Slot, Option<NodeId>);
-
-/// The replica of a task. None if its service is unknown.
-pub(crate) fn replica(task: TaskId, objects: &ObjectIndex) -> Option<Replica> {
-    let entry = objects.task(task)?;
-    let service = entry.service?;
-    let is_global = matches!(objects.service(service)?.mode, ServiceMode::Global | ServiceMode::GlobalJob);
-    Some((service, entry.slot, entry.node.filter(|_| is_global)))
-}
 
 /// For each service, the first one that had its name. A service that is created again has the same task names.
 pub(crate) fn first_of_name(objects: &ObjectIndex) -> BTreeMap<ServiceId, ServiceId> {

@@ -2,15 +2,12 @@
 use super::{QuietSpans, Repetitions, place};
 use crate::kernel::{BitSet, SimTime, SortedMap};
 use crate::metrics::ObjectIndex;
-use crate::model::{Fact, FactRecord, NodeId, ObjectId, ServiceId, Slot, Subject, TaskId, TaskState};
+use crate::model::{Fact, FactRecord, ObjectId, Subject, TaskId};
+pub(super) use crate::record::restart_loops::Replica;
+use crate::record::restart_loops::uniform_loops;
 
 /// How many tasks before and after one must be like it. Reports call a task new or old by these neighbors.
 const NEIGHBORS: usize = 2;
-/// How far back the chain of causes of a new task is followed to the end of an earlier one.
-const CAUSES_MAX: usize = 4;
-
-/// What the tasks of a loop have in common: the service, and the slot or the node of a global service.
-pub(super) type Replica = (ServiceId, Slot, Option<NodeId>);
 
 /// A task whose creation is among the facts.
 struct Life {
@@ -18,9 +15,7 @@ struct Life {
     /// The times of the first and the last fact that mention it.
     first: SimTime,
     last: SimTime,
-    /// True if it was created because a task had ended, and has ended as its predecessor has.
-    repeats: bool,
-    /// True if that holds for its neighbors too.
+    /// True if it and its neighbors repeat their predecessors.
     is_inner: bool,
     /// True if facts that remain need it.
     is_needed: bool,
@@ -41,16 +36,9 @@ impl<'a> Loops<'a> {
         for record in facts {
             if let Fact::TaskCreated { task, service: Some(service), slot, node, .. } = record.fact {
                 let replica = (service, slot, node);
-                let tasks = loops.replicas.entry(replica).or_default();
-                let own = end(task, facts, objects);
-                let is_alike =
-                    own.is_some() && tasks.last().is_some_and(|last| end(*last, facts, objects) == own);
-                let repeats = is_alike && follows_an_end(record, facts);
                 let (first, last) = (record.time, record.time);
-                loops
-                    .lives
-                    .insert(task, Life { replica, first, last, repeats, is_inner: false, is_needed: false });
-                tasks.push(task);
+                loops.lives.insert(task, Life { replica, first, last, is_inner: false, is_needed: false });
+                loops.replicas.entry(replica).or_default().push(task);
             }
             for_tasks(&record.fact, |task| {
                 if let Some(life) = loops.lives.get_mut(&task) {
@@ -58,11 +46,11 @@ impl<'a> Loops<'a> {
                 }
             });
         }
-        for neighbors in loops.replicas.values().flat_map(|tasks| tasks.windows(2 * NEIGHBORS + 1)) {
-            let is_inner =
-                neighbors.iter().all(|task| loops.lives.get(task).is_some_and(|life| life.repeats));
+        for neighbors in
+            uniform_loops(facts, objects).iter().flat_map(|tasks| tasks[1..].windows(2 * NEIGHBORS + 1))
+        {
             if let Some(life) = loops.lives.get_mut(&neighbors[NEIGHBORS]) {
-                life.is_inner = is_inner;
+                life.is_inner = true;
             }
         }
         loops
@@ -128,26 +116,4 @@ fn for_tasks(fact: &Fact, mut visit: impl FnMut(TaskId)) {
     } else if let Subject::Task(task) = fact.subject() {
         visit(task);
     }
-}
-
-/// The state, message and error with which a task has ended by itself.
-fn end<'a>(
-    task: TaskId,
-    facts: &'a [FactRecord],
-    objects: &ObjectIndex,
-) -> Option<(TaskState, &'a str, &'a str)> {
-    end_in(&facts[place(facts, objects.task(task)?.ended?)?].fact)
-}
-
-fn end_in(fact: &Fact) -> Option<(TaskState, &str, &str)> {
-    let Fact::TaskState { to, message, err, .. } = fact else { return None };
-    matches!(to, TaskState::Complete | TaskState::Failed | TaskState::Rejected).then_some((*to, message, err))
-}
-
-/// True if nothing but facts about tasks stands between the end of a task and this creation.
-fn follows_an_end(created: &FactRecord, facts: &[FactRecord]) -> bool {
-    let cause = |record: &&FactRecord| place(facts, record.cause).map(|index| &facts[index]);
-    let causes = std::iter::successors(Some(created), cause).skip(1).take(CAUSES_MAX);
-    let mut of_tasks = causes.take_while(|record| matches!(record.fact.subject(), Subject::Task(_)));
-    of_tasks.any(|record| end_in(&record.fact).is_some())
 }

@@ -3,13 +3,11 @@ use std::collections::BTreeMap;
 
 use scenarios::Cluster;
 use scenarios::dump::{Dump, DumpedTask};
+use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop};
 use sim_core::model::{ServiceId, TaskState};
 
 use crate::dump::readable_error;
 use crate::trial::Obstacle;
-
-/// A service of a dump with this many failed tasks, and none that runs, is not just being restarted.
-const LOOP_FAILURES: usize = 2;
 
 /// Why a service has no task.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -28,17 +26,24 @@ pub(super) struct Death {
 pub(super) fn in_dump(dump: &Dump) -> BTreeMap<String, Death> {
     let mut tasks: BTreeMap<&String, Vec<&DumpedTask>> = BTreeMap::new();
     dump.tasks.iter().for_each(|task| tasks.entry(&task.service_id).or_default().push(task));
+    // A history of this length has room for one failure too few, so the oldest one counts twice.
+    let is_history_short = dump.settings.get("history") == Some(&(LOOP_LENGTH_MIN as i64));
     let death = |tasks: &[&DumpedTask]| {
-        let has_failed = |task: &DumpedTask| matches!(task.status.state.as_str(), "failed" | "rejected");
+        let state = |task: &&DumpedTask| TaskState::from_name(&task.status.state);
         let waits = |task: &DumpedTask| task.status.state == "pending" && !task.status.err.is_empty();
         let ended = tasks.iter().filter(|task| task.has_ended() || waits(task));
         let latest = ended.max_by_key(|task| &task.created_at)?;
-        let is_looping =
-            has_failed(latest) && tasks.iter().filter(|task| has_failed(task)).count() >= LOOP_FAILURES;
+        let mut replica = tasks.to_vec();
+        replica.retain(|task| task.slot == latest.slot && (task.slot > 0 || task.node_id == latest.node_id));
+        replica.sort_by_key(|task| std::cmp::Reverse(&task.created_at));
+        let history = replica.iter().chain(replica.last().filter(|_| is_history_short));
+        let is_given_up = replica.len() > 1 && tasks.iter().all(|task| task.has_ended());
+        let keeps_failing = state(latest).and_then(RestartLoop::of_end) == Some(RestartLoop::Crash)
+            && (is_given_up || RestartLoop::of(history.filter_map(state)).is_some());
         let (error, is_whole) = readable_error(&latest.status.err);
         let death =
             Death { is_pending: waits(latest), error: error.to_owned(), is_whole, is_simulated: false };
-        ((is_looping || waits(latest)) && !tasks.iter().any(|task| task.is_running())).then_some(death)
+        ((keeps_failing || waits(latest)) && !tasks.iter().any(|task| task.is_running())).then_some(death)
     };
     let dead =
         dump.services.iter().filter_map(|own| Some((own.spec.name.clone(), death(tasks.get(&own.id)?)?)));

@@ -5,6 +5,7 @@ use std::sync::{Mutex, PoisonError};
 use scenarios::Cluster;
 use scenarios::cluster::{Requests, millis, secs};
 use scenarios::edit::yaml::inline;
+use sim_core::internal::{RestartLoop, tasks_by_replica};
 use sim_core::kernel::SimTime;
 use sim_core::model::{NodeRole, NodeState, ServiceId, TaskId, TaskState, TrafficId, UpdateState};
 use sim_core::{DataNote, Store};
@@ -29,8 +30,6 @@ const WATCHED_FOR: u64 = 20;
 const GOSSIP_WATCHED_FOR: u64 = 240;
 /// The longest time that a cluster gets to settle, in seconds.
 const SETTLING_MAX: u64 = 600;
-/// A service with this many new tasks that have failed is in a loop, which is not waited for.
-const LOOP_FAILURES: usize = 2;
 
 /// How many of the attempts in one second failed: requests, or one look at the tasks.
 #[derive(Clone, Copy, Debug, Default)]
@@ -358,15 +357,16 @@ pub(super) fn pending(cluster: &Cluster) -> BTreeSet<String> {
     waiting.map(|task| task.service_annotations.name.clone()).collect()
 }
 
-/// True while a task is starting, a dead one is still listed as running, or an update goes on. Tasks after `newest` are new.
+/// True while a task is starting, a dead one is still listed as running, or an update goes on. A restart loop of the tasks
+/// after `newest` is not waited for.
 fn has_work(store: &Store, cluster: &Cluster, newest: Option<TaskId>) -> bool {
     let view = cluster.simulation().view();
     store.services().filter(|service| !service.spec.mode.is_job()).any(|service| {
-        let (mut failures, mut is_starting, mut is_stuck) = (0, false, false);
+        let (mut has_new_end, mut is_starting, mut is_stuck) = (false, false, false);
         for task in store.tasks_of_service(service.id) {
             let state = task.status.state;
             if state > TaskState::Running {
-                failures += usize::from(Some(task.id) > newest && state != TaskState::Shutdown);
+                has_new_end |= Some(task.id) > newest && RestartLoop::of_end(state).is_some();
             } else if task.desired_state <= TaskState::Running {
                 let host = task.node.and_then(|node| store.node(node)).map(|node| node.host);
                 let runs =
@@ -377,6 +377,12 @@ fn has_work(store: &Store, cluster: &Cluster, newest: Option<TaskId>) -> bool {
         }
         let update = service.update_status.as_ref().map(|status| status.state);
         let is_updating = matches!(update, Some(UpdateState::Updating | UpdateState::RollbackStarted));
-        is_updating && !is_stuck || is_starting && failures < LOOP_FAILURES
+        let is_loop = |tasks: &Vec<TaskId>| {
+            let new = tasks.iter().rev().take_while(|task| Some(**task) > newest);
+            RestartLoop::of(new.filter_map(|task| Some(cluster.objects().task(*task)?.state))).is_some()
+        };
+        let is_looping =
+            || has_new_end && tasks_by_replica(service.id, cluster.objects()).iter().any(is_loop);
+        is_updating && !is_stuck || is_starting && !is_looping()
     })
 }

@@ -3,8 +3,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::Cluster;
+use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{Network, NetworkId, Service, ServiceSpec, TaskId, UpdateState};
+use sim_core::model::spec::DEFAULT_RESTART_DELAY;
+use sim_core::model::{Network, NetworkId, Service, ServiceSpec, TaskId, TaskState, UpdateState};
 use sim_core::record::Recording;
 use sim_core::{DataNote, Store};
 
@@ -119,8 +121,8 @@ pub(crate) enum End {
     RolledBack,
     /// It never gets all its tasks.
     Stuck(Obstacle),
-    /// Its new tasks keep exiting, with this error of docker.
-    CrashLoop(String),
+    /// Its new tasks exit, in a loop or until the restart policy gives up. The text is docker's error, if they fail.
+    Exits(Option<RestartLoop>, Option<String>),
 }
 
 /// How a task has ended by itself.
@@ -306,28 +308,44 @@ impl Deployed<'_> {
             Some(UpdateState::RollbackCompleted) => return End::RolledBack,
             Some(UpdateState::Updating | UpdateState::RollbackStarted | UpdateState::Completed) | None => {}
         }
+        let has_converged = Progress::of(service, store, self.cluster).has_converged();
+        let mut ongoing = if has_converged { None } else { restart_loop(service, self.cluster) };
         // A program that exits after the monitoring period does not fail the update.
         if update.is_none_or(|status| status.completed_at.is_some())
             && let Some(error) = last_failure(service, store, self.converged.unwrap_or(self.start))
-            && !self.has_found_its_needs(service, store)
         {
-            return End::CrashLoop(error);
+            // The run may have ended before a loop shows, or just after one that is over.
+            let mut later = None;
+            if ongoing.is_none() {
+                let round = self.cluster.now().since(self.start)
+                    + service
+                        .spec
+                        .task
+                        .restart
+                        .and_then(|policy| policy.delay)
+                        .unwrap_or(DEFAULT_RESTART_DELAY);
+                let later = later.insert(self.cluster.fork());
+                later.run_for(round.times(LOOP_LENGTH_MIN as u64));
+                ongoing = restart_loop(service, later);
+            }
+            let objects = later.as_ref().unwrap_or(self.cluster).objects();
+            let is_given_up = |tasks: &Vec<TaskId>| {
+                tasks
+                    .last()
+                    .and_then(|task| objects.task(*task))
+                    .is_some_and(|task| task.state == TaskState::Failed)
+            };
+            if ongoing == Some(RestartLoop::Crash)
+                || tasks_by_replica(service.id, objects).iter().any(is_given_up)
+            {
+                return End::Exits(ongoing.filter(|kind| *kind == RestartLoop::Crash), Some(error));
+            }
         }
-        match Progress::of(service, store, self.cluster).has_converged() {
-            true => End::Converged,
-            false => End::Stuck(Obstacle::of(service, store, self.cluster)),
+        match (has_converged, ongoing) {
+            (true, _) => End::Converged,
+            (false, Some(RestartLoop::Completion)) => End::Exits(ongoing, None),
+            (false, _) => End::Stuck(Obstacle::of(service, store, self.cluster)),
         }
-    }
-
-    /// True if the tasks of a service only failed until the services that it needs were there.
-    fn has_found_its_needs(&self, service: &Service, store: &Store) -> bool {
-        let needs = self.trial.setup.extensions().needs_of(&service.spec.task.container.image);
-        let settled = self.start
-            + time_to_converge(service, store, self.start)
-            + self.trial.time_to_settle(&self.trial.deploy);
-        !needs.is_empty()
-            && settled <= self.cluster.now()
-            && Progress::of(service, store, self.cluster).has_converged()
     }
 
     /// The name of an existing network and the options that the files change, if they change any.
@@ -346,4 +364,11 @@ impl Deployed<'_> {
             options.into_iter().filter(|(_, differs)| *differs).map(|(key, _)| key).collect();
         (!options.is_empty()).then(|| (network.name().to_owned(), options))
     }
+}
+
+/// The loop that a replica of a service is in.
+fn restart_loop(service: &Service, cluster: &Cluster) -> Option<RestartLoop> {
+    let ongoing =
+        |tasks: &Vec<TaskId>| RestartLoop::ongoing(tasks, cluster.facts(), cluster.objects(), cluster.now());
+    tasks_by_replica(service.id, cluster.objects()).iter().find_map(ongoing).map(|(kind, _)| kind)
 }

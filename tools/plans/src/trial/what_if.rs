@@ -145,7 +145,7 @@ fn case(
         End::Converged => "done",
         End::Paused => "paused",
         End::RolledBack => "rolled-back",
-        End::Stuck(_) | End::CrashLoop(_) => "never-ends",
+        End::Stuck(_) | End::Exits(..) => "never-ends",
     };
     let (took, fewest, requests) = (seen.took, seen.fewest, seen.requests.clone());
     let (service, before) = (service.name.clone(), service.before());

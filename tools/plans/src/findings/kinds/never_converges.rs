@@ -1,5 +1,6 @@
 //! A service never gets all its tasks.
 use reports::{counted, plural};
+use sim_core::internal::RestartLoop;
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, rollout};
 use crate::specs::replicas;
@@ -18,10 +19,14 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
     let (name, is_update) = (&service.name, service.before() > 0);
     let mut finding = match &first.end {
         End::Converged | End::Paused | End::RolledBack => return None,
-        End::CrashLoop(error) => {
-            let text = format!("The new tasks of {name} are in a crash loop: they exit again and again.");
-            let mut finding = KIND.finding(Some(name), text);
-            finding.reasons.push(causes::docker_says(error));
+        End::Exits(restart_loop, error) => {
+            let what = match restart_loop {
+                Some(RestartLoop::Crash) => "are in a crash loop: they exit again and again",
+                Some(RestartLoop::Completion) => "exit with code 0, and are restarted again and again",
+                None => "fail, and in the end the restart policy does not replace them",
+            };
+            let mut finding = KIND.finding(Some(name), format!("The new tasks of {name} {what}."));
+            finding.reasons.extend(error.as_deref().map(causes::docker_says));
             if is_update {
                 finding.reasons.push("The update is complete by then, so nothing is rolled back.".to_owned());
             }

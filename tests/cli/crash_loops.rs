@@ -1,0 +1,126 @@
+//! `run`, `why`, `plan` and `audit` mean the same by a crash loop.
+use std::fs;
+
+use expect_test::expect;
+use serde_json::{Value, json};
+
+use crate::common::{folder, run};
+
+/// What each command says about a stack whose service `web` has this image and restart policy.
+fn answers(name: &str, image: &str, policy: &str) -> String {
+    let folder = folder(&format!("crash-loop-{name}"));
+    let images = format!("images: {{ app: {{ {image} }}, db: {{ server: {{ listens_after: 25s }} }} }}\n");
+    let web = format!("{{ image: app, deploy: {{ restart_policy: {{ {policy} }} }} }}");
+    let stack = format!("services: {{ db: {{ image: db }}, web: {web} }}");
+    let timeline = "timeline: [ { at: 0s, docker: stack deploy -c shop.yml shop } ]\nuntil: 2m";
+    let scenario = format!("name: a\ncluster: {{ managers: 1 }}\n{images}{timeline}");
+    for (name, text) in [("shop.yml", stack), ("images.yml", images), ("a.yaml", scenario)] {
+        fs::write(folder.join(name), text).expect("the folder is there");
+    }
+    let says = |line: &str, words: &[&str]| {
+        let ran = run(&folder, &line.split(' ').collect::<Vec<_>>());
+        assert!(ran.code < 2, "{line}: {}", ran.stderr);
+        let found = ran.stdout.lines().find(|line| words.iter().any(|word| line.contains(word)));
+        format!("{}: {}\n", &line[..line.find(' ').unwrap_or(0)], found.map_or("-", str::trim))
+    };
+    let cluster = "--images images.yml --managers 1 --workers 0";
+    [
+        says("run a.yaml --no-advice --no-tie-check", &[" times, about every "]),
+        says("why a.yaml shop_web --no-advice --no-tie-check", &["crash loop", "not replaced"]),
+        says(&format!("plan -c shop.yml --stack shop --ties by-id {cluster}"), &["PROBLEM"]),
+        says(&format!("audit shop=shop.yml {cluster}"), &["Broken already"]),
+    ]
+    .concat()
+}
+
+#[test]
+fn a_loop() {
+    expect![[r#"
+        run: 2.678 s    shop_web.1 has failed (exit 1) (16 times, about every 7 s, the last at 113.754 s)
+        why: shop_web.1 is in a crash loop: 16 of its tasks have failed since 2.678 s (exit 1), and the restart policy replaces each after 5s, without a limit of attempts
+        plan: PROBLEM  The new tasks of web are in a crash loop: they exit again and again. [shop.yml:1]
+        audit: 1 PROBLEM  Broken already: web has no task.
+    "#]].assert_eq(&answers("loop", "exit: { code: 1, after: 2s }", ""));
+}
+
+#[test]
+fn a_single_failure() {
+    expect![[r#"
+        run: -
+        why: shop_web.1 failed at 2.678 s and is not replaced: its restart condition is `none`
+        plan: PROBLEM  The new tasks of web fail, and in the end the restart policy does not replace them.
+        audit: -
+    "#]]
+    .assert_eq(&answers("single", "exit: { code: 1, after: 2s }", "condition: none"));
+}
+
+#[test]
+fn tasks_that_exit_with_0() {
+    expect![[r#"
+        run: 2.678 s    shop_web.1 is complete (16 times, about every 7 s, the last at 113.754 s)
+        why: -
+        plan: PROBLEM  The new tasks of web exit with code 0, and are restarted again and again. [shop.yml:1]
+        audit: -
+    "#]]
+    .assert_eq(&answers("complete", "exit: { code: 0, after: 2s }", ""));
+}
+
+#[test]
+fn a_loop_that_ends_when_the_database_is_there() {
+    expect![[r#"
+        run: 0.778 s    shop_web.1 has failed (exit 1) (5 times, about every 6 s, the last at 22.799 s)
+        why: -
+        plan: -
+        audit: -
+    "#]]
+    .assert_eq(&answers("over", "needs: ['db:5432']", ""));
+}
+
+#[test]
+fn a_loop_that_the_restart_policy_ends() {
+    expect![[r#"
+        run: 2.678 s    shop_web.1 has failed (exit 1) (5 times, about every 7 s, the last at 32.299 s)
+        why: shop_web.1#5 failed at 32.299 s and is not replaced: its restart policy allows 4 attempts, and 4 were used
+        plan: PROBLEM  The new tasks of web fail, and in the end the restart policy does not replace them.
+        audit: 1 PROBLEM  Broken already: web has no task.
+    "#]].assert_eq(&answers("given-up", "exit: { code: 1, after: 2s }", "max_attempts: 4"));
+}
+
+/// True if `audit` takes a service for broken whose tasks have these slots and states in a dump, oldest first.
+fn is_broken_in_dump(history: u32, tasks: &[(u32, &str)]) -> bool {
+    let folder = folder("crash-loop-dump");
+    let template = json!({ "ContainerSpec": { "Image": "app:1" } });
+    let mode = json!({ "Replicated": { "Replicas": tasks.iter().map(|(slot, _)| *slot).max() } });
+    let swarm =
+        json!({ "Cluster": { "Spec": { "Orchestration": { "TaskHistoryRetentionLimit": history } } } });
+    let mut objects: Vec<Value> = vec![
+        json!({ "ServerVersion": "29.7.2", "Swarm": swarm }),
+        json!({ "ID": "n", "Spec": { "Role": "manager" }, "Description": { "Hostname": "m1" }, "Status": { "State": "ready" } }),
+        json!({ "ID": "s", "Spec": { "Name": "web", "TaskTemplate": template, "Mode": mode } }),
+    ];
+    objects.extend(tasks.iter().enumerate().map(|(index, (slot, state))| {
+        json!({
+            "ID": format!("t{index}"), "ServiceID": "s", "NodeID": "n", "Slot": slot, "Spec": template,
+            "CreatedAt": format!("2026-01-01T00:00:0{index}Z"), "Status": { "State": state },
+            "DesiredState": if *state == "ready" { "ready" } else { "shutdown" },
+        })
+    }));
+    fs::write(folder.join("dump.json"), Value::from(objects).to_string()).expect("the folder is there");
+    let ran = run(&folder, &["audit", "dump.json"]);
+    assert!(ran.code < 2, "{}", ran.stderr);
+    ran.stdout.contains("Broken already")
+}
+
+#[test]
+fn the_tasks_of_a_dump() {
+    let (failed, complete, ready) = ((1, "failed"), (1, "complete"), (1, "ready"));
+    assert!(is_broken_in_dump(5, &[failed, failed, failed, ready]));
+    assert!(!is_broken_in_dump(5, &[failed, failed, ready]));
+    assert!(is_broken_in_dump(3, &[failed, failed, ready]), "the history has no room for a third failure");
+    assert!(is_broken_in_dump(5, &[failed, failed]), "the restart policy has given up");
+    assert!(
+        !is_broken_in_dump(5, &[failed, (2, "failed"), ready, (2, "ready")]),
+        "both replicas failed once"
+    );
+    assert!(!is_broken_in_dump(5, &[complete, complete, complete, ready]));
+}
