@@ -8,9 +8,6 @@ mod dead;
 mod events;
 mod fix;
 mod harm;
-mod html;
-mod json;
-mod markdown;
 mod model;
 mod remedy;
 mod rows;
@@ -18,7 +15,6 @@ mod scenario;
 mod stack_files;
 mod start;
 mod summary;
-mod text;
 mod trial;
 mod wording;
 

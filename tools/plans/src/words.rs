@@ -91,6 +91,20 @@ pub(crate) fn key<'a>(stack: &str, name: &'a str) -> &'a str {
     name.strip_prefix(stack).and_then(|rest| rest.strip_prefix('_')).unwrap_or(name)
 }
 
+/// A sentence with the names that the files of a stack have: `web` for `shop_web`.
+pub(crate) fn as_in_files(text: &str, stack: Option<&str>) -> String {
+    let Some(stack) = stack else { return text.to_owned() };
+    text.split(' ').map(|word| key(stack, word)).collect::<Vec<_>>().join(" ")
+}
+
+/// The beginning of a text that is too long for a title or a cell.
+pub(crate) fn shortened(text: &str) -> String {
+    const CHARACTERS_MAX: usize = 300;
+    text.char_indices()
+        .nth(CHARACTERS_MAX)
+        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+}
+
 /// True if labels say that an object belongs to a stack.
 pub(crate) fn belongs(labels: &Labels, stack: &str) -> bool {
     labels.get(STACK_LABEL).is_some_and(|own| own == stack)

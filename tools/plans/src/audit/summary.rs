@@ -16,7 +16,7 @@ use super::wording::{self, Wording};
 use super::{Audit, Risk, RiskCase, RiskFix, Trials, scenario};
 use crate::findings::Level;
 use crate::inputs::{NODES_WITH_REQUESTS, shown};
-use crate::words::{key, list, plain, span};
+use crate::words::{as_in_files, list, plain, span};
 
 /// The most unknown values that the caveats name.
 const UNKNOWN_MAX: usize = 4;
@@ -63,12 +63,6 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
         caveats: caveats(trials).iter().map(shown).collect(),
         assumptions: assumptions(model).iter().map(shown).collect(),
     }
-}
-
-/// A sentence with the names that the files of a stack have: `web` for `shop_web`.
-pub(super) fn as_in_files(text: &str, stack: Option<&str>) -> String {
-    let Some(stack) = stack else { return text.to_owned() };
-    text.split(' ').map(|word| key(stack, word)).collect::<Vec<_>>().join(" ")
 }
 
 /// The number of the row whose commands pin each service.

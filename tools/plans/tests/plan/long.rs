@@ -29,14 +29,14 @@ fn markdown_shortens_fields_and_details_and_keeps_the_findings() {
     let markdown = long_plan(45).to_markdown();
     assert!(markdown.len() < 65_536);
     assert!((0..45).all(|number| markdown.contains(&format!("No task of service-number-{number} runs."))));
-    assert_eq!(markdown.matches("<br>and 20 more |").count(), 45);
+    assert_eq!(markdown.matches("<br>and 20 more (--details) |").count(), 45);
     assert!(markdown.contains("Left out to fit: the story") && markdown.ends_with("</sub>\n"), "{markdown}");
 }
 
 #[test]
 fn markdown_drops_detail_in_steps_and_names_each_finding() {
     for (services, form) in
-        [(600, "- **Problem**: No task of service-number-7 runs."), (2_000, "`outage`, 2000 times: ")]
+        [(600, "**Problem**: No task of service-number-7 runs.<br>"), (2_000, "`outage`, 2000 times: ")]
     {
         let markdown = long_plan(services).to_markdown();
         assert!(markdown.len() < 65_536 && markdown.contains(form), "{markdown}");

@@ -110,6 +110,13 @@ fn a_new_image_for_a_single_replica() {
 }
 
 #[test]
+fn a_standing_finding_is_not_cut_inside_a_path() {
+    let stack = "services: {db: {image: 'postgres:16', volumes: ['/srv/No. 1:/var/lib/postgresql/data']}}";
+    let text = Case::was(stack).report(stack).to_text(false).to_string().replace('\n', " ");
+    assert!(text.contains("in the host path /srv/No. 1") && !text.contains("nothing pins it"), "{text}");
+}
+
+#[test]
 fn several_stacks() {
     let (case, text) = (Case::was(STACK), STACK.replace("api:1.4", "api:1.5"));
     let mut set = PlanSet::new(vec![case.report(STACK), case.report(&text)]);
@@ -187,6 +194,7 @@ fn an_update_that_loses_requests() {
         **Problem** (`docker-stack.yml:10`): api does not answer for 17 to 18 s. Its only task stops before the new one starts. Without a health check the new one gets requests 6 s before it listens. Before this change, an update loses no request. The settings for api have to be added by hand: only you know a command that checks it.
 
         Add to services.api (tried: no request fails, the update takes 28 s instead of 18 s):
+
         ```yaml
         healthcheck:
           test: [CMD, your-check]   # succeeds when the service answers
@@ -196,6 +204,8 @@ fn an_update_that_loses_requests() {
           update_config:
             order: start-first
         ```
+
+        Both are needed: with order alone, all requests fail for 5 s; with healthcheck alone, all requests fail for 22 s.
 
         **Warning** (`docker-stack.yml:10`): api loses healthcheck.test: the file does not have it.
 

@@ -1,23 +1,39 @@
 //! The headings of plans, and the lines that sum them up.
 use reports::{counted, plural};
 
-use super::standing;
+use super::{Detail, findings, standing};
 use crate::findings::{Level, ReportedFinding, Topic, kinds};
-use crate::plan::{PlanReport, PlanSet};
 use crate::trial::{Action, ServicePlan};
-use crate::words::{full_list, list, plain, span, spans};
+use crate::render::document::Block;
+use crate::plan::PlanReport;
+use crate::words::{full_list, list, plain, shortened, span, spans};
 
 /// What follows a figure that rests on times which no input gives.
 pub(super) const ASSUMED_TIMES: &str = "(assumed pull and start times)";
 
 impl PlanReport {
-    /// `shop: 1 service changes, 2 stay as they are.`
-    pub(crate) fn heading(&self) -> String {
+    /// What changes. A comment leads with the verdict instead.
+    pub(super) fn heading(&self, detail: Detail) -> Block {
+        if !detail.is_comment() {
+            return Block::Heading(format!("{}.", self.changes()));
+        }
+        let (plan, news) = (&self.plan, findings::folded(self, self.news()));
+        let verdict = match news.iter().find(|finding| finding.level == Level::Problem) {
+            Some(problem) => Some(findings::sentence(self, problem).trim_end_matches('.').to_owned()),
+            None => self.all_clear().filter(|_| plan.changes() && !plan.is_new).map(str::to_owned),
+        };
+        let title =
+            verdict.map_or_else(|| self.changes(), |verdict| format!("{}: {verdict}", plain(&plan.stack)));
+        Block::Heading(shortened(&title))
+    }
+
+    /// `shop: 1 service changes, 2 stay as they are`
+    fn changes(&self) -> String {
         let plan = &self.plan;
         let stack = plain(&plan.stack);
         let number = |action| plan.services.iter().filter(|service| service.action == action).count() as u64;
         if self.is_refused() && (!plan.changes() || !self.intended.is_empty()) {
-            return format!("{stack} cannot be deployed.");
+            return format!("{stack} cannot be deployed");
         }
         if plan.is_new {
             let tasks: u64 = plan.services.iter().map(|service| service.new).sum();
@@ -25,10 +41,10 @@ impl PlanReport {
             if plan.new_networks > 0 {
                 parts.push(counted(plan.new_networks, "network"));
             }
-            return format!("{stack} is new: {}.", parts.join(", "));
+            return format!("{stack} is new: {}", parts.join(", "));
         }
         if !plan.changes() {
-            return format!("{stack}: nothing changes.");
+            return format!("{stack}: nothing changes");
         }
         let kinds = [
             (number(Action::Update), "changes", "change"),
@@ -43,13 +59,13 @@ impl PlanReport {
             parts.push(format!("{subject} {}", plural(number, singular, several)));
         }
         match parts.is_empty() {
-            true => format!("{stack}: {}.", counted(plan.new_networks, "new network")),
-            false => format!("{stack}: {}.", parts.join(", ")),
+            true => format!("{stack}: {}", counted(plan.new_networks, "new network")),
+            false => format!("{stack}: {}", parts.join(", ")),
         }
     }
 
     /// What follows the new findings: the summary, what is standing, what a bad release does, and what is accepted.
-    pub(crate) fn closing_lines(&self) -> Vec<String> {
+    pub(super) fn closing_lines(&self) -> Vec<String> {
         let accepted: Vec<&ReportedFinding> =
             self.findings.iter().filter(|finding| finding.is_accepted).collect();
         let accepted = (!accepted.is_empty()).then(|| format!("Accepted: {}.", standing::by_kind(&accepted)));
@@ -61,7 +77,7 @@ impl PlanReport {
     }
 
     /// `no problem found`, or `no new problem` if there are standing ones. None if there is a new problem or warning.
-    pub(crate) fn all_clear(&self) -> Option<&'static str> {
+    fn all_clear(&self) -> Option<&'static str> {
         let matters = |finding: &ReportedFinding| finding.level != Level::Note;
         match (self.news().any(matters), self.standing().any(matters)) {
             (true, _) => None,
@@ -152,25 +168,23 @@ impl PlanReport {
     }
 }
 
-impl PlanSet {
-    /// `2 of 14 stacks change, 1 has a new problem`
-    pub(crate) fn heading(&self) -> String {
-        let count =
-            |has: fn(&PlanReport) -> bool| self.reports.iter().filter(|report| has(report)).count() as u64;
-        let all = counted(self.reports.len() as u64, "stack");
-        let changes = match count(|report| report.plan.changes() || report.is_refused()) {
-            0 => format!("None of {all} changes"),
-            changed => format!("{changed} of {all} {}", plural(changed, "changes", "change")),
-        };
-        match count(PlanReport::has_new_problem) {
-            0 => changes,
-            harmed => format!("{changes}, {harmed} {} a new problem", plural(harmed, "has", "have")),
-        }
-    }
+/// `2 of 14 stacks change, 1 has a new problem`
+pub(super) fn heading_of_all(reports: &[&PlanReport], detail: Detail) -> Block {
+    let count = |has: fn(&PlanReport) -> bool| reports.iter().filter(|report| has(report)).count() as u64;
+    let all = counted(reports.len() as u64, "stack");
+    let changes = match count(|report| report.plan.changes() || report.is_refused()) {
+        0 => format!("None of {all} changes"),
+        changed => format!("{changed} of {all} {}", plural(changed, "changes", "change")),
+    };
+    let end = if detail.is_comment() { "" } else { "." };
+    Block::Heading(match count(PlanReport::has_new_problem) {
+        0 => format!("{changes}{end}"),
+        harmed => format!("{changes}, {harmed} {} a new problem{end}", plural(harmed, "has", "have")),
+    })
 }
 
 /// The line for stacks that do not change. None if there are none.
-pub(crate) fn unchanged(reports: &[&PlanReport]) -> Option<String> {
+pub(super) fn unchanged(reports: &[&PlanReport]) -> Option<String> {
     let names: Vec<String> = reports.iter().map(|report| plain(&report.plan.stack)).collect();
     let standing = match reports.iter().map(|report| report.standing().count() as u64).sum() {
         0 => String::new(),

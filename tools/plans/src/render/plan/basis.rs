@@ -14,7 +14,7 @@ const NAMES_WIDTH: usize = 45;
 
 /// What plans for one cluster rest on. Each sentence is there once. Without details, there are only the unknowns and the
 /// assumptions that bear on a printed figure or finding.
-pub(crate) fn sentences(reports: &[&PlanReport], with_details: bool) -> Vec<String> {
+pub(super) fn sentences(reports: &[&PlanReport], with_details: bool) -> Vec<String> {
     let tried: Vec<&PlanReport> =
         reports.iter().copied().filter(|report| report.plan.basis.runs > 0).collect();
     let assumes_pull = tried.iter().any(|report| report.plan.basis.assumes_pull);

@@ -119,7 +119,7 @@ fn names<'a>(findings: &[&'a ReportedFinding]) -> Vec<&'a str> {
 }
 
 /// `outage (db, worker), key-ignored`
-pub(crate) fn by_kind(findings: &[&ReportedFinding]) -> String {
+pub(super) fn by_kind(findings: &[&ReportedFinding]) -> String {
     let kind = |(code, own): (&str, Vec<&ReportedFinding>)| match names(&own).as_slice() {
         [] => code.to_owned(),
         names => format!("{code} ({})", names.join(", ")),
@@ -129,7 +129,7 @@ pub(crate) fn by_kind(findings: &[&ReportedFinding]) -> String {
 }
 
 /// Values by their keys, in the order in which these first appear.
-pub(crate) fn grouped<K: PartialEq, V>(pairs: impl Iterator<Item = (K, V)>) -> Vec<(K, Vec<V>)> {
+pub(super) fn grouped<K: PartialEq, V>(pairs: impl Iterator<Item = (K, V)>) -> Vec<(K, Vec<V>)> {
     let mut groups: Vec<(K, Vec<V>)> = Vec::new();
     for (key, value) in pairs {
         match groups.iter_mut().find(|(own, _)| *own == key) {

@@ -1,7 +1,8 @@
 //! An audit for programs.
 use serde_json::{Value, json};
 
-use super::{Audit, Risk, RiskCase};
+use crate::findings::Level;
+use crate::audit::{Audit, Risk, RiskCase};
 
 impl Audit {
     /// The audit as one JSON object. Times are nanoseconds, as in plans.
@@ -9,7 +10,7 @@ impl Audit {
     pub fn to_json(&self) -> Value {
         json!({
             "schema": "swarm-sim/audit/1",
-            "verdict": self.level().filter(|level| *level > crate::findings::Level::Note).map_or("fine", |level| level.name()),
+            "verdict": self.level().filter(|level| *level > Level::Note).map_or("fine", |level| level.name()),
             "based_on": {
                 "assumed_cluster": self.is_assumed,
                 "stack": self.stack,

@@ -1,0 +1,176 @@
+//! An audit as a document: a ranking of its risks, what is fine, and what it rests on.
+mod json;
+
+use reports::{Tone, counted};
+
+use super::document::{Block, Document, Entry, Language, Span};
+use super::formats::terminal;
+use crate::findings::Level;
+use crate::audit::{Audit, Risk};
+use crate::words::{as_in_files, list, plain};
+
+/// The lines of one screen.
+const SCREEN: usize = 30;
+/// The most commands or cases of one row in a comment.
+const LINES_MAX: usize = 50;
+
+/// What a document is made for.
+#[derive(Clone, Copy)]
+pub(super) enum Medium<'a> {
+    /// One screen: the first rows have their cause and fix, and further ones only their sentence.
+    Screen {
+        explained: usize,
+        shown: usize,
+    },
+    Terminal,
+    /// This many rows have their commands and cases.
+    Comment {
+        detailed: usize,
+    },
+    /// The pages of the runs of the first rows.
+    Page {
+        runs: &'a [Option<String>],
+    },
+}
+
+pub(super) fn document(audit: &Audit, medium: Medium<'_>) -> Document {
+    let (mut shown, mut footnote) = (audit.risks.len(), basis(audit));
+    match medium {
+        Medium::Screen { shown: fitting, .. } => shown = fitting,
+        Medium::Terminal | Medium::Comment { .. } | Medium::Page { .. } => {
+            footnote.extend_from_slice(&audit.assumptions)
+        }
+    }
+    let mut blocks = vec![match medium {
+        Medium::Screen { .. } | Medium::Terminal => Block::Paragraph(Tone::Heading, headline(audit)),
+        Medium::Comment { .. } => Block::Heading(format!("Audit of {}", headline(audit))),
+        Medium::Page { .. } => Block::Heading(headline(audit)),
+    }];
+    if shown > 0 {
+        let entries = audit.risks[..shown].iter().enumerate().map(|(index, risk)| entry(risk, index, medium));
+        let header = &["", "level", "what happens", "cause", "fix"];
+        blocks.extend([Block::Gap, Block::Ranking { header, entries: entries.collect() }]);
+    }
+    blocks.push(Block::Gap);
+    if let Medium::Comment { detailed } = medium
+        && detailed < shown
+    {
+        let rows = counted((shown - detailed) as u64, "row");
+        blocks.push(Block::plain(format!("The details of {rows} did not fit.")));
+    }
+    if !audit.fine.is_empty() {
+        blocks.push(Block::Paragraph(Tone::Good, format!("Fine: {}.", audit.fine.join("; "))));
+    }
+    blocks.push(Block::Footnote(footnote));
+    Document { name: "audit".to_owned(), blocks }
+}
+
+/// As much as fits on a screen. Every problem is shown, and the first three rows are explained, even if that takes more.
+pub(super) fn screen(audit: &Audit) -> Document {
+    let all = audit.risks.len();
+    let problems =
+        audit.risks.iter().rposition(|risk| risk.level == Level::Problem).map_or(0, |last| last + 1);
+    let version = |explained, shown| document(audit, Medium::Screen { explained, shown });
+    // The hint at the end takes a line.
+    let fits = |explained, shown| {
+        terminal::text(&version(explained, shown).blocks).to_string().lines().count() < SCREEN
+    };
+    let mut explained = all.min(3);
+    let mut shown = problems.max(explained);
+    explained += (explained + 1..=problems).take_while(|more| fits(*more, shown)).count();
+    shown += (shown + 1..=all).take_while(|more| fits(explained, *more)).count();
+    explained += (explained + 1..=shown).take_while(|more| fits(*more, shown)).count();
+    let more = match all - shown {
+        0 => "all causes, commands and assumptions".to_owned(),
+        more => format!("{}, and all causes and commands", counted(more as u64, "more row")),
+    };
+    let hint = format!("--details shows {more}; --scenarios DIR writes the runs.");
+    let mut document = version(explained, shown);
+    document.blocks.extend((all > 0).then_some(Block::Paragraph(Tone::Faint, hint)));
+    document
+}
+
+fn entry(risk: &Risk, index: usize, medium: Medium<'_>) -> Entry {
+    let fix = match &risk.fix {
+        Some(fix) => Block::Paragraph(Tone::Good, format!("Fix: {}. Tried: {}.", fix.text, fix.remains)),
+        None => Block::Paragraph(Tone::Faint, risk.why_no_fix.clone()),
+    };
+    let mut body = vec![Block::Paragraph(Tone::Faint, risk.cause.clone()), fix];
+    match medium {
+        Medium::Screen { explained, .. } => body.retain(|_| index < explained),
+        Medium::Terminal => body.extend(details(risk, usize::MAX)),
+        Medium::Comment { detailed } => body.extend(details(risk, LINES_MAX).filter(|_| index < detailed)),
+        Medium::Page { runs } => {
+            let frame = |page| Block::Frame { title: format!("Run {}", index + 1), page };
+            let run = runs.get(index).cloned().flatten().map(frame);
+            body.extend(run.map(|run| Block::Fold("Watch the run".to_owned(), vec![run])));
+            body.extend(details(risk, usize::MAX));
+        }
+    }
+    let is_data = risk.is_of_data && risk.level == Level::Problem;
+    let label = if is_data { "data" } else { risk.level.name() }.to_uppercase();
+    Entry {
+        level: risk.level,
+        label,
+        text: risk.text.clone(),
+        place: None,
+        reasons: Vec::new(),
+        body,
+        alert: None,
+    }
+}
+
+/// Its commands, its cases and its scenario.
+fn details(risk: &Risk, lines_max: usize) -> impl Iterator<Item = Block> {
+    let more = |count: usize| (count > lines_max).then(|| format!("and {} more", count - lines_max));
+    let commands = risk.fix.as_ref().map(|fix| &fix.commands).filter(|all| !all.is_empty()).map(|all| {
+        let lines =
+            all.iter().take(lines_max).cloned().chain(more(all.len()).map(|more| format!("# {more}")));
+        let code = Block::Code(Language::Shell, lines.collect::<Vec<_>>().join("\n"));
+        Block::Fold("Commands that were tried".to_owned(), vec![code])
+    });
+    let count = risk.cases.len();
+    let cases = risk.cases.iter().take(lines_max).map(|case| case.text.clone()).chain(more(count));
+    let cases = Block::List(cases.map(|case| vec![Span::Words(case)]).collect());
+    let cases = (count > 1).then(|| Block::Fold(format!("{count} cases"), vec![cases]));
+    let file = Block::File { title: "Scenario", name: risk.file_name.clone(), text: risk.scenario.clone() };
+    [commands, cases, Some(file)].into_iter().flatten()
+}
+
+/// `12 services on 8 nodes: 2 problems, 3 warnings.`
+fn headline(audit: &Audit) -> String {
+    let nodes = match audit.is_assumed {
+        true => format!(
+            "an assumed cluster of {} and {}",
+            counted(audit.managers as u64, "manager"),
+            counted(audit.workers as u64, "worker")
+        ),
+        false => counted((audit.managers + audit.workers) as u64, "node"),
+    };
+    let count = |level: Level| {
+        let count = audit.risks.iter().filter(|risk| risk.level == level).count() as u64;
+        (count > 0).then(|| counted(count, level.name()))
+    };
+    let counts: Vec<String> =
+        [Level::Problem, Level::Warning, Level::Note].into_iter().filter_map(count).collect();
+    let found = if counts.is_empty() { "no harm found".to_owned() } else { counts.join(", ") };
+    let stack = audit.stack.as_ref().map(|stack| format!(" of {}", plain(stack))).unwrap_or_default();
+    format!("{}{stack} on {nodes}: {found}.", counted(audit.services.len() as u64, "service"))
+}
+
+/// What the answer rests on, in sentences.
+fn basis(audit: &Audit) -> Vec<String> {
+    let by_tasks = match audit.without_requests.as_slice() {
+        [] => None,
+        all if all.len() == audit.services.len() => {
+            Some("No requests were sent: services are judged by their tasks.".to_owned())
+        }
+        some => Some(format!(
+            "Judged by their tasks, without requests: {}.",
+            as_in_files(&list(some), audit.stack.as_deref())
+        )),
+    };
+    let trials =
+        format!("{}; times rest on assumed pulls and starts.", counted(audit.trials as u64, "trial"));
+    std::iter::once(trials).chain(by_tasks).chain(audit.caveats.iter().cloned()).collect()
+}

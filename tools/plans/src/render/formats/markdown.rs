@@ -1,0 +1,162 @@
+//! Documents as comments on a pull request or an issue.
+use crate::render::document::{Block, Change, Document, Entry, Language, Span};
+use crate::words::shortened;
+
+/// The most bytes of a comment. GitHub refuses more than 65 536 characters, and a job may add some.
+const COMMENT_MAX: usize = 64_000;
+
+/// The first of ever shorter versions that fits into a comment, or else the last one.
+pub(in crate::render) fn comment(versions: impl Iterator<Item = Document>) -> String {
+    let mut text = String::new();
+    for Document { name, blocks } in versions {
+        // Two dashes could end the HTML comment.
+        let marker = shortened(&name).replace("--", "__");
+        text = format!("<!-- swarm-sim {marker} -->\n{}", write(&blocks));
+        if text.len() <= COMMENT_MAX {
+            break;
+        }
+    }
+    text
+}
+
+fn write(blocks: &[Block]) -> String {
+    let write_block = |(index, block): (usize, &Block)| match block {
+        Block::Heading(text) => format!("{} {}\n", if index == 0 { "###" } else { "####" }, escape(text)),
+        Block::Paragraph(_, text) => format!("{}\n\n", escape(text)),
+        Block::Gap | Block::File { .. } | Block::Frame { .. } => String::new(),
+        Block::Footnote(sentences) => format!("<sub>{}</sub>\n", escaped(sentences, " ")),
+        Block::List(items) => list(items.iter().map(|item| line(item))),
+        Block::Table { header: [], rows, more } => {
+            list(rows.iter().map(|row| escaped(row, ": ")).chain(more.clone()))
+        }
+        Block::Table { header, rows, more } => {
+            table(header, rows.iter().map(|row| escaped(row, " | ")).chain(more.clone()))
+        }
+        Block::Changes { header, rows, more } => table(header, rows.iter().map(change).chain(more.clone())),
+        Block::Code(Language::Text, text) => fenced("text", text),
+        Block::Code(Language::Yaml, text) => fenced("yaml", text),
+        Block::Code(Language::Diff, text) => fenced("diff", text),
+        Block::Code(Language::Shell, text) => fenced("sh", text),
+        Block::Entries(entries) => {
+            let bodies: String = entries.iter().map(|entry| write(&entry.body)).collect();
+            format!("{}\n\n{bodies}", entries.iter().map(labelled).collect::<Vec<_>>().join("<br>\n"))
+        }
+        Block::Ranking { header, entries } => ranking(header, entries),
+        Block::Fold(title, blocks) => fold(title, blocks),
+    };
+    blocks.iter().enumerate().map(write_block).collect()
+}
+
+fn escaped(texts: &[String], separator: &str) -> String {
+    texts.iter().map(|text| escape(text)).collect::<Vec<_>>().join(separator)
+}
+
+fn line(spans: &[Span]) -> String {
+    let span = |span: &Span| match span {
+        Span::Words(text) => escape(text),
+        Span::Strong(text) => format!("**{}**", escape(text)),
+        Span::Code(text) => code(text),
+    };
+    spans.iter().map(span).collect()
+}
+
+fn list(items: impl Iterator<Item = String>) -> String {
+    items.map(|item| format!("- {item}\n")).collect::<String>() + "\n"
+}
+
+fn table(header: &[&str], rows: impl Iterator<Item = String>) -> String {
+    let rows: String = rows.map(|row| format!("| {row} |\n")).collect();
+    format!("| {} |\n{}|\n{rows}\n", header.join(" | "), "|---".repeat(header.len()))
+}
+
+fn fold(title: &str, blocks: &[Block]) -> String {
+    format!("<details><summary>{}</summary>\n\n{}</details>\n\n", escape(title), write(blocks))
+}
+
+fn change(row: &Change) -> String {
+    let lines: Vec<String> = row.lines.iter().map(|spans| line(spans)).collect();
+    format!("{} | {} | {}", escape(&row.name), escape(&row.effect), lines.join("<br>"))
+}
+
+fn labelled(entry: &Entry) -> String {
+    let place = entry.place.as_ref().map(|place| format!(" ({})", code(place))).unwrap_or_default();
+    let sentences = [std::slice::from_ref(&entry.text), &entry.reasons].concat();
+    format!("**{}**{place}: {}", entry.label, escaped(&sentences, " "))
+}
+
+/// A table with the paragraphs of the entries. Their folds follow it.
+fn ranking(header: &[&str], entries: &[Entry]) -> String {
+    let (mut rows, mut folds) = (Vec::new(), String::new());
+    for (number, entry) in (1..).zip(entries) {
+        let mut cells = vec![entry.text.clone()];
+        for block in &entry.body {
+            if let Block::Paragraph(_, text) = block {
+                cells.push(text.clone());
+            } else if let Block::Fold(title, blocks) = block {
+                folds.push_str(&fold(&format!("{number}: {title}"), blocks));
+            }
+        }
+        rows.push(format!("{number} | **{}** | {}", entry.label, escaped(&cells, " | ")));
+    }
+    table(header, rows.into_iter()) + &folds
+}
+
+/// A block of code. Its fence is longer than any in the text, which therefore cannot close it.
+fn fenced(language: &str, text: &str) -> String {
+    let fence = "`".repeat(longest_run(text, '`').max(2) + 1);
+    format!("{fence}{language}\n{}\n{fence}\n\n", text.trim_end_matches('\n'))
+}
+
+/// A value as code, also inside a table.
+fn code(value: &str) -> String {
+    format!("`{}`", shortened(value).replace('`', "'").replace('|', "\\|"))
+}
+
+/// Escapes a sentence, but keeps its code spans if they are harmless however they are parsed.
+fn escape(text: &str) -> String {
+    let parts: Vec<&str> = text.split('`').collect();
+    let is_plain_span = |pair: &[&str]| {
+        (pair[0].ends_with([' ', '(']) && !pair[1].is_empty())
+            && !pair[1].contains(['<', '@', '|', '\\', '('])
+    };
+    if parts.len().is_multiple_of(2) || !parts.chunks_exact(2).all(is_plain_span) {
+        return escape_all(text);
+    }
+    let part =
+        |(index, part): (usize, &&str)| if index % 2 == 1 { format!("`{part}`") } else { escape_all(part) };
+    parts.iter().enumerate().map(part).collect()
+}
+
+/// Escapes Markdown and HTML, and `@` so that it mentions nobody.
+fn escape_all(text: &str) -> String {
+    let mut escaped = String::new();
+    for c in text.chars() {
+        match c {
+            '\\' | '`' | '*' | '_' | '[' | ']' | '|' | '~' => escaped.extend(['\\', c]),
+            '<' => escaped.push_str("&lt;"),
+            '>' => escaped.push_str("&gt;"),
+            '&' => escaped.push_str("&amp;"),
+            '@' => escaped.push_str("&#64;"),
+            _ => escaped.push(c),
+        }
+    }
+    escaped
+}
+
+fn longest_run(text: &str, wanted: char) -> usize {
+    text.split(|c| c != wanted).map(str::len).max().unwrap_or(0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_users_write_stays_text() {
+        assert_eq!(escape("<b>*a*</b> @all"), "&lt;b&gt;\\*a\\*&lt;/b&gt; &#64;all");
+        assert_eq!(escape("pass `--a_b` to x_y"), "pass `--a_b` to x\\_y");
+        assert_eq!(escape("a `<b>`"), "a \\`&lt;b&gt;\\`");
+        assert_eq!(code("a`b|c"), "`a'b\\|c`");
+        assert_eq!(longest_run("a ``` b ` c", '`'), 3);
+    }
+}

@@ -1,0 +1,129 @@
+//! Plans as a document: what changes, what is new, what any update has too, and the assumptions.
+mod basis;
+mod details;
+pub(super) mod findings;
+mod json;
+mod services;
+mod standing;
+mod summary;
+
+use std::cmp::Reverse;
+
+use super::document::{Block, Document, Language};
+use super::formats::terminal;
+use crate::plan::PlanReport;
+use crate::words::shortened;
+
+/// The most sentences at the end of a comment.
+const SENTENCES_MAX: usize = 20;
+
+/// How much a document has. The steps between the first and the last are for comments, and each adds to the one before it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Detail {
+    /// A terminal without `--details`.
+    Screen,
+    /// The kinds of findings, with up to this many of their services.
+    Kinds(usize),
+    Sentences,
+    Reasons,
+    Table,
+    /// Standing findings in full, and what happens if something else goes wrong.
+    Standing,
+    Story,
+    /// A terminal with `--details`.
+    Everything,
+}
+
+impl Detail {
+    pub(super) fn of_terminal(with_details: bool) -> Self {
+        if with_details { Detail::Everything } else { Detail::Screen }
+    }
+
+    fn is_comment(self) -> bool {
+        !matches!(self, Detail::Screen | Detail::Everything)
+    }
+}
+
+/// Ever shorter versions of a comment. All keep the findings, and say what they leave out.
+pub(super) fn comments(reports: &[&PlanReport]) -> impl Iterator<Item = Document> {
+    let steps = [
+        (Detail::Story, ""),
+        (Detail::Standing, "the story of a run"),
+        (Detail::Table, "the details"),
+        (Detail::Reasons, "the changes and details"),
+        (Detail::Sentences, "the changes, reasons, advice and details"),
+    ];
+    let kinds = [usize::MAX, 1_000, 100, 10, 0]
+        .map(|names| (Detail::Kinds(names), "all but the kinds of findings and their services"));
+    // Several stacks never have stories.
+    let steps = steps.into_iter().chain(kinds).skip(usize::from(reports.len() != 1));
+    steps.enumerate().map(|(index, (detail, left_out))| {
+        let notice = format!("Left out to fit: {left_out}. The text format with `--details` has all.");
+        document_with(reports, detail, (index > 0).then(|| Block::plain(notice)))
+    })
+}
+
+pub(super) fn document(reports: &[&PlanReport], detail: Detail) -> Document {
+    document_with(reports, detail, None)
+}
+
+fn document_with(reports: &[&PlanReport], detail: Detail, notice: Option<Block>) -> Document {
+    let (name, heading) = match reports {
+        [only] => (format!("plan: {}", only.plan.stack), only.heading(detail)),
+        _ => ("plans".to_owned(), summary::heading_of_all(reports, detail)),
+    };
+    let mut blocks = vec![heading];
+    blocks.extend(match (reports, detail) {
+        (_, Detail::Kinds(names_max)) => vec![findings::kinds(reports, names_max)],
+        ([only], _) => body(only, detail),
+        _ => sections(reports, detail),
+    });
+    blocks.extend(notice);
+    let mut sentences = basis::sentences(reports, detail == Detail::Everything);
+    if detail.is_comment() {
+        let more = sentences.len().saturating_sub(SENTENCES_MAX);
+        sentences = sentences.iter().take(SENTENCES_MAX).map(|sentence| shortened(sentence)).collect();
+        sentences.extend((more > 0).then(|| format!("The text format has {more} more.")));
+    }
+    if !sentences.is_empty() {
+        blocks.extend([Block::Gap, Block::Footnote(sentences)]);
+    }
+    Document { name, blocks }
+}
+
+/// Stacks about which there is nothing to say share one line. A comment begins with the worst stack.
+fn sections(reports: &[&PlanReport], detail: Detail) -> Vec<Block> {
+    let is_shown = |report: &&PlanReport| {
+        report.has_news() || detail == Detail::Everything && !report.findings.is_empty()
+    };
+    let (mut shown, quiet): (Vec<&PlanReport>, Vec<&PlanReport>) =
+        reports.iter().copied().partition(is_shown);
+    if detail.is_comment() {
+        shown.sort_by_key(|report| Reverse(report.news().map(|finding| finding.level).max()));
+    }
+    let mut blocks = Vec::new();
+    for report in shown {
+        blocks.extend([Block::Gap, report.heading(detail)].into_iter().chain(body(report, detail)));
+    }
+    blocks.extend(summary::unchanged(&quiet).into_iter().flat_map(|line| [Block::Gap, Block::plain(line)]));
+    blocks
+}
+
+fn body(report: &PlanReport, detail: Detail) -> Vec<Block> {
+    let has_table = detail == Detail::Screen || detail >= Detail::Table;
+    let mut blocks = if has_table { services::table(report, detail) } else { Vec::new() };
+    blocks.extend(findings::blocks(report, report.news(), detail));
+    let lines = report.closing_lines();
+    blocks.extend(
+        (!lines.is_empty()).then_some(Block::Gap).into_iter().chain(lines.into_iter().map(Block::plain)),
+    );
+    let details =
+        if detail >= Detail::Standing { details::of(report, detail >= Detail::Story) } else { Vec::new() };
+    if detail.is_comment() && !details.is_empty() {
+        let text = terminal::text(&details).to_string().trim_start_matches('\n').to_owned();
+        blocks.push(Block::Fold("Details".to_owned(), vec![Block::Code(Language::Text, text)]));
+    } else {
+        blocks.extend(details);
+    }
+    blocks
+}

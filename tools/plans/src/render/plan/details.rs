@@ -1,0 +1,62 @@
+//! The details of a plan: standing and accepted findings in full, what happens if something else goes wrong, and a run.
+use super::services::SERVICES_MAX;
+use super::{Detail, findings};
+use crate::render::document::{Block, Language};
+use crate::plan::PlanReport;
+use crate::trial::WhatIf;
+use crate::words::span;
+
+/// The details, each part after an empty line.
+pub(super) fn of(report: &PlanReport, with_story: bool) -> Vec<Block> {
+    let (plan, mut blocks) = (&report.plan, Vec::new());
+    if report.standing().next().is_some() {
+        let heading = "Standing findings, which the stack had before this change:";
+        blocks.extend([Block::Gap, Block::Heading(heading.to_owned())]);
+        blocks.extend(findings::blocks(report, report.standing(), Detail::Everything));
+    }
+    for finding in report.findings.iter().filter(|finding| finding.is_accepted) {
+        let line = format!("Accepted ({}): {}", finding.code, findings::sentence(report, finding));
+        blocks.extend([Block::Gap, Block::plain(line)]);
+    }
+    let mut table = |header: &'static [&'static str], rows: Vec<Vec<String>>| {
+        if !rows.is_empty() {
+            blocks.extend([Block::Gap, Block::Table { header, rows, more: None }]);
+        }
+    };
+    table(
+        &["what if", "running tasks", "failed requests", "the update"],
+        plan.what_if.iter().map(what_if).collect(),
+    );
+    let reserved = plan.memory.iter().filter(|node| with_story && node.before + node.after > 0);
+    let reserved = reserved.take(SERVICES_MAX).map(|node| {
+        let before = format!("{} of {}", gibibytes(node.before), gibibytes(node.total));
+        vec![node.node.clone(), before, gibibytes(node.after)]
+    });
+    table(&["node", "memory reserved", "after the deployment"], reserved.collect());
+    if with_story && !plan.story.trim().is_empty() {
+        let introduction = Block::plain(format!("One of the runs, with the deployment at {}:", plan.begins));
+        let story = Block::Code(Language::Text, plan.story.trim_end().to_owned());
+        blocks.extend([Block::Gap, introduction, Block::Gap, story]);
+    }
+    blocks
+}
+
+/// `2.5 GiB`
+fn gibibytes(bytes: i64) -> String {
+    let tenths = (bytes * 10 + (1 << 29)) >> 30;
+    if tenths % 10 == 0 {
+        format!("{} GiB", tenths / 10)
+    } else {
+        format!("{}.{} GiB", tenths / 10, tenths % 10)
+    }
+}
+
+fn what_if(case: &WhatIf) -> Vec<String> {
+    let failed = case.requests.as_ref().map_or("none sent".to_owned(), |requests| match requests.lost {
+        0 => "none".to_owned(),
+        lost if requests.is_lasting => format!("{} %, without end", lost * 100 / requests.sent.max(1)),
+        lost => format!("{} % for {}", (lost * 100).div_ceil(requests.sent.max(1)), span(requests.length())),
+    });
+    let tasks = format!("{}: {} of {}", case.service, case.fewest, case.before);
+    vec![case.text.clone(), tasks, failed, case.ending()]
+}

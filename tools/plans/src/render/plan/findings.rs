@@ -1,0 +1,338 @@
+//! Findings in full: each with its line in the file, its reasons, and what helps.
+use std::cmp::Reverse;
+
+use reports::{counted, plural};
+use serde_json::json;
+
+use super::Detail;
+use super::standing::{by_kind, grouped};
+use crate::findings::{Advice, Setting, Kind, Level, ReportedFinding, Topic, kinds};
+use crate::render::document::{Alert, Block, Document, Entry, Language, Rule, Span};
+use crate::plan::PlanReport;
+use crate::trial::NodeReason;
+use crate::words::{list, plain, span};
+
+/// How many groups of findings are printed in full without details, and how many findings of each.
+const GROUPS_MAX: usize = 15;
+const MEMBERS_MAX: usize = 5;
+/// How many groups of nodes are listed.
+const NODES_MAX: usize = 6;
+
+/// Findings of one kind that have the same advice.
+struct Group<'a>(Vec<&'a ReportedFinding>);
+
+impl<'a> Group<'a> {
+    /// The groups, in the order of their first findings.
+    fn all(findings: &'a [ReportedFinding]) -> Vec<Self> {
+        let key = |finding: &'a ReportedFinding| {
+            let settings = finding.advice.first().map(|advice| &advice.settings);
+            let stands_alone = !finding.nodes.is_empty() || finding.diff.is_some();
+            (!stands_alone).then_some((finding.code, finding.level, settings))
+        };
+        let mut groups: Vec<Group<'a>> = Vec::new();
+        for finding in findings {
+            match groups.iter_mut().find(|group| key(finding).is_some() && key(group.0[0]) == key(finding)) {
+                Some(group) => group.0.push(finding),
+                None => groups.push(Group(vec![finding])),
+            }
+        }
+        groups
+    }
+
+    /// The reasons that hold for each of several findings.
+    fn shared_reasons(&self) -> Vec<&'a str> {
+        let is_shared =
+            |reason: &&String| self.0.len() > 1 && self.0.iter().all(|own| own.reasons.contains(reason));
+        self.0[0].reasons.iter().filter(is_shared).map(String::as_str).collect()
+    }
+
+    /// The sentence before a piece of advice of its first finding: where it goes, and what trying it has shown.
+    fn introduction(&self, report: &PlanReport, advice: &Advice) -> String {
+        let finding = self.0[0];
+        let were_sent = self.0.iter().all(|finding| report.was_sent_requests(finding.service.as_deref()));
+        let service = finding.service.as_deref().unwrap_or_default();
+        let is_price = finding.topic() == Some(Topic::Data);
+        let impact =
+            |advice| if is_price { price(advice, were_sent) } else { remaining_impact(advice, were_sent) };
+        // A proxy reads a label too late for the deployment that brings it.
+        let has_label = advice.settings.iter().any(Setting::is_label) && advice.lost > 0;
+        let tried = if has_label { "tried in one deployment with this change" } else { "tried" };
+        if self.0.len() > 1 {
+            let all = self.0.iter().flat_map(|finding| &finding.advice);
+            let worst = all.max_by_key(|advice| (advice.silence, advice.lost)).unwrap_or(advice);
+            return format!("Add to each of them ({tried}: {}):", impact(worst));
+        }
+        let before = report.plan.services.iter().find(|plan| plan.name == service && plan.converges);
+        let (before, took) = (before.map(|plan| span(plan.took.1)), span(advice.took));
+        let instead = before.filter(|before| *before != took).map(|before| format!(" instead of {before}"));
+        let result = format!("{}, the update takes {took}{}", impact(advice), instead.unwrap_or_default());
+        match finding.diff {
+            Some(_) if is_price => format!("This keeps the tasks apart ({tried}: {result}):"),
+            Some(_) => format!("This helps ({tried}: {result}):"),
+            None => format!("Add to services.{service} ({tried}: {result}):"),
+        }
+    }
+}
+
+/// The findings to print. Failed requests that only follow from a failed update are a reason of the finding about that.
+pub(super) fn folded<'a>(
+    report: &PlanReport,
+    findings: impl Iterator<Item = &'a ReportedFinding>,
+) -> Vec<ReportedFinding> {
+    let has_failed = |finding: &ReportedFinding| {
+        report.service(finding.service.as_deref()).is_some_and(|service| !service.converges)
+    };
+    let mut all: Vec<ReportedFinding> = findings.cloned().collect();
+    for index in (0..all.len()).rev() {
+        let effect = &all[index];
+        if !effect.is_about_requests() || !effect.advice.is_empty() || !has_failed(effect) {
+            continue;
+        }
+        let is_cause = |other: &ReportedFinding| {
+            (other.topic() == Some(Topic::Rollout) || other.code == kinds::data_unusable::KIND.code)
+                && other.service == effect.service
+                && other.level >= effect.level
+        };
+        if let Some(cause) = all.iter().position(is_cause) {
+            let harm = format!("{}.", first_sentence(&effect.text));
+            all[cause].reasons.insert(0, harm);
+            all.remove(index);
+        }
+    }
+    all
+}
+
+/// The first sentence of a text, without its full stop.
+pub(super) fn first_sentence(text: &str) -> &str {
+    text.split_once(". ").map_or(text, |(first, _)| first).trim_end_matches('.')
+}
+
+/// Findings, each group after an empty line.
+pub(super) fn blocks<'a>(
+    report: &PlanReport,
+    findings: impl Iterator<Item = &'a ReportedFinding>,
+    detail: Detail,
+) -> Vec<Block> {
+    let findings = folded(report, findings);
+    let headlines = |findings: &[&ReportedFinding]| {
+        Block::Entries(
+            findings.iter().map(|finding| Entry { reasons: Vec::new(), ..entry(report, finding) }).collect(),
+        )
+    };
+    if detail == Detail::Sentences {
+        return vec![headlines(&findings.iter().collect::<Vec<_>>())];
+    }
+    let (groups_max, members_max) =
+        if detail == Detail::Screen { (GROUPS_MAX, MEMBERS_MAX) } else { (usize::MAX, usize::MAX) };
+    let (mut blocks, mut left_out, mut follows_note) = (Vec::new(), Vec::new(), false);
+    for (index, mut group) in Group::all(&findings).into_iter().enumerate() {
+        if index >= groups_max {
+            left_out.extend(group.0);
+            continue;
+        }
+        left_out.extend(group.0.split_off(members_max.min(group.0.len())));
+        let is_brief = group.0[0].level == Level::Note && detail == Detail::Screen;
+        blocks.extend((!(is_brief && follows_note)).then_some(Block::Gap));
+        follows_note = is_brief;
+        blocks.push(if is_brief { headlines(&group.0) } else { in_full(report, &group) });
+    }
+    if !left_out.is_empty() {
+        let more = counted(left_out.len() as u64, "more finding");
+        blocks.extend([Block::Gap, Block::plain(format!("{more} (--details): {}.", by_kind(&left_out)))]);
+    }
+    blocks
+}
+
+/// Each finding of the plans as it is, for code scanning.
+pub(in crate::render) fn all(reports: &[PlanReport]) -> Document {
+    let entries =
+        |report: &PlanReport| Block::Entries(report.findings.iter().map(|own| entry(report, own)).collect());
+    Document { name: "plans".to_owned(), blocks: reports.iter().map(entries).collect() }
+}
+
+pub(in crate::render) fn rules() -> Vec<Rule> {
+    let rule = |kind: &&Kind| {
+        let sentences = without_links(kind.meaning).split(". ").map(str::to_owned).collect();
+        Rule { id: kind.code, level: kind.level, sentences }
+    };
+    kinds::KINDS.iter().map(rule).collect()
+}
+
+/// Markdown without its links, which lead to pages beside the manual.
+fn without_links(markdown: &str) -> String {
+    let (mut text, mut rest) = (String::new(), markdown);
+    while let Some((before, after)) = rest.split_once("](") {
+        let (outside, label) = before.rsplit_once('[').unwrap_or((before, ""));
+        text.extend([outside, label]);
+        rest = after.split_once(')').map_or("", |(_, after)| after);
+    }
+    text + rest
+}
+
+/// All findings by kind, each with its number and up to `names_max` of its services.
+pub(super) fn kinds(reports: &[&PlanReport], names_max: usize) -> Block {
+    let findings =
+        reports.iter().flat_map(|report| report.findings.iter().map(|finding| (&report.plan.stack, finding)));
+    let mut findings: Vec<(&String, &ReportedFinding)> = findings.collect();
+    findings.sort_by_key(|(_, finding)| (finding.is_accepted, !finding.is_new, Reverse(finding.level)));
+    let named = findings.into_iter().map(|(stack, finding)| {
+        let status = match (finding.is_accepted, finding.is_new) {
+            (true, _) => "Accepted",
+            (false, true) => "New",
+            (false, false) => "Standing",
+        };
+        let name = match &finding.service {
+            Some(service) if reports.len() > 1 => format!("{stack}/{service}"),
+            service => service.as_ref().unwrap_or(stack).clone(),
+        };
+        ((format!("{status} {}", finding.level.name()), finding.code), plain(&name))
+    });
+    let line = |((status, kind), mut names): ((String, &str), Vec<String>)| {
+        let count = counted(names.len() as u64, "time");
+        if names.len() > names_max {
+            names.splice(names_max.., ["…".to_owned()]);
+        }
+        let names = Span::Words(format!(", {count}: {}", names.join(", ")));
+        vec![Span::Strong(status), Span::Words(" ".to_owned()), Span::Code(kind.to_owned()), names]
+    };
+    Block::List(grouped(named).into_iter().map(line).collect())
+}
+
+fn entry(report: &PlanReport, finding: &ReportedFinding) -> Entry {
+    let (stack, level, service) = (&report.plan.stack, finding.level, finding.service.as_deref());
+    let label = match level {
+        Level::Problem => "Problem",
+        Level::Warning => "Warning",
+        Level::Note => "Note",
+    };
+    // A finding about the whole stack has no line worth naming.
+    let line = finding.at.as_ref().filter(|_| finding.keys != ["services"]);
+    Entry {
+        level,
+        label: label.to_owned(),
+        text: sentence(report, finding),
+        place: line.map(|at| format!("{}:{}", plain(&at.file), at.line)),
+        reasons: finding.reasons.clone(),
+        body: Vec::new(),
+        alert: Some(Alert {
+            rule: finding.code,
+            identity: format!("{stack}/{}/{}/{}", service.unwrap_or_default(), finding.code, finding.subject),
+            is_new: finding.is_new,
+            is_accepted: finding.is_accepted,
+            at: finding.at.clone(),
+            properties: json!({ "stack": stack, "service": service, "level": level.name() }),
+        }),
+    }
+}
+
+/// What the findings of a group share follows the last one.
+fn in_full(report: &PlanReport, group: &Group<'_>) -> Block {
+    let (first, shared) = (group.0[0], group.shared_reasons());
+    let mut entries: Vec<Entry> = group.0.iter().map(|finding| entry(report, finding)).collect();
+    entries.iter_mut().for_each(|entry| entry.reasons.retain(|reason| !shared.contains(&reason.as_str())));
+    let body = &mut entries[group.0.len() - 1].body;
+    body.extend((!shared.is_empty()).then(|| Block::plain(format!("For each: {}", shared.join(" ")))));
+    if !first.nodes.is_empty() {
+        let row = |reason: &NodeReason| vec![list(&reason.names), plain(&reason.detail)];
+        let rows = first.nodes.iter().take(NODES_MAX).map(row).collect();
+        let more =
+            (first.nodes.len() > NODES_MAX).then(|| format!("and {} more", first.nodes.len() - NODES_MAX));
+        body.extend([Block::Gap, Block::Table { header: &[], rows, more }]);
+        body.extend(first.advice.first().map(|_| Block::Gap));
+    }
+    body.extend(advice(report, group));
+    Block::Entries(entries)
+}
+
+/// The sentence of a finding, which says if its figures rest on assumed times.
+pub(super) fn sentence(report: &PlanReport, finding: &ReportedFinding) -> String {
+    match report.rests_on_assumed_times(finding) {
+        true => format!("{} {}.", finding.text.trim_end_matches('.'), super::summary::ASSUMED_TIMES),
+        false => finding.text.clone(),
+    }
+}
+
+fn advice(report: &PlanReport, group: &Group<'_>) -> Vec<Block> {
+    let (finding, service) = (group.0[0], group.0[0].service.as_deref());
+    let were_sent = report.was_sent_requests(service);
+    let diff = finding.diff.clone().map(|diff| Block::Code(Language::Diff, diff));
+    match finding.advice.as_slice() {
+        [] => diff.into_iter().flat_map(|diff| [Block::Gap, diff]).collect(),
+        [advice] => {
+            let code = diff.unwrap_or_else(|| Block::Code(Language::Yaml, yaml(&advice.settings)));
+            let why = why_all_are_needed(advice, were_sent).map(|why| [Block::Gap, Block::plain(why)]);
+            let introduction = Block::plain(group.introduction(report, advice));
+            [introduction, Block::Gap, code].into_iter().chain(why.into_iter().flatten()).collect()
+        }
+        alternatives => {
+            let row = |advice: &Advice| {
+                let settings =
+                    advice.settings.iter().map(|setting| format!("{}: {}", setting.path, setting.value));
+                let result =
+                    format!("done after {}, {}", span(advice.took), remaining_impact(advice, were_sent));
+                vec![settings.collect::<Vec<_>>().join(", "), result]
+            };
+            let either =
+                format!("Either of these under services.{} helps (tried):", service.unwrap_or_default());
+            let table =
+                Block::Table { header: &[], rows: alternatives.iter().map(row).collect(), more: None };
+            let first = diff.map(|diff| [Block::Gap, Block::plain("The first of them:"), Block::Gap, diff]);
+            [Block::plain(either), table].into_iter().chain(first.into_iter().flatten()).collect()
+        }
+    }
+}
+
+/// What still fails with a piece of advice. Without requests, only tasks were counted.
+fn remaining_impact(advice: &Advice, were_sent: bool) -> String {
+    match (were_sent, advice.silence.is_zero(), advice.lost) {
+        (true, true, 0) => "no request fails".to_owned(),
+        (false, true, 0) => "a task runs all the time".to_owned(),
+        (_, true, lost) => format!("{} {}", counted(lost, "request"), plural(lost, "fails", "fail")),
+        (true, false, _) => format!("all requests still fail for {}", span(advice.silence)),
+        (false, false, _) => format!("it is still down for {}", span(advice.silence)),
+    }
+}
+
+/// What a piece of advice that protects data costs.
+fn price(advice: &Advice, were_sent: bool) -> String {
+    match (advice.silence.is_zero(), were_sent) {
+        (true, _) => remaining_impact(advice, were_sent),
+        (false, true) => format!("all requests then fail for {}", span(advice.silence)),
+        (false, false) => format!("it is then down for {}", span(advice.silence)),
+    }
+}
+
+fn why_all_are_needed(advice: &Advice, were_sent: bool) -> Option<String> {
+    let alone = advice.alone.iter().map(|(name, silence)| match (silence.is_zero(), were_sent) {
+        (true, _) => format!("with {name} alone, some requests still fail"),
+        (false, true) => format!("with {name} alone, all requests fail for {}", span(*silence)),
+        (false, false) => format!("with {name} alone, it is down for {}", span(*silence)),
+    });
+    let all = if advice.alone.len() == 2 { "Both" } else { "All" };
+    (!advice.alone.is_empty()).then(|| format!("{all} are needed: {}.", alone.collect::<Vec<_>>().join("; ")))
+}
+
+/// Settings as YAML below a service, with common keys written once.
+fn yaml(settings: &[Setting]) -> String {
+    let mut text = String::new();
+    let mut open: Vec<&str> = Vec::new();
+    for setting in settings {
+        let keys = setting.keys();
+        let (last, outer) = keys.split_last().expect("a path has a key");
+        let shared = open.iter().zip(outer).take_while(|(left, right)| left == right).count();
+        for (depth, key) in outer.iter().enumerate().skip(shared) {
+            text.push_str(&format!("{}{key}:\n", "  ".repeat(depth)));
+        }
+        open = outer.to_vec();
+        let remark =
+            if setting.remark.is_empty() { String::new() } else { format!("   # {}", setting.remark) };
+        // The value of a label is a string.
+        let quote = if outer == ["deploy", "labels"] { "\"" } else { "" };
+        text.push_str(&format!(
+            "{}{last}: {quote}{}{quote}{remark}\n",
+            "  ".repeat(outer.len()),
+            setting.value
+        ));
+    }
+    text
+}
