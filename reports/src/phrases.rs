@@ -11,6 +11,15 @@ pub fn list(names: impl IntoIterator<Item = String>) -> String {
     Locale::ENGLISH.enumerate(names).text
 }
 
+/// `a`, `a or b`, `a, b or c`, with any conjunction.
+#[must_use]
+pub fn joined<S: AsRef<str>>(items: &[S], conjunction: &str) -> String {
+    match items.iter().map(AsRef::as_ref).collect::<Vec<&str>>().as_slice() {
+        [most @ .., last] if !most.is_empty() => format!("{} {conjunction} {last}", most.join(", ")),
+        items => items.concat(),
+    }
+}
+
 /// A command as its user typed it, from the words after `docker`.
 #[must_use]
 pub fn typed(line: &str) -> String {

@@ -97,6 +97,8 @@ pub struct ReportedFinding {
     pub at: Option<Location>,
     /// Its first piece of advice as a unified diff of the stack files.
     pub diff: Option<String>,
+    /// What its text claims, without causes and consequences, and without a full stop.
+    pub(crate) claim: String,
     /// True if it is about requests that fail, or a service that is down, only while tasks are replaced.
     pub(crate) is_passing: bool,
     /// What ends such a harm, in a few words: `until Traefik's next poll`.
@@ -135,6 +137,7 @@ impl From<Finding> for ReportedFinding {
     fn from(finding: Finding) -> Self {
         let keys = finding.service.iter().flat_map(|name| ["services".to_owned(), name.clone()]).collect();
         ReportedFinding {
+            claim: finding.text.trim_end_matches('.').to_owned(),
             finding,
             is_new: true,
             at: None,
@@ -162,6 +165,24 @@ impl DerefMut for ReportedFinding {
     }
 }
 
+/// The text of a finding, and its claim for where there is no room for all of it. A single clause is its own claim.
+#[derive(Clone)]
+pub(crate) struct Statement {
+    pub(crate) claim: String,
+    pub(crate) text: String,
+}
+
+/// A claim that is followed by more: `: nothing pins it.`
+pub(crate) fn claim(claim: String, rest: &str) -> Statement {
+    Statement { text: format!("{claim}{rest}"), claim }
+}
+
+impl From<String> for Statement {
+    fn from(text: String) -> Self {
+        Statement { claim: text.trim_end_matches('.').to_owned(), text }
+    }
+}
+
 /// A kind of finding.
 pub(crate) struct Kind {
     /// Its name for programs, by which stack files accept it.
@@ -169,15 +190,16 @@ pub(crate) struct Kind {
     /// Its usual level.
     pub(crate) level: Level,
     pub(crate) topic: Topic,
-    /// Its explanation, as Markdown for a cell of a table.
-    pub(crate) meaning: &'static str,
+    /// Its explanation as Markdown for a cell of a table: sentences without their full stops. The first can stand alone.
+    pub(crate) meaning: &'static [&'static str],
     /// Its findings in a deployment.
     pub(crate) find: fn(&Evidence<'_>) -> Vec<ReportedFinding>,
 }
 
 impl Kind {
-    pub(crate) fn finding(&self, service: Option<&str>, text: String) -> ReportedFinding {
-        ReportedFinding::from(Finding {
+    pub(crate) fn finding(&self, service: Option<&str>, text: impl Into<Statement>) -> ReportedFinding {
+        let Statement { claim, text } = text.into();
+        let finding = Finding {
             code: self.code,
             level: self.level,
             service: service.map(str::to_owned),
@@ -188,7 +210,8 @@ impl Kind {
             times: None,
             requests: None,
             advice: Vec::new(),
-        })
+        };
+        ReportedFinding { claim, ..finding.into() }
     }
 }
 

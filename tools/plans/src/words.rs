@@ -1,12 +1,14 @@
 //! Formats durations, sizes and lists.
 pub(crate) use reports::on_one_line as plain;
-pub(crate) use reports::phrases::wrap;
+pub(crate) use reports::phrases::{joined, wrap};
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::spec::Labels;
 
 /// The longest line of a plan.
 pub(crate) const WIDTH: usize = 100;
+/// The most names of a list.
+pub(crate) const NAMES_MAX: usize = 5;
 
 /// A rounded duration: `17 s`, `0.4 s`, `3 min`.
 pub(crate) fn span(duration: SimDuration) -> String {
@@ -68,22 +70,20 @@ pub(crate) fn cpus(nano: i64) -> String {
 
 /// `w1, w2 and w3`, with a number instead of names that would make it long.
 pub(crate) fn list<S: AsRef<str>>(names: &[S]) -> String {
-    const NAMES_MAX: usize = 5;
-    let texts: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
-    match texts.as_slice() {
-        [] => "nothing".to_owned(),
-        [only] => (*only).to_owned(),
-        [most @ .., last] if texts.len() <= NAMES_MAX => format!("{} and {last}", most.join(", ")),
-        _ => format!("{} and {} more", texts[..NAMES_MAX - 1].join(", "), texts.len() - NAMES_MAX + 1),
-    }
+    list_with(names, "and")
+}
+
+/// The same with any conjunction.
+pub(crate) fn list_with<S: AsRef<str>>(names: &[S], conjunction: &str) -> String {
+    let (named, more) = names.split_at(if names.len() > NAMES_MAX { NAMES_MAX - 1 } else { names.len() });
+    let more = (!more.is_empty()).then(|| format!("{} more", more.len()));
+    let items: Vec<&str> = named.iter().map(AsRef::as_ref).chain(more.as_deref()).collect();
+    if items.is_empty() { "nothing".to_owned() } else { joined(&items, conjunction) }
 }
 
 /// `w1, w2 and w3`, however many there are.
 pub(crate) fn full_list<S: AsRef<str>>(names: &[S]) -> String {
-    match names.iter().map(AsRef::as_ref).collect::<Vec<&str>>().as_slice() {
-        [most @ .., last] if !most.is_empty() => format!("{} and {last}", most.join(", ")),
-        _ => list(names),
-    }
+    if names.is_empty() { list(names) } else { joined(names, "and") }
 }
 
 /// The name that a stack file has for an object of the stack: `web` for `shop_web`.

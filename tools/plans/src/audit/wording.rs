@@ -11,7 +11,7 @@ use super::events::{Event, Kind};
 use super::harm::{Case, Cause, Harm, Length, Proof};
 use super::model::Model;
 use super::rows::{Family, Row};
-use crate::words::{list, span};
+use crate::words::{NAMES_MAX, list, list_with, span};
 
 /// What follows a length that no trial has shown.
 const LOOP_ASSUMED: &str = " (assumed: the crash loop goes on)";
@@ -386,12 +386,7 @@ pub(super) fn zone(event: &Event) -> Option<String> {
 }
 
 fn any_of<S: AsRef<str>>(names: &[S]) -> String {
-    const NAMES_MAX: usize = 5;
-    match names.iter().map(AsRef::as_ref).collect::<Vec<&str>>().as_slice() {
-        [only] => (*only).to_owned(),
-        [most @ .., last] if names.len() <= NAMES_MAX => format!("{} or {last}", most.join(", ")),
-        _ => format!("any of {}", list(names)),
-    }
+    if names.len() <= NAMES_MAX { list_with(names, "or") } else { format!("any of {}", list(names)) }
 }
 
 fn how_long(length: Length, event: &Event) -> String {

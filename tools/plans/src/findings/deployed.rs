@@ -2,7 +2,7 @@
 use scenarios::known_images::{self, KnownImage};
 use sim_core::model::{ContainerSpec, RestartCondition, ServiceSpec};
 
-use super::{Evidence, Kind, ReportedFinding};
+use super::{Evidence, Kind, ReportedFinding, Statement};
 use crate::inputs::Prepared;
 use crate::trial::{ServiceOutcome, ServicePlan, full_name};
 
@@ -75,7 +75,12 @@ impl<'a> Deployed<'a> {
     }
 
     /// A finding about this service.
-    pub(super) fn finding(&self, kind: &Kind, text: String, reasons: &[&str]) -> ReportedFinding {
+    pub(super) fn finding(
+        &self,
+        kind: &Kind,
+        text: impl Into<Statement>,
+        reasons: &[&str],
+    ) -> ReportedFinding {
         let mut finding = kind.finding(Some(self.name), text);
         finding.reasons.extend(reasons.iter().map(|reason| (*reason).to_owned()));
         finding

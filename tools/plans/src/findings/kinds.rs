@@ -126,7 +126,9 @@ mod tests {
         let docs = include_str!("../../../../docs/findings.md");
         let (before, table) = docs.split_once(HEAD).expect("the page has the table");
         let after = table.find("\n\n").map_or("", |end| &table[end + 1..]);
-        let row = |kind: &&Kind| format!("| `{}` | {} | {} |\n", kind.code, kind.level.name(), kind.meaning);
+        let row = |kind: &&Kind| {
+            format!("| `{}` | {} | {} |\n", kind.code, kind.level.name(), kind.meaning.join(". "))
+        };
         let rows: String = KINDS.iter().map(row).collect();
         expect_file!["../../../../docs/findings.md"].assert_eq(&format!("{before}{HEAD}{rows}{after}"));
     }

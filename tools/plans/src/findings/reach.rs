@@ -15,7 +15,7 @@ pub(crate) use self::proxies::{Proxy, Routed, in_labels};
 use crate::findings::kinds::{
     no_route, peer_unreachable, port_exposed, proxy_network, proxy_settings, route_conflict, wrong_port,
 };
-use crate::findings::{Evidence, Kind, Level, ReportedFinding};
+use crate::findings::{Evidence, Kind, Level, ReportedFinding, Statement};
 use crate::inputs::{Prepared, assumed};
 use crate::unknown::Unknown;
 use crate::words::{belongs, key, plain};
@@ -219,9 +219,11 @@ impl<'a> Layout<'a> {
         level: Level,
         service: &ServiceCreate,
         keys: &[&str],
-        (text, remedy): (String, String),
+        (text, remedy): (impl Into<Statement>, String),
     ) -> ReportedFinding {
-        let mut finding = kind.finding(Some(&self.name(service)), plain(&text)).at_keys(keys);
+        let Statement { claim, text } = text.into();
+        let text = Statement { claim: plain(&claim), text: plain(&text) };
+        let mut finding = kind.finding(Some(&self.name(service)), text).at_keys(keys);
         finding.level = level;
         finding.reasons.push(plain(&remedy));
         if !belongs(&service.spec.annotations.labels, self.stack) || self.is_orphan(service) {

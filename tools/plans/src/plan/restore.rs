@@ -18,6 +18,7 @@ pub(super) fn restore(report: &mut PlanReport, unknown: &Unknown) {
         .for_each(|service| restore_service(service, unknown));
     let reported = report.findings.iter_mut().map(|reported| &mut reported.finding);
     plan.findings.iter_mut().chain(reported).for_each(|finding| restore_finding(finding, unknown));
+    report.findings.iter_mut().for_each(|finding| show(&mut finding.claim));
     report.findings.iter_mut().filter_map(|finding| finding.at.as_mut()).for_each(|at| show(&mut at.excerpt));
     plan.what_if.iter_mut().for_each(|case| show(&mut case.text));
     plan.memory.iter_mut().for_each(|node| show(&mut node.node));

@@ -5,8 +5,8 @@ use reports::{Tone, counted};
 
 use super::document::{Block, Document, Entry, Language, Span};
 use super::formats::terminal;
-use crate::findings::Level;
 use crate::audit::{Audit, Risk};
+use crate::findings::Level;
 use crate::words::{as_in_files, list, plain};
 
 /// The lines of one screen.

@@ -6,7 +6,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "accept-ignored",
     level: Level::Note,
     topic: Topic::Settings,
-    meaning: "a word under `accept` is not a kind that can be accepted",
+    meaning: &["a word under `accept` is not a kind that can be accepted"],
     find: |evidence| evidence.accepted.mistakes.iter().map(finding).collect(),
 };
 

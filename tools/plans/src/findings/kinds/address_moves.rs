@@ -10,7 +10,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "address-moves",
     level: Level::Warning,
     topic: Topic::Reachability,
-    meaning: "a task with a port in host mode can move to another node, and the port with it",
+    meaning: &["a task with a port in host mode can move to another node, and the port with it"],
     find: |evidence| evidence.each_service(moving_address),
 };
 

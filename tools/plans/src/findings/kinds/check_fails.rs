@@ -5,14 +5,17 @@ use crate::findings::commands::{self, file_name};
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::reach::listening;
 use crate::findings::versions::shown;
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
 use crate::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "check-fails",
     level: Level::Warning,
     topic: Topic::Rollout,
-    meaning: "a health check has shell syntax without a shell, calls a program that the image lacks or may lack, or asks another port or the name of its own service. A problem if it cannot be run at all",
+    meaning: &[
+        "a health check has shell syntax without a shell, calls a program that the image lacks or may lack, or asks another port or the name of its own service",
+        "A problem if it cannot be run at all",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 
@@ -23,31 +26,31 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let (command, has_shell) = commands::check(service.container())?;
     let (subject, level, what) = syntax(command, has_shell)
         .map(|(level, what)| ("syntax", level, what))
-        .or_else(|| Some(("program", KIND.level, missing_program(service, command, has_shell)?)))
-        .or_else(|| Some(("program", KIND.level, curl_for_wget(service)?)))
-        .or_else(|| Some(("address", KIND.level, localhost_for_address(service)?)))
+        .or_else(|| Some(("program", KIND.level, missing_program(service, command, has_shell)?.into())))
+        .or_else(|| Some(("program", KIND.level, curl_for_wget(service)?.into())))
+        .or_else(|| Some(("address", KIND.level, localhost_for_address(service)?.into())))
         .or_else(|| Some(("name", KIND.level, own_name(service)?)))
-        .or_else(|| Some(("port", KIND.level, other_port(service)?)))?;
-    let text = format!("The health check of {} {what}.", service.name);
+        .or_else(|| Some(("port", KIND.level, other_port(service)?.into())))?;
+    let check = format!("The health check of {}", service.name);
+    let text =
+        Statement { claim: format!("{check} {}", what.claim), text: format!("{check} {}.", what.text) };
     let why = "Swarm stops a task whose check fails, and starts the next one.";
     let mut finding = service.finding(&KIND, text, &[why]).at_keys(&["healthcheck", "test"]).about(subject);
     finding.level = level;
     Some(finding)
 }
 
-fn syntax(command: &[String], has_shell: bool) -> Option<(Level, String)> {
+fn syntax(command: &[String], has_shell: bool) -> Option<(Level, Statement)> {
     if has_shell {
         return None;
     }
     if command[0].trim().contains(' ') {
-        let what = "has a whole command line in place of a program: write CMD-SHELL for CMD";
-        return Some((Level::Problem, what.to_owned()));
+        let what = "has a whole command line in place of a program".to_owned();
+        return Some((Level::Problem, claim(what, ": write CMD-SHELL for CMD")));
     }
     let operator = commands::stray_operator(command)?;
-    Some((
-        KIND.level,
-        format!("passes `{operator}` to its program, because CMD has no shell: write CMD-SHELL"),
-    ))
+    let what = format!("passes `{operator}` to its program, because CMD has no shell");
+    Some((KIND.level, claim(what, ": write CMD-SHELL")))
 }
 
 fn missing_program(service: &Deployed<'_>, command: &[String], has_shell: bool) -> Option<String> {
@@ -90,12 +93,12 @@ fn localhost_for_address(service: &Deployed<'_>) -> Option<String> {
     .then(|| what.to_owned())
 }
 
-fn own_name(service: &Deployed<'_>) -> Option<String> {
+fn own_name(service: &Deployed<'_>) -> Option<Statement> {
     let names = [service.name, &service.after.annotations.name];
     let hosts = reports::hosts_of_check(service.after);
-    let what =
-        "asks for the name of its own service, which resolves only once a task is healthy: ask localhost";
-    hosts.iter().any(|host| names.iter().any(|name| name.eq_ignore_ascii_case(host))).then(|| what.to_owned())
+    let what = "asks for the name of its own service, which resolves only once a task is healthy".to_owned();
+    let is_asked = hosts.iter().any(|host| names.iter().any(|name| name.eq_ignore_ascii_case(host)));
+    is_asked.then(|| claim(what, ": ask localhost"))
 }
 
 fn other_port(service: &Deployed<'_>) -> Option<String> {

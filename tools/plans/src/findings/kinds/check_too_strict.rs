@@ -12,7 +12,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "check-too-strict",
     level: Level::Warning,
     topic: Topic::Rollout,
-    meaning: "a health check gives up before the assumed start of a known image, or much sooner than it did; or the image's own check is no longer disabled",
+    meaning: &[
+        "a health check gives up before the assumed start of a known image, or much sooner than it did; or the image's own check is no longer disabled",
+    ],
     find: |evidence| deployed::each(evidence, |service| enabled(service).or_else(|| impatient(service))),
 };
 

@@ -7,7 +7,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "command-suspect",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a command has `&&`, a variable or quotes around the value of a flag but no shell, or the script of `sh -c` is not one word",
+    meaning: &[
+        "a command has `&&`, a variable or quotes around the value of a flag but no shell, or the script of `sh -c` is not one word",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 

@@ -7,7 +7,10 @@ pub(crate) const KIND: Kind = Kind {
     code: "content-unknown",
     level: Level::Note,
     topic: Topic::Settings,
-    meaning: "the dump cannot tell if a secret or config has changed. A warning if it gets another file, and one of the two is missing",
+    meaning: &[
+        "the dump cannot tell if a secret or config has changed",
+        "A warning if it gets another file, and one of the two is missing",
+    ],
     find,
 };
 

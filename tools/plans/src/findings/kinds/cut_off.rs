@@ -11,8 +11,11 @@ pub(crate) const KIND: Kind = Kind {
     code: "cut-off",
     level: Level::Problem,
     topic: Topic::Reachability,
-    meaning: "requests through a proxy or from another service keep failing although all tasks run, for a reason that no other \
-              kind names. A warning if the proxy is assumed",
+    meaning: &[
+        "requests through a proxy or from another service keep failing although all tasks run, for a reason that no other \
+              kind names",
+        "A warning if the proxy is assumed",
+    ],
     find,
 };
 

@@ -10,7 +10,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "data-damaged",
     level: Level::Problem,
     topic: Topic::Data,
-    meaning: "two tasks write at once to data that [does not allow for that](reference/volumes.md#3-what-an-image-says-about-its-data)",
+    meaning: &[
+        "two tasks write at once to data that [does not allow for that](reference/volumes.md#3-what-an-image-says-about-its-data)",
+    ],
     find: |evidence| {
         evidence.each_service(|_, service, seen| {
             Some(first_harm(&KIND, service, seen, harm)?.at_keys(&["deploy"]))

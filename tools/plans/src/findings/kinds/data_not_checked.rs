@@ -11,7 +11,11 @@ pub(crate) const KIND: Kind = Kind {
     code: "data-not-checked",
     level: Level::Warning,
     topic: Topic::Data,
-    meaning: "an older version or a new major version gets the data of a service, and no [rule](scenario-format.md#data) says that it can read it. For declared data, also another image or a tag without a number. A note for a smaller step of an image without such a rule",
+    meaning: &[
+        "an older version or a new major version gets the data of a service, and no [rule](scenario-format.md#data) says that it can read it",
+        "For declared data, also another image or a tag without a number",
+        "A note for a smaller step of an image without such a rule",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 

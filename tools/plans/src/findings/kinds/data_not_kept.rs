@@ -3,14 +3,18 @@ use sim_core::model::setup::SecondWriter;
 
 use super::starts_without_data;
 use crate::findings::deployed::{self, Deployed};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
 use crate::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "data-not-kept",
     level: Level::Warning,
     topic: Topic::Data,
-    meaning: "no mount holds the path at which the image keeps its data, so each task starts empty. A problem if the task of a database is replaced. A cache without mounts is left out",
+    meaning: &[
+        "no mount holds the path at which the image keeps its data, so each task starts empty",
+        "A problem if the task of a database is replaced",
+        "A cache without mounts is left out",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 
@@ -41,7 +45,7 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
             (format!("no volume is mounted at {path}"), "Export the data before you add one.".to_owned())
         }
     };
-    let text = format!("{name} loses its data with each task: {why}.");
+    let text = claim(format!("{name} loses its data with each task"), &format!(": {why}."));
     let mut finding = service.finding(&KIND, text, &[]).at_keys(&["volumes"]);
     finding.reasons.extend(service.before.map(|_| remedy));
     let is_database = matches!(behaviour.second_writer, Some(SecondWriter::Fails | SecondWriter::Damages));

@@ -14,7 +14,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "data-unusable",
     level: Level::Problem,
     topic: Topic::Data,
-    meaning: "a new task exits because another one has locked its data, or because its version cannot read it",
+    meaning: &[
+        "a new task exits because another one has locked its data, or because its version cannot read it",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 

@@ -7,7 +7,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "file-missing",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a config names a new file that is missing, and that Git does not ignore",
+    meaning: &["a config names a new file that is missing, and that Git does not ignore"],
     find,
 };
 

@@ -9,7 +9,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "image-may-have-moved",
     level: Level::Note,
     topic: Topic::Settings,
-    meaning: "a tag such as `latest` may point to another image by now",
+    meaning: &["a tag such as `latest` may point to another image by now"],
     find: |evidence| floating_tags(evidence).into_iter().collect(),
 };
 

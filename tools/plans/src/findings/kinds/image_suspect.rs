@@ -15,7 +15,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "image-suspect",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a service gets an older version, a moving tag in place of a version, a tag that is spelled in another way, a name without its owner, or the image of another service; or it keeps a tag that others with its image leave",
+    meaning: &[
+        "a service gets an older version, a moving tag in place of a version, a tag that is spelled in another way, a name without its owner, or the image of another service; or it keeps a tag that others with its image leave",
+    ],
     find,
 };
 

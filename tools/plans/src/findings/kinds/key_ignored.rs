@@ -2,14 +2,17 @@
 use sim_core::model::spec::ContainerOptions;
 
 use crate::findings::deployed::{self, Deployed};
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
 use crate::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "key-ignored",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "docker ignores a key, such as `devices` or `depends_on`. A problem for `tmpfs` with `read_only`, and a note where little follows",
+    meaning: &[
+        "docker ignores a key, such as `devices` or `depends_on`",
+        "A problem for `tmpfs` with `read_only`, and a note where little follows",
+    ],
     find,
 };
 
@@ -41,7 +44,7 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
         let finding = |pair: &(String, String)| {
             let is_added = old_keys.as_ref().map_or(service.before.is_none(), |old| !old.contains(pair));
             let (key, (level, effect)) = (&pair.1, effect(service, &pair.1, is_added)?);
-            let text = format!("Swarm ignores `{key}` of {}: {effect}.", service.name);
+            let text = claim(format!("Swarm ignores `{key}` of {}", service.name), &format!(": {effect}."));
             let mut finding = service.finding(&KIND, text, &[]).at_keys(&[key]).about(key);
             finding.level = level;
             Some(finding)
@@ -80,8 +83,10 @@ fn effect(service: &Deployed<'_>, key: &str, is_added: bool) -> Option<(Level, &
 fn of_networks(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let finding = |(network, options): &(String, Vec<&'static str>)| {
         let (name, options) = (plain(network), list(options));
-        let text =
-            format!("The network {name} exists and keeps its {options}: docker does not change networks.");
+        let text = claim(
+            format!("The network {name} exists and keeps its {options}"),
+            ": docker does not change networks.",
+        );
         let key = crate::words::key(&evidence.runs.prepared.deploy.stack, network);
         KIND.finding(None, text).at_keys(&["networks", key]).about(network)
     };

@@ -11,7 +11,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "memory-too-low",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a memory limit leaves no room beside the Java heap, is below the assumed need of a known image, or is cut to half or less",
+    meaning: &[
+        "a memory limit leaves no room beside the Java heap, is below the assumed need of a known image, or is cut to half or less",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 

@@ -12,7 +12,10 @@ pub(crate) const KIND: Kind = Kind {
     code: "must-exist",
     level: Level::Note,
     topic: Topic::Settings,
-    meaning: "a new external secret, config, network or volume has to exist before the deployment. With a dump only volumes are listed, because the others are checked",
+    meaning: &[
+        "a new external secret, config, network or volume has to exist before the deployment",
+        "With a dump only volumes are listed, because the others are checked",
+    ],
     find,
 };
 

@@ -12,8 +12,11 @@ pub(crate) const KIND: Kind = Kind {
     code: "needs-label",
     level: Level::Warning,
     topic: Topic::Rollout,
-    meaning: "a new constraint asks for a node label, a host name or a platform, and no dump shows which node has it. A note \
+    meaning: &[
+        "a new constraint asks for a node label, a host name or a platform, and no dump shows which node has it",
+        "A note \
               for a new service",
+    ],
     find,
 };
 

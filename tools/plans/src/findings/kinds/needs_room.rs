@@ -10,7 +10,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "needs-room",
     level: Level::Warning,
     topic: Topic::Rollout,
-    meaning: "a task reserves more than before, and more than 4 CPUs or 8 GiB, and no dump shows a node that has that",
+    meaning: &[
+        "a task reserves more than before, and more than 4 CPUs or 8 GiB, and no dump shows a node that has that",
+    ],
     find: |evidence| evidence.each_deployed(find),
 };
 

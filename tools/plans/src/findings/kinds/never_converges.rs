@@ -2,7 +2,7 @@
 use reports::{counted, plural};
 use sim_core::internal::RestartLoop;
 
-use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, rollout};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, claim, rollout};
 use crate::specs::replicas;
 use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan};
 
@@ -10,7 +10,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "never-converges",
     level: Level::Problem,
     topic: Topic::Rollout,
-    meaning: "a service never gets all its tasks, or they are in a crash loop",
+    meaning: &["a service never gets all its tasks, or they are in a crash loop"],
     find: |evidence| evidence.each_service(find),
 };
 
@@ -20,12 +20,13 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
     let mut finding = match &first.end {
         End::Converged | End::Paused | End::RolledBack => return None,
         End::Exits(restart_loop, error) => {
-            let what = match restart_loop {
-                Some(RestartLoop::Crash) => "are in a crash loop: they exit again and again",
-                Some(RestartLoop::Completion) => "exit with code 0, and are restarted again and again",
-                None => "fail, and in the end the restart policy does not replace them",
+            let (what, rest) = match restart_loop {
+                Some(RestartLoop::Crash) => ("are in a crash loop", ": they exit again and again."),
+                Some(RestartLoop::Completion) => ("exit with code 0, and are restarted again and again", "."),
+                None => ("fail, and in the end the restart policy does not replace them", "."),
             };
-            let mut finding = KIND.finding(Some(name), format!("The new tasks of {name} {what}."));
+            let mut finding =
+                KIND.finding(Some(name), claim(format!("The new tasks of {name} {what}"), rest));
             finding.reasons.extend(error.as_deref().map(causes::docker_says));
             if is_update {
                 finding.reasons.push("The update is complete by then, so nothing is rolled back.".to_owned());
@@ -34,10 +35,14 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
         }
         End::Stuck(obstacle) => {
             let text = match is_update && service.fields.iter().any(|field| field.replaces_tasks) {
-                true => {
-                    format!("The update of {name} never ends{often}.{}", rollout::survivors(service, first))
-                }
-                false => format!("{name} never gets all its tasks{often}: {}.", running_tasks(first)),
+                true => claim(
+                    format!("The update of {name} never ends{often}"),
+                    &rollout::survivors(service, first),
+                ),
+                false => claim(
+                    format!("{name} never gets all its tasks{often}"),
+                    &format!(": {}.", running_tasks(first)),
+                ),
             };
             let mut finding = KIND.finding(Some(name), text);
             finding.reasons.push(causes::of_obstacle(obstacle, first));

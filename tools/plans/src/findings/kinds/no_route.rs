@@ -8,7 +8,7 @@ use sim_core::model::setup::ProxyKind;
 use sim_core::proxy::{DeclaredRoute, Notice, RouteKind};
 
 use crate::findings::reach::{self, Layout, Proxy, Routed, in_labels, listening};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
 use crate::inputs::labels;
 use crate::readable::proxies::is_readable_label;
 use crate::words::list;
@@ -17,8 +17,10 @@ pub(crate) const KIND: Kind = Kind {
     code: "no-route",
     level: Level::Problem,
     topic: Topic::Reachability,
-    meaning: "the proxy does not see the labels of a service, or drops them: they are on the container, lack the port or \
+    meaning: &[
+        "the proxy does not see the labels of a service, or drops them: they are on the container, lack the port or \
               `traefik.enable`, are misspelt or for another version, or name something that does not exist",
+    ],
     find: |evidence| reach::in_plan(evidence, check),
 };
 
@@ -58,7 +60,7 @@ impl Case<'_> {
         level: Level,
         subject: &str,
         label: &str,
-        texts: (String, String),
+        texts: (impl Into<Statement>, String),
     ) -> Option<ReportedFinding> {
         Some(
             self.layout
@@ -115,15 +117,17 @@ impl Case<'_> {
         let [has_old, has_new] = [RouteKind::Frontend, RouteKind::Http].map(|kind| self.routed.has(kind));
         let (text, remedy) = match self.proxy.settings.major {
             Some(1) if has_new && !has_old => (
-                format!("Traefik 1 does not read the labels of {name}, which are for Traefik 2 and 3."),
+                format!("Traefik 1 does not read the labels of {name}, which are for Traefik 2 and 3.")
+                    .into(),
                 "Write traefik.frontend.rule and traefik.port, or run a newer Traefik.",
             ),
             Some(major @ 2..) if has_old && !has_new => (
-                format!("Traefik {major} does not read the labels of {name}, which are for Traefik 1."),
+                format!("Traefik {major} does not read the labels of {name}, which are for Traefik 1.")
+                    .into(),
                 "Write traefik.http.routers.NAME.rule and traefik.http.services.NAME.loadbalancer.server.port.",
             ),
             _ if has_old && self.routed.declared.ports.is_empty() => (
-                format!("Traefik 1 skips {name}: no label names its port."),
+                claim(format!("Traefik 1 skips {name}"), ": no label names its port."),
                 "Add traefik.port=PORT to deploy.labels.",
             ),
             _ => return None,
@@ -206,11 +210,22 @@ impl Case<'_> {
             }
             _ => return None,
         };
+        let proxy = proxy.name();
+        let text = proxy_sentence(problem, &proxy, Some(name), shown) + ".";
         let text = match problem {
             ProxyProblem::PortMissing => {
-                format!("{} skips {name}, because no label names its port.", proxy.name())
+                format!("{proxy} skips {name}, because no label names its port.").into()
             }
-            _ => proxy_sentence(problem, &proxy.name(), Some(name), shown) + ".",
+            ProxyProblem::BothSpellings | ProxyProblem::UnknownLabel => {
+                Statement { claim: format!("{proxy} skips {name}"), text }
+            }
+            ProxyProblem::AmbiguousService => {
+                Statement { claim: format!("{proxy} drops the router \"{about}\" of {name}"), text }
+            }
+            ProxyProblem::MissingReference | ProxyProblem::MissingProvider => {
+                Statement { claim: format!("{proxy} drops a router of {name}"), text }
+            }
+            _ => text.into(),
         };
         self.finding(level, problem.name(), &label, (text, remedy))
     }
@@ -268,10 +283,8 @@ impl Case<'_> {
             Some(old) => is_enabled(old),
             None => self.layout.routed.iter().any(is_enabled),
         };
-        let text = format!(
-            "{} has routers but lacks traefik.enable=true: Traefik skips it if exposedByDefault is false, as is usual.",
-            self.name
-        );
+        let text = format!("{} has routers but lacks traefik.enable=true", self.name);
+        let text = claim(text, ": Traefik skips it if exposedByDefault is false, as is usual.");
         let remedy = "Add traefik.enable=true to deploy.labels.".to_owned();
         self.finding(Level::Warning, "enable", &route.label, (text, remedy))
             .filter(|_| is_usual && self.proxy.kind == ProxyKind::Traefik)

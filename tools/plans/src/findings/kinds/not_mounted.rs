@@ -13,7 +13,10 @@ pub(crate) const KIND: Kind = Kind {
     code: "not-mounted",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a variable or command names a secret, the engine's socket or a formerly mounted path that the service does not get; or the service loses a secret, config or mount, and nothing takes its place. A problem if it still names a secret or config that it loses",
+    meaning: &[
+        "a variable or command names a secret, the engine's socket or a formerly mounted path that the service does not get; or the service loses a secret, config or mount, and nothing takes its place",
+        "A problem if it still names a secret or config that it loses",
+    ],
     find: |evidence| deployed::each(evidence, |service| named(service).or_else(|| lost(service))),
 };
 

@@ -6,7 +6,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "old-files-invalid",
     level: Level::Note,
     topic: Topic::Settings,
-    meaning: "docker refuses the files of `--was`, so the plan is that of a first deployment",
+    meaning: &["docker refuses the files of `--was`, so the plan is that of a first deployment"],
     find: |evidence| find(evidence).into_iter().collect(),
 };
 

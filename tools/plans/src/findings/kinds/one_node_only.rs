@@ -1,5 +1,5 @@
 //! Only one node can run a service.
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
 use crate::trial::{Action, Runs, ServiceOutcome, ServicePlan};
 use crate::words::{list, plain};
 
@@ -7,7 +7,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "one-node-only",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a single node can run the service",
+    meaning: &["a single node can run the service"],
     find: |evidence| evidence.each_deployed(single_node),
 };
 
@@ -28,6 +28,9 @@ fn single_node(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutcome) ->
         true => String::new(),
         false => format!(": no other node has {}", list(&constraints)),
     };
-    let text = format!("{name} can run on {node} only{why}. If {node} fails, {name} stays down.");
+    let text = claim(
+        format!("{name} can run on {node} only"),
+        &format!("{why}. If {node} fails, {name} stays down."),
+    );
     Some(KIND.finding(Some(name), text))
 }

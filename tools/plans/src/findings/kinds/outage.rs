@@ -10,7 +10,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "outage",
     level: Level::Problem,
     topic: Topic::Requests,
-    meaning: "all requests fail for a while, or no task runs",
+    meaning: &["all requests fail for a while, or no task runs"],
     find: |evidence| evidence.each_service(outage),
 };
 

@@ -10,7 +10,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "path-of-client",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a service that can run on several nodes mounts a relative path, which docker does not copy to them",
+    meaning: &[
+        "a service that can run on several nodes mounts a relative path, which docker does not copy to them",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 

@@ -1,19 +1,19 @@
 //! An update fails and pauses.
-use crate::findings::{Kind, Level, ReportedFinding, Topic, rollout};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, claim, rollout};
 use crate::trial::{End, Runs, ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
     code: "paused",
     level: Level::Problem,
     topic: Topic::Rollout,
-    meaning: "the update fails and pauses",
+    meaning: &["the update fails and pauses"],
     find: |evidence| evidence.each_service(find),
 };
 
 fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
     let (first, often) = rollout::first_failure(seen).filter(|(first, _)| first.end == End::Paused)?;
     let (name, survivors) = (&service.name, rollout::survivors(service, first));
-    let text = format!("The update of {name} pauses{often} and waits for you.{survivors}");
+    let text = claim(format!("The update of {name} pauses{often} and waits for you"), &survivors);
     let mut finding = KIND.finding(Some(name), text);
     finding.reasons.push(rollout::why_update_fails(service, first));
     finding.reasons.extend(rollout::why_program_exits(runs, service, first));

@@ -7,20 +7,22 @@ use sim_core::model::spec::{Mount, MountKind};
 
 use crate::findings::reach::mentions::{self, Mention};
 use crate::findings::reach::{self, Layout, full_name, is_private, listening, networks, variable};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
 use crate::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "peer-unreachable",
     level: Level::Problem,
     topic: Topic::Reachability,
-    meaning: "the environment or command of a service names one with which it shares no network, one that is gone, a name that \
+    meaning: &[
+        "the environment or command of a service names one with which it shares no network, one that is gone, a name that \
               nearly matches, or `localhost`; or a service leaves a network, or loses an alias, by which others reached it",
+    ],
     find: |evidence| reach::in_plan(evidence, check),
 };
 
 /// The level, the subject, the finding and its remedy.
-type Doubt = (Level, String, (String, String));
+type Doubt = (Level, String, (Statement, String));
 
 pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
     let old = mentions::of(before);
@@ -101,9 +103,8 @@ impl Case<'_> {
         let Case { layout, mention, .. } = self;
         let (place, caller, name) = (mention.place(layout), layout.name(mention.caller), layout.name(callee));
         if resolves {
-            let text = format!(
-                "{place} names {name}, which the files no longer have. It works until {name} is removed."
-            );
+            let text = format!("{place} names {name}, which the files no longer have");
+            let text = claim(text, &format!(". It works until {name} is removed."));
             let remedy = "Name the service that takes its place.".to_owned();
             return layout.is_orphan(callee).then_some((Level::Warning, name, (text, remedy)));
         }
@@ -120,9 +121,12 @@ impl Case<'_> {
         if share_network(callee, mention.caller) {
             let text =
                 format!("{place} names {name} by an alias that it has on none of the networks of {caller}.");
-            return Some((level, name, (text, format!("Write {}.", full_name(callee)))));
+            return Some((level, name, (text.into(), format!("Write {}.", full_name(callee)))));
         }
-        let text = format!("{place} names {name}, but the two share no network: the name does not resolve.");
+        let text = claim(
+            format!("{place} names {name}, but the two share no network"),
+            ": the name does not resolve.",
+        );
         let has_left = |service: &ServiceCreate| {
             let old = networks(self.before.service(full_name(service))?);
             let other = if full_name(service) == full_name(callee) { mention.caller } else { callee };
@@ -154,14 +158,12 @@ impl Case<'_> {
             self.reached(false).or_else(by_port).filter(|_| !networks(mention.caller).contains(&"host"))?;
         let name = layout.name(meant);
         let mode = match layout.ignored(mention.caller).network_mode.is_empty() {
-            true => "",
-            false => " Swarm ignores network_mode.",
+            true => ".",
+            false => ". Swarm ignores network_mode.",
         };
-        let text = format!(
-            "{} names localhost, which is its own container and not {name}.{mode}",
-            mention.place(layout)
-        );
-        Some((Level::Warning, name, (text, format!("Write {} instead.", own_name(meant)))))
+        let text =
+            format!("{} names localhost, which is its own container and not {name}", mention.place(layout));
+        Some((Level::Warning, name, (claim(text, mode), format!("Write {} instead.", own_name(meant)))))
     }
 
     /// No known service has the name.
@@ -179,8 +181,8 @@ impl Case<'_> {
         {
             return None;
         }
-        let doubt = |level, text, meant: &ServiceCreate| {
-            Some((level, layout.name(meant), (text, format!("Write {} instead.", own_name(meant)))))
+        let doubt = |level, text: String, meant: &ServiceCreate| {
+            Some((level, layout.name(meant), (text.into(), format!("Write {} instead.", own_name(meant)))))
         };
         if let Some(old) = self.reached(true) {
             return match layout.service(full_name(old)) {
@@ -194,7 +196,7 @@ impl Case<'_> {
                     Some((
                         level,
                         layout.name(old),
-                        (text, "Name the service that takes its place.".to_owned()),
+                        (text.into(), "Name the service that takes its place.".to_owned()),
                     ))
                 }
             };
@@ -225,10 +227,8 @@ impl Case<'_> {
         let similar = closest(host, &names).filter(|name| (is_closed || is_new) && is_nearly(host, name));
         let similar = similar.and_then(|name| others().find(|other| own_name(other) == name));
         if let Some(other) = self.reached(false).and_then(|old| layout.service(full_name(old))).or(similar) {
-            let text = format!(
-                "{place} names a host that no service of the stack has as its name. Is {} meant?",
-                layout.name(other)
-            );
+            let text = format!("{place} names a host that no service of the stack has as its name");
+            let text = claim(text, &format!(". Is {} meant?", layout.name(other)));
             return Some((
                 Level::Warning,
                 layout.name(other),
@@ -240,7 +240,7 @@ impl Case<'_> {
         let remedy = "Correct the name, or add the network on which that host is.".to_owned();
         // A file with one service is often a part of a larger stack.
         (is_closed && has_changed && (layout.is_whole || siblings.len() > 1))
-            .then(|| (Level::Warning, mention.setting.clone(), (text, remedy)))
+            .then(|| (Level::Warning, mention.setting.clone(), (text.into(), remedy)))
     }
 }
 

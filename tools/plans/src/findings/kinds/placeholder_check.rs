@@ -8,7 +8,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "placeholder-check",
     level: Level::Problem,
     topic: Topic::Rollout,
-    meaning: "a health check runs `your-check`, the placeholder of [advice](advice.md), so no task becomes healthy",
+    meaning: &[
+        "a health check runs `your-check`, the placeholder of [advice](advice.md), so no task becomes healthy",
+    ],
     find: |evidence| evidence.each_deployed(|_, service, seen| placeholder_check(service, seen)),
 };
 

@@ -13,7 +13,10 @@ pub(crate) const KIND: Kind = Kind {
     code: "port-changes",
     level: Level::Warning,
     topic: Topic::Reachability,
-    meaning: "a published port closes, so its clients have to change. A note if no other port opens, unless it is 80 or 443",
+    meaning: &[
+        "a published port closes, so its clients have to change",
+        "A note if no other port opens, unless it is 80 or 443",
+    ],
     find: |evidence| evidence.each_service(changed_ports),
 };
 

@@ -4,14 +4,16 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::model::{PortConfig, PublishMode};
 
 use crate::findings::reach::{self, Layout, full_name, listening};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "port-exposed",
     level: Level::Warning,
     topic: Topic::Reachability,
-    meaning: "Swarm ignores the address in `127.0.0.1:9000:9000`, or the change publishes the port of a database, cache or queue",
+    meaning: &[
+        "Swarm ignores the address in `127.0.0.1:9000:9000`, or the change publishes the port of a database, cache or queue",
+    ],
     find: |evidence| reach::in_plan(evidence, check),
 };
 
@@ -33,11 +35,8 @@ fn bound(service: &ServiceCreate, layout: &Layout<'_>) -> Option<ReportedFinding
         |port: &stacks::BoundPort| if port.published == 0 { port.target } else { port.published }.to_string();
     let numbers: Vec<String> = ports.iter().map(number).collect();
     let (noun, verb) = if ports.len() == 1 { ("Port", "is") } else { ("Ports", "are") };
-    let text = format!(
-        "{noun} {} of {name} {verb} open on all addresses of all nodes: Swarm ignores {}.",
-        list(&numbers),
-        first.address
-    );
+    let text = format!("{noun} {} of {name} {verb} open on all addresses of all nodes", list(&numbers));
+    let text = claim(text, &format!(": Swarm ignores {}.", first.address));
     let remedy = format!(
         "Remove it from ports, since services on its networks reach {name}:{} without that, or close it in a firewall in front \
          of the nodes.",

@@ -1,14 +1,14 @@
 //! Two stacks that are planned together publish the same port.
 use sim_core::model::{PortConfig, PublishMode};
 
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
 use crate::words::{key, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "port-in-other-stack",
     level: Level::Problem,
     topic: Topic::Reachability,
-    meaning: "another of the given stacks publishes the same port, so a cluster cannot have both",
+    meaning: &["another of the given stacks publishes the same port, so a cluster cannot have both"],
     find,
 };
 
@@ -35,10 +35,8 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
                 continue;
             };
             let number = port.published_port.to_string();
-            let text = format!(
-                "{service} publishes port {number}, and so does {}. On one cluster, docker refuses the stack that is deployed later.",
-                plain(other)
-            );
+            let text = format!("{service} publishes port {number}, and so does {}", plain(other));
+            let text = claim(text, ". On one cluster, docker refuses the stack that is deployed later.");
             let subject = format!("{number}/{}", port.protocol.name());
             findings.push(KIND.finding(Some(&service), text).about(&subject).at_keys(&["ports", &number]));
         }

@@ -12,7 +12,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "proxy-in-other-stack",
     level: Level::Problem,
     topic: Topic::Reachability,
-    meaning: "a service shares no network with its proxy, which is in another of the given stacks",
+    meaning: &["a service shares no network with its proxy, which is in another of the given stacks"],
     find,
 };
 

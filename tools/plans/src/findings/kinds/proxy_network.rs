@@ -5,15 +5,17 @@ use sim_core::model::{ProxyProblem, PublishMode};
 use sim_core::proxy::{INGRESS, RouteKind};
 
 use crate::findings::reach::{self, Layout, Proxy, Routed, is_private, listening, networks};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
 use crate::inputs::assumed;
-use crate::words::list;
+use crate::words::list_with;
 
 pub(crate) const KIND: Kind = Kind {
     code: "proxy-network",
     level: Level::Problem,
     topic: Topic::Reachability,
-    meaning: "a service shares no network with its proxy, or is on several and no label names the right one",
+    meaning: &[
+        "a service shares no network with its proxy, or is on several and no label names the right one",
+    ],
     find: |evidence| reach::in_plan(evidence, check),
 };
 
@@ -64,7 +66,12 @@ struct Case<'a> {
 }
 
 impl Case<'_> {
-    fn finding(&self, level: Level, subject: &str, texts: (String, String)) -> Option<ReportedFinding> {
+    fn finding(
+        &self,
+        level: Level,
+        subject: &str,
+        texts: (impl Into<Statement>, String),
+    ) -> Option<ReportedFinding> {
         let keys = match &self.routed.declared.network {
             Some((label, _)) if subject == "label" => vec!["deploy", "labels", label],
             _ => vec!["networks"],
@@ -72,8 +79,8 @@ impl Case<'_> {
         Some(self.layout.finding(&KIND, level, self.routed.service, &keys, texts).about(subject))
     }
 
-    fn listed(&self, names: &[&str]) -> String {
-        list(&names.iter().map(|name| self.layout.short(name)).collect::<Vec<_>>())
+    fn listed(&self, names: &[&str], conjunction: &str) -> String {
+        list_with(&names.iter().map(|name| self.layout.short(name)).collect::<Vec<_>>(), conjunction)
     }
 
     /// The label that makes Traefik take a network. All versions read the spelling for Docker.
@@ -97,7 +104,7 @@ impl Case<'_> {
     fn choice(&self) -> String {
         let (name, choices) = (&self.name, choices(self.routed.service));
         let mesh = if choices.contains(&INGRESS) { " (for its published port)" } else { "" };
-        let on = format!("{name} is on {}{mesh}", self.listed(&choices));
+        let on = format!("{name} is on {}{mesh}", self.listed(&choices, "and"));
         match &self.routed.declared.network {
             None => format!("{on}, and no label says which network to use"),
             Some((label, _))
@@ -122,14 +129,17 @@ impl Case<'_> {
         let shared: Vec<&str> = self.own.iter().copied().filter(|network| theirs.contains(network)).collect();
         let Some(common) = shared.iter().copied().find(is_usable) else {
             let usable: Vec<&str> = theirs.iter().copied().filter(is_usable).collect();
-            let text = format!("{program} cannot reach {name}, which is only on {}.", self.listed(&self.own));
+            let text =
+                format!("{program} cannot reach {name}, which is only on {}.", self.listed(&self.own, "and"));
             let remedy = match (shared.first(), &usable[..]) {
                 (Some(network), _) => {
                     format!("Add {network} to CADDY_INGRESS_NETWORKS, which takes full names.")
                 }
                 (None, []) => format!("Add a network of the proxy to services.{name}.networks."),
                 (None, [only]) => format!("Add {} to services.{name}.networks.", self.layout.short(only)),
-                (None, _) => format!("Add one of {} to services.{name}.networks.", self.listed(&usable)),
+                (None, _) => {
+                    format!("Add one of {} to services.{name}.networks.", self.listed(&usable, "and"))
+                }
             };
             return self.finding(Level::Problem, "apart", (text, remedy));
         };
@@ -155,12 +165,15 @@ impl Case<'_> {
             Some(named) => format!(
                 "Traefik is told to reach {name} over {}, and is not on that network.",
                 self.layout.short(named)
-            ),
-            None => format!(
-                "{}. {}Traefik draws one at each poll, and requests time out unless it is {}.",
+            )
+            .into(),
+            None => claim(
                 self.choice(),
-                if may_draw { "If its configuration names none, " } else { "" },
-                self.listed(&shared).replace(" and ", " or ")
+                &format!(
+                    ". {}Traefik draws one at each poll, and requests time out unless it is {}.",
+                    if may_draw { "If its configuration names none, " } else { "" },
+                    self.listed(&shared, "or")
+                ),
             ),
         };
         self.finding(level, subject, (text, self.label_for(common)))
@@ -203,7 +216,7 @@ impl Case<'_> {
         else {
             let text = format!(
                 "{name} is only on {}, so {program} cannot reach it from another stack unless it joins such a network.",
-                self.listed(&self.own)
+                self.listed(&self.own, "and")
             );
             let remedy = match earlier.first().copied().or(label.map(|(_, named)| named.as_str())) {
                 Some(network) => format!("Add {} to services.{name}.networks.", self.layout.short(network)),
@@ -221,8 +234,8 @@ impl Case<'_> {
         if !left.is_empty() && (label.is_none() || !earlier.contains(likely)) {
             let text = format!(
                 "{name} leaves {}. {program} now reaches it only if it is on {}.",
-                self.listed(&left),
-                self.listed(&candidates).replace(" and ", " or ")
+                self.listed(&left, "and"),
+                self.listed(&candidates, "or")
             );
             return self.finding(
                 Level::Warning,
@@ -235,10 +248,10 @@ impl Case<'_> {
         }
         let remedy = self.label_for(likely);
         let Some((key, named)) = label else {
-            let text = format!(
-                "{}. Unless {program} has a default network, it draws one at each poll, and requests may time out.",
-                self.choice()
+            let rest = format!(
+                ". Unless {program} has a default network, it draws one at each poll, and requests may time out."
             );
+            let text = claim(self.choice(), &rest);
             // Many proxies have a default network. This one may have none if labels are in use, or were not needed so far.
             let needed_none =
                 |old: &Routed<'_>| old.declared.network.is_some() || choices(old.service).len() < 2;
@@ -251,9 +264,9 @@ impl Case<'_> {
             );
         };
         if !self.own.contains(&named.as_str()) {
-            let text = format!(
-                "{}. {program} then draws one at each poll, and requests may time out.",
-                self.choice()
+            let text = claim(
+                self.choice(),
+                &format!(". {program} then draws one at each poll, and requests may time out."),
             );
             return self.finding(Level::Warning, "label", (text, remedy));
         }

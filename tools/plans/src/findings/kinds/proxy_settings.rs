@@ -9,15 +9,17 @@ use sim_core::model::setup::{ProxyKind, SwarmPart};
 use sim_core::proxy::Notice;
 
 use crate::findings::reach::{self, Layout, Proxy, full_name, is_private, mentions, networks, variable};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "proxy-settings",
     level: Level::Problem,
     topic: Topic::Reachability,
-    meaning: "the proxy has flags of another version, or lacks the socket, the provider for Swarm or a manager; or it loses a \
+    meaning: &[
+        "the proxy has flags of another version, or lacks the socket, the provider for Swarm or a manager; or it loses a \
               network, entry point or middleware that other stacks may use",
+    ],
     find: |evidence| reach::in_plan(evidence, check),
 };
 
@@ -37,7 +39,7 @@ const FLAGS: [&str; 9] = [
 const SOCKET_PROXY_NEEDS: [&str; 3] = ["NETWORKS", "SERVICES", "TASKS"];
 
 /// The level, the subject, the key below the service, the finding and its remedy.
-type Flaw = (Level, &'static str, &'static str, (String, String));
+type Flaw = (Level, &'static str, &'static str, (Statement, String));
 
 pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
     let judge = |proxy: &Proxy<'_>| {
@@ -75,19 +77,20 @@ impl Case<'_> {
         let Case { layout, proxy, name, .. } = self;
         let (problem, about) = (notice.problem, notice.name.as_str());
         let sentence = || proxy_sentence(problem, name, None, about) + ".";
+        let exits = format!("{name} exits at its start");
         let if_known = if proxy.is_known { Level::Problem } else { Level::Warning };
         let (level, key, text, remedy) = match problem {
             _ if layout.is_unknown(about) => return None,
             ProxyProblem::FlagRemoved | ProxyProblem::FlagTooNew => (
                 Level::Problem,
                 "command",
-                sentence(),
+                Statement { claim: exits, text: sentence() },
                 "Change the flags together with the version of the image.".to_owned(),
             ),
             ProxyProblem::NotSimulated if proxy.settings.major > Some(1) => (
                 Level::Problem,
                 "command",
-                format!("{name} exits at its start: {about} is a flag of Traefik 1."),
+                claim(exits, &format!(": {about} is a flag of Traefik 1.")),
                 "Write --providers.swarm, or --providers.docker.swarmMode for Traefik 2.".to_owned(),
             ),
             ProxyProblem::NoSwarmProvider => {
@@ -106,18 +109,20 @@ impl Case<'_> {
                     "command",
                     format!(
                         "{name} reads only the labels of containers on its own node, and no deploy.labels."
-                    ),
+                    )
+                    .into(),
                     format!("Add {flag} to its command."),
                 )
             }
             ProxyProblem::NoSocket if variable(self.service, "DOCKER_HOST").is_none() => (
                 if_known,
                 "volumes",
-                format!("{name} has no mount for {about} and no other endpoint, so it gets no routes."),
+                format!("{name} has no mount for {about} and no other endpoint, so it gets no routes.")
+                    .into(),
                 format!("Add /var/run/docker.sock:{about}:ro to services.{name}.volumes."),
             ),
             ProxyProblem::InvalidValue => {
-                (Level::Warning, "command", sentence(), "Correct the value.".to_owned())
+                (Level::Warning, "command", sentence().into(), "Correct the value.".to_owned())
             }
             _ => return None,
         };
@@ -135,7 +140,7 @@ impl Case<'_> {
             "Traefik has no flags that begin with --{flag}, and exits unless a file replaces its flags."
         );
         let level = if self.proxy.is_known { Level::Problem } else { Level::Warning };
-        Some((level, "flag", "command", (text, format!("Write --{meant}."))))
+        Some((level, "flag", "command", (text.into(), format!("Write --{meant}."))))
     }
 
     /// True if it asks the engine of its own node.
@@ -156,7 +161,7 @@ impl Case<'_> {
             Level::Problem,
             "socket",
             "volumes",
-            (text, remedy),
+            (text.into(), remedy),
         ))
     }
 
@@ -191,7 +196,7 @@ impl Case<'_> {
             Level::Warning,
             "socket-proxy",
             "environment",
-            (text, remedy),
+            (text.into(), remedy),
         ))
     }
 
@@ -214,10 +219,8 @@ impl Case<'_> {
             () if has_workers && (was_tied || is_free && self.layout.is_whole) => (Level::Warning, "can run"),
             () => return None,
         };
-        let text = format!(
-            "{} {place} on a worker, whose engine does not list services. It has no routes there.",
-            self.name
-        );
+        let text = format!("{} {place} on a worker, whose engine does not list services", self.name);
+        let text = claim(text, ". It has no routes there.");
         let remedy = "Write node.role == manager in deploy.placement.constraints.".to_owned();
         Some((level, "worker", "deploy", (text, remedy)))
     }
@@ -303,6 +306,6 @@ impl Case<'_> {
         } else {
             "A plan with a dump checks their labels."
         };
-        (!lost.is_empty()).then(|| (Level::Warning, "lost", "command", (text, remedy.to_owned())))
+        (!lost.is_empty()).then(|| (Level::Warning, "lost", "command", (text.into(), remedy.to_owned())))
     }
 }

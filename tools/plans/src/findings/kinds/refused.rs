@@ -10,13 +10,13 @@ use crate::fields::RENEWED;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
 use crate::inputs::Prepared;
 use crate::trial::{Refusal, Runs, ServicePlan};
-use crate::words::{key, list, plain};
+use crate::words::{full_list, key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "refused",
     level: Level::Problem,
     topic: Topic::Refusal,
-    meaning: "docker gives up; the plan says what it has changed by then",
+    meaning: &["docker gives up; the plan says what it has changed by then"],
     find: |evidence| refusal(evidence.runs).into_iter().collect(),
 };
 
@@ -112,11 +112,8 @@ fn done_by_then(done: &[ObjectChange]) -> String {
             counted(done.iter().filter(is_same).count() as u64, &step.kind.to_string())
         ));
     }
-    match parts.split_last() {
-        None => "Nothing has changed by then.".to_owned(),
-        Some((only, [])) => format!("By then it has {only}. The rest stays as it is."),
-        Some((last, others)) => {
-            format!("By then it has {} and {last}. The rest stays as it is.", others.join(", "))
-        }
+    match parts.is_empty() {
+        true => "Nothing has changed by then.".to_owned(),
+        false => format!("By then it has {}. The rest stays as it is.", full_list(&parts)),
     }
 }

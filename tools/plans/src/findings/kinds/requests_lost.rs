@@ -8,7 +8,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "requests-lost",
     level: Level::Warning,
     topic: Topic::Requests,
-    meaning: "some requests fail",
+    meaning: &["some requests fail"],
     find: |evidence| evidence.each_service(failed_requests),
 };
 

@@ -6,7 +6,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "rolled-back",
     level: Level::Problem,
     topic: Topic::Rollout,
-    meaning: "the update fails and is rolled back",
+    meaning: &["the update fails and is rolled back"],
     find: |evidence| evidence.each_service(find),
 };
 

@@ -13,7 +13,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "route-changed",
     level: Level::Warning,
     topic: Topic::Reachability,
-    meaning: "a host name or path loses its route, or a router loses TLS or moves to an entry point that may not exist",
+    meaning: &[
+        "a host name or path loses its route, or a router loses TLS or moves to an entry point that may not exist",
+    ],
     find: |evidence| reach::in_plan(evidence, check),
 };
 

@@ -6,14 +6,16 @@ use sim_core::model::setup::{ProxyKind, image_name};
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use crate::findings::reach::{self, Layout, Routed, full_name};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "route-conflict",
     level: Level::Problem,
     topic: Topic::Reachability,
-    meaning: "several services use one name for a router, middleware or service of Traefik, or have the same rule",
+    meaning: &[
+        "several services use one name for a router, middleware or service of Traefik, or have the same rule",
+    ],
     find: |evidence| reach::in_plan(evidence, check),
 };
 
@@ -43,7 +45,7 @@ fn about_all(
     level: Level,
     rivals: &[&Routed<'_>],
     label: &str,
-    (text, mut remedy): (String, String),
+    (text, mut remedy): (Statement, String),
 ) -> Option<ReportedFinding> {
     if let Some(orphan) = rivals.iter().find(|routed| layout.is_orphan(routed.service)) {
         remedy = format!(
@@ -108,7 +110,7 @@ fn same_names(layout: &Layout<'_>) -> Vec<ReportedFinding> {
         );
         let label = format!("traefik.http.routers.{name}.rule");
         Some(
-            about_all(layout, level, &rivals, &label, (text, remedy))?
+            about_all(layout, level, &rivals, &label, (text.into(), remedy))?
                 .about(&format!("{} {name}", problem.name())),
         )
     };
@@ -142,7 +144,7 @@ fn same_rules(layout: &Layout<'_>) -> Vec<ReportedFinding> {
         let effect =
             if is_traefik { "Only one of them gets the requests" } else { "Caddy mixes their answers" };
         let texts = (
-            format!("{who} have the same rule for {host}. {effect}."),
+            claim(format!("{who} have the same rule for {host}"), &format!(". {effect}.")),
             "Give each its own host name or path.".to_owned(),
         );
         Some(about_all(layout, Level::Warning, &rivals, &route.label, texts)?.about(host))

@@ -7,7 +7,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "scaled-to-zero",
     level: Level::Warning,
     topic: Topic::Rollout,
-    meaning: "a service that ran gets no replicas. A problem if it publishes a port",
+    meaning: &["a service that ran gets no replicas", "A problem if it publishes a port"],
     find: |evidence| deployed::each(evidence, find),
 };
 

@@ -12,7 +12,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "setting-removed",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a limit, reservation, constraint or health check is gone, or an environment variable is empty",
+    meaning: &[
+        "a limit, reservation, constraint or health check is gone, or an environment variable is empty",
+    ],
     find: |evidence| evidence.each_deployed(|_, service, seen| removed_settings(service, seen)),
 };
 

@@ -13,7 +13,10 @@ pub(crate) const KIND: Kind = Kind {
     code: "starts-without-data",
     level: Level::Warning,
     topic: Topic::Data,
-    meaning: "a mount with data is renamed, removed, moved or made read-only. A problem if the image declares its data there, and is not a cache",
+    meaning: &[
+        "a mount with data is renamed, removed, moved or made read-only",
+        "A problem if the image declares its data there, and is not a cache",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 

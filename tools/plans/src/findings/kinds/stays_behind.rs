@@ -1,17 +1,18 @@
 //! A service that the files no longer have keeps running.
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
 use crate::trial::{Action, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
     code: "stays-behind",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a service was removed from the files but is still running",
+    meaning: &["a service was removed from the files but is still running"],
     find: |evidence| evidence.services.iter().filter_map(find).collect(),
 };
 
 fn find(service: &ServicePlan) -> Option<ReportedFinding> {
     let name = &service.name;
-    let text = format!("{name} was removed from the files but is still running. `--prune` removes it.");
+    let text =
+        claim(format!("{name} was removed from the files but is still running"), ". `--prune` removes it.");
     (service.action == Action::Orphan).then(|| KIND.finding(Some(name), text))
 }

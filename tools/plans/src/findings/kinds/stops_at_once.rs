@@ -9,7 +9,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "stops-at-once",
     level: Level::Warning,
     topic: Topic::Rollout,
-    meaning: "tasks of a global service no longer fit their nodes, and stop together",
+    meaning: &["tasks of a global service no longer fit their nodes, and stop together"],
     find: |evidence| evidence.each_deployed(|_, service, seen| simultaneous_stop(service, seen)),
 };
 

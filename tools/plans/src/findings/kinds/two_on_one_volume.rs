@@ -14,7 +14,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "two-on-one-volume",
     level: Level::Warning,
     topic: Topic::Data,
-    meaning: "several tasks write to one volume, host path or share: with `start-first`, with more replicas than nodes, or on storage that nodes share",
+    meaning: &[
+        "several tasks write to one volume, host path or share: with `start-first`, with more replicas than nodes, or on storage that nodes share",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 

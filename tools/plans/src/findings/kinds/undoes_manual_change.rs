@@ -9,7 +9,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "undoes-manual-change",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "the file has what the service had before its last change",
+    meaning: &["the file has what the service had before its last change"],
     find: |evidence| evidence.each_deployed(|_, service, seen| reverted_change(service, seen)),
 };
 

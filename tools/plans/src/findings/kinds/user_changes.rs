@@ -7,7 +7,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "user-changes",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a service with data in a local volume or host path gets another `user` than root, who may not own the files",
+    meaning: &[
+        "a service with data in a local volume or host path gets another `user` than root, who may not own the files",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 

@@ -14,7 +14,9 @@ pub(crate) const KIND: Kind = Kind {
     code: "variable-ignored",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "a user, password or database name changes that the image reads only when it starts without data, such as `POSTGRES_PASSWORD`",
+    meaning: &[
+        "a user, password or database name changes that the image reads only when it starts without data, such as `POSTGRES_PASSWORD`",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 

@@ -2,14 +2,16 @@
 use crate::findings::commands;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::versions::shown;
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
 use crate::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "variable-missing",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "the change removes a variable that the command or the health check still reads, or a known image does not get one that it needs to start without data",
+    meaning: &[
+        "the change removes a variable that the command or the health check still reads, or a known image does not get one that it needs to start without data",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 
@@ -51,10 +53,7 @@ fn required(service: &Deployed<'_>) -> Option<ReportedFinding> {
     if !runs_server || has_one(container) || !service.old_container().is_none_or(has_one) {
         return None;
     }
-    let text = format!(
-        "{} does not get {variable}: {} exits if it starts without data.",
-        service.name,
-        shown(&container.image)
-    );
+    let why = format!(": {} exits if it starts without data.", shown(&container.image));
+    let text = claim(format!("{} does not get {variable}", service.name), &why);
     Some(service.finding(&KIND, text, &[]).about(variable))
 }

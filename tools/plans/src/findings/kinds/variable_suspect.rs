@@ -6,14 +6,16 @@ use scenarios::known_images::tag_of;
 use crate::findings::commands;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::versions::{Version, shown};
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
 use crate::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "variable-suspect",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: "the name of a variable has a typo, a space or the form of a mount, or it changes while the version of the image does not; or a value keeps its quotes",
+    meaning: &[
+        "the name of a variable has a typo, a space or the form of a mount, or it changes while the version of the image does not; or a value keeps its quotes",
+    ],
     find,
 };
 
@@ -41,18 +43,18 @@ fn of_service(service: &Deployed<'_>, known: &BTreeSet<String>) -> Vec<ReportedF
         let name = entry.split('=').next().unwrap_or_default();
         // What follows the name in a malformed entry may be its value.
         let start = plain(name.split([':', ' ']).next().unwrap_or_default());
-        let what = if name.contains(":/") && !entry.contains('=') {
-            "has the form of a mount: is the line `volumes:` missing above it?".to_owned()
+        let (what, rest) = if name.contains(":/") && !entry.contains('=') {
+            ("has the form of a mount", ": is the line `volumes:` missing above it?".to_owned())
         } else if name.contains(' ') || name.contains(':') && !entry.contains('=') {
-            "has a space or a colon in its name: write NAME=value.".to_owned()
+            ("has a space or a colon in its name", ": write NAME=value.".to_owned())
         } else if entry.split_once('=').is_some_and(|(_, value)| has_misplaced_dollar(service, name, value)) {
-            "has `{$` where `${` may be meant.".to_owned()
+            ("has `{$` where `${` may be meant", ".".to_owned())
         } else if service.is_unknown(name) {
             return None;
         } else {
-            format!("may be misspelled: did you mean {}?", corrected(name, known)?)
+            ("may be misspelled", format!(": did you mean {}?", corrected(name, known)?))
         };
-        let text = format!("The variable {start} of {} {what}", service.name);
+        let text = claim(format!("The variable {start} of {} {what}", service.name), &rest);
         Some(service.finding(&KIND, text, &[]).at_keys(&["environment", &start]).about(&start))
     };
     let is_set = |name: &str| commands::variables(service.container()).any(|(own, _)| own == name);
@@ -84,7 +86,7 @@ fn quoted(service: &Deployed<'_>) -> Option<ReportedFinding> {
         1 => format!("The variable {first} of {name} has quotes as a part of its value"),
         _ => format!("The variables {} of {name} have quotes as a part of their values", list(&listed)),
     };
-    let text = format!("{what}: docker keeps those after `=`.");
+    let text = claim(what, ": docker keeps those after `=`.");
     Some(service.finding(&KIND, text, &[]).at_keys(&["environment", first]).about(subject))
 }
 

@@ -5,7 +5,7 @@ use sim_core::model::{ServiceSpec, Storage};
 use super::starts_without_data::is_new_volume;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::{Kept, is_external};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
 use crate::inputs::data_nodes::{CHECK_COPIES, DataNodes};
 use crate::specs::replicas;
 use crate::words::list;
@@ -14,7 +14,11 @@ pub(crate) const KIND: Kind = Kind {
     code: "volume-left-behind",
     level: Level::Warning,
     topic: Topic::Data,
-    meaning: "a task may start on another node than its local volume or host path, because nothing pins it or a new constraint moves it. A problem if a volume has declared data and the task is replaced. Accept it if all nodes share the path",
+    meaning: &[
+        "a task may start on another node than its local volume or host path, because nothing pins it or a new constraint moves it",
+        "A problem if a volume has declared data and the task is replaced",
+        "Accept it if all nodes share the path",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 
@@ -104,7 +108,7 @@ fn unpinned(service: &Deployed<'_>, kept: &Kept<'_>, tasks: u64) -> Option<(Repo
         return None;
     }
     let name = service.name;
-    let text = format!("{name} may start on another node than its data in {}: nothing pins it.", kept.place);
+    let text = format!("{name} may start on another node than its data in {}", kept.place);
     let before = service.before.filter(|_| !is_new_volume(service, kept.mount, &kept.place));
     let remedy = match (tasks, before, doubt(service)) {
         (1, None, _) => format!("Pin {name} to one node, with a constraint on node.hostname."),
@@ -117,7 +121,9 @@ fn unpinned(service: &Deployed<'_>, kept: &Kept<'_>, tasks: u64) -> Option<(Repo
             "Each node has its own copy. If each replica of {name} needs its data, make each a service, pinned to its node."
         ),
     };
-    let finding = service.finding(&KIND, text, &[&remedy]).at_keys(&["volumes", &kept.mount.target]);
+    let finding = service
+        .finding(&KIND, claim(text, ": nothing pins it."), &[&remedy])
+        .at_keys(&["volumes", &kept.mount.target]);
     Some((finding, before.is_some() && service.plan.replaced > 0))
 }
 

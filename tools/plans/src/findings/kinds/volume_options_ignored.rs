@@ -11,7 +11,10 @@ pub(crate) const KIND: Kind = Kind {
     code: "volume-options-ignored",
     level: Level::Warning,
     topic: Topic::Data,
-    meaning: "`driver` or `driver_opts` have changed, but nodes that have the volume keep the old ones. A problem if declared data is then in two places",
+    meaning: &[
+        "`driver` or `driver_opts` have changed, but nodes that have the volume keep the old ones",
+        "A problem if declared data is then in two places",
+    ],
     find: |evidence| deployed::each(evidence, find),
 };
 

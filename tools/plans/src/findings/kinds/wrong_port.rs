@@ -13,8 +13,10 @@ pub(crate) const KIND: Kind = Kind {
     code: "wrong-port",
     level: Level::Problem,
     topic: Topic::Reachability,
-    meaning: "a label, a published port or the variable of another service names a port on which the program does not listen, \
+    meaning: &[
+        "a label, a published port or the variable of another service names a port on which the program does not listen, \
               or the port changes on one side only",
+    ],
     find: |evidence| reach::in_plan(evidence, check),
 };
 

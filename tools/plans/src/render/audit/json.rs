@@ -1,8 +1,8 @@
 //! An audit for programs.
 use serde_json::{Value, json};
 
-use crate::findings::Level;
 use crate::audit::{Audit, Risk, RiskCase};
+use crate::findings::Level;
 
 impl Audit {
     /// The audit as one JSON object. Times are nanoseconds, as in plans.

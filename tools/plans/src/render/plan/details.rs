@@ -1,8 +1,8 @@
 //! The details of a plan: standing and accepted findings in full, what happens if something else goes wrong, and a run.
 use super::services::SERVICES_MAX;
 use super::{Detail, findings};
-use crate::render::document::{Block, Language};
 use crate::plan::PlanReport;
+use crate::render::document::{Block, Language};
 use crate::trial::WhatIf;
 use crate::words::span;
 

@@ -6,9 +6,9 @@ use serde_json::json;
 
 use super::Detail;
 use super::standing::{by_kind, grouped};
-use crate::findings::{Advice, Setting, Kind, Level, ReportedFinding, Topic, kinds};
-use crate::render::document::{Alert, Block, Document, Entry, Language, Rule, Span};
+use crate::findings::{Advice, Kind, Level, ReportedFinding, Setting, Topic, kinds};
 use crate::plan::PlanReport;
+use crate::render::document::{Alert, Block, Document, Entry, Language, Rule, Span};
 use crate::trial::NodeReason;
 use crate::words::{list, plain, span};
 
@@ -94,17 +94,12 @@ pub(super) fn folded<'a>(
                 && other.level >= effect.level
         };
         if let Some(cause) = all.iter().position(is_cause) {
-            let harm = format!("{}.", first_sentence(&effect.text));
+            let harm = format!("{}.", effect.claim);
             all[cause].reasons.insert(0, harm);
             all.remove(index);
         }
     }
     all
-}
-
-/// The first sentence of a text, without its full stop.
-pub(super) fn first_sentence(text: &str) -> &str {
-    text.split_once(". ").map_or(text, |(first, _)| first).trim_end_matches('.')
 }
 
 /// Findings, each group after an empty line.
@@ -152,7 +147,7 @@ pub(in crate::render) fn all(reports: &[PlanReport]) -> Document {
 
 pub(in crate::render) fn rules() -> Vec<Rule> {
     let rule = |kind: &&Kind| {
-        let sentences = without_links(kind.meaning).split(". ").map(str::to_owned).collect();
+        let sentences = kind.meaning.iter().map(|sentence| without_links(sentence)).collect();
         Rule { id: kind.code, level: kind.level, sentences }
     };
     kinds::KINDS.iter().map(rule).collect()

@@ -3,9 +3,9 @@ use reports::{Tone, counted, plural};
 
 use super::Detail;
 use crate::fields::{Change, Field, RENEWED};
-use crate::trial::{Action, ServicePlan};
-use crate::render::document::{self, Block, Span};
 use crate::plan::PlanReport;
+use crate::render::document::{self, Block, Span};
+use crate::trial::{Action, ServicePlan};
 use crate::words::list;
 
 /// How many settings of a service are listed without details.

@@ -2,7 +2,6 @@
 use reports::{counted, plural};
 use sim_core::kernel::SimDuration;
 
-use super::findings::first_sentence;
 use super::summary::ASSUMED_TIMES;
 use crate::findings::{Level, ReportedFinding, Topic, in_short, kinds};
 use crate::plan::PlanReport;
@@ -94,13 +93,11 @@ fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
 fn part(opening: &str, findings: &[&ReportedFinding], kinds_max: usize) -> Option<String> {
     let kinds = grouped(findings.iter().map(|finding| (finding.code, *finding)));
     let sentence = |(_, own): &(&str, Vec<&ReportedFinding>)| {
-        let first = first_sentence(&own[0].text);
-        let first = first.split_once(": ").map_or(first, |(start, _)| start);
         let more =
             if own.len() > 1 { format!(", and {} more like it", own.len() - 1) } else { String::new() };
         let remedy = own[0].advice.first().filter(|_| own.len() == 1 && own[0].topic() == Some(Topic::Data));
         let remedy = remedy.map(|advice| format!("; {} prevents that", in_short(&advice.settings)));
-        format!("{first}{more}{}.", remedy.unwrap_or_default())
+        format!("{}{more}{}.", own[0].claim, remedy.unwrap_or_default())
     };
     let mut sentences: Vec<String> = kinds.iter().take(kinds_max).map(sentence).collect();
     let rest: u64 = kinds.iter().skip(kinds_max).map(|(_, own)| own.len() as u64).sum();

@@ -3,9 +3,9 @@ use reports::{counted, plural};
 
 use super::{Detail, findings, standing};
 use crate::findings::{Level, ReportedFinding, Topic, kinds};
-use crate::trial::{Action, ServicePlan};
-use crate::render::document::Block;
 use crate::plan::PlanReport;
+use crate::render::document::Block;
+use crate::trial::{Action, ServicePlan};
 use crate::words::{full_list, list, plain, shortened, span, spans};
 
 /// What follows a figure that rests on times which no input gives.
