@@ -6,6 +6,7 @@ pub use crate::compat::setup::{end_in, fault_in, secure_extensions};
 pub use crate::model::event::{AppliedFault, Event, EventRecord, FaultLog};
 pub use crate::model::fault_kind::FaultKind;
 pub use crate::record::events::{Events, Faults};
+pub use crate::record::quotations::quoting_facts;
 pub use crate::record::restart_loops::{
     LOOP_LENGTH_MIN, Replica, RestartLoop, own_end, replica, tasks_by_replica, uniform_loops,
 };

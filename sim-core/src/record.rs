@@ -5,6 +5,7 @@
 pub(crate) mod events;
 mod forgetting;
 mod networks;
+pub(crate) mod quotations;
 mod reachability;
 mod repetitions;
 pub(crate) mod restart_loops;

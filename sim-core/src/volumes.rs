@@ -37,7 +37,7 @@ pub struct Volumes {
     lost_disks: SortedMap<HostId, u64>,
     /// The number of volumes that were ever created.
     created: u64,
-    notes: Vec<DataNote>,
+    pub(crate) notes: Vec<DataNote>,
     /// The changes that the log of events has not taken yet.
     pub(crate) changes: Vec<VolumeChange>,
     /// True once it can affect the run. Until then it only observes, and is not part of the state hash.

@@ -2,11 +2,10 @@
 //!
 //! [`Dump::read`] takes any number of files, each with one JSON document or several in a row. What the simulation does not
 //! know is named in [`Dump::remarks`], never dropped in silence.
-mod credentials;
 mod objects;
 mod read;
-mod redact;
 mod scenario;
+mod secrets;
 mod syntax;
 
 use std::collections::BTreeMap;
@@ -16,8 +15,14 @@ use std::time::SystemTime;
 use stacks::api;
 
 pub use self::objects::{DumpedNetwork, DumpedNode, DumpedService, DumpedTask};
-pub use self::redact::Values;
 pub use self::scenario::Imported;
+pub use self::secrets::remove::Values;
+
+/// What only the other crates of swarm-sim use. Nothing here is promised to programs.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::secrets::*;
+}
 
 /// What a dump says about a cluster.
 #[derive(Clone, Debug, Default, PartialEq)]

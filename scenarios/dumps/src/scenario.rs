@@ -9,7 +9,7 @@ use stacks::api;
 use super::Dump;
 use super::objects::{DumpedNode, DumpedService, DumpedTask};
 use super::read::time;
-use super::redact::{self, Values};
+use super::secrets::remove::{self, Values};
 
 /// How long a task usually needs from its creation until it runs, if its node has the image.
 const USUAL_START_MS: u128 = 700;
@@ -37,7 +37,7 @@ impl Dump {
         if values == Values::Keep {
             return self.write(values);
         }
-        let mut imported = self.redacted_except_specs().write(values);
+        let mut imported = remove::from_all_but_specs(self).write(values);
         let has_free_text = |service: &DumpedService| {
             let container = &service.spec.task_template.container_spec;
             let mut labels = service.spec.labels.keys().chain(container.labels.keys());
@@ -331,7 +331,7 @@ fn service_table(
             }
         }
         if values == Values::Remove {
-            redact::service(&mut spec);
+            remove::from_service(&mut spec);
         }
         without_ids(&mut spec);
         json!(spec)

@@ -57,12 +57,46 @@ configs:
   site: { file: site.conf, labels: { own: SECRET } }
 "#;
 
+/// Added to [`STACK`]: the secrets that a simulated docker, a proxy or a finding would quote.
+const QUOTED: &str = r#"
+version: "3.9"
+services:
+  proxy:
+    command: [--providers.swarm, --entrypoints.web.address=:80, --providers.swarm.httpClientTimeout=SECRET,
+      "--providers.swarm.defaultRule=Host(`{{ .Name }}.test`) && Query(`key`, `SECRET`)"]
+  web:
+    env_file: web.env
+    environment: { A: '"SECRET"', B: /run/secrets/../SECRET, C: "redis://u:a/SECRET@db", D: "${PASSWORD}" }
+    labels: { traefik.http.routers.c.rule: "Header(`X-Key`, `SECRET`)" }
+    deploy:
+      labels:
+        traefik.http.routers.query.rule: ' Query("key", "SECRET")'
+        traefik.http.routers.open.rule: Header(`X-Key`, `SECRET
+        traefik.http.routers.bare.rule: SECRET
+        traefik.http.services.web.loadbalancer.healthcheck.path: /h?key=SECRET
+  url:
+    image: small:1
+    command: /SECRET now
+    deploy: { labels: { traefik.http.services.url.loadbalancer.server.url: "http://u:SECRET@a" } }
+  db:
+    volumes: ["share:/var/lib/postgresql/data", "path:/data", "login:/db"]
+    deploy: { update_config: { order: start-first } }
+volumes:
+  share: { driver_opts: { type: cifs, device: "//u:SECRET@nas/db?key=SECRET" } }
+  login: { driver_opts: { device: "//u:SECRET@nas/db" } }
+  path: { driver_opts: { type: fuse, device: "/mnt/data,token=SECRET" } }
+"#;
+
 /// `SECRET` in base64.
 const CONFIG_DATA: &str = "U0VDUkVU";
 
 /// A cluster that runs [`STACK`], and a folder with its files.
 fn cluster(name: &str) -> Stub {
-    let mut objects = deployed(&[STACK], b"SECRET");
+    cluster_of(name, STACK)
+}
+
+fn cluster_of(name: &str, stack: &str) -> Stub {
+    let mut objects = deployed(&[stack], b"SECRET");
     for (kind, object) in &mut objects {
         if *kind == "service" {
             object["PreviousSpec"] = object["Spec"].clone();
@@ -80,9 +114,87 @@ fn cluster(name: &str) -> Stub {
     objects.extend([("task", failed), ("secret", json!({ "ID": "key", "Version": {}, "Spec": secret }))]);
     let stub = Stub::new(name, &objects);
     stub.swarm(&json!({ "LocalNodeState": "active", "ControlAvailable": true, "JoinTokens": { "Worker": "SECRET" } }));
-    stub.write("stack.yml", STACK);
+    stub.write("stack.yml", stack);
     stub.write("site.conf", "SECRET");
     stub
+}
+
+/// A text whose secrets all differ, so that a leak names its place: `SECRET` and the mark, then its number.
+fn numbered(text: &str, mark: &str) -> String {
+    let parts = text.split_inclusive("SECRET").enumerate();
+    parts.map(|(index, part)| part.replace("SECRET", &format!("SECRET{mark}{index}"))).collect()
+}
+
+#[test]
+fn no_output_and_no_error_has_a_planted_secret() {
+    let stub = cluster_of("planted", &numbered(STACK, "a"));
+    let inspected = ["node", "service", "task", "network", "config", "secret"]
+        .map(|kind| stub.read(&format!("objects/{kind}")));
+    let inspected: String =
+        inspected.concat().lines().filter_map(|line| Some(line.split_once(' ')?.1)).collect();
+    for (name, text) in [
+        ("raw.json", inspected.as_str()),
+        ("old.yml", numbered(&QUOTED.replace("/SECRET now", "sh"), "b").as_str()),
+        ("new.yml", numbered(QUOTED, "c").as_str()),
+        ("web.env", "KEY=SECRETd\n"),
+        ("ci.env", "PASSWORD=SECRETe\n"),
+        ("images.yml", "images: {small: {programs: [sh]}}"),
+        ("template.yml", "services: {web: {image: app, environment: {A: 'SECRETf{{.Node.SECRETg}}'}}}"),
+        ("hostname.yml", "services: {web: {image: app, hostname: '{{.SECRETh}}'}}"),
+        ("syntax.yml", "services: {web: {image: app, environment: {A: *SECRETi}}}"),
+        ("dollar.yml", "services: {web: {image: app, command: 'pa$ SECRETj'}}"),
+        ("wrong.env", "A=1\nSECRETk SECRETl\n"),
+        ("env.yml", "services: {web: {image: app, env_file: wrong.env}}"),
+        ("cut.json", inspected.replacen("\"Env\":[", "\"Env\":", 1).as_str()),
+        ("type.json", inspected.replacen("\"Env\":[", "\"Env\":[[\"SECRETm\"],", 1).as_str()),
+    ] {
+        stub.write(name, text);
+    }
+    stub.output("dump -o dump.json");
+    // What a line prints, and something that shows that it has got as far as the secrets.
+    let mut lines = vec![("dump".to_owned(), "(digest-"), ("import dump.json".to_owned(), "(digest-")];
+    let new = "-c stack.yml -c new.yml --stack shop --env-file ci.env --images images.yml";
+    for format in ["text --details", "markdown", "json", "sarif"] {
+        lines.push((format!("plan {new} --was stack.yml --was old.yml --format {format}"), "exec: (hidden)"));
+    }
+    lines.push((format!("plan {new} --cluster raw.json --details"), "nas/db(hidden)"));
+    for format in ["text --details", "markdown", "json", "html"] {
+        lines.push((format!("audit raw.json --format {format}"), "shop_db"));
+    }
+    lines.extend(
+        [
+            ("audit stack.yml --workers 1 --format json", "(hidden-"),
+            ("audit template.yml", "A=(hidden)"),
+            ("plan -c template.yml --stack shop --cluster dump.json --details", "A=(hidden)"),
+            ("audit syntax.yml", "(hidden)"),
+            ("plan -c hostname.yml --details", "expanding hostname failed"),
+            ("plan -c syntax.yml", "syntax.yml:1"),
+            ("plan -c dollar.yml", "dollar.yml:1"),
+            ("plan -c env.yml", "wrong.env"),
+            ("plan -c stack.yml --env-file wrong.env", "wrong.env:2"),
+            ("plan -c stack.yml --was template.yml", "A=(hidden)"),
+            ("plan -c stack.yml --cluster cut.json", "not JSON"),
+            ("import type.json", "Env"),
+        ]
+        .map(|(line, sign)| (line.to_owned(), sign)),
+    );
+    let stub = &stub;
+    std::thread::scope(|scope| {
+        for (line, sign) in &lines {
+            scope.spawn(move || {
+                let ran = stub.run(line);
+                let text = ran.stdout + &ran.stderr;
+                let leaks: Vec<&str> = text
+                    .lines()
+                    .filter(|own| {
+                        own.contains("SECRET") || own.contains(CONFIG_DATA) || own.contains("CERTIFICATE")
+                    })
+                    .collect();
+                assert!(leaks.is_empty(), "{line}: {leaks:#?}");
+                assert!(text.contains(*sign), "{line} lacks {sign}: {text}");
+            });
+        }
+    });
 }
 
 fn plan(stub: &Stub) -> Value {
@@ -93,19 +205,13 @@ fn plan(stub: &Stub) -> Value {
 }
 
 #[test]
-fn a_dump_has_no_secret_and_keeps_what_is_simulated() {
+fn a_dump_keeps_what_is_simulated() {
     let stub = cluster("dump-secrets");
     assert!(stub.read("objects/config").contains(CONFIG_DATA));
     assert!(stub.read("objects/node").contains("CERTIFICATE"));
     let ran = stub.run("dump");
     let dump = ran.stdout;
     assert!(ran.stderr.contains("`TaskTemplate.FutureField` is not simulated"), "{}", ran.stderr);
-    for text in [&dump, &ran.stderr] {
-        assert!(
-            !text.contains("SECRET") && !text.contains(CONFIG_DATA) && !text.contains("CERTIFICATE"),
-            "{text}"
-        );
-    }
     for kept in [
         r#""--providers.swarm.network=shop_front","--entrypoints.web.address",":80""#,
         "Host(`shop.test`) || Host(`b.test`) && Header(`(digest-",

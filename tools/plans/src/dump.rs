@@ -2,19 +2,21 @@
 //!
 //! [`conceal`] writes such a dump. It has the format of `docker inspect`, and only what [`Dump::read`] reads. A plan
 //! computes the digests of the values in the stack files, and so learns which of them the cluster has.
-mod arguments;
 mod digest;
-mod objects;
 mod recognize;
 mod unchanged;
 
+use std::collections::BTreeMap;
+
+use scenarios::api::convert;
 use scenarios::dump::Dump;
+use scenarios::dump::internal::{self, Addresses};
 use serde_json::{Value, json};
 
 pub use self::digest::{Digests, KEY_VARIABLE};
-pub(crate) use self::objects::readable_error;
 pub(crate) use self::recognize::{has_digest, recognize, take_unknown};
 pub(crate) use self::unchanged::{adopt_defaults, name_predefined_networks};
+use crate::calls;
 
 /// The first key of the first object. Its value is the version of the format.
 const MARK: &str = "SwarmSimDump";
@@ -23,8 +25,8 @@ const MARK_BYTES_MAX: usize = 128;
 
 /// The text of a dump with digests in place of values that may be secret: a JSON array with one object on each line.
 #[must_use]
-pub fn conceal(mut dump: Dump, digests: &Digests) -> String {
-    objects::conceal(&mut dump, digests);
+pub fn conceal(dump: Dump, digests: &Digests) -> String {
+    let dump = with_digests(dump, digests);
     let settings = json!({
         "Orchestration": { "TaskHistoryRetentionLimit": dump.settings.get("history") },
         "Dispatcher": { "HeartbeatPeriod": dump.settings.get("heartbeat") },
@@ -55,8 +57,29 @@ pub fn conceal(mut dump: Dump, digests: &Digests) -> String {
 }
 
 /// A dump with numbers in place of values that may be secret.
-pub(crate) fn without_secrets(mut dump: Dump) -> Dump {
-    objects::conceal(&mut dump, &Digests::numbered());
+pub(crate) fn without_secrets(dump: Dump) -> Dump {
+    with_digests(dump, &Digests::numbered())
+}
+
+/// The services that variables name stay readable, so that a plan can send requests between them.
+fn with_digests(mut dump: Dump, digests: &Digests) -> Dump {
+    let converted =
+        dump.services.iter().filter_map(|service| convert::service(&service.spec.clone().into()).ok());
+    let converted: Vec<_> = converted.collect();
+    let by_name: BTreeMap<&String, _> =
+        dump.services.iter().map(|service| (&service.spec.name, service)).collect();
+    let mut addresses = Addresses::new();
+    for call in calls::of(&converted.iter().collect::<Vec<_>>()) {
+        let (caller, start) = (by_name[&call.caller], format!("{}=", call.variable));
+        let env = &caller.spec.task_template.container_spec.env;
+        let Some(entry) = env.iter().rfind(|entry| entry.starts_with(&start)) else { continue };
+        let port = call.port.map_or(String::new(), |port| format!(":{port}"));
+        addresses
+            .entry((caller.id.clone(), entry.clone()))
+            .or_default()
+            .extend(["tcp://", &call.host, &port, ","]);
+    }
+    internal::conceal(&mut dump, &|name, value| digests.of(name, value), &addresses);
     dump
 }
 

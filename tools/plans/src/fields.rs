@@ -1,9 +1,10 @@
 //! What differs between two versions of a service, in the words of stack files.
 //!
-//! [`is_printable`] and [`is_route`] decide which values a plan may contain. All others can hold passwords: of them, only the name is printed, and
+//! [`Secret::setting`] decides which values a plan may contain. All others can hold passwords: of them, only the name is printed, and
 //! that they were added, changed or removed.
 use std::collections::{BTreeMap, BTreeSet};
 
+use scenarios::dump::internal::Secret;
 use sim_core::kernel::SimDuration;
 use sim_core::model::spec::{DEFAULT_MONITOR, DEFAULT_RESTART_DELAY, HealthConfig, Labels, MountKind};
 use sim_core::model::{
@@ -11,7 +12,6 @@ use sim_core::model::{
     ServiceMode, ServiceSpec, TaskSpec, TransportProtocol, UpdateConfig,
 };
 
-use crate::readable::{is_printable, is_route};
 use crate::words::{cpus, memory, stack_duration};
 
 /// A setting that differs.
@@ -100,7 +100,7 @@ const SEPARATOR: &str = ", ";
 const NONE: &str = "none";
 
 /// The settings of a service by their path in the stack file. Defaults are filled in, so that only real differences show.
-struct Settings(BTreeMap<String, String>);
+struct Settings(BTreeMap<String, Secret>);
 
 /// The secrets and configs that a service keeps, but with another path, owner or mode.
 fn moved_files(before: &ServiceSpec, after: &ServiceSpec) -> Vec<Field> {
@@ -144,12 +144,13 @@ pub(crate) fn differences(
             (_, None) => Change::Removed,
             _ => Change::Changed,
         };
-        let value =
-            |value: Option<&String>| value.map_or(NONE.to_owned(), |value| crate::words::plain(value));
+        let shown = |value: Option<&Secret>| {
+            value.map_or(Some(NONE), |value| value.setting(path)).map(crate::words::plain)
+        };
         Some(Field {
             path: crate::words::plain(path),
             change,
-            values: (is_printable(path) || is_route(path, [old, new])).then(|| (value(old), value(new))),
+            values: shown(old).zip(shown(new)),
             replaces_tasks: !KEEPS_TASKS.iter().any(|start| path.starts_with(start)),
         })
     };
@@ -199,13 +200,13 @@ impl Settings {
     }
 
     fn set(&mut self, path: &str, value: impl Into<String>) {
-        self.0.insert(path.to_owned(), value.into());
+        self.0.insert(path.to_owned(), Secret::new(value));
     }
 
     fn set_some(&mut self, path: &str, value: impl Into<String>) {
         let value = value.into();
         if !value.is_empty() {
-            self.0.insert(path.to_owned(), value);
+            self.set(path, value);
         }
     }
 

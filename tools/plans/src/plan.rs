@@ -20,7 +20,6 @@ use crate::error::PlanError;
 use crate::findings::accept::{Acceptance, Accepted};
 use crate::findings::kinds::refused;
 use crate::findings::{self, Evidence, Finding, Level, baseline};
-use crate::hidden::Masks;
 use crate::inputs::assumed::NodeSize;
 use crate::inputs::{Basis, Inputs, Prepared, Question};
 use crate::trial::{
@@ -182,13 +181,11 @@ pub fn plan_report(
     setup.extensions_mut().on_stop.extend(options.on_stop.clone());
     let mut accepted = Accepted::of(&prepared.stack);
     accepted.kinds.extend(options.accept.iter().cloned());
-    let masks = Masks::of(&prepared);
     let mut runs = Runs::new(&prepared, tick);
     runs.outcomes = runs.all(vec![Trial { keeps_story: true, ..runs.trial(1) }]);
     let first = &runs.outcomes[0];
     if prepared.was.is_some() && first.services.is_empty() {
-        let mut error = first.refusal.as_ref().map(ToString::to_string).unwrap_or_default();
-        masks.apply(&mut error);
+        let error = first.refusal.as_ref().map(ToString::to_string).unwrap_or_default();
         if options.inputs.reports_refusals {
             let inputs =
                 Inputs { old_refusal: Some(prepared.unknown.show(&error)), ..options.inputs.clone() };
@@ -202,8 +199,7 @@ pub fn plan_report(
     let moves = |service: &&ServiceOutcome| service.replaced + service.new + service.stopped > 0;
     let moving = first.services.values().filter(moves).count().max(1) as u64;
     let count = (WORK_MAX / first.work.max(1)).min(CHANGES_MAX / moving + 1).clamp(1, RUNS_MAX);
-    let mut story = first.story.clone();
-    masks.apply(&mut story);
+    let story = first.story.clone();
     runs.add(2..=count);
     let stack = &prepared.deploy.stack;
     let services = runs.services();
@@ -214,10 +210,7 @@ pub fn plan_report(
     let files = advice::Files::new(question, &prepared);
     let fixed = advice::add_to(&mut findings, &evidence, &files, options.is_for_files);
     findings::rank(&mut findings, &accepted);
-    for finding in &mut findings {
-        masks.apply_to_finding(finding);
-        finding.locate(&prepared.stack);
-    }
+    findings.iter_mut().for_each(|finding| finding.locate(&prepared.stack));
     let mut basis = Basis { runs: runs.outcomes.len(), ..prepared.basis.clone() };
     let rates =
         runs.outcomes[0].services.values().filter_map(|service| Some(service.requests.as_ref()?.rate));

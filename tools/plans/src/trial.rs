@@ -2,6 +2,7 @@
 mod obstacle;
 mod outcome;
 mod progress;
+pub(crate) mod quotations;
 mod refusal;
 mod requests;
 mod runs;
@@ -33,7 +34,6 @@ use self::start::Starts;
 pub(crate) use self::traffic::Asked;
 use self::traffic::Senders;
 pub use self::what_if::WhatIf;
-use crate::hidden::Masks;
 use crate::inputs::{Prepared, assumed};
 use crate::words::belongs;
 
@@ -95,7 +95,7 @@ impl Trial<'_> {
         }
         let converged = self.converge(&mut cluster, &self.deploy);
         traffic::finish(&streams, &mut cluster, converged.unwrap_or(start), poll);
-        let recording = cluster.recording();
+        let recording = quotations::concealed(cluster.recording(), self);
         let mut outcome =
             Deployed { trial: self, cluster: &cluster, recording: &recording, start, converged }
                 .outcome(before);
@@ -118,7 +118,7 @@ impl Trial<'_> {
             DockerCommand::Stack(StackCommand::Deploy(Box::new(assumed::as_simulated(&self.setup, deploy))));
         match cluster.run_command(None, &line, command) {
             Ok(_) => Ok(()),
-            Err(CommandFailure::Failed(_)) => Err(Refusal::of(cluster.last_command_details())),
+            Err(CommandFailure::Failed(_)) => Err(Refusal::of(cluster.last_command_details(), deploy)),
             Err(other) => Err(Refusal::Unanswered(other.to_string())),
         }
     }
@@ -241,10 +241,8 @@ fn story(mut recording: Recording, first_fact: usize, start: SimTime) -> String 
     // The plan has its own summary of failed requests.
     recording.facts.retain(|record| !matches!(record.fact, Fact::RequestsFailed(_)));
     // Only a part of a story leaves out the remarks on what proxies did earlier.
-    let mut story = match recording.extended_facts().first().is_some_and(|record| record.time < start) {
+    match recording.extended_facts().first().is_some_and(|record| record.time < start) {
         true => reports::story_between(&recording, start, SimTime::FAR_FUTURE).to_string(),
         false => reports::story(&recording).to_string(),
-    };
-    Masks::of_proxies(&recording).apply(&mut story);
-    story
+    }
 }

@@ -2,11 +2,11 @@
 use std::collections::BTreeMap;
 
 use scenarios::Cluster;
+use scenarios::dump::internal::readable_error;
 use scenarios::dump::{Dump, DumpedTask};
 use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop};
 use sim_core::model::{ServiceId, TaskState};
 
-use crate::dump::readable_error;
 use crate::trial::Obstacle;
 
 /// Why a service has no task.

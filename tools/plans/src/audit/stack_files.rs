@@ -177,12 +177,9 @@ fn deploy(setup: &Arc<Setup>, read: &[ReadStack], unknown: &Unknown) -> Result<C
         let stack = deploy.stack.clone();
         let command = DockerCommand::Stack(StackCommand::Deploy(Box::new(deploy)));
         if cluster.run_command(None, &format!("stack deploy {stack}"), command).is_err() {
-            let refusal = crate::trial::Refusal::of(cluster.last_command_details());
-            let mut reason = refusal.to_string();
-            let services = read.iter().flat_map(|stack| &stack.deploy.services);
-            crate::hidden::Masks::of_services(services).apply(&mut reason);
+            let refusal = crate::trial::Refusal::of(cluster.last_command_details(), &read[index].deploy);
             let help = refusal.remedy().unwrap_or("`swarm-sim plan -c FILE` says more").to_owned();
-            return Err(Refused { index, reason: unknown.show(&reason), help });
+            return Err(Refused { index, reason: unknown.show(&refusal.to_string()), help });
         }
         cluster.run_for(secs(1));
     }

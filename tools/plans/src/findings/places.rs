@@ -3,12 +3,14 @@ use std::fmt;
 use std::path::Path;
 
 use reports::WritableMount;
+use scenarios::dump::internal::Secret;
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::setup::DataBehaviour;
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::{ContainerSpec, ServiceSpec, Storage};
 
 use super::deployed::Deployed;
+use crate::trial::quotations;
 use crate::words::plain;
 
 /// The endings of single files that hold data, and not settings.
@@ -17,11 +19,13 @@ const DATA_FILES: [&str; 4] = [".db", ".sqlite", ".sqlite3", "/acme.json"];
 const STORAGE_DEVICES: [&str; 8] = ["shm", "disk", "mapper", "md", "nvme", "sd", "vd", "xvd"];
 
 /// A place whose files outlast a task. Displayed as `the volume shop_data`.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub(super) struct Place {
     pub(super) storage: Storage,
     /// The name of the volume, the path, or the address of the share.
-    pub(super) source: String,
+    pub(super) source: Secret,
+    /// True if the options of a volume's driver give the source. Otherwise it cannot be secret.
+    is_from_options: bool,
     /// The folder inside a volume.
     pub(super) folder: String,
 }
@@ -36,16 +40,28 @@ impl Place {
         matches!(self.storage, Storage::NamedVolume | Storage::Plugin)
     }
 
-    fn below(mut self, folder: &str) -> Self {
-        let path = if self.is_volume() { &mut self.folder } else { &mut self.source };
-        for part in folder.split('/').filter(|part| !part.is_empty()) {
-            *path = if path.is_empty() {
-                part.to_owned()
-            } else {
-                format!("{}/{part}", path.trim_end_matches('/'))
-            };
+    /// What may be printed of its source.
+    pub(super) fn name(&self) -> String {
+        if self.is_from_options { plain(&self.source.address()) } else { plain(self.source.expose()) }
+    }
+
+    fn below(self, folder: &str) -> Self {
+        let join = |path: String, part: &str| match path.is_empty() {
+            true => part.to_owned(),
+            false => format!("{}/{part}", path.trim_end_matches('/')),
+        };
+        let below =
+            |path: &str| folder.split('/').filter(|part| !part.is_empty()).fold(path.to_owned(), join);
+        match self.is_volume() {
+            true => Place { folder: below(&self.folder), ..self },
+            false => Place { source: Secret::new(below(self.source.expose())), ..self },
         }
-        self
+    }
+}
+
+impl PartialEq for Place {
+    fn eq(&self, other: &Self) -> bool {
+        (self.storage, &self.source, &self.folder) == (other.storage, &other.source, &other.folder)
     }
 }
 
@@ -59,7 +75,7 @@ impl fmt::Display for Place {
             false if self.is_volume() => "volume",
             false => "host path",
         };
-        write!(f, "the {kind} {}", plain(&self.source))
+        write!(f, "the {kind} {}", self.name())
     }
 }
 
@@ -124,7 +140,7 @@ impl<'a> Deployed<'a> {
             false => left != right,
         };
         left.is_local() == right.is_local()
-            && !differ(&left.source, &right.source)
+            && !differ(left.source.expose(), right.source.expose())
             && !differ(&left.folder, &right.folder)
     }
 
@@ -142,7 +158,11 @@ impl<'a> Deployed<'a> {
         let (storage, source) = mount.place(&self.prepared.setup);
         let folder = mount.options.other.get("volume-subpath").map_or("", String::as_str);
         let lasts = !matches!(storage, Storage::Container | Storage::AnonymousVolume);
-        lasts.then(|| Place { storage, source, folder: String::new() }.below(folder))
+        let is_from_options = quotations::address(mount, &self.prepared.setup).is_some();
+        lasts.then(|| {
+            Place { storage, source: Secret::new(source), is_from_options, folder: String::new() }
+                .below(folder)
+        })
     }
 
     /// The place of a path in a mount.

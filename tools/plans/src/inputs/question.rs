@@ -3,6 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::SystemTime;
 
+use scenarios::dump::internal::Secret;
 use scenarios::dump::{Dump, Values};
 use scenarios::known_images::{self, ImagesFile};
 use scenarios::{Scenario, ScenarioOptions};
@@ -317,8 +318,12 @@ impl Question<'_> {
                 };
                 basis.versions = dump.services.iter().map(version).collect();
                 let mut setup = scenario.setup;
-                setup.initial.existing.services.iter_mut().for_each(resolve_images);
                 for service in &mut setup.initial.existing.services {
+                    resolve_images(service);
+                    service
+                        .tasks
+                        .iter_mut()
+                        .for_each(|task| task.error = Secret::new(&task.error).task_error());
                     deploys.iter().flatten().for_each(|deploy| crate::dump::adopt_defaults(service, deploy));
                 }
                 setup

@@ -1,8 +1,8 @@
 //! Files that docker refuses: errors without secrets.
+use scenarios::dump::internal::conceal_error;
 use stacks::{Client, DetailedError, ErrorDetail, StackError, StackFile};
 
 use crate::error::PlanError;
-use crate::hidden;
 use crate::unknown::Unknown;
 use crate::words::plain;
 
@@ -22,7 +22,7 @@ pub(super) fn printable(
     let quotation =
         if let Some(ErrorDetail::Quotation(text)) = &detailed.detail { Some(text.as_str()) } else { None };
     let line = error.at.as_ref().map(|at| at.excerpt.clone()).unwrap_or_default();
-    hidden::in_error(&mut error, quotation, files.iter());
+    conceal_error(&mut error, quotation, files);
     let names = line.split('$').skip(1).map(|rest| rest.trim_start_matches('{'));
     let names = names.filter_map(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next());
     let set = names.filter_map(|name| client.variables.get_key_value(name));

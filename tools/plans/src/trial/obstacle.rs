@@ -5,6 +5,8 @@ use scenarios::Cluster;
 use sim_core::Store;
 use sim_core::model::{NodeState, Service, Task, TaskState};
 
+use super::quotations::task_error;
+
 /// What keeps a service from getting all its tasks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Obstacle {
@@ -51,7 +53,9 @@ impl Obstacle {
             return Obstacle::NodeDown;
         }
         let last = tasks().filter(|task| !task.status.err.is_empty()).max_by_key(|task| task.id);
-        last.map_or(Obstacle::NotReady, |task| Obstacle::TaskError(task.status.err.to_string()))
+        last.map_or(Obstacle::NotReady, |task| {
+            Obstacle::TaskError(task_error(task, cluster.simulation().view().setup()))
+        })
     }
 }
 

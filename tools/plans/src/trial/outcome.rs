@@ -225,7 +225,7 @@ impl Deployed<'_> {
     }
 
     fn add_data_notes(&self, outcome: &mut Outcome) {
-        let notes = self.cluster.volumes().notes();
+        let notes = self.recording.volumes().notes();
         let notes = &notes[notes.partition_point(|note| note.time < self.start)..];
         if notes.is_empty() {
             return;
@@ -290,7 +290,7 @@ impl Deployed<'_> {
                 None
             },
             task_end: matches!(end, End::Paused | End::RolledBack)
-                .then(|| last_end(service, store, self.start))
+                .then(|| last_end(service, store, &self.trial.setup, self.start))
                 .flatten(),
             end,
             took: time_to_converge(service, store, self.start),
@@ -312,7 +312,8 @@ impl Deployed<'_> {
         let mut ongoing = if has_converged { None } else { restart_loop(service, self.cluster) };
         // A program that exits after the monitoring period does not fail the update.
         if update.is_none_or(|status| status.completed_at.is_some())
-            && let Some(error) = last_failure(service, store, self.converged.unwrap_or(self.start))
+            && let Some(error) =
+                last_failure(service, store, &self.trial.setup, self.converged.unwrap_or(self.start))
         {
             // The run may have ended before a loop shows, or just after one that is over.
             let mut later = None;

@@ -7,11 +7,12 @@ use sim_core::Store;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::{Label, METRICS, keys};
 use sim_core::model::{
-    Availability, Node, NodeState, Service, ServiceId, ServiceMode, Task, TaskId, TaskState, UpdateState,
-    constraint,
+    Availability, Node, NodeState, Service, ServiceId, ServiceMode, Setup, Task, TaskId, TaskState,
+    UpdateState, constraint,
 };
 use sim_core::record::Recording;
 
+use super::quotations::task_error;
 use super::{NodeMemory, TaskEnd};
 
 /// How many of its tasks a service has.
@@ -133,16 +134,21 @@ pub(super) fn time_to_converge(service: &Service, store: &Store, start: SimTime)
 }
 
 /// Docker's error for the latest task that has failed since a time.
-pub(super) fn last_failure(service: &Service, store: &Store, since: SimTime) -> Option<String> {
+pub(super) fn last_failure(
+    service: &Service,
+    store: &Store,
+    setup: &Setup,
+    since: SimTime,
+) -> Option<String> {
     let failed = store.tasks_of_service(service.id).filter(|task| {
         task.status.state == TaskState::Failed && task.status.timestamp.is_some_and(|time| time > since)
     });
     let last = failed.max_by_key(|task| task.status.timestamp)?;
-    Some(last.status.err.to_string())
+    Some(task_error(last, setup))
 }
 
 /// How the latest task has ended that was created since a time, and has not been stopped.
-pub(super) fn last_end(service: &Service, store: &Store, since: SimTime) -> Option<TaskEnd> {
+pub(super) fn last_end(service: &Service, store: &Store, setup: &Setup, since: SimTime) -> Option<TaskEnd> {
     let ended = store.tasks_of_service(service.id).filter(|task| {
         let has_ended =
             matches!(task.status.state, TaskState::Failed | TaskState::Rejected | TaskState::Complete);
@@ -151,7 +157,7 @@ pub(super) fn last_end(service: &Service, store: &Store, since: SimTime) -> Opti
     let last = ended.max_by_key(|task| (task.status.state != TaskState::Complete, task.status.timestamp))?;
     Some(match last.status.state == TaskState::Complete {
         true => TaskEnd::Completed,
-        false => TaskEnd::Failed(last.status.err.to_string()),
+        false => TaskEnd::Failed(task_error(last, setup)),
     })
 }
 

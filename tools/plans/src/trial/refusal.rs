@@ -2,9 +2,12 @@
 use std::fmt;
 
 use sim_core::model::ConstraintError;
+use sim_core::model::command::StackDeploy;
 use sim_core::model::details::{
     Action, CommandDetails, DockerError, ErrorKind, ErrorReason, ObjectChange, ObjectKind,
 };
+
+use super::quotations;
 
 /// A deployment that docker has given up. Displayed as docker's errors, without the prefixes of the daemon and of gRPC.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,8 +19,9 @@ pub(crate) enum Refusal {
 }
 
 impl Refusal {
-    pub(crate) fn of(details: &CommandDetails) -> Self {
-        Refusal::Errors { errors: details.errors.clone(), done: details.changes.clone() }
+    pub(crate) fn of(details: &CommandDetails, deploy: &StackDeploy) -> Self {
+        let errors = details.errors.iter().map(|error| quotations::error(error, deploy)).collect();
+        Refusal::Errors { errors, done: details.changes.clone() }
     }
 
     /// The update of a config or secret that docker has refused, since only their labels can change.

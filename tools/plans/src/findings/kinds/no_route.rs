@@ -2,6 +2,7 @@
 use std::collections::BTreeSet;
 
 use reports::proxy_sentence;
+use scenarios::dump::internal::is_readable_label;
 use scenarios::suggest::closest;
 use sim_core::model::ProxyProblem;
 use sim_core::model::setup::ProxyKind;
@@ -10,7 +11,6 @@ use sim_core::proxy::{DeclaredRoute, Notice, RouteKind};
 use crate::findings::reach::{self, Layout, Proxy, Routed, in_labels, listening};
 use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
 use crate::inputs::labels;
-use crate::readable::proxies::is_readable_label;
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {

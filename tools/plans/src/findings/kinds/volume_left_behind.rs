@@ -41,7 +41,7 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         && kept.is_declared
         && !service.is_cache()
         && !is_external(kept.mount)
-        && !service.is_unknown(&kept.place.source)
+        && !service.is_unknown(kept.place.source.expose())
     {
         finding.level = Level::Problem;
     }

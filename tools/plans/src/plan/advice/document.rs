@@ -2,10 +2,10 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use scenarios::dump::internal::may_be_shown;
 use stacks::StackFile;
 use stacks::syntax::{self, Form, Written};
 
-use crate::readable::may_be_shown;
 const BYTE_ORDER_MARK: char = '\u{feff}';
 pub(super) const MERGE_KEY: &str = "<<";
 /// The index of the top of a file.

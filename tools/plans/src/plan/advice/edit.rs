@@ -3,11 +3,11 @@
 //! Nothing here proves that an edit means what it should: [`super::files`] reads the result again.
 use std::ops::Range;
 
+use scenarios::dump::internal::may_be_shown;
 use serde_json::Value;
 use stacks::syntax::Form;
 
 use super::document::{Document, MERGE_KEY, ROOT};
-use crate::readable::may_be_shown;
 
 /// Text that replaces some bytes of a file.
 #[derive(Clone, Debug)]

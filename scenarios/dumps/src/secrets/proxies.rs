@@ -1,5 +1,5 @@
 //! The flags and labels from which the routes of Traefik and Caddy follow. They stay readable in dumps and plans.
-use super::HIDDEN;
+use super::{HIDDEN, Secret};
 
 /// Flags of Traefik. `*` stands for one name.
 const TRAEFIK_FLAGS: [&str; 19] = [
@@ -77,7 +77,7 @@ fn has_login(address: &str) -> bool {
 }
 
 /// True if the value of a flag, which is named without dashes, stays readable.
-pub(crate) fn is_readable_flag(name: &str, value: &str) -> bool {
+pub(super) fn is_readable_flag(name: &str, value: &str) -> bool {
     TRAEFIK_FLAGS.iter().any(|flag| matches(flag, name))
         || CADDY_FLAGS.contains(&name)
         || ENGINE_FLAGS.iter().any(|flag| matches(flag, name)) && !has_login(value)
@@ -85,7 +85,7 @@ pub(crate) fn is_readable_flag(name: &str, value: &str) -> bool {
 }
 
 /// The flag that an environment variable of a proxy stands for.
-pub(crate) fn flag_of(variable: &str) -> Option<String> {
+pub(super) fn flag_of(variable: &str) -> Option<String> {
     let traefik = variable.strip_prefix("TRAEFIK_").map(|name| name.replace('_', "."));
     let caddy =
         variable.strip_prefix("CADDY_").map(|name| name.trim_start_matches("DOCKER_").replace('_', "-"));
@@ -94,7 +94,7 @@ pub(crate) fn flag_of(variable: &str) -> Option<String> {
 
 /// What the proxies of a cluster read of labels.
 #[derive(Debug, Default)]
-pub(crate) struct Readers {
+pub(super) struct Readers {
     /// The constraints of Traefik's providers, which select services by any label.
     constraints: Vec<String>,
     /// What Caddy's labels begin with, besides `caddy`.
@@ -103,7 +103,7 @@ pub(crate) struct Readers {
 
 impl Readers {
     /// Learns from the arguments and variables of a container.
-    pub(crate) fn add(&mut self, container: &stacks::api::ContainerSpec) {
+    pub(super) fn add(&mut self, container: &stacks::api::ContainerSpec) {
         let line = container.command.iter().chain(&container.args).map(String::as_str).collect::<Vec<_>>();
         let line = line.join(" ");
         let flags = line.split("--").filter_map(|flag| flag.split_once(['=', ' ']));
@@ -119,7 +119,7 @@ impl Readers {
     }
 
     /// The value of a label for a proxy with `digest` in place of what may be secret. None for other labels.
-    pub(crate) fn label(&self, name: &str, value: &str, digest: &str) -> Option<String> {
+    pub(super) fn label(&self, name: &str, value: &str, digest: &str) -> Option<String> {
         if matches("traefik.*.routers.*.rule", name) {
             return rule(value, digest);
         }
@@ -157,22 +157,29 @@ impl Readers {
 }
 
 /// True for a label of a proxy whose value cannot be secret.
-pub(crate) fn is_readable_label(name: &str, value: &str) -> bool {
+#[must_use]
+pub fn is_readable_label(name: &str, value: &str) -> bool {
     Readers::default().label(name, value, HIDDEN).is_some_and(|shown| shown == value)
 }
 
-/// What a proxy quotes of a flag, a label or a rule, with [`HIDDEN`] in place of what may be secret.
-pub(crate) fn readable_setting(text: &str) -> String {
-    if let Some((name, value)) = text.strip_prefix("--").and_then(|flag| flag.split_once('=')) {
-        return format!("--{name}={}", if is_readable_flag(name, value) { value } else { HIDDEN });
-    }
-    let is_name = text.chars().all(|c| c.is_ascii_alphanumeric() || "._-@[]".contains(c))
-        && (["traefik.", "caddy", "labels.", "docker.", "--"].iter().any(|start| text.starts_with(start))
-            || ["@file", "@docker", "@swarm", "@internal"].iter().any(|end| text.ends_with(end))
-            || text == "lbswarm");
-    match is_name {
-        true => text.to_owned(),
-        false => rule(text, HIDDEN).unwrap_or_else(|| HIDDEN.to_owned()),
+impl Secret {
+    /// What a proxy quotes of a flag, a label or a rule, with [`HIDDEN`] in place of what may be secret.
+    #[must_use]
+    pub fn proxy_setting(&self) -> String {
+        let text = self.expose();
+        if let Some((name, value)) = text.strip_prefix("--").and_then(|flag| flag.split_once('=')) {
+            return format!("--{name}={}", if is_readable_flag(name, value) { value } else { HIDDEN });
+        }
+        let is_name = text.chars().all(|c| c.is_ascii_alphanumeric() || "._-@[]".contains(c))
+            && (["traefik.", "caddy", "labels.", "docker.", "--"]
+                .iter()
+                .any(|start| text.starts_with(start))
+                || ["@file", "@docker", "@swarm", "@internal"].iter().any(|end| text.ends_with(end))
+                || text == "lbswarm");
+        match is_name {
+            true => text.to_owned(),
+            false => rule(text, HIDDEN).unwrap_or_else(|| HIDDEN.to_owned()),
+        }
     }
 }
 

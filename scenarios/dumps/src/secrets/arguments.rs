@@ -1,9 +1,8 @@
 //! Conceals command lines. What stays readable tells which program runs and how a proxy is set up: the names of long
 //! flags, the programs of known images, and the outline of a shell script.
-use scenarios::known_images;
+use scenarios_core::known_images;
 
-use super::digest::Digests;
-use crate::readable::{HIDDEN, proxies};
+use super::{HIDDEN, proxies};
 
 const SHELLS: [&str; 4] = ["sh", "bash", "ash", "dash"];
 /// Commands whose ends are simulated.
@@ -13,7 +12,7 @@ const OPERATORS: [&str; 5] = ["&&", "||", "|", ";", "&"];
 
 /// What the words so far say about the next one.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Next {
+pub(super) enum Next {
     Program,
     ShellFlag,
     Script,
@@ -25,31 +24,13 @@ enum Next {
 /// The readable text around the hidden part of a word. None if all of it is readable.
 type Around<'a> = Option<(&'a str, &'static str)>;
 
-/// Conceals the entry point of a container and its arguments.
-pub(super) fn conceal_command(command: &mut [String], args: &mut [String], digests: &Digests) {
-    let next = conceal_line(command, Next::Program, digests);
-    conceal_line(args, if next == Next::Anything { Next::Program } else { next }, digests);
-}
-
-/// Conceals the test of a health check.
-pub(super) fn conceal_check(test: &mut [String], digests: &Digests) {
-    match test.first().map(String::as_str) {
-        Some("CMD-SHELL") => conceal_line(&mut test[1..], Next::Script, digests),
-        Some("CMD" | "NONE") => conceal_line(&mut test[1..], Next::Program, digests),
-        _ => conceal_line(test, Next::Anything, digests),
-    };
-}
-
-fn conceal_line(line: &mut [String], mut next: Next, digests: &Digests) -> Next {
-    for argument in line {
-        let digest = digests.of("", &*argument);
-        if next == Next::Script {
-            (*argument, next) = (outline(argument, digest), Next::Anything);
-        } else if let Some((before, after)) = judge(argument, &mut next) {
-            *argument = format!("{before}{digest}{after}");
-        }
+/// A word of a command line with its digest in place of what may be secret.
+pub(super) fn conceal(word: &str, digest: String, next: &mut Next) -> String {
+    if *next == Next::Script {
+        *next = Next::Anything;
+        return outline(word, digest);
     }
-    next
+    judge(word, next).map_or_else(|| word.to_owned(), |(before, after)| format!("{before}{digest}{after}"))
 }
 
 /// A script with its digest in place of the first hidden word.

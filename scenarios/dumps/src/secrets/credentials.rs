@@ -39,7 +39,7 @@ const QUOTES: [char; 3] = ['"', '\'', '\\'];
 
 /// What the previous word says about a word.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Expect {
+pub(super) enum Expect {
     Anything,
     Credential,
     /// A credential, or a port or path.
@@ -52,18 +52,17 @@ pub(super) fn in_pair(name: &str, value: &str) -> String {
     if is_secret_name(name) && !is_harmless(value) { REMOVED.to_owned() } else { in_text(value) }
 }
 
-/// Removes credentials from the arguments of a program. Each may be a script.
-pub(super) fn in_arguments(arguments: &mut [String]) {
-    let mut expect = Expect::Anything;
-    for argument in arguments {
-        let is_value =
-            |(name, _): (&str, &str)| name.starts_with('-') && !name.contains(' ') && is_secret_name(name);
-        let is_one_word = expect != Expect::Anything && is_expected(argument, expect)
-            || argument.split_once('=').is_some_and(is_value)
-            || !argument.contains(char::is_whitespace);
-        (*argument, expect) =
-            if is_one_word { in_word(argument, expect) } else { (in_text(argument), Expect::Anything) };
-    }
+/// An argument of a program without credentials. It may be a script.
+pub(super) fn in_argument(argument: &str, expect: &mut Expect) -> String {
+    let is_value =
+        |(name, _): (&str, &str)| name.starts_with('-') && !name.contains(' ') && is_secret_name(name);
+    let is_one_word = is_expected(argument, *expect)
+        || argument.split_once('=').is_some_and(is_value)
+        || !argument.contains(char::is_whitespace);
+    let (shown, next) =
+        if is_one_word { in_word(argument, *expect) } else { (in_text(argument), Expect::Anything) };
+    *expect = next;
+    shown
 }
 
 /// A script or sentence without credentials.
@@ -259,8 +258,8 @@ mod tests {
     fn an_argument_is_one_value_or_a_script() {
         let arguments =
             ["--token", "X X", "--db-password=X X", "--dsn=host=db password=X", "-c", "run --key X now"];
-        let mut arguments = arguments.map(str::to_owned);
-        in_arguments(&mut arguments);
+        let mut expect = Expect::Anything;
+        let arguments = arguments.map(|argument| in_argument(argument, &mut expect));
         let script = "run --key (removed) now";
         let dsn = "--dsn=host=db password=(removed)";
         assert_eq!(arguments, ["--token", REMOVED, "--db-password=(removed)", dsn, "-c", script]);

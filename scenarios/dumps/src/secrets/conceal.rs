@@ -1,0 +1,139 @@
+//! Conceals the objects of a dump. A value of a variable, label or option becomes a digest unless a rule here names it.
+use std::collections::{BTreeMap, BTreeSet};
+
+use scenarios_core::known_images;
+use sim_core::model::command::{STACK_IMAGE_LABEL, STACK_LABEL};
+
+use super::arguments::{self, Next};
+use super::proxies::{self, Readers};
+use super::readable::is_place;
+use super::{Kind, Place, Secret, visit_dump};
+use crate::Dump;
+
+/// The name that the digest of a config's content covers.
+pub const CONFIG: &str = "config content";
+
+/// Readable values of the volume option `type`.
+const FILE_SYSTEMS: [&str; 15] = [
+    "bind",
+    "btrfs",
+    "ceph",
+    "cifs",
+    "ext4",
+    "glusterfs",
+    "lustre",
+    "nfs",
+    "nfs3",
+    "nfs4",
+    "none",
+    "smb3",
+    "smbfs",
+    "tmpfs",
+    "xfs",
+];
+/// Readable options of networks.
+const NETWORK_OPTIONS: [&str; 2] =
+    ["com.docker.network.driver.overlay.vxlanid_list", "com.docker.network.driver.mtu"];
+
+/// The services that a variable names, by the ID of its service and its entry: `tcp://db:5432,`.
+pub type Addresses = BTreeMap<(String, String), String>;
+
+/// Computes the digest of a value with a name.
+type Digest<'a> = &'a dyn Fn(&str, &[u8]) -> String;
+
+struct Concealer<'a> {
+    digest: Digest<'a>,
+    addresses: &'a Addresses,
+    readers: Readers,
+    /// The variables with which known images move their data.
+    data_variables: BTreeSet<&'static str>,
+    next: Next,
+}
+
+/// Replaces the values of a dump that may be secret by digests.
+pub fn conceal(dump: &mut Dump, digest: Digest<'_>, addresses: &Addresses) {
+    let mut readers = Readers::default();
+    dump.services.iter().for_each(|service| readers.add(&service.spec.task_template.container_spec));
+    let data_variables = known_images::all().iter().flat_map(|image| image.data_values("variable")).collect();
+    let mut concealer = Concealer { digest, addresses, readers, data_variables, next: Next::Anything };
+    visit_dump(dump, &mut |place, value| concealer.value(place, value));
+    dump.secrets.iter_mut().for_each(|secret| secret.data.clear());
+    for config in dump.configs.iter_mut().filter(|config| !config.data.is_empty()) {
+        config.data = digest(CONFIG, &config.data).into_bytes();
+    }
+    let nodes = dump.nodes.iter_mut().map(|node| &mut node.status.message);
+    let updates = dump
+        .services
+        .iter_mut()
+        .flat_map(|service| &mut service.update_status)
+        .map(|status| &mut status.message);
+    nodes
+        .chain(updates)
+        .chain(dump.tasks.iter_mut().map(|task| &mut task.status.message))
+        .for_each(String::clear);
+}
+
+impl Concealer<'_> {
+    fn value(&mut self, place: Place<'_>, secret: Secret) -> String {
+        let (name, value, digest) = (place.name, secret.expose(), self.digest);
+        let digest = || digest(name, value.as_bytes());
+        let pair = |shown: &dyn Fn(&str) -> Option<String>| {
+            let digest = digest();
+            shown(&digest).unwrap_or(digest)
+        };
+        match place.kind {
+            Kind::Variable => self.variable(place, value),
+            Kind::Label if [STACK_LABEL, STACK_IMAGE_LABEL].contains(&name) => {
+                pair(&|_| Some(value.to_owned()))
+            }
+            Kind::Label => pair(&|digest| self.readers.label(name, value, digest)),
+            Kind::NetworkOption => pair(&|_| NETWORK_OPTIONS.contains(&name).then(|| value.to_owned())),
+            Kind::VolumeOption => pair(&|digest| volume_option(name, value, digest)),
+            Kind::Sysctl | Kind::DriverOption | Kind::CredentialSpec => digest(),
+            Kind::TaskError => secret.task_error(),
+            Kind::Check(0) if ["CMD-SHELL", "CMD", "NONE"].contains(&value) => {
+                self.next = if value == "CMD-SHELL" { Next::Script } else { Next::Program };
+                value.to_owned()
+            }
+            Kind::Entrypoint(_) | Kind::Command(_) | Kind::Check(_) => {
+                if place.begins_line || place.kind == Kind::Command(0) && self.next == Next::Anything {
+                    self.next = if place.kind == Kind::Check(0) { Next::Anything } else { Next::Program };
+                }
+                arguments::conceal(value, digest(), &mut self.next)
+            }
+        }
+    }
+
+    fn variable(&self, Place { name, service, mounts, .. }: Place<'_>, value: &str) -> String {
+        let is_readable = value.is_empty()
+            || self.data_variables.contains(name) && value.starts_with('/') && is_place(value)
+            || proxies::flag_of(name).is_some_and(|flag| proxies::is_readable_flag(&flag, value));
+        if is_readable {
+            return value.to_owned();
+        }
+        // A program may keep its data in a mount that a variable points into.
+        let mount = mounts.iter().map(|target| target.trim_end_matches('/'));
+        let mount =
+            mount.filter(|target| std::path::Path::new(value).starts_with(target) && !target.is_empty());
+        let addresses = self.addresses.get(&(service.to_owned(), format!("{name}={value}")));
+        let known = addresses.cloned().or(mount.max().map(|target| format!("{target}/"))).unwrap_or_default();
+        known + &(self.digest)(name, value.as_bytes())
+    }
+}
+
+/// Of the options of a volume, those that say where its files are stay readable.
+fn volume_option(name: &str, value: &str, digest: &str) -> Option<String> {
+    match name {
+        "type" if FILE_SYSTEMS.contains(&value) => Some(value.to_owned()),
+        "device" | "mountpoint" if value.contains('/') && is_place(value) => Some(value.to_owned()),
+        "device" => {
+            Some(format!("{digest}@{}", value.rsplit_once('@').filter(|(_, share)| is_place(share))?.1))
+        }
+        "o" if value == "bind" => Some(value.to_owned()),
+        "o" => {
+            let address = value.split(',').find_map(|option| option.strip_prefix("addr="));
+            Some(format!("addr={},{digest}", address.filter(|address| is_place(address))?))
+        }
+        _ => None,
+    }
+}

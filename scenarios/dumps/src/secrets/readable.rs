@@ -1,0 +1,127 @@
+//! What may be printed of a value. Nothing is, unless a rule allows it.
+use super::{HIDDEN, Secret, is_readable_label};
+
+/// Readable beginnings of the errors of tasks. What follows may quote a command or the options of a mount.
+const ERRORS: [&str; 10] = [
+    "No such image",
+    "assigned node no longer meets constraints",
+    "failed to mount local volume",
+    "invalid mount config for type \"bind\": bind source path does not exist",
+    "invalid mount target, must be an absolute path",
+    "invalid pool request: Pool overlaps with other one on this address space",
+    "no suitable node",
+    "starting container failed",
+    "task: non-zero exit",
+    "dockerexec: unhealthy container",
+];
+
+impl Secret {
+    /// The value of the setting at a path below a service, if it cannot be secret. That includes the routes of proxies.
+    #[must_use]
+    pub fn setting(&self, path: &str) -> Option<&str> {
+        let label = path.strip_prefix("deploy.").unwrap_or(path).strip_prefix("labels.");
+        (is_printable(path) || label.is_some_and(|label| is_readable_label(label, &self.0)))
+            .then_some(&self.0)
+    }
+
+    /// A path or an address, up to where options may begin. Nothing of one that may begin with a login.
+    #[must_use]
+    pub fn address(&self) -> String {
+        match self.0.split_once(ends_place) {
+            None => self.0.clone(),
+            Some(_) if self.0.contains('@') => HIDDEN.to_owned(),
+            Some((start, _)) => format!("{start}{HIDDEN}"),
+        }
+    }
+
+    /// The error of a real task, as far as it is known not to quote anything.
+    #[must_use]
+    pub fn task_error(&self) -> String {
+        match readable_error(&self.0) {
+            (whole, true) => whole.to_owned(),
+            ("", false) => HIDDEN.to_owned(),
+            (start, false) => format!("{start}: {HIDDEN}"),
+        }
+    }
+
+    /// An error of docker without this value, wherever it stands there as a whole, and without its quotes.
+    #[must_use]
+    pub fn omitted_from(&self, error: &str) -> String {
+        let (mut shown, mut end) = (String::new(), 0);
+        for (start, value) in error.match_indices(&self.0).filter(|(_, value)| !value.is_empty()) {
+            let (before, after) = (&error[..start], &error[start + value.len()..]);
+            if !before.ends_with(char::is_alphanumeric) && !after.starts_with(char::is_alphanumeric) {
+                let quote = usize::from(start > end && before.ends_with('"') && after.starts_with('"'));
+                shown.extend([error.get(end..start - quote).unwrap_or_default(), HIDDEN]);
+                end = start + value.len() + quote;
+            }
+        }
+        shown + &error[end..]
+    }
+}
+
+/// True for settings whose values cannot be secret.
+fn is_printable(path: &str) -> bool {
+    const EXACT: [&str; 14] = [
+        "image",
+        "ports",
+        "networks",
+        "configs",
+        "secrets",
+        "stop_grace_period",
+        "deploy.replicas",
+        "deploy.mode",
+        "deploy.endpoint_mode",
+        "healthcheck.interval",
+        "healthcheck.timeout",
+        "healthcheck.retries",
+        "healthcheck.start_period",
+        "healthcheck.start_interval",
+    ];
+    const STARTS: [&str; 6] = [
+        "volumes.",
+        "deploy.resources.",
+        "deploy.placement.",
+        "deploy.update_config.",
+        "deploy.rollback_config.",
+        "deploy.restart_policy.",
+    ];
+    EXACT.contains(&path) || STARTS.iter().any(|start| path.starts_with(start))
+}
+
+/// True if the values below these keys, from the top of a file, cannot be secret.
+#[must_use]
+pub fn may_be_shown(keys: &[&str]) -> bool {
+    match keys {
+        ["version"] | ["services", _, "volumes"] | ["networks" | "volumes", _, "external" | "driver"] => true,
+        ["services", _, below @ ..] => (1..=below.len()).any(|count| is_printable(&below[..count].join("."))),
+        _ => false,
+    }
+}
+
+/// True for a path or an address without a login or options. It may have a template.
+pub(super) fn is_place(value: &str) -> bool {
+    !value.contains(ends_place)
+}
+
+fn ends_place(c: char) -> bool {
+    !c.is_alphanumeric() && !"/:._-{} ".contains(c)
+}
+
+/// The readable beginning of the error of a task, with its exit code, and whether that is all of it.
+#[must_use]
+pub fn readable_error(text: &str) -> (&str, bool) {
+    let mut kept = 0;
+    loop {
+        let rest = text[kept..].trim_start_matches([':', ' ']);
+        let code = rest.strip_prefix('(').and_then(|rest| rest.split_once(')'));
+        let code =
+            code.filter(|(code, _)| kept > 0 && code.parse::<i16>().is_ok()).map(|(code, _)| code.len() + 2);
+        let known = ERRORS.iter().find(|known| rest.starts_with(**known)).map(|known| known.len());
+        match known.or(code) {
+            Some(length) => kept = text.len() - rest.len() + length,
+            None if rest.is_empty() => return (text, true),
+            None => return (&text[..kept], false),
+        }
+    }
+}

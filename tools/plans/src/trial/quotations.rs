@@ -1,0 +1,110 @@
+//! What the simulated docker quotes of specs. It is concealed here, where it leaves a run, so that no sentence of a plan is
+//! ever made of a secret.
+use scenarios::dump::internal::{HIDDEN, Secret};
+use sim_core::internal::quoting_facts;
+use sim_core::model::command::StackDeploy;
+use sim_core::model::details::DockerError;
+use sim_core::model::spec::{Mount, MountKind};
+use sim_core::model::template::{self, TemplateError, TemplateValues};
+use sim_core::model::{
+    ContainerSpec, DataEvent, DataFact, ExtendedFact, Fact, HostId, Labels, ProxyFact, ProxyProblem, Setup,
+    Task,
+};
+use sim_core::record::Recording;
+
+use super::Trial;
+
+/// The error of a task.
+pub(super) fn task_error(task: &Task, setup: &Setup) -> String {
+    let error = task.status.err.to_string();
+    missing_program(&task.spec.container, setup).map(|program| program.omitted_from(&error)).unwrap_or(error)
+}
+
+fn missing_program(container: &ContainerSpec, setup: &Setup) -> Option<Secret> {
+    setup.images.profile(&container.image, HostId(0)).missing_program(container).map(Secret::new)
+}
+
+/// The path or address that a volume gets from the options of its driver. Those of other mounts are not secret.
+pub(crate) fn address(mount: &Mount, setup: &Setup) -> Option<Secret> {
+    let (_, place) = mount.place(setup);
+    (mount.kind == MountKind::Volume && place != mount.source).then(|| Secret::new(place))
+}
+
+/// An error of a deployment. One about an invalid template is written anew, without the template.
+pub(super) fn error(error: &DockerError, deploy: &StackDeploy) -> DockerError {
+    let is_meant = |name: &String| error.attempt.as_ref().is_none_or(|attempt| attempt.name == *name);
+    let specs =
+        deploy.services.iter().map(|create| &create.spec).filter(|spec| is_meant(&spec.annotations.name));
+    let mut templates = specs.map(|spec| &spec.task.container).flat_map(|container| {
+        let variables = container.env.iter().filter_map(|variable| variable.split_once('='));
+        variables.map(|(name, value)| (Some(name), value)).chain([(None, container.hostname.as_str())])
+    });
+    let own = templates.find_map(|(variable, value)| {
+        let mistake = template::expand(value, &TemplateValues::same("name", &Labels::new())).err();
+        let reason = match mistake.filter(|mistake| error.description.contains(&mistake.to_string()))? {
+            TemplateError::Refused(_) => {
+                "what follows `{{` in the value is not a valid template, or has an unknown field"
+            }
+            TemplateError::NotSimulated(_) => "only values, `index` and `join` are simulated in a template",
+        };
+        Some(match variable {
+            Some(name) => format!("expanding env failed: expanding env \"{name}={HIDDEN}\": {reason}"),
+            None => format!("expanding hostname failed: {reason}"),
+        })
+    });
+    let mut error = error.clone();
+    if let Some(own) = own {
+        (error.api_message, error.printed, error.description) = (own.clone(), own.clone(), own);
+    }
+    error
+}
+
+/// A recording whose facts have no values that may be secret.
+pub(super) fn concealed(mut recording: Recording, trial: &Trial<'_>) -> Recording {
+    let existing = trial.setup.initial.existing.services.iter();
+    let existing = existing.flat_map(|service| std::iter::once(&service.create).chain(&service.previous));
+    let deployed = trial.prepared.was.iter().chain([&trial.deploy]).flat_map(|deploy| &deploy.services);
+    let containers = existing.chain(deployed).map(|create| &create.spec.task.container);
+    let programs: Vec<Secret> =
+        containers.clone().filter_map(|own| missing_program(own, &trial.setup)).collect();
+    let mut facts = std::mem::take(&mut recording.facts);
+    for record in &mut facts {
+        if let Fact::TaskState { err, .. } = &mut record.fact {
+            programs.iter().for_each(|program| *err = program.omitted_from(err).into());
+        } else if let Fact::Answer { command, stderr, .. } = &mut record.fact {
+            for own in &recording.command_details(*command).errors {
+                *stderr = stderr.replace(&own.description, &error(own, &trial.deploy).description).into();
+            }
+        }
+    }
+    recording.facts = facts;
+    let addresses = containers.flat_map(|own| &own.mounts).filter_map(|mount| address(mount, &trial.setup));
+    let addresses: Vec<Secret> = addresses.filter(|own| own.address() != own.expose()).collect();
+    let (extended_facts, notes) = quoting_facts(&mut recording);
+    for record in extended_facts {
+        if let ExtendedFact::Data(fact) = &mut record.fact {
+            conceal_addresses(fact, &addresses);
+        } else if let ExtendedFact::Proxy(ProxyFact::Notices { problem, name, .. }) = &mut record.fact
+            // Other complaints quote only names.
+            && [ProxyProblem::InvalidValue, ProxyProblem::NotSimulated].contains(problem)
+        {
+            *name = Secret::new(&**name).proxy_setting().into();
+        }
+    }
+    notes.iter_mut().for_each(|note| conceal_addresses(&mut note.fact, &addresses));
+    recording
+}
+
+fn conceal_addresses(fact: &mut DataFact, addresses: &[Secret]) {
+    let mut sources = vec![&mut fact.copy.source];
+    if let DataEvent::Empty { left } | DataEvent::Older { left, .. } | DataEvent::Foreign { left, .. } =
+        &mut fact.event
+    {
+        sources.push(&mut left.copy.source);
+    }
+    for source in sources {
+        if let Some(secret) = addresses.iter().find(|secret| source.starts_with(secret.expose())) {
+            *source = secret.address().into();
+        }
+    }
+}
