@@ -1,9 +1,10 @@
 //! The assumptions behind the cluster that was generated for a stack.
 use std::collections::{BTreeMap, BTreeSet};
 
+use reports::phrases::joined;
 use scenarios::{Scenario, known_images};
 
-use crate::format::{list, printable};
+use crate::format::printable;
 
 /// What is assumed about the nodes and the images of a stack, a line for each. None if nothing is.
 #[must_use]
@@ -20,8 +21,9 @@ fn assumed_plugins(scenario: &Scenario) -> Option<String> {
     let all = scenario.setup.hosts.values().flat_map(|host| &host.plugins);
     let names: BTreeSet<String> = all.map(|(_, name)| printable(name)).collect();
     let names: Vec<String> = names.into_iter().collect();
-    (!names.is_empty())
-        .then(|| format!("Every node is assumed to have the plugins of the stack: {}.", list(&names, "and")))
+    (!names.is_empty()).then(|| {
+        format!("Every node is assumed to have the plugins of the stack: {}.", joined(&names, "and"))
+    })
 }
 
 /// A sentence with the labels and hostnames that the nodes were given to meet the constraints of a stack. None if there
@@ -36,7 +38,7 @@ pub fn assumed_labels(scenario: &Scenario) -> Option<String> {
         }
     }
     let describe = |(label, hosts): (&String, &Vec<String>)| match hosts.len() {
-        ..=3 => format!("{label} on {}", list(hosts, "and")),
+        ..=3 => format!("{label} on {}", joined(hosts, "and")),
         count => format!("{label} on {count} nodes"),
     };
     let labels = printable(&hosts.iter().map(describe).collect::<Vec<_>>().join("; "));

@@ -1,9 +1,10 @@
 //! The differences between two sweeps with the same seeds: paired tests with a Bonferroni correction.
 use std::collections::BTreeSet;
 
+use reports::phrases::joined;
 use reports::{Table, counted, plural};
 
-use crate::format::{COLUMN_GAP, list, percent, printable};
+use crate::format::{COLUMN_GAP, percent, printable};
 use crate::metrics::{IMPACTS, Metric, REQUESTS_FAILED_THROUGH, TIME_TO_DETECT, TIME_TO_HEAL, UNHEALED};
 use crate::results::Results;
 use crate::rows::Row;
@@ -136,7 +137,7 @@ fn describe_unhealed(names: &[String; 2], sides: Sides<'_>) -> String {
         let is_unnoticed = !detects[side] && detects[1 - side];
         text += &format!(
             "With {name}, {} never {} in {runs} of {} runs{}.\n",
-            list(&subjects, "and"),
+            joined(&subjects, "and"),
             plural(subjects.len() as u64, "heals", "heal"),
             rows.len(),
             if is_unnoticed { ", and the loss of a node is not noticed before the end" } else { "" }

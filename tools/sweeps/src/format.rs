@@ -38,14 +38,6 @@ fn round(value: f64, steps: f64) -> f64 {
     (value * steps).round_ties_even() / steps
 }
 
-/// `a`, `a or b`, `a, b or c`, with any conjunction.
-pub(crate) fn list(items: &[String], conjunction: &str) -> String {
-    match items {
-        [first @ .., last] if !first.is_empty() => format!("{} {conjunction} {last}", first.join(", ")),
-        _ => items.concat(),
-    }
-}
-
 /// A text with escape sequences for the characters that a terminal would act on or that XML forbids.
 pub(crate) fn printable(text: &str) -> String {
     text.chars().map(|c| if is_unprintable(c) { c.escape_default().to_string() } else { c.into() }).collect()

@@ -5,13 +5,14 @@ pub(crate) mod ties;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
+use reports::phrases::joined;
 use reports::{Table, counted, csv_cell};
 use scenarios::shell::quote_for_terminal;
 
 use self::answer::Answer;
 use self::ties::{RandomTies, TieEffect};
 use crate::assumptions::assumptions;
-use crate::format::{COLUMN_GAP, list, percent, printable};
+use crate::format::{COLUMN_GAP, percent, printable};
 use crate::metrics::{FAILED_COMMANDS, IMPACTS, Metric, TIME_TO_DETECT};
 use crate::results::Results;
 use crate::rows::Row;
@@ -421,7 +422,7 @@ fn alternatives(cells: &[&Cell]) -> String {
     match &first.values[..] {
         [(name, _)] if cells.len() <= LISTED_MAX => {
             let values: Vec<String> = cells.iter().map(|cell| printable(&cell.values[0].1)).collect();
-            format!("{name}={}", list(&values, "or"))
+            format!("{name}={}", joined(&values, "or"))
         }
         _ if others.is_empty() => first.name(),
         _ => format!("{} and {}", first.name(), counted(others.len() as u64, "other combination")),

@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
+use reports::phrases::joined;
 use reports::{Table, counted, plural};
 use scenarios::cluster::Cluster;
 use scenarios::{Scenario, ScenarioErrors, edit};
@@ -12,7 +13,7 @@ use serde_json::json;
 
 use self::orders::{nth_permutation, shuffle, splitmix64, worse_at_most};
 use crate::end_state::{run_to_end, running_on};
-use crate::format::{COLUMN_GAP, list};
+use crate::format::COLUMN_GAP;
 use crate::loss::{Effect, RECOVERY_TIME, effects};
 use crate::serving::{Harm, Serving};
 use crate::shortfall::Shortfall;
@@ -204,7 +205,7 @@ impl Survival {
     /// What the smallest fatal loss does to the weakest service. `fewer` is what that survives.
     fn headline(&self, weakest: &Service, fewer: &str) -> String {
         let FatalLoss { domains, seed, harm } = &weakest.at_once;
-        let (name, lost) = (&weakest.name, list(domains, "and"));
+        let (name, lost) = (&weakest.name, joined(domains, "and"));
         let loses = if *harm == Harm::ProxyDown { "the proxy in front of it" } else { "all its tasks" };
         let first = match domains.len() {
             1 => format!("{name} loses {loses} if {lost} is lost (seed {seed})."),
@@ -227,7 +228,7 @@ impl Survival {
     fn remarks(&self) -> String {
         let data = |service: &Service| {
             let FatalLoss { domains, seed, .. } = service.without_data.as_ref()?;
-            let (name, lost) = (&service.name, list(domains, "and"));
+            let (name, lost) = (&service.name, joined(domains, "and"));
             Some(format!("{name} runs without its data after the loss of {lost} (seed {seed}).\n"))
         };
         let mut lines: String = self.services.iter().filter_map(data).collect();
@@ -239,8 +240,11 @@ impl Survival {
             behind.entry(&service.proxies).or_default().push(service.name.clone());
         }
         for (proxies, services) in behind {
-            lines +=
-                &format!("Users reach {} only through {}.\n", list(&services, "and"), list(proxies, "or"));
+            lines += &format!(
+                "Users reach {} only through {}.\n",
+                joined(&services, "and"),
+                joined(proxies, "or")
+            );
         }
         if lines.is_empty() { lines } else { lines + "\n" }
     }

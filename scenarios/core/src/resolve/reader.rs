@@ -246,8 +246,7 @@ impl<'a> Reader<'a> {
         }
         let quoted = |keys: &[&str]| keys.iter().map(|key| format!("`{key}`")).collect::<Vec<_>>();
         let all: Vec<&str> = keys.iter().map(|(key, _)| *key).collect();
-        let (last, others) = all.split_last().expect("there is a choice");
-        let of = format!("{} or `{last}`", quoted(others).join(", "));
+        let of = reports::phrases::joined(&quoted(&all), "or");
         self.fail(at.clone(), Problem::NotExactlyOne { of: of.into(), found: quoted(&given) }, help);
         None
     }

@@ -83,23 +83,17 @@ fn without_earlier_pins(fix: &Fix, (number, pins): (usize, &mut Pins)) -> (Fix, 
 
 fn risk(trials: &Trials<'_>, row: &Row, place: (usize, &mut Pins)) -> Risk {
     let (model, wording) = (trials.model, Wording::new(trials, row));
-    let command = |line: &String| {
-        let mut line = format!("docker {line}");
-        for host in model.hosts.iter().filter(|_| model.is_assumed) {
-            line = line.replace(&format!("{} ", host.constraint), "node.hostname==NODE ");
-            line = line.replace(&format!("{}' ", host.constraint), "node.hostname==NODE' ");
-            if line.ends_with(&format!("promote {}", host.argument)) {
-                "docker node promote NODE".clone_into(&mut line);
-            }
-        }
-        line
-    };
     let fix = row.fix.as_ref().map(|fix| {
-        let (shown, earlier) = if row.remedy.leaves_data_behind() {
+        let (mut shown, earlier): (Fix, BTreeSet<usize>) = if row.remedy.leaves_data_behind() {
             Default::default()
         } else {
             without_earlier_pins(fix, place)
         };
+        if model.is_assumed {
+            let pins = shown.changes.iter_mut().filter_map(|change| change.pin.as_mut());
+            pins.for_each(|pin| "node.hostname==NODE".clone_into(pin));
+            shown.promoted.fill("NODE".to_owned());
+        }
         let numbers: Vec<String> = earlier.iter().map(usize::to_string).collect();
         let after = match numbers.len() as u64 {
             0 => String::new(),
@@ -110,7 +104,7 @@ fn risk(trials: &Trials<'_>, row: &Row, place: (usize, &mut Pins)) -> Risk {
         RiskFix {
             text: wording.remedy(Some(fix)) + &after,
             remains: wording.remains(fix),
-            commands: shown.commands().iter().map(command).collect(),
+            commands: shown.commands().iter().map(|line| format!("docker {line}")).collect(),
         }
     });
     let mut cases: Vec<RiskCase> = Vec::new();
