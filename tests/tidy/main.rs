@@ -49,6 +49,7 @@ const MODULES: &[(&str, Layers)] = &[
         ],
     ),
     ("scenarios/core/src/lib.rs", &[&["file"], &["resolve"], &["cluster"], &["lab"], &["load"], &["runner"]]),
+    ("tools/plans/src/lib.rs", &[&["inputs"], &["trial"], &["findings"], &["plan", "audit"], &["render"]]),
     (
         "tools/daemon/src/lib.rs",
         &[
@@ -72,7 +73,7 @@ const LINES_MAX: usize = 530;
 fn modules_have_no_cycles() {
     let (all, mut wrong) = (sources("", ".rs"), Vec::new());
     let is_root = |source: &&Source| source.path.ends_with("lib.rs") || source.path.ends_with("main.rs");
-    for root in all.iter().filter(is_root).filter(|root| !root.path.starts_with("tools/plans")) {
+    for root in all.iter().filter(is_root) {
         let imports = Imports::of(root, &all);
         let cycles = imports.modules().filter_map(|module| imports.chain(module, module));
         wrong.extend(cycles.map(|cycle| format!("{}: {cycle}", root.path.display())));
