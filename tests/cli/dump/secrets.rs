@@ -157,7 +157,7 @@ fn no_output_and_no_error_has_a_planted_secret() {
     for format in ["text --details", "markdown", "json", "sarif"] {
         lines.push((format!("plan {new} --was stack.yml --was old.yml --format {format}"), "exec: (hidden)"));
     }
-    lines.push((format!("plan {new} --cluster raw.json --details"), "nas/db(hidden)"));
+    lines.push((format!("plan {new} --cluster raw.json --details"), "nas/db(hidden)/main"));
     for format in ["text --details", "markdown", "json", "html"] {
         lines.push((format!("audit raw.json --format {format}"), "shop_db"));
     }

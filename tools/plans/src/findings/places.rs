@@ -24,8 +24,8 @@ pub(super) struct Place {
     pub(super) storage: Storage,
     /// The name of the volume, the path, or the address of the share.
     pub(super) source: Secret,
-    /// True if the options of a volume's driver give the source. Otherwise it cannot be secret.
-    is_from_options: bool,
+    /// What may be printed of the source.
+    pub(super) name: String,
     /// The folder inside a volume.
     pub(super) folder: String,
 }
@@ -40,11 +40,6 @@ impl Place {
         matches!(self.storage, Storage::NamedVolume | Storage::Plugin)
     }
 
-    /// What may be printed of its source.
-    pub(super) fn name(&self) -> String {
-        if self.is_from_options { plain(&self.source.address()) } else { plain(self.source.expose()) }
-    }
-
     fn below(self, folder: &str) -> Self {
         let join = |path: String, part: &str| match path.is_empty() {
             true => part.to_owned(),
@@ -54,7 +49,9 @@ impl Place {
             |path: &str| folder.split('/').filter(|part| !part.is_empty()).fold(path.to_owned(), join);
         match self.is_volume() {
             true => Place { folder: below(&self.folder), ..self },
-            false => Place { source: Secret::new(below(self.source.expose())), ..self },
+            false => {
+                Place { source: Secret::new(below(self.source.expose())), name: below(&self.name), ..self }
+            }
         }
     }
 }
@@ -75,7 +72,7 @@ impl fmt::Display for Place {
             false if self.is_volume() => "volume",
             false => "host path",
         };
-        write!(f, "the {kind} {}", self.name())
+        write!(f, "the {kind} {}", plain(&self.name))
     }
 }
 
@@ -158,10 +155,10 @@ impl<'a> Deployed<'a> {
         let (storage, source) = mount.place(&self.prepared.setup);
         let folder = mount.options.other.get("volume-subpath").map_or("", String::as_str);
         let lasts = !matches!(storage, Storage::Container | Storage::AnonymousVolume);
-        let is_from_options = quotations::address(mount, &self.prepared.setup).is_some();
+        let name =
+            quotations::address(mount, &self.prepared.setup).map_or(source.clone(), |own| own.address());
         lasts.then(|| {
-            Place { storage, source: Secret::new(source), is_from_options, folder: String::new() }
-                .below(folder)
+            Place { storage, source: Secret::new(source), name, folder: String::new() }.below(folder)
         })
     }
 

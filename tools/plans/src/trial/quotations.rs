@@ -103,8 +103,9 @@ fn conceal_addresses(fact: &mut DataFact, addresses: &[Secret]) {
         sources.push(&mut left.copy.source);
     }
     for source in sources {
-        if let Some(secret) = addresses.iter().find(|secret| source.starts_with(secret.expose())) {
-            *source = secret.address().into();
+        let containing = addresses.iter().filter(|secret| source.starts_with(secret.expose()));
+        if let Some(secret) = containing.max_by_key(|secret| secret.expose().len()) {
+            *source = format!("{}{}", secret.address(), &source[secret.expose().len()..]).into();
         }
     }
 }

@@ -104,7 +104,7 @@ fn compare(service: &Deployed<'_>, old: &Kept<'_>, new: Option<&Kept<'_>>, path:
         return None;
     }
     let instead = match is_new_volume(service, new.mount, &new.place) {
-        true => format!("{} is new and empty", new.place.name()),
+        true => format!("{} is new and empty", plain(&new.place.name)),
         false => format!("it gets {} instead", new.place),
     };
     loss(format!("{name} no longer sees the data in {had}; {instead}."), KEEP_OR_COPY)
