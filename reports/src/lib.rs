@@ -15,6 +15,7 @@ mod data;
 mod deadlocks;
 mod failure_details;
 mod fault_groups;
+mod impact;
 mod json;
 pub mod locale;
 mod losses;
@@ -78,3 +79,9 @@ pub use {
     text::{char_width, on_one_line, width},
     why::{chain_of_causes, task_name},
 };
+
+/// What only the other crates of the workspace need. It is not a part of the stable API.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::impact::Impact;
+}

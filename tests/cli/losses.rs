@@ -115,3 +115,31 @@ fn a_retry_that_only_puts_failures_off_beyond_the_end_is_not_advised() {
     assert!(section.contains("25 of 25") && !section.contains("avoidable"), "{section}");
     assert!(section.contains("1 more request failed in the last second of the run"), "{section}");
 }
+
+#[test]
+fn a_program_that_must_run_once_gets_no_second_task() {
+    let scenario = "name: once\ncluster: { managers: 1, workers: 1 }\nuntil: 30s\ntimeline:
+  - { at: 0s, docker: 'service create --name NAME -p 80:80 app:1' }
+  - { at: 10s, traffic: { name: users, to: 'NAME:80', through: all, rate: 10/s, for: 15s } }
+  - { at: 12s, docker: 'service update -d --image app:2 NAME' }\n";
+    for (name, is_advised) in [("web", true), ("scheduler", false)] {
+        let text = losses(&format!("once-{name}"), &scenario.replace("NAME", name));
+        assert!(text.contains("during the update"), "{text}");
+        assert_eq!([text.contains("--replicas 2"), text.contains("start-first")], [is_advised; 2], "{text}");
+    }
+}
+
+#[test]
+fn a_change_after_which_a_task_starts_without_its_data_is_not_advised() {
+    let scenario = "name: moved\ncluster: { managers: 1, workers: 2 }\nuntil: 80s\ntimeline:
+  - { at: 0s, docker: 'service create --name cache -p 80:80 --constraint node.role==worker MOUNT app:1' }
+  - { at: 10s, traffic: { name: users, to: 'cache:80', through: [manager-1], rate: 5/s, for: 65s } }
+  - { at: 12s, fault: { block: [worker-2, all], port: 2377 } }
+  - { at: 40s, docker: 'node update --availability drain worker-1' }\n";
+    for (name, mount, is_advised) in
+        [("stateless", "", true), ("volume", "--mount source=data,target=/data", false)]
+    {
+        let text = losses(&format!("moved-{name}"), &scenario.replace("MOUNT", mount));
+        assert!(text.contains("has no backends") && text.contains("port 2377 open") == is_advised, "{text}");
+    }
+}

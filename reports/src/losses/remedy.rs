@@ -12,6 +12,7 @@ use sim_core::model::{CommandId, ContainerEvent, Fact, FailureCause, ObjectId, T
 use super::{Key, Losses, Reason, WritableMount, fault_group_of};
 use crate::Run;
 use crate::causes::Shortage;
+use crate::impact::Impact;
 use crate::locale::Locale;
 use crate::say;
 use crate::text::{Text, Tone};
@@ -117,14 +118,9 @@ struct Saving {
 }
 
 impl Saving {
-    /// True if the change saves at least half of the requests.
-    fn is_worthwhile(self) -> bool {
-        self.with < self.without && self.with * 2 <= self.without
-    }
-
-    /// True if another change saves nearly as much. Nothing matches a change that saves all requests, except another one.
-    fn is_matched_by(self, other: Saving) -> bool {
-        other.with == 0 || self.with > 0 && other.with <= self.with + self.without / 20
+    /// The impact with the change, and without it.
+    fn impacts(self) -> (Impact, Impact) {
+        (Impact::of_requests(self.with), Impact::of_requests(self.without))
     }
 }
 
@@ -246,7 +242,8 @@ impl Losses<'_> {
             remedies.iter().filter(|remedy| !counts.is_accidental(remedy, &occasion)).map(saving).collect();
         let is_needed = |(remedy, saving): &&(&Remedy, Saving)| {
             let mut smaller = all.iter().filter(|(other, _)| other.changes < remedy.changes);
-            saving.is_worthwhile() && !smaller.any(|(_, other)| saving.is_matched_by(*other))
+            let (after, before) = saving.impacts();
+            after.helps(before) && !smaller.any(|(_, other)| other.impacts().0.can_replace(after, before))
         };
         let mut found: Vec<&(&Remedy, Saving)> = all.iter().filter(is_needed).collect();
         found.sort_by_key(|(_, saving)| saving.with);

@@ -2,8 +2,6 @@
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use reports::WritableMount;
-use scenarios_core::known_images;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{
     DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand, StackDeploy,
@@ -13,6 +11,7 @@ use sim_core::model::spec::ContainerSpec;
 use sim_core::model::{HostId, ObjectId, PublishMode, ServiceMode, ServiceSpec, TrafficId, UpdateOrder};
 
 use super::change::Syntax;
+use super::safety::{keeps_data, must_run_once};
 
 /// A set-up that is being edited to help one service.
 #[derive(Clone, Debug)]
@@ -155,7 +154,12 @@ impl Draft {
         self.specs().chain(&self.history).any(|spec| keeps_data(&self.setup, spec))
     }
 
-    /// True if it also may run two tasks for one node: through its replicas, or because it starts new tasks first.
+    /// True if two of its tasks may get in each other's way at any time.
+    pub(super) fn must_run_once(&self) -> bool {
+        self.specs().chain(&self.history).any(|spec| must_run_once(spec, &self.setup))
+    }
+
+    /// True if it writes data, and may run two tasks for one node: through its replicas, or because it starts new tasks first.
     pub(super) fn has_concurrent_writers(&self) -> bool {
         let has_several_tasks = |spec: &ServiceSpec| {
             let starts_first = spec
@@ -296,15 +300,6 @@ impl Draft {
             images.listed.insert(reference, image);
         }
     }
-}
-
-/// True if a service has a writable volume or bind mount, or an image that keeps data.
-#[must_use]
-pub fn keeps_data(setup: &Setup, spec: &ServiceSpec) -> bool {
-    let image = &spec.task.container.image;
-    WritableMount::of(spec).is_some()
-        || setup.extensions().data_of(image).is_some_and(|data| !data.paths.is_empty())
-        || known_images::of_reference(image).is_some_and(|known| known.keeps_data(spec))
 }
 
 fn commands_mut(setup: &mut Setup) -> impl Iterator<Item = &mut DockerCommand> {

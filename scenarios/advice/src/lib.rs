@@ -3,14 +3,23 @@
 //! [`RULES`] is the one list. A [`Rule`] edits a [`Draft`] as its author would edit the files, and describes the edit as
 //! a [`Change`]. No rule applies if it could harm the data of a service ([`DataRisk`]).
 //!
-//! Two searches choose from the list, because they rank differently: [`search`] by the failed requests of a run, and
-//! the crate `plans` by the worst of several deployments.
+//! [`search()`] chooses from the list for `run`. Plans and audits use the same algorithm with trials of their own.
 mod change;
 mod draft;
 mod rules;
+mod safety;
 mod search;
+mod trial;
 
 pub use self::change::{Change, ServiceOption, Setting, SettingValue};
-pub use self::draft::{Draft, keeps_data};
+pub use self::draft::Draft;
 pub use self::rules::{DataRisk, RULES, Rule, Symptom};
-pub use self::search::{Trial, search};
+pub use self::safety::keeps_data;
+pub use self::trial::{Trial, search};
+
+/// What only plans and audits need. It is not a part of the stable API.
+#[doc(hidden)]
+pub mod internal {
+    pub use super::safety::{data_notes, has_word, is_migration, must_run_once};
+    pub use super::search::{Candidate, Experiment, Measurement, Subject, Verdict, confirm, search};
+}

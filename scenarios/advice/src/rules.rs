@@ -117,6 +117,14 @@ const NO_TASK: &[Failure] = &[
     Failure::QueueFull,
 ];
 
+/// A rule equals only itself.
+#[doc(hidden)]
+impl PartialEq for Rule {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
 impl Rule {
     /// The defaults of a rule. The risk to data has none: each rule has to state it.
     const fn new(data_risk: DataRisk, edit: fn(&mut Draft) -> Option<Change>) -> Self {
@@ -139,7 +147,8 @@ impl Rule {
         let can_harm_data = match self.data_risk {
             DataRisk::None => false,
             DataRisk::Colocation => draft.has_concurrent_writers(),
-            DataRisk::Concurrency | DataRisk::Downgrade => draft.writes_data(),
+            DataRisk::Concurrency => draft.writes_data() || draft.must_run_once(),
+            DataRisk::Downgrade => draft.writes_data(),
         };
         if can_harm_data { None } else { (self.edit)(draft) }
     }

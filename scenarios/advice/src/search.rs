@@ -1,330 +1,311 @@
-//! The search of `run`: tries the rules that may prevent the failed requests of a run, each in another run.
+//! The search for advice, which `run`, `plan` and `audit` share. Each of them says what a trial runs and measures, and
+//! [`Impact`] says what helps and which changes are unnecessary.
 //!
-//! The work is limited by simulated events and requests, not by the clock, so equal runs get equal advice.
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+//! [`search`] finds a small set of steps for each subject, such as a service. Remedies that are advised together then have
+//! to pass [`confirm`]. The work is limited by simulated events and requests, not by the clock, so equal inputs get equal advice.
+use reports::internal::Impact;
 
-use scenarios_core::Scenario;
-use scenarios_core::internal::{ScenarioRun, WithoutRepetitions, work};
-use scenarios_core::runner::{RunOptions, RunOutcome};
-use sim_core::Recording;
-use sim_core::kernel::SimTime;
-use sim_core::model::{Fact, Failure, ObjectId, ServiceSpec, TaskSpec, TrafficId, UpdateState};
-use sim_core::record::{Existence, Keep};
-
-use super::change::{Change, Syntax};
-use super::draft::Draft;
-use super::rules::RULES;
-
-/// Maximum number of trials after a run.
+/// Maximum number of trials in a search.
 const TRIALS_MAX: u64 = 100;
-/// Maximum work of all trials together, if each takes as much as the first run: a few seconds on an ordinary machine.
+/// Maximum work of these trials together: a few seconds on an ordinary machine.
 const WORK_MAX: u64 = 10_000_000;
-/// How many times the work of the first run a trial may take.
-const WORK_GROWTH: u64 = 2;
-/// Maximum number of changes in one trial.
-const CHANGES_MAX: usize = 3;
+/// Maximum number of steps that a search combines by itself.
+const STEPS_MAX: usize = 3;
+/// Maximum number of trials that confirm a set of remedies.
+const ATTEMPTS_MAX: usize = 3;
 
-/// By how many percent of their interval the polls of proxies are moved in the further runs of a trial.
-const POLL_SHIFTS: [u8; 2] = [33, 66];
+/// How remedies are made and tried.
+pub trait Experiment {
+    /// A change that can be combined with others.
+    type Step: Clone + PartialEq;
+    /// Steps that are applied to a subject, ready for a trial.
+    type Remedy;
+    /// The kinds of harm that a trial tells apart.
+    type Harm: Copy + Ord;
+    /// True if one trial measures a remedy for each subject. Otherwise each remedy takes a trial.
+    const SHARES_TRIALS: bool;
 
-/// A scenario with one or more changes that concern one service.
-#[derive(Clone, Debug)]
-pub struct Trial {
-    /// The changes in words, such as `--update-order start-first`.
-    pub with: String,
-    /// The service, or the one whose clients change.
-    pub service: String,
-    /// The number of changes.
-    pub changes: usize,
-    with_service: String,
-    scenario: Scenario,
-    steps: Vec<Step>,
-    baseline: Arc<Baseline>,
+    /// The events and requests of one trial.
+    fn work(&self) -> u64;
+
+    /// None if one of the steps does not apply, or is not safe.
+    fn remedy(&self, subject: usize, steps: &[Self::Step]) -> Option<Self::Remedy>;
+
+    /// The steps of a remedy that may be unnecessary, the least wanted first.
+    fn optional_steps(&self, remedy: &Self::Remedy) -> Vec<Self::Step>;
+
+    /// The impact with each remedy. None if its trial does not count. A shared trial also applies the `others`: the
+    /// remedies that were found for the remaining subjects.
+    fn measure(
+        &mut self,
+        remedies: &[Self::Remedy],
+        others: &[&Self::Remedy],
+    ) -> Vec<Option<Impact<Self::Harm>>>;
 }
 
-/// One rule, applied to one service and its clients.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Step {
-    /// Its index in [`RULES`].
-    rule: usize,
-    service: String,
-    /// The sources whose requests it may save.
-    sources: Vec<TrafficId>,
+/// Steps that are worth a trial for the subject with this index.
+pub type Candidate<E> = (usize, Vec<<E as Experiment>::Step>);
+
+/// What is to be helped, and what was tried for it.
+pub struct Subject<E: Experiment> {
+    before: Impact<E::Harm>,
+    combines_steps: bool,
+    tried: Vec<Tried<E>>,
+    /// The index of the best of them, which need not help, and its impact.
+    best: Option<(usize, Impact<E::Harm>)>,
 }
 
-/// What the first run has shown.
-#[derive(Debug)]
-struct Baseline {
-    /// The services that had all their tasks and no update under way at its end. A trial only counts if they still do:
-    /// an update that never ends would lose no requests either.
-    complete: BTreeMap<String, Completed>,
-    /// Its failed requests.
-    failed: u64,
-    /// Its requests that were [`overdue`] at its end.
-    overdue: u64,
-    /// True if a proxy has lost requests.
-    has_proxy: bool,
-    /// Its events and requests.
-    work: u64,
-    /// All specs of each service to which requests failed.
-    specs: BTreeMap<String, Vec<ServiceSpec>>,
+struct Tried<E: Experiment> {
+    steps: Vec<E::Step>,
+    remedy: E::Remedy,
+    impact: Option<Impact<E::Harm>>,
 }
 
-/// The state of a service that has all its tasks and no update under way.
-#[derive(Debug)]
-struct Completed {
-    /// The outcome of the last update.
-    update: Option<UpdateState>,
-    /// The latest spec of its tasks.
-    task: Option<TaskSpec>,
+impl<E: Experiment> Subject<E> {
+    /// A subject that suffers this impact without a remedy. With `combines_steps`, the steps that were tried alone are then
+    /// tried together.
+    pub fn new(before: Impact<E::Harm>, combines_steps: bool) -> Self {
+        Subject { before, combines_steps, tried: Vec::new(), best: None }
+    }
+
+    /// The remedy that was found to help, with its impact.
+    pub fn found(&self) -> Option<(&E::Remedy, Impact<E::Harm>)> {
+        let (index, impact) = self.best.filter(|(_, impact)| impact.helps(self.before))?;
+        Some((&self.tried[index].remedy, impact))
+    }
+
+    /// The impact with these steps, if they were tried.
+    pub fn impact_with(&self, steps: &[E::Step]) -> Option<Impact<E::Harm>> {
+        self.tried[self.position(steps)?].impact
+    }
+
+    fn position(&self, steps: &[E::Step]) -> Option<usize> {
+        self.tried.iter().position(|tried| tried.steps == steps)
+    }
+
+    /// The best steps with each other one, if they are `count` steps and leave a loss.
+    fn extensions(&self, count: usize) -> Vec<Vec<E::Step>> {
+        let has_loss = |impact: Impact<E::Harm>| impact.failed_requests > 0 || !impact.outage.is_zero();
+        let best = self.best.filter(|(_, impact)| self.combines_steps && has_loss(*impact));
+        let Some(best) = best.map(|(index, _)| &self.tried[index].steps) else { return Vec::new() };
+        let is_new =
+            |steps: &&Vec<E::Step>| best.len() == count && steps.len() == 1 && !best.contains(&steps[0]);
+        let singles = self.tried.iter().map(|tried| &tried.steps).filter(is_new);
+        singles.map(|single| [best.as_slice(), single].concat()).collect()
+    }
 }
 
-/// The requests to a service that failed in one way.
-#[derive(Debug, Default)]
-struct Lost {
-    count: u64,
-    sources: BTreeSet<TrafficId>,
-}
-
-/// Searches for changes that prevent the losses of a run, which must have kept its facts. `measure` runs trials and
-/// returns the number of requests that each of them lost, or None for those that do not count.
+/// Searches a remedy for all subjects at once, in three phases:
 ///
-/// At first, every change is tried alone. Then those to the cluster are combined: the best one with each of the others,
-/// and so on as long as that helps. Nothing is tried if no request was lost, or if the run was too long.
-pub fn search(
-    scenario: &Scenario,
-    outcome: &RunOutcome,
-    mut measure: impl FnMut(&[Trial]) -> Vec<Option<u64>>,
+/// 1. The `rounds` of candidates are tried in their order, for each subject until one helps.
+/// 2. Forward selection: the best steps get one more, as long as that lessens the impact.
+/// 3. Backward elimination: each step is taken away, unless the others then do clearly worse.
+pub fn search<E: Experiment>(
+    experiment: &mut E,
+    subjects: &mut [Subject<E>],
+    rounds: Vec<Vec<Candidate<E>>>,
 ) {
-    let lost = losses(scenario, outcome);
-    let baseline = Arc::new(Baseline::new(outcome, lost.keys().copied()));
-    let mut budget = TRIALS_MAX.min(WORK_MAX / baseline.work / baseline.runs_per_trial()) as usize;
-    let singles = steps(&lost).into_iter().filter_map(|step| Trial::new(scenario, vec![step], &baseline));
-    let singles: Vec<Trial> = singles.take(budget).collect();
-    budget -= singles.len();
-    let results = measure(&singles);
-    for service in lost.keys() {
-        let is_combinable = |trial: &Trial| trial.service == *service && !trial.is_for_clients();
-        let measured = singles.iter().zip(results.iter().copied()).filter(|(trial, _)| is_combinable(trial));
-        let Some((mut best, mut fewest)) = fewest_losses(measured) else { continue };
-        while fewest > 0 && best.steps.len() < CHANGES_MAX {
-            let others = singles.iter().filter(|trial| is_combinable(trial));
-            let combined: Vec<Trial> =
-                others.filter_map(|other| best.and(other, scenario)).take(budget).collect();
-            budget -= combined.len();
-            match fewest_losses(combined.iter().zip(measure(&combined))) {
-                Some((trial, lost)) if lost < fewest => (best, fewest) = (trial, lost),
-                Some(_) | None => break,
-            }
-        }
-    }
-}
-
-/// The first of the trials with the fewest lost requests, and their number.
-fn fewest_losses<'a>(measured: impl Iterator<Item = (&'a Trial, Option<u64>)>) -> Option<(Trial, u64)> {
-    let (trial, lost) =
-        measured.filter_map(|(trial, lost)| Some((trial, lost?))).min_by_key(|(_, lost)| *lost)?;
-    Some((trial.clone(), lost))
-}
-
-impl Baseline {
-    fn new<'a>(outcome: &RunOutcome, services: impl Iterator<Item = &'a str>) -> Self {
-        let recording = &outcome.recording;
-        // A name can have belonged to several services, so each is looked up at the time of its removal as well.
-        let removals =
-            recording.facts.iter().filter(|record| matches!(record.fact, Fact::ServiceRemoved { .. }));
-        let times: Vec<_> = removals.map(|record| record.time).chain([recording.ended]).collect();
-        let specs = |service: &str| {
-            let specs = times.iter().flat_map(|time| recording.specs.until(service, *time));
-            (service.to_owned(), specs.cloned().collect())
-        };
-        Baseline {
-            complete: complete_services(recording),
-            failed: failed(recording),
-            overdue: overdue(recording),
-            has_proxy: recording.facts.iter().any(|record| recording.proxy_failure(record.id).is_some()),
-            work: work(&outcome.simulation).max(1),
-            specs: services.map(specs).collect(),
-        }
-    }
-
-    fn runs_per_trial(&self) -> u64 {
-        1 + if self.has_proxy { POLL_SHIFTS.len() as u64 } else { 0 }
-    }
-}
-
-fn failed(recording: &Recording) -> u64 {
-    recording.tallies.iter().map(|tally| tally.total().failed()).sum()
-}
-
-/// The requests that have waited for more than a second at the end of a run. They may yet fail.
-fn overdue(recording: &Recording) -> u64 {
-    let recent = SimTime::from_secs((recording.ended.as_nanos() / 1_000_000_000).saturating_sub(1));
-    recording.tallies.iter().map(|tally| tally.between(SimTime::ZERO, recent).under_way()).sum()
-}
-
-/// The lost requests by service and failure.
-fn losses<'a>(scenario: &'a Scenario, outcome: &'a RunOutcome) -> BTreeMap<&'a str, BTreeMap<Failure, Lost>> {
-    let mut services = BTreeMap::<&str, BTreeMap<Failure, Lost>>::new();
-    for record in &outcome.recording.facts {
-        // A request that failed because of a call is saved by whatever saves the call.
-        let Fact::RequestsFailed(failed) = &record.fact else { continue };
-        if failed.via.is_none() {
-            let recording = &outcome.recording;
-            let behind_proxy =
-                recording.proxy_failure(record.id).and_then(|one| recording.census.service(one.service?));
-            let first = &scenario.setup.traffic[failed.traffic.index()].service;
-            let service = behind_proxy.map_or(first, |service| &service.name).as_str();
-            let lost = services.entry(service).or_default().entry(failed.failure).or_default();
-            lost.count += failed.count;
-            lost.sources.insert(failed.traffic);
-        }
-    }
-    services
-}
-
-/// All steps that may save requests, those that may save most first.
-fn steps(lost: &BTreeMap<&str, BTreeMap<Failure, Lost>>) -> Vec<Step> {
-    let mut steps = Vec::new();
-    for (service, failures) in lost {
-        for (index, rule) in RULES.iter().enumerate() {
-            let (mut count, mut sources) = (0, BTreeSet::new());
-            for (_, lost) in failures.iter().filter(|(failure, _)| rule.prevents.contains(failure)) {
-                count += lost.count;
-                sources.extend(lost.sources.iter().copied());
-            }
-            let sources: Vec<TrafficId> = sources.into_iter().collect();
-            let size = if rule.is_per_source { 1 } else { sources.len().max(1) };
-            for sources in sources.chunks(size) {
-                steps.push((
-                    count,
-                    Step { rule: index, service: (*service).to_owned(), sources: sources.to_vec() },
-                ));
-            }
-        }
-    }
-    steps.sort_by_key(|(count, _)| std::cmp::Reverse(*count));
-    steps.into_iter().map(|(_, step)| step).collect()
-}
-
-/// The services that have all their tasks and no update under way at the end of a run.
-fn complete_services(recording: &Recording) -> BTreeMap<String, Completed> {
-    let is_over =
-        |update| matches!(update, None | Some(UpdateState::Completed | UpdateState::RollbackCompleted));
-    let services = recording.census.services().map(|(_, service)| service);
-    let complete = services.filter(|service| {
-        !service.removed && service.counts.running >= service.desired() && is_over(service.update)
-    });
-    let completed = |name: &str, update| {
-        let task = match recording.specs.at(name, recording.ended) {
-            Existence::Present(spec) => Some(TaskSpec::clone(&spec.task)),
-            Existence::NotYet | Existence::Removed => None,
-        };
-        Completed { update, task }
+    let budget = TRIALS_MAX.min(WORK_MAX / experiment.work().max(1)) as usize;
+    let mut search = Search { experiment, subjects, budget };
+    let is_better = |new: Impact<E::Harm>, best: Impact<E::Harm>, before| {
+        (!new.helps(before), new) < (!best.helps(before), best)
     };
-    complete.map(|service| (service.name.clone(), completed(&service.name, service.update))).collect()
+    for mut candidates in rounds {
+        candidates.retain(|(subject, _)| search.subjects[*subject].found().is_none());
+        search.try_all(&candidates, is_better);
+    }
+    for count in 1..STEPS_MAX {
+        search.try_all(&search.candidates(|_, subject| subject.extensions(count)), is_better);
+    }
+    let optional_steps =
+        |subject: &Subject<E>| subject.found().map(|(remedy, _)| search.experiment.optional_steps(remedy));
+    let optional: Vec<Vec<E::Step>> =
+        search.subjects.iter().map(optional_steps).map(Option::unwrap_or_default).collect();
+    for round in 0..optional.iter().map(Vec::len).max().unwrap_or(0) {
+        let smaller = search.candidates(|index, subject| {
+            let (step, (best, _)) = optional[index].get(round).zip(subject.best)?;
+            Some(subject.tried[best].steps.iter().filter(|own| *own != step).cloned().collect())
+        });
+        search.try_all(&smaller, Impact::can_replace);
+    }
 }
 
-impl Trial {
-    /// None if none of the steps applies.
-    fn new(scenario: &Scenario, steps: Vec<Step>, baseline: &Arc<Baseline>) -> Option<Self> {
-        let service = steps.first()?.service.clone();
-        let mut draft = Draft::of_run(scenario.setup.clone(), &service, baseline.specs[&service].clone());
-        let (mut changes, mut applied) = (Vec::new(), Vec::new());
-        for step in steps {
-            draft.sources.clone_from(&step.sources);
-            if let Some(change) = RULES[step.rule].apply(&mut draft) {
-                changes.push((draft.syntax_of(change.named_service().unwrap_or(&service)), change));
-                applied.push(step);
+struct Search<'a, E: Experiment> {
+    experiment: &'a mut E,
+    subjects: &'a mut [Subject<E>],
+    /// The number of trials that are left.
+    budget: usize,
+}
+
+impl<E: Experiment> Search<'_, E> {
+    fn candidates<I: IntoIterator<Item = Vec<E::Step>>>(
+        &self,
+        of: impl Fn(usize, &Subject<E>) -> I,
+    ) -> Vec<Candidate<E>> {
+        let own = |(index, subject)| of(index, subject).into_iter().map(move |steps| (index, steps));
+        self.subjects.iter().enumerate().flat_map(own).collect()
+    }
+
+    /// Measures the candidates that are new. `is_taken` gets the impact with each, with the best one so far, and without any.
+    fn try_all(
+        &mut self,
+        candidates: &[Candidate<E>],
+        is_taken: impl Fn(Impact<E::Harm>, Impact<E::Harm>, Impact<E::Harm>) -> bool,
+    ) {
+        let affordable = if E::SHARES_TRIALS && self.budget > 0 { candidates.len() } else { self.budget };
+        let (new, remedies): (Vec<&Candidate<E>>, Vec<E::Remedy>) = candidates
+            .iter()
+            .filter(|(subject, steps)| !steps.is_empty() && self.subjects[*subject].position(steps).is_none())
+            .filter_map(|candidate| Some((candidate, self.experiment.remedy(candidate.0, &candidate.1)?)))
+            .take(affordable)
+            .unzip();
+        if !new.is_empty() {
+            self.budget -= if E::SHARES_TRIALS { 1 } else { new.len() };
+            let idle =
+                self.subjects.iter().enumerate().filter(|(index, _)| new.iter().all(|(own, _)| own != index));
+            let others: Vec<&E::Remedy> = idle.filter_map(|(_, subject)| Some(subject.found()?.0)).collect();
+            let impacts = self.experiment.measure(&remedies, &others);
+            for (((subject, steps), remedy), impact) in new.into_iter().zip(remedies).zip(impacts) {
+                self.subjects[*subject].tried.push(Tried { steps: steps.clone(), remedy, impact });
             }
         }
-        if applied.is_empty() {
-            return None;
-        }
-        Some(Trial {
-            with: describe(&changes, &service, false),
-            with_service: describe(&changes, &service, true),
-            service,
-            changes: applied.iter().map(|step| RULES[step.rule].weight).sum(),
-            scenario: Scenario { setup: draft.setup, expectations: Vec::new(), ..scenario.clone() },
-            steps: applied,
-            baseline: Arc::clone(baseline),
-        })
-    }
-
-    /// A trial with one more change. None if there is nothing more to change.
-    fn and(&self, other: &Trial, scenario: &Scenario) -> Option<Self> {
-        if other.steps.iter().any(|step| self.steps.contains(step)) {
-            return None;
-        }
-        let steps = self.steps.iter().chain(&other.steps).cloned().collect();
-        Trial::new(scenario, steps, &self.baseline).filter(|trial| trial.steps.len() > self.steps.len())
-    }
-
-    fn is_for_clients(&self) -> bool {
-        self.steps.iter().any(|step| RULES[step.rule].is_for_clients)
-    }
-
-    /// The changes in words, with the service that they concern.
-    #[must_use]
-    pub fn with_service(&self) -> String {
-        self.with_service.clone()
-    }
-
-    /// Runs the changed scenario and keeps the facts that tell its story. None if that takes much more work than the first
-    /// run, if a service does not get as far as it did there, or if failures are only put off beyond the end.
-    ///
-    /// Behind a proxy, a change can save requests merely because a poll then comes at the right moment. So it is also run
-    /// with the polls at other times, and the run with the most failures counts.
-    #[must_use]
-    pub fn run(&self) -> Option<RunOutcome> {
-        let mut worst = self.run_once(&self.scenario)?;
-        for shift in POLL_SHIFTS.into_iter().filter(|_| self.baseline.has_proxy) {
-            let mut scenario = self.scenario.clone();
-            let proxies = scenario.setup.extensions_mut().proxies.values_mut();
-            proxies.for_each(|proxy| proxy.poll_shift_percent = shift);
-            let outcome = self.run_once(&scenario)?;
-            if failed(&outcome.recording) > failed(&worst.recording) {
-                worst = outcome;
+        for (subject, steps) in candidates {
+            let subject = &mut self.subjects[*subject];
+            if let Some((index, impact)) = subject.position(steps).zip(subject.impact_with(steps))
+                && subject.best.is_none_or(|(_, best)| is_taken(impact, best, subject.before))
+            {
+                subject.best = Some((index, impact));
             }
         }
-        Some(worst)
     }
+}
 
-    fn run_once(&self, scenario: &Scenario) -> Option<RunOutcome> {
-        let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-        let mut observer = WithoutRepetitions;
-        let mut run = ScenarioRun::new(scenario, options, &mut observer).for_story();
-        while run.next_slice() {
-            if work(run.simulation()) > self.baseline.work * WORK_GROWTH {
-                return None;
-            }
-        }
-        let outcome = run.finish();
-        let saved = self.baseline.failed.saturating_sub(failed(&outcome.recording));
-        if overdue(&outcome.recording) > self.baseline.overdue + saved / 10 {
-            return None;
-        }
-        let complete = complete_services(&outcome.recording);
-        // An update can be superfluous if the service is right from the beginning.
-        let is_reached = |(service, wanted): (&String, &Completed)| {
-            complete.get(service).is_some_and(|now| now.update == wanted.update || now.task == wanted.task)
+/// What a trial of several remedies has shown about one of them.
+pub struct Measurement<K, S> {
+    /// The impact on its subject without any remedy.
+    pub before: Impact<K>,
+    /// The impact in the trial.
+    pub after: Impact<K>,
+    /// A harm that only arises with the remedies, and for which this one may be to blame.
+    pub side_effect: Option<S>,
+}
+
+/// What has become of a remedy.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Verdict<S> {
+    /// It may be advised.
+    Helps,
+    /// It helps, but has this side effect.
+    Harms(S),
+    /// It does not help, or could not be tried.
+    Fails,
+}
+
+/// Tries `count` remedies together, and again without those that fail, so that what is advised is exactly what was tried.
+///
+/// `trial` gets the indices of the remedies, removes those that it cannot try, and measures the others. Returns a verdict for
+/// each remedy, and the trial in which all have helped.
+pub fn confirm<K: Copy + Ord, S, T>(
+    count: usize,
+    mut trial: impl FnMut(&mut Vec<usize>) -> Option<(T, Vec<Measurement<K, S>>)>,
+) -> (Vec<Verdict<S>>, Option<T>) {
+    let mut verdicts: Vec<Verdict<S>> = (0..count).map(|_| Verdict::Fails).collect();
+    let mut open: Vec<usize> = (0..count).collect();
+    for _ in 0..ATTEMPTS_MAX {
+        let Some((tried, measurements)) = (!open.is_empty()).then(|| trial(&mut open)).flatten() else {
+            break;
         };
-        self.baseline.complete.iter().all(is_reached).then_some(outcome)
+        let count = open.len();
+        for (index, measured) in std::mem::take(&mut open).into_iter().zip(measurements) {
+            match measured.side_effect {
+                _ if !measured.after.helps(measured.before) => {}
+                Some(side_effect) => verdicts[index] = Verdict::Harms(side_effect),
+                None => open.push(index),
+            }
+        }
+        if open.len() == count {
+            open.into_iter().for_each(|index| verdicts[index] = Verdict::Helps);
+            return (verdicts, Some(tried));
+        }
     }
+    (verdicts, None)
 }
 
-/// Changes as a list: `A, B and C for web`. The service is named if `names_service` says so. If a change names a service of
-/// its own, each of the others does too.
-fn describe(changes: &[(Syntax, Change)], service: &str, names_service: bool) -> String {
-    let each_names_it = changes.iter().any(|(_, change)| change.named_service().is_some());
-    let last_implied = changes.iter().rposition(|(_, change)| change.implies_service()).unwrap_or(0);
-    let texts = changes.iter().enumerate().map(|(index, (syntax, change))| {
-        let is_named = each_names_it || names_service && index == last_implied;
-        change.text(*syntax, is_named.then_some(service))
-    });
-    let mut texts: Vec<String> = texts.collect();
-    let last = texts.pop().unwrap_or_default();
-    if texts.is_empty() { last } else { format!("{} and {last}", texts.join(", ")) }
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Steps are letters. Without a remedy, 100 requests fail.
+    struct Table {
+        losses: &'static [(&'static str, u64)],
+        work: u64,
+        log: Vec<String>,
+    }
+
+    impl Experiment for Table {
+        type Step = char;
+        type Remedy = String;
+        type Harm = ();
+        const SHARES_TRIALS: bool = false;
+
+        fn work(&self) -> u64 {
+            self.work
+        }
+
+        fn remedy(&self, _: usize, steps: &[char]) -> Option<String> {
+            Some(steps.iter().collect())
+        }
+
+        fn optional_steps(&self, remedy: &String) -> Vec<char> {
+            remedy.chars().rev().collect()
+        }
+
+        fn measure(&mut self, remedies: &[String], _: &[&String]) -> Vec<Option<Impact>> {
+            self.log.push(remedies.join(" "));
+            let loss =
+                |remedy| self.losses.iter().find(|(known, _)| known == remedy).map_or(100, |row| row.1);
+            remedies.iter().map(|remedy| Some(Impact::of_requests(loss(remedy)))).collect()
+        }
+    }
+
+    /// The trials of each round, and the remedy that was found.
+    fn transcript(rounds: &[&str], losses: &'static [(&'static str, u64)], work: u64) -> String {
+        let mut table = Table { losses, work, log: Vec::new() };
+        let mut subjects = [Subject::new(Impact::of_requests(100), true)];
+        let round = |round: &&str| round.split(' ').map(|steps| (0, steps.chars().collect())).collect();
+        search(&mut table, &mut subjects, rounds.iter().map(round).collect());
+        format!("{} => {}", table.log.join(", "), subjects[0].found().map_or("nothing", |found| found.0))
+    }
+
+    #[test]
+    fn the_first_step_goes_if_later_ones_make_it_unnecessary() {
+        let losses = &[("a", 70), ("b", 80), ("ab", 40), ("abc", 0), ("bc", 0)];
+        assert_eq!(transcript(&["a b c"], losses, 1), "a b c, ab ac, abc, bc => bc");
+    }
+
+    #[test]
+    fn steps_that_only_help_together_are_found_from_a_larger_set() {
+        let losses = &[("abd", 10), ("ad", 12)];
+        assert_eq!(transcript(&["abc", "abd", "ab"], losses, 1), "abc, abd, ab, ad, d => ad");
+    }
+
+    #[test]
+    fn the_budget_ends_a_search() {
+        assert_eq!(transcript(&["a b c"], &[("a", 60), ("c", 0)], WORK_MAX / 2), "a b => nothing");
+    }
+
+    #[test]
+    fn a_remedy_that_needs_a_rejected_one_is_not_advised() {
+        // The first has a side effect, the second only helps beside the first, and the third helps alone.
+        let (verdicts, last) = confirm(3, |open| {
+            let measure = |index: &usize| Measurement {
+                before: Impact::of_requests(100),
+                after: Impact::of_requests(if *index == 1 && !open.contains(&0) { 100 } else { 0 }),
+                side_effect: (*index == 0).then_some("data is lost"),
+            };
+            Some((open.clone(), open.iter().map(measure).collect()))
+        });
+        assert_eq!(verdicts, [Verdict::Harms("data is lost"), Verdict::Fails, Verdict::Helps]);
+        assert_eq!(last, Some(vec![2]));
+    }
 }

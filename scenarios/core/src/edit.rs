@@ -1,22 +1,32 @@
 //! Edits the text of a scenario as its author would, so that comments and layout stay as they are.
-mod ties;
+mod document;
+mod editor;
 pub mod yaml;
 
 use serde_json::Value;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::SimTime;
+use sim_core::model::setup::Ties;
+use stacks::syntax::Form;
 
-pub use self::ties::{ties_name, with_ties};
-use crate::error::ScenarioErrors;
-use crate::parse;
+use self::document::{Document, ROOT};
+use self::editor::{Edit, New, Style, apply, put, quoted};
+use crate::error::{Location, Problem, ScenarioError, ScenarioErrors};
 use crate::source::SourceText;
-use crate::units;
-use crate::yaml::{YamlEntries, YamlNode, YamlValue, to_json};
+use crate::yaml::to_json;
+use crate::{parse, units};
+
+/// The editor itself, with which plans edit stack files. It is not a part of the stable API.
+#[doc(hidden)]
+pub mod internal {
+    pub use super::document::{Document, ROOT};
+    pub use super::editor::{Edit, New, Splice, Style, apply, put, quoted};
+}
 
 /// Adds an entry to the timeline, where its time belongs. `entry` is written as it is, such as
 /// `{"at": "30s", "docker": "service ls"}`.
 ///
 /// # Errors
-/// If the text is not YAML. Mistakes in its content are found when it is read as a scenario.
+/// If the text is not YAML, or has the key in a form that cannot be edited. Other mistakes are found when it is read as a scenario.
 pub fn with_entry(text: &str, file_name: &str, entry: &Value) -> Result<String, ScenarioErrors> {
     with_entries(text, file_name, std::slice::from_ref(entry))
 }
@@ -26,59 +36,31 @@ pub fn with_entry(text: &str, file_name: &str, entry: &Value) -> Result<String, 
 /// # Errors
 /// As for [`with_entry`].
 pub fn with_entries(text: &str, file_name: &str, new: &[Value]) -> Result<String, ScenarioErrors> {
-    let entries = top_level(text, file_name)?;
-    let in_block = |group: &[Value], indent: &str| -> String {
-        group
-            .iter()
-            .map(|entry| {
-                format!("\n{indent}- {}", script_block(entry, indent).unwrap_or_else(|| yaml::inline(entry)))
-            })
-            .collect()
+    let item = |entry: &Value| {
+        New::Written(yaml::inline(entry), script_block(entry).unwrap_or_else(|| vec![yaml::inline(entry)]))
     };
-    let in_brackets = |group: &[Value]| group.iter().map(yaml::inline).collect::<Vec<_>>().join(", ");
-    if new.is_empty() {
-        return Ok(text.to_owned());
-    }
-    let Some((index, timeline)) = find(&entries, "timeline") else {
-        return Ok(with_new_key(
-            text,
-            "timeline",
-            &format!("[ {} ]", in_brackets(new)),
-            &in_block(new, "  "),
-        ));
-    };
-    let items = if let YamlValue::List(items) = &timeline.value { &items[..] } else { &[] };
-    let (start, end) = (timeline.at.bytes.0, end_of_value(text, &entries, index));
-    let first = items.first().map_or("", |first| line_of(text, first.at.bytes.0));
-    let indent = first.find('-').map(|width| &first[..width]).filter(|indent| indent.trim().is_empty());
-    let (mut edited, mut copied) = (String::new(), 0);
-    for (group, next) in groups(new, items) {
-        // The bytes that the group replaces, and its text.
-        let (from, to, written) = if let Some(indent) = indent {
-            let key = entries[index].0.at.bytes.0;
-            let end =
-                next.map_or(end, |next| end_of_content(text, key, text.len() - line_of(text, next).len()));
-            (end, end, in_block(group, indent))
-        } else if let Some(next) = next {
-            (next, next, format!("{}, ", in_brackets(group)))
-        } else if let Some(bracket) = text[start..end].rfind(']').map(|bracket| start + bracket) {
-            let before = text[..bracket].trim_end();
-            let comma = if items.is_empty() || before.ends_with(',') { "" } else { "," };
-            (before.len(), bracket, format!("{comma} {} ", in_brackets(group)))
-        } else {
-            // Without a bracket there is no list yet.
-            (end, end, in_block(group, "  "))
-        };
-        edited += &text[copied..from];
-        edited += &written;
-        copied = to;
-    }
-    Ok(edited + &text[copied..])
+    edited(text, file_name, "timeline", |document| match document.own(ROOT, "timeline") {
+        _ if new.is_empty() => Some(Edit::default()),
+        Some((key, list)) if !document.is_null(list) => {
+            let Form::List(items) = document.form(list) else { return None };
+            // An entry whose time depends on a parameter can be anywhere.
+            let time = |item| units::duration(document.scalar(document.get(item, "at")?)?).ok();
+            let mut index = 0;
+            let place = |entry: &Value| {
+                let at = entry["at"].as_str().and_then(|at| units::duration(at).ok());
+                let is_later = |item: &usize| at.zip(time(*item)).is_some_and(|(at, time)| at < time);
+                index += items[index..].iter().take_while(|item| !is_later(item)).count();
+                (index, item(entry))
+            };
+            Edit::of_items(document, (key, list), &new.iter().map(place).collect::<Vec<_>>())
+        }
+        Some(_) | None => set(document, &["timeline"], New::List(new.iter().map(item).collect())),
+    })
 }
 
-/// An entry whose script has several lines, with that as a `|` block. `None` for other entries, and if a block would change
+/// The lines of an entry whose script has several, with that as a `|` block. `None` for other entries, and if a block would change
 /// the text.
-fn script_block(entry: &Value, indent: &str) -> Option<String> {
+fn script_block(entry: &Value) -> Option<Vec<String>> {
     let script = entry["script"]
         .as_str()
         .filter(|script| script.contains('\n') && !script.starts_with(char::is_whitespace))?;
@@ -88,41 +70,12 @@ fn script_block(entry: &Value, indent: &str) -> Option<String> {
         return None;
     }
     let others = entry.as_object()?.iter().filter(|(key, _)| *key != "script");
-    let mut text: String =
-        others.map(|(key, value)| format!("{key}: {}\n{indent}  ", yaml::inline(value))).collect();
-    text += "script: |";
-    // Comments at the end of a timeline would be taken for those of the next key.
-    let lines: Vec<&str> = script.lines().collect();
-    let last =
-        lines.iter().rposition(|line| !line.trim().is_empty() && !line.trim_start().starts_with('#'))?;
-    text.extend(
-        lines
-            .iter()
-            .map(|line| if line.is_empty() { "\n".to_owned() } else { format!("\n{indent}    {line}") }),
-    );
-    (last + 1 == lines.len()).then_some(text)
-}
-
-/// Splits new entries into those that stand together. Each group comes with the first byte of the item that follows it.
-fn groups<'a>(mut new: &'a [Value], items: &[YamlNode]) -> Vec<(&'a [Value], Option<usize>)> {
-    let at = |entry: &Value| entry["at"].as_str().and_then(|at| units::duration(at).ok());
-    let mut groups = Vec::new();
-    for (time, item) in items.iter().filter_map(|item| Some((time_of(item)?, item))) {
-        let earlier = new.iter().take_while(|entry| at(entry).is_some_and(|at| at < time)).count();
-        let group;
-        (group, new) = new.split_at(earlier);
-        groups.push((group, Some(item.at.bytes.0)));
-    }
-    groups.push((new, None));
-    groups.retain(|(group, _)| !group.is_empty());
-    groups
-}
-
-/// When an entry of the timeline happens. None if that depends on a parameter: such entries can be anywhere.
-fn time_of(item: &YamlNode) -> Option<SimDuration> {
-    let YamlValue::Table(fields) = &item.value else { return None };
-    let (_, value) = find(fields, "at")?;
-    if let YamlValue::Text(text) = &value.value { units::duration(text).ok() } else { None }
+    let others = others.map(|(key, value)| format!("{key}: {}", yaml::inline(value)));
+    let lines = script.lines().map(|line| if line.is_empty() { String::new() } else { format!("  {line}") });
+    // A comment at the end of a script would look like one of the next key.
+    let last = script.lines().last()?.trim();
+    (!last.is_empty() && !last.starts_with('#'))
+        .then(|| others.chain(["script: |".to_owned()]).chain(lines).collect())
 }
 
 /// Sets the end of the run.
@@ -142,78 +95,67 @@ pub fn with_seed(text: &str, file_name: &str, seed: u64) -> Result<String, Scena
 }
 
 fn with_scalar(text: &str, file_name: &str, key: &str, value: &str) -> Result<String, ScenarioErrors> {
-    match find(&top_level(text, file_name)?, key) {
-        Some((_, known)) => {
-            let (start, end) = known.at.bytes;
-            Ok(format!("{}{value}{}", &text[..start], &text[end..]))
-        }
-        None => Ok(with_new_key(text, key, &format!("\"{value}\""), &format!(" {value}"))),
+    edited(text, file_name, key, |document| {
+        let may_be_json = document.is_flow(ROOT) && document.own(ROOT, key).is_none();
+        set(document, &[key], New::Value(if may_be_json { quoted(value) } else { value.to_owned() }))
+    })
+}
+
+/// Adds a top-level key that the file lacks. `value` is YAML in flow style. The other lines keep their numbers, and a text that
+/// is not YAML stays as it is.
+#[must_use]
+pub fn with_key(text: &str, key: &str, value: &str) -> String {
+    let edit = |document: &Document<'_>| set(document, &[key], New::Written(value.to_owned(), Vec::new()));
+    edited(text, "", key, edit).unwrap_or_else(|_| text.to_owned())
+}
+
+/// The value of the setting `ties` that stands for a rule.
+#[must_use]
+pub fn ties_name(ties: Ties) -> &'static str {
+    match ties {
+        Ties::ById => "by-id",
+        Ties::Seeded => "seeded",
     }
+}
+
+/// Sets how ties are broken. None if the text has no table `cluster`, or gives it in a form that cannot be edited.
+#[must_use]
+pub fn with_ties(text: &str, ties: Ties) -> Option<String> {
+    let name = ties_name(ties);
+    value(text)?["cluster"].as_object()?;
+    let edit = |document: &Document<'_>| {
+        set(document, &["cluster", "settings", "ties"], New::Value(name.to_owned()))
+    };
+    let edited = edited(text, "", "cluster", edit).ok()?;
+    (value(&edited)?["cluster"]["settings"]["ties"] == name).then_some(edited)
+}
+
+fn set(document: &Document<'_>, keys: &[&str], value: New) -> Option<Edit> {
+    let mut wanted = Vec::new();
+    put(&mut wanted, keys, value);
+    Edit::of(document, Style::Scenario, &wanted)
+}
+
+/// A text with an edit of one of its top-level keys.
+fn edited(
+    text: &str,
+    file_name: &str,
+    key: &str,
+    edit: impl FnOnce(&Document<'_>) -> Option<Edit>,
+) -> Result<String, ScenarioErrors> {
+    parse::tree(text, &SourceText::new(file_name, text))?;
+    let edit = Document::of_scenario(text).and_then(|document| edit(&document));
+    edit.and_then(|edit| apply(text, 0, &edit.splices.iter().collect::<Vec<_>>())).ok_or_else(|| {
+        let at = Location { file: file_name.to_owned(), ..Location::default() };
+        let problem = Problem::WrongShape { expected: format!("a value of `{key}` that can be edited") };
+        ScenarioError { at, problem, help: "write it in its usual form, without an alias".to_owned() }.into()
+    })
 }
 
 /// A YAML text as a value, with all scalars as texts. None if it is not YAML.
 #[must_use]
 pub fn value(text: &str) -> Option<Value> {
     parse::tree(text, &SourceText::new("", text)).ok().map(to_json)
-}
-
-/// The keys of the whole file with their values.
-fn top_level(text: &str, file_name: &str) -> Result<YamlEntries, ScenarioErrors> {
-    let root = parse::tree(text, &SourceText::new(file_name, text))?;
-    Ok(if let YamlValue::Table(entries) = root.value { entries } else { Vec::new() })
-}
-
-/// The line in which a byte lies, from its start.
-fn line_of(text: &str, byte: usize) -> &str {
-    let start = text[..byte].rfind('\n').map_or(0, |at| at + 1);
-    &text[start..]
-}
-
-fn find<'a>(entries: &'a YamlEntries, name: &str) -> Option<(usize, &'a YamlNode)> {
-    entries
-        .iter()
-        .enumerate()
-        .find(|(_, (key, _))| key.value == name)
-        .map(|(index, (_, value))| (index, value))
-}
-
-/// The end of a value at the top level, without the comments before the next key.
-fn end_of_value(text: &str, entries: &YamlEntries, index: usize) -> usize {
-    let own = entries[index].0.at.bytes.0;
-    let next = entries.iter().map(|(key, _)| key.at.bytes.0).filter(|start| *start > own).min();
-    end_of_content(
-        text,
-        own,
-        next.map_or(text.len(), |next| text[..next].trim_end_matches(['"', '\'']).len()),
-    )
-}
-
-/// The end of the last line before `end` that is not a comment, but not before the line of `key`.
-fn end_of_content(text: &str, key: usize, mut end: usize) -> usize {
-    loop {
-        let kept = text[..end].trim_end().len();
-        let line = text[..kept].rfind('\n').map_or(0, |at| at + 1);
-        if line <= key || !text[line..kept].trim_start().starts_with('#') {
-            return kept;
-        }
-        end = line;
-    }
-}
-
-/// Adds a top-level key that the file lacks. `value` is YAML in flow style. The other lines keep their numbers.
-#[must_use]
-pub fn with_key(text: &str, key: &str, value: &str) -> String {
-    with_new_key(text, key, value, &format!(" {value}"))
-}
-
-/// Adds a key to a file that is a block, or to one in braces, such as JSON.
-fn with_new_key(text: &str, key: &str, in_braces: &str, in_block: &str) -> String {
-    let is_content = |line: &str| !matches!(line.trim(), "" | "---") && !line.trim_start().starts_with('#');
-    let start: usize = text.split_inclusive('\n').take_while(|line| !is_content(line)).map(str::len).sum();
-    if let Some(rest) = text[start..].trim_start().strip_prefix('{') {
-        return format!("{} \"{key}\": {in_braces},{rest}", &text[..text.len() - rest.len()]);
-    }
-    format!("{}\n{key}:{in_block}\n", text.trim_end())
 }
 
 #[cfg(test)]
@@ -307,6 +249,45 @@ mod tests {
         let set = |text: &str| with_end(text, "file", SimTime::from_secs(90)).expect("the text is YAML");
         assert_eq!(set("until: 1m # soon\nname: a\n"), "until: 90s # soon\nname: a\n");
         assert_eq!(set("until: \"1m\"\n"), "until: 90s\n");
+        assert_eq!(set("until:\nname: a\n"), "until: 90s\nname: a\n");
+        assert_eq!(set("until: ${end}\n"), "until: 90s\n");
+        assert_eq!(set("{\"name\": \"a\"}"), "{ \"until\": \"90s\",\"name\": \"a\"}");
         assert_eq!(set("name: a"), "name: a\nuntil: 90s\n");
+    }
+
+    #[test]
+    fn comments_in_a_script_or_before_a_bracket_stay_where_they_are() {
+        let new = "{ at: 30s, docker: \"service scale web=9\" }";
+        let script = "timeline:\n  - at: 1s\n    script: |\n      ls\n      # done\n";
+        assert_eq!(scaled(script), format!("{script}  - {new}\n"));
+        assert_eq!(
+            scaled("timeline: [\n  { at: 1s } # one\n]"),
+            format!("timeline: [\n  {{ at: 1s }}, {new} # one\n]")
+        );
+    }
+
+    #[test]
+    fn the_rule_for_ties_is_added_or_replaced_in_any_style() {
+        for (before, after) in [
+            ("cluster: { managers: 1 } # é", "cluster: { settings: { ties: seeded }, managers: 1 } # é"),
+            ("cluster: {}", "cluster: { settings: { ties: seeded } }"),
+            (
+                "# é\ncluster:\n  managers: 1\n",
+                "# é\ncluster:\n  settings: { ties: seeded }\n  managers: 1\n",
+            ),
+            ("cluster:\n settings:\n   pull: 1s\n", "cluster:\n settings:\n   ties: seeded\n   pull: 1s\n"),
+            ("cluster:\n  settings:\n", "cluster:\n  settings:\n    ties: seeded\n"),
+            ("cluster: { settings: { pull: 1s } }", "cluster: { settings: { ties: seeded, pull: 1s } }"),
+            ("cluster: { settings: { ties: \"by-id\" } }", "cluster: { settings: { ties: seeded } }"),
+            (
+                "{\"cluster\": {\"workers\": 1}}",
+                "{\"cluster\": { settings: { ties: seeded },\"workers\": 1}}",
+            ),
+        ] {
+            assert_eq!(with_ties(before, Ties::Seeded).as_deref(), Some(after));
+        }
+        for text in ["name: a", "cluster: 3", "cluster: {"] {
+            assert_eq!(with_ties(text, Ties::Seeded), None, "{text}");
+        }
     }
 }

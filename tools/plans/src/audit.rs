@@ -18,7 +18,6 @@ mod summary;
 mod trial;
 mod wording;
 
-use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
 use scenarios::dump::Dump;
 use scenarios::known_images::ImagesFile;
 use stacks::{Client, StackFile};
@@ -29,6 +28,7 @@ use self::model::Model;
 use self::trial::Outcome;
 use crate::error::PlanError;
 use crate::findings::Level;
+use crate::trial::in_parallel;
 
 /// The cluster that is audited.
 #[derive(Clone, Copy)]
@@ -202,14 +202,12 @@ struct Trials<'a> {
 impl Trials<'_> {
     /// Tries further events. Returns their cases.
     fn add(&mut self, events: Vec<Event>) -> Vec<Case> {
-        let (model, tick, first) = (self.model, self.tick, self.events.len());
-        let run = |(index, event): (usize, &Event)| {
-            let outcome = trial::run(model, &model.base, event);
-            tick();
-            (harm::cases(model, (first + index, event), &outcome), outcome)
-        };
-        let (cases, outcomes): (Vec<_>, Vec<_>) =
-            events.par_iter().enumerate().with_max_len(1).map(run).unzip();
+        let numbered = (self.events.len()..).zip(&events).collect();
+        let results = in_parallel(numbered, self.tick, |(index, event)| {
+            let outcome = trial::run(self.model, &self.model.base, event);
+            (harm::cases(self.model, (index, event), &outcome), outcome)
+        });
+        let (cases, outcomes): (Vec<_>, Vec<_>) = results.into_iter().unzip();
         self.events.extend(events);
         self.outcomes.extend(outcomes);
         cases.concat()

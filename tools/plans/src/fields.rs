@@ -59,7 +59,7 @@ pub(crate) struct Items<'a> {
     pub(crate) kept: usize,
 }
 
-/// What follows the name of a config or secret that is taken to get a new name with its new content.
+/// The suffix for the name of a config or secret that is taken to get a new name with its new content.
 pub(crate) const RENEWED: &str = " (new)";
 
 impl Field {
@@ -96,7 +96,7 @@ impl Field {
 const LISTS: [&str; 5] = ["ports", "networks", "configs", "secrets", "deploy.placement.constraints"];
 const SEPARATOR: &str = ", ";
 
-/// What stands for a value that does not exist.
+/// The text for a missing value.
 const NONE: &str = "none";
 
 /// The settings of a service by their path in the stack file. Defaults are filled in, so that only real differences show.

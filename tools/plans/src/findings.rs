@@ -21,7 +21,7 @@ use stacks::{Location, Stack};
 
 use self::accept::Accepted;
 pub use self::advice::{Advice, Setting};
-pub(crate) use self::advice::{LABELS, in_short, in_words, keys_of};
+pub(crate) use self::advice::{in_short, in_words};
 use self::kinds::KINDS;
 use crate::trial::{Action, NodeReason, RequestLoss, Runs, ServiceOutcome, ServicePlan, full_name};
 
@@ -107,7 +107,7 @@ pub struct ReportedFinding {
     pub(crate) is_dormant: bool,
     /// The keys that lead to that line, from the top of the file.
     pub(crate) keys: Vec<String>,
-    /// What tells it from other findings of its kind and service, such as a port or the name of a volume.
+    /// The key that distinguishes it from other findings of its kind and service, such as a port or the name of a volume.
     pub(crate) subject: String,
 }
 
@@ -126,7 +126,7 @@ impl ReportedFinding {
         });
     }
 
-    /// Sets what tells it from other findings of its kind and service.
+    /// Sets its subject.
     pub(crate) fn about(mut self, subject: &str) -> Self {
         subject.clone_into(&mut self.subject);
         self
@@ -228,7 +228,7 @@ pub(crate) enum Topic {
     Settings,
 }
 
-/// What findings rest on.
+/// The input of all kinds of findings.
 pub(crate) struct Evidence<'a> {
     pub(crate) runs: &'a Runs<'a>,
     pub(crate) services: &'a [ServicePlan],

@@ -5,9 +5,12 @@
 //!
 //! [`Plan::to_text`], [`Plan::to_markdown`] and [`Plan::to_json`] print the answer. None of them contains values that may be
 //! secret.
+//!
+//! The modules have an order: `inputs` < `trial` < `findings` < `plan` and `audit` < `render`.
 mod assumption;
 pub mod audit;
 mod calls;
+mod databases;
 pub mod dump;
 mod error;
 mod fields;
@@ -15,7 +18,6 @@ mod findings;
 mod inputs;
 mod plan;
 mod render;
-mod safety;
 mod scenario;
 mod specs;
 mod trial;
@@ -26,7 +28,9 @@ pub use error::PlanError;
 pub use fields::{Change, Field};
 pub use findings::accept::{Acceptance, AcceptanceError};
 pub use findings::{Advice, Finding, Level, ReportedFinding, Setting};
-pub use inputs::{Basis, History, Inputs, Neighbour, Question, Target, relative, stack_name};
+pub use inputs::{Basis, History, Inputs, Neighbour, Question, Target};
+#[doc(hidden)]
+pub use inputs::{relative, stack_name};
 pub use plan::{
     AppliedAdvice, FixedFiles, Plan, PlanOptions, PlanReport, PlanSet, Verdict, fix, plan, plan_report,
     plan_with,

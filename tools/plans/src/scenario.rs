@@ -220,7 +220,7 @@ struct Traffic<'a> {
     name: String,
     /// The service and its published port.
     to: String,
-    /// What it asks a proxy for.
+    /// Its URL, if it goes through a proxy.
     url: Option<&'a RequestUrl>,
 }
 

@@ -1,5 +1,16 @@
 //! Questions about the spec of a service.
-use sim_core::model::{RestartCondition, ServiceMode, ServiceSpec};
+use sim_core::model::command::ServiceCreate;
+use sim_core::model::{RestartCondition, ServiceMode, ServiceSpec, Setup, UpdateOrder};
+
+/// The services that a cluster has from the start.
+pub(crate) fn existing(setup: &Setup) -> impl Iterator<Item = &ServiceCreate> + Clone {
+    setup.initial.existing.services.iter().map(|service| &service.create)
+}
+
+/// True if an update starts each new task before it stops the old one.
+pub(crate) fn starts_first(spec: &ServiceSpec) -> bool {
+    spec.update.unwrap_or_default().order == UpdateOrder::StartFirst
+}
 
 /// The number of tasks that a service wants; none if that depends on the nodes.
 pub(crate) fn replicas(spec: &ServiceSpec) -> Option<u64> {

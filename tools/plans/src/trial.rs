@@ -1,4 +1,5 @@
 //! One run of a deployment on a copy of the cluster.
+mod fork;
 mod obstacle;
 mod outcome;
 mod progress;
@@ -20,10 +21,12 @@ use sim_core::model::command::{StackCommand, StackDeploy};
 use sim_core::model::{DockerCommand, Fact, HostId, Setup};
 use sim_core::record::Recording;
 
+pub(crate) use self::fork::{Base, in_parallel, start_cluster, through_nodes};
 pub use self::obstacle::NodeReason;
 pub(crate) use self::obstacle::Obstacle;
 use self::outcome::{Deployed, Snapshot};
 pub(crate) use self::outcome::{End, Outcome, ServiceOutcome, TaskEnd};
+pub(crate) use self::progress::eligible_nodes;
 use self::progress::{Progress, node_memory};
 pub(crate) use self::refusal::Refusal;
 pub use self::requests::RequestLoss;
@@ -38,11 +41,9 @@ use crate::inputs::{Prepared, assumed};
 use crate::words::belongs;
 
 /// How long a service must have all its tasks before it counts as converged.
-const STABLE_FOR: SimDuration = secs(3);
+const STABLE_PERIOD: SimDuration = secs(3);
 /// How long a deployment may make no progress before it counts as stuck, besides the time that its tasks need.
 const STALL_TIMEOUT: SimDuration = secs(60);
-/// The time in which managers detect the nodes that are down from the start.
-pub(crate) const DETECTION_TIME: SimDuration = secs(60);
 
 /// A run of a deployment.
 #[derive(Clone)]
@@ -196,7 +197,7 @@ impl Trial<'_> {
 
     /// How long tasks must run before they count as stable.
     fn time_to_settle(&self, deploy: &StackDeploy) -> SimDuration {
-        STABLE_FOR
+        STABLE_PERIOD
             + self.time_to_listen().max(self.time_to_fail(deploy)).max(self.time_to_memory_limit(deploy))
     }
 

@@ -17,7 +17,7 @@ pub(crate) enum Missing {
     Variable(String),
     /// A variable whose name may be a part of a password with an unescaped `$`.
     Unnamed(String),
-    /// What a script replaces before it deploys, as it is written: `{{version}}`.
+    /// A placeholder that a script replaces before it deploys, as it is written: `{{version}}`.
     Placeholder(String),
     /// A file, by its path from the folder of the stack.
     File(String),
@@ -114,7 +114,7 @@ impl Unknown {
         Some(path)
     }
 
-    /// What stands for the content of a missing file. It serves as an env file, a config and a secret.
+    /// The placeholder for the content of a missing file. It serves as an env file, a config and a secret.
     pub(crate) fn content(&mut self, path: String) -> Vec<u8> {
         let word = self.word(Missing::File(path));
         format!("{word}={word}\n").into_bytes()

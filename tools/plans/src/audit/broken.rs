@@ -89,7 +89,7 @@ fn unreachable(model: &Model, findings: &[&Finding]) -> Risk {
         case(finding.service.as_deref().unwrap_or_default(), sites, finding.text.clone())
     });
     let cases: Vec<RiskCase> = cases.collect();
-    let (start, seconds) = (model.settled_at, trial::probe_seconds(model));
+    let (start, seconds) = (model.settled_at, trial::probe_time(model).as_secs());
     let (mut cause, timeline, expectations) = match silent(first) {
         Some(site) => (
             format!("Requests to {} fail in the simulation.", site.name()),

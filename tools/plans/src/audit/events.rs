@@ -92,7 +92,7 @@ impl Event {
         }
     }
 
-    /// What brings it about.
+    /// The steps that cause it.
     pub(super) fn steps(&self, model: &Model) -> Vec<Step> {
         let mut steps = self.registries(model, "away");
         let update = |service: &String, flags: &str| Step::Docker(update_line(service, flags));
@@ -112,7 +112,7 @@ impl Event {
         steps
     }
 
-    /// What ends it. Empty if only an operator can.
+    /// The steps that end it. Empty if only an operator can.
     pub(super) fn repairs(&self, model: &Model) -> Vec<Step> {
         match self.kind {
             _ if self.lacks_registry => self.registries(model, "well"),

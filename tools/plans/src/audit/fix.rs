@@ -1,14 +1,18 @@
 //! Tries the remedy of a row: against the events of the row, and against all that can harm the data of its services.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
+use reports::internal::Impact;
+use scenarios::advice::internal::{Measurement, Verdict, confirm};
+use scenarios::cluster::secs;
 use scenarios::shell::quote;
 
+use super::Trials;
 use super::events::Kind;
 use super::harm::{self, Case, Harm, Length};
 use super::remedy::{Change, Remedy, workers_to_promote};
 use super::rows::{Family, Row};
-use super::{Trials, trial};
+use super::trial::{self, Outcome};
+use crate::trial::in_parallel;
 
 /// A remedy that has helped.
 #[derive(Clone, Default)]
@@ -28,89 +32,153 @@ impl Fix {
         let promotions = self.promoted.iter().map(|node| format!("node promote {}", quote(node)));
         self.changes.iter().filter_map(Change::command).chain(promotions).collect()
     }
+
+    fn changes(&self, service: &str) -> bool {
+        self.changes.iter().any(|change| change.service == service)
+    }
 }
 
 /// Tries the remedy of a row. `all` are the cases without any remedy. Returns the parts of the row that it helps, does
 /// not help and has no command for, and the number of trials.
 pub(super) fn tried(trials: &Trials<'_>, all: &[Case], row: Row) -> (Vec<Row>, usize) {
-    let (model, is_for_swarm) = (trials.model, row.remedy == Remedy::Promote);
-    let (fix, own_events) = candidate(trials, all, &row);
-    if fix.commands().is_empty() {
+    let (first, _) = candidate(trials, all, &row);
+    if first.commands().is_empty() {
         return (vec![row], 0);
     }
-    let changed: BTreeSet<&String> = fix.changes.iter().map(|change| &change.service).collect();
-    let of_data = all.iter().filter(|case| {
-        case.harm.is_of_data() && case.service.as_ref().is_some_and(|name| changed.contains(name))
-    });
-    let updates = (0..trials.events.len()).filter(|index| {
-        let event = &trials.events[*index];
-        event.kind == Kind::Update && event.services.iter().any(|name| changed.contains(name))
-    });
-    let events: BTreeSet<usize> =
-        of_data.map(|case| case.event).chain(updates).chain(own_events.iter().copied()).collect();
-    let (fixed, applied) = trial::prepare(model, &fix.commands());
-    let run = |index: &usize| {
-        let mut event = trials.events[*index].clone();
-        event.services.retain(|name| changed.contains(name));
-        let outcome = trial::run(model, &fixed, &event);
-        (trials.tick)();
-        harm::cases(model, (*index, &event), &outcome)
+    // None stands for the whole swarm.
+    let subject = |case: &Case| case.service.clone().filter(|_| row.remedy != Remedy::Promote);
+    let subjects = Vec::from_iter(row.cases.iter().map(subject).collect::<BTreeSet<_>>());
+    let part = |is_wanted: &dyn Fn(&Option<String>) -> bool| Row {
+        cases: row.cases.iter().filter(|case| is_wanted(&subject(case))).cloned().collect(),
+        ..row.clone()
     };
-    let after: Vec<Case> =
-        events.iter().copied().collect::<Vec<_>>().par_iter().with_max_len(1).flat_map_iter(run).collect();
-    // Harm to data may only remain if the same event did it before, and the row is about something else.
-    let is_tolerable = |case: &Case| {
-        let was_there =
-            |old: &Case| old.event == case.event && old.service == case.service && old.harm == case.harm;
-        let is_subject = row.family == Family::Data && case.harm == row.harm();
-        !case.harm.is_of_data() || !is_subject && all.iter().any(was_there)
-    };
-    // What remains for a service, or for the whole swarm. None if the remedy has not helped it.
-    let remains = |name: Option<&String>| {
-        let concerns = |case: &&Case| name.is_none() || case.service.as_ref() == name;
-        let before = row.cases.iter().filter(concerns).map(|case| case.harm).max()?;
-        let is_own = |case: &&Case| {
-            own_events.contains(&case.event) && row.cases.iter().any(|own| own.service == case.service)
-        };
-        let harms = after.iter().filter(concerns).filter(is_own).map(|case| case.harm);
-        let worst = harms.filter(|harm| !is_for_swarm || !harm.is_of_data()).max();
-        let mut services = model.services.iter().filter(|(own, _)| name.is_none_or(|name| name == *own));
-        let loses_data = services.any(|(own, service)| harm::data_harm(own, service, &applied).is_some());
-        let is_safe = (!loses_data || row.remedy.leaves_data_behind())
-            && worst.is_none_or(|harm| !harm.is_of_data())
-            && after.iter().filter(concerns).all(is_tolerable);
-        let helps = match (name, before, worst) {
-            (None, ..) => after.iter().all(|case| case.harm != Harm::NoQuorum),
-            (_, Harm::Down(Length::Seconds(before)), Some(Harm::Down(Length::Seconds(after)))) => {
-                after * 2 <= before
-            }
-            (Some(_), ..) => worst.is_none_or(|harm| harm.class() < before.class()),
-        };
-        let is_changed = name.is_none_or(|name| changed.contains(name));
-        (is_changed && !applied.is_refused && is_safe && helps).then_some(worst)
-    };
-    let subject = |case: &Case| case.service.clone().filter(|_| !is_for_swarm);
-    let subjects: BTreeSet<Option<String>> = row.cases.iter().map(subject).collect();
-    let helped: BTreeMap<Option<String>, Option<Harm>> =
-        subjects.into_iter().filter_map(|name| remains(name.as_ref()).map(|harm| (name, harm))).collect();
-    let (fixed, open): (Vec<Case>, Vec<Case>) =
-        row.cases.iter().cloned().partition(|case| helped.contains_key(&subject(case)));
-    let has_command =
-        |name: &String| fix.changes.iter().any(|own| own.service == *name && own.command().is_some());
-    let (failed, untried): (Vec<Case>, Vec<Case>) =
-        open.into_iter().partition(|case| subject(case).as_ref().is_none_or(has_command));
-    let remains = helped.values().copied().max().flatten();
-    let is_assumed_to_last = after.iter().any(|case| {
-        case.is_assumed_to_last && Some(case.harm) == remains && helped.contains_key(&subject(case))
+    let mut attempts: Vec<Attempt> = Vec::new();
+    let (verdicts, confirmed) = confirm(subjects.len(), |open| {
+        let open: Vec<&Option<String>> = open.iter().map(|index| &subjects[*index]).collect();
+        let row = part(&|name| open.contains(&name));
+        let (fix, own_events) = candidate(trials, all, &row);
+        fix.commands().first()?;
+        if attempts.last().is_none_or(|last| last.fix.commands() != fix.commands()) {
+            attempts.push(Attempt::run(trials, all, fix.clone(), own_events));
+        }
+        let attempt = attempts.last()?;
+        let remains = open.iter().filter_map(|name| attempt.worst(&row, name)).max();
+        let is_assumed_to_last = attempt.cases.iter().any(|case| {
+            case.is_assumed_to_last && Some(case.harm) == remains && open.contains(&&subject(case))
+        });
+        let measurements = open.iter().map(|name| attempt.measure(trials, all, &row, name)).collect();
+        Some((Fix { remains, is_assumed_to_last, ..fix }, measurements))
     });
-    let mut fix = Fix { remains, is_assumed_to_last, ..fix.clone() };
-    fix.changes.retain(|change| is_for_swarm || helped.contains_key(&Some(change.service.clone())));
+    let is_helped =
+        |name: &Option<String>| subjects.iter().zip(&verdicts).any(|pair| pair == (name, &Verdict::Helps));
+    let has_command = |name: &Option<String>| {
+        name.as_ref().is_none_or(|name| {
+            first.changes.iter().any(|own| own.service == *name && own.command().is_some())
+        })
+    };
     let parts = [
-        Row { cases: fixed, fix: Some(fix), is_tried: true, ..row.clone() },
-        Row { cases: failed, is_tried: true, ..row.clone() },
-        Row { cases: untried, ..row.clone() },
+        Row { fix: confirmed, is_tried: true, ..part(&is_helped) },
+        Row { is_tried: true, ..part(&|name| !is_helped(name) && has_command(name)) },
+        part(&|name| !is_helped(name) && !has_command(name)),
     ];
-    (parts.into_iter().filter(|row| !row.cases.is_empty()).collect(), events.len() + 1)
+    let count = attempts.iter().map(|attempt| attempt.forks).sum();
+    (parts.into_iter().filter(|row| !row.cases.is_empty()).collect(), count)
+}
+
+/// A fix that was applied, and the events that followed it.
+struct Attempt {
+    fix: Fix,
+    /// The events in which it has to help.
+    own_events: BTreeSet<usize>,
+    /// What its commands have done.
+    applied: Outcome,
+    /// What all events have done.
+    cases: Vec<Case>,
+    forks: usize,
+}
+
+impl Attempt {
+    fn run(trials: &Trials<'_>, all: &[Case], fix: Fix, own_events: BTreeSet<usize>) -> Self {
+        let of_data = all
+            .iter()
+            .filter(|case| case.harm.is_of_data() && case.service.iter().any(|name| fix.changes(name)));
+        let updates = (0..trials.events.len()).filter(|index| {
+            let event = &trials.events[*index];
+            event.kind == Kind::Update && event.services.iter().any(|name| fix.changes(name))
+        });
+        let events: BTreeSet<usize> =
+            of_data.map(|case| case.event).chain(updates).chain(own_events.iter().copied()).collect();
+        let (fixed, applied) = trial::prepare(trials.model, &fix.commands());
+        let forks = events.len() + 1;
+        let cases = in_parallel(Vec::from_iter(events), trials.tick, |index| {
+            let mut event = trials.events[index].clone();
+            event.services.retain(|name| fix.changes(name));
+            harm::cases(trials.model, (index, &event), &trial::run(trials.model, &fixed, &event))
+        });
+        Attempt { fix, own_events, applied, cases: cases.concat(), forks }
+    }
+
+    /// The worst that a service, or the whole swarm, still suffers in the events of a row.
+    fn worst(&self, row: &Row, name: &Option<String>) -> Option<Harm> {
+        let is_own = |case: &&Case| {
+            self.own_events.contains(&case.event) && row.cases.iter().any(|own| own.service == case.service)
+        };
+        let harms = concerning(&self.cases, name).filter(is_own).map(|case| case.harm);
+        harms.filter(|harm| name.is_some() || !harm.is_of_data()).max()
+    }
+
+    /// Its side effect is harm to data.
+    fn measure(
+        &self,
+        trials: &Trials<'_>,
+        all: &[Case],
+        row: &Row,
+        name: &Option<String>,
+    ) -> Measurement<Option<Harm>, Harm> {
+        let worst = self.worst(row, name);
+        let (before, after) = match name {
+            Some(_) => (concerning(&row.cases, name).map(|case| case.harm).max(), worst),
+            None => (
+                Some(Harm::NoQuorum),
+                self.cases.iter().map(|case| case.harm).find(|harm| *harm == Harm::NoQuorum),
+            ),
+        };
+        let is_applied = !self.applied.is_refused && name.iter().all(|name| self.fix.changes(name));
+        let by_commands = (trials.model.services.iter())
+            .filter(|(own, _)| !row.remedy.leaves_data_behind() && name.iter().all(|name| name == *own))
+            .find_map(|(own, service)| Some(harm::data_harm(own, service, &self.applied)?.0));
+        // Harm to data may only remain if the same event did it before, and the row is about something else.
+        let is_tolerable = |case: &&Case| {
+            let is_subject = row.family == Family::Data && case.harm == row.harm();
+            !is_subject
+                && all
+                    .iter()
+                    .any(|old| (old.event, &old.service, old.harm) == (case.event, &case.service, case.harm))
+        };
+        let by_events =
+            concerning(&self.cases, name).filter(|case| !is_tolerable(case)).map(|case| case.harm);
+        let side_effect = by_events.chain(worst).chain(by_commands).find(|harm| harm.is_of_data());
+        Measurement {
+            before: impact(before),
+            after: impact(if is_applied { after } else { before }),
+            side_effect,
+        }
+    }
+}
+
+/// The cases of a service, or all.
+fn concerning<'a>(cases: &'a [Case], name: &'a Option<String>) -> impl Iterator<Item = &'a Case> {
+    cases.iter().filter(move |case| name.is_none() || case.service == *name)
+}
+
+fn impact(harm: Option<Harm>) -> Impact<Option<Harm>> {
+    let seconds =
+        if let Some(Harm::Down(Length::Seconds(seconds)) | Harm::Errors(Length::Seconds(seconds))) = harm {
+            seconds
+        } else {
+            0
+        };
+    Impact { kind: harm.map(Harm::class), outage: secs(seconds), failed_requests: 0 }
 }
 
 /// What is tried for a row, and the events in which it has to help.

@@ -10,7 +10,7 @@ use sim_core::model::{DataCertainty, DataEvent, Storage};
 
 use super::events::{Event, Kind};
 use super::model::{Model, Service};
-use super::trial::{LAST_SECONDS, Outcome, PATIENCE, Second};
+use super::trial::{FINAL_WINDOW, Outcome, REQUEST_TIMEOUT, Second};
 
 /// Folders of a container for sockets, caches and temporary files. A volume there holds nothing that has to last.
 const SCRATCH_FOLDERS: [&str; 5] = ["/run", "/var/run", "/tmp", "/var/tmp", "/var/cache"];
@@ -177,7 +177,7 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
             && service.spec.task.container.health.is_none();
         let harm = match observed {
             Harm::Errors(Length::Seconds(seconds))
-                if is_looping && service.retries_forever() && seconds > LAST_SECONDS as u64 =>
+                if is_looping && service.retries_forever() && seconds > FINAL_WINDOW.as_secs() =>
             {
                 Harm::Errors(Length::Forever)
             }
@@ -287,15 +287,18 @@ fn outage(seconds: &[Second], outcome: &Outcome) -> Option<Outage> {
     let has_failures = |second: &Second| second.failed > 0;
     let first = seconds.iter().position(has_failures)?;
     let last = seconds.iter().rposition(has_failures)?;
+    let final_seconds = FINAL_WINDOW.as_secs() as usize;
     // The last seconds before an end, if failures go on until then. Requests of its last moments may be answered after it.
     let lasting = |end: usize| {
-        let end = end.min(seconds.len()).saturating_sub(PATIENCE as usize);
-        let window = end.saturating_sub(LAST_SECONDS)..end;
-        let is_amiss = |range: Range<usize>| seconds[range].iter().any(has_failures);
-        (is_amiss(end.saturating_sub(3)..end) && is_amiss(window.start..end.saturating_sub(LAST_SECONDS / 2)))
-            .then_some(window)
+        let end = end.min(seconds.len()).saturating_sub(REQUEST_TIMEOUT.as_secs() as usize);
+        let window = end.saturating_sub(final_seconds)..end;
+        let has_failed = |range: Range<usize>| seconds[range].iter().any(has_failures);
+        (has_failed(end.saturating_sub(3)..end)
+            && has_failed(window.start..end.saturating_sub(final_seconds / 2)))
+        .then_some(window)
     };
-    let at_end = lasting(outcome.length).filter(|_| !outcome.is_well).map(|window| (Length::Forever, window));
+    let at_end =
+        lasting(outcome.length).filter(|_| !outcome.is_healthy).map(|window| (Length::Forever, window));
     let at_repair = outcome.repaired_at.and_then(lasting).map(|window| (Length::UntilRepair, window));
     let until = outcome.repaired_at.filter(|repair| first < *repair).map_or(last + 1, |repair| {
         seconds[..repair.min(seconds.len())].iter().rposition(has_failures).map_or(repair, |last| last + 1)

@@ -3,28 +3,29 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::Cluster;
+use scenarios::advice::internal::{is_migration, must_run_once};
 use scenarios::advice::keeps_data;
 use scenarios::cluster::secs;
 use scenarios::known_images::{self, ImagesFile};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{RequestUrl, SecondWriter, SwarmPart};
 use sim_core::model::{
     Availability, FailureAction, HostId, Labels, NodeState, PublishMode, RestartCondition, ServiceId,
-    ServiceSpec, Setup, Storage, TaskState, UpdateOrder, constraint,
+    ServiceSpec, Setup, Storage, TaskState, constraint,
 };
 use sim_core::record::Keep;
 
 use super::dead::{self, Death};
 use super::start::{Input, Start};
-use super::trial::{self, Base};
+use super::trial;
+use crate::databases::Databases;
 use crate::error::PlanError;
 use crate::findings::{Finding, Level, reach};
 use crate::inputs::users::{Users, Way, label_proxy};
 use crate::inputs::{NODES_WITH_REQUESTS, data_nodes};
-use crate::safety::{Databases, is_migration, must_run_once};
-use crate::specs::runs_once;
-use crate::trial::DETECTION_TIME;
+use crate::specs::{existing, runs_once, starts_first};
+use crate::trial::{Base, eligible_nodes, start_cluster};
 
 pub(super) struct Model {
     pub(super) input: Input,
@@ -52,8 +53,8 @@ pub(super) struct Model {
     pub(super) idle: Vec<String>,
     /// The problems with routes, networks and ports that the settings show.
     pub(super) unreachable: Vec<Finding>,
-    /// The seconds that programs need to listen, and then proxies to find them.
-    pub(super) delay: u64,
+    /// The time that programs need to listen, and then proxies to find them, in whole seconds.
+    pub(super) warm_up: SimDuration,
 }
 
 pub(super) struct Host {
@@ -121,7 +122,7 @@ impl Site {
 
 impl Service {
     pub(super) fn starts_first(&self) -> bool {
-        self.spec.update.unwrap_or_default().order == UpdateOrder::StartFirst
+        starts_first(&self.spec)
     }
 
     /// True if a constraint names its node.
@@ -166,14 +167,15 @@ impl Model {
         }
         let listens = setup.images.listed.values().map(|image| image.profile.server.listens_after).max();
         let poll = users.sources.iter().filter_map(|source| Some(source.route()?.poll)).max();
-        let delay =
-            (poll.unwrap_or_default() + listens.unwrap_or_default()).as_nanos().div_ceil(1_000_000_000);
+        let warm_up =
+            secs((poll.unwrap_or_default() + listens.unwrap_or_default()).as_nanos().div_ceil(1_000_000_000));
         let setup = Arc::new(setup);
-        let mut cluster = Cluster::new(Arc::clone(&setup), 0, Keep::Nothing);
-        cluster.omit_learned_backends();
-        cluster.run_for(if start.timeline.is_empty() { secs(1) } else { DETECTION_TIME });
+        let mut cluster = start_cluster(Arc::clone(&setup), 0, Keep::Nothing);
+        if start.timeline.is_empty() {
+            cluster.run_for(secs(1));
+        }
         trial::bring_up(&mut cluster);
-        cluster.run_for(secs(delay + 1));
+        cluster.run_for(warm_up + secs(1));
         let leader = cluster.leader().map(str::to_owned);
         if leader.is_none() {
             return Err(PlanError::Refused {
@@ -203,7 +205,7 @@ impl Model {
             base: Base::new(cluster.fork()),
             settled_at: cluster.now().as_nanos() / 1_000_000_000,
             leader,
-            delay,
+            warm_up,
         };
         let running = |name: &String| model.services.get(name).filter(|service| !service.hosts.is_empty());
         let is_served = |site: &Site| {
@@ -327,7 +329,7 @@ help: "jobs, one-time tasks and services without replicas are left out; `swarm-s
 }
 
 fn creates(setup: &Setup) -> Vec<&ServiceCreate> {
-    setup.initial.existing.services.iter().map(|service| &service.create).collect()
+    existing(setup).collect()
 }
 
 /// One site for each port, and for each host name of a service.
@@ -382,12 +384,7 @@ fn services(cluster: &Cluster, setup: &Setup) -> BTreeMap<String, Service> {
     let name_of = |host: HostId| view.host_name(host).to_owned();
     let service = |stored: &Arc<sim_core::model::Service>| {
         let (name, spec) = (stored.name(), &stored.spec);
-        let (container, constraints) = (&spec.task.container, spec.task.constraints());
-        let eligible = store.nodes().filter(|node| {
-            node.status.state == NodeState::Ready
-                && node.spec.availability == Availability::Active
-                && constraint::node_matches(&constraints, node, view.seed())
-        });
+        let (container, eligible) = (&spec.task.container, eligible_nodes(stored, store, view.seed()));
         let is_proxy = label_proxy(spec, setup).is_some();
         let known = known_images::of_reference(&container.image).map(|known| known.name());
         let second_writer = setup.extensions().data_of(&container.image).and_then(|data| data.second_writer);

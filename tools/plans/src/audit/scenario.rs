@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::events::{Step, bad_image};
 use super::harm::{Case, Harm, Proof};
 use super::model::Model;
-use super::trial::{Outcome, PATIENCE, RATE};
+use super::trial::{Outcome, RATE, REQUEST_TIMEOUT};
 use super::{Audit, Trials};
 
 /// The most sites that get requests in a scenario.
@@ -63,7 +63,7 @@ pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str)
             json!({ "over": over, "traffic": model.sites[*site].source, "failed": { "min": least } })
         }
     };
-    let end = at(outcome.length + PATIENCE as usize + 1);
+    let end = at(outcome.length + REQUEST_TIMEOUT.as_secs() as usize + 1);
     write(model, (name, about), &bad_images, timeline, &end, &[expectation])
 }
 
@@ -75,7 +75,7 @@ pub(super) fn as_it_is(
     timeline: Vec<Value>,
     expectations: &[Value],
 ) -> String {
-    let end = model.settled_at + super::trial::probe_seconds(model) + PATIENCE;
+    let end = model.settled_at + (super::trial::probe_time(model) + REQUEST_TIMEOUT).as_secs();
     write(model, (name, about), &[], timeline, &format!("{end}s"), expectations)
 }
 
@@ -86,8 +86,8 @@ pub(super) fn traffic(site: &super::model::Site, through: &[String], start: u64,
         "to": format!("{}:{}", site.entry, site.port),
         "through": through,
         "rate": format!("{RATE}/s"),
-        "timeout": format!("{PATIENCE}s"),
-        "connect_timeout": format!("{PATIENCE}s"),
+        "timeout": format!("{}s", REQUEST_TIMEOUT.as_secs()),
+        "connect_timeout": format!("{}s", REQUEST_TIMEOUT.as_secs()),
         "for": format!("{seconds}s"),
     });
     if let Some(url) = &site.url {

@@ -11,7 +11,7 @@ use super::fix::Fix;
 use super::harm::{self, Case, Harm, Length};
 use super::model::Model;
 use super::rows::{self, Row};
-use super::trial::{self, PATIENCE, RATE};
+use super::trial::{self, RATE, REQUEST_TIMEOUT};
 use super::wording::{self, Wording};
 use super::{Audit, Risk, RiskCase, RiskFix, Trials, scenario};
 use crate::findings::Level;
@@ -209,8 +209,8 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     let cold = of_kind(Kind::ColdStart).find(|(index, _)| !harmful.contains(index));
     let took = cold.and_then(|(index, _)| harm::time_to_recover(model, &trials.outcomes[index]));
     fine.extend(took.map(|(tasks, requests)| {
-        let is_late = requests > tasks + model.delay + GOSSIP_TIME;
-        match [tasks, requests].map(|took| seconds(took.saturating_sub(trial::DARK_FOR))) {
+        let is_late = requests > tasks + model.warm_up.as_secs() + GOSSIP_TIME;
+        match [tasks, requests].map(|took| seconds(took.saturating_sub(trial::POWER_OFF_TIME.as_secs()))) {
             [tasks, requests] if is_late => format!(
                 "tasks run {tasks} after a cold start (some requests failed for {requests}, which varies widely from run to run)"
             ),
@@ -293,7 +293,7 @@ fn assumptions(model: &Model) -> Vec<String> {
     assumptions.extend(unknown_sentence(model).filter(|_| model.input.unknown.all().len() > UNKNOWN_MAX));
     if !model.sites.is_empty() {
         assumptions.push(format!(
-            "Users send {RATE} requests per second to each site, wait {PATIENCE} s, and avoid a lost node if another one has the port."
+            "Users send {RATE} requests per second to each site, wait {} s, and avoid a lost node if another one has the port.", REQUEST_TIMEOUT.as_secs()
         ));
     }
     assumptions.push("Nodes have only the images of their own tasks, and a pull takes 5 s unless the inputs say otherwise.".to_owned());

@@ -1,35 +1,35 @@
 //! One event on a fork of the cluster, with users, until the cluster has settled.
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Mutex, PoisonError};
 
 use scenarios::Cluster;
-use scenarios::cluster::{Requests, millis, secs};
+use scenarios::advice::internal::data_notes;
+use scenarios::cluster::{millis, secs};
 use scenarios::edit::yaml::inline;
 use sim_core::internal::{RestartLoop, tasks_by_replica};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{NodeRole, NodeState, ServiceId, TaskId, TaskState, TrafficId, UpdateState};
 use sim_core::{DataNote, Store};
 
 use super::events::{Event, Kind, Step};
 use super::model::Model;
+use crate::trial::{Base, through_nodes};
 
 /// Requests per second to each site.
 pub(super) const RATE: u64 = 2;
-/// The seconds that users wait for an answer.
-pub(super) const PATIENCE: u64 = 3;
-/// The seconds for which all hosts are off in a cold start.
-pub(super) const DARK_FOR: u64 = 10;
-/// The seconds before a repair, or before the end, in which failed requests count as lasting.
-pub(super) const LAST_SECONDS: usize = 12;
-/// The seconds for which nothing must be amiss before a run ends early.
-const WELL_FOR: usize = 4;
-/// The seconds for which an outage is watched after the managers have done all they can, besides the time that programs
-/// and proxies need.
-const WATCHED_FOR: u64 = 20;
+/// How long users wait for an answer.
+pub(super) const REQUEST_TIMEOUT: SimDuration = secs(3);
+/// How long all hosts are off in a cold start.
+pub(super) const POWER_OFF_TIME: SimDuration = secs(10);
+/// The time before a repair, or before the end, in which failed requests count as lasting.
+pub(super) const FINAL_WINDOW: SimDuration = secs(12);
+/// How long all must be healthy before a run ends early.
+const STABLE_PERIOD: SimDuration = secs(4);
+/// How long an outage is observed after the managers have done all they can, besides the time that programs and proxies need.
+const OBSERVATION_TIME: SimDuration = secs(20);
 /// The same if requests fail although their tasks run. Nodes can take minutes to find each other again by gossip.
-const GOSSIP_WATCHED_FOR: u64 = 240;
-/// The longest time that a cluster gets to settle, in seconds.
-const SETTLING_MAX: u64 = 600;
+const GOSSIP_OBSERVATION_TIME: SimDuration = secs(240);
+/// The longest time that a cluster gets to settle.
+const SETTLING_TIMEOUT: SimDuration = secs(600);
 
 /// How many of the attempts in one second failed: requests, or one look at the tasks.
 #[derive(Clone, Copy, Debug, Default)]
@@ -53,10 +53,10 @@ pub(super) struct Outcome {
     pub(super) start: u64,
     /// The seconds until the end of the run.
     pub(super) length: usize,
-    /// The second in which it was repaired, if anything was amiss until then.
+    /// The second in which it was repaired, if anything was down until then.
     pub(super) repaired_at: Option<usize>,
     /// True if all services and sites were up in the end.
-    pub(super) is_well: bool,
+    pub(super) is_healthy: bool,
     pub(super) timeline: Vec<(SimTime, Step)>,
     /// The number of tasks of each service that ran, in each second.
     pub(super) running: BTreeMap<String, Vec<u64>>,
@@ -77,24 +77,13 @@ pub(super) struct Outcome {
     pub(super) is_refused: bool,
 }
 
-/// A cluster that has settled, from which any thread can fork.
-pub(super) struct Base(Mutex<Cluster>);
-
-impl Base {
-    pub(super) fn new(cluster: Cluster) -> Self {
-        Base(Mutex::new(cluster))
-    }
-
-    pub(super) fn fork(&self) -> Cluster {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).fork()
-    }
-}
-
 struct Trial<'a> {
     model: &'a Model,
     cluster: Cluster,
     sources: Vec<TrafficId>,
     hits_hosts: bool,
+    /// The number of notes about data that are older than the trial.
+    first_note: usize,
     outcome: Outcome,
 }
 
@@ -103,7 +92,6 @@ pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
     let mut trial = Trial::new(model, base);
     trial.start_users(event);
     trial.hits_hosts = !event.hosts.is_empty();
-    let first_note = trial.cluster.volumes().notes().len();
     let is_manager = |node: &scenarios::cluster::NodeStatus| node.role == NodeRole::Manager;
     let managers: Vec<String> =
         trial.cluster.nodes().into_iter().filter(is_manager).map(|node| node.host).collect();
@@ -114,38 +102,37 @@ pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
     };
     trial.apply(event.steps(model));
     if event.kind == Kind::ColdStart {
-        (0..DARK_FOR).for_each(|_| trial.watch_second());
+        trial.watch(POWER_OFF_TIME);
         trial.apply(vec![event.restart()]);
     }
-    trial.outcome.is_well = trial.settle(lost, expects_leader(lost));
+    trial.outcome.is_healthy = trial.settle(lost, expects_leader(lost));
     trial.outcome.has_quorum = trial.cluster.leader().is_some();
     trial.outcome.pending = pending(&trial.cluster);
     let repairs = event.repairs(model);
-    if !trial.outcome.is_well && !repairs.is_empty() {
+    if !trial.outcome.is_healthy && !repairs.is_empty() {
         trial.outcome.repaired_at = Some(trial.outcome.length);
         trial.apply(repairs);
         let lost = if event.lacks_registry { lost } else { &[] };
-        trial.outcome.is_well = trial.settle(lost, expects_leader(lost));
+        trial.outcome.is_healthy = trial.settle(lost, expects_leader(lost));
     }
-    trial.finish(first_note)
+    trial.finish()
 }
 
 /// Runs docker commands on a fork, and lets it settle. Returns the fork, and what the commands have done.
 pub(super) fn prepare(model: &Model, commands: &[String]) -> (Base, Outcome) {
     let mut trial = Trial::new(model, &model.base);
-    let first_note = trial.cluster.volumes().notes().len();
     trial.apply(commands.iter().cloned().map(Step::Docker).collect());
     trial.settle(&[], true);
-    (0..model.delay).for_each(|_| trial.watch_second());
-    (Base::new(trial.cluster.fork()), trial.finish(first_note))
+    trial.watch(model.warm_up);
+    (Base::new(trial.cluster.fork()), trial.finish())
 }
 
 /// The indices of the sites that fail although nothing happens.
 pub(super) fn silent_sites(model: &Model) -> BTreeSet<usize> {
     let mut trial = Trial::new(model, &model.base);
     trial.start_users(&Event::of(Kind::Nothing));
-    (0..probe_seconds(model)).for_each(|_| trial.watch_second());
-    let visits = trial.finish(0).visits.into_iter();
+    trial.watch(probe_time(model));
+    let visits = trial.finish().visits.into_iter();
     visits
         .filter(|visits| visits.seconds.iter().any(|second| second.failed > 0))
         .map(|visits| visits.site)
@@ -153,19 +140,19 @@ pub(super) fn silent_sites(model: &Model) -> BTreeSet<usize> {
 }
 
 /// How long sites are probed. A proxy that draws the network of a task at each poll may answer for a while.
-pub(super) fn probe_seconds(model: &Model) -> u64 {
-    WATCHED_FOR + 8 * model.delay
+pub(super) fn probe_time(model: &Model) -> SimDuration {
+    OBSERVATION_TIME + model.warm_up.times(8)
 }
 
 /// Lets a new cluster run until its managers have done all they can, to a whole second.
 pub(super) fn bring_up(cluster: &mut Cluster) {
     let newest = cluster.objects().tasks().map(|(id, _)| id).max();
-    let mut quiet = 0;
-    for _ in 0..SETTLING_MAX {
+    let mut quiet = SimDuration::ZERO;
+    for _ in 0..SETTLING_TIMEOUT.as_secs() {
         cluster.run_for(secs(1));
         let is_busy = cluster.store().is_some_and(|store| has_work(store, cluster, newest));
-        quiet = if is_busy { 0 } else { quiet + 1 };
-        if quiet >= WELL_FOR {
+        quiet = if is_busy { SimDuration::ZERO } else { quiet + secs(1) };
+        if quiet >= STABLE_PERIOD {
             return;
         }
     }
@@ -179,7 +166,7 @@ impl<'a> Trial<'a> {
             start: cluster.now().as_nanos() / 1_000_000_000,
             length: 0,
             repaired_at: None,
-            is_well: true,
+            is_healthy: true,
             timeline: Vec::new(),
             running,
             without_containers: BTreeSet::new(),
@@ -191,7 +178,8 @@ impl<'a> Trial<'a> {
             rolled_back: BTreeSet::new(),
             is_refused: false,
         };
-        Trial { model, cluster, sources: Vec::new(), hits_hosts: false, outcome }
+        let first_note = cluster.volumes().notes().len();
+        Trial { model, cluster, first_note, sources: Vec::new(), hits_hosts: false, outcome }
     }
 
     /// Users avoid the hosts that are hit as long as another one has the port, as a load balancer would.
@@ -206,14 +194,11 @@ impl<'a> Trial<'a> {
             if through.iter().any(|host| !event.hosts.contains(host)) {
                 through.retain(|host| !event.hosts.contains(host));
             }
-            if through.is_empty() {
+            let Some(requests) = through_nodes(&site.entry, site.port, &through, site.source.clone()) else {
                 continue;
-            }
-            let requests = Requests::to(&site.entry).port(site.port).every(millis(1_000 / RATE));
-            let requests = through.iter().fold(requests, |requests, host| requests.through(host));
-            self.sources.push(self.cluster.send(requests.with(|traffic| {
-                traffic.name.clone_from(&site.source);
-                (traffic.client.timeout, traffic.client.connect_timeout) = (secs(PATIENCE), secs(PATIENCE));
+            };
+            self.sources.push(self.cluster.send(requests.every(millis(1_000 / RATE)).with(|traffic| {
+                (traffic.client.timeout, traffic.client.connect_timeout) = (REQUEST_TIMEOUT, REQUEST_TIMEOUT);
             })));
             self.outcome.visits.push(Visits { site: index, through, seconds: Vec::new() });
         }
@@ -239,6 +224,10 @@ impl<'a> Trial<'a> {
         }
     }
 
+    fn watch(&mut self, time: SimDuration) {
+        (0..time.as_secs()).for_each(|_| self.watch_second());
+    }
+
     /// Runs to the end of the next second that has not been looked at, unless a command has taken longer.
     fn watch_second(&mut self) {
         self.outcome.length += 1;
@@ -258,15 +247,16 @@ impl<'a> Trial<'a> {
     /// Lets time pass until nothing more is going to change. Returns true if all services and sites are up then.
     fn settle(&mut self, lost: &[String], expects_leader: bool) -> bool {
         let newest = self.cluster.objects().tasks().map(|(id, _)| id).max();
-        let mut quiet = 0;
-        for _ in 0..SETTLING_MAX {
+        let mut quiet = SimDuration::ZERO;
+        for _ in 0..SETTLING_TIMEOUT.as_secs() {
             self.watch_second();
-            quiet = if self.is_busy(lost, expects_leader, newest) { 0 } else { quiet + 1 };
-            if quiet >= WELL_FOR as u64 && expects_leader && self.is_well() {
+            quiet =
+                if self.is_busy(lost, expects_leader, newest) { SimDuration::ZERO } else { quiet + secs(1) };
+            if quiet >= STABLE_PERIOD && expects_leader && self.is_healthy() {
                 return true;
             }
-            let is_open = self.hits_hosts && expects_leader && quiet < GOSSIP_WATCHED_FOR;
-            if quiet >= WATCHED_FOR + self.model.delay && !(is_open && self.fails_with_tasks()) {
+            let is_open = self.hits_hosts && expects_leader && quiet < GOSSIP_OBSERVATION_TIME;
+            if quiet >= OBSERVATION_TIME + self.model.warm_up && !(is_open && self.fails_with_tasks()) {
                 break;
             }
         }
@@ -286,7 +276,7 @@ impl<'a> Trial<'a> {
         unready.any(|node| is_awaited(&node)) || has_work(store, &self.cluster, newest)
     }
 
-    fn is_well(&self) -> bool {
+    fn is_healthy(&self) -> bool {
         let mut services = self.model.services.iter().filter(|(_, service)| service.is_judged);
         services.all(|(name, _)| self.is_up(name))
             && self.sources.iter().all(|source| self.is_answered(*source))
@@ -302,18 +292,22 @@ impl<'a> Trial<'a> {
 
     /// True if a service has had a task in each of the last seconds.
     fn is_up(&self, service: &str) -> bool {
-        self.outcome.running[service].iter().rev().take(WELL_FOR).all(|count| *count > 0)
+        self.outcome.running[service]
+            .iter()
+            .rev()
+            .take(STABLE_PERIOD.as_secs() as usize)
+            .all(|count| *count > 0)
     }
 
     /// True if all recent requests of a source were answered.
     fn is_answered(&self, source: TrafficId) -> bool {
         let now = self.cluster.now();
-        let since = (now.as_nanos() / 1_000_000_000).saturating_sub(LAST_SECONDS as u64);
+        let since = (now.as_nanos() / 1_000_000_000).saturating_sub(FINAL_WINDOW.as_secs());
         let counts = self.cluster.requests(source).between(SimTime::from_secs(since), now);
         counts.answered == counts.sent
     }
 
-    fn finish(mut self, first_note: usize) -> Outcome {
+    fn finish(mut self) -> Outcome {
         for (source, visits) in self.sources.iter().zip(&mut self.outcome.visits) {
             let seconds = self.cluster.requests(*source).seconds();
             let second = |counts: &sim_core::traffic::Counts| Second {
@@ -326,10 +320,8 @@ impl<'a> Trial<'a> {
         let rolled_back =
             objects.services().filter(|(_, entry)| entry.update == Some(UpdateState::RollbackCompleted));
         self.outcome.rolled_back = rolled_back.map(|(id, _)| id).collect();
-        for note in &self.cluster.volumes().notes()[first_note..] {
-            let service = objects.task(note.fact.task).and_then(|task| objects.service(task.service?));
-            self.outcome.data.extend(service.map(|service| (service.name.clone(), note.clone())));
-        }
+        let notes = data_notes(&self.cluster.volumes().notes()[self.first_note..], objects);
+        self.outcome.data = notes.map(|(service, note)| (service.to_owned(), note.clone())).collect();
         self.outcome
     }
 }

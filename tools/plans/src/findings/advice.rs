@@ -3,6 +3,8 @@ use sim_core::kernel::SimDuration;
 
 use crate::words::full_list;
 
+const LABELS: &str = "deploy.labels.";
+
 /// Settings that help together.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Advice {
@@ -37,15 +39,9 @@ impl Setting {
 
     /// Its keys below the service. The name of a label is one key, although it has dots.
     pub(crate) fn keys(&self) -> Vec<&str> {
-        keys_of(&self.path)
+        let label = self.path.strip_prefix(LABELS);
+        label.map_or_else(|| self.path.split('.').collect(), |label| vec!["deploy", "labels", label])
     }
-}
-
-pub(crate) const LABELS: &str = "deploy.labels.";
-
-pub(crate) fn keys_of(path: &str) -> Vec<&str> {
-    path.strip_prefix(LABELS)
-        .map_or_else(|| path.split('.').collect(), |label| vec!["deploy", "labels", label])
 }
 
 /// `a health check, start-first and traefik.swarm.lbswarm=true`.

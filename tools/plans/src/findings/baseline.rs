@@ -55,17 +55,17 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
     let prepared = prepare(runs, &released);
     let mut baseline = runs.variant(&prepared, []);
     let all = if released.is_empty() { 1 } else { runs.outcomes.len() };
-    let mut standing = Vec::new();
+    let mut preexisting = Vec::new();
     for count in [FIRST_RUNS.min(all), all] {
         baseline.add(baseline.outcomes.len() as u64 + 1..=count as u64);
         // A release undoes nothing.
         let services = baseline.outcomes.iter_mut().flat_map(|outcome| outcome.services.values_mut());
         services.for_each(|service| service.previous = None);
-        standing = findings_of(&baseline, &released);
+        preexisting = findings_of(&baseline, &released);
         for finding in findings.iter_mut().filter(|finding| is_open(finding)) {
             finding.is_new = match finding.is_passing {
                 true => is_worsened(finding, evidence, &baseline),
-                false => !standing.iter().any(|old| covers(old, finding, &baseline)),
+                false => !preexisting.iter().any(|old| covers(old, finding, &baseline)),
             };
         }
         let depends_on_seed = |finding: &ReportedFinding| finding.topic() != Some(Topic::Settings);
@@ -86,9 +86,10 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
             let comparison = with_old_settings(finding, &baseline);
             finding.reasons.extend(comparison);
             let is_own = |old: &&ReportedFinding| old.service == finding.service;
-            let had_overlap = standing.iter().filter(is_own).any(|old| is_overlap_in_update(old, &baseline));
+            let had_overlap =
+                preexisting.iter().filter(is_own).any(|old| is_overlap_in_update(old, &baseline));
             if had_overlap && only_stops_first(finding, evidence) {
-                excuse(finding);
+                downgrade_to_note(finding);
             }
         }
     }
@@ -106,7 +107,7 @@ fn only_stops_first(finding: &ReportedFinding, evidence: &Evidence<'_>) -> bool 
 }
 
 /// Makes a note of the pause that keeps two tasks off the same data.
-fn excuse(finding: &mut ReportedFinding) {
+fn downgrade_to_note(finding: &mut ReportedFinding) {
     let until = finding.until.as_ref().map(|until| format!(", {until}")).unwrap_or_default();
     finding.text = format!(
         "With stop-first, the old and the new task no longer write at once. A pause is the price of safe data. {}{until}.",
@@ -120,11 +121,11 @@ fn may_be_preexisting(finding: &ReportedFinding, evidence: &Evidence<'_>) -> boo
     let is_failure = finding.level == Level::Problem
         && (matches!(finding.topic(), Some(Topic::Rollout | Topic::Requests))
             || finding.code == kinds::data_unusable::KIND.code);
-    let is_news = |service: &ServicePlan| {
+    let is_always_new = |service: &ServicePlan| {
         !matches!(service.action, Action::Update | Action::None)
             || is_failure && !service.converges && is_touched(service) && service.before() > 0
     };
-    finding.topic() != Some(Topic::Refusal) && !service_of(finding, evidence).is_some_and(is_news)
+    finding.topic() != Some(Topic::Refusal) && !service_of(finding, evidence).is_some_and(is_always_new)
 }
 
 fn service_of<'a>(finding: &ReportedFinding, evidence: &Evidence<'a>) -> Option<&'a ServicePlan> {
@@ -288,7 +289,7 @@ fn changes_rollout(service: &ServicePlan, runs: &Runs<'_>) -> bool {
         || runs.prepared.described_images.contains(new) && profile(old) != profile(new)
 }
 
-/// What makes a passing harm news.
+/// A sentence that compares a transient harm with the baseline.
 fn with_old_settings(finding: &ReportedFinding, baseline: &Runs<'_>) -> Option<String> {
     let worst = seen(finding, baseline).into_iter().max_by_key(|run| (downtime(run), harm(run)))?;
     let result = match (&worst.requests, downtime(worst)) {

@@ -1,10 +1,11 @@
 //! What the runs have shown about the data of a service.
 use sim_core::DataNote;
 use sim_core::model::setup::SecondWriter;
-use sim_core::model::{DataCertainty, DataEvent, UpdateOrder};
+use sim_core::model::{DataCertainty, DataEvent};
 
 use super::kinds::{data_damaged, data_unusable, two_on_one_volume};
 use super::{Kind, ReportedFinding, how_often};
+use crate::specs::starts_first;
 use crate::trial::{Runs, ServiceOutcome, ServicePlan, full_name};
 
 /// What the new tasks have found in their volumes, in all runs.
@@ -38,9 +39,7 @@ pub(crate) fn is_overlap_in_update(finding: &ReportedFinding, runs: &Runs<'_>) -
     let name = full_name(runs, finding.service.as_deref().unwrap_or_default());
     let specs = runs.prepared.deploy.services.iter().map(|create| &create.spec);
     let mut own = specs.filter(|spec| spec.annotations.name == name);
-    is_overlap(finding, runs)
-        && finding.subject != two_on_one_volume::REPLICAS
-        && own.any(|spec| spec.update.unwrap_or_default().order == UpdateOrder::StartFirst)
+    is_overlap(finding, runs) && finding.subject != two_on_one_volume::REPLICAS && own.any(starts_first)
 }
 
 /// A finding for a harm that a run has shown. The first such run gives the details. `harm` says what the service does.

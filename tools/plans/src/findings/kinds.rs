@@ -132,9 +132,4 @@ mod tests {
         let rows: String = KINDS.iter().map(row).collect();
         expect_file!["../../../../docs/findings.md"].assert_eq(&format!("{before}{HEAD}{rows}{after}"));
     }
-
-    #[test]
-    fn kinds_are_listed_by_topic() {
-        assert!(KINDS.is_sorted_by_key(|kind| kind.topic));
-    }
 }

@@ -7,7 +7,7 @@ use sim_core::model::image::ImageReference;
 use super::deployed::Deployed;
 use crate::words::plain;
 
-/// What tags have before their numbers.
+/// The prefixes of version numbers in tags.
 const PREFIXES: [&str; 6] = ["version-", "release-", "RELEASE.", "pg", "v", ""];
 /// A single number above this is a build or a date, and says nothing about formats.
 const MAJOR_MAX: u64 = 99;

@@ -12,7 +12,7 @@ use crate::inputs::assumed::polling_kind;
 use crate::unknown::Unknown;
 use crate::words::key;
 
-/// What a stack means for others on the same cluster.
+/// The parts of a stack that affect others on the same cluster.
 #[derive(Clone, Debug)]
 pub struct Neighbour {
     pub(crate) stack: String,

@@ -1,41 +1,39 @@
 //! The advice of `plan`: settings that were written into the stack files, read again and tried.
 //!
-//! [`search`] finds a remedy for each service, [`files`] writes them, and [`trial`] judges the edited files as it would any
+//! [`search`] finds a remedy for each service, [`files`] writes them, and [`confirm`] judges the edited files as it would any
 //! deployment. What did not help, or brought another finding, is never advised.
 mod bad_release;
+mod confirm;
 mod diff;
 mod document;
-mod edit;
 mod files;
 mod remedy;
 mod search;
-mod trial;
 
 use reports::WritableMount;
+use scenarios::advice::internal::{Verdict, must_run_once};
 use scenarios::advice::{Symptom, keeps_data};
-use sim_core::kernel::SimDuration;
 
 pub(crate) use self::bad_release::against_bad_release;
+use self::confirm::{Confirmed, Goal};
 pub(crate) use self::files::Files;
 use self::files::{Edited, Unwritten};
 use self::remedy::{Drafter, Remedy};
-use self::search::Impact;
-use self::trial::{Candidate, Goal, Verdict};
+use self::search::{Found, impact, is_unmeasured};
+use super::{AppliedAdvice, FixedFiles};
 use crate::findings::data::{is_overlap, is_overlap_in_update};
-use crate::findings::{Advice, Evidence, Finding, Level, ReportedFinding, in_words, kinds};
-use crate::plan::{AppliedAdvice, FixedFiles};
-use crate::safety::must_run_once;
+use crate::findings::{Evidence, Finding, Level, ReportedFinding, in_words, kinds};
 use crate::trial::{End, full_name};
 
-/// A finding that remedies may help against.
-struct Case {
-    /// Its index.
-    finding: usize,
-    goal: Goal,
-    alternatives: Vec<Remedy>,
-    alone: Vec<(String, SimDuration)>,
-    /// What remains if the label for the proxy is deployed before the release.
-    with_label_first: Option<Impact>,
+/// The services that need a remedy, each with the index of its finding.
+#[derive(Default)]
+struct Cases {
+    /// Their next task finds no node.
+    stuck: Vec<(usize, String)>,
+    /// Their tasks share data during an update.
+    sharing: Vec<(usize, String)>,
+    /// They lose requests.
+    losing: Vec<(usize, String)>,
 }
 
 /// Gives advice to each finding that is not accepted, if any helps. With `is_for_files`, advice is left out unless it can be
@@ -47,46 +45,9 @@ pub(crate) fn add_to(
     is_for_files: bool,
 ) -> Option<FixedFiles> {
     let runs = evidence.runs;
-    let cases = cases(findings, evidence);
-    let mut fixed = None;
-    for round in 0..cases.iter().map(|case| case.alternatives.len()).max().unwrap_or(0) {
-        let cases: Vec<&Case> = cases.iter().filter(|case| round < case.alternatives.len()).collect();
-        let candidates: Vec<Candidate<'_>> = cases
-            .iter()
-            .map(|case| Candidate { remedy: &case.alternatives[round], goal: case.goal })
-            .collect();
-        let tried = trial::together(evidence, findings, files, &candidates, is_for_files);
-        let mut applied = Vec::new();
-        for (case, verdict) in cases.into_iter().zip(tried.verdicts) {
-            let (finding, remedy) = (&mut findings[case.finding], &case.alternatives[round]);
-            match verdict {
-                Verdict::Helps(advice, patch) => {
-                    if finding.advice.is_empty() {
-                        finding.diff = patch.as_ref().ok().and_then(|patch| files.diff(patch));
-                        if finding.diff.is_none() {
-                            finding.reasons.extend(explain_missing_diff(files, patch.err(), remedy));
-                        }
-                    }
-                    finding
-                        .reasons
-                        .extend(case.with_label_first.filter(|_| remedy.has_label()).map(explain_late_label));
-                    applied.push(AppliedAdvice {
-                        service: remedy.name.clone(),
-                        settings: advice.settings.clone(),
-                    });
-                    finding.advice.push(Advice { alone: case.alone.clone(), ..advice });
-                }
-                Verdict::Brings(text) => {
-                    finding
-                        .reasons
-                        .push(format!("Tried, and not advised: {}. {text}", in_words(&remedy.settings())));
-                }
-                Verdict::Fails => {}
-            }
-        }
-        let result = |edited: Edited| FixedFiles { files: edited.files, applied, version: edited.version };
-        fixed = fixed.or(tried.edited.filter(|_| is_for_files).map(result));
-    }
+    let cases = Cases::of(findings, evidence);
+    let fixed =
+        cases.all().next().and_then(|_| try_remedies(&cases, findings, evidence, files, is_for_files));
     for finding in findings.iter_mut().filter(|own| own.advice.is_empty() && is_overlap_in_update(own, runs))
     {
         let untried =
@@ -97,78 +58,117 @@ pub(crate) fn add_to(
         .iter_mut()
         .filter(|finding| finding.is_about_requests())
         .for_each(|finding| explain_missing_advice(finding, evidence));
+    fixed.filter(|_| is_for_files)
+}
+
+/// Adds what helps to the findings. Returns the files with the first remedies that have helped together.
+fn try_remedies(
+    cases: &Cases,
+    findings: &mut [ReportedFinding],
+    evidence: &Evidence<'_>,
+    files: &Files<'_>,
+    is_for_files: bool,
+) -> Option<FixedFiles> {
+    let drafter = Drafter::new(evidence.runs);
+    let losing: Vec<&str> = cases.losing.iter().map(|(_, service)| service.as_str()).collect();
+    let found = search::against_outage(&drafter, &losing);
+    // Each finding with its goal, and the remedies that are alternatives.
+    let mut all: Vec<(usize, Goal<'_>, Vec<Remedy>)> = Vec::new();
+    for (finding, service) in &cases.stuck {
+        let rules = drafter.rules(service, Symptom::Unschedulable).into_iter();
+        all.push((
+            *finding,
+            Goal::Convergence,
+            rules.filter_map(|rule| drafter.remedy(service, &[rule])).collect(),
+        ));
+    }
+    for (finding, service) in &cases.sharing {
+        all.push((*finding, Goal::OneWriter, drafter.stop_first(service).into_iter().collect()));
+    }
+    for ((finding, _), found) in cases.losing.iter().zip(&found) {
+        all.extend(
+            found.as_ref().map(|found| (*finding, Goal::FewerFailures(found), vec![found.remedy.clone()])),
+        );
+    }
+    let mut fixed = None;
+    for round in 0..all.iter().map(|(.., remedies)| remedies.len()).max().unwrap_or(0) {
+        let (indices, candidates): (Vec<usize>, Vec<_>) = all
+            .iter()
+            .filter_map(|(finding, goal, remedies)| Some((*finding, (remedies.get(round)?, *goal))))
+            .unzip();
+        let (verdicts, confirmed) = confirm::together(evidence, findings, files, &candidates, is_for_files);
+        let Confirmed { advice, edited } = confirmed.unwrap_or_default();
+        let (mut helpful, mut applied) = (advice.into_iter(), Vec::new());
+        for ((index, (remedy, goal)), verdict) in indices.into_iter().zip(candidates).zip(verdicts) {
+            let finding = &mut findings[index];
+            if let Verdict::Harms(text) = verdict {
+                finding
+                    .reasons
+                    .push(format!("Tried, and not advised: {}. {text}", in_words(&remedy.settings())));
+            } else if verdict == Verdict::Helps
+                && let Some((mut advice, patch)) = helpful.next()
+            {
+                if finding.advice.is_empty() {
+                    finding.diff = patch.as_ref().ok().and_then(|patch| files.diff(patch));
+                    if finding.diff.is_none() {
+                        finding.reasons.extend(explain_missing_diff(files, patch.err(), remedy));
+                    }
+                }
+                if let Goal::FewerFailures(found) = goal {
+                    finding.reasons.extend(remedy.has_label().then(|| explain_late_label(found)));
+                    advice.alone.clone_from(&found.alone);
+                }
+                applied
+                    .push(AppliedAdvice { service: remedy.name.clone(), settings: advice.settings.clone() });
+                finding.advice.push(advice);
+            }
+        }
+        fixed = fixed.or(edited.map(|Edited { files, version, .. }| FixedFiles { files, applied, version }));
+    }
     fixed
 }
 
-/// At most one for each service. A task without a node comes first, since it is the cause of any outage. Requests are not
-/// saved for a service whose tasks share data.
-fn cases(findings: &[ReportedFinding], evidence: &Evidence<'_>) -> Vec<Case> {
-    let runs = evidence.runs;
-    let (mut stuck, mut losing, mut sharing) = (Vec::new(), Vec::new(), Vec::new());
-    let overlaps: Vec<&ReportedFinding> = findings.iter().filter(|own| is_overlap(own, runs)).collect();
-    for (index, finding) in findings.iter().enumerate() {
-        let Some(name) = finding.service.as_deref() else { continue };
-        let service = full_name(runs, name);
-        let is_known = stuck.iter().chain(&losing).chain(&sharing).any(|(_, known)| *known == service);
-        if is_known || finding.level == Level::Note || evidence.accepted.has(Some(name), finding.code) {
-            continue;
-        }
-        if !finding.nodes.is_empty() {
-            stuck.push((index, service));
-        } else if overlaps.iter().any(|overlap| overlap.service == finding.service) {
-            // Only an update that replaces tasks shows what stop-first costs.
-            let is_updated = runs
-                .of(&service)
-                .any(|run| run.replaced > 0 || matches!(run.end, End::Paused | End::RolledBack));
-            if is_updated && is_overlap_in_update(finding, runs) {
-                sharing.push((index, service));
+impl Cases {
+    /// At most one for each service. A task without a node comes first, since it is the cause of any outage. Requests are not
+    /// saved for a service whose tasks share data.
+    fn of(findings: &[ReportedFinding], evidence: &Evidence<'_>) -> Self {
+        let runs = evidence.runs;
+        let mut cases = Cases::default();
+        let overlaps: Vec<&ReportedFinding> = findings.iter().filter(|own| is_overlap(own, runs)).collect();
+        for (index, finding) in findings.iter().enumerate() {
+            let Some(name) = finding.service.as_deref() else { continue };
+            let service = full_name(runs, name);
+            let is_known = cases.all().any(|(_, known)| *known == service);
+            if is_known || finding.level == Level::Note || evidence.accepted.has(Some(name), finding.code) {
+                continue;
             }
-        } else if finding.is_about_requests() && Impact::worst_of(&runs.outcomes, &service).loses_requests() {
-            losing.push((index, service));
+            if !finding.nodes.is_empty() {
+                cases.stuck.push((index, service));
+            } else if overlaps.iter().any(|overlap| overlap.service == finding.service) {
+                // Only an update that replaces tasks shows what stop-first costs.
+                let is_updated = runs
+                    .of(&service)
+                    .any(|run| run.replaced > 0 || matches!(run.end, End::Paused | End::RolledBack));
+                if is_updated && is_overlap_in_update(finding, runs) {
+                    cases.sharing.push((index, service));
+                }
+            } else if finding.is_about_requests()
+                && !is_unmeasured(runs, &service)
+                && impact(runs, &service).failed_requests > 0
+            {
+                cases.losing.push((index, service));
+            }
         }
+        cases
     }
-    if stuck.is_empty() && losing.is_empty() && sharing.is_empty() {
-        return Vec::new();
+
+    fn all(&self) -> impl Iterator<Item = &(usize, String)> {
+        self.stuck.iter().chain(&self.sharing).chain(&self.losing)
     }
-    let drafter = Drafter::new(runs);
-    let mut cases = Vec::new();
-    for (finding, service) in &stuck {
-        let rules = drafter.rules(service, Symptom::Unschedulable);
-        let alternatives = rules.into_iter().filter_map(|rule| drafter.remedy(service, &[rule])).collect();
-        cases.push(Case {
-            finding: *finding,
-            goal: Goal::Convergence,
-            alternatives,
-            alone: Vec::new(),
-            with_label_first: None,
-        });
-    }
-    for (finding, service) in &sharing {
-        cases.push(Case {
-            finding: *finding,
-            goal: Goal::OneWriter,
-            alternatives: drafter.stop_first(service).into_iter().collect(),
-            alone: Vec::new(),
-            with_label_first: None,
-        });
-    }
-    let services: Vec<&str> = losing.iter().map(|(_, service)| service.as_str()).collect();
-    for ((finding, service), search) in losing.iter().zip(search::against_outage(&drafter, &services)) {
-        let goal = Goal::Half(Impact::worst_of(&runs.outcomes, service));
-        let alternatives = search.best().cloned().into_iter().collect();
-        cases.push(Case {
-            finding: *finding,
-            goal,
-            alternatives,
-            alone: search.alone(),
-            with_label_first: Some(search.best_impact()),
-        });
-    }
-    cases
 }
 
-fn explain_late_label(impact: Impact) -> String {
-    let result = if impact.loses_requests() {
+fn explain_late_label(found: &Found) -> String {
+    let result = if found.impact.failed_requests > 0 {
         "at most half as many requests fail"
     } else {
         "hardly any request fails"

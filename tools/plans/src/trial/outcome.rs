@@ -3,6 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::Cluster;
+use scenarios::advice::internal::data_notes;
 use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
@@ -227,17 +228,9 @@ impl Deployed<'_> {
     fn add_data_notes(&self, outcome: &mut Outcome) {
         let notes = self.recording.volumes().notes();
         let notes = &notes[notes.partition_point(|note| note.time < self.start)..];
-        if notes.is_empty() {
-            return;
-        }
-        let recording = self.recording;
-        for note in notes {
-            let service = recording
-                .census
-                .task(note.fact.task)
-                .and_then(|task| recording.census.service(task.service?));
-            if let Some(service) = service.and_then(|service| outcome.services.get_mut(&service.name)) {
-                service.data.push((note.clone(), reports::data_sentence(note, recording)));
+        for (name, note) in data_notes(notes, &self.recording.census) {
+            if let Some(service) = outcome.services.get_mut(name) {
+                service.data.push((note.clone(), reports::data_sentence(note, self.recording)));
             }
         }
     }

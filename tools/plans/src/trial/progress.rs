@@ -71,7 +71,7 @@ impl Progress {
 }
 
 /// The ready nodes that meet the constraints of a service.
-pub(super) fn eligible_nodes<'a>(
+pub(crate) fn eligible_nodes<'a>(
     service: &Service,
     store: &'a Store,
     seed: u64,

@@ -12,7 +12,7 @@ use super::traffic::{Asked, CLIENT_TIMEOUT, PORT_LOAD, Stream};
 use super::{End, ServiceOutcome};
 use crate::inputs::users::{Source, Way};
 
-const SECOND: u64 = 1_000_000_000;
+const NANOS_PER_SECOND: u64 = 1_000_000_000;
 /// The problems of a proxy with which requests may not fail in reality.
 const NOT_SIMULATED: [ProxyProblem; 3] =
     [ProxyProblem::NotSimulated, ProxyProblem::NoSwarmProvider, ProxyProblem::ContainersNotSimulated];
@@ -145,9 +145,10 @@ fn failures(recording: &Recording) -> BTreeMap<TrafficId, Vec<Failed>> {
         // They are taken to be evenly spaced.
         let step = ((last - first) / fact.count.saturating_sub(1).max(1)).max(1);
         let mut done = 0;
-        for second in first / SECOND..=last / SECOND {
-            let is_last = second == last / SECOND;
-            let until = if is_last { fact.count } else { ((second + 1) * SECOND - first).div_ceil(step) };
+        for second in first / NANOS_PER_SECOND..=last / NANOS_PER_SECOND {
+            let is_last = second == last / NANOS_PER_SECOND;
+            let until =
+                if is_last { fact.count } else { ((second + 1) * NANOS_PER_SECOND - first).div_ceil(step) };
             let count = until.min(fact.count) - done;
             done += count;
             let failed = Failed { second, count, failure, cause, has_reached_proxy: at_proxy.is_some() };
@@ -165,7 +166,7 @@ fn way(
     start: SimTime,
 ) -> Option<WayOutcome> {
     let (source, asked) = (&stream.sender.source, stream.sender.asked);
-    let first = start.as_nanos() / SECOND;
+    let first = start.as_nanos() / NANOS_PER_SECOND;
     let has = |problem| failed.iter().any(|one| one.cause == Cause::Proxy(problem));
     let has_worked = has_answered(stream, recording, start) && failed.iter().all(|one| one.second >= first);
     let has_moved = !service.is_down && stream.nodes.iter().any(|node| !service.nodes.contains(node));
@@ -179,7 +180,7 @@ fn way(
     }
     let loss = loss(stream, &seconds, failed, service, start);
     let causes = ranked(failed.iter());
-    let last = last_heard.begins.as_nanos() / SECOND;
+    let last = last_heard.begins.as_nanos() / NANOS_PER_SECOND;
     let lasting = ranked(failed.iter().filter(|one| one.second + 2 > last)).first().copied();
     // Each poll draws a network anew, so such a route fails now and then.
     let is_erratic = has(ProxyProblem::RandomNetwork).then_some(Cause::Proxy(ProxyProblem::RandomNetwork));
@@ -208,12 +209,12 @@ fn seconds(
     let mut counts: BTreeMap<u64, u64> = BTreeMap::new();
     failed.iter().for_each(|one| *counts.entry(one.second).or_default() += one.count);
     // Failures become facts up to a second later.
-    let mut end = SimTime::from_secs((recording.ended.as_nanos() / SECOND).saturating_sub(1));
+    let mut end = SimTime::from_secs((recording.ended.as_nanos() / NANOS_PER_SECOND).saturating_sub(1));
     let mut seconds = Vec::new();
     for (begins, tallied) in
         recording.tallies[stream.id.index()].seconds().filter(|(begins, _)| *begins >= start)
     {
-        let failed = counts.get(&(begins.as_nanos() / SECOND)).copied().unwrap_or(0);
+        let failed = counts.get(&(begins.as_nanos() / NANOS_PER_SECOND)).copied().unwrap_or(0);
         let is_open = tallied.under_way() > 0 && begins + CLIENT_TIMEOUT > recording.ended;
         if is_open || begins >= end {
             end = end.min(begins);

@@ -1,10 +1,8 @@
 //! The runs of a deployment, with several seeds.
 use std::sync::Arc;
 
-use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
-
 use super::start::Starts;
-use super::{Outcome, ServiceOutcome, Trial};
+use super::{Outcome, ServiceOutcome, Trial, in_parallel};
 use crate::inputs::Prepared;
 
 /// The runs of a deployment.
@@ -44,12 +42,7 @@ impl<'a> Runs<'a> {
 
     /// Runs several trials at once.
     pub(crate) fn all(&self, trials: Vec<Trial<'_>>) -> Vec<Outcome> {
-        let run = |trial: Trial<'_>| {
-            let outcome = trial.run(&self.starts);
-            (self.tick)();
-            outcome
-        };
-        trials.into_par_iter().with_max_len(1).map(run).collect()
+        in_parallel(trials, self.tick, |trial| trial.run(&self.starts))
     }
 
     /// What the runs have shown about a service.

@@ -107,8 +107,8 @@ fn service(runs: &Runs<'_>, name: &str) -> ServicePlan {
         (Some(before), Some(after)) => differences(before, after, &|id| network(runs, id)),
         _ => Vec::new(),
     };
-    let touched = seen.iter().any(|run| run.replaced + run.new + run.stopped > 0)
-        && !leaves_alone(runs.prepared, first);
+    let touched =
+        seen.iter().any(|run| run.replaced + run.new + run.stopped > 0) && !keeps_spec(runs.prepared, first);
     let action = match (&first.before, &first.after) {
         (_, None) => Action::Remove,
         (None, _) => Action::Create,
@@ -153,7 +153,7 @@ fn network(runs: &Runs<'_>, id: NetworkId) -> String {
 
 /// True if the deployment gives a service the spec that it and all its tasks have. Tasks that come and go meanwhile were
 /// starting anyway, or end by themselves.
-fn leaves_alone(prepared: &Prepared, seen: &ServiceOutcome) -> bool {
+fn keeps_spec(prepared: &Prepared, seen: &ServiceOutcome) -> bool {
     let (Some(before), Some(after)) = (&seen.before, &seen.after) else { return false };
     let comparable = |spec: &ServiceSpec| {
         let mut task = TaskSpec::clone(&spec.task);

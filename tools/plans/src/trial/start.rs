@@ -1,6 +1,6 @@
 //! The cluster with the stack as it was. It is simulated once for each seed, and then forked.
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use scenarios::Cluster;
 use sim_core::model::Setup;
@@ -8,7 +8,7 @@ use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::RequestUrl;
 use sim_core::record::Keep;
 
-use super::{DETECTION_TIME, Refusal, Trial};
+use super::{Base, Refusal, Trial, start_cluster};
 use crate::inputs::Prepared;
 
 /// The most clusters that are kept.
@@ -27,7 +27,7 @@ struct Start {
     was: Option<StackDeploy>,
     uncalled_images: Vec<String>,
     seed: u64,
-    cluster: Mutex<Option<Result<Cluster, Refusal>>>,
+    cluster: OnceLock<Result<Base, Refusal>>,
 }
 
 impl Starts {
@@ -51,7 +51,7 @@ impl Starts {
                 was: was.clone(),
                 uncalled_images: uncalled_images.clone(),
                 seed: trial.seed,
-                cluster: Mutex::default(),
+                cluster: OnceLock::new(),
             });
             if kept.len() < KEPT_MAX {
                 kept.push(Arc::clone(&start));
@@ -59,8 +59,8 @@ impl Starts {
             start
         });
         drop(kept);
-        let mut cluster = start.cluster.lock().unwrap_or_else(PoisonError::into_inner);
-        cluster.get_or_insert_with(|| simulate(trial, &start.urls)).clone()
+        let base = start.cluster.get_or_init(|| simulate(trial, &start.urls).map(Base::new));
+        base.as_ref().map(Base::fork).map_err(Refusal::clone)
     }
 }
 
@@ -70,11 +70,7 @@ fn simulate(trial: &Trial<'_>, urls: &BTreeMap<String, RequestUrl>) -> Result<Cl
         Arc::make_mut(&mut setup).extensions_mut().urls.extend(urls.clone());
     }
     // Only facts say why requests fail.
-    let mut cluster = Cluster::new(setup, trial.seed, Keep::Facts);
-    cluster.omit_learned_backends();
-    if !trial.setup.timeline.is_empty() {
-        cluster.run_for(DETECTION_TIME);
-    }
+    let mut cluster = start_cluster(setup, trial.seed, Keep::Facts);
     let Some(was) = &trial.prepared.was else { return Ok(cluster) };
     // Tasks stay where they are when constraints are removed.
     let pins = &trial.prepared.pins;

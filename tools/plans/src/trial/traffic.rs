@@ -8,9 +8,10 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{EntryCheck, Origin, RequestUrl};
 use sim_core::model::{HostId, PublishMode, TrafficId, TransportProtocol};
 
-use super::Trial;
+use super::{Trial, through_nodes};
 use crate::calls::Call;
 use crate::inputs::users::{Port, Route, Source, Users, Way};
+use crate::specs::existing;
 use crate::words::belongs;
 
 /// Requests per second to a published port, unless the user says otherwise. Many sources share [`LOAD_MAX`].
@@ -28,7 +29,7 @@ const WAYS_MAX: usize = 4;
 /// The longest time that a trial waits for a poll.
 const POLL_MAX: SimDuration = secs(600);
 /// How long requests go on after the last poll that matters.
-const AFTERMATH: SimDuration = secs(6);
+const COOL_DOWN: SimDuration = secs(6);
 /// The time after which a request is answered or has timed out.
 pub(super) const CLIENT_TIMEOUT: SimDuration = secs(11);
 
@@ -44,7 +45,7 @@ pub(crate) enum Asked {
 
 /// A source of requests in a trial.
 pub(super) struct Sender {
-    /// Its way as it was, and the service that is to answer in the end.
+    /// The old route and the final backend.
     pub(super) source: Source,
     /// The service that answered before. It differs if the service was renamed.
     pub(super) former: String,
@@ -70,8 +71,7 @@ impl Senders {
         if setup.without_gossip {
             return Senders(Vec::new());
         }
-        let running = setup.initial.existing.services.iter().map(|service| &service.create);
-        let running = running.filter(|create| belongs(&create.spec.annotations.labels, stack));
+        let running = existing(setup).filter(|create| belongs(&create.spec.annotations.labels, stack));
         let old = by_name(running.chain(trial.prepared.was.iter().flat_map(|was| &was.services)));
         let stays = old.values().copied().filter(|_| !trial.deploy.prune);
         let new = by_name(stays.chain(&trial.deploy.services));
@@ -94,8 +94,8 @@ impl Senders {
             let count = counts.entry((&source.service, source.route().is_some())).or_default();
             *count += usize::from(is_needed && !matches!(source.way, Way::Port(_)));
             if is_needed && (*count <= WAYS_MAX || matches!(source.way, Way::Port(_))) {
-                let heir = successor.filter(|_| !kept.contains(&(address(source), &source.service)));
-                let service = heir.map_or(&source.service, |heir| &heir.service).clone();
+                let renamed = successor.filter(|_| !kept.contains(&(address(source), &source.service)));
+                let service = renamed.map_or(&source.service, |new| &new.service).clone();
                 let mut way = source.way.clone();
                 // The proxy sends the same requests to the port that the new labels name.
                 if let (Way::Route(route), Some(new)) = (&mut way, successor.and_then(|new| new.route())) {
@@ -122,7 +122,7 @@ impl Senders {
         Senders(senders)
     }
 
-    /// What the routed sources ask their proxies for, by the name of the source.
+    /// The URLs of the routed sources, by the name of the source.
     pub(super) fn urls(&self) -> BTreeMap<String, RequestUrl> {
         self.routes().map(|route| (name_of_route(route), route.url.clone())).collect()
     }
@@ -186,7 +186,7 @@ pub(super) fn finish(streams: &[Stream], cluster: &mut Cluster, stable: SimTime,
     if streams.is_empty() {
         return;
     }
-    let end = (stable + poll + AFTERMATH).max(cluster.now() + secs(2));
+    let end = (stable + poll + COOL_DOWN).max(cluster.now() + secs(2));
     cluster.run_for(end.since(cluster.now()));
     // A few are always in flight.
     if streams.iter().any(|stream| cluster.requests(stream.id).total().under_way() > 1 + stream.rate / 20) {
@@ -199,7 +199,7 @@ fn by_name<'a>(services: impl Iterator<Item = &'a ServiceCreate>) -> BTreeMap<&'
     services.map(|create| (&create.spec.annotations.name, create)).collect()
 }
 
-/// What the clients of a source ask for, whichever service answers.
+/// The address that the clients of a source use, whichever service answers.
 fn address(source: &Source) -> String {
     match &source.way {
         Way::Port(port) => port.published.to_string(),
@@ -255,15 +255,11 @@ fn from_outside(
     nodes: &[String],
     trial: &Trial<'_>,
 ) -> Option<Requests> {
-    let requests = Requests::to(service).port(port.published);
-    let requests = nodes.iter().fold(requests, |requests, node| requests.through(node));
-    let requests = requests.with(|traffic| {
-        traffic.name = name;
+    Some(through_nodes(service, port.published, nodes, name)?.with(|traffic| {
         if let Origin::Outside { check, .. } = &mut traffic.origin {
             *check = trial.crash.is_some().then_some(EntryCheck { every: secs(2), falls: 2, rises: 2 });
         }
-    });
-    (!nodes.is_empty()).then_some(requests)
+    }))
 }
 
 /// A call without a port goes to the first one that the program listens on.

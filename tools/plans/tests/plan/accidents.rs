@@ -291,5 +291,38 @@ fn a_cpu_limit_is_no_problem_on_hosts_of_unknown_size() {
     let text =
         web("    deploy: {resources: {limits: {cpus: '12.5'}}, update_config: {order: start-first}}\n");
     let plan = Case::was(&text).plan(&newer(&text));
-    assert!(plan.findings.iter().all(|finding| finding.level != Level::Problem), "{}", plan.to_text(true));
+    let service = &plan.services[0];
+    assert_eq!(
+        (service.replaced, service.converges, plan.verdict()),
+        (1, true, Verdict::Fine),
+        "{}",
+        plan.to_text(true)
+    );
+    // The nodes of a dump have a known size, which is four CPUs.
+    let plan = Case::runs(&text.replace("12.5", "2"), &[("web", &["w1"])]).plan(&newer(&text));
+    assert!(!plan.services[0].converges && plan.verdict() == Verdict::Problem, "{}", plan.to_text(true));
+}
+
+#[test]
+fn of_new_findings_with_one_level_harm_to_data_comes_first_and_settings_come_last() {
+    let old = "services:
+  app: {image: shop/app:1, user: www, volumes: ['/srv/app:/data'], deploy: {placement: {constraints: [node.hostname == a]}}}
+  db: {image: shop/db:1, volumes: ['data:/data']}
+  web: {image: shop/web:1}
+volumes: {data: {}, other: {}}
+";
+    let new = old
+        .replace("user: www", "user: app")
+        .replace("data:/data", "other:/data")
+        .replace("web:1}", "web:1, deploy: {replicas: 0}}");
+    let plan = Case::was(old).plan(&new);
+    let warnings = plan.findings.iter().filter(|finding| finding.level == Level::Warning);
+    let codes: Vec<&str> = warnings.map(|finding| finding.code).collect();
+    // The last one is about data too, but the old files had it already.
+    assert_eq!(
+        codes,
+        ["starts-without-data", "scaled-to-zero", "user-changes", "volume-left-behind"],
+        "{}",
+        plan.to_text(true)
+    );
 }

@@ -23,7 +23,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| reach::in_plan(evidence, check),
 };
 
-/// What the flags of Traefik 2 and 3 begin with.
+/// The prefixes of the flags of Traefik 2 and 3.
 const FLAGS: [&str; 9] = [
     "accesslog",
     "certificatesresolvers",

@@ -7,6 +7,7 @@ use crate::findings::commands;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::{Kept, Place, contains, is_external, is_same_volume, mount_at};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::specs::existing;
 use crate::words::{key, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -116,8 +117,8 @@ fn heir(service: &Deployed<'_>, mount: &Mount) -> Option<String> {
     let has_it = |create: &&ServiceCreate| {
         create.spec.task.container.mounts.iter().any(|own| is_same_volume(own, mount))
     };
-    let running = prepared.setup.initial.existing.services.iter().map(|existing| &existing.create);
-    let before = running.chain(prepared.was.iter().flat_map(|was| &was.services)).filter(has_it);
+    let before =
+        existing(&prepared.setup).chain(prepared.was.iter().flat_map(|was| &was.services)).filter(has_it);
     let had: Vec<&String> = before.map(|create| &create.spec.annotations.name).collect();
     let mut names =
         prepared.deploy.services.iter().filter(has_it).map(|create| &create.spec.annotations.name);
@@ -140,8 +141,7 @@ fn first_mount(service: &Deployed<'_>, new: &Kept<'_>) -> Option<Loss> {
 /// True if the stack creates a local volume that no service has had.
 pub(super) fn is_new_volume(service: &Deployed<'_>, mount: &Mount, place: &Place) -> bool {
     let prepared = service.prepared;
-    let running = prepared.setup.initial.existing.services.iter().map(|existing| &existing.create);
-    let all = running.chain(prepared.was.iter().flat_map(|was| &was.services));
+    let all = existing(&prepared.setup).chain(prepared.was.iter().flat_map(|was| &was.services));
     let mut mounts = all.flat_map(|create| &create.spec.task.container.mounts);
     place.storage == Storage::NamedVolume
         && !is_external(mount)

@@ -7,7 +7,7 @@ use sim_core::model::command::ServiceCreate;
 use super::{Layout, full_name};
 use crate::calls::{self, Call};
 
-/// What stands for the name of a variable if the host is in the command.
+/// The text in place of the name of a variable if the host is in the command.
 const COMMAND: &str = "command";
 
 /// A host in the settings of a service.

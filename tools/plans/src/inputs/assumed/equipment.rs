@@ -44,7 +44,7 @@ pub(crate) enum NodeSize {
     AsNeeded,
 }
 
-/// What a host has unless a scenario says otherwise.
+/// The default resources of a host.
 pub(crate) fn usual_resources() -> Resources {
     HostSetup::new("", ZoneId(0), Ipv4Addr::UNSPECIFIED).resources
 }

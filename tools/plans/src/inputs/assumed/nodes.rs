@@ -19,7 +19,7 @@ const LABELS: &str = "node.labels.";
 /// Architectures as images name them. Nodes report other names, so a constraint with one of these is a mistake.
 const IMAGE_ARCHITECTURES: [&str; 2] = ["amd64", "arm64"];
 
-/// What has been assumed about one node: values by the keys of constraints.
+/// The values assumed for one node, by the keys of constraints.
 type Claims = BTreeMap<String, String>;
 
 /// Some constraints, and the number of nodes that have to meet them.
@@ -159,7 +159,7 @@ fn nodes_needed(spec: &ServiceSpec) -> u64 {
     replicas(spec).filter(|_| limit > 0).map_or(1, |replicas| replicas.div_ceil(limit).max(1))
 }
 
-/// What tells a constraint from others.
+/// A key that is equal for equivalent constraints.
 fn id(constraint: &Constraint) -> String {
     format!("{} {:?} {}", claim_key(constraint), constraint.operator(), constraint.value().to_lowercase())
 }

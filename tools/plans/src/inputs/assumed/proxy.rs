@@ -15,7 +15,7 @@ use crate::assumption::Assumption;
 use crate::inputs::users::{label_proxy, published_ports};
 use crate::words::{belongs, key, list, plain, span};
 
-/// What the names of its service and of its image begin with.
+/// The prefix of the names of its service and its image.
 const PREFIX: &str = "assumed-";
 /// Up to this many nodes it runs on each, so that it favours none in the placement of other tasks. Beyond that, on managers.
 const NODES_MAX: usize = 16;
@@ -29,7 +29,7 @@ pub(crate) fn is_proxy(spec: &ServiceSpec) -> bool {
     spec.annotations.name.starts_with(PREFIX) && spec.task.container.image == spec.annotations.name
 }
 
-/// What sentences call an assumed proxy.
+/// The display name of an assumed proxy.
 pub(crate) fn proxy_name(kind: ProxyKind) -> &'static str {
     if kind == ProxyKind::Traefik { "Traefik" } else { "Caddy" }
 }

@@ -1,13 +1,14 @@
 //! What keeps a service answering if its new image is missing or broken.
 use std::collections::BTreeMap;
 
+use scenarios::advice::internal::Verdict;
 use scenarios::advice::{ServiceOption, Symptom};
 
+use super::confirm::{Goal, together};
 use super::files::Files;
 use super::remedy::{Drafter, Remedy, sets};
-use super::trial::{added_findings, prepare};
 use crate::findings::{Evidence, ReportedFinding, Setting};
-use crate::trial::{WhatIf, full_name, what_if};
+use crate::trial::{WhatIf, full_name};
 
 /// A plan that can afford fewer runs than these does without the three of this trial.
 const RUNS_MIN: usize = 6;
@@ -43,22 +44,8 @@ pub(crate) fn against_bad_release(
         drafter.remedy(&service, &rules).filter(|remedy| !rules.is_empty() && remedy.keeps_a_task())
     };
     let remedies: Vec<Remedy> = names.into_iter().filter_map(remedy).collect();
-    if remedies.is_empty() {
-        return BTreeMap::new();
-    }
-    let (_, edited) = files.write(&remedies.iter().collect::<Vec<_>>());
-    let prepared = prepare(runs.prepared, files, edited.as_ref(), remedies.iter());
-    let good = runs.variant(&prepared, [1]);
-    let added = added_findings(evidence, findings, &good);
-    let bad = what_if::bad_releases(&good, &good.services());
-    let helps = |remedy: &&Remedy| {
-        let mut own = bad.iter().filter(|case| case.service == remedy.name).peekable();
-        let harms_others = |name: &String| remedies.iter().all(|other| other.name != *name);
-        own.peek().is_some()
-            && own.all(|case| case.requests.as_ref().is_some_and(|loss| loss.lost == 0))
-            && added.iter().all(|finding| {
-                finding.service.as_ref().is_some_and(|name| *name != remedy.name && !harms_others(name))
-            })
-    };
-    remedies.iter().filter(helps).map(|remedy| (remedy.name.clone(), remedy.settings())).collect()
+    let candidates: Vec<_> = remedies.iter().map(|remedy| (remedy, Goal::SurvivesBadRelease)).collect();
+    let (verdicts, _) = together(evidence, findings, files, &candidates, false);
+    let helpful = remedies.iter().zip(verdicts).filter(|(_, verdict)| *verdict == Verdict::Helps);
+    helpful.map(|(remedy, _)| (remedy.name.clone(), remedy.settings())).collect()
 }

@@ -1,8 +1,9 @@
 //! An edit as a unified diff that `git apply` and `patch -p1` take, without lines that may contain a secret.
 use std::ops::Range;
 
-use super::document::Document;
-use super::edit::{Splice, apply};
+use scenarios::edit::internal::{Splice, apply};
+
+use super::document::StackDocument;
 
 /// The most lines around a change.
 const CONTEXT: usize = 2;
@@ -15,7 +16,7 @@ struct Change {
 
 /// None if a changed line may not be shown, or the line after it: both programs take a hunk without one for the end of the
 /// file.
-pub(super) fn unified(document: &Document<'_>, splices: &[&Splice]) -> Option<String> {
+pub(super) fn unified(document: &StackDocument<'_>, splices: &[&Splice]) -> Option<String> {
     let changes = changes(document, splices)?;
     let may_show = |mut lines: Range<usize>| lines.all(|line| document.may_show(line));
     let is_close = |first: &Change, second: &Change| {
@@ -64,7 +65,7 @@ fn push(body: &mut String, sign: char, line: &str) {
 }
 
 /// The lines that splices change, in their order.
-fn changes(document: &Document<'_>, splices: &[&Splice]) -> Option<Vec<Change>> {
+fn changes(document: &StackDocument<'_>, splices: &[&Splice]) -> Option<Vec<Change>> {
     let mut sorted = splices.to_vec();
     sorted.sort_by_key(|splice| splice.range.start);
     let line = |byte: usize| document.line_of(byte);

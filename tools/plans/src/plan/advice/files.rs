@@ -3,13 +3,14 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use scenarios::dump::internal::may_be_shown;
+use scenarios::edit::internal::{self as edit, Edit, New, ROOT, Splice, Style, quoted};
 use sim_core::model::command::{ServiceCreate, StackDeploy};
 use stacks::syntax::version_needed;
 use stacks::{Client, StackFile};
 
 use super::diff;
-use super::document::{Document, ROOT};
-use super::edit::{self, Edit, New, Splice, quoted};
+use super::document::StackDocument;
 use super::remedy::{Remedy, Step};
 use crate::fields::differences;
 use crate::inputs::{Prepared, Question, read_stack};
@@ -20,7 +21,7 @@ pub(crate) struct Files<'a> {
     client: &'a Client<'a>,
     prepared: &'a Prepared,
     /// None if one of them cannot be edited.
-    documents: OnceCell<Option<Vec<Document<'a>>>>,
+    documents: OnceCell<Option<Vec<StackDocument<'a>>>>,
     unedited: OnceCell<Option<StackDeploy>>,
 }
 
@@ -72,8 +73,8 @@ impl<'a> Files<'a> {
         read_stack(stack, files, self.client, &mut unknown).ok().map(|read| read.deploy)
     }
 
-    fn documents(&self) -> Option<&[Document<'a>]> {
-        self.documents.get_or_init(|| self.files.iter().map(Document::of).collect()).as_deref()
+    fn documents(&self) -> Option<&[StackDocument<'a>]> {
+        self.documents.get_or_init(|| self.files.iter().map(StackDocument::of).collect()).as_deref()
     }
 
     /// The deployment of the files as they are.
@@ -139,7 +140,12 @@ impl<'a> Files<'a> {
         }
         let version = self.version_for(remedy);
         let edit = |(index, wanted): (usize, Vec<(String, New)>)| {
-            Some((index, Edit::of(&documents[index], &wanted)?))
+            let document = &documents[index];
+            let style = Style::Stack {
+                is_json: document.name.ends_with(".json"),
+                may_show: &|line| document.may_show(line),
+            };
+            Some((index, Edit::of(document, style, &wanted)?))
         };
         Some(Patch { edits: wanted.into_iter().map(edit).collect::<Option<_>>()?, version })
     }
@@ -174,7 +180,8 @@ impl<'a> Files<'a> {
 
     /// None if the diff would show a value that may be secret.
     pub(super) fn diff(&self, patch: &Patch) -> Option<String> {
-        if patch.edits.values().any(|edit| edit.has_secret) {
+        let mut copied = patch.edits.values().flat_map(|edit| &edit.copied);
+        if copied.any(|keys| !may_be_shown(&keys.iter().map(String::as_str).collect::<Vec<_>>())) {
             return None;
         }
         let mut text = String::new();
@@ -200,20 +207,20 @@ impl Patch {
 }
 
 /// The keys of a setting from the top of a file.
-fn path<'a>(remedy: &'a Remedy, step: &Step) -> Vec<&'a str> {
-    [vec!["services", remedy.name.as_str()], step.keys()].concat()
+fn path<'a>(remedy: &'a Remedy, step: &'a Step) -> Vec<&'a str> {
+    [vec!["services", remedy.name.as_str()], step.setting.keys()].concat()
 }
 
 fn value(step: &Step) -> New {
     match step.command {
         Some(command) => New::Words(vec!["CMD-SHELL".to_owned(), quoted(&command.replace('$', "$$"))]),
-        None if step.label().is_some() => New::Value(quoted(&step.value)),
-        None => New::Value(step.value.clone()),
+        None if step.setting.is_label() => New::Value(quoted(&step.setting.value)),
+        None => New::Value(step.setting.value.clone()),
     }
 }
 
 /// Replaces the number, and keeps its quotes. None if the file does not have it.
-fn raise_version(document: &Document<'_>, version: Option<&str>) -> Option<Vec<Splice>> {
+fn raise_version(document: &StackDocument<'_>, version: Option<&str>) -> Option<Vec<Splice>> {
     let Some(version) = version else { return Some(Vec::new()) };
     let node = document.get(ROOT, "version")?;
     let old = document.scalar(node)?;

@@ -5,14 +5,15 @@ use std::sync::Arc;
 use scenarios::advice::{
     Change, DataRisk, Draft, RULES, Rule, ServiceOption, SettingValue, Symptom, keeps_data,
 };
+use scenarios::edit::internal::quoted;
 use scenarios::known_images;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
-use sim_core::model::{HostId, ServiceSpec, Setup, UpdateOrder};
+use sim_core::model::{HostId, ServiceSpec, Setup};
 
-use super::edit::quoted;
-use crate::findings::{LABELS, Setting, keys_of};
+use crate::databases::Databases;
+use crate::findings::Setting;
 use crate::inputs::users::{Route, Source, Users};
-use crate::safety::{Databases, must_run_once};
+use crate::specs::{existing, replicas, starts_first};
 use crate::trial::Runs;
 use crate::words::key;
 
@@ -35,23 +36,9 @@ pub(super) struct Remedy {
 #[derive(Clone)]
 pub(super) struct Step {
     option: ServiceOption,
-    /// As YAML.
-    pub(super) value: String,
-    remark: &'static str,
+    pub(super) setting: Setting,
     /// The shell command of a health check, if it is certain to work.
     pub(super) command: Option<&'static str>,
-}
-
-impl Step {
-    /// The name of the label that it sets.
-    pub(super) fn label(&self) -> Option<&'static str> {
-        self.option.stack_key().strip_prefix(LABELS)
-    }
-
-    /// Its path below the service.
-    pub(super) fn keys(&self) -> Vec<&'static str> {
-        keys_of(self.option.stack_key())
-    }
 }
 
 impl Remedy {
@@ -62,8 +49,7 @@ impl Remedy {
 
     /// True if an update with it never stops the last task before a new one runs.
     pub(super) fn keeps_a_task(&self) -> bool {
-        self.spec.update.unwrap_or_default().order == UpdateOrder::StartFirst
-            || crate::specs::replicas(&self.spec) != Some(1)
+        starts_first(&self.spec) || replicas(&self.spec) != Some(1)
     }
 
     pub(super) fn has_label(&self) -> bool {
@@ -71,32 +57,21 @@ impl Remedy {
     }
 
     pub(super) fn settings(&self) -> Vec<Setting> {
-        let setting = |step: &Step| Setting {
-            path: step.option.stack_key().to_owned(),
-            value: step.value.clone(),
-            remark: step.remark.to_owned(),
-        };
-        self.steps.iter().map(setting).collect()
+        self.steps.iter().map(|step| step.setting.clone()).collect()
     }
 
     /// Gives its settings to another reading of the service.
     pub(super) fn apply_to(&self, spec: &mut ServiceSpec) {
-        for step in &self.steps {
-            match (step.label(), step.keys().as_slice()) {
-                (Some(label), _) => {
-                    drop(spec.annotations.labels.insert(label.to_owned(), step.value.clone()))
+        for Step { setting, .. } in &self.steps {
+            let (task, own) = (Arc::make_mut(&mut spec.task), &self.spec.task);
+            match setting.keys()[..] {
+                ["deploy", "labels", label] => {
+                    drop(spec.annotations.labels.insert(label.to_owned(), setting.value.clone()))
                 }
-                (None, ["healthcheck", ..]) => {
-                    Arc::make_mut(&mut spec.task)
-                        .container
-                        .health
-                        .clone_from(&self.spec.task.container.health);
-                }
-                (None, ["deploy", "resources", ..]) => {
-                    Arc::make_mut(&mut spec.task).resources.clone_from(&self.spec.task.resources);
-                }
-                (None, ["deploy", "replicas"]) => spec.mode = self.spec.mode,
-                (None, _) => spec.update = self.spec.update,
+                ["healthcheck", ..] => task.container.health.clone_from(&own.container.health),
+                ["deploy", "resources", ..] => task.resources.clone_from(&own.resources),
+                ["deploy", "replicas"] => spec.mode = self.spec.mode,
+                _ => spec.update = self.spec.update,
             }
         }
     }
@@ -142,8 +117,8 @@ impl<'a> Drafter<'a> {
         let sources = Users::of(&deploy.stack, &deploy.services.iter().collect::<Vec<_>>(), setup).sources;
         let empty =
             StackDeploy { services: Vec::new(), networks: Vec::new(), files: Vec::new(), ..deploy.clone() };
-        let existing = setup.initial.existing.services.iter().map(|service| &service.create);
-        let databases = Databases::of(deploy.services.iter().chain(existing), setup, &runs.prepared.unknown);
+        let databases =
+            Databases::of(deploy.services.iter().chain(existing(setup)), setup, &runs.prepared.unknown);
         Drafter { runs, setup: RefCell::new(None), sources, databases, empty }
     }
 
@@ -159,16 +134,13 @@ impl<'a> Drafter<'a> {
         let starts_slowly = !setup.images.profile(image, HostId(0)).server.listens_after.is_zero()
             || !setup.extensions().needs_of(image).start.is_empty();
         // Any other advice would keep two tasks on the data, perhaps for longer.
-        let overlaps =
-            spec.update.unwrap_or_default().order == UpdateOrder::StartFirst && keeps_data(setup, spec);
+        let overlaps = starts_first(spec) && keeps_data(setup, spec);
         if overlaps && symptom != Symptom::Unschedulable {
             return Vec::new();
         }
         let is_worth_trying = |rule: &&Rule| {
             let is_for_outage = rule.symptom == Some(Symptom::Outage);
-            let is_safe = if rule.data_risk == DataRisk::Concurrency {
-                !must_run_once(spec, setup)
-            } else if rule.data_risk == DataRisk::Downgrade {
+            let is_safe = if rule.data_risk == DataRisk::Downgrade {
                 !self.databases.may_be_migrated_by(create)
             } else if sets(rule, ServiceOption::HealthTest) {
                 // Settings without a test are those of a check in the image.
@@ -195,9 +167,7 @@ impl<'a> Drafter<'a> {
     /// The image of the proxy in front of a service, unless it is assumed.
     fn proxy_image(&self, service: &str) -> Option<&'a str> {
         let route = self.routes(service).find(|route| !route.is_assumed)?;
-        let existing =
-            self.runs.prepared.setup.initial.existing.services.iter().map(|service| &service.create);
-        let mut all = self.create(&route.proxy).into_iter().chain(existing);
+        let mut all = self.create(&route.proxy).into_iter().chain(existing(&self.runs.prepared.setup));
         Some(&all.find(|create| create.spec.annotations.name == route.proxy)?.spec.task.container.image)
     }
 
@@ -220,20 +190,18 @@ impl<'a> Drafter<'a> {
         let mut steps = Vec::new();
         for setting in settings?.concat() {
             let (value, remark) = setting.yaml();
-            let (value, remark) = (value.to_owned(), remark.unwrap_or_default());
-            let mut step = Step { option: setting.option, value, remark, command: None };
+            let [path, value, remark] =
+                [setting.option.stack_key(), value, remark.unwrap_or_default()].map(str::to_owned);
+            let mut step =
+                Step { option: setting.option, setting: Setting { path, value, remark }, command: None };
             if setting.value == SettingValue::HealthProbe {
                 use_known_check(&mut step, &mut spec);
             }
             steps.push(step);
         }
         // Keys with a common parent stay together.
-        steps.sort_by_key(|step| {
-            (
-                step.keys().first() != Some(&"healthcheck"),
-                step.label().is_some(),
-                step.option == ServiceOption::Replicas,
-            )
+        steps.sort_by_key(|Step { option, setting, .. }| {
+            (setting.keys()[0] != "healthcheck", setting.is_label(), *option == ServiceOption::Replicas)
         });
         let name = key(&prepared.deploy.stack, service).to_owned();
         let is_behind_proxy = self.routes(service).next().is_some();
@@ -253,9 +221,9 @@ fn use_known_check(step: &mut Step, spec: &mut ServiceSpec) {
     let image = &spec.task.container.image;
     let Some(known) = known_images::of_reference(image) else { return };
     let Some(command) = known.health_check(image) else { return };
-    step.value = format!("[CMD-SHELL, {}]", quoted(&command.replace('$', "$$")));
-    (step.command, step.remark) =
-        if known.has_usual_ports(spec) { (Some(command), "") } else { (None, "for its usual port") };
+    step.setting.value = format!("[CMD-SHELL, {}]", quoted(&command.replace('$', "$$")));
+    step.command = known.has_usual_ports(spec).then_some(command);
+    step.setting.remark = if step.command.is_some() { "" } else { "for its usual port" }.to_owned();
     if let Some(health) = &mut Arc::make_mut(&mut spec.task).container.health {
         health.test = vec!["CMD-SHELL".to_owned(), command.to_owned()];
     }

@@ -1,9 +1,8 @@
-//! Writes settings into the text of a stack file as its author would, so that comments and layout stay.
+//! Writes values into the text of a scenario or a stack file as its author would, so that comments and layout stay.
 //!
-//! Nothing here proves that an edit means what it should: [`super::files`] reads the result again.
+//! Nothing here proves that an edit means what it should: its caller reads the result again.
 use std::ops::Range;
 
-use scenarios::dump::internal::may_be_shown;
 use serde_json::Value;
 use stacks::syntax::Form;
 
@@ -11,24 +10,44 @@ use super::document::{Document, MERGE_KEY, ROOT};
 
 /// Text that replaces some bytes of a file.
 #[derive(Clone, Debug)]
-pub(super) struct Splice {
-    pub(super) range: Range<usize>,
-    pub(super) text: String,
+pub struct Splice {
+    /// The bytes.
+    pub range: Range<usize>,
+    /// Their replacement.
+    pub text: String,
 }
 
 /// YAML that is to be written.
 #[derive(Clone, Debug)]
-pub(super) enum New {
+pub enum New {
     /// A scalar or an alias, as it is written.
     Value(String),
     /// A list of scalars on one line.
     Words(Vec<String>),
+    /// A value that is written already: for use in brackets, and as the lines after the dash of a block list.
+    Written(String, Vec<String>),
+    /// A list.
     List(Vec<New>),
+    /// A map. Only its entries are set if the file has one.
     Map(Vec<(String, New)>),
 }
 
+/// The conventions of a kind of file.
+#[derive(Clone, Copy)]
+pub enum Style<'a> {
+    /// New keys come last, and nested maps are blocks. A value with a variable is never replaced.
+    Stack {
+        /// True if the file has to stay JSON.
+        is_json: bool,
+        /// True if a diff may show the line with this index.
+        may_show: &'a dyn Fn(usize) -> bool,
+    },
+    /// New keys come first, except in a block at the top level, whose lines keep their numbers. Nested maps are in brackets.
+    Scenario,
+}
+
 /// Puts a value below some keys of a map.
-pub(super) fn put(entries: &mut Vec<(String, New)>, keys: &[&str], value: New) {
+pub fn put(entries: &mut Vec<(String, New)>, keys: &[&str], value: New) {
     let [key, below @ ..] = keys else { return };
     let index = entries.iter().position(|(own, _)| own == key).unwrap_or_else(|| {
         entries.push(((*key).to_owned(), New::Map(Vec::new())));
@@ -36,37 +55,67 @@ pub(super) fn put(entries: &mut Vec<(String, New)>, keys: &[&str], value: New) {
     });
     match &mut entries[index].1 {
         New::Map(inner) if !below.is_empty() => put(inner, below, value),
-        slot @ (New::Map(_) | New::Value(_) | New::Words(_) | New::List(_)) => *slot = value,
+        slot @ (New::Map(_) | New::Value(_) | New::Words(_) | New::Written(..) | New::List(_)) => {
+            *slot = value
+        }
     }
 }
 
 /// A string in double quotes.
-pub(super) fn quoted(text: &str) -> String {
+pub fn quoted(text: &str) -> String {
     Value::from(text).to_string()
 }
 
 /// The changes of one file.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Edit {
+pub struct Edit {
     /// Of several at one place, the earlier one comes first in the text.
-    pub(super) splices: Vec<Splice>,
+    pub splices: Vec<Splice>,
     /// True if it changes something that an alias refers to.
-    pub(super) is_shared: bool,
-    /// True if it copies a value that may be secret.
-    pub(super) has_secret: bool,
+    pub is_shared: bool,
+    /// The keys of each scalar that it copies from elsewhere, from the top of the file.
+    pub copied: Vec<Vec<String>>,
 }
 
 impl Edit {
     /// Sets values, given from the top of the file. None if that would lose something, such as a variable.
-    pub(super) fn of(document: &Document<'_>, wanted: &[(String, New)]) -> Option<Self> {
-        let mut editor = Editor { document, edit: Edit::default(), keys: Vec::new(), step: 2 };
+    pub fn of(document: &Document<'_>, style: Style<'_>, wanted: &[(String, New)]) -> Option<Self> {
+        let mut editor = Editor::new(document, style);
         editor.set_in_map(ROOT, wanted)?;
+        Some(editor.edit)
+    }
+
+    /// Inserts items into the list that a key of a scenario has, each before the item with its index.
+    pub(super) fn of_items(
+        document: &Document<'_>,
+        (key, list): (usize, usize),
+        new: &[(usize, New)],
+    ) -> Option<Self> {
+        let Form::List(items) = document.form(list) else { return None };
+        let mut editor = Editor::new(document, Style::Scenario);
+        let mut lines =
+            (document.line_of(document.end(key)?)..document.line_count()).map(|line| document.line(line));
+        let indent = lines.find_map(|line| line.find('-').filter(|dash| line[..*dash].trim().is_empty()));
+        for group in new.chunk_by(|one, other| one.0 == other.0) {
+            let (index, group): (_, Vec<New>) =
+                (group[0].0, group.iter().map(|(_, item)| item.clone()).collect());
+            let previous = index.checked_sub(1).and_then(|index| document.end(items[index]));
+            if !document.is_flow(list) {
+                let mut lines = Vec::new();
+                editor.block(&New::List(group), indent?, &mut lines);
+                editor.insert_after(previous.or(document.end(key))?, &lines);
+            } else if let Some(at) = items.get(index).map(|next| document.head(*next).start) {
+                editor.splice(at..at, format!("{}, ", editor.inline_items(&group)));
+            } else {
+                editor.append_in_brackets(list, previous, &editor.inline_items(&group));
+            }
+        }
         Some(editor.edit)
     }
 }
 
 /// A text with splices applied, whose ranges count from `offset`. None if two of them overlap.
-pub(super) fn apply(text: &str, offset: usize, splices: &[&Splice]) -> Option<String> {
+pub fn apply(text: &str, offset: usize, splices: &[&Splice]) -> Option<String> {
     let mut sorted = splices.to_vec();
     sorted.sort_by_key(|splice| splice.range.start);
     let (mut edited, mut done) = (String::new(), 0);
@@ -80,6 +129,7 @@ pub(super) fn apply(text: &str, offset: usize, splices: &[&Splice]) -> Option<St
 
 struct Editor<'a> {
     document: &'a Document<'a>,
+    style: Style<'a>,
     edit: Edit,
     /// The way from the top of the file to what is being edited.
     keys: Vec<String>,
@@ -87,7 +137,15 @@ struct Editor<'a> {
     step: usize,
 }
 
-impl Editor<'_> {
+impl<'a> Editor<'a> {
+    fn new(document: &'a Document<'a>, style: Style<'a>) -> Self {
+        Editor { document, style, edit: Edit::default(), keys: Vec::new(), step: 2 }
+    }
+
+    fn is_scenario(&self) -> bool {
+        matches!(self.style, Style::Scenario)
+    }
+
     fn splice(&mut self, range: Range<usize>, text: String) {
         self.edit.splices.push(Splice { range, text });
     }
@@ -118,15 +176,30 @@ impl Editor<'_> {
         }
         let entries = document.entries(map);
         if document.is_flow(map) {
-            let last = entries.last().and_then(|entry| document.entry_end(*entry));
-            self.append_in_brackets(map, last, &self.inline_entries(&added));
+            // A scenario in braces may be JSON.
+            for (key, _) in added.iter_mut().filter(|_| self.is_scenario() && map == ROOT) {
+                *key = quoted(key);
+            }
+            let (text, at) = (self.inline_entries(&added), document.head(map).end);
+            match entries.last().and_then(|entry| document.entry_end(*entry)) {
+                Some(_) if self.is_scenario() => self.splice(at..at, format!(" {text},")),
+                last => self.append_in_brackets(map, last, &text),
+            }
             return Some(());
         }
-        let margin = document.margin(entries.first()?.0);
+        let margin = entries.first().map_or("", |(key, _)| document.margin(*key));
+        margin.trim().is_empty().then_some(())?;
         let mut lines = Vec::new();
         self.block(&New::Map(added), margin.len(), &mut lines);
-        margin.trim().is_empty().then_some(())?;
-        self.insert_lines(entries, &lines)
+        if !self.is_scenario() || map != ROOT {
+            return self.insert_lines(entries, &lines);
+        }
+        let (text, line_break) = (document.text, document.line_break());
+        self.splice(
+            text.trim_end().len()..text.len(),
+            format!("{line_break}{}{line_break}", lines.join(line_break)),
+        );
+        Some(())
     }
 
     fn set_in_entry(&mut self, map: usize, (key, value): (usize, usize), new: &New) -> Option<()> {
@@ -152,8 +225,12 @@ impl Editor<'_> {
     fn replace(&mut self, map: usize, (key, value): (usize, usize), new: &New) -> Option<()> {
         let document = self.document;
         let written = document.end(value).map(|end| document.head(value).start..end);
-        if document.is_flow(map) || matches!(new, New::Value(_) | New::Words(_)) {
-            self.splice(written?, self.inline(new));
+        if document.is_flow(map) || !matches!(new, New::List(_) | New::Map(_)) {
+            let colon = document.end(key).filter(|end| document.text[*end..].starts_with(':'));
+            match written {
+                Some(written) => self.splice(written, self.inline(new)),
+                None => self.splice(colon? + 1..colon? + 1, format!(" {}", self.inline(new))),
+            }
             return Some(());
         }
         if let Some(Range { start, end }) = written {
@@ -189,17 +266,23 @@ impl Editor<'_> {
 
     fn append_in_brackets(&mut self, collection: usize, last_end: Option<usize>, text: &str) {
         let at = last_end.unwrap_or(self.document.head(collection).end);
-        self.splice(at..at, format!("{}{text}", if last_end.is_some() { ", " } else { "" }));
+        self.splice(at..at, if last_end.is_some() { format!(", {text}") } else { self.padded(text) });
     }
 
-    /// Adds lines to a block, as late as the next line may be shown: a diff needs that line.
+    /// Adds lines to a block. In a stack file, they come as late as the next line may be shown: a diff needs that line.
     fn insert_lines(&mut self, entries: &[(usize, usize)], lines: &[String]) -> Option<()> {
         let document = self.document;
         let open = entries.iter().rev().filter(|(_, value)| !document.ends_with_block_scalar(*value));
         let ends: Vec<usize> = open.filter_map(|entry| document.entry_end(*entry)).collect();
         let first_line = document.line_of(document.head(entries.first()?.0).start);
-        let shown = ends.iter().find(|end| document.may_show(document.line_of(**end) + 1));
-        match shown.or(ends.first().filter(|_| !document.may_show(first_line))) {
+        let end = match self.style {
+            Style::Stack { may_show, .. } => {
+                let shown = ends.iter().find(|end| may_show(document.line_of(**end) + 1));
+                shown.or(ends.first().filter(|_| !may_show(first_line)))
+            }
+            Style::Scenario => None,
+        };
+        match end {
             Some(end) => self.insert_after(*end, lines),
             None => {
                 let (at, line_break) = (document.line_start(first_line), document.line_break());
@@ -221,7 +304,9 @@ impl Editor<'_> {
         let document = self.document;
         let Some(old) = old.filter(|old| !document.is_null(*old)) else { return Some(new.clone()) };
         match (document.form(old), new) {
-            (Form::Scalar { text, .. }, New::Value(_)) => (!text.contains('$')).then(|| new.clone()),
+            (Form::Scalar { text, .. }, New::Value(_)) => {
+                (self.is_scenario() || !text.contains('$')).then(|| new.clone())
+            }
             (Form::List(items), New::Map(labels)) => {
                 let mut all: Vec<New> = items.iter().map(|item| self.copy(*item)).collect();
                 all.extend(label_items(labels)?.into_iter().map(New::Value));
@@ -263,8 +348,7 @@ impl Editor<'_> {
             Form::List(items) => New::List(items.iter().map(|item| self.copy(*item)).collect()),
             Form::Map(entries) => New::Map(entries.iter().map(|entry| self.copy_entry(*entry)).collect()),
             Form::Scalar { text, .. } => {
-                self.edit.has_secret |=
-                    !may_be_shown(&self.keys.iter().map(String::as_str).collect::<Vec<_>>());
+                self.edit.copied.push(self.keys.clone());
                 New::Value(if source.contains('\n') { quoted(text) } else { source.to_owned() })
             }
             Form::Alias(_) | _ => New::Value(source.to_owned()),
@@ -275,17 +359,27 @@ impl Editor<'_> {
         let margin = " ".repeat(indent);
         let one_line = |new: &New| match new {
             New::Value(value) => value.clone(),
-            New::Words(_) | New::List(_) | New::Map(_) => self.inline(new),
+            New::Words(_) | New::Written(..) | New::List(_) | New::Map(_) => self.inline(new),
         };
         match new {
-            New::Value(_) | New::Words(_) => lines.push(format!("{margin}{}", one_line(new))),
+            New::Value(_) | New::Words(_) | New::Written(..) => {
+                lines.push(format!("{margin}{}", one_line(new)))
+            }
             New::List(items) => {
-                lines.extend(items.iter().map(|item| format!("{margin}- {}", one_line(item))))
+                for item in items {
+                    let own =
+                        if let New::Written(_, own) = item { own.clone() } else { vec![one_line(item)] };
+                    let starts = std::iter::once("- ").chain(std::iter::repeat("  "));
+                    let indented = |(start, line): (_, String)| {
+                        if line.is_empty() { line } else { format!("{margin}{start}{line}") }
+                    };
+                    lines.extend(starts.zip(own).map(indented));
+                }
             }
             New::Map(entries) => {
                 for (key, value) in entries {
                     let is_block = matches!(value, New::List(items) if !items.is_empty() && key != MERGE_KEY)
-                        || matches!(value, New::Map(entries) if !entries.is_empty());
+                        || matches!(value, New::Map(entries) if !entries.is_empty() && !self.is_scenario());
                     if is_block {
                         lines.push(format!("{margin}{key}:"));
                         self.block(value, indent + self.step, lines);
@@ -298,13 +392,22 @@ impl Editor<'_> {
     }
 
     fn inline(&self, new: &New) -> String {
-        let list = |items: Vec<String>| format!("[{}]", items.join(", "));
         match new {
             New::Value(value) => self.word(value),
-            New::Words(words) => list(words.iter().map(|word| self.word(word)).collect()),
-            New::List(items) => list(items.iter().map(|item| self.inline(item)).collect()),
-            New::Map(entries) => format!("{{{}}}", self.inline_entries(entries)),
+            New::Words(words) => self.inline(&New::List(words.iter().cloned().map(New::Value).collect())),
+            New::Written(text, _) => text.clone(),
+            New::List(items) => format!("[{}]", self.padded(&self.inline_items(items))),
+            New::Map(entries) => format!("{{{}}}", self.padded(&self.inline_entries(entries))),
         }
+    }
+
+    /// The content of brackets.
+    fn padded(&self, text: &str) -> String {
+        if self.is_scenario() { format!(" {text} ") } else { text.to_owned() }
+    }
+
+    fn inline_items(&self, items: &[New]) -> String {
+        items.iter().map(|item| self.inline(item)).collect::<Vec<_>>().join(", ")
     }
 
     fn inline_entries(&self, entries: &[(String, New)]) -> String {
@@ -315,7 +418,8 @@ impl Editor<'_> {
 
     /// A scalar as it has to be written in brackets. A file in JSON stays JSON.
     fn word(&self, written: &str) -> String {
-        let is_json = self.document.name.ends_with(".json") && written.parse::<u64>().is_err();
+        let is_json =
+            matches!(self.style, Style::Stack { is_json: true, .. }) && written.parse::<u64>().is_err();
         let needs_quotes = is_json || written.contains([',', '?', '[', ']', '{', '}']);
         if needs_quotes && !written.starts_with(['"', '\'']) { quoted(written) } else { written.to_owned() }
     }

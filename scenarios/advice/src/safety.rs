@@ -1,0 +1,89 @@
+//! What `run`, `plan` and `audit` must not advise. Where no run would show the harm, the rules go by names, and in doubt
+//! withhold advice.
+use reports::WritableMount;
+use scenarios_core::known_images;
+use sim_core::DataNote;
+use sim_core::metrics::ObjectIndex;
+use sim_core::model::command::STACK_LABEL;
+use sim_core::model::setup::{SecondWriter, image_name};
+use sim_core::model::{DataEvent, RestartCondition, ServiceSpec, Setup};
+
+/// Words in the name, image or command of a program that changes a schema.
+const MIGRATION_WORDS: [&str; 3] = ["migrate", "migration", "migrations"];
+/// The same for a program that runs on a schedule.
+const SCHEDULER_WORDS: [&str; 7] = ["beat", "celerybeat", "cron", "crond", "cronjob", "scheduler", "ofelia"];
+/// Parts of the names of services and images whose program does either, or keeps state in memory.
+const SINGLETON_PARTS: [&str; 16] = [
+    "redis", "valkey", "cache", "mq", "kafka", "nats", "sql", "postgres", "mongo", "maria", "elastic",
+    "etcd", "cron", "beat", "schedul", "migrat",
+];
+
+/// True if a service has a writable volume or bind mount, or an image that keeps data.
+#[must_use]
+pub fn keeps_data(setup: &Setup, spec: &ServiceSpec) -> bool {
+    let image = &spec.task.container.image;
+    WritableMount::of(spec).is_some()
+        || setup.extensions().data_of(image).is_some_and(|data| !data.paths.is_empty())
+        || known_images::of_reference(image).is_some_and(|known| known.keeps_data(spec))
+}
+
+/// Each note about data, with the name of the service whose task it concerns.
+pub fn data_notes<'a>(
+    notes: &'a [DataNote],
+    objects: &'a ObjectIndex,
+) -> impl Iterator<Item = (&'a str, &'a DataNote)> {
+    notes.iter().filter_map(|note| {
+        Some((objects.service(objects.task(note.fact.task)?.service?)?.name.as_str(), note))
+    })
+}
+
+/// True if a task starts without its data, cannot read it, or opens it beside another task that does not expect that.
+pub(super) fn is_harm(note: &DataNote) -> bool {
+    let event = &note.fact.event;
+    event.left().is_some()
+        || matches!(event, DataEvent::Unreadable { .. })
+        || matches!(event, DataEvent::SecondWriter { outcome, .. } if *outcome != Some(SecondWriter::Shares))
+}
+
+/// True if two tasks of a service may get in each other's way: it is a job or a one-shot, or looks like a scheduler, a
+/// migration, a cache or a queue.
+#[must_use]
+pub fn must_run_once(spec: &ServiceSpec, setup: &Setup) -> bool {
+    let names = format!("{} {}", own_name(spec), image_name(&spec.task.container.image)).to_lowercase();
+    let is_singleton = SINGLETON_PARTS.iter().any(|part| names.contains(part));
+    let is_proxy = setup
+        .extensions()
+        .proxy_of(&spec.task.container.image)
+        .is_some_and(|proxy| proxy.kind.reads_labels());
+    spec.mode.is_job()
+        || spec.task.restart.is_some_and(|policy| policy.condition == RestartCondition::None)
+        || is_migration(spec)
+        || is_named(spec, &SCHEDULER_WORDS)
+        || is_singleton && !is_proxy
+}
+
+/// True if a service looks as if it migrates a database when it starts.
+#[must_use]
+pub fn is_migration(spec: &ServiceSpec) -> bool {
+    is_named(spec, &MIGRATION_WORDS)
+}
+
+/// True if the name, image or command of a service has one of these words.
+fn is_named(spec: &ServiceSpec, words: &[&str]) -> bool {
+    let container = &spec.task.container;
+    let mut texts = [&container.image].into_iter().chain(&container.command).chain(&container.args);
+    has_word(own_name(spec), words) || texts.any(|text| has_word(text, words))
+}
+
+/// The name of a service without that of its stack.
+fn own_name(spec: &ServiceSpec) -> &str {
+    let (name, stack) = (&spec.annotations.name, spec.annotations.labels.get(STACK_LABEL));
+    stack.and_then(|stack| name.strip_prefix(stack)?.strip_prefix('_')).unwrap_or(name)
+}
+
+/// True if a text has one of these words, in any case.
+#[must_use]
+pub fn has_word(text: &str, words: &[&str]) -> bool {
+    let mut parts = text.split(|c: char| !c.is_ascii_alphabetic());
+    parts.any(|part| words.iter().any(|word| part.eq_ignore_ascii_case(word)))
+}

@@ -1,0 +1,329 @@
+//! The trials of `run`: each is the scenario with rules that may prevent its failed requests.
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem::{Discriminant, discriminant};
+use std::sync::Arc;
+
+use reports::internal::Impact;
+use scenarios_core::Scenario;
+use scenarios_core::internal::{ScenarioRun, WithoutRepetitions, work};
+use scenarios_core::runner::{RunOptions, RunOutcome};
+use sim_core::Recording;
+use sim_core::kernel::SimTime;
+use sim_core::model::{DataEvent, Fact, Failure, ObjectId, ServiceSpec, TaskSpec, TrafficId, UpdateState};
+use sim_core::record::{Existence, Keep};
+
+use super::change::{Change, Syntax};
+use super::draft::Draft;
+use super::rules::RULES;
+use super::safety::{data_notes, is_harm};
+use super::search::{self, Experiment, Subject};
+
+/// How many times the work of the first run a trial may take.
+const WORK_GROWTH: u64 = 2;
+/// By how many percent of their interval the polls of proxies are moved in the further runs of a trial.
+const POLL_SHIFTS: [u8; 2] = [33, 66];
+
+/// A scenario with one or more changes that concern one service.
+#[derive(Clone, Debug)]
+pub struct Trial {
+    /// The changes in words, such as `--update-order start-first`.
+    pub with: String,
+    /// The service, or the one whose clients change.
+    pub service: String,
+    /// The number of changes.
+    pub changes: usize,
+    with_service: String,
+    scenario: Scenario,
+    steps: Vec<Step>,
+    baseline: Arc<Baseline>,
+}
+
+/// One rule, applied to one service and its clients.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Step {
+    /// Its index in [`RULES`].
+    rule: usize,
+    service: String,
+    /// The sources whose requests it may save.
+    sources: Vec<TrafficId>,
+}
+
+/// What the first run has shown.
+#[derive(Debug)]
+struct Baseline {
+    /// The services that had all their tasks and no update under way at its end. A trial only counts if they still do:
+    /// an update that never ends would lose no requests either.
+    complete: BTreeMap<String, Completed>,
+    /// Its failed requests.
+    failed: u64,
+    /// Its requests that were [`overdue`] at its end.
+    overdue: u64,
+    /// What has happened to the data of services. A trial with any other harm does not count.
+    data_harms: Vec<(String, Discriminant<DataEvent>)>,
+    /// True if a proxy has lost requests.
+    has_proxy: bool,
+    /// Its events and requests.
+    work: u64,
+    /// All specs of each service to which requests failed.
+    specs: BTreeMap<String, Vec<ServiceSpec>>,
+}
+
+/// The state of a service that has all its tasks and no update under way.
+#[derive(Debug)]
+struct Completed {
+    /// The outcome of the last update.
+    update: Option<UpdateState>,
+    /// The latest spec of its tasks.
+    task: Option<TaskSpec>,
+}
+
+/// The requests to a service that failed in one way.
+#[derive(Debug, Default)]
+struct Lost {
+    count: u64,
+    sources: BTreeSet<TrafficId>,
+}
+
+/// Searches for changes that prevent the losses of a run, which must have kept its facts. `measure` runs trials and
+/// returns the number of requests that each of them lost, or None for those that do not count.
+///
+/// At first, every change is tried alone. Then those to the cluster are combined: the best one with each of the others,
+/// and so on as long as that helps. At last, changes that have become unnecessary are taken away. Nothing
+/// is tried if no request was lost, or if the run was too long.
+pub fn search(scenario: &Scenario, outcome: &RunOutcome, measure: impl FnMut(&[Trial]) -> Vec<Option<u64>>) {
+    let lost = losses(scenario, outcome);
+    let baseline = Arc::new(Baseline::new(outcome, lost.keys().copied()));
+    // Changes to the clients, which an operator often cannot make, are a subject of their own and are not combined.
+    let owners: Vec<(&str, bool)> =
+        lost.keys().flat_map(|service| [(*service, false), (service, true)]).collect();
+    let before = Impact::of_requests(baseline.failed);
+    let mut subjects: Vec<_> =
+        owners.iter().map(|(_, is_for_clients)| Subject::new(before, !is_for_clients)).collect();
+    let alone = |step: Step| {
+        let owner = (step.service.as_str(), RULES[step.rule].is_for_clients);
+        Some((owners.iter().position(|known| *known == owner)?, vec![step]))
+    };
+    let singles = steps(&lost).into_iter().filter_map(alone).collect();
+    search::search(&mut Reruns { scenario, baseline, measure }, &mut subjects, vec![singles]);
+}
+
+/// Further runs of a scenario.
+struct Reruns<'a, M> {
+    scenario: &'a Scenario,
+    baseline: Arc<Baseline>,
+    measure: M,
+}
+
+impl<M: FnMut(&[Trial]) -> Vec<Option<u64>>> Experiment for Reruns<'_, M> {
+    type Step = Step;
+    type Remedy = Trial;
+    type Harm = ();
+    const SHARES_TRIALS: bool = false;
+
+    fn work(&self) -> u64 {
+        self.baseline.work * (1 + self.baseline.poll_shifts().len() as u64)
+    }
+
+    fn remedy(&self, _: usize, steps: &[Step]) -> Option<Trial> {
+        Trial::new(self.scenario, steps, &self.baseline)
+    }
+
+    fn optional_steps(&self, trial: &Trial) -> Vec<Step> {
+        trial.steps.iter().rev().cloned().collect()
+    }
+
+    fn measure(&mut self, trials: &[Trial], _: &[&Trial]) -> Vec<Option<Impact>> {
+        (self.measure)(trials).into_iter().map(|lost| lost.map(Impact::of_requests)).collect()
+    }
+}
+
+impl Baseline {
+    fn new<'a>(outcome: &RunOutcome, services: impl Iterator<Item = &'a str>) -> Self {
+        let recording = &outcome.recording;
+        // A name can have belonged to several services, so each is looked up at the time of its removal as well.
+        let removals =
+            recording.facts.iter().filter(|record| matches!(record.fact, Fact::ServiceRemoved { .. }));
+        let times: Vec<_> = removals.map(|record| record.time).chain([recording.ended]).collect();
+        let specs = |service: &str| {
+            let specs = times.iter().flat_map(|time| recording.specs.until(service, *time));
+            (service.to_owned(), specs.cloned().collect())
+        };
+        Baseline {
+            complete: complete_services(recording),
+            failed: failed(recording),
+            overdue: overdue(recording),
+            data_harms: data_harms(recording).collect(),
+            has_proxy: recording.facts.iter().any(|record| recording.proxy_failure(record.id).is_some()),
+            work: work(&outcome.simulation).max(1),
+            specs: services.map(specs).collect(),
+        }
+    }
+
+    fn poll_shifts(&self) -> &'static [u8] {
+        if self.has_proxy { &POLL_SHIFTS } else { &[] }
+    }
+}
+
+fn data_harms(recording: &Recording) -> impl Iterator<Item = (String, Discriminant<DataEvent>)> {
+    let notes = data_notes(recording.volumes().notes(), &recording.census).filter(|(_, note)| is_harm(note));
+    notes.map(|(service, note)| (service.to_owned(), discriminant(&note.fact.event)))
+}
+
+fn failed(recording: &Recording) -> u64 {
+    recording.tallies.iter().map(|tally| tally.total().failed()).sum()
+}
+
+/// The requests that have waited for more than a second at the end of a run. They may yet fail.
+fn overdue(recording: &Recording) -> u64 {
+    let recent = SimTime::from_secs((recording.ended.as_nanos() / 1_000_000_000).saturating_sub(1));
+    recording.tallies.iter().map(|tally| tally.between(SimTime::ZERO, recent).under_way()).sum()
+}
+
+/// The lost requests by service and failure.
+fn losses<'a>(scenario: &'a Scenario, outcome: &'a RunOutcome) -> BTreeMap<&'a str, BTreeMap<Failure, Lost>> {
+    let mut services = BTreeMap::<&str, BTreeMap<Failure, Lost>>::new();
+    for record in &outcome.recording.facts {
+        // A request that failed because of a call is saved by whatever saves the call.
+        let Fact::RequestsFailed(failed) = &record.fact else { continue };
+        if failed.via.is_none() {
+            let recording = &outcome.recording;
+            let behind_proxy =
+                recording.proxy_failure(record.id).and_then(|one| recording.census.service(one.service?));
+            let first = &scenario.setup.traffic[failed.traffic.index()].service;
+            let service = behind_proxy.map_or(first, |service| &service.name).as_str();
+            let lost = services.entry(service).or_default().entry(failed.failure).or_default();
+            lost.count += failed.count;
+            lost.sources.insert(failed.traffic);
+        }
+    }
+    services
+}
+
+/// All steps that may save requests, those that may save most first.
+fn steps(lost: &BTreeMap<&str, BTreeMap<Failure, Lost>>) -> Vec<Step> {
+    let mut steps = Vec::new();
+    for (service, failures) in lost {
+        for (index, rule) in RULES.iter().enumerate() {
+            let (mut count, mut sources) = (0, BTreeSet::new());
+            for (_, lost) in failures.iter().filter(|(failure, _)| rule.prevents.contains(failure)) {
+                count += lost.count;
+                sources.extend(lost.sources.iter().copied());
+            }
+            let sources: Vec<TrafficId> = sources.into_iter().collect();
+            let size = if rule.is_per_source { 1 } else { sources.len().max(1) };
+            for sources in sources.chunks(size) {
+                steps.push((
+                    count,
+                    Step { rule: index, service: (*service).to_owned(), sources: sources.to_vec() },
+                ));
+            }
+        }
+    }
+    steps.sort_by_key(|(count, _)| std::cmp::Reverse(*count));
+    steps.into_iter().map(|(_, step)| step).collect()
+}
+
+/// The services that have all their tasks and no update under way at the end of a run.
+fn complete_services(recording: &Recording) -> BTreeMap<String, Completed> {
+    let is_over =
+        |update| matches!(update, None | Some(UpdateState::Completed | UpdateState::RollbackCompleted));
+    let services = recording.census.services().map(|(_, service)| service);
+    let complete = services.filter(|service| {
+        !service.removed && service.counts.running >= service.desired() && is_over(service.update)
+    });
+    let completed = |name: &str, update| {
+        let task = match recording.specs.at(name, recording.ended) {
+            Existence::Present(spec) => Some(TaskSpec::clone(&spec.task)),
+            Existence::NotYet | Existence::Removed => None,
+        };
+        Completed { update, task }
+    };
+    complete.map(|service| (service.name.clone(), completed(&service.name, service.update))).collect()
+}
+
+impl Trial {
+    /// None if one of the steps does not apply.
+    fn new(scenario: &Scenario, steps: &[Step], baseline: &Arc<Baseline>) -> Option<Self> {
+        let service = steps.first()?.service.clone();
+        let mut draft = Draft::of_run(scenario.setup.clone(), &service, baseline.specs[&service].clone());
+        let mut changes = Vec::new();
+        for step in steps {
+            draft.sources.clone_from(&step.sources);
+            let change = RULES[step.rule].apply(&mut draft)?;
+            changes.push((draft.syntax_of(change.named_service().unwrap_or(&service)), change));
+        }
+        Some(Trial {
+            with: describe(&changes, &service, false),
+            with_service: describe(&changes, &service, true),
+            service,
+            changes: steps.iter().map(|step| RULES[step.rule].weight).sum(),
+            scenario: Scenario { setup: draft.setup, expectations: Vec::new(), ..scenario.clone() },
+            steps: steps.to_vec(),
+            baseline: Arc::clone(baseline),
+        })
+    }
+
+    /// The changes in words, with the service that they concern.
+    #[must_use]
+    pub fn with_service(&self) -> String {
+        self.with_service.clone()
+    }
+
+    /// Runs the changed scenario and keeps the facts that tell its story. None if that takes much more work than the first
+    /// run, if a service does not get as far as it did there, if data suffers a new harm, or if failures are only put off beyond
+    /// the end.
+    ///
+    /// Behind a proxy, a change can save requests merely because a poll then comes at the right moment. So it is also run
+    /// with the polls at other times, and the run with the most failures counts.
+    #[must_use]
+    pub fn run(&self) -> Option<RunOutcome> {
+        let mut worst = self.run_once(&self.scenario)?;
+        for &shift in self.baseline.poll_shifts() {
+            let mut scenario = self.scenario.clone();
+            let proxies = scenario.setup.extensions_mut().proxies.values_mut();
+            proxies.for_each(|proxy| proxy.poll_shift_percent = shift);
+            let outcome = self.run_once(&scenario)?;
+            if failed(&outcome.recording) > failed(&worst.recording) {
+                worst = outcome;
+            }
+        }
+        Some(worst)
+    }
+
+    fn run_once(&self, scenario: &Scenario) -> Option<RunOutcome> {
+        let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
+        let mut observer = WithoutRepetitions;
+        let mut run = ScenarioRun::new(scenario, options, &mut observer).for_story();
+        while run.next_slice() {
+            if work(run.simulation()) > self.baseline.work * WORK_GROWTH {
+                return None;
+            }
+        }
+        let outcome = run.finish();
+        let saved = self.baseline.failed.saturating_sub(failed(&outcome.recording));
+        let harms_data = data_harms(&outcome.recording).any(|harm| !self.baseline.data_harms.contains(&harm));
+        if harms_data || overdue(&outcome.recording) > self.baseline.overdue + saved / 10 {
+            return None;
+        }
+        let complete = complete_services(&outcome.recording);
+        // An update can be superfluous if the service is right from the beginning.
+        let is_reached = |(service, wanted): (&String, &Completed)| {
+            complete.get(service).is_some_and(|now| now.update == wanted.update || now.task == wanted.task)
+        };
+        self.baseline.complete.iter().all(is_reached).then_some(outcome)
+    }
+}
+
+/// Changes as a list: `A, B and C for web`. The service is named if `names_service` says so. If a change names a service of
+/// its own, each of the others does too.
+fn describe(changes: &[(Syntax, Change)], service: &str, names_service: bool) -> String {
+    let each_names_it = changes.iter().any(|(_, change)| change.named_service().is_some());
+    let last_implied = changes.iter().rposition(|(_, change)| change.implies_service()).unwrap_or(0);
+    let texts = changes.iter().enumerate().map(|(index, (syntax, change))| {
+        let is_named = each_names_it || names_service && index == last_implied;
+        change.text(*syntax, is_named.then_some(service))
+    });
+    let mut texts: Vec<String> = texts.collect();
+    let last = texts.pop().unwrap_or_default();
+    if texts.is_empty() { last } else { format!("{} and {last}", texts.join(", ")) }
+}

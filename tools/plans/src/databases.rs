@@ -1,0 +1,61 @@
+//! Which services may migrate a database, so that plans and audits must not advise an automatic rollback.
+use std::collections::BTreeSet;
+
+use scenarios::advice::internal::{has_word, is_migration};
+use scenarios::advice::keeps_data;
+use sim_core::model::Setup;
+use sim_core::model::command::ServiceCreate;
+
+use crate::dump::has_digest;
+use crate::unknown::Unknown;
+
+/// Words in the name of a variable or secret, or in a URL, that point to a database.
+const DATABASE_WORDS: [&str; 14] = [
+    "db",
+    "database",
+    "datasource",
+    "dsn",
+    "jdbc",
+    "sql",
+    "mysql",
+    "mariadb",
+    "postgres",
+    "postgresql",
+    "pghost",
+    "mongo",
+    "mongodb",
+    "connectionstrings",
+];
+
+/// Where the services of a cluster may reach a database.
+pub(crate) struct Databases<'a> {
+    setup: &'a Setup,
+    unknown: &'a Unknown,
+    /// The networks of the services that keep data.
+    networks: BTreeSet<&'a str>,
+}
+
+impl<'a> Databases<'a> {
+    pub(crate) fn of(
+        services: impl IntoIterator<Item = &'a ServiceCreate>,
+        setup: &'a Setup,
+        unknown: &'a Unknown,
+    ) -> Self {
+        let with_data = services.into_iter().filter(|create| keeps_data(setup, &create.spec));
+        let networks = with_data.flat_map(|create| &create.networks).map(|own| own.network.as_str());
+        Databases { setup, unknown, networks: networks.collect() }
+    }
+
+    /// True if a new version of a service may change a schema, so that a rollback would run the old one on data that it
+    /// does not know. A value that is unknown or concealed may name a database.
+    pub(crate) fn may_be_migrated_by(&self, create: &ServiceCreate) -> bool {
+        let container = &create.spec.task.container;
+        let files = container.secrets.iter().chain(&container.configs).map(|file| &file.name);
+        let mut texts = container.env.iter().chain(files).chain(&container.command).chain(&container.args);
+        keeps_data(self.setup, &create.spec)
+            || is_migration(&create.spec)
+            || create.networks.iter().any(|own| self.networks.contains(own.network.as_str()))
+            || texts
+                .any(|text| has_word(text, &DATABASE_WORDS) || self.unknown.is_in(text) || has_digest(text))
+    }
+}

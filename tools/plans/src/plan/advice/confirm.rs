@@ -1,0 +1,176 @@
+//! The last trial of advice: the edited files are deployed, and all kinds of findings judge the result.
+use scenarios::advice::internal::{Measurement, Verdict, confirm};
+use sim_core::model::command::StackDeploy;
+
+use super::files::{Edited, Files, Patch, Unwritten};
+use super::remedy::{Remedy, with_remedies};
+use super::search::{Found, Impact, impact, is_unmeasured, loss, seeds, unresolved_if};
+use crate::findings::data::is_overlap;
+use crate::findings::{Advice, Evidence, Level, ReportedFinding, Topic};
+use crate::inputs::Prepared;
+use crate::trial::{Runs, ServiceOutcome, WhatIf, what_if};
+
+/// The most runs if a service is behind a proxy. Each has the polls at another time.
+const RUNS_BEHIND_PROXY_MAX: usize = 5;
+
+/// What a remedy has to achieve.
+#[derive(Clone, Copy)]
+pub(super) enum Goal<'a> {
+    /// The service converges.
+    Convergence,
+    /// It halves the loss of requests, as it did in the search.
+    FewerFailures(&'a Found),
+    /// No two tasks have the same data open. Failed requests are the price.
+    OneWriter,
+    /// No request fails if the new image is missing or broken.
+    SurvivesBadRelease,
+}
+
+/// The trial in which all remedies have helped.
+#[derive(Default)]
+pub(super) struct Confirmed {
+    /// In the order of these remedies.
+    pub(super) advice: Vec<(Advice, Result<Patch, Unwritten>)>,
+    /// The files with them, if any can be written.
+    pub(super) edited: Option<Edited>,
+}
+
+/// Tries remedies together. A side effect is the text of a finding that the plan lacks. With `is_for_files`, remedies that
+/// cannot be written fail.
+pub(super) fn together(
+    evidence: &Evidence<'_>,
+    known: &[ReportedFinding],
+    files: &Files<'_>,
+    candidates: &[(&Remedy, Goal<'_>)],
+    is_for_files: bool,
+) -> (Vec<Verdict<String>>, Option<Confirmed>) {
+    let planned = evidence.runs;
+    confirm(candidates.len(), |open| {
+        let (patches, edited) =
+            files.write(&open.iter().map(|index| candidates[*index].0).collect::<Vec<_>>());
+        let writable = open.iter().copied().zip(patches).filter(|(_, patch)| patch.is_ok() || !is_for_files);
+        let (indices, patches): (Vec<usize>, Vec<_>) = writable.unzip();
+        *open = indices;
+        let tried: Vec<(&Remedy, Goal<'_>)> = open.iter().map(|index| candidates[*index]).collect();
+        let remedies = || tried.iter().map(|(remedy, _)| *remedy);
+        let is_for_bad_release = matches!(tried.first()?.1, Goal::SurvivesBadRelease);
+        let seeds = match remedies().any(|remedy| remedy.is_behind_proxy) {
+            _ if is_for_bad_release => 1..=1,
+            true => 1..=(planned.outcomes.len() / 2).clamp(2, RUNS_BEHIND_PROXY_MAX) as u64,
+            false => seeds(planned),
+        };
+        let prepared = prepare(planned.prepared, files, edited.as_ref(), remedies());
+        let runs = planned.variant(&prepared, seeds);
+        let services = runs.services();
+        let findings = Evidence { runs: &runs, services: &services, ..*evidence }.findings();
+        let bad_releases =
+            if is_for_bad_release { what_if::bad_releases(&runs, &services) } else { Vec::new() };
+        let trial = Trial { planned, runs: &runs, tried: &tried, known, findings, bad_releases };
+        let measurements = tried.iter().map(|(remedy, goal)| {
+            let (before, after) = trial.impacts(remedy, *goal);
+            Measurement { before, after, side_effect: trial.side_effect(remedy) }
+        });
+        let advice = remedies().map(|remedy| advice(remedy, &runs)).zip(patches).collect();
+        Some((Confirmed { advice, edited }, measurements.collect()))
+    })
+}
+
+/// A deployment with remedies, beside the planned one.
+struct Trial<'a> {
+    planned: &'a Runs<'a>,
+    runs: &'a Runs<'a>,
+    tried: &'a [(&'a Remedy, Goal<'a>)],
+    /// The findings of the plan.
+    known: &'a [ReportedFinding],
+    findings: Vec<ReportedFinding>,
+    bad_releases: Vec<WhatIf>,
+}
+
+impl Trial<'_> {
+    /// The impact on the service of a remedy, without it and with it.
+    fn impacts(&self, remedy: &Remedy, goal: Goal<'_>) -> (Impact, Impact) {
+        let (unresolved, now) = (unresolved_if(true, Impact::default()), impact(self.runs, &remedy.service));
+        match goal {
+            Goal::Convergence => (unresolved, now),
+            Goal::FewerFailures(found) => {
+                let before = loss(self.planned, &remedy.service);
+                let now = unresolved_if(is_unmeasured(self.runs, &remedy.service), now);
+                // The deployment that adds a label ends tasks before the proxy has read it, so it only has to lose less.
+                let loses_less = now.kind == before.kind
+                    && now.failed_requests < before.failed_requests
+                    && now.outage.times(10) <= before.outage.times(11);
+                (before, if remedy.has_label() && loses_less { found.impact } else { now })
+            }
+            Goal::OneWriter => {
+                let overlaps =
+                    self.findings.iter().any(|own| is_about(own, remedy) && is_overlap(own, self.runs));
+                (unresolved, unresolved_if(overlaps, now))
+            }
+            Goal::SurvivesBadRelease => {
+                let cases = self.bad_releases.iter().filter(|case| case.service == remedy.name);
+                let lost = cases.map(|case| case.requests.as_ref().map_or(u64::MAX, |loss| loss.lost)).max();
+                (unresolved, unresolved_if(lost != Some(0), Impact::default()))
+            }
+        }
+    }
+
+    /// The text of a new finding about the service of a remedy, or about one without a remedy: any may have caused that.
+    fn side_effect(&self, remedy: &Remedy) -> Option<String> {
+        let goal = |finding: &ReportedFinding| {
+            self.tried.iter().find(|(own, _)| is_about(finding, own)).map(|(_, goal)| *goal)
+        };
+        let is_price = |finding: &ReportedFinding| {
+            finding.is_about_requests() && matches!(goal(finding), Some(Goal::OneWriter))
+        };
+        let new =
+            || self.findings.iter().filter(|finding| !is_known(finding, self.known) && !is_price(finding));
+        let own = new().find(|finding| is_about(finding, remedy));
+        Some(own.or_else(|| new().find(|finding| goal(finding).is_none()))?.text.clone())
+    }
+}
+
+fn is_about(finding: &ReportedFinding, remedy: &Remedy) -> bool {
+    finding.service.as_ref() == Some(&remedy.name)
+}
+
+/// The deployment with remedies, as the edited files have it. Those that they lack are added.
+fn prepare<'a>(
+    prepared: &Prepared,
+    files: &Files<'_>,
+    edited: Option<&Edited>,
+    remedies: impl Iterator<Item = &'a Remedy>,
+) -> Prepared {
+    let mut deploy: StackDeploy = with_remedies(&prepared.deploy, remedies);
+    if let Some((unedited, edited)) = files.unedited().zip(edited) {
+        let readings = prepared.deploy.services.iter().zip(&unedited.services).zip(&edited.deploy.services);
+        for (create, ((planned, old), new)) in deploy.services.iter_mut().zip(readings) {
+            // A service whose unknown values the plan has filled in keeps them, and gets the same settings.
+            if planned == old && old != new {
+                create.clone_from(new);
+            }
+        }
+    }
+    Prepared { deploy, ..prepared.clone() }
+}
+
+/// True if the plan has a finding of other runs. What remains of a loss of requests is not another finding.
+fn is_known(new: &ReportedFinding, known: &[ReportedFinding]) -> bool {
+    known.iter().filter(|old| old.service == new.service).any(|old| {
+        let is_same = (old.code, &old.subject) == (new.code, &new.subject);
+        let is_price_of_safe_data = old.is_passing && old.level == Level::Note;
+        let is_remainder = is_price_of_safe_data || old.is_about_requests() && new.level < old.level;
+        is_same && new.level <= old.level || new.topic() == Some(Topic::Requests) && is_remainder
+    })
+}
+
+/// A remedy with the worst that its runs have shown.
+fn advice(remedy: &Remedy, runs: &Runs<'_>) -> Advice {
+    let seen = || runs.of(&remedy.service);
+    Advice {
+        settings: remedy.settings(),
+        lost: seen().map(ServiceOutcome::failed_requests).max().unwrap_or_default(),
+        silence: seen().map(ServiceOutcome::outage).max().unwrap_or_default(),
+        took: seen().map(|run| run.took).max().unwrap_or_default(),
+        alone: Vec::new(),
+    }
+}
