@@ -18,6 +18,7 @@ mod placement_flags;
 mod repetitions;
 mod robustness;
 mod runner;
+mod shell;
 mod storm;
 mod traffic;
 mod update_flags;

@@ -3,6 +3,8 @@
 //! There is no shell: variables, pipes and further commands are rejected, so that a pasted line is never misread.
 mod hints;
 
+use shell::internal::{SplitError, assignment};
+
 use self::hints::shell_error;
 pub use self::hints::substitution_hint;
 use crate::error::{CommandError, CommandProblem};
@@ -42,42 +44,17 @@ pub fn quote_for_terminal(word: &str) -> String {
 
 /// The words of a line.
 pub(crate) fn split(line: &str) -> Result<Vec<String>, CommandError> {
-    let mut words = Vec::new();
-    let mut word: Option<String> = None;
-    let mut rest = line.chars();
-    let shell = |sign: char, behind: &str| {
-        shell_error(&line[..line.len() - behind.len() - sign.len_utf8()], sign, behind)
-    };
-    while let Some(c) = rest.next() {
-        match c {
-            _ if c.is_whitespace() => words.extend(word.take()),
-            '\'' => word.get_or_insert_default().push_str(&until_quote(&mut rest)?),
-            '"' => word.get_or_insert_default().push_str(&until_double_quote(&mut rest)?),
-            '\\' => match rest.next() {
-                Some('\n') => {}
-                Some(' ') if word.is_none() || rest.as_str().starts_with("--") => return Err(broken_line()),
-                Some(next) => word.get_or_insert_default().push(next),
-                None => return Err(shell('\\', "")),
-            },
-            '$' if rest.as_str().starts_with('(') => return Err(shell(c, rest.as_str())),
-            ';' | '|' | '&' | '<' | '>' | '`' | '(' | ')' => return Err(shell(c, rest.as_str())),
-            '#' if word.is_none() => return Err(shell(c, rest.as_str())),
-            _ => word.get_or_insert_default().push(c),
-        }
-    }
-    words.extend(word);
+    let words = shell::internal::split(line).map_err(|wrong| match wrong {
+        SplitError::UnclosedQuote => error(CommandProblem::UnclosedQuote, "add the matching ' or \""),
+        SplitError::Metacharacter(at, '\\') if at + 1 < line.len() => broken_line(),
+        SplitError::Metacharacter(at, sign) => shell_error(&line[..at], sign, &line[at + sign.len_utf8()..]),
+    })?;
     if words.is_empty() { Err(empty()) } else { Ok(words) }
 }
 
 /// Removes leading variable assignments such as `TAG=1.5`, and `docker` after them.
 pub(crate) fn without_variables(mut words: Vec<String>) -> (Vec<(String, String)>, Vec<String>) {
-    let variable = |word: &String| {
-        let (name, value) = word.split_once('=')?;
-        let is_name = name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
-            && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-        is_name.then(|| (name.to_owned(), value.to_owned()))
-    };
-    let variables: Vec<_> = words.iter().map_while(variable).collect();
+    let variables: Vec<_> = words.iter().map_while(|word| assignment(word)).collect();
     words.drain(..variables.len());
     if !variables.is_empty() && words.first().is_some_and(|word| word == "docker") {
         words.remove(0);
@@ -88,34 +65,6 @@ pub(crate) fn without_variables(mut words: Vec<String>) -> (Vec<(String, String)
 /// The error for a line without a command.
 pub(crate) fn empty() -> CommandError {
     error(CommandProblem::Empty, "write a command, such as `service ls`")
-}
-
-fn until_quote(rest: &mut std::str::Chars<'_>) -> Result<String, CommandError> {
-    let (text, behind) = rest.as_str().split_once('\'').ok_or_else(unclosed)?;
-    *rest = behind.chars();
-    Ok(text.to_owned())
-}
-
-/// Inside double quotes, a backslash only escapes a quote, a dollar sign, a backtick, itself and a line break.
-fn until_double_quote(rest: &mut std::str::Chars<'_>) -> Result<String, CommandError> {
-    let mut text = String::new();
-    while let Some(c) = rest.next() {
-        match c {
-            '"' => return Ok(text),
-            '`' => return Err(shell_error("", c, rest.as_str())),
-            '\\' => match rest.next().ok_or_else(unclosed)? {
-                '\n' => {}
-                escaped @ ('"' | '\\' | '$' | '`') => text.push(escaped),
-                other => text.extend(['\\', other]),
-            },
-            _ => text.push(c),
-        }
-    }
-    Err(unclosed())
-}
-
-fn unclosed() -> CommandError {
-    error(CommandProblem::UnclosedQuote, "add the matching ' or \"")
 }
 
 /// A backslash that ended a line before YAML joined the lines.

@@ -63,6 +63,7 @@ limits! {
     TEMPLATE_DEPTH: Count(100), "nesting depth of `range` in a `--format` template", "use less nesting";
     SHELL_STATEMENT: Count(2_000), "number of lines of a loop, a quoted text or a continued command in the lab shell",
         "check for a missing `done`, `fi` or quote";
+    SHELL_SCRIPT: Bytes(4 * MIB), "size of one statement or script of the lab shell", "use smaller here-documents";
     SHELL_DEPTH: Count(32), "nesting depth of the lab shell's loops, substitutions and calls", "use less nesting";
     SHELL_COMMANDS: Count(2_000), "number of commands that one line of the lab shell runs", "use a shorter loop";
     SHELL_TEXT: Bytes(16 * MIB), "size of the words, output and files of one line of the lab shell",

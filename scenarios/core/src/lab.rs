@@ -9,20 +9,18 @@
 //! # Ok::<(), scenarios::ScenarioErrors>(())
 //! ```
 //!
-//! A text is split into `statements`, parsed (`syntax`) and run as a `job` by the `interpreter`. Its `commands` change the
+//! A text is split into `statements`, and each is run as a `job`, the `host` of the crate `shell`. Its `commands` change the
 //! cluster only through an [`Action`]. The `player` turns the `script` entries of a scenario into ordinary entries, so that
 //! the engine knows nothing of the shell.
 mod action;
 mod commands;
 mod completion;
-mod expansion;
 mod grammar;
-mod interpreter;
+mod host;
 mod job;
 mod player;
 mod shell;
 mod statements;
-mod syntax;
 #[cfg(test)]
 mod tests;
 

@@ -1,10 +1,8 @@
 //! What the command of a container prints: `ping`, `echo`, and the shell loops with which tutorials show that a service works.
 //!
 //! The command is interpreted when a client asks for logs, from the start of the container on. It has no effect on the run.
-mod arithmetic;
 mod ping;
 mod shell;
-mod syntax;
 #[cfg(test)]
 mod tests;
 mod tools;

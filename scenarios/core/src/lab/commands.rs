@@ -14,6 +14,8 @@ mod machine;
 mod power;
 mod ufw;
 
+use shell::internal::{BUILTINS, UTILITIES, call};
+
 pub use self::joining::adopted_address;
 pub(super) use self::kubernetes::WORDS as KUBERNETES_WORDS;
 pub(super) use self::machine::of_vagrantfile;
@@ -23,12 +25,12 @@ use super::job::{Job, Outcome};
 /// A command. It gets the name by which it was called, and its arguments.
 type Command = fn(&mut Job<'_>, &str, &[&str]) -> Outcome;
 
-/// The commands, each with all its names.
+/// The commands that the shell has not built in, each with all its names.
 const COMMANDS: &[(&[&str], Command)] = &[
     (&["docker"], docker::docker),
     (&["curl", "wget"], curl::curl),
     (&["ssh"], hosts::ssh),
-    (&["exit", "logout"], hosts::exit),
+    (&["logout"], |job, _, arguments| call(job, &[&["exit"], arguments].concat())),
     (&["hostname"], hosts::hostname),
     (&["ip", "ifconfig"], hosts::ip),
     (&["docker-machine"], machine::docker_machine),
@@ -45,22 +47,12 @@ const COMMANDS: &[(&[&str], Command)] = &[
     (&["help"], builtins::help),
     (&["sleep"], builtins::sleep),
     (&["uptime"], builtins::uptime),
-    (&["export"], builtins::export),
-    (&["unset"], builtins::unset),
-    (&["eval"], builtins::eval),
     (&["sh", "bash", ".", "source"], builtins::sh),
     (&["sudo", "env"], builtins::prefix),
     (&["watch"], builtins::watch),
     (&["xargs"], builtins::xargs),
-    (&["test", "[", "[["], builtins::test),
-    (&["echo"], builtins::echo),
-    (&["printf"], builtins::printf),
-    (&["seq"], builtins::seq),
-    (&["true", ":", "clear", "chmod"], |_, _, _| Ok(0)),
-    (&["false"], |_, _, _| Ok(1)),
-    (&["break"], |_, _, _| Err(super::job::Stop::Break)),
-    (&["continue"], |_, _, _| Err(super::job::Stop::Continue)),
-    (&["whoami"], |job, _, _| builtins::echo(job, "echo", &["root"])),
+    (&["clear", "chmod"], |_, _, _| Ok(0)),
+    (&["whoami"], |job, _, _| call(job, &["echo", "root"])),
     (&["cat"], files::cat),
     (&["tee"], files::tee),
     (&["ls"], files::ls),
@@ -105,13 +97,14 @@ pub(super) fn find(name: &str) -> Option<Command> {
     known.or_else(|| INSTALLING.contains(&name).then_some(builtins::skip_installation))
 }
 
+pub(super) fn exists(name: &str) -> bool {
+    find(name).is_some() || BUILTINS.contains(&name) || UTILITIES.contains(&name)
+}
+
 /// The names of the commands that are simulated.
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
-    COMMANDS
-        .iter()
-        .flat_map(|(names, _)| *names)
-        .copied()
-        .filter(|name| name.starts_with(char::is_alphabetic))
+    let own = COMMANDS.iter().flat_map(|(names, _)| *names).copied();
+    own.chain(BUILTINS).chain(UTILITIES).filter(|name| name.starts_with(char::is_alphabetic))
 }
 
 /// The flags and the other arguments of a command.
@@ -187,6 +180,6 @@ impl<'a> Arguments<'a> {
     }
 }
 
-fn owned(words: &[&str]) -> Vec<String> {
+pub(super) fn owned(words: &[&str]) -> Vec<String> {
     words.iter().map(|word| (*word).to_owned()).collect()
 }

@@ -1,4 +1,5 @@
 //! One statement while it runs: where its output goes, its limits, and how its commands reach the cluster.
+use shell::internal::{self as language, Execution, MISUSE, Stream};
 use sim_core::View;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::HostId;
@@ -7,14 +8,11 @@ use sim_core::run::HostState;
 use stacks::Client;
 
 use super::action::{Action, Deed, Performed, Workbench};
-use super::shell::{Shell, TYPING};
-use super::statements::Statement;
-use super::syntax::SyntaxError;
+use super::shell::{MissingHost, Shell, TYPING};
+use super::statements::{Flaw, Statement};
 use crate::Cluster;
 use crate::limits::{self, Budget, Exceeded};
 
-/// The exit code of a line that is not understood.
-pub(super) const MISUSE: u8 = 2;
 /// The exit code of a command that was interrupted with Ctrl-C.
 pub(super) const INTERRUPTED: u8 = 130;
 const MILLISECOND: SimDuration = SimDuration::from_millis(1);
@@ -23,43 +21,18 @@ const STEP_MAX: SimDuration = SimDuration::from_millis(200);
 
 /// The exit code of a command, or why the statement does not go on after it.
 pub(super) type Outcome = Result<u8, Stop>;
-
-#[derive(Debug)]
-pub(super) enum Stop {
-    Break,
-    Continue,
-    /// `exit`: the innermost shell ends with this code.
-    Quit(u8),
-    /// The statement ends with this code.
-    Exit(u8),
-    /// It has to run again in a cluster with this further host.
-    MissingHost(String),
-}
-
-/// Where a stream goes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Sink {
-    Out,
-    Error,
-    /// The buffer with this index.
-    Buffer(usize),
-}
+pub(super) type Stop = language::Stop<MissingHost>;
 
 pub(super) struct Job<'a> {
     pub(super) shell: &'a mut Shell,
     bench: &'a mut dyn Workbench,
     pub(super) client: &'a Client<'a>,
     pub(super) exchange: Exchange,
-    /// The standard input of the next command.
-    pub(super) input: Option<String>,
-    /// Where standard output and standard error go.
-    pub(super) sinks: (Sink, Sink),
-    pub(super) buffers: Vec<String>,
+    pub(super) execution: Execution,
     /// The lines that were pasted as the output of the statement.
     pub(super) pasted_output: Vec<String>,
     /// True if the last thing that took time was not `sleep`.
     pub(super) needs_pause: bool,
-    depth: u64,
     commands: Budget,
     text: Budget,
     /// The limit that printing has exceeded.
@@ -73,12 +46,9 @@ impl<'a> Job<'a> {
             shell,
             bench,
             client,
-            input: None,
-            sinks: (Sink::Out, Sink::Error),
-            buffers: Vec::new(),
+            execution: Execution::default(),
             pasted_output: Vec::new(),
             needs_pause: false,
-            depth: 0,
             commands: Budget::new(&limits::SHELL_COMMANDS),
             text: Budget::new(&limits::SHELL_TEXT),
             exceeded: None,
@@ -99,10 +69,11 @@ impl<'a> Job<'a> {
             self.note("shell-skipped-output", &[("count", &statement.skipped_lines.to_string())]);
         }
         let outcome = match parsed {
-            Ok(parsed) => self.list(&parsed.list),
-            Err(error) => Ok(self.syntax_error(error)),
+            Ok(script) => language::run(self, script).and_then(|exit| self.check_text().map(|()| exit)),
+            Err(Flaw::Syntax(error)) => Ok(self.syntax_error(error)),
+            Err(Flaw::Limit(exceeded)) => Ok(self.refuse_excess(*exceeded)),
         };
-        if matches!(outcome, Err(Stop::Quit(_))) {
+        if matches!(outcome, Err(Stop::Exit(_))) {
             match self.shell.came_from.pop() {
                 Some(host) => self.shell.move_to(host),
                 None => self.shell.has_ended = true,
@@ -114,57 +85,39 @@ impl<'a> Job<'a> {
     pub(super) fn finish(mut self, exit: u8) -> Exchange {
         self.leave_dead_host();
         let now = self.now();
-        self.shell.exit = exit;
+        self.shell.scope.status = exit;
         self.shell.ready = if self.needs_pause { now + TYPING } else { now };
         (self.exchange.ended, self.exchange.exit) = (now, exit);
         self.exchange
     }
 
-    pub(super) fn syntax_error(&mut self, error: &SyntaxError) -> u8 {
-        match error {
-            SyntaxError::Incomplete => {
-                self.mistake("sh: syntax error: unexpected end of file", "shell-incomplete", &[])
-            }
-            SyntaxError::InDocument(end) => self.mistake(
-                "sh: syntax error: unexpected end of file",
-                "shell-open-document",
-                &[("end", end)],
-            ),
-            SyntaxError::Unexpected(token) => {
-                let problem = format!("sh: syntax error near unexpected token `{token}'");
-                self.mistake(&problem, "shell-unexpected", &[])
-            }
-            SyntaxError::Unsupported(sign) if sign == "&" => {
-                self.mistake("sh: `&` is not supported", "shell-background", &[])
-            }
-            SyntaxError::Unsupported(what) => {
-                self.mistake(&format!("sh: `{what}` is not supported"), "shell-see-help", &[])
-            }
-            SyntaxError::Limit(exceeded) => self.refuse(&format!("sh: {exceeded}"), exceeded.help()),
-        }
-    }
-
     /// Prints to standard output.
     pub(super) fn print(&mut self, text: &str) {
-        self.write(self.sinks.0, text);
+        self.print_to(Stream::Out, text);
     }
 
     /// Prints to standard error.
     pub(super) fn print_error(&mut self, text: &str) {
-        self.write(self.sinks.1, text);
+        self.print_to(Stream::Error, text);
     }
 
-    fn write(&mut self, sink: Sink, text: &str) {
-        if text.is_empty() || !self.has_room_for(text.len()) {
-            return;
+    fn print_to(&mut self, stream: Stream, text: &str) {
+        if self.has_room_for(text.len())
+            && let Some(stream) = self.execution.write(stream, text)
+        {
+            self.add_output(stream, text);
         }
-        match (sink, self.exchange.output.last_mut()) {
-            (Sink::Buffer(index), _) => self.buffers[index] += text,
-            (Sink::Out, Some(Printed::Out(last))) | (Sink::Error, Some(Printed::Error(last))) => {
+    }
+
+    /// Adds text that is not redirected to the exchange.
+    pub(super) fn add_output(&mut self, stream: Stream, text: &str) {
+        match (stream, self.exchange.output.last_mut()) {
+            _ if text.is_empty() => {}
+            (Stream::Out, Some(Printed::Out(last))) | (Stream::Error, Some(Printed::Error(last))) => {
                 *last += text
             }
-            (Sink::Out, _) => self.exchange.output.push(Printed::Out(text.to_owned())),
-            (Sink::Error, _) => self.exchange.output.push(Printed::Error(text.to_owned())),
+            (Stream::Out, _) => self.exchange.output.push(Printed::Out(text.to_owned())),
+            (Stream::Error, _) => self.exchange.output.push(Printed::Error(text.to_owned())),
         }
     }
 
@@ -220,14 +173,18 @@ impl<'a> Job<'a> {
 
     /// Ends the statement if it has exceeded a limit.
     pub(super) fn within<T>(&mut self, checked: Result<T, Exceeded>) -> Result<T, Stop> {
-        checked.map_err(|exceeded| Stop::Exit(self.refuse(&format!("sh: {exceeded}"), exceeded.help())))
+        checked.map_err(|exceeded| Stop::Abort(self.refuse_excess(exceeded)))
+    }
+
+    pub(super) fn refuse_excess(&mut self, exceeded: Exceeded) -> u8 {
+        self.refuse(&format!("sh: {exceeded}"), exceeded.help())
     }
 
     /// Counts a command against the limits.
     pub(super) fn count_command(&mut self) -> Result<(), Stop> {
         if self.commands.spend(1).is_err() {
             self.note("shell-endless", &[("count", &limits::SHELL_COMMANDS.max.to_string())]);
-            return Err(Stop::Exit(INTERRUPTED));
+            return Err(Stop::Abort(INTERRUPTED));
         }
         let counted = self.shell.commands.spend(1);
         self.within(counted)?;
@@ -238,14 +195,6 @@ impl<'a> Job<'a> {
     pub(super) fn check_text(&mut self) -> Result<(), Stop> {
         let exceeded = self.exceeded.take();
         self.within(exceeded.map_or(Ok(()), Err))
-    }
-
-    /// Does something one level deeper.
-    pub(super) fn nested(&mut self, act: impl FnOnce(&mut Self) -> Outcome) -> Outcome {
-        self.depth = self.within(limits::SHELL_DEPTH.check(self.depth + 1))?;
-        let outcome = act(self);
-        self.depth -= 1;
-        outcome
     }
 
     pub(super) fn cluster(&self) -> &Cluster {
@@ -283,7 +232,7 @@ impl<'a> Job<'a> {
             self.pass(MILLISECOND)?;
         }
         self.needs_pause = true;
-        self.bench.perform(Action(deed)).ok_or(Stop::Exit(1))
+        self.bench.perform(Action(deed)).ok_or(Stop::Abort(1))
     }
 
     /// Lets time pass.
@@ -295,7 +244,7 @@ impl<'a> Job<'a> {
         let end = self.now() + span;
         self.bench.advance_to(end);
         // Otherwise the engine has failed, which the owner of the cluster reports.
-        if self.now() < end { Err(Stop::Exit(1)) } else { Ok(()) }
+        if self.now() < end { Err(Stop::Abort(1)) } else { Ok(()) }
     }
 
     /// Lets time pass until `look` finds something, at most for `limit`. It looks less often the longer it takes.

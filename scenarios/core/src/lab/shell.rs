@@ -1,6 +1,7 @@
 //! The state of the shell that lasts from line to line.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use shell::internal::Scope;
 use side_by_side::Settings;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::ServiceCreate;
@@ -26,8 +27,7 @@ pub struct Shell {
     /// The number of hosts that exist so far, if the shell can add some. The others are there from the start, unseen.
     pub(super) host_count: Option<usize>,
     pub(super) added_hosts: u64,
-    pub(super) variables: BTreeMap<String, String>,
-    pub(super) exported: BTreeSet<String>,
+    pub(super) scope: Scope,
     /// The files that the shell has written, by absolute path. All hosts see the same.
     pub(super) files: BTreeMap<String, String>,
     pub(super) firewalls: BTreeMap<HostId, Firewall>,
@@ -39,7 +39,6 @@ pub struct Shell {
     pub(crate) created: Vec<ServiceCreate>,
     /// The settings of Kubernetes, if a line has changed them.
     pub(crate) kubernetes: Option<Settings>,
-    pub(super) exit: u8,
     pub(super) has_ended: bool,
     /// When the next line can begin.
     pub(super) ready: SimTime,
@@ -59,15 +58,13 @@ impl Default for Shell {
             came_from: Vec::new(),
             host_count: None,
             added_hosts: 0,
-            variables: BTreeMap::new(),
-            exported: BTreeSet::new(),
+            scope: Scope::new(BTreeMap::new(), true),
             files: BTreeMap::new(),
             firewalls: BTreeMap::new(),
             token_roles: BTreeMap::new(),
             last_token: NodeRole::Worker,
             created: Vec::new(),
             kubernetes: None,
-            exit: 0,
             has_ended: false,
             ready: SimTime::ZERO,
             commands: Budget::new(&limits::SHELL_SESSION),
@@ -86,13 +83,13 @@ impl Shell {
     /// True if its variables may change what a docker command does: those of the environment, or any that it refers to.
     #[must_use]
     pub fn has_variables_for(&self, line: &str) -> bool {
-        self.variables.keys().any(|name| self.exported.contains(name) || line.contains('$'))
+        self.scope.variables.keys().any(|name| self.scope.exported.contains(name) || line.contains('$'))
     }
 
     /// Moves to a host, as `docker-machine use` does.
     pub fn move_to(&mut self, host: HostId) {
         self.host = host;
-        self.variables.remove("DOCKER_HOST");
+        self.scope.variables.remove("DOCKER_HOST");
     }
 
     /// Runs the lines of a text, and lets time pass until the last one has ended. Docker reads the files of `client` that
@@ -115,9 +112,9 @@ impl Shell {
         let mut job = Job::new(self, bench, client);
         let outcome = job.statement(statement);
         let exit = match outcome {
-            Ok(exit) | Err(Stop::Exit(exit) | Stop::Quit(exit)) => exit,
-            Err(Stop::Break | Stop::Continue) => 0,
-            Err(Stop::MissingHost(name)) => return Err(MissingHost(name)),
+            Ok(exit) | Err(Stop::Abort(exit) | Stop::Exit(exit)) => exit,
+            Err(Stop::Break(_) | Stop::Continue(_)) => 0,
+            Err(Stop::Interrupted(missing)) => return Err(missing),
         };
         Ok(job.finish(exit))
     }

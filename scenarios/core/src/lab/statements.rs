@@ -1,8 +1,10 @@
 //! Splits a text into statements, as people paste it: with prompts, with the output between the commands, and with the
 //! typographic characters of web pages.
+use shell::internal::{Script, SyntaxError, assignment};
+
 use super::commands;
-use super::syntax::{self, Parsed, SyntaxError};
-use crate::{docker, limits};
+use crate::docker;
+use crate::limits::{self, Exceeded};
 
 /// One line, or several that belong together.
 #[derive(Debug)]
@@ -15,11 +17,18 @@ pub(super) struct Statement {
     pub(super) host_names: Vec<String>,
     /// True if typographic characters were replaced.
     pub(super) is_straightened: bool,
-    pub(super) parsed: Result<Parsed, SyntaxError>,
+    pub(super) parsed: Result<Script, Flaw>,
     /// The lines after it that were pasted with it, as its output.
     pub(super) pasted_output: Vec<String>,
     /// For the first statement of a text, the number of its lines that are taken for output.
     pub(super) skipped_lines: usize,
+}
+
+/// Why a statement cannot run.
+#[derive(Debug)]
+pub(super) enum Flaw {
+    Syntax(SyntaxError),
+    Limit(Exceeded),
 }
 
 /// The statements of a text. If any line has a prompt, a line without one is output, unless it begins with a command.
@@ -53,7 +62,7 @@ pub(super) fn split(text: &str) -> Vec<Statement> {
             first_line: typed.trim().to_owned(),
             host_names: if host_names.is_empty() { above } else { host_names },
             is_straightened: false,
-            parsed: Err(SyntaxError::Incomplete),
+            parsed: Err(Flaw::Syntax(SyntaxError::Incomplete)),
             pasted_output: Vec::new(),
             skipped_lines: 0,
         };
@@ -62,8 +71,7 @@ pub(super) fn split(text: &str) -> Vec<Statement> {
                 .iter()
                 .position(|line| line.trim_end() == "end")
                 .map_or(lines.len() - next, |last| last + 1);
-            statement.parsed =
-                syntax::parse(&commands::of_vagrantfile(&lines[next..next + length].join("\n")));
+            statement.parsed = parse(&commands::of_vagrantfile(&lines[next..next + length].join("\n")));
             next += length;
         } else {
             next += 1 + statement.read(typed, &lines[next + 1..], prompted.is_some());
@@ -79,8 +87,9 @@ pub(super) fn split(text: &str) -> Vec<Statement> {
 /// True if the last statement of a text needs more lines.
 #[must_use]
 pub fn is_incomplete(text: &str) -> bool {
-    let is_open =
-        |last: &Statement| matches!(last.parsed, Err(SyntaxError::Incomplete | SyntaxError::InDocument(_)));
+    let is_open = |last: &Statement| {
+        matches!(last.parsed, Err(Flaw::Syntax(SyntaxError::Incomplete | SyntaxError::InDocument(_))))
+    };
     split(text).last().is_some_and(is_open)
 }
 
@@ -94,18 +103,18 @@ impl Statement {
         };
         let (mut text, mut used) = (self.straightened(first), 0);
         for attempt in 1.. {
-            self.parsed = syntax::parse(&text);
+            self.parsed = parse(&text);
             let Some(line) = following.get(used) else { break };
             if let Err(exceeded) = limits::SHELL_STATEMENT.check(attempt) {
-                self.parsed = Err(SyntaxError::Limit(exceeded));
+                self.parsed = Err(Flaw::Limit(exceeded));
                 return following.len();
             }
             match &self.parsed {
-                Err(SyntaxError::Incomplete) => {
+                Err(Flaw::Syntax(SyntaxError::Incomplete)) => {
                     text = text + "\n" + &self.straightened(&bare(line));
                     used += 1;
                 }
-                Err(SyntaxError::InDocument(end)) => {
+                Err(Flaw::Syntax(SyntaxError::InDocument(end))) => {
                     for line in following[used..].iter().map(|line| bare(line)) {
                         text = text + "\n" + &line;
                         used += 1;
@@ -114,10 +123,7 @@ impl Statement {
                         }
                     }
                 }
-                Ok(_)
-                | Err(SyntaxError::Unexpected(_) | SyntaxError::Unsupported(_) | SyntaxError::Limit(_)) => {
-                    break;
-                }
+                Ok(_) | Err(_) => break,
             }
         }
         used
@@ -135,6 +141,10 @@ impl Statement {
     }
 }
 
+fn parse(text: &str) -> Result<Script, Flaw> {
+    shell::internal::parse(text, Some(["secret", "create"])).map_err(Flaw::Syntax)
+}
+
 fn prompt(line: &str) -> Option<(Vec<String>, &str)> {
     docker::split_prompt(line.trim(), &begins_with_command).filter(|_| !begins_with_command(line.trim()))
 }
@@ -150,6 +160,5 @@ fn has_other_prompt(line: &str) -> bool {
 /// True if a line begins with a command, a keyword or an assignment. Docker indents the commands that it suggests.
 fn begins_with_command(line: &str) -> bool {
     let word = line.split([' ', '\t', ';']).next().unwrap_or_default();
-    let is_assignment = word.split_once('=').is_some_and(|(name, _)| syntax::is_name(name));
-    is_assignment || ["for", "while", "until", "if"].contains(&word) || commands::find(word).is_some()
+    assignment(word).is_some() || ["for", "while", "until", "if"].contains(&word) || commands::exists(word)
 }

@@ -1,6 +1,8 @@
 //! `ping`, in the words of BusyBox. No packet is simulated: addresses on the internet and all round-trip times are assumed.
 use std::net::Ipv4Addr;
 
+use shell::internal::print;
+
 use super::shell::{Flow, Shell, unknown};
 use super::tools::duration;
 use crate::kernel::{Digest, SimDuration};
@@ -22,16 +24,16 @@ impl Shell<'_> {
         let (name, count, interval) = options(arguments).ok_or_else(|| unknown("this use of `ping`"))?;
         let Peer { address, ttl, micros } =
             self.peer(name).ok_or_else(|| unknown(format!("`ping {name}`")))?;
-        self.print(&format!("PING {name} ({address}): 56 data bytes\n"))?;
+        print(self, &format!("PING {name} ({address}): 56 data bytes\n"))?;
         let (mut sent, mut shortest, mut longest, mut sum) = (0, u64::MAX, 0, 0);
         loop {
             let time = micros + self.random(sent) % (micros / 4);
             // The sequence number has 16 bits.
             let sequence = sent % 65_536;
-            self.print(&format!(
-                "64 bytes from {address}: seq={sequence} ttl={ttl} time={} ms\n",
-                millis(time)
-            ))?;
+            print(
+                self,
+                &format!("64 bytes from {address}: seq={sequence} ttl={ttl} time={} ms\n", millis(time)),
+            )?;
             (sent, shortest, longest, sum) = (sent + 1, shortest.min(time), longest.max(time), sum + time);
             if count == Some(sent) {
                 break;
@@ -42,9 +44,12 @@ impl Shell<'_> {
             }
         }
         let times = [shortest, sum / sent, longest].map(millis).join("/");
-        self.print(&format!(
-            "\n--- {name} ping statistics ---\n{sent} packets transmitted, {sent} packets received, 0% packet loss\nround-trip min/avg/max = {times} ms\n"
-        ))
+        print(
+            self,
+            &format!(
+                "\n--- {name} ping statistics ---\n{sent} packets transmitted, {sent} packets received, 0% packet loss\nround-trip min/avg/max = {times} ms\n"
+            ),
+        )
     }
 
     /// `None` if the answer depends on what happens in the cluster: for hosts, tasks and unknown names.

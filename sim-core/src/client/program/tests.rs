@@ -86,8 +86,13 @@ fn the_work_is_bounded() {
         assert_eq!(printed("sh", script, year).ending, Ending::TooLong, "{script}");
     }
     let deep = ["$(".repeat(9_999), format!("echo $(({}", "(".repeat(9_999)), "! ".repeat(999) + "true"];
-    let wrong =
-        ["a='sh -c \"$a\"'; sh -c \"$a\"", "echo a | cat", "echo 'a", "while true; do", "echo $((1/0))"];
+    let wrong = [
+        "a='sh -c \"$a\"'; sh -c \"$a\"",
+        "ping 8.8.8.8 | cat",
+        "echo 'a",
+        "while true; do",
+        "echo $((1/0))",
+    ];
     for script in deep.iter().map(String::as_str).chain(wrong) {
         let roomy = Window { steps: 1_000_000, ..WINDOW };
         assert!(matches!(printed("sh", script, roomy).ending, Ending::Unknown(_)), "{script:.40}");

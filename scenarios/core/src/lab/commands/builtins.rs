@@ -1,8 +1,8 @@
 //! The commands of the shell itself.
+use shell::internal::{Scope, assignment, call, evaluate, in_subshell, with_environment};
 use sim_core::kernel::SimDuration;
 
 use super::super::job::{Job, Outcome};
-use super::super::syntax::is_name;
 use super::{Arguments, Flags, owned};
 use crate::units;
 
@@ -68,48 +68,32 @@ pub(super) fn uptime(job: &mut Job<'_>, _: &str, _: &[&str]) -> Outcome {
     Ok(0)
 }
 
-pub(super) fn export(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
-    for argument in arguments {
-        let (name, value) =
-            argument.split_once('=').map_or((*argument, None), |(name, value)| (name, Some(value)));
-        if !is_name(name) {
-            return job.usage("export NAME=VALUE...");
-        }
-        job.shell.variables.extend(value.map(|value| (name.to_owned(), value.to_owned())));
-        job.shell.exported.insert(name.to_owned());
-    }
-    Ok(0)
-}
-
-pub(super) fn unset(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
-    for name in arguments {
-        job.shell.variables.remove(*name);
-        job.shell.exported.remove(*name);
-    }
-    Ok(0)
-}
-
-pub(super) fn eval(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
-    job.evaluate(&arguments.join(" "))
-}
-
-/// `sh` and `bash`, which run a text in a child shell, and `.` and `source`, which run it in this one.
+/// `sh` and `bash`, which run a text in a new bash, and `.` and `source`, which run it in this one.
 pub(super) fn sh(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
     let (text, values) = match arguments {
         ["/etc/os-release"] => return skip_installation(job, name, arguments),
         ["-c", text] => (Some((*text).to_owned()), &[][..]),
-        [] | ["-"] => (Some(job.input.take().unwrap_or_default()), &[][..]),
+        [] | ["-"] => (Some(job.execution.input.take().unwrap_or_default()), &[][..]),
         [file, values @ ..] if !file.starts_with('-') => (job.read_file(name, file), values),
         _ => return job.usage(&format!("{name} [-c COMMANDS | FILE [ARGUMENT...]]")),
     };
     let Some(text) = text else { return Ok(1) };
     let run = |job: &mut Job<'_>| {
-        job.shell
-            .variables
-            .extend((1..).zip(values).map(|(number, value)| (format!("{number}"), (*value).to_owned())));
-        job.evaluate(&text.replace("\r\n", "\n"))
+        let outer =
+            (!values.is_empty()).then(|| std::mem::replace(&mut job.shell.scope.arguments, owned(values)));
+        let outcome = evaluate(job, &text.replace("\r\n", "\n"));
+        if let Some(outer) = outer {
+            job.shell.scope.arguments = outer;
+        }
+        outcome
     };
-    if matches!(name, "." | "source") { run(job) } else { job.in_child(run) }
+    if matches!(name, "." | "source") {
+        return run(job);
+    }
+    in_subshell(job, |job| {
+        job.shell.scope = Scope::new(job.shell.scope.environment(), true);
+        run(job)
+    })
 }
 
 /// `sudo` and `env`, which run the command that follows them. The shell is root's.
@@ -118,20 +102,21 @@ pub(super) fn prefix(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outco
     let Some(Arguments { rest, .. }) = Arguments::read(arguments, known, Flags::First) else {
         return job.usage(&format!("{name} [NAME=VALUE...] COMMAND"));
     };
-    let variable = |word: &&str| {
-        let (name, value) = word.split_once('=').filter(|(name, _)| is_name(name))?;
-        Some((name.to_owned(), value.to_owned()))
-    };
-    let values: Vec<(String, String)> = rest.iter().map_while(variable).collect();
+    let values: Vec<(String, String)> = rest.iter().map_while(|word| assignment(word)).collect();
     match &rest[values.len()..] {
         ["su", ..] => Ok(0),
         [] if name == "env" => {
-            let lines: String =
-                job.environment().iter().map(|(name, value)| format!("{name}={value}\n")).collect();
+            let lines: String = job
+                .shell
+                .scope
+                .environment()
+                .iter()
+                .map(|(name, value)| format!("{name}={value}\n"))
+                .collect();
             job.print(&lines);
             Ok(0)
         }
-        command => job.with_environment(values, |job| job.call(&owned(command))),
+        command => with_environment(job, values, |job| call(job, command)),
     }
 }
 
@@ -139,7 +124,7 @@ pub(super) fn watch(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     let Some(read) = Arguments::read(arguments, "n= interval= d t", Flags::First) else {
         return job.usage("watch [-n SECONDS] COMMAND");
     };
-    let exit = job.evaluate(&read.rest.join(" "))?;
+    let exit = evaluate(job, &read.rest.join(" "))?;
     job.note("shell-watch", &[]);
     Ok(exit)
 }
@@ -148,7 +133,7 @@ pub(super) fn xargs(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     const USAGE: &str = "xargs [-r] [-n COUNT] [-I TEXT] COMMAND";
     let Some(read) = Arguments::read(arguments, "r n= I=", Flags::First) else { return job.usage(USAGE) };
     let Ok(count @ 1..) = read.value("n").map_or(Ok(usize::MAX), str::parse) else { return job.usage(USAGE) };
-    let input = job.input.take().unwrap_or_default();
+    let input = job.execution.input.take().unwrap_or_default();
     let command = if read.rest.is_empty() { vec!["echo"] } else { read.rest.clone() };
     let words: Vec<&str> = input.split_whitespace().collect();
     let calls: Box<dyn Iterator<Item = Vec<String>>> = match read.value("I").filter(|mark| !mark.is_empty()) {
@@ -167,95 +152,13 @@ pub(super) fn xargs(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
         None => Box::new(words.chunks(count).map(|some| owned(&[&command, some].concat()))),
     };
     let mut exit = 0;
-    for call in calls {
+    for words in calls {
         job.count_command()?;
-        if job.call(&call)? != 0 {
+        if call(job, &words.iter().map(String::as_str).collect::<Vec<_>>())? != 0 {
             exit = 123;
         }
     }
     Ok(exit)
-}
-
-pub(super) fn test(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
-    fn holds(words: &[&str]) -> Option<bool> {
-        Some(match *words {
-            [] => false,
-            [text] | ["-n", text] => !text.is_empty(),
-            ["-z", text] => text.is_empty(),
-            [left, "=" | "==", right] => left == right,
-            [left, "!=", right] => left != right,
-            [left, operator, right] if left != "!" => {
-                let order = left.trim().parse::<i64>().ok()?.cmp(&right.trim().parse().ok()?);
-                match operator {
-                    "-eq" => order.is_eq(),
-                    "-ne" => order.is_ne(),
-                    "-lt" => order.is_lt(),
-                    "-le" => order.is_le(),
-                    "-gt" => order.is_gt(),
-                    "-ge" => order.is_ge(),
-                    _ => return None,
-                }
-            }
-            ["!", ..] if words.len() <= 4 => !holds(&words[1..])?,
-            _ => return None,
-        })
-    }
-    let words = match name {
-        "[" => arguments.strip_suffix(&["]"]),
-        "[[" => arguments.strip_suffix(&["]]"]),
-        _ => Some(arguments),
-    };
-    match words.and_then(holds) {
-        Some(holds) => Ok(u8::from(!holds)),
-        None => job.usage("[ -z|-n TEXT ], [ TEXT =|!= TEXT ], [ NUMBER -eq|-ne|-lt|-le|-gt|-ge NUMBER ]"),
-    }
-}
-
-pub(super) fn echo(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
-    let flags = arguments.iter().take_while(|word| ["-n", "-e", "-ne", "-en"].contains(word)).count();
-    let has = |letter: char| arguments[..flags].iter().any(|flag| flag.contains(letter));
-    let text = arguments[flags..].join(" ");
-    job.print(&if has('e') { unescaped(&text) } else { text });
-    job.print(if has('n') { "" } else { "\n" });
-    Ok(0)
-}
-
-fn unescaped(text: &str) -> String {
-    let parts = text.split("\\\\").map(|part| part.replace("\\n", "\n").replace("\\t", "\t"));
-    parts.collect::<Vec<_>>().join("\\")
-}
-
-pub(super) fn printf(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
-    const USAGE: &str = "printf FORMAT [VALUE...], with %s, %d and %%";
-    let Some((format, values)) = arguments.split_first() else { return job.usage(USAGE) };
-    let (format, mut values) = (unescaped(format), values.iter());
-    loop {
-        let (mut text, mut rest, left) = (String::new(), format.chars(), values.len());
-        while let Some(c) = rest.next() {
-            match (c == '%').then(|| rest.next()) {
-                None | Some(Some('%')) => text.push(c),
-                Some(Some('s' | 'd')) => text += values.next().copied().unwrap_or_default(),
-                Some(_) => return job.usage(USAGE),
-            }
-        }
-        job.print(&text);
-        job.check_text()?;
-        if [0, left].contains(&values.len()) {
-            return Ok(0);
-        }
-    }
-}
-
-pub(super) fn seq(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
-    let numbers: Result<Vec<i64>, _> = arguments.iter().map(|word| word.parse()).collect();
-    let numbers = match numbers.as_deref() {
-        Ok(&[last]) => job.numbers(1, 1, last)?,
-        Ok(&[first, last]) => job.numbers(first, 1, last)?,
-        Ok(&[first, step, last]) if step != 0 => job.numbers(first, step, last)?,
-        _ => return job.usage("seq [FIRST [STEP]] LAST"),
-    };
-    job.print(&numbers.iter().map(|number| format!("{number}\n")).collect::<String>());
-    Ok(0)
 }
 
 pub(super) fn skip_installation(job: &mut Job<'_>, _: &str, _: &[&str]) -> Outcome {

@@ -5,7 +5,7 @@ use sim_core::model::setup::{Printed, SentRequest};
 use sim_core::model::{FailureCause, HostId, PublishMode, Service, Task, TaskId, TransportProtocol};
 use sim_core::run::HostState;
 
-use super::super::job::{Job, Outcome, Sink, Stop};
+use super::super::job::{Job, Outcome, Stop};
 use super::builtins::{duration, skip_installation};
 use super::{Arguments, Flags};
 
@@ -105,7 +105,7 @@ pub(super) fn request(
     let notes = job.exchange.output.split_off(first_note);
     let exit = report(job, program, &read, &url, &answer);
     // In a pipe, they would come before its output.
-    if job.sinks.0 == Sink::Out {
+    if job.execution.is_direct() {
         job.exchange.output.extend(notes);
     }
     if let Answer::From(task, _) = answer {
@@ -238,7 +238,7 @@ impl Job<'_> {
         limits: Limits,
     ) -> Result<Answer, Stop> {
         if self.find_host(url.host).is_some() || url.host.parse::<std::net::IpAddr>().is_ok() {
-            return Err(Stop::Exit(self.mistake(
+            return Err(Stop::Abort(self.mistake(
                 "curl: only names of services can be reached from a container",
                 "shell-exec",
                 &[],

@@ -2,6 +2,7 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
+use shell::internal::{call, with_environment};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::SwarmCommand;
 use sim_core::model::{CommandId, DockerCommand, HostId, ServiceId, UpdateState};
@@ -26,7 +27,7 @@ pub(super) fn docker(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome 
     match arguments {
         ["-H" | "--host", target, rest @ ..] => {
             let variable = vec![("DOCKER_HOST".to_owned(), (*target).to_owned())];
-            job.with_environment(variable, |job| job.call(&owned(&[&["docker"], rest].concat())))
+            with_environment(job, variable, |job| call(job, &[&["docker"], rest].concat()))
         }
         [flag, rest @ ..] if flag.starts_with("-H=") || flag.starts_with("--host=") => {
             docker(job, "", &[&flag.splitn(2, '=').collect::<Vec<_>>(), rest].concat())
@@ -60,15 +61,11 @@ struct ReadCommand {
 }
 
 impl Job<'_> {
-    /// The exported variables.
-    pub(super) fn environment(&self) -> BTreeMap<String, String> {
-        let exported = self.shell.variables.iter().filter(|(name, _)| self.shell.exported.contains(*name));
-        exported.map(|(name, value)| (name.clone(), value.clone())).collect()
-    }
-
     /// The host whose engine docker talks to. `None` after an error.
     pub(super) fn docker_host(&mut self) -> Option<HostId> {
         let target = self
+            .shell
+            .scope
             .environment()
             .remove("DOCKER_HOST")
             .filter(|url| !url.is_empty() && !url.starts_with("unix:"));
@@ -100,7 +97,7 @@ impl Job<'_> {
             None => (self.client.files)(path),
         };
         let mut client = Client { files: &files, ..self.client.clone() };
-        client.variables.extend(self.environment());
+        client.variables.extend(self.shell.scope.environment());
         let mut parsed =
             self.cluster().parse_with(&line_of(words), input, &client, docker::parse_extended)?;
         if let (DockerCommand::Swarm(SwarmCommand::Unlock { key }), Some(typed)) =
@@ -112,7 +109,7 @@ impl Job<'_> {
     }
 
     fn run_docker(&mut self, host: HostId, mut words: Vec<String>) -> Outcome {
-        let input = self.input.take();
+        let input = self.execution.input.take();
         let mut read = self.read_command(&words, input.as_deref());
         if read.as_ref().is_ok_and(|read| self.adapt_join(host, &read.parsed.command, &mut words)) {
             read = self.read_command(&words, input.as_deref());
@@ -138,7 +135,7 @@ impl Job<'_> {
         let input = input.filter(is_read);
         let as_entry = self.as_entry(&words, input, &files);
         let deed = DockerDeed { host, line, command: parsed, address, as_entry };
-        let id = self.act(Deed::Docker(Box::new(deed)))?.command.ok_or(Stop::Exit(1))?;
+        let id = self.act(Deed::Docker(Box::new(deed)))?.command.ok_or(Stop::Abort(1))?;
         let exit = self.wait_for_client(id)?;
         self.note_tokens(&command, exit == 0);
         Ok(exit)
@@ -152,7 +149,8 @@ impl Job<'_> {
         files: &BTreeMap<String, String>,
     ) -> Option<(String, Option<String>)> {
         let is_deploy = words.first().is_some_and(|word| word == "stack");
-        let variables = self.environment().into_iter().filter(|(name, _)| is_deploy && name != "DOCKER_HOST");
+        let variables =
+            self.shell.scope.environment().into_iter().filter(|(name, _)| is_deploy && name != "DOCKER_HOST");
         let variables = variables.map(|(name, value)| format!("{name}={value}"));
         let without_file = |word: &String| {
             let (flag, name) =

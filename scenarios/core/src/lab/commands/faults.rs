@@ -1,4 +1,5 @@
 //! Faults and traffic, written as in scenario files.
+use shell::internal::MISUSE;
 use std::collections::BTreeSet;
 
 use serde_json::Value;
@@ -6,7 +7,7 @@ use sim_core::internal::FaultKind;
 use sim_core::model::{HostId, TrafficId};
 
 use super::super::action::Deed;
-use super::super::job::{Job, MISUSE, Outcome, Stop};
+use super::super::job::{Job, Outcome, Stop};
 use crate::edit::{self, yaml};
 use crate::{ScenarioErrors, limits};
 
@@ -19,7 +20,7 @@ impl Job<'_> {
         for error in errors.iter() {
             self.refuse(&format!("{command}: {}", error.problem), &error.help);
         }
-        Stop::Exit(MISUSE)
+        Stop::Abort(MISUSE)
     }
 
     /// Applies a fault, written as between the braces after `fault:`.
@@ -28,7 +29,7 @@ impl Job<'_> {
         for fault in &faults {
             let (FaultKind::KillTask { task } | FaultKind::ByHand { task, .. }) = fault else { continue };
             if let Err(error) = self.cluster().find_task(task) {
-                return Err(Stop::Exit(self.refuse(&format!("fault: {error}"), "")));
+                return Err(Stop::Abort(self.refuse(&format!("fault: {error}"), "")));
             }
         }
         self.act(Deed::Fault(text))?;
@@ -51,7 +52,7 @@ impl Job<'_> {
         let table = yaml::inline(&source);
         let text = table.trim_start_matches('{').strip_suffix('}').unwrap_or_default().trim().to_owned();
         self.cluster().read_traffic(&text).map_err(|errors| self.reject(prefix, &errors))?;
-        self.act(Deed::Traffic(text))?.traffic.ok_or(Stop::Exit(1))
+        self.act(Deed::Traffic(text))?.traffic.ok_or(Stop::Abort(1))
     }
 }
 

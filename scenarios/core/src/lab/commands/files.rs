@@ -40,7 +40,7 @@ impl Job<'_> {
         let mut all = String::new();
         for name in if names.is_empty() { &["-"] } else { names } {
             let text = if *name == "-" {
-                self.input.take().unwrap_or_default()
+                self.execution.input.take().unwrap_or_default()
             } else {
                 self.read_file(program, name)?
             };
@@ -51,7 +51,7 @@ impl Job<'_> {
 }
 
 pub(super) fn cat(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
-    if arguments.is_empty() && job.input.is_none() {
+    if arguments.is_empty() && job.execution.input.is_none() {
         return Ok(job.mistake("cat: nothing to read", "shell-no-input", &[]));
     }
     let Some(text) = job.read_all(name, arguments) else { return Ok(1) };
@@ -63,7 +63,7 @@ pub(super) fn tee(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     let Some(read) = Arguments::read(arguments, "a", Flags::Anywhere) else {
         return job.usage("tee [-a] FILE...");
     };
-    let text = job.input.take().unwrap_or_default();
+    let text = job.execution.input.take().unwrap_or_default();
     for name in &read.rest {
         if job.has_room_for(text.len()) {
             job.write_file(name, &text, read.has("a"));

@@ -206,7 +206,7 @@ pub(super) fn tr(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     };
     let replacements: BTreeMap<char, Option<char>> =
         from.iter().enumerate().map(|(index, c)| (*c, to.get(index).or(to.last()).copied())).collect();
-    let text = job.input.take().unwrap_or_default();
+    let text = job.execution.input.take().unwrap_or_default();
     job.print(
         &text.chars().filter_map(|c| replacements.get(&c).copied().unwrap_or(Some(c))).collect::<String>(),
     );

@@ -1,4 +1,5 @@
 //! Which hosts there are, and on which one the shell is.
+use shell::internal::{evaluate, in_subshell};
 use std::net::IpAddr;
 
 use sim_core::model::HostId;
@@ -6,6 +7,7 @@ use sim_core::model::setup::Start;
 use sim_core::run::HostState;
 
 use super::super::job::{Job, Outcome, Stop};
+use super::super::shell::MissingHost;
 use super::{Arguments, Flags};
 use crate::prompt::only_host;
 use crate::{limits, suggest};
@@ -64,7 +66,7 @@ impl Job<'_> {
         };
         let host = setup.hosts.iter().nth(count).filter(|(_, host)| host.name == name).map(|(id, _)| id);
         self.within(limits::ADDED_HOSTS.check(self.shell.added_hosts + 1))?;
-        let host = host.ok_or_else(|| Stop::MissingHost(name.to_owned()))?;
+        let host = host.ok_or_else(|| Stop::Interrupted(MissingHost(name.to_owned())))?;
         self.shell.host_count = Some(count + 1);
         self.shell.added_hosts += 1;
         Ok(Some(host))
@@ -98,7 +100,7 @@ impl Job<'_> {
         match known.map_or_else(|| self.host_of_tutorial(first), |host| Ok(Some(host)))? {
             Some(host) if !self.answers(host) => {
                 self.exchange.host = host;
-                return Err(Stop::Exit(self.no_route(host)));
+                return Err(Stop::Abort(self.no_route(host)));
             }
             Some(host) if host != self.shell.host => self.shell.move_to(host),
             Some(_) => {}
@@ -147,9 +149,9 @@ impl Job<'_> {
             self.shell.move_to(host);
             return Ok(0);
         }
-        self.in_child(|job| {
+        in_subshell(self, |job| {
             job.shell.move_to(host);
-            job.evaluate(&command.join(" "))
+            evaluate(job, &command.join(" "))
         })
     }
 }
@@ -165,17 +167,10 @@ pub(super) fn ssh(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
         job.note("shell-create-host", &[]);
         return Ok(SSH_FAILED);
     };
-    match job.input.take_if(|_| command.is_empty()) {
+    match job.execution.input.take_if(|_| command.is_empty()) {
         Some(script) => job.log_in(host, &[&script]),
         None => job.log_in(host, command),
     }
-}
-
-pub(super) fn exit(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
-    let Ok(code) = arguments.first().map_or(Ok(0), |code| code.parse()) else {
-        return job.usage("exit [CODE]");
-    };
-    Err(Stop::Quit(code))
 }
 
 pub(super) fn hostname(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {

@@ -1,4 +1,5 @@
 //! `docker-machine` and `vagrant`, with which tutorials create their hosts and move between them.
+use shell::internal::evaluate;
 use sim_core::model::HostId;
 use sim_core::run::HostState;
 
@@ -154,9 +155,9 @@ pub(super) fn vagrant(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome
     match *arguments {
         ["ssh", name] => docker_machine(job, "", &["ssh", name]),
         ["ssh", name, "-c", command] => docker_machine(job, "", &["ssh", name, command]),
-        ["up"] => {
-            job.read_file("vagrant", "Vagrantfile").map_or(Ok(1), |text| job.evaluate(&of_vagrantfile(&text)))
-        }
+        ["up"] => job
+            .read_file("vagrant", "Vagrantfile")
+            .map_or(Ok(1), |text| evaluate(job, &of_vagrantfile(&text))),
         ["status"] => docker_machine(job, "", &["ls"]),
         ["up", name] => docker_machine(job, "", &["start", name]),
         ["halt", name] => docker_machine(job, "", &["stop", name]),

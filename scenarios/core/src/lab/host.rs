@@ -1,0 +1,125 @@
+//! What the interpreter of the shell language sees of the lab: its commands, files and limits.
+use shell::internal::{self as language, Execution, Host, Problem, Scope, Stream, SyntaxError, Work};
+
+use super::commands;
+use super::job::{Job, Outcome, Stop};
+use super::shell::MissingHost;
+use crate::{limits, suggest};
+
+/// The exit code of a command that does not exist.
+const NOT_FOUND: u8 = 127;
+
+const _: () = assert!(
+    limits::SHELL_DEPTH.max == language::DEPTH_MAX as u64
+        && limits::SHELL_SCRIPT.max == language::LENGTH_MAX as u64
+);
+
+impl Host for Job<'_> {
+    type Interruption = MissingHost;
+
+    fn scope(&mut self) -> &mut Scope {
+        &mut self.shell.scope
+    }
+
+    fn execution(&mut self) -> &mut Execution {
+        &mut self.execution
+    }
+
+    fn command(&mut self, name: &str, arguments: &[&str]) -> Outcome {
+        if let Some(command) = commands::find(name) {
+            return command(self, name, arguments);
+        }
+        let words = [&[name], arguments].concat();
+        if name.starts_with("./") {
+            return self.command("sh", &words);
+        }
+        let problem = format!("sh: {name}: command not found");
+        let known: Vec<&str> = commands::names().collect();
+        match suggest::closest(name, &known) {
+            _ if !crate::docker::command_words(&commands::owned(&words)).is_empty() => {
+                self.mistake(&problem, "shell-did-you-mean", &[("name", &format!("docker {name}"))])
+            }
+            Some(known) => self.mistake(&problem, "shell-did-you-mean", &[("name", known)]),
+            None => self.mistake(&problem, "shell-see-help", &[]),
+        };
+        Ok(NOT_FOUND)
+    }
+
+    /// The shell never sees the environment of this machine.
+    fn variable(&mut self, name: &str) -> Result<String, Stop> {
+        Ok(match (self.shell.scope.variables.get(name), name) {
+            (Some(value), _) => value.clone(),
+            (None, "RANDOM") => return Err(Stop::Abort(self.unsupported("$RANDOM"))),
+            (None, "HOSTNAME") => self.hostname(),
+            (None, "USER") => "root".to_owned(),
+            (None, "HOME" | "PWD") => "/root".to_owned(),
+            (None, _) => String::new(),
+        })
+    }
+
+    fn show(&mut self, stream: Stream, text: &str) -> Result<(), Stop> {
+        self.add_output(stream, text);
+        Ok(())
+    }
+
+    fn read(&mut self, file: &str) -> Result<Option<String>, Stop> {
+        Ok(self.read_file("sh", file))
+    }
+
+    fn write(&mut self, file: &str, text: &str, appends: bool) {
+        self.write_file(file, text, appends);
+    }
+
+    fn spend(&mut self, work: Work) -> Result<(), Stop> {
+        match work {
+            Work::Command => self.count_command(),
+            Work::Text(bytes) => {
+                self.has_room_for(bytes);
+                self.check_text()
+            }
+            Work::Numbers(count) => self.within(limits::SHELL_COMMANDS.check(count as u64)).map(drop),
+            Work::Steps(_) => Ok(()),
+        }
+    }
+
+    fn report(&mut self, problem: Problem<'_>) -> Result<(), Stop> {
+        match problem {
+            Problem::Syntax(error) => self.syntax_error(error),
+            Problem::Usage { usage, .. } => self.usage(usage)?,
+            Problem::Arithmetic(text) => {
+                self.mistake(&format!("sh: {text}: cannot calculate this"), "shell-arithmetic", &[])
+            }
+        };
+        Ok(())
+    }
+
+    /// The host to which a subshell moves does not last.
+    fn subshell(&mut self, run: impl FnOnce(&mut Self) -> Outcome) -> Outcome {
+        let before = (self.shell.host, self.shell.came_from.clone());
+        let outcome = run(self);
+        (self.shell.host, self.shell.came_from) = before;
+        outcome
+    }
+}
+
+impl Job<'_> {
+    pub(super) fn syntax_error(&mut self, error: &SyntaxError) -> u8 {
+        const UNFINISHED: &str = "sh: syntax error: unexpected end of file";
+        match error {
+            SyntaxError::Incomplete => self.mistake(UNFINISHED, "shell-incomplete", &[]),
+            SyntaxError::InDocument(end) => self.mistake(UNFINISHED, "shell-open-document", &[("end", end)]),
+            SyntaxError::Unexpected(token) => {
+                let problem = format!("sh: syntax error near unexpected token `{token}'");
+                self.mistake(&problem, "shell-unexpected", &[])
+            }
+            SyntaxError::Background => self.mistake("sh: `&` is not supported", "shell-background", &[]),
+            SyntaxError::Unsupported(what) => self.unsupported(what),
+            SyntaxError::TooDeep => self.refuse_excess(limits::SHELL_DEPTH.exceeded()),
+            SyntaxError::TooLong => self.refuse_excess(limits::SHELL_SCRIPT.exceeded()),
+        }
+    }
+
+    fn unsupported(&mut self, what: &str) -> u8 {
+        self.mistake(&format!("sh: `{what}` is not supported"), "shell-see-help", &[])
+    }
+}

@@ -1,0 +1,76 @@
+//! The shell language is the same in the lab and in the command of a container.
+use scenarios::ScenarioOptions;
+use scenarios::lab::{Lab, PLAYGROUND, Printed};
+use scenarios::shell::quote;
+use stacks::Client;
+
+const CASES: &str = include_str!("../../shell/testdata/expressions.txt");
+
+/// A lab with a swarm.
+fn lab() -> Lab {
+    let lab = Lab::new(PLAYGROUND, "playground", &ScenarioOptions::default(), &Client::without_files());
+    let mut lab = lab.expect("it is correct");
+    typed(&mut lab, "docker swarm init");
+    lab
+}
+
+/// What lines print on both streams.
+fn typed(lab: &mut Lab, lines: &str) -> String {
+    let output = lab.enter(lines, &Client::without_files()).into_iter().flat_map(|exchange| exchange.output);
+    output.map(|piece| if let Printed::Out(text) | Printed::Error(text) = piece { text } else { String::new() }).collect()
+}
+
+/// The log of a container that runs a script.
+fn logged(mut lab: Lab, shell: &str, script: &str) -> String {
+    let script = quote(&format!("{script}\nsleep infinity"));
+    typed(&mut lab, &format!("docker service create -d --name it alpine {shell} -c {script}; sleep 10"));
+    typed(&mut lab, "docker service logs --raw it")
+}
+
+#[test]
+fn scripts_print_what_real_shells_print() {
+    let (posix, bash) = CASES.split_once("\n# Only bash").expect("the file has both parts");
+    let (lab, mut count) = (lab(), 0);
+    for (shell, cases) in [("sh", posix), ("bash", posix), ("bash", bash)] {
+        for case in cases.split("\n$ ").skip(1) {
+            let case = case.split("\n\n#").next().unwrap_or(case).trim_end().replace("\n> ", "\0");
+            let (script, lines) = case.split_once('\n').expect("each script prints something");
+            let (script, lines) = (script.replace('\0', "\n"), format!("{lines}\n"));
+            assert_eq!(typed(&mut lab.clone(), &script), lines, "in the lab: {script}");
+            assert_eq!(logged(lab.clone(), shell, &script), lines, "in the log of {shell}: {script}");
+            count += 1;
+        }
+    }
+    assert!(count > 70, "{count}");
+}
+
+#[test]
+fn what_is_not_understood_is_refused_in_both() {
+    let deep = |open: &str, close: &str| format!("echo {}1{}", open.repeat(5_000), close.repeat(5_000));
+    let lab = lab();
+    for (script, error) in [
+        ("echo $((1/0))".to_owned(), "1/0: cannot calculate this"),
+        ("echo $((08))".to_owned(), "08: cannot calculate this"),
+        ("echo $((1<<2))".to_owned(), "1<<2: cannot calculate this"),
+        ("echo $((9223372036854775807+1))".to_owned(), "cannot calculate this"),
+        ("echo ${a%b}".to_owned(), "`${a%...}` is not supported"),
+        ("echo a 3>b".to_owned(), "`3>` is not supported"),
+        ("IFS=,; a=b,c; echo $a".to_owned(), "`IFS` is not supported"),
+        ("[[ ab == a* ]]".to_owned(), "Usage: ["),
+        ("printf %d a".to_owned(), "Usage: printf"),
+        ("while true; do done".to_owned(), "unexpected token `done'"),
+        ("a='eval $a'; eval $a".to_owned(), "maximum nesting depth"),
+        (deep("$(", ")"), "maximum nesting depth"),
+        (deep("${a:-", "}"), "maximum nesting depth"),
+        (deep("$((", "))"), "maximum nesting depth"),
+        (format!("echo $(({}1))", "- ".repeat(5_000)), "cannot calculate this"),
+        (format!("echo {}", "{a,b}".repeat(40)), "maximum size of the words"),
+        ("seq -9223372036854775808 9223372036854775807".to_owned(), "maximum number of commands"),
+    ] {
+        let (printed, log) = (typed(&mut lab.clone(), &script), logged(lab.clone(), "bash", &script));
+        assert!(printed.contains(error), "{script:.40}: {printed:.200}");
+        assert!(log.starts_with("swarm-sim: ") && log.contains("known"), "{script:.40}: {log:.200}");
+    }
+    let long = format!("cat <<END\n{}\nEND", "a".repeat(4 << 20));
+    assert!(typed(&mut lab.clone(), &long).contains("one statement or script of the lab shell is 4 MiB"));
+}
