@@ -17,7 +17,9 @@ fn lab() -> Lab {
 /// What lines print on both streams.
 fn typed(lab: &mut Lab, lines: &str) -> String {
     let output = lab.enter(lines, &Client::without_files()).into_iter().flat_map(|exchange| exchange.output);
-    output.map(|piece| if let Printed::Out(text) | Printed::Error(text) = piece { text } else { String::new() }).collect()
+    output
+        .map(|piece| if let Printed::Out(text) | Printed::Error(text) = piece { text } else { String::new() })
+        .collect()
 }
 
 /// The log of a container that runs a script.

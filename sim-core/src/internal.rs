@@ -10,3 +10,10 @@ pub use crate::record::quotations::quoting_facts;
 pub use crate::record::restart_loops::{
     LOOP_LENGTH_MIN, Replica, RestartLoop, own_end, replica, tasks_by_replica, uniform_loops,
 };
+
+/// Traefik's labels and versions.
+pub mod traefik {
+    pub use crate::proxy::traefik::keys::{ENABLE, PORT, ROOT, SECOND_PARTS, Section, Spelling, path};
+    pub use crate::proxy::traefik::labels::TraefikLabels;
+    pub use crate::proxy::traefik::version::Version;
+}

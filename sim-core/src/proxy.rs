@@ -12,7 +12,7 @@ mod review;
 mod routing;
 mod rule;
 mod running;
-mod traefik;
+pub(crate) mod traefik;
 mod values;
 
 use std::fmt::Debug;

@@ -140,8 +140,36 @@ fn broken_labels_and_a_missing_socket_are_told() {
 
 #[test]
 fn why_names_the_network_that_traefik_cannot_use() {
-    let networks = "    networks: [back]\n    deploy:\n      labels:\n        - traefik.swarm.network=back";
+    let networks = "    networks: [back]\n    deploy:\n      labels:\n        - traefik.docker.network=back";
     let text = stack(&[(ON_CONTAINERS.0, networks)], &[]) + "networks: {back: {}}\n";
     let why = words(&run(&saved("network", &text), &["why", "stack.yml", "users-of-a.test"]));
     assert!(why.contains("_back\", which it took") && why.contains("prefix missing?"), "{why}");
+}
+
+#[test]
+fn a_run_and_a_plan_agree_on_the_labels_that_a_version_reads() {
+    let (old, new) = ("traefik.docker.network=front", "traefik.swarm.network=front");
+    for (version, labels, works) in [
+        ("v3.2.1", &[new][..], false),
+        ("v3.2.1", &[old], true),
+        ("v3.2.1", &[old, new], true),
+        ("v3.2.2", &[new], true),
+        ("v3.2", &[new], true),
+        ("v3.2.2", &[old, new], false),
+    ] {
+        let labels: String = labels.iter().map(|label| format!("\n        - {label}")).collect();
+        let networks = format!("    networks: [back, front]\n{}{labels}", ON_CONTAINERS.0);
+        let changes = [
+            ("v3.1", version),
+            ("--providers.swarm", "--providers.swarm, --providers.swarm.network=back"),
+            ("    ports:", "    networks: [front]\n    ports:"),
+            (ON_CONTAINERS.0, &networks),
+        ];
+        let text = stack(&changes, &[]) + "networks: {back: {name: back}, front: {name: front}}\n";
+        let folder = saved("spelling", &text);
+        let ran = words(&run(&folder, &["run", "stack.yml"]));
+        let plan = run(&folder, &["plan", "-c", "stack.yml", "--format", "json"]).stdout;
+        let is_found = ["\"proxy-network\"", "\"no-route\""].iter().any(|code| plan.contains(code));
+        assert_eq!((ran.contains(ALL_OK), !is_found), (works, works), "{version}{labels}\n{ran}\n{plan}");
+    }
 }

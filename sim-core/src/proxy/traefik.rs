@@ -2,15 +2,16 @@
 //!
 //! Routers, middlewares and Traefik's own services have names that all services of the swarm share. So a poll first
 //! collects the `definitions` of all services, and then links them into routes.
-mod declared;
 mod definitions;
-mod fields;
-mod labels;
+pub(crate) mod keys;
+pub(crate) mod labels;
 mod options;
 mod start;
+pub(crate) mod version;
 
 use self::definitions::{Definitions, Merged};
-use self::labels::{Fields, Section, TraefikLabels};
+use self::keys::Section;
+use self::labels::{Fields, HTTP, TraefikLabels, field, port_of, rule_of};
 use self::options::{Options, Provider};
 use super::routing::{Policy, Route, Routing};
 use super::rule::Rule;
@@ -65,36 +66,33 @@ impl Traefik {
     }
 
     /// A request that a router is meant for. None if what happens to it is not simulated.
-    fn request_for(&self, router: &Fields, labels: &TraefikLabels) -> Option<RoutedRequest> {
-        let service = router.get("service").map_or("", String::as_str);
+    fn request_for(&self, router: &Fields, labels: &TraefikLabels<'_>) -> Option<RoutedRequest> {
+        let service = labels.service_of(HTTP, router).unwrap_or_default();
         if matches!(self.reference(service), Reference::OtherProvider) {
             return None;
         }
-        let rule = Rule::parse(router.get("rule")?, &|name, arguments| matcher(name, arguments, true))?;
-        let ports = self.options.ports_of(router.get("entrypoints").map_or("", String::as_str));
+        let rule = rule_of(router, true)?;
+        let ports = self.options.ports_of(field(router, "entrypoints"));
         let ports = ports.filter(|ports| !ports.is_empty()).or_else(|| self.options.ports());
         let name = service.split('@').next().unwrap_or(service);
-        let mut meant = labels
-            .all(Section::Services)
-            .filter(|(own, _)| name.is_empty() || own.eq_ignore_ascii_case(name));
-        let only = meant.next().filter(|_| meant.next().is_none());
-        let target = only.and_then(|(_, fields)| fields.get(definitions::PORT)?.parse().ok());
+        let meant = labels.all(Section::Services).find(|(own, _)| own.eq_ignore_ascii_case(name));
+        let target = meant.and_then(|(_, fields)| port_of(fields));
         Some(RoutedRequest { url: rule.example()?, ports, target })
     }
 
     /// The route of a router, without its action.
     fn route(&self, router: &Fields, action: Action) -> Result<Route, Flaw> {
-        let text = router.get("rule").map_or("", String::as_str);
+        let text = field(router, "rule");
         let syntax = router.get("rulesyntax").map(String::as_str);
         let takes_lists = syntax.map_or(self.options.has_old_rules, |syntax| syntax == "v2");
-        let rule = Rule::parse(text, &|name, arguments| matcher(name, arguments, takes_lists));
-        let rule = rule.ok_or_else(|| (ProxyProblem::InvalidValue, text.to_owned()))?;
+        let rule =
+            rule_of(router, takes_lists).ok_or_else(|| (ProxyProblem::InvalidValue, text.to_owned()))?;
         let priority = match router.get("priority").map(|text| (text, text.parse())) {
             None | Some((_, Ok(0))) => text.len() as i64,
             Some((_, Ok(priority))) => priority,
             Some((text, Err(_))) => return Err((ProxyProblem::InvalidValue, text.clone())),
         };
-        let named = router.get("entrypoints").map_or("", String::as_str);
+        let named = field(router, "entrypoints");
         let ports = self.options.ports_of(named);
         if ports.as_ref().is_some_and(Vec::is_empty) {
             return Err((ProxyProblem::MissingReference, named.to_owned()));
@@ -106,12 +104,12 @@ impl Traefik {
     fn link(&self, router: &Merged, all: &Definitions, routing: &mut Routing) -> Result<Route, Flaw> {
         let owner = &router.owners[0];
         let mut route = self.route(&router.fields, Action::Answer)?;
-        let rule = router.fields.get("rule").map_or("", String::as_str);
+        let rule = field(&router.fields, "rule");
         if route.rule.has_unknown() {
             routing.notice(Some(owner), ProxyProblem::NotSimulated, rule);
         }
         let mut policy = Policy::in_turn(self.options.dial_timeout);
-        let own = router.fields.get("middlewares").map_or("", String::as_str);
+        let own = field(&router.fields, "middlewares");
         let mut pending: Vec<&str> = values::items(own).collect();
         pending.extend(self.options.middlewares_on(route.ports.as_deref()));
         let mut seen = SortedSet::new();
@@ -142,7 +140,7 @@ impl Traefik {
             }
         }
         policy.retries = self.retries.unwrap_or(policy.retries);
-        let service = router.fields.get("service").map_or("", String::as_str);
+        let service = field(&router.fields, "service");
         route.action = match self.reference(service) {
             Reference::Nowhere => return Err((ProxyProblem::MissingProvider, service.to_owned())),
             Reference::Internal => Action::Answer,
@@ -183,7 +181,7 @@ impl Proxy for Traefik {
     }
 
     fn declared(&self, labels: &Labels) -> Declared {
-        declared::of(labels)
+        TraefikLabels::of(labels).declared(self.options.reads_swarm_labels)
     }
 
     fn requests_for(&self, service: &ServiceSpec) -> Vec<RoutedRequest> {
@@ -193,7 +191,7 @@ impl Proxy for Traefik {
             labels = TraefikLabels::of(&service.task.container.labels);
         }
         let is_simulated = options.rejection.is_some() || !matches!(options.provider, Provider::Unusable(_));
-        let is_meant = labels.get("enable").and_then(values::boolean) != Some(false)
+        let is_meant = labels.enable().and_then(values::boolean) != Some(false)
             && definitions::check_constraints(options, &service.annotations.labels).is_ok();
         let routers = labels.all(Section::Routers).filter(|_| is_simulated && is_meant);
         routers.filter_map(|(_, router)| self.request_for(router, &labels)).collect()

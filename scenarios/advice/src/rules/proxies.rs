@@ -1,4 +1,5 @@
 //! Advice for a service behind a proxy, which sends requests to a task until its next poll.
+use sim_core::internal::traefik::{Section, Spelling, TraefikLabels, Version};
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{SpecChange, UpdateConfigChange};
 use sim_core::model::setup::{OnStop, ProxyKind, ProxySetup};
@@ -57,35 +58,24 @@ pub(super) const VIRTUAL_IP: Rule = Rule {
 };
 
 fn virtual_ip(draft: &mut Draft) -> Option<Change> {
-    let labels = draft.specs().next()?.annotations.labels.keys();
-    let names: Vec<String> = labels.map(|name| name.to_ascii_lowercase()).collect();
-    let has = |start: &str| names.iter().any(|name| name.starts_with(start));
-    let objects = |name: &String| {
-        [".lbswarm", ".loadbalancer.sticky", ".loadbalancer.healthcheck"]
-            .iter()
-            .any(|part| name.contains(part))
+    let labels = draft.specs().next()?.annotations.labels.clone();
+    let labels = TraefikLabels::of(&labels);
+    let reads =
+        draft.proxy_image.as_deref().and_then(Version::of).map(|version| version.reads(Spelling::Swarm));
+    let mut fields = labels.all(Section::Services).flat_map(|(_, fields)| fields.keys()).peekable();
+    let needs_tasks = |field: &String| {
+        ["loadbalancer.sticky", "loadbalancer.healthcheck"].iter().any(|part| field.starts_with(part))
     };
-    if !has("traefik.http.") || names.iter().any(objects) {
+    if fields.peek().is_none() || fields.any(needs_tasks) || labels.option("lbswarm", reads).is_some() {
         return None;
     }
-    // Traefik skips a service that has labels in both spellings. All its versions read the older one.
-    let is_recent = draft.proxy_image.as_deref().is_some_and(reads_swarm_labels);
-    let option = match has("traefik.swarm.") || is_recent && !has("traefik.docker.") {
-        true => ServiceOption::TraefikSwarmVirtualIp,
-        false => ServiceOption::TraefikDockerVirtualIp,
+    let spelling = labels.spelling(reads);
+    draft.set_flag(&SpecChange::LabelAdd(Labels::from([(spelling.key("lbswarm"), "true".to_owned())])));
+    let option = match spelling {
+        Spelling::Swarm => ServiceOption::TraefikSwarmVirtualIp,
+        Spelling::Docker => ServiceOption::TraefikDockerVirtualIp,
     };
-    let name = option.stack_key().strip_prefix("deploy.labels.")?;
-    draft.set_flag(&SpecChange::LabelAdd(Labels::from([(name.to_owned(), "true".to_owned())])));
     Some(Change::Settings(vec![option.set_to("true")]))
-}
-
-/// True if the tag of an image of Traefik is 3.2.2 or later. A shorter tag stands for the latest of its series.
-fn reads_swarm_labels(image: &str) -> bool {
-    let tag = image.split('@').next().and_then(|tagged| tagged.rsplit_once(':')).map_or("", |(_, tag)| tag);
-    let mut numbers =
-        tag.trim_start_matches('v').split(['.', '-']).map_while(|part| part.parse::<u32>().ok());
-    let Some(major) = numbers.next() else { return false };
-    (major, numbers.next().unwrap_or(u32::MAX), numbers.next().unwrap_or(u32::MAX)) >= (3, 2, 2)
 }
 
 pub(super) const SERVE_ON: Rule = Rule {

@@ -1,8 +1,9 @@
 //! What the services of the swarm define for Traefik at one poll. Equal definitions of a name are merged, and unequal
 //! ones are all dropped.
-use super::labels::{Fields, Section, TraefikLabels};
+use super::Flaw;
+use super::keys::{self, PORT, ROOT, Section, Spelling};
+use super::labels::{Fields, HTTP, STREAMS, TraefikLabels, field, port_of};
 use super::options::{Options, Provider, TEMPLATE};
-use super::{Flaw, fields};
 use crate::kernel::{SortedMap, Stream};
 use crate::model::setup::RequestUrl;
 use crate::model::{Labels, ProxyProblem};
@@ -10,7 +11,6 @@ use crate::proxy::routing::Routing;
 use crate::proxy::rule::{Rule, Verdict};
 use crate::proxy::{Address, Destination, ListedService, Owner, Surroundings, Upstream, values};
 
-pub(super) const PORT: &str = "loadbalancer.server.port";
 /// Options of a service that change which task gets a request, and are not simulated.
 const IGNORED: [&str; 5] = ["healthcheck", "passivehealthcheck", "sticky", "serverstransport", "strategy"];
 /// A small Go map has this many slots, and is read from a random one on.
@@ -41,7 +41,7 @@ struct Reader<'a> {
     options: &'a Options,
     surroundings: &'a Surroundings<'a>,
     service: &'a ListedService,
-    labels: TraefikLabels,
+    labels: TraefikLabels<'a>,
 }
 
 impl Definitions {
@@ -71,7 +71,7 @@ impl Definitions {
             all.unused_routers.extend(routers.map(|(_, router)| (router.clone(), problem, owner.clone())));
             // Traefik also logs the missing port of each service that has nothing to do with it.
             let has_misplaced = !misplaced.is_empty() && !options.may_read_containers;
-            let is_meant = !reader.labels.definitions.is_empty()
+            let is_meant = reader.labels.define(HTTP)
                 || problem != ProxyProblem::NotEnabled && (!reader.labels.is_empty() || has_misplaced);
             if is_meant && !matches!(problem, ProxyProblem::NoTask | ProxyProblem::Constrained) {
                 routing.notice(Some(owner), problem, &name);
@@ -130,10 +130,10 @@ impl Reader<'_> {
     fn define(&self, all: &mut Definitions, rng: &mut Stream, routing: &mut Routing) -> Result<(), Flaw> {
         let Reader { labels, service, .. } = self;
         self.check_selection()?;
-        if labels.definitions.is_empty()
-            && let Some(kind) = ["tcp", "udp"].into_iter().find(|kind| labels.has(kind))
+        if !labels.define(HTTP)
+            && let Some(kind) = STREAMS.into_iter().find(|kind| labels.define(kind))
         {
-            return Err((ProxyProblem::NotSimulated, format!("traefik.{kind}")));
+            return Err((ProxyProblem::NotSimulated, format!("{ROOT}.{kind}")));
         }
         let destinations = self.destinations(rng, routing)?;
         let own_name = normalized(service.name());
@@ -170,14 +170,12 @@ impl Reader<'_> {
                 let function = if self.options.has_default_rule { TEMPLATE } else { "Host" };
                 router.insert("rule".to_owned(), format!("{function}(`{own_name}`)"));
             }
-            if !router.contains_key("service") {
-                let [(only, ..)] = services[..] else {
-                    routing.notice(Some(&service.owner), ProxyProblem::AmbiguousService, name);
-                    all.unused_routers.push((router, ProxyProblem::AmbiguousService, service.owner.clone()));
-                    continue;
-                };
-                router.insert("service".to_owned(), only.to_owned());
-            }
+            let Some(target) = labels.service_of(HTTP, &router).map(str::to_owned) else {
+                routing.notice(Some(&service.owner), ProxyProblem::AmbiguousService, name);
+                all.unused_routers.push((router, ProxyProblem::AmbiguousService, service.owner.clone()));
+                continue;
+            };
+            router.insert("service".to_owned(), target);
             all.add((Section::Routers, name), router, &service.owner, Vec::new());
         }
         Ok(())
@@ -186,27 +184,23 @@ impl Reader<'_> {
     /// Checks that Traefik looks at the service at all.
     fn check_selection(&self) -> Result<(), Flaw> {
         let Reader { labels, options, service, .. } = self;
-        if options.provider == Provider::Swarm && labels.has("docker.") && labels.has("swarm.") {
+        let reads_both = options.provider == Provider::Swarm && options.reads_swarm_labels != Some(false);
+        if reads_both && labels.has(Spelling::Docker) && labels.has(Spelling::Swarm) {
             return Err((ProxyProblem::BothSpellings, String::new()));
         }
-        let is_enabled = labels.get("enable").map_or(Some(options.exposes_by_default), values::boolean);
-        if !is_enabled.ok_or_else(|| (ProxyProblem::InvalidValue, "traefik.enable".to_owned()))? {
+        let is_enabled = labels.enable().map_or(Some(options.exposes_by_default), values::boolean);
+        if !is_enabled.ok_or_else(|| (ProxyProblem::InvalidValue, keys::ENABLE.to_owned()))? {
             return Err((ProxyProblem::NotEnabled, String::new()));
         }
         check_constraints(options, service.labels())?;
-        match fields::first_unknown(service.labels()) {
+        match keys::first_unknown(service.labels()) {
             Some(label) => Err((ProxyProblem::UnknownLabel, label.clone())),
             None => Ok(()),
         }
     }
 
-    /// A label in the spelling for Swarm or Docker. Traefik 2 only knows the latter.
     fn option(&self, name: &str) -> Option<&str> {
-        let new = self
-            .labels
-            .get(&format!("swarm.{name}"))
-            .filter(|_| self.options.provider != Provider::SwarmMode);
-        new.or_else(|| self.labels.get(&format!("docker.{name}")))
+        self.labels.option(name, self.options.reads_swarm_labels).map(|(_, value)| value)
     }
 
     /// One address of each running task, or one virtual IP with `lbswarm`.
@@ -262,7 +256,7 @@ impl Reader<'_> {
             }
             (_, _) => ProxyProblem::OtherNetwork,
         };
-        if !self.labels.definitions.is_empty() {
+        if self.labels.define(HTTP) {
             let owner = Some(&self.service.owner);
             if let (Some(name), None) = (wanted, named) {
                 routing.notice(owner, ProxyProblem::UnknownNetwork, name);
@@ -285,7 +279,7 @@ impl Reader<'_> {
 
     /// The port of one of Traefik's services.
     fn port(&self, name: &str, fields: &Fields, routing: &mut Routing) -> Result<u16, Flaw> {
-        let label = |field: &str| format!("traefik.http.services.{name}.{field}");
+        let label = |field: &str| Section::Services.key(name, field);
         for field in fields.keys() {
             let option = field.strip_prefix("loadbalancer.").filter(|option| *option != "server.url");
             let option = option.ok_or_else(|| (ProxyProblem::NotSimulated, label(field)))?;
@@ -294,9 +288,10 @@ impl Reader<'_> {
                 routing.notice(owner, ProxyProblem::Ignored, &label(&format!("loadbalancer.{kind}")));
             }
         }
-        let port = fields.get(PORT).filter(|port| !port.is_empty());
-        let port = port.ok_or_else(|| (ProxyProblem::PortMissing, name.to_owned()))?;
-        port.parse().map_err(|_| (ProxyProblem::InvalidValue, label(PORT)))
+        port_of(fields).ok_or_else(|| match field(fields, PORT) {
+            "" => (ProxyProblem::PortMissing, name.to_owned()),
+            _ => (ProxyProblem::InvalidValue, label(PORT)),
+        })
     }
 }
 

@@ -1,5 +1,7 @@
 //! The static configuration of Traefik: the flags of its container, or else its variables.
+use super::keys::Spelling;
 use super::start::{self, Source};
+use super::version::Version;
 use crate::kernel::{SimDuration, SortedMap};
 use crate::model::ProxyProblem;
 use crate::model::command::STACK_LABEL;
@@ -28,8 +30,8 @@ pub(super) struct Options {
     pub(super) has_old_rules: bool,
     /// The first number of its version, if the tag shows it.
     major: Option<u32>,
-    /// Whether its version has the labels `traefik.swarm.*`, if the tag shows it.
-    has_swarm_labels: Option<bool>,
+    /// Whether it reads the labels `traefik.swarm.*`, if the tag or the provider shows it.
+    pub(super) reads_swarm_labels: Option<bool>,
     resolvers: Vec<String>,
     /// True if a file, which is not read, may have other settings.
     pub(super) may_have_file: bool,
@@ -68,7 +70,8 @@ struct EntryPoint {
 impl Options {
     pub(super) fn new(setup: &ProxySetup, container: &ContainerSpec) -> Self {
         let flags = values::flags(container);
-        let (source, major) = (Source::of(container, &flags), start::major(container));
+        let version = Version::of(&container.image);
+        let (source, major) = (Source::of(container, &flags), version.map(Version::major));
         let mut settings = flags.clone();
         if settings.is_empty() {
             let variables = values::variables(container, "TRAEFIK_").into_iter();
@@ -91,7 +94,9 @@ impl Options {
             has_default_rule: false,
             has_old_rules: provider != Provider::Swarm,
             major,
-            has_swarm_labels: start::has_swarm_labels(container),
+            reads_swarm_labels: version
+                .map(|version| version.reads(Spelling::Swarm))
+                .or((provider == Provider::SwarmMode).then_some(false)),
             resolvers: Vec::new(),
             may_have_file,
             may_read_containers: may_have_file
@@ -142,9 +147,7 @@ impl Options {
             needs_enable: !self.exposes_by_default,
             constraints: self.constraints.clone(),
             has_new_rules: !self.has_old_rules,
-            reads_swarm_labels: self
-                .has_swarm_labels
-                .or((self.provider == Provider::SwarmMode).then_some(false)),
+            reads_swarm_labels: self.reads_swarm_labels,
         }
     }
 

@@ -1,9 +1,7 @@
-//! What Traefik finds in its container at its start: its version, its configuration file, and the Docker socket.
+//! What Traefik finds in its container at its start: its configuration file, flags of other versions, and the Docker socket.
 use std::path::Path;
 
 use crate::model::ProxyProblem;
-use crate::model::image::ImageReference;
-use crate::model::setup::DataVersion;
 use crate::model::spec::ContainerSpec;
 
 /// The folder in which Traefik looks for its file first.
@@ -57,25 +55,6 @@ impl Source {
             (None, None) => Source::Settings,
         }
     }
-}
-
-/// The first number of the version, if the image is Traefik's own and its tag shows a release.
-pub(super) fn major(container: &ContainerSpec) -> Option<u32> {
-    let image = ImageReference::parse(&container.image)?;
-    let repository = format!("/{}", image.repository());
-    let is_own = repository.ends_with("/library/traefik") || repository == "/traefik/traefik";
-    let version = DataVersion::parse(image.version()).filter(|_| is_own && !image.version().contains("beta"));
-    version.map(|version| version.major)
-}
-
-/// Whether the version has the labels `traefik.swarm.*`, which came with 3.2.2. A tag such as `v3.2` stands for the newest
-/// release that begins so.
-pub(super) fn has_swarm_labels(container: &ContainerSpec) -> Option<bool> {
-    major(container)?;
-    let image = ImageReference::parse(&container.image)?;
-    let mut numbers = image.version().trim_start_matches('v').split(['.', '-']);
-    let mut next = || numbers.next().and_then(|number| number.parse().ok()).unwrap_or(u32::MAX);
-    Some([next(), next(), next()] >= [3, 2, 2])
 }
 
 /// The option of another version because of which Traefik exits. `used` are the flags, or else the variables.

@@ -3,6 +3,8 @@ use std::cell::RefCell;
 
 use stacks::{Place, Placeholders};
 
+use sim_core::internal::traefik;
+
 use crate::unknown::{Missing, Unknown, UnknownSetting, hash};
 
 /// Settings of services that cannot hold a word: the path, the value that stands in, and the place in the spec.
@@ -183,10 +185,10 @@ fn constraint(unknown: &mut Unknown, text: &str) -> Option<String> {
 
 /// The labels of Traefik that cannot hold a word.
 fn label(unknown: &mut Unknown, name: &str, value: &str) -> Option<String> {
-    let last = name.strip_prefix("traefik.")?.rsplit('.').next()?.to_lowercase();
-    match last.as_str() {
+    let path = traefik::path(name)?;
+    match path.rsplit('.').next()? {
         _ if !unknown.has_word(value) => None,
-        "rule" if !value.contains('(') && name.starts_with("traefik.http.") => {
+        "rule" if !value.contains('(') && path.starts_with("http.") => {
             Some(unknown.fitted("Host(`", value, "`)"))
         }
         "port" => Some(unknown.port(value).to_string()),

@@ -1,29 +1,15 @@
 //! What Traefik's labels give away: a misspelt key, and the name of their stack.
 use scenarios::suggest::closest;
+use sim_core::internal::traefik::{ROOT, SECOND_PARTS, Section, TraefikLabels};
 use sim_core::model::Labels;
 use stacks::Objects;
 
 use crate::words::key;
 
-/// What follows `traefik.` in the labels of Traefik 2 and 3, each with what follows that.
-const SECTIONS: [(&str, &[&str]); 7] = [
-    ("enable", &[]),
-    ("http", &[]),
-    ("tcp", &["routers", "services", "middlewares"]),
-    ("udp", &["routers", "services"]),
-    ("tls", &[]),
-    ("docker", &["network", "lbswarm"]),
-    ("swarm", &["network", "lbswarm"]),
-];
-
 /// The name of the stack, if a label or a flag has the full name of one of its networks with another prefix than `guess`.
 pub(crate) fn stack_in_labels(guess: &str, objects: &Objects) -> Option<String> {
     objects.services.iter().find_map(|service| {
-        let is_network = |label: &str| {
-            ["traefik.docker.network", "traefik.swarm.network"].contains(&label.to_lowercase().as_str())
-        };
-        let in_label =
-            service.labels.iter().find(|(label, _)| is_network(label)).map(|(_, named)| named.as_str());
+        let in_label = TraefikLabels::of(&service.labels).option("network", None).map(|(_, named)| named);
         let mut flags =
             service.task_template.container_spec.args.iter().filter_map(|flag| flag.split_once('='));
         let is_flag =
@@ -43,14 +29,14 @@ pub(crate) fn misspelt(labels: &Labels) -> Option<(&str, String)> {
     labels.keys().find_map(|key| {
         let lower = key.to_ascii_lowercase();
         let mut parts: Vec<&str> = lower.split('.').collect();
-        parts[0] = closest(parts[0], &["traefik"])?;
+        parts[0] = closest(parts[0], &[ROOT])?;
         let section = *parts.get(1)?;
-        if ["routers", "services", "middlewares"].contains(&section) && parts.len() > 3 {
+        if Section::named(section).is_some() && parts.len() > 3 {
             parts.insert(1, "http");
         } else {
-            parts[1] = closest(section, &SECTIONS.map(|(name, _)| name))?;
+            parts[1] = closest(section, &SECOND_PARTS.map(|(name, _)| name))?;
         }
-        let (_, fields) = SECTIONS.iter().find(|(name, _)| *name == parts[1])?;
+        let (_, fields) = SECOND_PARTS.iter().find(|(name, _)| *name == parts[1])?;
         if let Some(field) = parts.get(2).and_then(|field| closest(field, fields)) {
             parts[2] = field;
         }

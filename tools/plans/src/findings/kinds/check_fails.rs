@@ -1,4 +1,5 @@
 //! The command of a health check cannot pass. Runs do not carry out commands, so this follows from rules.
+use sim_core::internal::traefik::TraefikLabels;
 use sim_core::model::{HostId, ServiceSpec};
 
 use crate::findings::commands::{self, file_name};
@@ -142,10 +143,5 @@ fn port_of_check(spec: &ServiceSpec) -> Option<u16> {
 /// The ports of the container that are published, or that a label gives to Traefik.
 fn served_ports(spec: &ServiceSpec) -> Vec<u16> {
     let published = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports).map(|port| port.target_port);
-    let labels = spec
-        .annotations
-        .labels
-        .iter()
-        .filter(|(name, _)| name.starts_with("traefik.") && name.ends_with(".port"));
-    published.chain(labels.filter_map(|(_, port)| port.parse().ok())).collect()
+    published.chain(TraefikLabels::of(&spec.annotations.labels).ports()).collect()
 }

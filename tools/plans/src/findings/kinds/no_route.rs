@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use reports::proxy_sentence;
 use scenarios::dump::internal::is_readable_label;
 use scenarios::suggest::closest;
+use sim_core::internal::traefik::{ENABLE, PORT, Section, Spelling};
 use sim_core::model::ProxyProblem;
 use sim_core::model::setup::ProxyKind;
 use sim_core::proxy::{DeclaredRoute, Notice, RouteKind};
@@ -152,7 +153,7 @@ impl Case<'_> {
         let mut shown = about;
         let (level, remedy) = match problem {
             ProxyProblem::NotEnabled if routed.declared.enable.is_none() => {
-                (if_known, "Add traefik.enable=true to deploy.labels.".to_owned())
+                (if_known, format!("Add {ENABLE}=true to deploy.labels."))
             }
             ProxyProblem::Constrained => {
                 let constraints =
@@ -173,7 +174,9 @@ impl Case<'_> {
                 shown = if routed.declared.ports.is_empty() { shown.split('@').next()? } else { about };
                 (Level::Problem, self.port_remedy(shown))
             }
-            ProxyProblem::BothSpellings => (if_known, "Remove the labels traefik.docker.*.".to_owned()),
+            ProxyProblem::BothSpellings => {
+                (if_known, format!("Remove the labels {}.", Spelling::Docker.key("*")))
+            }
             ProxyProblem::UnknownLabel => {
                 about.clone_into(&mut label);
                 (
@@ -201,7 +204,7 @@ impl Case<'_> {
             ProxyProblem::AmbiguousService => {
                 let names: Vec<&str> = routed.declared.ports.iter().map(|port| port.name.as_str()).collect();
                 let remedy =
-                    format!("Add traefik.http.routers.{about}.service, with one of {}.", list(&names));
+                    format!("Add {}, with one of {}.", Section::Routers.key(about, "service"), list(&names));
                 (Level::Problem, format!("{remedy} Each router of {name} needs such a label."))
             }
             ProxyProblem::MissingReference => self.missing_reference(about)?,
@@ -238,7 +241,7 @@ impl Case<'_> {
             .or_else(|| layout.ignored(routed.service).expose.first()?.parse().ok())
             .or_else(|| Some(listening::of_settings(routed.service).first()?.0));
         let port = port.map_or_else(|| "PORT".to_owned(), |port| port.to_string());
-        format!("Add traefik.http.services.{service}.loadbalancer.server.port={port} to deploy.labels.")
+        format!("Add {}={port} to deploy.labels.", Section::Services.key(service, PORT))
     }
 
     /// A service, middleware or entry point that no known labels or flags define.
@@ -262,14 +265,16 @@ impl Case<'_> {
             let own: Vec<&str> = routed.declared.ports.iter().map(|port| port.name.as_str()).collect();
             let is_certain = layout.is_whole || routed.used_ports().next().is_none();
             let remedy = format!(
-                "The labels of {} define {} under traefik.http.services: use that name.",
+                "The labels of {} define {} under {}: use that name.",
                 self.name,
-                list(&own)
+                list(&own),
+                Section::Services.path()
             );
             let is_known = !own.iter().any(|name| layout.is_unknown(name));
             return is_known.then_some((if is_certain { Level::Problem } else { Level::Warning }, remedy));
         }
-        let remedy = format!("Define it under traefik.http.middlewares.{missing}, or correct the name.");
+        let remedy =
+            format!("Define it under {}.{missing}, or correct the name.", Section::Middlewares.path());
         layout.is_whole.then_some((Level::Problem, remedy))
     }
 
@@ -283,9 +288,9 @@ impl Case<'_> {
             Some(old) => is_enabled(old),
             None => self.layout.routed.iter().any(is_enabled),
         };
-        let text = format!("{} has routers but lacks traefik.enable=true", self.name);
+        let text = format!("{} has routers but lacks {ENABLE}=true", self.name);
         let text = claim(text, ": Traefik skips it if exposedByDefault is false, as is usual.");
-        let remedy = "Add traefik.enable=true to deploy.labels.".to_owned();
+        let remedy = format!("Add {ENABLE}=true to deploy.labels.");
         self.finding(Level::Warning, "enable", &route.label, (text, remedy))
             .filter(|_| is_usual && self.proxy.kind == ProxyKind::Traefik)
     }
@@ -349,7 +354,7 @@ impl Case<'_> {
                 "Traefik drops the router {} of {name} unless the middleware {used} exists.",
                 route.name
             );
-            let label = format!("traefik.http.routers.{}.middlewares", route.name);
+            let label = Section::Routers.key(&route.name, "middlewares");
             self.finding(Level::Warning, used, &label, (text, remedy))
         })
     }
@@ -369,7 +374,7 @@ impl Case<'_> {
             true => format!("Give Traefik the flags --certificatesresolvers.{resolver}.acme.*."),
             false => format!("It has {}: use that name.", list(known)),
         };
-        let label = format!("traefik.http.routers.{}.tls.certresolver", route.name);
+        let label = Section::Routers.key(&route.name, "tls.certresolver");
         self.finding(Level::Warning, resolver, &label, (text, remedy))
     }
 }

@@ -1,4 +1,5 @@
 //! The proxy is in another of the given stacks, and a service that asks for it is on none of its networks.
+use sim_core::internal::traefik::{Section, TraefikLabels};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ProxyKind, ProxySetup};
 use sim_core::proxy::requests_for;
@@ -67,8 +68,8 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
 /// True if the labels of a service give it a route in a proxy. A default route does not count.
 fn is_asked_for(proxy: &ServiceCreate, service: &ServiceCreate) -> bool {
     polling_kind(&proxy.spec).is_some_and(|kind| {
-        let prefix = if kind == ProxyKind::Traefik { "traefik.http.routers." } else { "caddy" };
-        service.spec.annotations.labels.keys().any(|label| label.starts_with(prefix))
+        let labels = &service.spec.annotations.labels;
+        (kind != ProxyKind::Traefik || TraefikLabels::of(labels).all(Section::Routers).next().is_some())
             && !requests_for(&ProxySetup::new(kind), &proxy.spec.task.container, &service.spec).is_empty()
     })
 }

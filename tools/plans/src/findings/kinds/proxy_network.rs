@@ -1,4 +1,5 @@
 //! The proxy has a route to a service, and uses an address that it cannot reach.
+use sim_core::internal::traefik::{Spelling, TraefikLabels, Version};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ProxyKind;
 use sim_core::model::{ProxyProblem, PublishMode};
@@ -18,9 +19,6 @@ pub(crate) const KIND: Kind = Kind {
     ],
     find: |evidence| reach::in_plan(evidence, check),
 };
-
-const DOCKER_LABEL: &str = "traefik.docker.network";
-const SWARM_LABEL: &str = "traefik.swarm.network";
 
 pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
     let judge = |routed: &Routed<'_>| {
@@ -83,21 +81,18 @@ impl Case<'_> {
         list_with(&names.iter().map(|name| self.layout.short(name)).collect::<Vec<_>>(), conjunction)
     }
 
-    /// The label that makes Traefik take a network. All versions read the spelling for Docker.
+    /// The label that makes Traefik take a network.
     fn label_for(&self, network: &str) -> String {
-        let mut keys = self.routed.service.spec.annotations.labels.keys();
-        let is_new = match keys.clone().any(|key| key.starts_with("traefik.docker.")) {
-            true => false,
-            false => self
-                .proxy
-                .settings
-                .reads_swarm_labels
-                .unwrap_or_else(|| keys.any(|key| key.starts_with("traefik.swarm."))),
-        };
-        let label = if is_new { SWARM_LABEL } else { DOCKER_LABEL };
+        let labels = TraefikLabels::of(&self.routed.service.spec.annotations.labels);
+        let label = labels.spelling(self.proxy.settings.reads_swarm_labels).key("network");
         let prefix =
             if is_private(self.routed.service, network) { ", with the prefix of the stack" } else { "" };
         format!("Write {label}={network} in deploy.labels{prefix}.")
+    }
+
+    /// True if the proxy is too old for a label.
+    fn is_unread(&self, label: &str) -> bool {
+        Spelling::Swarm.is_of(label) && self.proxy.settings.reads_swarm_labels == Some(false)
     }
 
     /// Why Traefik has a choice.
@@ -107,11 +102,8 @@ impl Case<'_> {
         let on = format!("{name} is on {}{mesh}", self.listed(&choices, "and"));
         match &self.routed.declared.network {
             None => format!("{on}, and no label says which network to use"),
-            Some((label, _))
-                if label.eq_ignore_ascii_case(SWARM_LABEL)
-                    && self.proxy.settings.reads_swarm_labels == Some(false) =>
-            {
-                format!("{on}, and Traefik reads {label} only from 3.2.2 on")
+            Some((label, _)) if self.is_unread(label) => {
+                format!("{on}, and Traefik reads {label} only from {} on", Version::SWARM_LABELS)
             }
             Some((label, named)) => {
                 format!("{on}, and {label} names {named}, which is the full name of none of them")
@@ -144,8 +136,7 @@ impl Case<'_> {
             return self.finding(Level::Problem, "apart", (text, remedy));
         };
         let label = routed.declared.network.as_ref();
-        let is_unread = proxy.settings.reads_swarm_labels == Some(false)
-            && label.is_some_and(|(key, _)| key.eq_ignore_ascii_case(SWARM_LABEL));
+        let is_unread = label.is_some_and(|(key, _)| self.is_unread(key));
         let named = label.filter(|_| !is_unread).map(|(_, name)| name).or(wanted.first());
         let subject = if label.is_some() { "label" } else { "several" };
         let level =
@@ -278,10 +269,9 @@ impl Case<'_> {
             return self.finding(Level::Warning, "label", (text, remedy));
         }
         let (old_key, _) = old?.declared.network.as_ref().filter(|(old_key, _)| old_key != key)?;
-        let effect = if key.eq_ignore_ascii_case(SWARM_LABEL) {
-            "Traefik reads from 3.2.2 on"
-        } else {
-            "is deprecated since Traefik 3.2.2"
+        let effect = match Spelling::Swarm.is_of(key) {
+            true => format!("Traefik reads from {} on", Version::SWARM_LABELS),
+            false => format!("is deprecated since Traefik {}", Version::SWARM_LABELS),
         };
         let text = format!("{name} replaces {old_key} by {key}, which {effect}.");
         self.finding(Level::Note, "label", (text, "Check the version of the proxy.".to_owned()))

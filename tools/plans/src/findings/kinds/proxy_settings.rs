@@ -2,6 +2,7 @@
 use reports::proxy_sentence;
 use scenarios::known_images;
 use scenarios::suggest::closest;
+use sim_core::internal::traefik::{ENABLE, Spelling};
 use sim_core::model::ProxyProblem;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::constraint::{Constraint, Operator};
@@ -275,8 +276,7 @@ impl Case<'_> {
                     _ => compare("ingress network", &was.networks, &now.networks),
                 }
                 lost.extend(
-                    (now.needs_enable && !was.needs_enable)
-                        .then(|| "routes without traefik.enable".to_owned()),
+                    (now.needs_enable && !was.needs_enable).then(|| format!("routes without {ENABLE}")),
                 );
                 lost.extend(
                     (now.constraints.is_some() && now.constraints != was.constraints)
@@ -296,7 +296,7 @@ impl Case<'_> {
                 );
             }
             if (was.reads_swarm_labels, now.reads_swarm_labels) == (Some(true), Some(false)) {
-                lost.push("the labels traefik.swarm.*".to_owned());
+                lost.push(format!("the labels {}", Spelling::Swarm.key("*")));
             }
         }
         let text =

@@ -1,6 +1,7 @@
 //! A route that worked is gone, or now depends on something that the plan cannot check. That may be intended.
 use std::collections::BTreeSet;
 
+use sim_core::internal::traefik::{ENABLE, Section};
 use sim_core::model::setup::RequestUrl;
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
@@ -86,7 +87,7 @@ fn lost(
     if !gone.is_empty() {
         let text = format!("Requests for {} no longer reach {name}.", list(&Vec::from_iter(gone)));
         let remedy = match (added.is_empty(), new.is_some_and(|new| !new.is_meant())) {
-            (_, true) => "traefik.enable is false now.".to_owned(),
+            (_, true) => format!("{ENABLE} is false now."),
             (true, false) => "If they should, keep the labels of that route.".to_owned(),
             (false, false) => format!(
                 "Its routes are now for {}. To serve the old ones too, name both.",
@@ -139,7 +140,7 @@ fn altered(
         } else if was.has_tls && !has_other_with_tls {
             (
                 format!("The router {router} of {name} no longer has TLS. Requests over HTTPS get 404, unless its entry point has TLS."),
-                format!("To keep it, write traefik.http.routers.{router}.tls=true."),
+                format!("To keep it, write {}=true.", Section::Routers.key(router, "tls")),
             )
         } else {
             let is_known = was_known && !route.resolver.iter().any(|name| layout.is_unknown(name));
@@ -164,7 +165,7 @@ fn no_longer_disabled(
     let may_expose =
         layout.proxies.iter().any(|proxy| proxy.kind == old.kind && !proxy.settings.needs_enable);
     let text = format!(
-        "{name} loses traefik.enable=false. Unless exposedByDefault is false, Traefik logs \"port is missing\" for it at each poll."
+        "{name} loses {ENABLE}=false. Unless exposedByDefault is false, Traefik logs \"port is missing\" for it at each poll."
     );
     let remedy = "Keep the label in deploy.labels.".to_owned();
     (old.declared.enable.is_some() && !old.is_meant() && new.is_none() && may_expose).then_some((

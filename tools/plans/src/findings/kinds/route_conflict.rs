@@ -1,6 +1,7 @@
 //! Several services use one name in their labels, or ask for the same requests.
 use std::collections::{BTreeMap, BTreeSet};
 
+use sim_core::internal::traefik::Section;
 use sim_core::model::ProxyProblem;
 use sim_core::model::setup::{ProxyKind, image_name};
 use sim_core::proxy::{DeclaredRoute, RouteKind};
@@ -108,7 +109,7 @@ fn same_names(layout: &Layout<'_>) -> Vec<ReportedFinding> {
         let remedy = format!(
             "All stacks share the names in Traefik's labels: replace {name} by a name of its own in each service."
         );
-        let label = format!("traefik.http.routers.{name}.rule");
+        let label = Section::Routers.key(name, "rule");
         Some(
             about_all(layout, level, &rivals, &label, (text.into(), remedy))?
                 .about(&format!("{} {name}", problem.name())),

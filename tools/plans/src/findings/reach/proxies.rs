@@ -134,9 +134,6 @@ impl<'a> Proxy<'a> {
         let as_read = |service: &&ServiceCreate| {
             let mut service = (*service).clone();
             let labels = &mut service.spec.annotations.labels;
-            if self.settings.reads_swarm_labels == Some(false) {
-                labels.retain(|key, _| !key.to_ascii_lowercase().starts_with("traefik.swarm."));
-            }
             // Another stack may define a middleware, which must not hide what else is wrong with a router.
             for (_, names) in
                 labels.iter_mut().filter(|(key, _)| key.to_lowercase().ends_with(".middlewares"))

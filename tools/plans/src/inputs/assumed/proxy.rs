@@ -3,6 +3,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use scenarios::known_images;
+use sim_core::internal::traefik::{PORT, Section, TraefikLabels};
 use sim_core::model::command::{ClientWait, NetworkReference, ServiceCreate, StackDeploy};
 use sim_core::model::setup::{ExistingService, ExistingTask, ImageSetup, ProxyKind, ProxySetup, SwarmPart};
 use sim_core::model::{
@@ -21,8 +22,6 @@ const PREFIX: &str = "assumed-";
 const NODES_MAX: usize = 16;
 /// Parts of the names that networks of proxies usually have.
 const NETWORK_WORDS: [&str; 8] = ["traefik", "caddy", "proxy", "public", "edge", "ingress", "front", "web"];
-/// The labels by which a service chooses the network for Traefik.
-const NETWORK_LABELS: [&str; 2] = ["traefik.swarm.network", "traefik.docker.network"];
 
 /// True if a service is an assumed proxy.
 pub(crate) fn is_proxy(spec: &ServiceSpec) -> bool {
@@ -146,10 +145,8 @@ fn networks(setup: &mut Setup, routed: &[&ServiceCreate], deploys: &[&StackDeplo
     let mut networks = BTreeSet::new();
     for service in routed {
         let attached = || service.networks.iter().map(|network| &network.network);
-        let is_named = |name: &&String| {
-            let mut labels = service.spec.annotations.labels.iter();
-            labels.any(|(key, value)| NETWORK_LABELS.contains(&key.to_lowercase().as_str()) && value == *name)
-        };
+        let label = TraefikLabels::of(&service.spec.annotations.labels).option("network", None);
+        let is_named = |name: &&String| label.is_some_and(|(_, named)| named == *name);
         let is_usual = |name: &&String| NETWORK_WORDS.iter().any(|word| name.to_lowercase().contains(word));
         let guesses: [Vec<&String>; 4] = [
             attached().filter(is_named).collect(),
@@ -172,19 +169,14 @@ fn networks(setup: &mut Setup, routed: &[&ServiceCreate], deploys: &[&StackDeplo
 /// Labels that define the middlewares to which routers refer, and which no known service defines.
 fn missing_middlewares(own: &[&ServiceCreate], others: &[ServiceCreate]) -> Labels {
     let (mut used, mut defined) = (BTreeSet::new(), BTreeSet::new());
-    for (key, value) in own.iter().copied().chain(others).flat_map(|create| &create.spec.annotations.labels) {
-        let key = key.to_ascii_lowercase();
-        if let Some(rest) = key.strip_prefix("traefik.http.middlewares.") {
-            defined.extend(rest.split('.').next().map(str::to_owned));
-        }
-        if key.starts_with("traefik.http.") && key.ends_with(".middlewares") {
-            let names = value.split(',').filter_map(|name| name.trim().split('@').next());
-            used.extend(names.filter(|name| !name.is_empty()).map(str::to_ascii_lowercase));
-        }
+    for create in own.iter().copied().chain(others) {
+        let labels = TraefikLabels::of(&create.spec.annotations.labels);
+        defined.extend(labels.all(Section::Middlewares).map(|(name, _)| name.to_owned()));
+        let names = labels.used_middlewares().filter_map(|name| name.split('@').next());
+        used.extend(names.filter(|name| !name.is_empty()).map(str::to_ascii_lowercase));
     }
-    let missing =
-        used.difference(&defined).map(|name| (format!("traefik.http.middlewares.{name}.compress"), "true"));
+    let missing = used.difference(&defined).map(|name| (Section::Middlewares.key(name, "compress"), "true"));
     // Traefik skips a service without a port.
-    let port = (format!("traefik.http.services.{PREFIX}traefik.loadbalancer.server.port"), "80");
+    let port = (Section::Services.key(&format!("{PREFIX}traefik"), PORT), "80");
     missing.chain([port]).map(|(key, value)| (key, value.to_owned())).collect()
 }
