@@ -3,7 +3,7 @@
 //! Everything here is a pure function of the answers, the seed and the time. Columns, wording and error messages are
 //! docker's. The progress that a waiting client displays belongs to the `progress` module.
 mod api;
-mod calendar;
+pub(crate) mod calendar;
 mod command;
 mod container;
 mod deploy_order;
@@ -14,7 +14,7 @@ mod file;
 mod format;
 mod image_defaults;
 mod info;
-mod json;
+pub(crate) mod json;
 mod logs;
 mod natural;
 mod network;

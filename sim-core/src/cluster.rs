@@ -9,7 +9,7 @@ mod capture;
 mod clients;
 mod data_path;
 mod digest;
-mod engine_api;
+pub(crate) mod engine_api;
 mod engine_view;
 mod engines;
 mod gossip;

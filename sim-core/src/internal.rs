@@ -1,10 +1,14 @@
 //! What only the other crates of swarm-sim use. Nothing here is promised to programs, and all enums are exhaustive.
+pub use crate::client::calendar::timestamp;
+pub use crate::client::json::{Json, Object};
+pub use crate::cluster::engine_api::engine_document;
 pub use crate::compat::events::is_fault_or_note;
 pub use crate::compat::faults::plain_fault;
 pub use crate::compat::notes::{end_stimulus, fault_of, fault_stimulus, note_stimulus};
 pub use crate::compat::setup::{end_in, fault_in, secure_extensions};
 pub use crate::model::event::{AppliedFault, Event, EventRecord, FaultLog};
 pub use crate::model::fault_kind::FaultKind;
+pub use crate::model::reserved::escape_options;
 pub use crate::record::events::{Events, Faults};
 pub use crate::record::quotations::quoting_facts;
 pub use crate::record::restart_loops::{

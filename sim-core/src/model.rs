@@ -26,6 +26,7 @@ pub mod network;
 pub mod network_extras;
 pub mod node;
 pub(crate) mod paged;
+pub(crate) mod reserved;
 pub mod resources;
 mod root_certificate;
 pub mod sabotage;

@@ -5,6 +5,7 @@ mod stepping;
 use std::sync::Arc;
 
 pub use self::hosts::HostState;
+use crate::cluster::engine_api::engine_document;
 use crate::cluster::{EngineQuery, EngineRefusal, EngineView, SimulatedCluster, View};
 use crate::compat::events::event_of;
 use crate::inject;
@@ -172,7 +173,7 @@ impl Simulation {
         query: &EngineQuery,
         later: SimDuration,
     ) -> Result<String, EngineRefusal> {
-        self.engine(host)?.answer(query, later)
+        engine_document(self.engine(host)?, query, later).map(|document| document.compact())
     }
 
     /// What the engine of a host knows now, as values.

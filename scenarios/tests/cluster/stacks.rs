@@ -121,3 +121,22 @@ fn agents_get_their_secrets_again_after_a_restart() -> Played {
     assert!(failed.into_iter().all(|task| !task.error.contains("secret")));
     Ok(())
 }
+
+#[test]
+fn options_of_users_do_not_reach_the_settings_that_are_stored_beside_them() -> Played {
+    let mut swarm = cluster(1, 0, 1);
+    swarm.docker("network create -d overlay --opt swarm-sim.extra.ipv6=false typed")?;
+    let file = "services: { web: { image: nginx } }
+networks: { default: { driver_opts: { swarm-sim.extra.ipv6: 'false' } } }";
+    swarm.docker_with_input("stack deploy -c - shop", file)?;
+    for name in ["typed", "shop_default"] {
+        let shown = swarm.docker(&format!(
+            "network inspect --format '{{{{.EnableIPv6}}}} {{{{json .Options}}}}' {name}"
+        ))?;
+        assert!(
+            shown.starts_with("false {") && shown.contains(r#""swarm-sim.extra.ipv6":"false""#),
+            "{shown}"
+        );
+    }
+    Ok(())
+}

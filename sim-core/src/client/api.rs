@@ -39,17 +39,13 @@ pub(crate) struct ApiView {
 }
 
 impl ApiView {
-    fn text(self, json: Json) -> String {
-        later(json, self.later).compact()
-    }
-
     /// The engine, and what a manager says about the swarm.
     pub(crate) fn info(
         self,
         engine: &EngineInfo,
         swarm: Option<(&Arc<Cluster>, usize, usize)>,
         networking: &SwarmNetworking,
-    ) -> String {
+    ) -> Json {
         let swarm = swarm.map_or_else(SwarmInfo::default, |(cluster, nodes, managers)| SwarmInfo {
             cluster: Some(Arc::clone(cluster)),
             nodes: Some((nodes, managers)),
@@ -60,13 +56,13 @@ impl ApiView {
         };
         let id = self.own.map_or(String::new(), |node| node.text(self.view.seed));
         let info = info.set("ID", id).set("SystemTime", self.view.now);
-        self.text(info.set("OperatingSystem", "swarm-sim").set("KernelVersion", "simulated").into())
+        info.set("OperatingSystem", "swarm-sim").set("KernelVersion", "simulated").into()
     }
 
     /// The containers of an engine: all, or those that run.
-    pub(crate) fn containers(self, containers: &[ContainerListing], all: bool) -> String {
+    pub(crate) fn containers(self, containers: &[ContainerListing], all: bool) -> Json {
         let shown = containers.iter().filter(|listed| all || listed.state == ContainerState::Running);
-        self.text(shown.map(|listed| self.container(listed)).collect())
+        shown.map(|listed| self.container(listed)).collect()
     }
 
     fn container(self, listed: &ContainerListing) -> Object {
@@ -96,7 +92,7 @@ impl ApiView {
     }
 
     /// Networks of the swarm, and optionally the engine's predefined networks, sorted by name.
-    pub(crate) fn networks(self, networks: &[Arc<Network>], with_local: bool) -> String {
+    pub(crate) fn networks(self, networks: &[Arc<Network>], with_local: bool) -> Json {
         let engine = EngineNetworks::default();
         let local = local_networks(self.own, self.view.seed).into_iter().filter(|_| with_local);
         let local = local.filter_map(|network| {
@@ -108,22 +104,21 @@ impl ApiView {
             .map(|network| (network.name().to_owned(), network_json(network, &engine, self.view)));
         let mut all: Vec<(String, Json)> = of_swarm.chain(local).collect();
         all.sort_indirect_by(|(left, _), (right, _)| natural_order(left, right));
-        self.text(all.into_iter().map(|(_, json)| json).collect())
+        all.into_iter().map(|(_, json)| json).collect()
     }
 
     /// A predefined network of the engine.
-    pub(crate) fn local_network(self, reference: &str, engine: &EngineNetworks) -> Option<String> {
-        let json = local_network_json(reference, self.own, engine, self.view)?;
-        Some(self.text(json))
+    pub(crate) fn local_network(self, reference: &str, engine: &EngineNetworks) -> Option<Json> {
+        local_network_json(reference, self.own, engine, self.view)
     }
 
     /// A network of the swarm, with what is attached to it on the engine.
-    pub(crate) fn swarm_network(self, network: &Network, engine: &EngineNetworks) -> String {
-        self.text(network_json(network, engine, self.view))
+    pub(crate) fn swarm_network(self, network: &Network, engine: &EngineNetworks) -> Json {
+        network_json(network, engine, self.view)
     }
 
     /// What a registry says about an image.
-    pub(crate) fn distribution(self, image: &str, pushes: u32, platforms: &[Platform]) -> String {
+    pub(crate) fn distribution(self, image: &str, pushes: u32, platforms: &[Platform]) -> Json {
         let pinned = with_digest(image, pushes);
         let digest = pinned.rsplit_once('@').map_or("", |(_, digest)| digest);
         let descriptor = Object::new()
@@ -134,54 +129,54 @@ impl ApiView {
             Object::new().set("architecture", &platform.architecture).set("os", &platform.os)
         };
         let platforms: Json = platforms.iter().map(platform).collect();
-        self.text(Object::new().set("Descriptor", descriptor).set("Platforms", platforms).into())
+        Object::new().set("Descriptor", descriptor).set("Platforms", platforms).into()
     }
 
     /// The swarm with its join tokens.
-    pub(crate) fn swarm(self, cluster: &Cluster, networking: &SwarmNetworking) -> String {
+    pub(crate) fn swarm(self, cluster: &Cluster, networking: &SwarmNetworking) -> Json {
         let token = |role| cluster.join_token(role, self.view.seed);
         let tokens =
             Object::new().set("Worker", token(NodeRole::Worker)).set("Manager", token(NodeRole::Manager));
         let json = cluster_json(cluster, networking, self.view.seed);
         // Unlike `docker info`, this answer also names the default pool.
         let json = if networking.pools.is_empty() { super::info::with_pools(json, networking) } else { json };
-        self.text(json.set("JoinTokens", tokens).into())
+        json.set("JoinTokens", tokens).into()
     }
 
-    pub(crate) fn nodes(self, response: ApiResponse, root: &RootCertificate) -> String {
+    pub(crate) fn nodes(self, response: ApiResponse, root: &RootCertificate) -> Json {
         let ApiResponse::Nodes(nodes) = response else { unreachable!("nodes were asked for") };
-        self.text(nodes.iter().map(|node| node_json(node, root, self.view)).collect())
+        nodes.iter().map(|node| node_json(node, root, self.view)).collect()
     }
 
-    pub(crate) fn node(self, node: &NodeListing, root: &RootCertificate) -> String {
-        self.text(node_json(node, root, self.view))
+    pub(crate) fn node(self, node: &NodeListing, root: &RootCertificate) -> Json {
+        node_json(node, root, self.view)
     }
 
-    pub(crate) fn files(self, response: ApiResponse) -> String {
+    pub(crate) fn files(self, response: ApiResponse) -> Json {
         let ApiResponse::Files(files) = response else { unreachable!("files were asked for") };
-        self.text(files.iter().map(|file| file_json(file, self.view)).collect())
+        files.iter().map(|file| file_json(file, self.view)).collect()
     }
 
-    pub(crate) fn file(self, file: &File) -> String {
-        self.text(file_json(file, self.view))
+    pub(crate) fn file(self, file: &File) -> Json {
+        file_json(file, self.view)
     }
 
-    pub(crate) fn tasks(self, tasks: &[Arc<Task>]) -> String {
-        self.text(tasks.iter().map(|task| self.task_object(task)).collect())
+    pub(crate) fn tasks(self, tasks: &[Arc<Task>]) -> Json {
+        tasks.iter().map(|task| self.task_object(task)).collect()
     }
 
-    pub(crate) fn task(self, task: &Task) -> String {
-        self.text(self.task_object(task).into())
+    pub(crate) fn task(self, task: &Task) -> Json {
+        self.task_object(task).into()
     }
 
-    pub(crate) fn service(self, details: &ServiceDetails) -> String {
-        self.text(service_json_with(&details.service, &details.networks, self.defaults, self.view).into())
+    pub(crate) fn service(self, details: &ServiceDetails) -> Json {
+        service_json_with(&details.service, &details.networks, self.defaults, self.view).into()
     }
 
     /// A list of services. The store knows the networks of their addresses.
-    pub(crate) fn services(self, response: ApiResponse, store: &Store) -> String {
+    pub(crate) fn services(self, response: ApiResponse, store: &Store) -> Json {
         let ApiResponse::Services(services) = response else { unreachable!("services were asked for") };
-        self.text(services.iter().map(|listing| self.listed_service(listing, store)).collect())
+        services.iter().map(|listing| self.listed_service(listing, store)).collect()
     }
 
     fn listed_service(self, listing: &ServiceListing, store: &Store) -> Object {
@@ -232,15 +227,5 @@ impl ApiView {
                 task.assigned_generic.iter().map(generic_json).collect::<Json>(),
             )
             .set_some("JobIteration", task.job_iteration.map(|index| Object::new().set("Index", index)))
-    }
-}
-
-/// Shifts all times in a value.
-fn later(json: Json, by: SimDuration) -> Json {
-    match json {
-        Json::Time(time) => Json::Time(time + by),
-        Json::List(items) => Json::List(items.into_iter().map(|item| later(item, by)).collect()),
-        Json::Object(object) => Json::Object(object.map_values(|value| later(value, by))),
-        value @ (Json::Null | Json::Text(_) | Json::Number(_) | Json::Bool(_) | Json::Duration(_)) => value,
     }
 }

@@ -18,7 +18,7 @@ pub(super) fn date_and_time(time: SimTime) -> String {
 }
 
 /// The format of a time in JSON: `2026-01-01T00:00:05.25Z`.
-pub(super) fn timestamp(time: SimTime) -> String {
+pub fn timestamp(time: SimTime) -> String {
     let (date, clock) = parts(time);
     format!("{date}T{clock}Z")
 }

@@ -5,8 +5,10 @@ use std::fmt;
 use super::calendar::timestamp;
 use crate::kernel::{SimDuration, SimTime};
 
+/// A JSON value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Json {
+#[expect(missing_docs, reason = "the variants explain themselves")]
+pub enum Json {
     Null,
     Text(String),
     /// A number in its textual form.
@@ -20,7 +22,7 @@ pub(super) enum Json {
 
 /// A JSON object. Fields keep the order in which they were set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Object {
+pub struct Object {
     fields: Vec<Field>,
     /// True if its names are data, such as those of labels. Docker's client then prints it in another way.
     is_map: bool,
@@ -68,14 +70,8 @@ impl Object {
         })
     }
 
-    /// The same fields with other values.
-    pub(super) fn map_values(self, change: impl Fn(Json) -> Json) -> Self {
-        let fields = self.fields.into_iter().map(|field| Field { value: change(field.value), ..field });
-        Object { fields: fields.collect(), is_map: self.is_map }
-    }
-
     /// The fields that are printed.
-    pub(super) fn printed(&self) -> impl Iterator<Item = (&str, &Json)> {
+    pub fn printed(&self) -> impl Iterator<Item = (&str, &Json)> {
         self.fields.iter().filter(|field| !field.is_left_out).map(|field| (&*field.name, &field.value))
     }
 
@@ -188,8 +184,18 @@ impl<T: Into<Json>> FromIterator<T> for Json {
 }
 
 impl Json {
+    /// Shifts all times in it.
+    pub(crate) fn delay(&mut self, by: SimDuration) {
+        match self {
+            Json::Time(time) => *time += by,
+            Json::List(items) => items.iter_mut().for_each(|item| item.delay(by)),
+            Json::Object(object) => object.fields.iter_mut().for_each(|field| field.value.delay(by)),
+            Json::Null | Json::Text(_) | Json::Number(_) | Json::Bool(_) | Json::Duration(_) => {}
+        }
+    }
+
     /// The text without white space.
-    pub(super) fn compact(&self) -> String {
+    pub(crate) fn compact(&self) -> String {
         struct Compact<'a>(&'a Json);
         impl fmt::Display for Compact<'_> {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -10,6 +10,7 @@ use super::{DisplayContext, NetworkSummary, SHORT_ID, hex_id};
 use crate::kernel::{SimTime, SortIndirect};
 use crate::model::network::{BRIDGE_SUBNET, GATEWAY_SUBNET};
 use crate::model::network_extras::NetworkExtras;
+use crate::model::reserved::user_options;
 use crate::model::{AllocatedSubnet, HostId, Labels, Network, NetworkSpec, NodeId, Subnet};
 use crate::protocol::{ContainerListing, ContainerState, EngineNetworks, JoinedNetwork};
 
@@ -101,8 +102,7 @@ pub(super) fn attachment_json(network: &Network, view: DisplayContext) -> Object
 pub(super) fn network_json(network: &Network, engine: &EngineNetworks, view: DisplayContext) -> Json {
     let NetworkSpec { annotations, options, ingress, attachable, internal, ipam_driver, .. } = &*network.spec;
     let allocated = network.allocated.iter().flatten();
-    let mut options = options.clone();
-    let extras = NetworkExtras::take_from(&mut options);
+    let (extras, mut options) = (NetworkExtras::of(options), user_options(options));
     let config = pools_json(network, &extras);
     let vxlans: Vec<String> = allocated.map(|subnet| subnet.vxlan.to_string()).collect();
     if !vxlans.is_empty() {

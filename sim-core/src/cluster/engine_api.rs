@@ -1,5 +1,6 @@
 //! What the engine of a host knows, as the JSON of the Engine API. Reading changes nothing, and takes no time.
 use super::EngineView;
+use crate::client::json::Json;
 use crate::client::{ApiView, OwnHost};
 use crate::kernel::SimDuration;
 use crate::model::details::ErrorKind;
@@ -67,9 +68,22 @@ impl EngineRefusal {
     }
 }
 
+/// The response of an engine to a query. All times in it are shifted by `later`.
+///
+/// # Errors
+/// What the engine says instead.
+pub fn engine_document(
+    engine: EngineView<'_>,
+    query: &EngineQuery,
+    later: SimDuration,
+) -> Result<Json, EngineRefusal> {
+    let mut document = engine.answer(query, later)?;
+    document.delay(later);
+    Ok(document)
+}
+
 impl EngineView<'_> {
-    /// The response to a query as JSON. All times in it are shifted by `later`.
-    pub(crate) fn answer(self, query: &EngineQuery, later: SimDuration) -> Result<String, EngineRefusal> {
+    fn answer(self, query: &EngineQuery, later: SimDuration) -> Result<Json, EngineRefusal> {
         let json = ApiView {
             view: self.display(),
             later,

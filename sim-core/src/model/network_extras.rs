@@ -3,9 +3,9 @@
 //! [`NetworkSpec::options`] stores them under reserved names. This module is the only one that knows those names.
 use std::collections::BTreeMap;
 
+use super::reserved::PREFIX;
 use super::{Labels, NetworkSpec};
 
-pub(super) const PREFIX: &str = "swarm-sim.extra.";
 const IPV6: &str = "ipv6";
 const CONFIG_ONLY: &str = "config-only";
 const CONFIG_FROM: &str = "config-from";
@@ -76,11 +76,11 @@ impl NetworkExtras {
         }
     }
 
-    /// Takes the settings out of the options of a network, which leaves those of its driver.
-    pub(crate) fn take_from(options: &mut Labels) -> Self {
+    /// The settings among the options of a network.
+    pub(crate) fn of(options: &Labels) -> Self {
         let mut extras = NetworkExtras::default();
-        options.retain(|name, value| {
-            let Some(name) = name.strip_prefix(PREFIX) else { return true };
+        for (name, value) in options {
+            let Some(name) = name.strip_prefix(PREFIX) else { continue };
             let (kind, key) = name.split_once('.').unwrap_or((name, ""));
             let (index, host) = key.split_once('.').unwrap_or((key, ""));
             let (index, value) = (index.parse().unwrap_or(0), value.clone());
@@ -95,10 +95,9 @@ impl NetworkExtras {
                 }
                 IPV6_SUBNET => extras.ipv6_subnets.entry(index).or_default().0 = value,
                 IPV6_GATEWAY => extras.ipv6_subnets.entry(index).or_default().1 = value,
-                _ => return true,
+                _ => {}
             }
-            false
-        });
+        }
         extras
     }
 }

@@ -4,7 +4,7 @@
 //! knows those names.
 use std::collections::BTreeMap;
 
-use super::network_extras::PREFIX;
+use super::reserved::{PREFIX, escape_options, user_options};
 use super::spec::Driver;
 use super::{ClusterSpec, Labels, RootCertificate};
 use crate::kernel::SimDuration;
@@ -68,7 +68,7 @@ impl ClusterSpec {
     /// The log driver of tasks that specify none, without the reserved options.
     pub(crate) fn log_driver(&self) -> Option<Driver> {
         let mut driver = self.default_log_driver.clone()?;
-        driver.options.retain(|name, _| !name.starts_with(PREFIX));
+        driver.options = user_options(&driver.options);
         (driver != Driver::default()).then_some(driver)
     }
 }
@@ -113,8 +113,13 @@ impl SwarmExtras {
 
     /// Replaces the settings of a swarm. Defaults are not stored.
     pub(crate) fn store_in(&self, spec: &mut ClusterSpec) {
-        let defaults = SwarmExtras::default().options();
-        let mut driver = spec.log_driver().unwrap_or_default();
+        self.store_with(spec.log_driver(), spec);
+    }
+
+    /// The same with another log driver.
+    pub(crate) fn store_with(&self, log_driver: Option<Driver>, spec: &mut ClusterSpec) {
+        let (defaults, mut driver) = (SwarmExtras::default().options(), log_driver.unwrap_or_default());
+        driver.options = escape_options(driver.options);
         driver
             .options
             .extend(self.options().into_iter().filter(|(name, value)| defaults.get(name) != Some(value)));

@@ -2,6 +2,7 @@
 use std::net::{IpAddr, Ipv6Addr};
 
 use docker_api as api;
+use sim_core::internal::escape_options;
 use sim_core::model::network_extras::NetworkExtras;
 use sim_core::model::{NetworkSpec, Subnet, SubnetSpec};
 
@@ -32,7 +33,7 @@ pub fn network(spec: &api::NetworkSpec) -> Result<NetworkSpec, String> {
     let mut network = NetworkSpec {
         annotations: annotations(&spec.name, &spec.labels),
         driver: spec.driver.clone(),
-        options: spec.options.clone(),
+        options: escape_options(spec.options.clone()),
         ingress: spec.ingress,
         attachable: spec.attachable,
         internal: spec.internal,

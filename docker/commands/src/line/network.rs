@@ -2,6 +2,7 @@
 use std::net::Ipv4Addr;
 
 use clap::Subcommand;
+use sim_core::internal::escape_options;
 use sim_core::model::command::{Listing, NetworkCommand};
 use sim_core::model::{Annotations, NetworkSpec, Subnet, SubnetSpec};
 
@@ -75,7 +76,7 @@ impl NetworkArgs {
                 let spec = NetworkSpec {
                     annotations,
                     driver,
-                    options: opt.into_iter().collect(),
+                    options: escape_options(opt),
                     ingress,
                     attachable,
                     internal,

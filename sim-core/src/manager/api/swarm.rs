@@ -97,8 +97,7 @@ pub(super) fn updated_cluster(
         None if extras.force_rotate != before.force_rotate => before.root.successor(stored.meta.version),
         None => before.root.clone(),
     };
-    spec.default_log_driver = update.log_driver.clone().or(spec.log_driver());
-    extras.store_in(&mut spec);
+    extras.store_with(update.log_driver.clone().or(spec.log_driver()), &mut spec);
 
     let mut cluster = stored.clone();
     for role in [NodeRole::Worker, NodeRole::Manager] {

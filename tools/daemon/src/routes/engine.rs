@@ -1,6 +1,7 @@
 //! The running engine of a host as clients see it: the simulated one together with the stubs.
 use scenarios::Cluster;
 use serde_json::Value;
+use sim_core::internal::{Json, engine_document, timestamp};
 use sim_core::kernel::SimTime;
 use sim_core::model::HostId;
 use sim_core::{EngineQuery, EngineView, NetworkSummary, View};
@@ -41,7 +42,7 @@ impl<'a> Engine<'a> {
 
     /// The same as a document to which stubs add their part.
     pub(super) fn document(self, query: &EngineQuery) -> Result<Value, Response> {
-        Ok(serde_json::from_slice(&self.answer(query)?.body).expect("the engine answers with JSON"))
+        Ok(value_of(&engine_document(self.simulated, query, self.clock.epoch)?))
     }
 
     /// The time in a parameter such as `since`. Absent and `0` mean no limit.
@@ -105,5 +106,19 @@ impl<'a> Engine<'a> {
     /// Runs a command in a container. `None` for a program that is not simulated.
     pub(super) fn run(self, container: &Container, command: &[String]) -> Option<Output> {
         Shell { container, host: self.host, view: self.view, standalone: &self.stubs.containers }.run(command)
+    }
+}
+
+fn value_of(json: &Json) -> Value {
+    match json {
+        Json::Null => Value::Null,
+        Json::Text(text) => text.as_str().into(),
+        // The engine has no floats, so it keeps numbers as decimals.
+        Json::Number(decimal) => Value::Number(decimal.parse().expect("it is a number")),
+        Json::Bool(value) => (*value).into(),
+        Json::Time(time) => timestamp(*time).into(),
+        Json::Duration(duration) => duration.as_nanos().into(),
+        Json::List(items) => items.iter().map(value_of).collect(),
+        Json::Object(object) => object.printed().map(|(name, value)| (name, value_of(value))).collect(),
     }
 }
