@@ -19,6 +19,7 @@ use crate::cluster::{LeaderAnswer, View};
 use crate::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use crate::manager::api::find_service;
 use crate::model::command::{ClientWait, DockerCommand, ServiceCommand, ServiceCreate, StackCommand};
+use crate::model::details::ObjectChange;
 use crate::model::{Action, CommandId, Event, Fact, FactRecord, FaultKind, HostId, RunInput, ServiceId};
 use crate::store::Store;
 
@@ -157,8 +158,8 @@ impl Clients {
             if let Some(typed) = view.command(*command) {
                 self.commands.insert(*command, Arc::clone(typed));
             }
-        } else if let Fact::Answer { command, exit, stdout, .. } = fact {
-            self.begin(*command, *exit == 0, stdout, record, view);
+        } else if let Fact::Answer { command, exit, .. } = fact {
+            self.begin(*command, *exit == 0, record, view);
         } else if let Event::Fault(fault) = view.faults().event(record).fact {
             self.apply_fault(fault, record.time);
         }
@@ -235,19 +236,12 @@ impl Clients {
     }
 
     /// After the API's answer, a client without `--detach` begins to wait for the services that it has changed.
-    fn begin(
-        &mut self,
-        command: CommandId,
-        all_well: bool,
-        stdout: &str,
-        answer: &FactRecord,
-        view: View<'_>,
-    ) {
+    fn begin(&mut self, command: CommandId, all_well: bool, answer: &FactRecord, view: View<'_>) {
         let (Some(typed), Some(host)) = (self.commands.get(&command), self.hosts.get(&command)) else {
             return;
         };
         let (Some(store), now) = (view.store(), answer.time) else { return };
-        let services = awaited(typed, all_well, stdout, store, view.seed());
+        let services = awaited(typed, all_well, &view.command_details(command).changes, store, view.seed());
         let waits: VecDeque<Wait> =
             services.into_iter().map(|awaited| Wait::begin(awaited, now, store, view.seed())).collect();
         if !waits.is_empty() {
@@ -298,7 +292,13 @@ fn progress(command: CommandId, wait: &Wait, end: Option<(SimTime, ProgressEnd)>
 }
 
 /// The services that a client waits for, in order: those that its command changed, unless it is detached.
-fn awaited(command: &DockerCommand, all_well: bool, stdout: &str, store: &Store, seed: u64) -> Vec<Awaited> {
+fn awaited(
+    command: &DockerCommand,
+    all_well: bool,
+    changes: &[ObjectChange],
+    store: &Store,
+    seed: u64,
+) -> Vec<Awaited> {
     if let DockerCommand::Stack(StackCommand::Deploy(deploy)) = command {
         let of_stack = |create: &ServiceCreate| {
             let id = store.service_by_name(&create.spec.annotations.name)?.id;
@@ -319,21 +319,16 @@ fn awaited(command: &DockerCommand, all_well: bool, stdout: &str, store: &Store,
         let id = find_service(store, name, seed).ok()?.id;
         Some(Awaited { id, name: name.to_owned(), is_scaled, is_quiet })
     };
-    if let ServiceCommand::Scale { replicas, .. } = command {
-        let has_answered = |name: &str, to: u64| {
-            stdout.lines().any(|line| line.strip_prefix(name) == Some(&format!(" scaled to {to}")))
-        };
-        let scaled = replicas.iter().filter(|(name, to)| has_answered(name, *to));
-        return scaled.filter_map(|(name, _)| named(name)).collect();
+    if is_scaled {
+        // It goes on after an error.
+        return changes.iter().filter_map(|change| named(&change.name)).collect();
     }
-    let changed = if let ServiceCommand::Create(_) = command {
-        // The manager may have chosen the name, so this uses the printed id.
-        Some(stdout.trim())
-    } else if let ServiceCommand::Update { service, .. } | ServiceCommand::Rollback { service, .. } = command
-    {
-        Some(service.as_str())
-    } else {
-        None
-    };
+    let changed =
+        if let ServiceCommand::Update { service, .. } | ServiceCommand::Rollback { service, .. } = command {
+            Some(service.as_str())
+        } else {
+            // The manager may have chosen the name of a new service.
+            changes.iter().find_map(|change| change.id.as_deref())
+        };
     changed.filter(|_| all_well).and_then(named).into_iter().collect()
 }

@@ -158,27 +158,37 @@ impl Stack {
 #[must_use]
 pub fn remove(stack: &str, existing: &Existing) -> Vec<Step> {
     let is_own = |labels: &Pairs| labels.get(STACK_LABEL).is_some_and(|owner| owner == stack);
-    let step = |kind: &str, name: &str, request| Step {
-        message: format!("Removing {kind} {name}"),
-        request,
-        resolves_image: false,
-    };
-    let mut services: Vec<_> =
-        existing.services.iter().filter(|service| is_own(&service.spec.labels)).collect();
-    services.sort_by(|left, right| left.spec.name.cmp(&right.spec.name));
-    let services = services
-        .iter()
-        .map(|service| step("service", &service.spec.name, Request::RemoveService(service.id.clone())));
     let secrets = existing.secrets.iter().filter(|secret| is_own(&secret.spec.labels));
     let secrets =
-        secrets.map(|secret| step("secret", &secret.spec.name, Request::RemoveSecret(secret.id.clone())));
+        secrets.map(|secret| removal("secret", &secret.spec.name, Request::RemoveSecret(secret.id.clone())));
     let configs = existing.configs.iter().filter(|config| is_own(&config.spec.labels));
     let configs =
-        configs.map(|config| step("config", &config.spec.name, Request::RemoveConfig(config.id.clone())));
+        configs.map(|config| removal("config", &config.spec.name, Request::RemoveConfig(config.id.clone())));
     let networks = existing.networks.iter().filter(|network| is_own(&network.labels));
     let networks =
-        networks.map(|network| step("network", &network.name, Request::RemoveNetwork(network.id.clone())));
-    services.chain(secrets).chain(configs).chain(networks).collect()
+        networks.map(|network| removal("network", &network.name, Request::RemoveNetwork(network.id.clone())));
+    remove_services(stack, existing, |_| true)
+        .into_iter()
+        .chain(secrets)
+        .chain(configs)
+        .chain(networks)
+        .collect()
+}
+
+/// The steps that remove some services of a stack, in the order of their names.
+fn remove_services(stack: &str, existing: &Existing, is_meant: impl Fn(&str) -> bool) -> Vec<Step> {
+    let mut services: Vec<_> =
+        existing.services.iter().filter(|service| is_meant(&service.spec.name)).collect();
+    services.retain(|service| service.spec.labels.get(STACK_LABEL).is_some_and(|owner| owner == stack));
+    services.sort_by(|left, right| left.spec.name.cmp(&right.spec.name));
+    services
+        .iter()
+        .map(|service| removal("service", &service.spec.name, Request::RemoveService(service.id.clone())))
+        .collect()
+}
+
+fn removal(kind: &str, name: &str, request: Request) -> Step {
+    Step { message: format!("Removing {kind} {name}"), request, resolves_image: false }
 }
 
 struct Deployer<'a> {
@@ -236,14 +246,10 @@ impl Deployer<'_> {
 
     /// Removes services that the files no longer have.
     fn prune(&mut self) {
-        let stack = self.converter.stack;
-        for step in remove(stack, self.existing) {
-            let Some(name) = step.message.strip_prefix("Removing service ") else { continue };
-            let key = name.strip_prefix(&format!("{stack}_")).unwrap_or(name);
-            if !self.converter.compose.services.contains_key(key) {
-                self.steps.push(step);
-            }
-        }
+        let (stack, kept) = (self.converter.stack, &self.converter.compose.services);
+        let prefix = format!("{stack}_");
+        let is_gone = |name: &str| !kept.contains_key(name.strip_prefix(&prefix).unwrap_or(name));
+        self.steps.extend(remove_services(stack, self.existing, is_gone));
     }
 
     fn check_external_networks(&self, names: &[String]) -> Result<(), Problem> {
