@@ -8,7 +8,7 @@ pub use crate::compat::notes::{end_stimulus, fault_of, fault_stimulus, note_stim
 pub use crate::compat::setup::{end_in, fault_in, secure_extensions};
 pub use crate::model::event::{AppliedFault, Event, EventRecord, FaultLog};
 pub use crate::model::fault_kind::FaultKind;
-pub use crate::model::reserved::escape_options;
+pub use crate::model::reserved::{escape_options, user_options};
 pub use crate::record::events::{Events, Faults};
 pub use crate::record::quotations::quoting_facts;
 pub use crate::record::restart_loops::{

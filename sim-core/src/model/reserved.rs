@@ -14,7 +14,8 @@ pub fn escape_options(options: impl IntoIterator<Item = (String, String)>) -> La
 }
 
 /// The options of the user among stored ones.
-pub(crate) fn user_options(stored: &Labels) -> Labels {
+#[must_use]
+pub fn user_options(stored: &Labels) -> Labels {
     let own = |(name, value): (&String, &String)| {
         let name = if name.starts_with(PREFIX) { name.strip_prefix(ESCAPE)? } else { name };
         Some((name.to_owned(), value.clone()))

@@ -87,7 +87,7 @@ fn the_work_is_bounded() {
     }
     let deep = ["$(".repeat(9_999), format!("echo $(({}", "(".repeat(9_999)), "! ".repeat(999) + "true"];
     let wrong = [
-        "a='sh -c \"$a\"'; sh -c \"$a\"",
+        "export a='sh -c \"$a\"'; sh -c \"$a\"",
         "ping 8.8.8.8 | cat",
         "echo 'a",
         "while true; do",

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::advice::internal::data_notes;
-use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop, tasks_by_replica};
+use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop, tasks_by_replica, user_options};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{Network, NetworkId, Service, ServiceSpec, TaskId, TaskState, UpdateState};
@@ -347,12 +347,16 @@ impl Deployed<'_> {
         let wanted =
             self.trial.deploy.networks.iter().find(|spec| spec.annotations.name == network.name())?;
         let spec = &network.spec;
+        let given = user_options(&spec.options);
+        let has_other_options = user_options(&wanted.options) != given;
+        // IPv6 subnets are stored among the options. Dumps leave them out.
+        let has_other_ipv6 = !has_other_options && spec.options != given && wanted.options != spec.options;
         let options = [
             ("attachable", wanted.attachable != spec.attachable),
             ("internal", wanted.internal != spec.internal),
             ("driver", wanted.driver() != spec.driver()),
-            ("driver_opts", wanted.options != spec.options),
-            ("ipam", !wanted.subnets.is_empty() && wanted.subnets != spec.subnets),
+            ("driver_opts", has_other_options),
+            ("ipam", has_other_ipv6 || !wanted.subnets.is_empty() && wanted.subnets != spec.subnets),
         ];
         let options: Vec<&str> =
             options.into_iter().filter(|(_, differs)| *differs).map(|(key, _)| key).collect();
