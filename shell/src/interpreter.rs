@@ -1,10 +1,13 @@
 //! Runs lists, pipelines, loops and simple commands.
-use crate::expansion::{fields, text_of};
+pub(crate) mod arithmetic;
+pub(crate) mod builtins;
+mod expansion;
+
+use self::expansion::{fields, text_of};
 use crate::host::{Host, MISUSE, Outcome, Problem, Round, Stop, Work, abort};
 use crate::parser::{DEPTH_MAX, SyntaxError, parse};
 use crate::state::{Sink, Stream};
 use crate::syntax::{Command, Condition, Kind, List, Part, Pipeline, Redirection, Script, Word};
-use crate::{arithmetic, builtins};
 
 /// Runs a script.
 pub fn run<H: Host>(host: &mut H, script: &Script) -> Outcome<H> {
@@ -81,14 +84,14 @@ fn restoring<'a, H: Host>(
     outcome
 }
 
-pub(crate) fn assign<H: Host>(host: &mut H, name: &str, value: String) {
+fn assign<H: Host>(host: &mut H, name: &str, value: String) {
     let has_changed = host.scope().variables.get(name) != Some(&value);
     host.execution().changes += u64::from(has_changed);
     host.scope().variables.insert(name.to_owned(), value);
 }
 
 /// Does something on whose result the course of the script may depend.
-pub(crate) fn deciding<H: Host, T>(host: &mut H, act: impl FnOnce(&mut H) -> Outcome<H, T>) -> Outcome<H, T> {
+fn deciding<H: Host, T>(host: &mut H, act: impl FnOnce(&mut H) -> Outcome<H, T>) -> Outcome<H, T> {
     let readings = host.execution().readings;
     let outcome = act(host);
     let execution = host.execution();
@@ -97,10 +100,7 @@ pub(crate) fn deciding<H: Host, T>(host: &mut H, act: impl FnOnce(&mut H) -> Out
 }
 
 /// Does something in a subshell, and returns its standard output instead of printing it.
-pub(crate) fn captured<H: Host>(
-    host: &mut H,
-    act: impl FnOnce(&mut H) -> Outcome<H>,
-) -> Outcome<H, (u8, String)> {
+fn captured<H: Host>(host: &mut H, act: impl FnOnce(&mut H) -> Outcome<H>) -> Outcome<H, (u8, String)> {
     let sinks = host.execution().sinks;
     host.execution().capture(Stream::Out);
     let outcome = in_subshell(host, act);
@@ -119,7 +119,7 @@ fn nested<H: Host>(host: &mut H, act: impl FnOnce(&mut H) -> Outcome<H>) -> Outc
     outcome
 }
 
-pub(crate) fn list<H: Host>(host: &mut H, list: &List) -> Outcome<H> {
+fn list<H: Host>(host: &mut H, list: &List) -> Outcome<H> {
     nested(host, |host| {
         let mut status = 0;
         for (place, (condition, next)) in list.iter().enumerate() {

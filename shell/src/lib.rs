@@ -3,9 +3,6 @@
 //! The `parser` turns a text into the tree of `syntax`, and the `interpreter` runs that on a `Host`, which supplies all
 //! commands but the `builtins`. Nothing runs on this machine. What is not supported is refused, not guessed.
 //! `testdata/expressions.txt` has the cases, which the tests of `scenarios` run in both hosts.
-mod arithmetic;
-mod builtins;
-mod expansion;
 mod host;
 mod interpreter;
 mod parser;
@@ -15,9 +12,9 @@ mod syntax;
 /// For the crates of this workspace. Not promised.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::arithmetic::apply;
-    pub use crate::builtins::{BUILTINS, UTILITIES};
     pub use crate::host::{Host, MISUSE, Outcome, Problem, Round, Stop, Work};
+    pub use crate::interpreter::arithmetic::apply;
+    pub use crate::interpreter::builtins::{BUILTINS, UTILITIES};
     pub use crate::interpreter::{call, evaluate, in_subshell, print, run, with_environment};
     pub use crate::parser::{DEPTH_MAX, LENGTH_MAX, SplitError, SyntaxError, parse, split};
     pub use crate::state::{Execution, Scope, Stream};

@@ -15,7 +15,7 @@ type Layers = &'static [&'static [&'static str]];
 
 /// The crates of the workspace.
 const CRATES: Layers = &[
-    &["sim-derive", "docker-api", "tidy"],
+    &["sim-derive", "docker-api", "shell", "tidy"],
     &["sim-core", "stacks"],
     &["reports", "docker-commands", "kubernetes"],
     &["side-by-side"],

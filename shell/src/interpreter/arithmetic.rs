@@ -1,7 +1,7 @@
 //! The expressions of `$((...))`, `((...))` and `let`: whole numbers, the basic operations, comparisons and counters.
-use crate::expansion::variable;
+use super::expansion::variable;
+use super::{assign, deciding};
 use crate::host::{Host, Outcome, Problem, Work, abort};
-use crate::interpreter::{assign, deciding};
 use crate::parser::DEPTH_MAX;
 use crate::syntax::{first_token, is_name};
 
@@ -9,7 +9,7 @@ use crate::syntax::{first_token, is_name};
 const LEVELS: [&[&str]; 4] = [&["==", "!="], &["<=", ">=", "<", ">"], &["+", "-"], &["*", "/", "%"]];
 
 /// The value of an expression. Other operators, and results beyond 64 bits, are refused.
-pub(crate) fn calculate<H: Host>(host: &mut H, text: &str) -> Outcome<H, i64> {
+pub(super) fn calculate<H: Host>(host: &mut H, text: &str) -> Outcome<H, i64> {
     host.spend(Work::Steps(text.len() / 8))?;
     deciding(host, |host| {
         let mut reader = Reader { host, text, rest: text };
@@ -38,7 +38,7 @@ pub fn apply(left: i64, operator: &str, right: i64) -> Option<i64> {
 }
 
 /// A number as C writes it: `-9`, `011` or `0x9`. An empty text is zero.
-pub(crate) fn number(text: &str) -> Option<i64> {
+pub(super) fn number(text: &str) -> Option<i64> {
     let text = text.trim();
     let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
     let (digits, radix) = match unsigned.strip_prefix("0x").or(unsigned.strip_prefix("0X")) {

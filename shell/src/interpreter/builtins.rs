@@ -1,8 +1,8 @@
 //! The commands that every host has.
-use crate::arithmetic::{apply, calculate, number};
-use crate::expansion::numbers;
+use super::arithmetic::{apply, calculate, number};
+use super::expansion::numbers;
+use super::{assign, evaluate, print};
 use crate::host::{Host, MISUSE, Outcome, Problem, Stop};
-use crate::interpreter::{assign, evaluate, print};
 use crate::syntax::{assignment, is_name};
 
 /// The commands that only a shell has.
@@ -11,7 +11,7 @@ pub const BUILTINS: [&str; 9] = [":", "[[", "break", "continue", "eval", "exit",
 pub const UTILITIES: [&str; 7] = ["[", "echo", "false", "printf", "seq", "test", "true"];
 
 /// Runs one of these commands, or else one of the host.
-pub(crate) fn run<H: Host>(host: &mut H, name: &str, arguments: &[&str]) -> Outcome<H> {
+pub(super) fn run<H: Host>(host: &mut H, name: &str, arguments: &[&str]) -> Outcome<H> {
     let usage = |host: &mut H, usage| host.report(Problem::Usage { name, usage }).map(|()| MISUSE);
     match name {
         ":" | "true" => Ok(0),

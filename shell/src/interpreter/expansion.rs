@@ -1,12 +1,12 @@
 //! Turns words into text: braces, variables, substitutions and field splitting. Patterns match no file.
-use crate::arithmetic;
+use super::arithmetic;
+use super::{captured, list};
 use crate::host::{Host, Outcome, Problem, Work, abort};
-use crate::interpreter::{captured, list};
 use crate::parser::SyntaxError;
 use crate::syntax::{Part, Word};
 
 /// The arguments that words become: what is expanded outside of quotes is split at white space.
-pub(crate) fn fields<H: Host>(host: &mut H, words: &[Word]) -> Outcome<H, Vec<String>> {
+pub(super) fn fields<H: Host>(host: &mut H, words: &[Word]) -> Outcome<H, Vec<String>> {
     let mut all = Vec::new();
     for word in words {
         match word.plain() {
@@ -70,7 +70,7 @@ fn add_fields<H: Host>(
 }
 
 /// A word as one text.
-pub(crate) fn text_of<H: Host>(host: &mut H, word: &Word) -> Outcome<H, String> {
+pub(super) fn text_of<H: Host>(host: &mut H, word: &Word) -> Outcome<H, String> {
     word.0.iter().map(|(part, _)| expanded(host, part)).collect()
 }
 
@@ -105,7 +105,7 @@ fn expanded<H: Host>(host: &mut H, part: &Part) -> Outcome<H, String> {
 }
 
 /// The value of a variable or a special parameter. The shell is process 1, and has started no job.
-pub(crate) fn variable<H: Host>(host: &mut H, name: &str) -> Outcome<H, String> {
+pub(super) fn variable<H: Host>(host: &mut H, name: &str) -> Outcome<H, String> {
     let scope = host.scope();
     let value = match (name, name.parse::<usize>()) {
         ("?", _) => scope.status.to_string(),
@@ -158,7 +158,7 @@ fn product<H: Host>(
 }
 
 /// The numbers from one to another in steps, which must not be zero.
-pub(crate) fn numbers<H: Host>(
+pub(super) fn numbers<H: Host>(
     host: &mut H,
     first: i64,
     step: i64,
