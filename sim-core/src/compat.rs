@@ -1,6 +1,7 @@
 //! The released forms of set-ups, faults and facts, their translation, and the names of earlier versions.
 //!
 //! Each inline module holds the old names of the module with the same name, which re-exports them.
+mod commands;
 pub(crate) mod events;
 pub(crate) mod faults;
 pub(crate) mod notes;

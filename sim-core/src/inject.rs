@@ -30,7 +30,7 @@ pub(crate) fn stimulate(cluster: &mut SimulatedCluster, entry: usize, effects: &
             cluster.run_commands(*host, commands.iter().cloned().collect(), effects);
         }
         Action::Fault { kind, ends, released } => {
-            // The start of the run is no fault, so the end of a fault that has not begun ends nothing.
+            // The start of the run is not a fault, so the end of a fault that has not begun ends nothing.
             let ends = ends.map(|of| cluster.fault_facts.get(&of).copied().unwrap_or(FactId::START));
             let id = released.record(ends, effects);
             cluster.fault_facts.insert(entry, id);

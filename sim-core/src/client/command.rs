@@ -38,9 +38,10 @@ const INGRESS_WARNING: &str = "WARNING! Before removing the routing-mesh network
 /// A command in progress. It sends requests to the swarm's control API or to its own engine.
 #[derive(Clone, Debug, StateDigest)]
 pub(crate) struct CommandRun {
+    /// None if `extended` is the whole command.
     #[digest(skip = "never changes")]
-    command: Arc<DockerCommand>,
-    /// The command that really runs, if `command` only stands for it.
+    command: Option<Arc<DockerCommand>>,
+    /// A command of `docker volume`, or the whole spec that a request of the Engine API sends instead of flags.
     #[digest(skip = "never changes")]
     extended: Option<Arc<ExtendedCommand>>,
     #[digest(skip = "never changes")]
@@ -130,9 +131,20 @@ impl CommandRun {
         CommandRun {
             stack: StackRun::of(&command, host),
             unknown_image,
-            read_version: None,
             waiting: first.into_iter().chain(asks(&command, seed, host)).collect(),
-            command,
+            command: Some(command),
+            ..Self::empty(seed, host)
+        }
+    }
+
+    /// A run without a docker command and without requests, which [`Self::extend`] gives its work.
+    pub(crate) fn empty(seed: u64, host: &dyn OwnHost) -> Self {
+        CommandRun {
+            stack: None,
+            unknown_image: None,
+            read_version: None,
+            waiting: VecDeque::new(),
+            command: None,
             extended: None,
             seed,
             own_node: host.own_node(),
@@ -153,14 +165,14 @@ impl CommandRun {
         }
     }
 
-    /// Makes it the run of the extended command for which its own command stands.
+    /// Adds an extended command.
     pub(crate) fn extend(&mut self, command: Arc<ExtendedCommand>) {
         match &*command {
             ExtendedCommand::Volume(volume) => self.start_volume(volume),
             ExtendedCommand::UpdateFile(spec) => {
                 self.waiting = [ApiWrite::UpdateFile(spec.clone()).into()].into()
             }
-            // The requests are those of the stand-in, and the manager takes the spec from the extended command.
+            // The requests are those of the docker command, and the manager takes the spec from the extended command.
             ExtendedCommand::InitSwarm { .. }
             | ExtendedCommand::UpdateSwarm(_)
             | ExtendedCommand::UpdateNode { .. } => {}
@@ -168,7 +180,10 @@ impl CommandRun {
         self.extended = Some(command);
     }
 
-    /// The command that really runs, if its own only stands for it.
+    fn docker(&self) -> Option<&DockerCommand> {
+        self.command.as_deref()
+    }
+
     pub(crate) fn extended(&self) -> Option<&Arc<ExtendedCommand>> {
         self.extended.as_ref()
     }
@@ -211,7 +226,7 @@ impl CommandRun {
     /// If no such request is open.
     pub(crate) fn answered(&mut self, answer: Result<ApiResponse, ClientError>, now: SimTime) {
         let Some(Ask::Swarm(request, _)) = self.asked.take() else { panic!("no request is open") };
-        if let DockerCommand::Swarm(SwarmCommand::Leave { .. }) = *self.command {
+        if let Some(DockerCommand::Swarm(SwarmCommand::Leave { .. })) = self.docker() {
             return self.warn_of_leaving(answer);
         }
         if let Some(node) = self.new_swarm_node.take() {
@@ -225,13 +240,13 @@ impl CommandRun {
                 }
             };
         }
-        if let DockerCommand::Network(NetworkCommand::Create { .. } | NetworkCommand::Remove { .. }) =
-            *self.command
+        if let Some(DockerCommand::Network(NetworkCommand::Create { .. } | NetworkCommand::Remove { .. })) =
+            self.docker()
             && let ApiRequest::Read(_) = request
         {
             return self.confirm(answer);
         }
-        if let DockerCommand::Service(ServiceCommand::Update { .. }) = *self.command
+        if let Some(DockerCommand::Service(ServiceCommand::Update { .. })) = self.docker()
             && let ApiRequest::Read(_) = request
         {
             return self.service_read(answer);
@@ -243,7 +258,7 @@ impl CommandRun {
                 self.print(&request, response, view);
             }
             Err(error) if self.is_ignored(&error) => {}
-            Err(error) if matches!(*self.command, DockerCommand::Stack(_)) => {
+            Err(error) if matches!(self.docker(), Some(DockerCommand::Stack(_))) => {
                 self.stack_refused(self.refusal(&request, &error));
             }
             // `info` prints the error of a failed request as part of its output. All its requests share one timeout
@@ -303,7 +318,7 @@ impl CommandRun {
 
     /// `network rm --force` ignores networks that do not exist.
     fn is_ignored(&self, error: &ClientError) -> bool {
-        matches!(*self.command, DockerCommand::Network(NetworkCommand::Remove { force: true, .. }))
+        matches!(self.docker(), Some(DockerCommand::Network(NetworkCommand::Remove { force: true, .. })))
             && matches!(error, ClientError::Refused(ApiError::NoSuch { .. }))
     }
 
@@ -315,7 +330,7 @@ impl CommandRun {
         let Some(Ask::Engine(_)) = self.asked.take() else { panic!("no request is open") };
         match answer {
             Ok(EngineResponse::Initialized(node)) => {
-                let DockerCommand::Swarm(SwarmCommand::Init { change, .. }) = &*self.command else {
+                let Some(DockerCommand::Swarm(SwarmCommand::Init { change, .. })) = self.docker() else {
                     unreachable!("{:?} does not create a swarm", self.command)
                 };
                 let change = change.without_zeros();
@@ -341,10 +356,10 @@ impl CommandRun {
                 }
             }
             Ok(EngineResponse::Info(info)) => {
-                if let DockerCommand::Swarm(SwarmCommand::Unlock { .. }) = *self.command {
+                if let Some(DockerCommand::Swarm(SwarmCommand::Unlock { .. })) = self.docker() {
                     return self.unlock_if_locked(info.state);
                 }
-                if let DockerCommand::Stack(_) = *self.command {
+                if let Some(DockerCommand::Stack(_)) = self.docker() {
                     return self.check_manager(info.control_available);
                 }
                 if info.control_available {
@@ -355,19 +370,19 @@ impl CommandRun {
             }
             Err(error @ ClientError::Engine(_))
                 if matches!(
-                    *self.command,
-                    DockerCommand::Container(ContainerCommand::Remove { force: true, .. })
+                    self.docker(),
+                    Some(DockerCommand::Container(ContainerCommand::Remove { force: true, .. }))
                 ) =>
             {
                 // With `--force`, the only possible error is an unknown container.
                 let _ = writeln!(self.remarks, "{}", error.message(self.seed));
             }
             Err(error) => {
-                if let DockerCommand::Version(_) = *self.command {
+                if let Some(DockerCommand::Version(_)) = self.docker() {
                     self.print_version(false);
                 }
                 // Without its engine, `network inspect` has nothing to ask.
-                if let DockerCommand::Network(_) = *self.command {
+                if let Some(DockerCommand::Network(_)) = self.docker() {
                     self.waiting.clear();
                 }
                 self.errors.push(error.details(self.seed));
@@ -399,7 +414,7 @@ impl CommandRun {
     pub(crate) fn output(mut self) -> Output {
         let mut warnings = String::new();
         if let Some((engine, swarm)) = self.info.take() {
-            if let DockerCommand::FormattedInfo(template) = &*Arc::clone(&self.command) {
+            if let Some(DockerCommand::FormattedInfo(template)) = self.command.clone().as_deref() {
                 self.print_filled(template, &info_json(&engine, &swarm, &self.networking, self.seed));
             } else {
                 let section;
@@ -408,7 +423,7 @@ impl CommandRun {
             }
         }
         let mut stderr: String = self.errors.iter().map(|error| format!("{}\n", error.printed)).collect();
-        if let DockerCommand::Network(NetworkCommand::Remove { .. }) = *self.command
+        if let Some(DockerCommand::Network(NetworkCommand::Remove { .. })) = self.docker()
             && !self.errors.is_empty()
         {
             stderr.push_str("exit status 1\n");

@@ -17,8 +17,8 @@ struct TimeToDetect(SortedMap<(FactId, NodeId), SimDuration>);
 impl Metric for TimeToDetect {
     fn event(&mut self, record: &EventRecord<'_>, context: MetricContext<'_>) {
         let Event::Core(&Fact::NodeStatus { node, to: NodeState::Down, .. }) = record.fact else { return };
-        if let Some(fault_record) = context.fault_behind(record.id) {
-            self.0.entry((fault_record.id, node)).or_insert(record.time.since(fault_record.time));
+        if let Some(fault) = context.fault_behind(record.id) {
+            self.0.entry((fault.id, node)).or_insert(record.time.since(fault.time));
         }
     }
 

@@ -161,8 +161,14 @@ impl DockerClients {
         effects.set_cause(FactId::START);
         let line = command.line.clone();
         let fact = effects.fact(Fact::Command { command: command.id, host: effects.host(), line });
-        let ordered = in_deploy_order(&command.command, &engine_state.setup, self.seed);
-        let mut run = CommandRun::new(ordered, self.seed, engine_state);
+        let mut run = match engine_state.setup.docker_command(&command) {
+            Some(docker) => CommandRun::new(
+                in_deploy_order(docker, &engine_state.setup, self.seed),
+                self.seed,
+                engine_state,
+            ),
+            None => CommandRun::empty(self.seed, engine_state),
+        };
         if let Some(extended) = &engine_state.setup.command(command.id).extended {
             run.extend(extended.clone());
         }

@@ -18,7 +18,7 @@ impl CommandRun {
     /// Prints the containers of the host, or requests the output of one of them.
     pub(super) fn containers_answered(&mut self, containers: &[ContainerListing], now: SimTime) {
         let view = DisplayContext { seed: self.seed, now };
-        let command = Arc::clone(&self.command);
+        let command = self.command.clone().expect("only docker commands ask for containers and logs");
         if let DockerCommand::ContainerList { all, listing } = &*command {
             self.print_containers(containers, Selection { all: *all, last: None }, listing, view);
         } else if let DockerCommand::Container(ContainerCommand::Latest { count, listing }) = &*command {
@@ -57,7 +57,7 @@ impl CommandRun {
             self.waiting.push_back(Ask::Logs(self.service_log.readable(&nodes)));
             return;
         }
-        let command = Arc::clone(&self.command);
+        let command = self.command.clone().expect("only docker commands ask for containers and logs");
         let (
             ApiResponse::ServiceDetails(details),
             DockerCommand::Service(ServiceCommand::Logs { service, prefix, .. }),
@@ -98,7 +98,7 @@ impl CommandRun {
     pub(crate) fn logs_answered(&mut self, logs: Vec<ContainerLog>, now: SimTime) {
         let Some(Ask::Logs(_)) = self.asked.take() else { panic!("no request is open") };
         let view = DisplayContext { seed: self.seed, now };
-        let command = Arc::clone(&self.command);
+        let command = self.command.clone().expect("only docker commands ask for containers and logs");
         let text = if let DockerCommand::Container(ContainerCommand::Logs { options, .. }) = &*command {
             log_text(&logs, options, |_| String::new(), now)
         } else if let DockerCommand::Service(ServiceCommand::Logs { options, prefix, .. }) = &*command {
@@ -121,10 +121,10 @@ impl CommandRun {
     /// True for `docker logs` and `docker service logs`.
     pub(crate) fn prints_logs(&self) -> bool {
         self.prints_service_logs()
-            || matches!(*self.command, DockerCommand::Container(ContainerCommand::Logs { .. }))
+            || matches!(self.docker(), Some(DockerCommand::Container(ContainerCommand::Logs { .. })))
     }
 
     pub(super) fn prints_service_logs(&self) -> bool {
-        matches!(*self.command, DockerCommand::Service(ServiceCommand::Logs { .. }))
+        matches!(self.docker(), Some(DockerCommand::Service(ServiceCommand::Logs { .. })))
     }
 }

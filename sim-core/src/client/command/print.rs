@@ -27,7 +27,7 @@ use crate::protocol::{ApiError, ApiRequest, ApiResponse, ApiWrite, TaskListing};
 impl CommandRun {
     /// Prints the version of the client, and of its engine if that has answered.
     pub(super) fn print_version(&mut self, has_engine: bool) {
-        let DockerCommand::Version(format) = &*self.command else {
+        let Some(DockerCommand::Version(format)) = self.docker() else {
             unreachable!("{:?} does not ask for a version", self.command)
         };
         match format {
@@ -54,9 +54,14 @@ impl CommandRun {
         }
     }
 
+    fn print_done(&mut self, request: &ApiRequest, view: DisplayContext) {
+        let ApiRequest::Write(request) = request else { unreachable!("{request:?} has a result") };
+        self.stdout.push_str(&done(request, view.seed));
+    }
+
     /// Prints the answer to a request, or keeps it until the command has all that it prints.
     pub(super) fn print(&mut self, request: &ApiRequest, response: ApiResponse, view: DisplayContext) {
-        let command = Arc::clone(&self.command);
+        let Some(command) = self.command.clone() else { return self.print_done(request, view) };
         match (&*command, response) {
             (DockerCommand::Service(ServiceCommand::Logs { .. }), response) => {
                 self.log_answered(response, view);
@@ -70,10 +75,7 @@ impl CommandRun {
                 ApiResponse::Done,
             ) => {}
             (DockerCommand::Stack(command), response) => self.stack_answered(command, response, view),
-            (_, ApiResponse::Done) => {
-                let ApiRequest::Write(request) = request else { unreachable!("{request:?} has a result") };
-                self.stdout.push_str(&done(request, view.seed));
-            }
+            (_, ApiResponse::Done) => self.print_done(request, view),
             (DockerCommand::Info | DockerCommand::FormattedInfo(_), ApiResponse::Swarm(swarm)) => {
                 self.info.as_mut().expect("`info` is present").1.cluster = Some(swarm.cluster);
             }

@@ -82,8 +82,8 @@ impl StackRun {
 impl CommandRun {
     /// Adds the requests of the next step once all earlier ones are answered.
     pub(super) fn continue_stack(&mut self) {
-        let command = Arc::clone(&self.command);
-        let DockerCommand::Stack(command) = &*command else { return };
+        let command = self.command.clone();
+        let Some(DockerCommand::Stack(command)) = command.as_deref() else { return };
         let ends_with_error = !matches!(command, StackCommand::Remove { .. });
         while self.waiting.is_empty() && (!ends_with_error || self.errors.is_empty()) {
             let Some(run) = &mut self.stack else { return };
@@ -308,8 +308,10 @@ impl CommandRun {
             return self.errors.push(error.with_context(format!("failed to {attempt}")));
         }
         let failure = format!("Failed to {attempt}: {}\n", error.printed);
-        match (&*self.command, &mut self.stack) {
-            (DockerCommand::Stack(StackCommand::Remove { .. }), Some(run)) => run.failures.push_str(&failure),
+        match (self.command.as_deref(), &mut self.stack) {
+            (Some(DockerCommand::Stack(StackCommand::Remove { .. })), Some(run)) => {
+                run.failures.push_str(&failure)
+            }
             _ => self.remarks.push_str(&failure),
         }
     }

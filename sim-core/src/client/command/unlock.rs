@@ -16,11 +16,11 @@ impl CommandRun {
     /// True if the command reads the swarm because of its unlock key.
     pub(super) fn asks_for_unlock_key(&self) -> bool {
         matches!(
-            &*self.command,
-            DockerCommand::Swarm(
+            self.docker(),
+            Some(DockerCommand::Swarm(
                 SwarmCommand::UnlockKey { .. }
                     | SwarmCommand::Update(SwarmChange { auto_lock: Some(true), .. })
-            )
+            ))
         )
     }
 
@@ -28,7 +28,7 @@ impl CommandRun {
     /// continues.
     pub(super) fn unlock_key_answered(&mut self, swarm: &Cluster, view: DisplayContext) {
         let (key, is_last) = (swarm.unlock_key(view.seed), self.waiting.is_empty());
-        match (&*self.command, key) {
+        match (&*self.command.clone().expect("only docker commands read the swarm"), key) {
             (DockerCommand::Swarm(SwarmCommand::UnlockKey { .. }), None) => {
                 let error = match is_last {
                     true => "no unlock key is set",

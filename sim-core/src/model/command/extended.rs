@@ -1,12 +1,9 @@
-//! The commands that are newer than the released enum [`DockerCommand`], which cannot get further variants.
-use super::{
-    DockerCommand, FileCommand, InspectFormat, Listing, NodeChange, NodeCommand, NodeReference, SwarmChange,
-    SwarmCommand,
-};
+//! The commands that are newer than the released enum [`DockerCommand`](super::DockerCommand), which cannot get further variants.
+use super::{InspectFormat, Listing, NodeReference, SwarmChange, SwarmCommand};
 use crate::model::spec::Driver;
 use crate::model::{ExternalCa, FileSpec, Labels, NodeRole, NodeSpec, RootCertificate, VolumeSpec};
 
-/// A docker command that [`DockerCommand`] has no variant for. In the timeline, [`ExtendedCommand::stand_in`] takes its
+/// A docker command that [`DockerCommand`](super::DockerCommand) has no variant for. In the timeline, [`ExtendedCommand::stand_in`] takes its
 /// place, and [`Extensions::commands`](crate::model::setup::Extensions::commands) has the command itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -31,28 +28,6 @@ pub enum ExtendedCommand {
     },
     /// `POST /secrets/ID/update` or `POST /configs/ID/update`: the spec for the file of this name. It may lack the content.
     UpdateFile(Box<FileSpec>),
-}
-
-impl ExtendedCommand {
-    /// The released command that is most like it: one that changes nothing, unless it creates a swarm.
-    #[must_use]
-    pub fn stand_in(&self) -> DockerCommand {
-        match self {
-            ExtendedCommand::Volume(_) => {
-                DockerCommand::ContainerList { all: true, listing: Listing::default() }
-            }
-            ExtendedCommand::InitSwarm { init, .. } => DockerCommand::Swarm(init.clone()),
-            ExtendedCommand::UpdateSwarm(_) => {
-                DockerCommand::Swarm(SwarmCommand::Update(SwarmChange::default()))
-            }
-            ExtendedCommand::UpdateNode { node, .. } => {
-                DockerCommand::Node(NodeCommand::Update { node: node.clone(), change: NodeChange::default() })
-            }
-            ExtendedCommand::UpdateFile(spec) => {
-                DockerCommand::File(FileCommand::List(spec.kind, Listing::default()))
-            }
-        }
-    }
 }
 
 /// The settings of a swarm in a request of the Engine API. `None` and empty values stand for absent ones.
