@@ -122,5 +122,10 @@ fn the_tasks_of_a_dump() {
         !is_broken_in_dump(5, &[failed, (2, "failed"), ready, (2, "ready")]),
         "both replicas failed once"
     );
+    assert!(
+        is_broken_in_dump(2, &[failed, (2, "failed"), ready, (2, "ready")]),
+        "each replica shows one failure at most"
+    );
+    assert!(!is_broken_in_dump(2, &[failed, ready]));
     assert!(!is_broken_in_dump(5, &[complete, complete, complete, ready]));
 }

@@ -26,15 +26,21 @@ pub(super) struct Death {
 pub(super) fn in_dump(dump: &Dump) -> BTreeMap<String, Death> {
     let mut tasks: BTreeMap<&String, Vec<&DumpedTask>> = BTreeMap::new();
     dump.tasks.iter().for_each(|task| tasks.entry(&task.service_id).or_default().push(task));
-    // A history of this length has room for one failure too few, so the oldest one counts twice.
-    let is_history_short = dump.settings.get("history") == Some(&(LOOP_LENGTH_MIN as i64));
+    // A history that is no longer than a loop has room for one failure too few, so the oldest one counts twice. In a
+    // shorter one, only several replicas together can show a loop.
+    let limit = dump.settings.get("history").and_then(|limit| usize::try_from(*limit).ok());
+    let is_history_short = limit.is_some_and(|limit| limit <= LOOP_LENGTH_MIN);
+    let joins_replicas = limit.is_some_and(|limit| limit < LOOP_LENGTH_MIN);
     let death = |tasks: &[&DumpedTask]| {
         let state = |task: &&DumpedTask| TaskState::from_name(&task.status.state);
         let waits = |task: &DumpedTask| task.status.state == "pending" && !task.status.err.is_empty();
         let ended = tasks.iter().filter(|task| task.has_ended() || waits(task));
         let latest = ended.max_by_key(|task| &task.created_at)?;
         let mut replica = tasks.to_vec();
-        replica.retain(|task| task.slot == latest.slot && (task.slot > 0 || task.node_id == latest.node_id));
+        replica.retain(|task| match joins_replicas {
+            true => task.has_ended(),
+            false => task.slot == latest.slot && (task.slot > 0 || task.node_id == latest.node_id),
+        });
         replica.sort_by_key(|task| std::cmp::Reverse(&task.created_at));
         let history = replica.iter().chain(replica.last().filter(|_| is_history_short));
         let is_given_up = replica.len() > 1 && tasks.iter().all(|task| task.has_ended());
