@@ -44,7 +44,7 @@ fn under_kubernetes(comparison: &Comparison, measure: Measure, subject: &str) ->
 #[test]
 fn the_side_of_swarm_has_the_metrics_of_its_own_run() {
     let mut compared = 0;
-    for name in library::names().filter(|name| !name.starts_with("hundred")) {
+    for name in effort::sample(library::names().filter(|name| !name.starts_with("hundred"))) {
         let scenario = parse(library::text(name).expect("it is in the library"));
         let run = runner::run(
             &scenario,
@@ -75,12 +75,12 @@ fn the_side_of_swarm_has_the_metrics_of_its_own_run() {
             }
         }
     }
-    assert!(compared > 50, "{compared}");
+    assert!(compared > effort::share(50), "{compared}");
 }
 
 #[test]
 fn storms_are_translated_and_told_the_same_way_twice() {
-    for seed in 0..12 {
+    for seed in effort::sample(0..12) {
         let scenario = parse(&StormPlan::drawn(seed, 10).text());
         let [one, other] = [(); 2].map(|()| kubernetes::compare(&scenario, End::WhenSettled).with_trials());
         assert_eq!(one.json(), other.json(), "seed {seed}");

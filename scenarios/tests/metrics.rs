@@ -60,7 +60,7 @@ fn all_metrics_of_the_library_follow_from_their_traces() {
         let scenario = parse(library::text(name).expect("it is listed"), name);
         scenario.setup.hosts.len() <= 10 && oracle::check(name, &run(&scenario))
     };
-    assert!(library::names().filter(check).count() > 60);
+    assert!(effort::sample(library::names()).filter(check).count() > effort::share(60));
 }
 
 #[test]

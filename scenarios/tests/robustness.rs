@@ -128,7 +128,7 @@ fn check_errors(errors: &ScenarioErrors, text: &str) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(250))]
+    #![proptest_config(ProptestConfig::with_cases(effort::cases(250)))]
 
     #[test]
     fn edited_files_are_read_or_refused(

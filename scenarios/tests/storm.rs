@@ -26,14 +26,14 @@ fn passes(file: &Path) {
 
 #[test]
 fn storms_of_an_hour_pass() {
-    for seed in 0..20 {
+    for seed in effort::sample(0..20) {
         assert_eq!(first_finding(&StormPlan::drawn(seed, 60), Sabotage::default()), None, "storm {seed}");
     }
 }
 
 #[test]
 fn storms_with_an_application_pass() {
-    for seed in 0..10 {
+    for seed in effort::sample(0..10) {
         let plan = StormPlan::with_application(seed, 10);
         assert_eq!(first_finding(&plan, Sabotage::default()), None, "storm {seed}");
     }

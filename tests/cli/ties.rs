@@ -186,7 +186,7 @@ fn new_scenarios_have_seeded_ties() {
 /// `SEEDS=0..20` tries more seeds.
 #[test]
 fn the_library_holds_with_seeded_ties_unless_a_scenario_is_about_a_tie() {
-    let seeds = std::env::var("SEEDS").unwrap_or_else(|_| "0..3".to_owned());
+    let seeds = std::env::var("SEEDS").unwrap_or_else(|_| format!("0..{}", effort::cases(3)));
     let is_about_a_tie = |name: &&str| {
         let file = library::text(name).and_then(scenarios::edit::value).expect("it is YAML");
         file["cluster"]["settings"]["ties"] == "by-id"

@@ -2,6 +2,7 @@
 mod comments;
 mod modules;
 mod paths;
+mod released_forms;
 mod sources;
 
 use std::path::Path;
@@ -15,7 +16,7 @@ type Layers = &'static [&'static [&'static str]];
 
 /// The crates of the workspace.
 const CRATES: Layers = &[
-    &["sim-derive", "docker-api", "shell", "tidy"],
+    &["sim-derive", "docker-api", "shell", "effort", "tidy"],
     &["sim-core", "stacks"],
     &["reports", "docker-commands", "kubernetes"],
     &["side-by-side"],
@@ -25,7 +26,7 @@ const CRATES: Layers = &[
     &["plans", "sweeps", "viewer", "conformance", "benches"],
     &["daemon", "browser"],
     &["swarm-sim"],
-    &["compat", "fuzz", "own-policy"],
+    &["compat", "fuzz", "own-policy", "workspace-hack"],
 ];
 
 /// The crates whose modules have a stated order.

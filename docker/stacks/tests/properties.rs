@@ -118,7 +118,7 @@ fn service() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(2000))]
+    #![proptest_config(ProptestConfig::with_cases(effort::cases(2000)))]
 
     /// An edited file is read, or the error says why not. It never leads to a panic.
     #[test]

@@ -175,25 +175,33 @@ fn a_check_of_the_store_works_as_an_invariant() {
     assert!(overcommits(Cluster::builder().policy(Ignores([BuiltinFilter::Resources]))));
 }
 
+/// Enough generated cases to catch each bad policy.
+const CASES: u32 = 200;
+
 /// True if a check holds for 200 values of a strategy, which are the same every time.
-fn holds<S: Strategy>(strategy: S, check: impl Fn(&S::Value) -> Result<(), TestCaseError>) -> bool {
+fn holds<S: Strategy>(
+    cases: u32,
+    strategy: S,
+    check: impl Fn(&S::Value) -> Result<(), TestCaseError>,
+) -> bool {
     let mut runner = TestRunner::deterministic();
-    (0..200).all(|_| check(&strategy.new_tree(&mut runner).expect("nothing is filtered").current()).is_ok())
+    (0..cases).all(|_| check(&strategy.new_tree(&mut runner).expect("nothing is filtered").current()).is_ok())
 }
 
 #[test]
 fn the_checks_of_the_bench_pass_good_schedulers() {
+    let cases = effort::cases(CASES);
     for scheduler in [
         SchedulerUnderTest::with_policy(Defaults),
         SchedulerUnderTest::with_policy(Defaults).seeded_ties(3),
         SchedulerUnderTest::swarmkit(),
     ] {
-        assert!(holds(scenes(), |scene| scheduler.is_sound(scene)), "{scheduler:?}");
-        assert!(holds(scenes(), |scene| scheduler.never_moves_a_task(scene)), "{scheduler:?}");
-        assert!(holds(roomy_scenes(), |scene| scheduler.spreads_evenly(scene)), "{scheduler:?}");
-        assert!(holds(scenes(), |scene| scheduler.refuses_only_without_room(scene)), "{scheduler:?}");
+        assert!(holds(cases, scenes(), |scene| scheduler.is_sound(scene)), "{scheduler:?}");
+        assert!(holds(cases, scenes(), |scene| scheduler.never_moves_a_task(scene)), "{scheduler:?}");
+        assert!(holds(cases, roomy_scenes(), |scene| scheduler.spreads_evenly(scene)), "{scheduler:?}");
+        assert!(holds(cases, scenes(), |scene| scheduler.refuses_only_without_room(scene)), "{scheduler:?}");
     }
-    assert!(holds(lives(), |plan| services_recover_with_policy(plan, Defaults)));
+    assert!(holds(cases, lives(), |plan| services_recover_with_policy(plan, Defaults)));
 }
 
 #[test]
@@ -201,15 +209,19 @@ fn the_checks_of_the_bench_fail_bad_policies() {
     use BuiltinFilter::{Constraints, HostPorts, MaxReplicas, Resources};
     let ignores = |filter| SchedulerUnderTest::with_policy(Ignores([filter]));
     for filter in [Resources, Constraints, HostPorts, MaxReplicas] {
-        assert!(!holds(scenes(), |scene| ignores(filter).is_sound(scene)), "{filter:?}");
+        assert!(!holds(CASES, scenes(), |scene| ignores(filter).is_sound(scene)), "{filter:?}");
     }
-    assert!(!holds(scenes_from_nothing(), |scene| ignores(Resources).always(scene, nothing_is_spent_twice)));
-    assert!(!holds(scenes_from_nothing(), |scene| ignores(HostPorts).always(scene, host_ports_are_unique)));
-    assert!(!holds(scenes_from_nothing(), |scene| ignores(MaxReplicas)
-        .always(scene, limits_of_replicas_are_kept)));
-    assert!(!holds(roomy_scenes(), |scene| SchedulerUnderTest::with_policy(Pack).spreads_evenly(scene)));
+    assert!(!holds(CASES, scenes_from_nothing(), |scene| ignores(Resources)
+        .always(scene, nothing_is_spent_twice)));
     assert!(
-        !holds(scenes(), |scene| SchedulerUnderTest::with_policy(Exclusive).refuses_only_without_room(scene))
+        !holds(CASES, scenes_from_nothing(), |scene| ignores(HostPorts).always(scene, host_ports_are_unique))
     );
-    assert!(!holds(lives(), |plan| services_recover_with_policy(plan, Exclusive)));
+    assert!(!holds(CASES, scenes_from_nothing(), |scene| ignores(MaxReplicas)
+        .always(scene, limits_of_replicas_are_kept)));
+    assert!(
+        !holds(CASES, roomy_scenes(), |scene| SchedulerUnderTest::with_policy(Pack).spreads_evenly(scene))
+    );
+    assert!(!holds(CASES, scenes(), |scene| SchedulerUnderTest::with_policy(Exclusive)
+        .refuses_only_without_room(scene)));
+    assert!(!holds(CASES, lives(), |plan| services_recover_with_policy(plan, Exclusive)));
 }

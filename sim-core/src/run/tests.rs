@@ -67,7 +67,7 @@ fn any_fault() -> impl Strategy<Value = Fault> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(24))]
+    #![proptest_config(ProptestConfig::with_cases(effort::cases(24)))]
 
     #[test]
     fn heartbeats_of_a_quiet_time_can_be_handled_in_one_go(

@@ -70,7 +70,7 @@ fn a_cluster_without_managers_is_refused() {
 fn a_printed_case_replays_in_the_program_to_the_same_trace_hash() {
     let folder = folder("generated-case");
     let harness = Harness::new().checked().invariant("true", |_| Ok::<(), String>(()));
-    for seed in 0..12 {
+    for seed in effort::sample(0..12) {
         let case = ClusterCases::new().case(seed);
         // As proptest prints it.
         fs::write(folder.join("case.yaml"), format!("{case:#?}")).expect("the folder is writable");

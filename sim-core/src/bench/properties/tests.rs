@@ -7,7 +7,7 @@ fn seeded(seed: u64) -> LoopSettings {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(300))]
+    #![proptest_config(ProptestConfig::with_cases(effort::cases(300)))]
 
     #[test]
     fn writes_are_those_of_the_reference_with_ties_by_id(scene in scenes()) {

@@ -412,7 +412,7 @@ fn comparable(messages: &[Message<TextPayload>]) -> Vec<String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: effort::cases(256), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn both_implementations_agree_after_every_step(case in case()) {

@@ -320,7 +320,7 @@ fn survive(disturbances: &Disturbances) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: effort::cases(256), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn storms_break_no_guarantee_and_end_in_agreement(disturbances in disturbances()) {

@@ -150,7 +150,7 @@ fn play(events: &[HarnessEvent]) -> TrafficHarness {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(48))]
+    #![proptest_config(ProptestConfig::with_cases(effort::cases(48)))]
 
     /// The harness itself asserts that no request goes to a backend that is disabled on its entry node.
     #[test]

@@ -142,7 +142,7 @@ const STEPS: &[&str] = &[
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 24,
+        cases: effort::cases(24),
         rng_seed: RngSeed::Fixed(1),
         failure_persistence: None,
         max_shrink_iters: 50,

@@ -1,0 +1,29 @@
+//! How many of its cases a test runs: a sample in `cargo test`, and all with `ALL_CASES=1`, which `.ci/full` sets.
+
+/// A sample has one of this many cases.
+const STEP: usize = 5;
+
+fn step() -> usize {
+    if std::env::var_os("ALL_CASES").is_some() { 1 } else { STEP }
+}
+
+/// The cases to run, of seeds or names. The first one is always among them.
+pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    cases.into_iter().step_by(step())
+}
+
+/// The part of a count over all cases that a sample can be expected to reach.
+#[must_use]
+pub fn share(count: usize) -> usize {
+    count / step()
+}
+
+/// How many of this many generated cases to run. `PROPTEST_CASES` takes precedence.
+///
+/// # Panics
+/// If that variable is not a number.
+#[must_use]
+pub fn cases(all: u32) -> u32 {
+    let asked = std::env::var("PROPTEST_CASES").map(|text| text.parse().expect("PROPTEST_CASES is a number"));
+    asked.unwrap_or_else(|_| all.div_ceil(step() as u32))
+}
