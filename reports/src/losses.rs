@@ -25,7 +25,7 @@ pub use self::remedy::{LossCounts, Remedy};
 pub(crate) use self::scene::{has_check, is_misconfigured};
 use crate::backends::{Known, StaleBackends, stale};
 use crate::causes::is_fault_cause;
-use crate::causes::{Shortage, StandingCause, UnmetNeeds, standing_causes};
+use crate::causes::{AfterKill, Shortage, StandingCause, UnmetNeeds, standing_causes};
 use crate::changes::changes_access_at;
 
 use crate::fault_groups::{FaultGroup, fault_groups};
@@ -261,10 +261,15 @@ impl<'a> Losses<'a> {
             }
             if matches!(key.reason, Reason::Origin(_) | Reason::Start)
                 && !standing.contains_key(&record.id)
-                && let Some(shortage) = Shortage::behind(record, key.failure, run.recording)
+                && let Some(blamed) = AfterKill::of(record, failed, run)
                 && !is_misconfigured(record, run)
             {
-                key.reason = Reason::Memory(shortage);
+                key.reason = match blamed {
+                    AfterKill::Kill(shortage) => Reason::Memory(shortage),
+                    AfterKill::Later(id) => {
+                        Reason::Origin(fault_group_of(id, &fault_groups).map_or(id, |group| group.facts[0]))
+                    }
+                };
             }
             let lost = by_key.entry(key).or_insert_with(|| LostRequests::new(record, failed));
             lost.add(record, failed);

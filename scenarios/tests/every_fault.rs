@@ -170,6 +170,70 @@ fn a_kill_by_the_kernel_is_the_reason_for_the_requests_that_it_costs() {
     "#]].assert_eq(&reasons(cache("{ managers: [{ name: m1, memory: 200M }] }", "")));
 }
 
+#[test]
+fn a_kill_is_not_blamed_for_requests_that_fail_without_it() {
+    let headings = |image: &str, later: &str| {
+        let scenario = scenario(&format!(
+            "name: memory\ncluster: {{ managers: [m1], workers: [w1] }}\nuntil: 90s
+images: {{ app: {{ memory: {{ start: 100M, grows: 10M/s }}, {image} }} }}\ntimeline: [
+              {{ at: 0s, docker: 'service create --name web --limit-memory 400M -p 80:80 --constraint node.role==worker app' }},
+              {{ at: 10s, traffic: {{ name: users, to: 'web:80', through: m1, rate: 10/s, for: 50s }} }}, {later} ]"
+        ));
+        let answer = with_run(&scenario, |run| why(run, "users"));
+        answer
+            .lines()
+            .filter(|line| line.starts_with("  because"))
+            .map(|line| format!("{}\n", line.trim()))
+            .collect::<String>()
+    };
+    expect![[r#"
+        because the kernel kills web at its memory limit of 400 MiB
+        because of `service scale web=0` at 33 s
+    "#]].assert_eq(&headings("", "{ at: 33s, docker: 'service scale -d web=0' }"));
+    expect![[r#"
+        because the kernel kills web at its memory limit of 400 MiB
+        because of the crash of w1 at 32 s
+    "#]].assert_eq(&headings("", "{ at: 32s, fault: { crash: w1 } }"));
+    expect![[r#"
+        because of `service create web` at 0 s
+    "#]].assert_eq(&headings("server: { hangs_after: 15s }", ""));
+}
+
+#[test]
+fn a_leader_works_on_beside_full_disks() {
+    let leaderless = |faults: &str| {
+        let text = format!(
+            "name: disks\ncluster: {{ managers: [m1, m2, m3] }}\nuntil: 200s\ntimeline: [ {faults} ]"
+        );
+        with_run(&scenario(&text), |run| {
+            let report = reports::report(run).to_string();
+            let rows = report
+                .lines()
+                .filter(|line| line.contains("without a leader") || line.contains("takes over"));
+            rows.map(|row| row.split_whitespace().collect::<Vec<_>>().join(" ") + "\n").collect::<String>()
+        })
+    };
+    let write = "docker: 'network create -d overlay net'";
+    expect![[r#"
+        65.036 s m3 takes over as leader, because of the cleanup of the disks of m1 and m2 at 50 s
+        time without a leader full disks of m1 and m2 at 20 s, m3 35.035 s
+    "#]].assert_eq(&leaderless(&format!(
+        "{{ at: 20s, fault: {{ disk_full: [m1, m2], for: 30s }} }}, {{ at: 30s, {write} }}"
+    )));
+    expect![[r#"
+        131.873 s m2 takes over as leader, because of the cleanup of the disks of m2 and m3 at 120 s
+        time without a leader full disks of m2 and m3 at 20 s, m2 14.459 s
+    "#]].assert_eq(&leaderless(&format!(
+        "{{ at: 20s, fault: {{ disk_full: [m2, m3], for: 100s }} }}, {{ at: 100s, {write} }}"
+    )));
+    expect![[r#"
+        175.036 s m3 takes over as leader, because of the cleanup of the disk of m2 at 150 s
+        time without a leader crash of m1 at 60 s, m3 115.036 s
+    "#]].assert_eq(&leaderless(
+        "{ at: 20s, fault: { disk_full: m2, for: 130s } }, { at: 60s, fault: { crash: m1 } }",
+    ));
+}
+
 fn trace_hash(setup: Setup) -> u64 {
     let mut simulation = Simulation::new(Arc::new(setup), 0);
     simulation.run_until(SimTime::from_secs(100), &mut NoObserver);

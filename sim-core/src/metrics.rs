@@ -249,7 +249,6 @@ pub struct Metrics {
     /// The metrics that follow the facts, in the order of [`METRICS`].
     metrics: Vec<Box<dyn Metric>>,
     has_leader: bool,
-    leaderless_since: Option<FactId>,
 }
 
 impl Metrics {
@@ -266,7 +265,6 @@ impl Metrics {
             availability: AvailabilityTracker::default(),
             metrics: METRICS.iter().filter_map(make).collect(),
             has_leader: false,
-            leaderless_since: None,
         }
     }
 
@@ -313,9 +311,9 @@ impl Metrics {
     }
 
     /// Notes whether the swarm has a leader after a fact.
-    pub(crate) fn set_leader(&mut self, has_leader: bool, fact: FactId) {
-        if std::mem::replace(&mut self.has_leader, has_leader) != has_leader {
-            self.leaderless_since = (!has_leader).then_some(fact);
+    pub(crate) fn set_leader(&mut self, has_leader: bool, record: &FactRecord) {
+        if std::mem::replace(&mut self.has_leader, has_leader) && !has_leader {
+            self.objects.leader_lost = Some((record.id, record.time));
         }
     }
 
@@ -383,7 +381,7 @@ impl Metrics {
             totals: gained,
             context: MetricContext { objects: &self.objects, origins: &self.origins },
             availability: caught_up.as_ref().unwrap_or(&self.availability),
-            leaderless_since: self.leaderless_since,
+            leaderless_since: self.objects.leader_lost.filter(|_| !self.has_leader).map(|(fact, _)| fact),
         };
         let (mut measurements, mut followers) = (Vec::new(), self.metrics.iter());
         for (index, kind) in METRICS.iter().enumerate() {

@@ -55,6 +55,8 @@ pub struct ObjectIndex {
     /// Nodes whose state or counts changed at this instant.
     touched_nodes: SortedSet<NodeId>,
     pub(crate) faults: FaultLog,
+    /// The fact with which the swarm has last lost its leader, and its time.
+    pub(super) leader_lost: Option<(FactId, SimTime)>,
     /// The details of commands. They are filled in when the recording ends.
     pub(crate) command_details: DetailsByCommand,
     /// The changes of the reachability of managers, likewise.
@@ -94,6 +96,7 @@ impl ObjectIndex {
             reachability: Vec::new(),
             allocated_networks: Vec::new(),
             faults: FaultLog::default(),
+            leader_lost: None,
             extended_facts: Vec::new(),
             volumes: Shared::default(),
             repetitions: Repetitions::default(),

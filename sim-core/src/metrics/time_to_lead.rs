@@ -1,7 +1,7 @@
 //! Time for which the swarm had no working leader because of a fault. `None` if it has none at the end.
 
 use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
-use crate::kernel::{SimDuration, SimTime, SortedMap};
+use crate::kernel::{SimDuration, SortedMap};
 use crate::model::{AppliedFault, Event, EventRecord, Fact, FactId, FaultKind, HostId};
 
 pub(super) const KIND: MetricKind = MetricKind {
@@ -16,8 +16,8 @@ struct TimeToLead {
     times: SortedMap<FactId, (HostId, SimDuration)>,
     /// The host that took over last, and the fact that says so. None while the first leader of the run leads.
     leader: Option<(HostId, FactId)>,
-    /// The fault that made this leader step down, and when it did.
-    ousted_by: Option<(AppliedFault, SimTime)>,
+    /// The fault that made this leader step down.
+    ousted_by: Option<AppliedFault>,
 }
 
 impl Metric for TimeToLead {
@@ -27,7 +27,7 @@ impl Metric for TimeToLead {
         if !active {
             // A leader that is cut off may step down after its successor has taken over.
             if self.leader.is_none_or(|(leader, _)| leader == host) {
-                self.ousted_by = origin.map(|fault| (fault.clone(), record.time));
+                self.ousted_by = origin.cloned();
             }
             return;
         }
@@ -35,13 +35,17 @@ impl Metric for TimeToLead {
         let Some(origin) = origin else { return };
         // An election can lead back to an old cut although its repair ended the last leadership. Any other repair
         // that leads to an election counts for the fault that it repairs.
-        let (fault, stepped_down) = match &ousted_by {
-            Some((ousted_by, at)) if ousted_by.id >= origin.id => (ousted_by, Some(*at)),
-            _ => (context.damage(origin).unwrap_or(origin), None),
+        let mut fault = match &ousted_by {
+            Some(ousted_by) if ousted_by.id >= origin.id => ousted_by,
+            _ => context.damage(origin).unwrap_or(origin),
         };
-        // With a full disk, a leader works until its next write.
-        let since =
-            stepped_down.filter(|_| matches!(*fault.kind, FaultKind::DiskFull { .. })).unwrap_or(fault.time);
+        let mut since = fault.time;
+        if let FaultKind::DiskFull { .. } = *fault.kind {
+            // A leader works on beside full disks, until a write fails or another fault ends it.
+            let Some((lost, at)) = context.objects.leader_lost else { return };
+            (fault, since) = (context.fault_behind(lost).unwrap_or(fault), at);
+            fault = context.damage(fault).unwrap_or(fault);
+        }
         // If a leader has taken over since the fault, the time since then was not without one.
         if previous.is_none_or(|(_, took_over)| took_over < fault.id) {
             self.times.insert(fault.id, (host, record.time.since(since)));
