@@ -129,3 +129,21 @@ fn the_tasks_of_a_dump() {
     assert!(!is_broken_in_dump(2, &[failed, ready]));
     assert!(!is_broken_in_dump(5, &[complete, complete, complete, ready]));
 }
+
+#[test]
+fn an_audit_sees_a_loop_whether_or_not_a_task_runs_when_it_looks() {
+    let folder = folder("crash-loop-phases");
+    let services: Vec<String> =
+        (1..=6).map(|seconds| format!("s{seconds}: {{ image: app{seconds} }}")).collect();
+    let images: Vec<String> = (1..=6)
+        .map(|seconds| format!("app{seconds}: {{ exit: {{ code: 1, after: {}ms }} }}", seconds * 500))
+        .collect();
+    fs::write(folder.join("shop.yml"), format!("services: {{ {} }}", services.join(", "))).expect("written");
+    fs::write(folder.join("images.yml"), format!("images: {{ {} }}", images.join(", "))).expect("written");
+    let ran = run(
+        &folder,
+        &["audit", "shop=shop.yml", "--images", "images.yml", "--managers", "1", "--workers", "0"],
+    );
+    let broken: Vec<&str> = ran.stdout.lines().filter(|line| line.contains("Broken already")).collect();
+    expect![" 1 PROBLEM  Broken already: s1, s2, s3, s4 and 2 more have no task."].assert_eq(&broken.join("\n"));
+}

@@ -4,10 +4,14 @@ use std::collections::BTreeMap;
 use scenarios::Cluster;
 use scenarios::dump::internal::readable_error;
 use scenarios::dump::{Dump, DumpedTask};
-use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop};
-use sim_core::model::{ServiceId, TaskState};
+use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop, tasks_by_replica};
+use sim_core::kernel::SimDuration;
+use sim_core::model::{ServiceId, TaskId, TaskState};
 
 use crate::trial::Obstacle;
+
+/// A task that runs this long after a crash loop has ended the loop.
+const PROBATION: SimDuration = SimDuration::from_secs(60);
 
 /// Why a service has no task.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -54,6 +58,25 @@ pub(super) fn in_dump(dump: &Dump) -> BTreeMap<String, Death> {
     let dead =
         dump.services.iter().filter_map(|own| Some((own.spec.name.clone(), death(tasks.get(&own.id)?)?)));
     dead.collect()
+}
+
+/// True if all replicas of a service are in a crash loop, even though a task may run at this moment.
+pub(super) fn keeps_crashing(cluster: &Cluster, service: ServiceId) -> bool {
+    let state = |task: &TaskId, cluster: &Cluster| Some(cluster.objects().task(*task)?.state);
+    let replicas = tasks_by_replica(service, cluster.objects());
+    let has_looped = |tasks: &Vec<TaskId>| {
+        matches!(
+            RestartLoop::of(tasks.iter().rev().filter_map(|task| state(task, cluster))),
+            Some((RestartLoop::Crash, _))
+        )
+    };
+    if !replicas.iter().all(has_looped) {
+        return false;
+    }
+    // A program that has waited for another one may be over its loop.
+    let mut later = cluster.fork();
+    later.run_for(PROBATION);
+    replicas.iter().filter_map(|tasks| state(tasks.last()?, &later)).all(TaskState::is_terminal)
 }
 
 /// Why a service has no task in the simulation. None if none of its tasks has an error.

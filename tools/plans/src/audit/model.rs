@@ -277,7 +277,10 @@ help: "jobs, one-time tasks and services without replicas are left out; `swarm-s
             let is_own = !self.input.is_assumed_proxy(name);
             let tasks = cluster.tasks(name);
             let is_done = tasks.is_empty() || tasks.iter().any(|task| task.state == TaskState::Complete);
-            service.is_judged = lasts && is_own && trial::running(cluster, service.id) > 0;
+            service.is_judged = lasts
+                && is_own
+                && trial::running(cluster, service.id) > 0
+                && !dead::keeps_crashing(cluster, service.id);
             self.idle.extend((lasts && is_own && !is_done && !service.is_judged).then(|| name.clone()));
         }
     }
