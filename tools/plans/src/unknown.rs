@@ -48,7 +48,7 @@ pub(crate) struct UnknownSetting {
     pub(crate) is_distinct: bool,
 }
 
-/// The stand-ins in the files of a plan.
+/// The placeholders in the files of a plan.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Unknown {
     words: BTreeMap<String, Meaning>,
@@ -72,7 +72,7 @@ fn word_for(key: &str) -> String {
 }
 
 impl Unknown {
-    /// True if a value contains a stand-in. Nothing may be concluded from such a value.
+    /// True if a value contains a placeholder. Nothing may be concluded from such a value.
     pub(crate) fn is_in(&self, text: &str) -> bool {
         self.has_word(text) || numbers(text).any(|(_, port)| self.is_port(port))
     }
@@ -160,7 +160,7 @@ impl Unknown {
         port
     }
 
-    /// A text as the files have it: with `${TAG}` for its stand-in.
+    /// A text as the files have it: with `${TAG}` for its placeholder.
     pub(crate) fn show(&self, text: &str) -> String {
         let text = self.with_words(text);
         let (mut shown, mut done) = (String::new(), 0);
@@ -226,7 +226,7 @@ impl Unknown {
         symbols
     }
 
-    /// A text whose only stand-ins are the words for what is missing.
+    /// A text whose only placeholders are the words for what is missing.
     fn with_words(&self, text: &str) -> String {
         let mut text = text.to_owned();
         let ports: Vec<_> =

@@ -64,12 +64,12 @@ impl<'a> Deployed<'a> {
         self.after.mode.is_job() || restart.is_some_and(|policy| policy.condition == RestartCondition::None)
     }
 
-    /// True if a value has a stand-in, so that nothing follows from it.
+    /// True if a value has a placeholder, so that nothing follows from it.
     pub(super) fn is_unknown(&self, text: &str) -> bool {
         self.prepared.unknown.is_in(text)
     }
 
-    /// True if a setting such as `deploy.replicas` has a stand-in.
+    /// True if a setting such as `deploy.replicas` has a placeholder.
     pub(super) fn is_unknown_setting(&self, path: &str) -> bool {
         self.prepared.unknown.is_setting(self.name, path)
     }

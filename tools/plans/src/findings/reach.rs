@@ -185,7 +185,7 @@ impl<'a> Layout<'a> {
         self.orphans.contains(full_name(service))
     }
 
-    /// True if a value has a stand-in, or the digest of a dump.
+    /// True if a value has a placeholder, or the digest of a dump.
     pub(crate) fn is_unknown(&self, text: &str) -> bool {
         self.unknown.is_in(text) || crate::dump::has_digest(text)
     }

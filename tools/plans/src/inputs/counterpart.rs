@@ -240,7 +240,7 @@ fn adopt_ports(spec: &mut ServiceSpec, deployed: &ServiceSpec, unknown: &Unknown
     ports.sort_by_key(|port| port.published_port);
 }
 
-/// Replaces texts with stand-ins by the deployed ones that they can mean.
+/// Replaces texts with placeholders by the deployed ones that they can mean.
 struct Adoption<'a> {
     unknown: &'a Unknown,
     /// What each text has become.

@@ -121,7 +121,7 @@ pub(crate) struct Prepared {
     pub(crate) pins: BTreeMap<String, Vec<String>>,
     /// What is taken for granted. Each part of a plan adds its own.
     pub(crate) assumptions: Vec<Assumption>,
-    /// The stand-ins for unset variables, placeholders and missing files.
+    /// The placeholders for unset variables, templates and missing files.
     pub(crate) unknown: Unknown,
     pub(crate) gaps: Gaps,
     /// The nodes with the data of each service of the dump.

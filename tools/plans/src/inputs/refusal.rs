@@ -11,7 +11,7 @@ const LINES_MAX: usize = 4;
 /// Shorter values of variables are no secrets, and occur in messages by chance.
 const SECRET_LENGTH_MIN: usize = 4;
 
-/// An error without stand-ins and values that may be secret.
+/// An error without placeholders and values that may be secret.
 pub(super) fn printable(
     detailed: DetailedError,
     files: &[StackFile],

@@ -1,11 +1,11 @@
-//! Puts the files' own words into a report, in place of the stand-ins for unknown values.
+//! Puts the files' own words into a report, in place of the placeholders for unknown values.
 use super::PlanReport;
 use crate::fields::{Change, Field};
 use crate::findings::Finding;
 use crate::trial::ServicePlan;
 use crate::unknown::{Unknown, UnknownSetting};
 
-/// Replaces all stand-ins in a report.
+/// Replaces all placeholders in a report.
 pub(super) fn restore(report: &mut PlanReport, unknown: &Unknown) {
     if unknown.is_empty() {
         return;

@@ -67,7 +67,7 @@ impl<'a> Files<'a> {
         Files { files, client, prepared, documents: OnceCell::new(), unedited: OnceCell::new() }
     }
 
-    /// Reads files with the stand-ins of the plan. None if docker refuses them.
+    /// Reads files with the placeholders of the plan. None if docker refuses them.
     fn read(&self, files: &[StackFile]) -> Option<StackDeploy> {
         let (stack, mut unknown) = (&self.prepared.deploy.stack, self.prepared.unknown.clone());
         read_stack(stack, files, self.client, &mut unknown).ok().map(|read| read.deploy)
