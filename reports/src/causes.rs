@@ -16,7 +16,7 @@ use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord, NodeState, Subje
 pub(crate) use self::ingress::NewIngress;
 pub(crate) use self::late::{is_silence, late_effect};
 pub(crate) use self::links::LinkFaults;
-pub(crate) use self::memory::{AfterKill, Shortage};
+pub(crate) use self::memory::{AfterKill, Kills, Shortage};
 pub(crate) use self::standing::{StandingCause, standing_causes};
 pub(crate) use self::unmet::UnmetNeeds;
 

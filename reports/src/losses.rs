@@ -25,7 +25,7 @@ pub use self::remedy::{LossCounts, Remedy};
 pub(crate) use self::scene::{has_check, is_misconfigured};
 use crate::backends::{Known, StaleBackends, stale};
 use crate::causes::is_fault_cause;
-use crate::causes::{AfterKill, Shortage, StandingCause, UnmetNeeds, standing_causes};
+use crate::causes::{AfterKill, Kills, Shortage, StandingCause, UnmetNeeds, standing_causes};
 use crate::changes::changes_access_at;
 
 use crate::fault_groups::{FaultGroup, fault_groups};
@@ -249,6 +249,7 @@ impl<'a> Losses<'a> {
         let (updates, fault_groups) = (updates(run.recording), fault_groups(run.recording, locale));
         let standing = standing_causes(run.recording, Some(run.view.setup()));
         let (mut by_key, unmet) = (BTreeMap::<Key, LostRequests>::new(), UnmetNeeds::of(run.recording));
+        let kills = Kills::of(run);
         for record in &run.recording.facts {
             let Fact::RequestsFailed(failed) = &record.fact else { continue };
             let mut key =
@@ -261,12 +262,12 @@ impl<'a> Losses<'a> {
             }
             if matches!(key.reason, Reason::Origin(_) | Reason::Start)
                 && !standing.contains_key(&record.id)
-                && let Some(blamed) = AfterKill::of(record, failed, run)
+                && let Some(blamed) = kills.blame(record, failed)
                 && !is_misconfigured(record, run)
             {
                 key.reason = match blamed {
                     AfterKill::Kill(shortage) => Reason::Memory(shortage),
-                    AfterKill::Later(id) => {
+                    AfterKill::Other(id) => {
                         Reason::Origin(fault_group_of(id, &fault_groups).map_or(id, |group| group.facts[0]))
                     }
                 };

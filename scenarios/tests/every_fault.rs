@@ -189,14 +189,30 @@ images: {{ app: {{ memory: {{ start: 100M, grows: 10M/s }}, {image} }} }}\ntimel
     expect![[r#"
         because the kernel kills web at its memory limit of 400 MiB
         because of `service scale web=0` at 33 s
-    "#]].assert_eq(&headings("", "{ at: 33s, docker: 'service scale -d web=0' }"));
+    "#]]
+    .assert_eq(&headings("", "{ at: 33s, docker: 'service scale -d web=0' }"));
     expect![[r#"
         because the kernel kills web at its memory limit of 400 MiB
         because of the crash of w1 at 32 s
-    "#]].assert_eq(&headings("", "{ at: 32s, fault: { crash: w1 } }"));
+    "#]]
+    .assert_eq(&headings("", "{ at: 32s, fault: { crash: w1 } }"));
+    expect![[r#"
+        because of `service scale web=0` at 29 s
+    "#]]
+    .assert_eq(&headings("", "{ at: 29s, docker: 'service scale -d web=0' }"));
+    expect![[r#"
+        because the kernel kills web at its memory limit of 400 MiB
+        because of `node update` at 32 s
+    "#]]
+    .assert_eq(&headings("", "{ at: 32s, docker: 'node update --availability drain w1' }"));
+    expect![[r#"
+        because of the SIGKILL to the engine on w1 at 25 s
+    "#]]
+    .assert_eq(&headings("", "{ at: 25s, fault: { kill: w1 } }"));
     expect![[r#"
         because of `service create web` at 0 s
-    "#]].assert_eq(&headings("server: { hangs_after: 15s }", ""));
+    "#]]
+    .assert_eq(&headings("server: { hangs_after: 15s }", ""));
 }
 
 #[test]
@@ -217,19 +233,22 @@ fn a_leader_works_on_beside_full_disks() {
     expect![[r#"
         65.036 s m3 takes over as leader, because of the cleanup of the disks of m1 and m2 at 50 s
         time without a leader full disks of m1 and m2 at 20 s, m3 35.035 s
-    "#]].assert_eq(&leaderless(&format!(
+    "#]]
+    .assert_eq(&leaderless(&format!(
         "{{ at: 20s, fault: {{ disk_full: [m1, m2], for: 30s }} }}, {{ at: 30s, {write} }}"
     )));
     expect![[r#"
         131.873 s m2 takes over as leader, because of the cleanup of the disks of m2 and m3 at 120 s
         time without a leader full disks of m2 and m3 at 20 s, m2 14.459 s
-    "#]].assert_eq(&leaderless(&format!(
+    "#]]
+    .assert_eq(&leaderless(&format!(
         "{{ at: 20s, fault: {{ disk_full: [m2, m3], for: 100s }} }}, {{ at: 100s, {write} }}"
     )));
     expect![[r#"
         175.036 s m3 takes over as leader, because of the cleanup of the disk of m2 at 150 s
         time without a leader crash of m1 at 60 s, m3 115.036 s
-    "#]].assert_eq(&leaderless(
+    "#]]
+    .assert_eq(&leaderless(
         "{ at: 20s, fault: { disk_full: m2, for: 130s } }, { at: 60s, fault: { crash: m1 } }",
     ));
 }

@@ -1,13 +1,16 @@
 //! Requests that fail because the kernel has killed the program that was to answer them.
+use std::collections::BTreeMap;
+
 use sim_core::Recording;
-use sim_core::internal::{AppliedFault, Event, Events, FaultKind, Faults};
+use sim_core::internal::{AppliedFault, Event, Events, FaultKind, Faults, Replica, replica};
+use sim_core::kernel::SimTime;
 use sim_core::model::{
-    ContainerEvent, Fact, FactId, FactRecord, Failure, HostId, OomKill, OomScope, RequestsFailed, ServiceId,
-    ServiceMode, Subject, size_text,
+    Availability, ContainerEvent, Fact, FactId, FactRecord, Failure, HostId, OomKill, OomScope,
+    RequestsFailed, ServiceId, TaskId, TaskState, size_text,
 };
 use sim_core::record::Existence;
 
-use super::{is_fault_cause, is_start};
+use super::is_fault_cause;
 use crate::locale::Locale;
 use crate::updates::origin_of;
 use crate::{Run, say};
@@ -34,44 +37,78 @@ pub(crate) enum Shortage {
 /// What is to blame for requests that fail after a kill.
 pub(crate) enum AfterKill {
     Kill(Shortage),
-    /// A later fault or command, which has the same effect by itself.
-    Later(FactId),
+    /// A command or fault that takes the replica away, with or without the kill.
+    Other(FactId),
 }
 
-impl AfterKill {
+/// Decides that for the requests of a run.
+pub(crate) struct Kills<'a> {
+    run: &'a Run<'a>,
+    /// The fact and the time of the start of each container. Empty if the run has no kills.
+    starts: BTreeMap<TaskId, (FactId, SimTime)>,
+    /// For each replica, when its tasks were told to stop, and the command or fault behind that. Likewise.
+    stops: BTreeMap<Replica, Vec<(SimTime, FactId)>>,
+}
+
+impl<'a> Kills<'a> {
+    pub(crate) fn of(run: &'a Run<'a>) -> Self {
+        let (recording, mut kills) =
+            (run.recording, Kills { run, starts: BTreeMap::new(), stops: BTreeMap::new() });
+        let has_kills = recording.further_events().any(|record| matches!(record.fact, Event::OutOfMemory(_)));
+        let mut drains = BTreeMap::new();
+        for record in recording.facts.iter().take_while(|_| has_kills) {
+            match record.fact {
+                Fact::Container { task, event: ContainerEvent::Started, .. } => {
+                    kills.starts.insert(task, (record.id, record.time));
+                }
+                Fact::NodeAvailability { node, to, .. } => {
+                    drains
+                        .insert(node, origin_of(recording, record.id).filter(|_| to == Availability::Drain));
+                }
+                Fact::TaskDesired { task, to: TaskState::Shutdown | TaskState::Remove, .. } => {
+                    // A drain removes a task that waits for its restart only when the delay ends, as part of the restart.
+                    let node = recording.census.task(task).and_then(|task| task.node);
+                    let drain = node.and_then(|node| *drains.get(&node)?);
+                    let origin = drain.or_else(|| origin_of(recording, record.id));
+                    if let Some((replica, origin)) = replica(task, &recording.census).zip(origin) {
+                        kills.stops.entry(replica).or_default().push((record.time, origin));
+                    }
+                }
+                _ => {}
+            }
+        }
+        kills
+    }
+
     /// None unless the nearest end of a container in the chain of causes of the requests is a kill, of a program that
     /// would have answered them.
-    pub(crate) fn of(record: &FactRecord, failed: &RequestsFailed, run: &Run<'_>) -> Option<Self> {
-        let (recording, objects) = (run.recording, &run.recording.census);
-        let (end, kill) = kill_behind(record, recording).filter(|_| ABSENT.contains(&failed.failure))?;
-        let service = objects.task(kill.task)?.service?;
-        let spec_at = |time| recording.specs.at(&objects.service_name(service), time);
-        if let Existence::Present(spec) = spec_at(end.time)
-            && let Some(age) =
-                run.view.setup().images.profile(&spec.task.container.image, kill.host).server.hangs_after
-            && recording.causes(end.id).find(|cause| is_start(cause, Subject::Task(kill.task)))?.time + age
-                <= end.time
+    pub(crate) fn blame(&self, record: &FactRecord, failed: &RequestsFailed) -> Option<AfterKill> {
+        let (recording, objects) = (self.run.recording, &self.run.recording.census);
+        if self.starts.is_empty() && self.stops.is_empty() || !ABSENT.contains(&failed.failure) {
+            return None;
+        }
+        let (end, kill) = kill_behind(record, recording)?;
+        let replica @ (service, ..) = replica(kill.task, objects)?;
+        // A container that runs from the start of the run has no fact of its own.
+        let (start, started) = self.starts.get(&kill.task).copied().unwrap_or_default();
+        if let Existence::Present(spec) = recording.specs.at(&objects.service_name(service), started)
+            && let profile = self.run.view.setup().images.profile(&spec.task.container.image, kill.host)
+            && profile.server.hangs_after.is_some_and(|age| started + age <= end.time)
         {
             return None;
         }
-        let is_unwanted = match spec_at(failed.first_sent) {
-            Existence::Present(spec) => spec.mode == ServiceMode::Replicated { replicas: 0 },
-            Existence::NotYet | Existence::Removed => true,
-        };
-        let since = recording.facts[recording.place(end.id)?..]
-            .iter()
-            .take_while(|later| later.time <= failed.first_sent);
-        let is_change = |later: &&FactRecord| matches!(later.fact, Fact::ServiceUpdated { service: changed } | Fact::ServiceRemoved { service: changed } if changed == service);
-        if is_unwanted && let Some(change) = since.filter(is_change).last() {
-            return origin_of(recording, change.id).map(AfterKill::Later);
-        }
-        let faults = objects.faults();
-        let mut later = faults.all()[faults.before(end.id).len()..]
-            .iter()
-            .take_while(|fault| fault.time <= failed.first_sent);
+        let faults = &objects.faults().all()[objects.faults().before(start).len()..];
         let is_outage = |fault: &&AppliedFault| matches!(fault.kind.repair(), Some(FaultKind::Restart { hosts }) if hosts.contains(&kill.host));
-        Some(match later.find(is_outage) {
-            Some(outage) => AfterKill::Later(outage.id),
+        let outage = faults.iter().take_while(|fault| fault.time <= failed.last_sent).find(is_outage);
+        // The restart of a task that has failed leads back to whatever had started it.
+        let stops = self.stops.get(&replica).map_or(&[][..], Vec::as_slice);
+        let stops = stops[stops.partition_point(|(time, _)| *time < started)..].iter();
+        let stop = stops
+            .take_while(|(time, _)| *time <= failed.last_sent)
+            .find(|(_, origin)| *origin > start && Some(*origin) != origin_of(recording, end.id));
+        let other = outage.map(|fault| fault.id).into_iter().chain(stop.map(|(_, origin)| *origin)).min();
+        Some(match other {
+            Some(other) => AfterKill::Other(other),
             None if kill.scope == OomScope::Host => AfterKill::Kill(Shortage::Host(kill.host)),
             None => AfterKill::Kill(Shortage::Limit(service, kill.available_bytes)),
         })
@@ -80,7 +117,6 @@ impl AfterKill {
 
 /// The nearest end of a container in the chain of causes of a fact, if it is a kill.
 fn kill_behind<'a>(record: &FactRecord, recording: &'a Recording) -> Option<(&'a FactRecord, &'a OomKill)> {
-    recording.further_events().next()?;
     let mut replacements = 0;
     let end = recording.causes(record.id).find(|cause| {
         replacements += u32::from(matches!(cause.fact, Fact::TaskCreated { .. }));
