@@ -145,5 +145,6 @@ fn an_audit_sees_a_loop_whether_or_not_a_task_runs_when_it_looks() {
         &["audit", "shop=shop.yml", "--images", "images.yml", "--managers", "1", "--workers", "0"],
     );
     let broken: Vec<&str> = ran.stdout.lines().filter(|line| line.contains("Broken already")).collect();
-    expect![" 1 PROBLEM  Broken already: s1, s2, s3, s4 and 2 more have no task."].assert_eq(&broken.join("\n"));
+    expect![" 1 PROBLEM  Broken already: s1, s2, s3, s4 and 2 more have no task."]
+        .assert_eq(&broken.join("\n"));
 }

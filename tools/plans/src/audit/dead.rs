@@ -60,15 +60,12 @@ pub(super) fn in_dump(dump: &Dump) -> BTreeMap<String, Death> {
     dead.collect()
 }
 
-/// True if all replicas of a service are in a crash loop, even though a task may run at this moment.
-pub(super) fn keeps_crashing(cluster: &Cluster, service: ServiceId) -> bool {
+/// True if all replicas of a service are in a restart loop, even though a task may run at this moment.
+pub(super) fn keeps_restarting(cluster: &Cluster, service: ServiceId) -> bool {
     let state = |task: &TaskId, cluster: &Cluster| Some(cluster.objects().task(*task)?.state);
     let replicas = tasks_by_replica(service, cluster.objects());
     let has_looped = |tasks: &Vec<TaskId>| {
-        matches!(
-            RestartLoop::of(tasks.iter().rev().filter_map(|task| state(task, cluster))),
-            Some((RestartLoop::Crash, _))
-        )
+        RestartLoop::of(tasks.iter().rev().filter_map(|task| state(task, cluster))).is_some()
     };
     if !replicas.iter().all(has_looped) {
         return false;

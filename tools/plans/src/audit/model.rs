@@ -280,7 +280,7 @@ help: "jobs, one-time tasks and services without replicas are left out; `swarm-s
             service.is_judged = lasts
                 && is_own
                 && trial::running(cluster, service.id) > 0
-                && !dead::keeps_crashing(cluster, service.id);
+                && !dead::keeps_restarting(cluster, service.id);
             self.idle.extend((lasts && is_own && !is_done && !service.is_judged).then(|| name.clone()));
         }
     }
