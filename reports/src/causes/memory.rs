@@ -57,24 +57,20 @@ impl<'a> Kills<'a> {
         let has_kills = recording.further_events().any(|record| matches!(record.fact, Event::OutOfMemory(_)));
         let mut drains = BTreeMap::new();
         for record in recording.facts.iter().take_while(|_| has_kills) {
-            match record.fact {
-                Fact::Container { task, event: ContainerEvent::Started, .. } => {
-                    kills.starts.insert(task, (record.id, record.time));
+            if let Fact::Container { task, event: ContainerEvent::Started, .. } = record.fact {
+                kills.starts.insert(task, (record.id, record.time));
+            } else if let Fact::NodeAvailability { node, to, .. } = record.fact {
+                drains.insert(node, origin_of(recording, record.id).filter(|_| to == Availability::Drain));
+            } else if let Fact::TaskDesired { task, to: TaskState::Shutdown | TaskState::Remove, .. } =
+                record.fact
+            {
+                // A drain removes a task that waits for its restart only when the delay ends, as part of the restart.
+                let node = recording.census.task(task).and_then(|task| task.node);
+                let drain = node.and_then(|node| *drains.get(&node)?);
+                let origin = drain.or_else(|| origin_of(recording, record.id));
+                if let Some((replica, origin)) = replica(task, &recording.census).zip(origin) {
+                    kills.stops.entry(replica).or_default().push((record.time, origin));
                 }
-                Fact::NodeAvailability { node, to, .. } => {
-                    drains
-                        .insert(node, origin_of(recording, record.id).filter(|_| to == Availability::Drain));
-                }
-                Fact::TaskDesired { task, to: TaskState::Shutdown | TaskState::Remove, .. } => {
-                    // A drain removes a task that waits for its restart only when the delay ends, as part of the restart.
-                    let node = recording.census.task(task).and_then(|task| task.node);
-                    let drain = node.and_then(|node| *drains.get(&node)?);
-                    let origin = drain.or_else(|| origin_of(recording, record.id));
-                    if let Some((replica, origin)) = replica(task, &recording.census).zip(origin) {
-                        kills.stops.entry(replica).or_default().push((record.time, origin));
-                    }
-                }
-                _ => {}
             }
         }
         kills
