@@ -39,7 +39,9 @@ PRELUDE = {
     *("Unpin", "Vec"),
 }
 # A procedural macro, a WebAssembly module, tests and examples have no items that a program could use like this.
-NOT_LIBRARIES = {"browser", "compat", "fuzz", "own_policy", "sim_derive"}
+NOT_LIBRARIES = {"browser", "compat", "effort", "fuzz", "own_policy", "sim_derive", "workspace_hack"}
+# Programs reach these only through the crates that re-export them.
+INNER_CRATES = {"advice", "dumps", "missions", "scenarios_core", "shell", "storms"}
 # Implements all traits of a crate.
 OWN_TYPE = "#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)] struct Own;"
 # Traits that programs cannot name, or need not.
@@ -61,21 +63,35 @@ def documented(checkout: Path) -> dict[str, Json]:
     return {file.stem: json.loads(file.read_text()) for file in files if file.stem not in NOT_LIBRARIES}
 
 
-def exports(crate: Json, module: Json, path: str) -> Iterator[tuple[str, Json | None]]:
-    """Each public path below a module, with its item unless that belongs to another crate."""
-    for member in (crate["index"][str(key)] for key in module["inner"]["module"]["items"]):
+def exports(crates: dict[str, Json], name: str, module: Json, path: str) -> Iterator[tuple[str, str, Json | None]]:
+    """Each public path below a module of a crate, with the crate of its item, and the item unless that is pinned elsewhere."""
+    for member in (crates[name]["index"][str(key)] for key in module["inner"]["module"]["items"]):
         use = member["inner"].get("use")
-        item = crate["index"].get(str(use["id"])) if use else member
+        home, item = resolved(crates, name, use["id"]) if use else (name, member)
         if use and use["is_glob"]:
-            yield from exports(crate, item, path)
+            assert item, f"{path} re-exports everything of a crate that is pinned by itself"
+            yield from exports(crates, home, item, path)
             continue
-        inner = f"{path}::{use['name'] if use else item['name']}"
+        inner = f"{path}::{use['name'] if use else member['name']}"
         if inner.endswith("::internal"):
             # What only crosses the crates of the workspace is not promised.
             continue
-        yield inner, item
+        yield inner, home, item
         if item and "module" in item["inner"]:
-            yield from exports(crate, item, inner)
+            yield from exports(crates, home, item, inner)
+
+
+def resolved(crates: dict[str, Json], name: str, key: int) -> tuple[str, Json | None]:
+    """The item that a crate re-exports, with its crate, if it is its own or that of an inner crate."""
+    if item := crates[name]["index"].get(str(key)):
+        return name, item
+    wanted = crates[name]["paths"][str(key)]
+    home = wanted["path"][0]
+    if home not in INNER_CRATES:
+        return name, None
+    paths = crates[home]["paths"].items()
+    own = next(key for key, known in paths if (known["path"], known["kind"]) == (wanted["path"], wanted["kind"]))
+    return home, crates[home]["index"][own]
 
 
 def definition(crate: Json, key: int) -> tuple[str, ...]:
@@ -347,22 +363,21 @@ def merged(lines: list[str]) -> Iterator[str]:
 
 def main(checkout: Path, folder: Path) -> None:
     crates = documented(checkout)
-    exported = {name: list(exports(crate, crate["index"][str(crate["root"])], name)) for name, crate in crates.items()}
+    roots = {name: crate["index"][str(crate["root"])] for name, crate in crates.items() if name not in INNER_CRATES}
+    exported = {name: list(exports(crates, name, root, name)) for name, root in roots.items()}
     public: dict[tuple[str, ...], str] = {}
-    for name, crate in crates.items():
-        for path, item in exported[name]:
-            if item and str(item["id"]) in crate["paths"]:
-                public.setdefault(definition(crate, item["id"]), path)
+    for path, home, item in itertools.chain(*exported.values()):
+        if item and str(item["id"]) in crates[home]["paths"]:
+            public.setdefault(definition(crates[home], item["id"]), path)
     folder.mkdir(parents=True, exist_ok=True)
-    for name, crate in crates.items():
-        uses = Uses(Printer(crate, public, set(crates)))
+    seen = set()
+    for name, paths in exported.items():
         lines = [f"//! Every public item of `{name}`. Written by `pin_api.py`; never change it.", OWN_TYPE]
-        seen = set()
-        for path, item in exported[name]:
+        for path, home, item in paths:
             lines.append(f"use {path} as _;")
-            if item and item["id"] not in seen:
-                seen.add(item["id"])
-                lines.extend(uses.of(path, item))
+            if item and (home, item["id"]) not in seen:
+                seen.add((home, item["id"]))
+                lines.extend(Uses(Printer(crates[home], public, set(crates))).of(path, item))
         (folder / f"{name}.rs").write_text("\n".join(merged(lines)) + "\n")
 
 
