@@ -45,6 +45,8 @@ mod stack_files;
 mod storm;
 mod story;
 mod sweep;
+#[cfg(unix)]
+mod terminal;
 mod test;
 mod ties;
 mod traefik;

@@ -105,7 +105,7 @@ pub(super) fn run_seeds(
     jobs: Option<u16>,
     save: &mut (dyn FnMut(&str) -> Result<(), CliError> + Send),
 ) -> Result<Results, CliError> {
-    let template = "{bar:40} {pos} of {len} runs, {per_sec}, {eta} left";
+    let template = "{bar:40} {pos} of {len} runs, {per_sec:1}, {eta} left";
     let bar = progress::bar((seeds.end - seeds.start) * runner.cell_count(), template);
     let (mut all, mut failure) = (Results::default(), None);
     let mut add = |results: Results| {
