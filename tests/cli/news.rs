@@ -203,6 +203,17 @@ fn sarif_has_rules_places_and_what_is_new() {
 }
 
 #[test]
+fn sarif_has_the_advice_of_a_finding() {
+    let web = "services:\n  web:\n    image: nginx:1.26\n    ports: [\"80:80\"]\n";
+    let log = Change::new("sarif-advice", web, &web.replace("1.26", "1.27")).json("sarif");
+    let message = log["runs"][0]["results"][0]["message"]["text"].as_str().expect("there is a result");
+    assert!(
+        message.contains("(tried: ") && message.contains("deploy.update_config.order: start-first"),
+        "{message}"
+    );
+}
+
+#[test]
 fn sarif_has_a_place_in_the_repository_for_a_finding_about_the_whole_stack() {
     let root = folder("news-sarif-root");
     for name in [".git", "stacks"] {

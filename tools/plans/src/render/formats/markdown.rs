@@ -107,9 +107,11 @@ fn fenced(language: &str, text: &str) -> String {
     format!("{fence}{language}\n{}\n{fence}\n\n", text.trim_end_matches('\n'))
 }
 
-/// A value as code, also inside a table.
+/// A value as code, also inside a table. Its delimiter is longer than any in the value.
 fn code(value: &str) -> String {
-    format!("`{}`", shortened(value).replace('`', "'").replace('|', "\\|"))
+    let value = shortened(value).replace('|', "\\|");
+    let (ticks, gap) = ("`".repeat(longest_run(&value, '`') + 1), if value.contains('`') { " " } else { "" });
+    format!("{ticks}{gap}{value}{gap}{ticks}")
 }
 
 /// Escapes a sentence, but keeps its code spans if they are harmless however they are parsed.
@@ -156,7 +158,7 @@ mod tests {
         assert_eq!(escape("<b>*a*</b> @all"), "&lt;b&gt;\\*a\\*&lt;/b&gt; &#64;all");
         assert_eq!(escape("pass `--a_b` to x_y"), "pass `--a_b` to x\\_y");
         assert_eq!(escape("a `<b>`"), "a \\`&lt;b&gt;\\`");
-        assert_eq!(code("a`b|c"), "`a'b\\|c`");
+        assert_eq!(code("a`b|c"), "`` a`b\\|c ``");
         assert_eq!(longest_run("a ``` b ` c", '`'), 3);
     }
 }

@@ -138,10 +138,19 @@ pub(super) fn blocks<'a>(
     blocks
 }
 
-/// Each finding of the plans as it is, for code scanning.
+/// Each finding of the plans as it is, with its advice as a sentence, for code scanning.
 pub(in crate::render) fn all(reports: &[PlanReport]) -> Document {
-    let entries =
-        |report: &PlanReport| Block::Entries(report.findings.iter().map(|own| entry(report, own)).collect());
+    let advised = |report: &PlanReport, finding: &ReportedFinding| {
+        let (mut entry, group) = (entry(report, finding), Group(vec![finding]));
+        let advice = finding.advice.first();
+        entry
+            .reasons
+            .extend(advice.map(|own| format!("{} {}.", group.introduction(report, own), in_line(own))));
+        entry
+    };
+    let entries = |report: &PlanReport| {
+        Block::Entries(report.findings.iter().map(|own| advised(report, own)).collect())
+    };
     Document { name: "plans".to_owned(), blocks: reports.iter().map(entries).collect() }
 }
 
@@ -261,11 +270,9 @@ fn advice(report: &PlanReport, group: &Group<'_>) -> Vec<Block> {
         }
         alternatives => {
             let row = |advice: &Advice| {
-                let settings =
-                    advice.settings.iter().map(|setting| format!("{}: {}", setting.path, setting.value));
                 let result =
                     format!("done after {}, {}", span(advice.took), remaining_impact(advice, were_sent));
-                vec![settings.collect::<Vec<_>>().join(", "), result]
+                vec![in_line(advice), result]
             };
             let either =
                 format!("Either of these under services.{} helps (tried):", service.unwrap_or_default());
@@ -275,6 +282,12 @@ fn advice(report: &PlanReport, group: &Group<'_>) -> Vec<Block> {
             [Block::plain(either), table].into_iter().chain(first.into_iter().flatten()).collect()
         }
     }
+}
+
+/// The settings of a piece of advice in one line.
+fn in_line(advice: &Advice) -> String {
+    let settings = advice.settings.iter().map(|setting| format!("{}: {}", setting.path, setting.value));
+    settings.collect::<Vec<_>>().join(", ")
 }
 
 /// What still fails with a piece of advice. Without requests, only tasks were counted.
