@@ -34,7 +34,7 @@ use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{CommandId, ExplainRequest, Fact, FactRecord, HostId, NodeId, Subject, TaskState};
 
-use self::history::{Entry, history, task_failures};
+use self::history::{Entry, history, link_faults, task_failures};
 use self::reasons::{Reason, end_of_client, explains, reasons, updates_of};
 pub use self::subject::UnknownSubject;
 use crate::Run;
@@ -321,14 +321,16 @@ impl<'a> Answer<'a> {
         })
     }
 
-    /// The facts about the subject. Those of a service include the failures of its tasks.
+    /// The facts about the subject. Those of a service include the failures of its tasks, and those of a host the faults of
+    /// its links.
     fn history(&self, text: &mut Text) {
         let locale = self.narrator.locale;
         let mut facts = self.facts.clone();
         if let Subject::Service(service) = self.subject {
             facts.extend(task_failures(service, self.recording()));
-            facts.sort_by_key(|record| record.id);
         }
+        facts.extend(link_faults(self.subject, self.run).into_iter().flatten());
+        facts.sort_by_key(|record| record.id);
         let mut entries = history(&facts, &self.narrator);
         entries.sort_by_key(|entry| entry.group.first);
         let hidden = entries.len().saturating_sub(LINES_MAX);

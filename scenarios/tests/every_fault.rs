@@ -123,6 +123,12 @@ fn every_kind_of_fault_is_told_explained_and_measured() {
                 )
                 .expect("written");
             }
+            if faults[0].kind.hosts().is_empty() == faults[0].kind.links().is_empty() {
+                assert!(["web.1", ""].contains(subject), "{fault} hits neither hosts nor links");
+            } else {
+                let answer = why(run, if fault.contains("m1") { "m1" } else { "w1" });
+                assert!(lines.iter().all(|line| answer.contains(line.trim())), "{lines:?}\n{answer}");
+            }
             let (csv, json) = (metrics_csv(recording), run_json(run));
             for measurement in &recording.measurements {
                 let Some(Label::Fault(id)) = measurement.labels.first() else { continue };
@@ -213,6 +219,21 @@ images: {{ app: {{ memory: {{ start: 100M, grows: 10M/s }}, {image} }} }}\ntimel
         because of `service create web` at 0 s
     "#]]
     .assert_eq(&headings("server: { hangs_after: 15s }", ""));
+}
+
+#[test]
+fn a_node_that_goes_down_twice_was_detected_the_first_time() {
+    let text = "name: flaps\ncluster: { managers: [m1, m2, m3], workers: [w1, w2] }\nuntil: 240s\ntimeline: [
+        { at: 0s, docker: 'service create -d --name web --replicas 5 nginx:1.27' },
+        { at: 30s, fault: { slow: [w1, all], by: 12s } } ]";
+    let report = with_run(&scenario(text), |run| reports::report(run).to_string());
+    let rows = report.lines().filter(|line| line.contains("time to detect") || line.contains("w1 is Down"));
+    let rows: String = rows.map(|row| row.split_whitespace().collect::<Vec<_>>().join(" ") + "\n").collect();
+    expect![[r#"
+        45.573 s w1 is Down: heartbeat failure, because of the delay of 12s between w1 and [m1 to m3, w2] at 30 s
+        201.724 s w1 is Down: heartbeat failure, because of the delay of 12s between w1 and [m1 to m3, w2] at 30 s
+        time to detect delay of 12s between w1 and [m1 to m3, w2] at 30 s, w1 15.573 s
+    "#]].assert_eq(&rows);
 }
 
 #[test]

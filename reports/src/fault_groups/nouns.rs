@@ -1,6 +1,5 @@
 //! The names of faults in the language of a report. Traces have the English ones of [`Names`].
 use sim_core::internal::FaultKind;
-use sim_core::kernel::Ppm;
 use sim_core::metrics::Names;
 use sim_core::model::{ContainerAction, NoEffect, Packets, RegistryState, SwarmPort};
 
@@ -37,7 +36,7 @@ pub(super) fn noun(fault: &FaultKind, target: &Target<'_>, names: &Names, locale
         FaultKind::Cut { .. } => say!(locale, "fault-cut", target),
         FaultKind::Heal { .. } => say!(locale, "fault-heal", target),
         FaultKind::Slow { by, .. } => say!(locale, "fault-slow", by = by.to_string(), target),
-        FaultKind::Loss { rate, .. } => say!(locale, "fault-loss", rate = percent(*rate), target),
+        FaultKind::Loss { rate, .. } => say!(locale, "fault-loss", rate = rate.to_string(), target),
         FaultKind::Block { port, .. } => {
             say!(locale, "fault-block-of", what = port_name(*port, locale), place)
         }
@@ -50,7 +49,7 @@ pub(super) fn noun(fault: &FaultKind, target: &Target<'_>, names: &Names, locale
         FaultKind::DiskFull { .. } => say!(locale, "fault-disk-full", count, hosts = target),
         FaultKind::FreeDisk { .. } => say!(locale, "fault-free-disk", count, hosts = target),
         FaultKind::GossipLoss { rate, .. } => {
-            say!(locale, "fault-gossip-loss", rate = percent(*rate), target)
+            say!(locale, "fault-gossip-loss", rate = rate.to_string(), target)
         }
         FaultKind::KillTask { .. } => say!(locale, "fault-kill-task", target),
         FaultKind::ByHand { action: ContainerAction::Stop(_), .. } => {
@@ -111,13 +110,4 @@ pub(crate) fn no_effect(reason: &NoEffect, names: &Names, locale: Locale) -> Str
             say!(locale, "fault-in-vain-link", links)
         }
     }
-}
-/// A probability as scenario files write it: `0.1%`.
-fn percent(chance: Ppm) -> String {
-    let (whole, rest) = (chance.0 / 10_000, chance.0 % 10_000);
-    if rest == 0 {
-        return format!("{whole}%");
-    }
-    let decimals = format!("{rest:04}");
-    format!("{whole}.{}%", decimals.trim_end_matches('0'))
 }

@@ -1,7 +1,9 @@
 //! The history of the subject: one line per event; events that repeat soon share a line.
+use crate::Run;
 use sim_core::Recording;
+use sim_core::internal::Faults;
 use sim_core::kernel::SimDuration;
-use sim_core::model::{Fact, FactRecord, ServiceId, TaskState};
+use sim_core::model::{Fact, FactRecord, Place, ServiceId, Subject, TaskState};
 
 use crate::story::{Group, Narrator, merge_window};
 use crate::words::{FactKind, Weight, docker_message};
@@ -60,6 +62,19 @@ pub(super) fn history<'a>(facts: &[&'a FactRecord], narrator: &Narrator<'_>) -> 
 pub(super) fn task_failures(service: ServiceId, recording: &Recording) -> impl Iterator<Item = &FactRecord> {
     let tasks = recording.census.tasks().filter(move |(_, task)| task.service == Some(service));
     tasks.filter_map(|(_, task)| recording.fact(task.ended?)).filter(|record| is_failure(&record.fact))
+}
+
+/// The faults and repairs of the links of a host or node, and of its zone. None for other subjects.
+pub(super) fn link_faults<'a>(subject: Subject, run: &Run<'a>) -> Option<Vec<&'a FactRecord>> {
+    let objects = &run.recording.census;
+    let (host, setup) = run.view.setup().hosts.iter().find(|(host, _)| {
+        let is_its_node = |node| objects.node(node).is_some_and(|node| node.host == *host);
+        subject == Subject::Host(*host) || matches!(subject, Subject::Node(node) if is_its_node(node))
+    })?;
+    let own = [Place::Host(host), Place::Zone(setup.zone)];
+    let is_own = |(from, to, _): &(Place, Place, bool)| own.contains(from) || own.contains(to);
+    let faults = objects.faults().all().iter().filter(|fault| fault.kind.links().iter().any(is_own));
+    Some(faults.filter_map(|fault| run.recording.fact(fault.id)).collect())
 }
 
 pub(super) fn is_failure(fact: &Fact) -> bool {

@@ -132,6 +132,12 @@ fn an_explanation_names_a_global_task_by_its_node_and_a_job_by_its_slot() -> Pla
                 "{text}"
             );
         }
+        let run = swarm.simulation();
+        let of_swarmkit = run.explanations().iter().map(|decision| decision.text(|_| "node".to_owned()));
+        let of_policy = run.policy_explanations().iter().map(|decision| decision.text(|_| "node".to_owned()));
+        for text in of_swarmkit.chain(of_policy) {
+            assert!(text.starts_with("agent.node at ") || text.starts_with("job.0 at "), "{text}");
+        }
     }
     Ok(())
 }

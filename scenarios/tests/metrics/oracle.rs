@@ -240,9 +240,11 @@ impl Expected {
 
     fn count_events(&mut self, trace: &Trace<'_>) {
         self.add("leader_changes_total", Vec::new(), takeovers(trace).len() as u64);
+        let mut detected = BTreeSet::new();
         for record in &trace.recording.facts {
             if let Fact::NodeStatus { node, to: NodeState::Down, .. } = record.fact
                 && let Some((fault, _)) = trace.fault_behind(record)
+                && detected.insert((fault.time, node))
             {
                 let key = ("time_to_detect_ns", vec![Label::Fault(fault.id), Label::Node(node)]);
                 self.values.entry(key).or_insert(Some(record.time.since(fault.time).as_nanos()));

@@ -3,7 +3,7 @@ use std::fmt::Write as _;
 use std::sync::Arc;
 
 use super::object_index::{NodeEntry, ObjectIndex};
-use crate::kernel::{Ppm, SortedMap};
+use crate::kernel::SortedMap;
 use crate::model::command::{DockerCommand, StackCommand};
 use crate::model::setup::{Setup, Stimulus, Traffic};
 use crate::model::{
@@ -158,10 +158,10 @@ impl Names {
             FaultKind::Cut { .. } => format!("cut {target}"),
             FaultKind::Heal { .. } => format!("recovery of the network {target}"),
             FaultKind::Slow { by, .. } => format!("delay of {by} {target}"),
-            FaultKind::Loss { rate, .. } => format!("loss of {} {target}", percent(*rate)),
+            FaultKind::Loss { rate, .. } => format!("loss of {rate} {target}"),
             FaultKind::Block { port, .. } => format!("block of port {} {target}", port.number()),
             FaultKind::GossipLoss { rate, .. } => {
-                format!("loss of {} of the gossip {target}", percent(*rate))
+                format!("loss of {rate} of the gossip {target}")
             }
             FaultKind::KillTask { .. } => format!("SIGKILL to the container of {target}"),
             FaultKind::ByHand { action: ContainerAction::Stop(_), .. } => {
@@ -259,16 +259,6 @@ fn services_of(command: &DockerCommand) -> Vec<String> {
         | DockerCommand::File(_)
         | DockerCommand::Stack(_) => Vec::new(),
     }
-}
-
-/// A probability as scenario files write it: `0.1%`.
-fn percent(chance: Ppm) -> String {
-    let (whole, rest) = (chance.0 / 10_000, chance.0 % 10_000);
-    if rest == 0 {
-        return format!("{whole}%");
-    }
-    let decimals = format!("{rest:04}");
-    format!("{whole}.{}%", decimals.trim_end_matches('0'))
 }
 
 impl ObjectIndex {

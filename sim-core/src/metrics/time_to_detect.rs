@@ -1,7 +1,7 @@
 //! Time until the managers noticed that a node was lost.
 
 use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
-use crate::kernel::{SimDuration, SortedMap};
+use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use crate::model::{Event, EventRecord, Fact, FactId, NodeId, NodeState};
 
 pub(super) const KIND: MetricKind = MetricKind {
@@ -12,13 +12,19 @@ pub(super) const KIND: MetricKind = MetricKind {
 };
 
 #[derive(Clone, Debug, Default)]
-struct TimeToDetect(SortedMap<(FactId, NodeId), SimDuration>);
+struct TimeToDetect {
+    times: SortedMap<(FactId, NodeId), SimDuration>,
+    /// The times of the faults that were detected. A fault of several links has an event for each, and is detected once.
+    detected: SortedSet<(SimTime, NodeId)>,
+}
 
 impl Metric for TimeToDetect {
     fn event(&mut self, record: &EventRecord<'_>, context: MetricContext<'_>) {
         let Event::Core(&Fact::NodeStatus { node, to: NodeState::Down, .. }) = record.fact else { return };
-        if let Some(fault) = context.fault_behind(record.id) {
-            self.0.entry((fault.id, node)).or_insert(record.time.since(fault.time));
+        if let Some(fault) = context.fault_behind(record.id)
+            && self.detected.insert((fault.time, node))
+        {
+            self.times.insert((fault.id, node), record.time.since(fault.time));
         }
     }
 
@@ -26,6 +32,6 @@ impl Metric for TimeToDetect {
         let reading = |((fault, node), time): (&(FactId, NodeId), &SimDuration)| {
             Reading::new(vec![Label::Fault(*fault), Label::Node(*node)], time.as_nanos())
         };
-        self.0.iter().map(reading).collect()
+        self.times.iter().map(reading).collect()
     }
 }

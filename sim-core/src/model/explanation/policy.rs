@@ -56,10 +56,12 @@ impl PolicyExplanation {
     /// The whole explanation: the time, one line per node, and the decision. `>` marks the node that got the task.
     #[must_use]
     pub fn text(&self, name_of: impl Fn(NodeId) -> String) -> String {
-        self.text_about(&format!("{}.{}", self.service, self.slot.0), name_of)
+        let own = if let PolicyOutcome::Confirmed(node) = self.outcome { Some(node) } else { None };
+        let place = own.map_or_else(|| self.slot.0.to_string(), &name_of);
+        self.text_about(&format!("{}.{place}", self.service), name_of)
     }
 
-    /// The same with the name of the task, which for a global service has its node instead of its slot.
+    /// The same with a name for the task.
     #[doc(hidden)]
     pub fn text_about(&self, task: &str, name_of: impl Fn(NodeId) -> String) -> String {
         let PolicyExplanation { time, nodes, .. } = self;

@@ -11,13 +11,16 @@ const RANK_COLUMNS: [&str; 4] = ["NODE", "FAILURES", "TASKS OF SERVICE", "ALL TA
 const GAP: usize = 2;
 
 impl Explanation {
-    /// The whole explanation: the time, the table and the decision.
+    /// The whole explanation: the time, the table and the decision. A task of a global service is named after its node, or,
+    /// while it waits, after its slot 0, since the decision does not say for which node it is. `Cluster::explain` knows that.
     #[must_use]
     pub fn text(&self, name_of: impl Fn(NodeId) -> String) -> String {
-        self.text_about(&format!("{}.{}", self.service, self.slot.0), name_of)
+        let own = if let PlacementOutcome::Confirmed { node } = self.outcome { Some(node) } else { None };
+        let place = own.map_or_else(|| self.slot.0.to_string(), &name_of);
+        self.text_about(&format!("{}.{place}", self.service), name_of)
     }
 
-    /// The same with the name of the task, which for a global service has its node instead of its slot.
+    /// The same with a name for the task.
     #[doc(hidden)]
     pub fn text_about(&self, task: &str, name_of: impl Fn(NodeId) -> String) -> String {
         let mut text = format!("{task} at {}\n", self.time);
