@@ -7,9 +7,8 @@ use sim_core::bench::{
 };
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{
-    Annotations, Cluster, ClusterId, ClusterSpec, HostId, Node, NodeDescription, NodeId, NodeRole, NodeState,
-    NodeStatus, Resources, ServiceId, ServiceMode, ServiceSpec, Task, TaskId, TaskSpec, TaskState,
-    TaskStatus, UpdateConfig, UpdateState,
+    Cluster, ClusterId, ClusterSpec, HostId, Node, NodeDescription, NodeId, NodeRole, NodeState, NodeStatus,
+    Resources, ServiceId, ServiceSpec, Task, TaskId, TaskState, TaskStatus, UpdateConfig, UpdateState,
 };
 
 /// Time from one state of a task to the next.
@@ -45,7 +44,7 @@ impl Rolling {
     pub fn new(size: Size) -> Self {
         let mut bench = Bench::new(&CONTROL_LOOPS, &LoopSettings::default());
         let written: Result<(), StoreError> = bench.transact(|transaction| {
-            transaction.create_cluster(cluster())?;
+            transaction.create_cluster(Cluster::new(ClusterId(0), Arc::new(ClusterSpec::default())))?;
             (0..size.nodes).try_for_each(|_| {
                 let id = transaction.mint_node();
                 transaction.create_node(node(id))
@@ -140,20 +139,8 @@ fn image(version: u32) -> String {
 }
 
 fn spec(size: Size) -> ServiceSpec {
-    let mut task = TaskSpec::default();
-    task.container.image = image(1);
-    ServiceSpec {
-        annotations: Annotations { name: "web".to_owned(), ..Annotations::default() },
-        task: Arc::new(task),
-        mode: ServiceMode::Replicated { replicas: size.replicas },
-        update: Some(UpdateConfig { parallelism: size.parallelism, ..UpdateConfig::default() }),
-        rollback: None,
-        endpoint: None,
-    }
-}
-
-fn cluster() -> Cluster {
-    Cluster::new(ClusterId(0), Arc::new(ClusterSpec::default()))
+    let update = Some(UpdateConfig { parallelism: size.parallelism, ..UpdateConfig::default() });
+    ServiceSpec { update, ..ServiceSpec::replicated("web", &image(1), size.replicas) }
 }
 
 fn node(id: NodeId) -> Node {

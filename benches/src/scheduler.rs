@@ -3,8 +3,8 @@ use std::sync::Arc;
 
 use sim_core::bench::{Bench, LoopKind, LoopSettings, StoreError};
 use sim_core::model::{
-    Annotations, HostId, Node, NodeDescription, NodeRole, NodeSpec, NodeState, NodeStatus, Placement,
-    ResourceRequirements, Resources, Service, ServiceMode, ServiceSpec, Slot, Task, TaskSpec, TaskState,
+    HostId, Node, NodeDescription, NodeRole, NodeSpec, NodeState, NodeStatus, Placement,
+    ResourceRequirements, Resources, Service, ServiceSpec, Slot, Task, TaskSpec, TaskState,
 };
 
 /// The contents of the store.
@@ -79,13 +79,6 @@ fn task_spec(scene: &SchedulerLoad) -> TaskSpec {
 }
 
 fn service(id: sim_core::model::ServiceId, task: &Arc<TaskSpec>, version: Option<u64>) -> Service {
-    let spec = ServiceSpec {
-        annotations: Annotations { name: "web".to_owned(), ..Annotations::default() },
-        task: Arc::clone(task),
-        mode: ServiceMode::Replicated { replicas: 0 },
-        update: None,
-        rollback: None,
-        endpoint: None,
-    };
+    let spec = ServiceSpec { task: Arc::clone(task), ..ServiceSpec::replicated("web", "", 0) };
     Service { spec_version: version, ..Service::new(id, Arc::new(spec)) }
 }

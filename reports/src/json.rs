@@ -34,8 +34,6 @@ pub fn run_json_with(run: &Run<'_>, remedies: &[Remedy]) -> String {
 #[must_use]
 pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
     let scenario = run.scenario;
-    let params: Map<String, Value> =
-        scenario.params.iter().map(|(name, value)| (name.clone(), Value::from(value.as_str()))).collect();
     let states: Vec<Value> =
         run.state_hashes.iter().map(|(time, state)| json!([time.as_nanos(), hash(*state)])).collect();
     let mut object = json!({
@@ -44,7 +42,7 @@ pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
             "name": scenario.name,
             "file": scenario.file,
             "seed": scenario.seed,
-            "params": params,
+            "params": scenario.params_json(),
         },
         "ended_ns": run.recording.ended.as_nanos(),
         "passed": run.passed(),

@@ -84,4 +84,5 @@ pub use {
 #[doc(hidden)]
 pub mod internal {
     pub use crate::impact::Impact;
+    pub use crate::text::wrapped;
 }

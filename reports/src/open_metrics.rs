@@ -4,6 +4,7 @@
 use std::io::{self, Write};
 
 use sim_core::Recording;
+use sim_core::internal::decimal;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{Label, METRICS, Measurement};
 
@@ -41,8 +42,8 @@ pub fn write_open_metrics(recording: &Recording, out: &mut dyn Write) -> io::Res
         for measurement in own {
             let labels = labels(measurement, recording);
             let mut sample = |time: SimTime, value: u64| {
-                let value = if kind.is_time() { seconds(value) } else { value.to_string() };
-                writeln!(out, "{family}{suffix}{labels} {value} {}", seconds(time.as_nanos()))
+                let value = if kind.is_time() { decimal(value, 9) } else { value.to_string() };
+                writeln!(out, "{family}{suffix}{labels} {value} {}", decimal(time.as_nanos(), 9))
             };
             measurement.history.iter().try_for_each(|(time, value)| sample(*time, *value))?;
             if let Some(value) = measurement.value.filter(|_| measurement.history.is_empty()) {
@@ -51,12 +52,6 @@ pub fn write_open_metrics(recording: &Recording, out: &mut dyn Write) -> io::Res
         }
     }
     writeln!(out, "# EOF")
-}
-
-/// Nanoseconds as seconds, without needless zeros.
-fn seconds(nanos: u64) -> String {
-    let text = format!("{}.{:09}", nanos / 1_000_000_000, nanos % 1_000_000_000);
-    text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 fn labels(measurement: &Measurement, recording: &Recording) -> String {
@@ -75,14 +70,4 @@ fn labels(measurement: &Measurement, recording: &Recording) -> String {
     };
     let labels: Vec<String> = measurement.labels.iter().map(label).collect();
     if labels.is_empty() { String::new() } else { format!("{{{}}}", labels.join(",")) }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn seconds_have_as_many_decimals_as_they_need() {
-        assert_eq!([0, 1_500_000_000, 60_000_000_000].map(seconds), ["0", "1.5", "60"]);
-    }
 }

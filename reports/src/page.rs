@@ -25,7 +25,7 @@ mod view;
 
 use std::collections::BTreeMap;
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::model::{BackendEvent, Fact, FailureCause, ObjectId, ServiceId, TaskId};
@@ -67,14 +67,12 @@ pub fn page_json_value(run: &Run<'_>, view: &PageView, remedies: &[Remedy], loca
     let indices = Indices::of(run);
     let facts = FactTable::of(run, &indices, locale);
     let scenario = run.scenario;
-    let params: Map<String, Value> =
-        scenario.params.iter().map(|(name, value)| (name.clone(), Value::from(value.as_str()))).collect();
     json!({
         "schema": "swarm-sim/page/1",
         "lang": locale.code(),
         "scenario": {
             "name": scenario.name, "about": scenario.about, "file": scenario.file, "seed": scenario.seed,
-            "params": params,
+            "params": scenario.params_json(),
         },
         "ended": micros(run.recording.ended),
         "hash": hash(run.trace_hash),

@@ -3,6 +3,7 @@ use sim_core::Recording;
 use sim_core::kernel::SimTime;
 
 use crate::locale::Locale;
+pub use crate::words::typed;
 use crate::{ExpectationStatus, Run, Text, expectation_lines, summary};
 
 /// A list of names, with ranges for consecutive numbers: `web.1 to web.3 and db.1`. A long one is cut short.
@@ -18,12 +19,6 @@ pub fn joined<S: AsRef<str>>(items: &[S], conjunction: &str) -> String {
         [most @ .., last] if !most.is_empty() => format!("{} {conjunction} {last}", most.join(", ")),
         items => items.concat(),
     }
-}
-
-/// A command as its user typed it, from the words after `docker`.
-#[must_use]
-pub fn typed(line: &str) -> String {
-    crate::words::typed(line)
 }
 
 /// The faults and repairs of a run as the story groups them: the time, true for a repair, and `crash of w1`.

@@ -57,23 +57,20 @@ pub(crate) fn placement_text(placement: &PlacementExplanation<'_>, run: &Run<'_>
     let objects = &run.recording.census;
     let (decisions, names) = (placement.decisions(objects), TaskNames::new(objects));
     if decisions.is_empty() {
-        text.plain(format!("  {}", without_decision(placement.task, objects)));
-        text.end_line();
+        text.line(Tone::Plain, format!("  {}", without_decision(placement.task, objects)));
     }
     for (decision, again) in decisions {
         text.push(Tone::Faint, format!("  {}", time::seconds(decision.time)));
         text.plain(format!("  {}", names.name(decision.task)));
         text.append(block(decision, objects));
         if !again.is_empty() {
-            text.push(Tone::Faint, format!("    same decision at {}", again.join(", ")));
-            text.end_line();
+            text.line(Tone::Faint, format!("    same decision at {}", again.join(", ")));
         }
         text.end_line();
     }
     for sentence in placement.waits(run) {
         text.push(Tone::Faint, format!("  {}", time::seconds(run.recording.ended)));
-        text.plain(format!("  {sentence}"));
-        text.end_line();
+        text.line(Tone::Plain, format!("  {sentence}"));
     }
     if let Some(now) = placement.now(run) {
         text.push(Tone::Faint, format!("  {}", time::seconds(now.time)));
@@ -91,17 +88,14 @@ fn block(decision: &Explanation, objects: &ObjectIndex) -> Text {
         PlacementOutcome::Placed { .. } | PlacementOutcome::Confirmed { .. } => Tone::Good,
         PlacementOutcome::Refused { .. } => Tone::Bad,
     };
-    text.push(tone, format!(" {}", decision.decision(name_of)));
-    text.end_line();
+    text.line(tone, format!(" {}", decision.decision(name_of)));
     let table = decision.table(name_of);
     for line in table.lines().take(TABLE_LINES_MAX) {
-        text.plain(format!("    {line}"));
-        text.end_line();
+        text.line(Tone::Plain, format!("    {line}"));
     }
     let hidden = table.lines().count().saturating_sub(TABLE_LINES_MAX);
     if hidden > 0 {
-        text.push(Tone::Faint, format!("    ... and {hidden} more nodes"));
-        text.end_line();
+        text.line(Tone::Faint, format!("    ... and {hidden} more nodes"));
     }
     text
 }

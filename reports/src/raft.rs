@@ -5,7 +5,7 @@ use sim_core::metrics::Names;
 use sim_core::model::{HostId, RaftRole};
 use sim_core::{RaftMember, View};
 
-use crate::text::Text;
+use crate::text::{Text, Tone};
 use crate::time;
 
 /// Watches the Raft cluster during a run, and records it whenever a role, term, leader or voter set changes.
@@ -65,12 +65,10 @@ impl RaftHistory {
         for Look { at, members } in &self.looks {
             text.section(&time::short(*at));
             for member in members {
-                text.plain(format!("  {}", line(member, names)));
-                text.end_line();
+                text.line(Tone::Plain, format!("  {}", line(member, names)));
             }
             if members.is_empty() {
-                text.plain("  no manager is running");
-                text.end_line();
+                text.line(Tone::Plain, "  no manager is running");
             }
         }
         text

@@ -114,3 +114,10 @@ impl<'a> Run<'a> {
             && self.expectations.iter().all(|result| result.verdict != ExpectationStatus::Failed)
     }
 }
+
+impl ScenarioInfo {
+    /// The parameters as a JSON object.
+    pub(crate) fn params_json(&self) -> serde_json::Value {
+        self.params.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect()
+    }
+}

@@ -57,8 +57,7 @@ pub fn report_in(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Local
     text.section(&say!(locale, "report-story"));
     text.append(story_in(run.recording, locale));
     tables(run, &mut text, locale);
-    text.push(Tone::Heading, say!(locale, "report-metrics"));
-    text.end_line();
+    text.line(Tone::Heading, say!(locale, "report-metrics"));
     text.append(metrics::metrics_table_in(run.recording, locale));
     let troubles = data::troubles(run.recording);
     if !troubles.is_empty() {
@@ -68,8 +67,7 @@ pub fn report_in(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Local
             .flat_map(|trouble| trouble.whereabouts(&run.recording.census, locale))
             .take(TABLE_LINES_MAX)
         {
-            text.plain(format!("  {line}"));
-            text.end_line();
+            text.line(Tone::Plain, format!("  {line}"));
         }
     }
     if !run.recording.tallies.is_empty() {
@@ -113,8 +111,7 @@ pub(crate) fn heading(run: &Run<'_>, text: &mut Text, locale: Locale) {
     for (name, value) in &scenario.params {
         line.push_str(&format!(", {name}={value}"));
     }
-    text.push(Tone::Faint, on_one_line(&line));
-    text.end_line();
+    text.line(Tone::Faint, on_one_line(&line));
 }
 
 /// The hosts at the start of the run: `3 managers, 2 workers`, and hosts that are not in a swarm yet.
@@ -134,8 +131,7 @@ fn tables(run: &Run<'_>, text: &mut Text, locale: Locale) {
     text.section(&say!(locale, "report-end"));
     let (view, now) = (run.view, run.recording.ended);
     let Some(manager) = view.asked_manager() else {
-        text.plain(format!("  {}", say!(locale, "report-no-manager")));
-        text.end_line();
+        text.line(Tone::Plain, format!("  {}", say!(locale, "report-no-manager")));
         return text.end_line();
     };
     let name = run.recording.census.names().host(manager);
@@ -144,8 +140,7 @@ fn tables(run: &Run<'_>, text: &mut Text, locale: Locale) {
         None => format!("docker {command}"),
     };
     if view.leader().is_none() {
-        text.plain(format!("  {}", say!(locale, "report-no-leader", name)));
-        text.end_line();
+        text.line(Tone::Plain, format!("  {}", say!(locale, "report-no-leader", name)));
         text.end_line();
     }
     table(&title("node ls"), &view.node_table(now), 0, text, locale);
@@ -158,27 +153,23 @@ fn tables(run: &Run<'_>, text: &mut Text, locale: Locale) {
     }
     for managers in view.managers_of_other_swarms() {
         let names: Vec<&str> = managers.iter().map(|host| run.recording.census.names().host(*host)).collect();
-        text.plain(format!(
-            "  {}",
-            say!(locale, "report-other-swarm", names = names.join(", "), first = names[0])
-        ));
-        text.end_line();
+        text.line(
+            Tone::Plain,
+            format!("  {}", say!(locale, "report-other-swarm", names = names.join(", "), first = names[0])),
+        );
         text.end_line();
     }
 }
 
 /// The output of a command, of which `left_out` lines are missing at the end.
 fn table(command: &str, output: &str, left_out: usize, text: &mut Text, locale: Locale) {
-    text.push(Tone::Command, format!("  {command}"));
-    text.end_line();
+    text.line(Tone::Command, format!("  {command}"));
     for line in output.lines().take(TABLE_LINES_MAX) {
-        text.plain(format!("  {}", line.trim_end()));
-        text.end_line();
+        text.line(Tone::Plain, format!("  {}", line.trim_end()));
     }
     let hidden = output.lines().count().saturating_sub(TABLE_LINES_MAX) + left_out;
     if hidden > 0 {
-        text.push(Tone::Faint, format!("  {}", say!(locale, "report-more-lines", hidden)));
-        text.end_line();
+        text.line(Tone::Faint, format!("  {}", say!(locale, "report-more-lines", hidden)));
     }
     text.end_line();
 }
@@ -211,8 +202,7 @@ pub fn expectation_lines_in(expectations: &[ExpectationResult], locale: Locale) 
         }
         text.end_line();
         if let Some(because) = because {
-            text.push(Tone::Faint, format!("        {because}"));
-            text.end_line();
+            text.line(Tone::Faint, format!("        {because}"));
         }
     }
     text
@@ -221,16 +211,14 @@ pub fn expectation_lines_in(expectations: &[ExpectationResult], locale: Locale) 
 /// Every violation with the scenario and seed that reproduce it.
 fn violations(run: &Run<'_>, text: &mut Text) {
     for violation in run.violations {
-        text.push(Tone::Bad, format!("  {violation}"));
-        text.end_line();
+        text.line(Tone::Bad, format!("  {violation}"));
         text.plain(format!(
             "  scenario {}, seed {}; the last facts before it:",
             run.scenario.file, run.scenario.seed
         ));
         text.end_line();
         for line in last_facts(run.recording, violation.time) {
-            text.push(Tone::Faint, line);
-            text.end_line();
+            text.line(Tone::Faint, line);
         }
     }
 }
@@ -277,8 +265,7 @@ pub(crate) fn verdict(run: &Run<'_>, text: &mut Text, locale: Locale) {
         text.push(Tone::Bad, verdicts);
     }
     text.end_line();
-    text.push(Tone::Faint, format!("trace {}  state {}", hash(run.trace_hash), hash(run.state_hash())));
-    text.end_line();
+    text.line(Tone::Faint, format!("trace {}  state {}", hash(run.trace_hash), hash(run.state_hash())));
 }
 
 #[cfg(test)]

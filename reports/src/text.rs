@@ -62,6 +62,24 @@ pub fn width(text: &str) -> usize {
     if text.is_ascii() { text.len() } else { text.chars().map(char_width).sum() }
 }
 
+/// Breaks a text into lines of at most so many columns, of which characters of East Asia take two. The lines after the first
+/// one are indented.
+#[must_use]
+pub fn wrapped(text: &str, columns: usize, indent: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        match lines.last_mut() {
+            Some(line) if width(line) + 1 + width(word) <= columns => {
+                line.push(' ');
+                line.push_str(word);
+            }
+            Some(_) => lines.push(" ".repeat(indent) + word),
+            None => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}
+
 /// A text with a tone for each part. Without colours it prints as plain text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Text {
@@ -90,11 +108,16 @@ impl Text {
         self.plain('\n');
     }
 
+    /// Adds a part, and ends the line.
+    pub(crate) fn line(&mut self, tone: Tone, text: impl fmt::Display) {
+        self.push(tone, text);
+        self.end_line();
+    }
+
     /// An empty line, then a title on a line of its own.
     pub fn section(&mut self, title: &str) {
         self.end_line();
-        self.push(Tone::Heading, title);
-        self.end_line();
+        self.line(Tone::Heading, title);
     }
 
     /// Adds all parts of another text.

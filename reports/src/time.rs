@@ -1,4 +1,5 @@
 //! Formats times for people: seconds with three decimal places, rounded down.
+use sim_core::internal::decimal;
 use sim_core::kernel::{SimDuration, SimTime};
 
 use crate::locale::Locale;
@@ -16,9 +17,7 @@ pub(crate) fn nanos(nanoseconds: u64) -> String {
 
 /// As short as possible: `30 s`, `43.912 s`.
 pub(crate) fn short(time: SimTime) -> String {
-    let text = seconds(time);
-    let number = text.trim_end_matches(" s").trim_end_matches('0').trim_end_matches('.');
-    format!("{number} s")
+    decimal(time.as_nanos() / 1_000_000, 3) + " s"
 }
 
 impl Locale {

@@ -59,7 +59,8 @@ pub(crate) fn availability(availability: Availability, locale: Locale) -> String
 }
 
 /// A command as its user typed it. Its line lacks the first `docker`, unless environment variables precede it.
-pub(crate) fn typed(line: &str) -> String {
+#[must_use]
+pub fn typed(line: &str) -> String {
     match line.split(' ').find(|word| !word.contains('=')) {
         Some("docker") => line.to_owned(),
         Some(_) | None => format!("docker {line}"),

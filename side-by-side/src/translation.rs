@@ -16,7 +16,7 @@ use std::sync::Arc;
 use kubernetes::setup::{Action, NodeSpec};
 use reports::{Tone, on_one_line, phrases};
 use sim_core::Recording;
-use sim_core::internal::Faults;
+use sim_core::internal::{Faults, RunInput};
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Stimulus;
 use sim_core::model::{Availability, CommandId, Fact, HostId, NodeId, NodeRole, Setup};
@@ -28,7 +28,7 @@ use crate::Settings;
 const NETWORKS: &str = "overlay networks, because all pods share one network";
 
 /// The set-up for Kubernetes, with what a reader has to know about it.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Translation {
     pub(crate) setup: kubernetes::Setup,
     /// What each step stands for: `docker service scale web=3`, `crash of w1`.
@@ -56,7 +56,7 @@ pub(crate) struct Input {
 }
 
 struct Translator<'a> {
-    swarm: &'a Setup,
+    swarm: &'a RunInput,
     recording: &'a Recording,
     settings: Settings,
     /// The time and the reason of the steps that are added.
@@ -78,17 +78,7 @@ struct Translator<'a> {
 
 impl Translation {
     pub(crate) fn new(swarm: &Setup, recording: &Recording) -> Self {
-        let done = Translation {
-            setup: kubernetes::Setup::default(),
-            reasons: Vec::new(),
-            sources: Vec::new(),
-            inputs: Vec::new(),
-            commands: BTreeSet::new(),
-            assumed: Notes::default(),
-            left_out: Notes::default(),
-            writers: BTreeSet::new(),
-            misses_faults: false,
-        };
+        let swarm = &RunInput::from(Arc::new(swarm.clone()));
         let mut translator = Translator {
             swarm,
             recording,
@@ -102,7 +92,7 @@ impl Translation {
             down: BTreeSet::new(),
             left: BTreeSet::new(),
             services: BTreeMap::new(),
-            done,
+            done: Translation::default(),
         };
         translator.begin_nodes();
         translator.begin_services();
@@ -144,7 +134,7 @@ impl Translator<'_> {
 
     /// Names what the recording has no fact for.
     fn name_the_rest(&mut self) {
-        let swarm = self.swarm;
+        let swarm: &Setup = self.swarm;
         let listed = swarm.timeline.iter().filter(|entry| entry.at <= self.recording.ended).map(|entry| {
             if let Stimulus::Commands { commands, .. } = &entry.stimulus { commands.len() } else { 0 }
         });

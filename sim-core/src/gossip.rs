@@ -286,8 +286,8 @@ impl<V: Payload> Gossip<V> {
             let others = bootstrap.iter().copied().filter(|other| other != host).collect();
             let mut peer = Peer::new(*id, *host, phase, others);
             peer.set_up(&known, &mut site.rng, &mut self.versions);
-            let mut effects = PeerEffects::new();
-            peer.arm_periodic(now, true, &mut site.rng, &mut effects);
+            let mut effects = PeerEffects { now, ..PeerEffects::default() };
+            peer.arm_periodic(true, &mut site.rng, &mut effects);
             site.process = Some(*id);
             self.peers.insert(*id, peer);
             for (at, timer) in effects.timers {
@@ -307,7 +307,7 @@ impl<V: Payload> Gossip<V> {
             self.end(earlier);
         }
         self.peers.insert(id, Peer::new(id, host, now, bootstrap.to_vec()));
-        self.step(id, links, |peer, rng, effects| peer.start(now, rng, effects));
+        self.step(id, links, |peer, rng, effects| peer.start(rng, effects));
     }
 
     /// Ends the process of a host without notice. A machine without power does not even refuse connections.
@@ -356,7 +356,7 @@ impl<V: Payload> Gossip<V> {
     pub fn operate(&mut self, now: SimTime, host: HostId, operation: Operation<V>, links: &mut impl Links) {
         self.now = now;
         if let Some(peer) = self.sites.get(host).and_then(|site| site.process) {
-            self.step(peer, links, |peer, _, effects| peer.operate(now, operation, effects));
+            self.step(peer, links, |peer, _, effects| peer.operate(operation, effects));
         }
     }
 

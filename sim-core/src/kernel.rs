@@ -1,6 +1,7 @@
 //! The parts of a simulator that are independent of Swarm: time, random streams, digests, the event queue and the
 //! trace.
 mod bits;
+pub(crate) mod decimal;
 pub mod digest;
 mod logarithm;
 mod lookup;

@@ -6,6 +6,7 @@
 pub mod cluster;
 pub mod command;
 pub mod constraint;
+pub(crate) mod csv;
 pub mod details;
 pub mod endpoint;
 pub(crate) mod event;
@@ -19,7 +20,7 @@ pub mod file;
 pub mod generic;
 pub mod ids;
 pub mod image;
-mod input;
+pub(crate) mod input;
 #[doc(hidden)]
 pub mod journal;
 pub mod network;

@@ -235,9 +235,9 @@ impl Store {
             ObjectChange::Node(delta) => {
                 self.nodes.put(delta.id(), delta.new.clone());
             }
-            ObjectChange::Service(delta) => self.put_service(&delta.old, &delta.new),
+            ObjectChange::Service(delta) => self.put_service(delta),
             ObjectChange::Task(delta) => self.put_task(&delta.old, &delta.new),
-            ObjectChange::Network(delta) => self.put_network(&delta.old, &delta.new),
+            ObjectChange::Network(delta) => self.put_network(delta),
             ObjectChange::File(delta) => self.put_file(delta),
         }
     }
@@ -291,8 +291,7 @@ impl Store {
         }
     }
 
-    fn put_service(&mut self, old: &Option<Arc<Service>>, new: &Option<Arc<Service>>) {
-        let id = old.as_ref().or(new.as_ref()).expect("a change has an object").id;
+    fn put_service(&mut self, delta @ Delta { old, new }: &Delta<Service>) {
         if let Some(old) = old {
             self.service_names.remove(&old.name().to_lowercase());
             self.published_ports.remove(old);
@@ -301,18 +300,17 @@ impl Store {
             self.service_names.insert(new.name().to_lowercase(), new.id);
             self.published_ports.insert(new);
         }
-        self.services.put(id, new.clone());
+        self.services.put(delta.id(), new.clone());
     }
 
-    fn put_network(&mut self, old: &Option<Arc<Network>>, new: &Option<Arc<Network>>) {
-        let id = old.as_ref().or(new.as_ref()).expect("a change has an object").id;
+    fn put_network(&mut self, delta @ Delta { old, new }: &Delta<Network>) {
         if let Some(old) = old {
             self.network_names.remove(&old.spec.annotations.name.to_lowercase());
         }
         if let Some(new) = new {
             self.network_names.insert(new.spec.annotations.name.to_lowercase(), new.id);
         }
-        self.networks.put(id, new.clone());
+        self.networks.put(delta.id(), new.clone());
     }
 
     fn put_file(&mut self, delta: &Delta<File>) {

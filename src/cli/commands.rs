@@ -70,6 +70,6 @@ fn load(selection: &Selection) -> Result<(ScenarioSource, Scenario), CliError> {
         sets.push((name, rule));
     }
     let options = ScenarioOptions { seed: *seed, sets, until: *until };
-    let scenario = source.parse(&options).map_err(|errors| CliError::Scenarios(vec![errors]))?;
+    let scenario = source.parse(&options)?;
     Ok((source, scenario))
 }

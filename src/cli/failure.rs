@@ -39,6 +39,12 @@ impl From<Exceeded> for CliError {
     }
 }
 
+impl From<ScenarioErrors> for CliError {
+    fn from(errors: ScenarioErrors) -> Self {
+        CliError::Scenarios(vec![errors])
+    }
+}
+
 impl CliError {
     pub(crate) fn file(path: &Path, action: &'static str, error: io::Error) -> Self {
         CliError::File { path: path.to_owned(), action, error }

@@ -7,7 +7,7 @@ use std::fmt::Write as _;
 
 use clap::builder::{StyledStr, Styles};
 use clap::{Command, CommandFactory};
-use scenarios::lessons::wrapped;
+use reports::internal::wrapped;
 
 pub(crate) use self::pages::{EXIT_CODES, Example, FIRST_EXAMPLES, GROUPS, Page};
 use crate::arguments::Arguments;

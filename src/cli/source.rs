@@ -59,9 +59,8 @@ impl ScenarioSource {
     /// The same scenario with a rule for ties written into its text, for commands that show or save the text.
     pub(crate) fn with_ties(self, rule: Option<Ties>) -> Result<Self, CliError> {
         let Some(rule) = rule else { return Ok(self) };
-        let invalid = |errors| CliError::Scenarios(vec![errors]);
-        self.parse(&ScenarioOptions::default()).map_err(invalid)?;
-        let text = ties::written_into(&self.text().map_err(invalid)?, &self.label, rule)?;
+        self.parse(&ScenarioOptions::default())?;
+        let text = ties::written_into(&self.text()?, &self.label, rule)?;
         Ok(ScenarioSource { bytes: text.into_bytes(), ..self })
     }
 

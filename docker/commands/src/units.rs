@@ -6,6 +6,7 @@
 use std::fmt;
 
 use sim_core::kernel::{Ppm, SimDuration};
+use stacks::internal::{bytes_per, nanos_per};
 
 /// An error in a quantity.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,17 +56,6 @@ pub enum UnitFault {
 /// Maximum duration: that of Go, 292 years.
 const NANOS_MAX: u128 = i64::MAX as u128;
 
-const DURATION_UNITS: [(&str, u128); 8] = [
-    ("ns", 1),
-    ("us", 1_000),
-    ("µs", 1_000),
-    ("μs", 1_000),
-    ("ms", 1_000_000),
-    ("s", 1_000_000_000),
-    ("m", 60_000_000_000),
-    ("h", 3_600_000_000_000),
-];
-
 /// A Go duration such as `1m30s`, `0.5s` or `100ms`. Fractions of a nanosecond are dropped, as in Go.
 pub fn duration(text: &str) -> Result<SimDuration, UnitError> {
     let error = |fault| UnitError { quantity: Quantity::Duration, fault };
@@ -82,8 +72,7 @@ pub fn duration(text: &str) -> Result<SimDuration, UnitError> {
         if unit.is_empty() {
             return Err(error(UnitFault::NoUnit));
         }
-        let factor = DURATION_UNITS.iter().find(|(name, _)| *name == unit).map(|(_, factor)| *factor);
-        let factor = factor.ok_or_else(|| error(UnitFault::UnknownUnit(unit.to_owned())))?;
+        let factor = nanos_per(unit).ok_or_else(|| error(UnitFault::UnknownUnit(unit.to_owned())))?.into();
         nanos += number.times(factor).filter(|part| *part <= NANOS_MAX).ok_or(error(UnitFault::TooLarge))?;
         rest = behind;
     }
@@ -97,15 +86,10 @@ pub fn size(text: &str) -> Result<i64, UnitError> {
     let (number, unit) = split_number(unsigned(text).map_err(error)?);
     let number = Decimal::parse(number).map_err(error)?;
     let unit = unit.strip_prefix(' ').unwrap_or(unit);
-    let factor = match unit.to_ascii_lowercase().as_str() {
-        "" => return Err(error(UnitFault::NoUnit)),
-        "b" => 1,
-        "k" | "kb" | "kib" => 1 << 10,
-        "m" | "mb" | "mib" => 1 << 20,
-        "g" | "gb" | "gib" => 1 << 30,
-        "t" | "tb" | "tib" => 1 << 40,
-        "p" | "pb" | "pib" => 1 << 50,
-        _ => return Err(error(UnitFault::UnknownUnit(unit.to_owned()))),
+    let factor = match bytes_per(&unit.to_ascii_lowercase()) {
+        _ if unit.is_empty() => return Err(error(UnitFault::NoUnit)),
+        Some(factor) => factor.into(),
+        None => return Err(error(UnitFault::UnknownUnit(unit.to_owned()))),
     };
     number.times(factor).and_then(|bytes| i64::try_from(bytes).ok()).ok_or(error(UnitFault::TooLarge))
 }

@@ -1,4 +1,32 @@
-//! Strings and paths as Go formats them, because the docker client does.
+//! Strings, units and paths as Go has them, because the docker client does.
+
+/// The nanoseconds in a unit of a duration.
+#[must_use]
+pub fn nanos_per(unit: &str) -> Option<u64> {
+    Some(match unit {
+        "ns" => 1,
+        "us" | "µs" | "μs" => 1_000,
+        "ms" => 1_000_000,
+        "s" => 1_000_000_000,
+        "m" => 60_000_000_000,
+        "h" => 3_600_000_000_000,
+        _ => return None,
+    })
+}
+
+/// The bytes in a unit of memory, which is given in lower case.
+#[must_use]
+pub fn bytes_per(unit: &str) -> Option<u64> {
+    Some(match unit {
+        "" | "b" => 1,
+        "k" | "kb" | "kib" => 1 << 10,
+        "m" | "mb" | "mib" => 1 << 20,
+        "g" | "gb" | "gib" => 1 << 30,
+        "t" | "tb" | "tib" => 1 << 40,
+        "p" | "pb" | "pib" => 1 << 50,
+        _ => return None,
+    })
+}
 
 /// Go's `%q`.
 pub(crate) fn quoted(text: &str) -> String {

@@ -50,3 +50,9 @@ pub use {
     stack::{Objects, Stack},
     timestamp::Timestamp,
 };
+
+/// What only the other crates of the workspace need. It is not a part of the stable API.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::go::{bytes_per, nanos_per};
+}

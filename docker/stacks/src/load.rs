@@ -281,13 +281,7 @@ impl Loader<'_> {
             } else if !object.file.is_empty() {
                 let message =
                     format!("{kind} {key}: {kind}.driver and {kind}.file conflict; only use {kind}.driver");
-                return Err(Fault {
-                    kind: ErrorKind::Conflict,
-                    message,
-                    at: node.at,
-                    help: String::new(),
-                    detail: None,
-                });
+                return Err(Fault::new(ErrorKind::Conflict, message, node.at));
             }
         }
         Ok(objects)
@@ -312,13 +306,7 @@ impl Loader<'_> {
         if !name.is_empty() {
             let message =
                 format!("{kind} {key}: {kind}.external.name and {kind}.name conflict; only use {kind}.name");
-            return Err(Fault {
-                kind: ErrorKind::Conflict,
-                message,
-                at: node.at,
-                help: String::new(),
-                detail: None,
-            });
+            return Err(Fault::new(ErrorKind::Conflict, message, node.at));
         }
         let deprecated_since = if kind == "volume" { 4 } else { 5 };
         if self.minor >= Some(deprecated_since) {
@@ -360,5 +348,5 @@ fn check_forbidden(file: &Node) -> Result<(), Fault> {
     let Some(at) = at else { return Ok(()) };
     let found: Vec<String> = found.into_iter().collect();
     let message = format!("Compose file contains unsupported options:\n\n{}\n", found.join("\n\n"));
-    Err(Fault { kind: ErrorKind::Schema, message, at, help: String::new(), detail: None })
+    Err(Fault::new(ErrorKind::Schema, message, at))
 }

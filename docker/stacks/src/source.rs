@@ -28,6 +28,10 @@ pub(crate) struct Fault {
 }
 
 impl Fault {
+    /// A fault without a hint or a detail.
+    pub(crate) fn new(kind: ErrorKind, message: String, at: Position) -> Self {
+        Fault { kind, message, at, help: String::new(), detail: None }
+    }
     pub(crate) fn of_limit(kind: ErrorKind, exceeded: Exceeded, at: Position) -> Self {
         Fault {
             kind,

@@ -4,6 +4,7 @@ use std::fmt;
 use docker_api::Nanoseconds;
 
 use crate::go;
+use crate::go::{bytes_per, nanos_per};
 
 /// Why docker rejects a quantity. It prints as docker's message.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,17 +47,6 @@ impl fmt::Display for ParseError {
 
 impl std::error::Error for ParseError {}
 
-const UNITS: [(&str, u64); 8] = [
-    ("ns", 1),
-    ("us", 1_000),
-    ("µs", 1_000),
-    ("μs", 1_000),
-    ("ms", 1_000_000),
-    ("s", 1_000_000_000),
-    ("m", 60_000_000_000),
-    ("h", 3_600_000_000_000),
-];
-
 /// Parses a Go duration such as `1m30s`, which may be negative.
 ///
 /// # Errors
@@ -87,12 +77,12 @@ pub fn duration(text: &str) -> Result<Nanoseconds, ParseError> {
             let message = format!("time: missing unit in duration {}", go::quoted(text));
             return Err(ParseErrorKind::MissingUnit.saying(message));
         }
-        let Some((_, factor)) = UNITS.iter().find(|(name, _)| *name == unit) else {
+        let Some(factor) = nanos_per(unit) else {
             let message = format!("time: unknown unit {} in duration {}", go::quoted(unit), go::quoted(text));
             return Err(ParseErrorKind::UnknownUnit(unit.to_owned()).saying(message));
         };
         let whole: u64 = if whole.is_empty() { 0 } else { whole.parse().map_err(|_| overflow())? };
-        let part = whole.checked_mul(*factor).and_then(|whole| whole.checked_add(part_of(fraction, *factor)));
+        let part = whole.checked_mul(factor).and_then(|whole| whole.checked_add(part_of(fraction, factor)));
         total = part
             .and_then(|part| total.checked_add(part))
             .filter(|total| *total <= 1 << 63)
@@ -134,17 +124,9 @@ pub fn size(text: &str) -> Result<i64, ParseError> {
         return Err(error(ParseErrorKind::Negative));
     }
     let lower = unit.to_lowercase();
-    let factor: u64 = match lower.as_str() {
-        "" | "b" => 1,
-        "k" | "kb" | "kib" => 1 << 10,
-        "m" | "mb" | "mib" => 1 << 20,
-        "g" | "gb" | "gib" => 1 << 30,
-        "t" | "tb" | "tib" => 1 << 40,
-        "p" | "pb" | "pib" => 1 << 50,
-        _ => {
-            let message = format!("invalid suffix: '{}'", if unit.len() > 3 { unit } else { &lower });
-            return Err(ParseErrorKind::UnknownUnit(unit.to_owned()).saying(message));
-        }
+    let Some(factor) = bytes_per(&lower) else {
+        let message = format!("invalid suffix: '{}'", if unit.len() > 3 { unit } else { &lower });
+        return Err(ParseErrorKind::UnknownUnit(unit.to_owned()).saying(message));
     };
     Ok((number * factor as f64) as i64)
 }

@@ -1,6 +1,7 @@
 //! What a host is at a moment, and what the managers think of it.
 use sim_core::client::pretty;
 use sim_core::internal::FaultKind;
+use sim_core::model::setup::Start;
 use sim_core::model::{Availability, HostId, NodeState, RaftRole};
 
 use super::steps::Steps;
@@ -9,8 +10,9 @@ use crate::say;
 use crate::words::availability;
 
 /// Whether the engine of a host works.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Engine {
+    #[default]
     Runs,
     NoPower,
     Down,
@@ -18,7 +20,7 @@ pub(super) enum Engine {
 }
 
 /// A host while the run is replayed.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct HostTrack {
     pub(super) engine: Engine,
     /// The status of its node, if it has one.
@@ -51,17 +53,10 @@ pub(super) struct HostLine {
 }
 
 impl HostTrack {
-    pub(super) fn new(engine: Engine) -> Self {
-        HostTrack {
-            engine,
-            status: None,
-            availability: Availability::Active,
-            raft: None,
-            leads: false,
-            cut_off: None,
-            lacks_majority: false,
-            lines: Steps::default(),
-        }
+    /// A host at the start of a run.
+    pub(super) fn new(start: Start) -> Self {
+        let engine = if start == Start::Off { Engine::NoPower } else { Engine::Runs };
+        HostTrack { engine, ..HostTrack::default() }
     }
 
     /// Learns a fault that strikes the host.

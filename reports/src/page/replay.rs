@@ -152,8 +152,7 @@ impl<'a> Replay<'a> {
     /// The cluster at the start.
     fn open(&mut self, view: &PageView) {
         let setup = self.run.view.setup();
-        let engine = if setup.start == Start::Off { Engine::NoPower } else { Engine::Runs };
-        self.hosts = setup.hosts.iter().map(|(id, _)| (id, HostTrack::new(engine))).collect();
+        self.hosts = setup.hosts.iter().map(|(id, _)| (id, HostTrack::new(setup.start))).collect();
         self.touched = self.hosts.keys().copied().collect();
         self.has_swarm =
             setup.start != Start::Empty && setup.hosts.values().any(|host| host.part == SwarmPart::Manager);

@@ -1,7 +1,7 @@
 //! Errors in scenario files: what is wrong, where, and how to fix it.
 //!
 //! Errors look like those of a compiler: location, problem, the line with a caret, help.
-pub(crate) mod width;
+mod width;
 
 use std::borrow::Cow;
 use std::fmt;
@@ -263,7 +263,7 @@ impl ScenarioError {
         if *line > 0 {
             let margin = " ".repeat(line.to_string().len());
             let columns = |from: usize, count: usize| -> usize {
-                excerpt.chars().skip(from).take(count).map(width::of).sum()
+                excerpt.chars().skip(from).take(count).map(reports::char_width).sum()
             };
             let (before, marked) = (columns(0, *mark), columns(*mark, *width));
             text.plain(format!(" {line} | {excerpt}\n {margin} |"));

@@ -1,7 +1,8 @@
 //! Finds the task that `--explain` refers to.
 //!
 //! Before a run, only the services that exist from the start or that the timeline creates are known, and the largest number of their replicas.
-use sim_core::model::command::{DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand};
+use sim_core::internal::created_services;
+use sim_core::model::command::{DockerCommand, ServiceCommand, ServiceCreate, SpecChange};
 use sim_core::model::setup::Stimulus;
 use sim_core::model::{ExplainRequest, ServiceMode, Slot};
 
@@ -114,21 +115,6 @@ impl Scenario {
             Stimulus::Commands { commands, .. } => &commands[..],
             Stimulus::Fault(_) | Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => &[],
         });
-        existing.chain(commands.flat_map(|command| created(&command.command)))
+        existing.chain(commands.flat_map(|command| created_services(&command.command)))
     }
-}
-
-/// The services that a command creates, unless they exist.
-fn created(command: &DockerCommand) -> impl Iterator<Item = &ServiceCreate> {
-    let single = if let DockerCommand::Service(ServiceCommand::Create(create)) = command {
-        Some(&**create)
-    } else {
-        None
-    };
-    let stack = if let DockerCommand::Stack(StackCommand::Deploy(deploy)) = command {
-        Some(&deploy.services)
-    } else {
-        None
-    };
-    single.into_iter().chain(stack.into_iter().flatten())
 }

@@ -5,7 +5,7 @@
 //!
 //! The program and the page teach with missions, which have scenarios of their own and so cannot be
 //! given as lessons. Missions 1 to 12 have the same subjects.
-use crate::error::width;
+pub use reports::internal::wrapped;
 
 /// A language of the lessons.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -73,25 +73,6 @@ fn read(text: &str) -> Option<Lesson> {
         answers: answers.collect::<Option<_>>()?,
         reasons: blocks.map(str::to_owned).collect(),
     })
-}
-
-/// Breaks a text into lines of at most so many columns, of which characters of East Asia take two. The lines after the first
-/// one are indented.
-#[must_use]
-pub fn wrapped(text: &str, columns: usize, indent: usize) -> Vec<String> {
-    let width = |text: &str| text.chars().map(width::of).sum::<usize>();
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
-        match lines.last_mut() {
-            Some(line) if width(line) + 1 + width(word) <= columns => {
-                line.push(' ');
-                line.push_str(word);
-            }
-            Some(_) => lines.push(" ".repeat(indent) + word),
-            None => lines.push(word.to_owned()),
-        }
-    }
-    lines
 }
 
 #[cfg(test)]

@@ -35,12 +35,11 @@ use stacks::Client;
 pub(crate) use self::cluster::FIRST_ADDRESS;
 pub(crate) use self::faults::ResolvedFaults;
 use self::names::PlaceNames;
-use self::reader::{Pointer, Reader};
+use self::reader::{Pointer, Reader, number};
 pub(crate) use self::scripts::{Script, ScriptEntry, Scripts};
-pub(crate) use self::timeline::created;
 use self::timeline::{KnownServices, ResolvedTimeline};
 use crate::error::{NameKind, Problem, ScenarioErrors};
-use crate::file::{ScenarioFile, YamlText};
+use crate::file::ScenarioFile;
 use crate::parse;
 use crate::scenario::{Scenario, ScenarioOptions};
 use crate::source::SourceText;
@@ -71,11 +70,9 @@ pub(crate) fn resolve(
     };
     reader.parameters = parameters::resolve(&mut reader, &file.params, &options.sets);
     let root = Pointer::default();
-    let name = reader.given(Some(&file.name), &root.key("name"), Reader::plain_name).unwrap_or_default();
-    let about = reader.given(file.about.as_ref(), &root.key("about"), Reader::text).unwrap_or_default();
-    let seed = reader.given(file.seed.as_ref(), &root.key("seed"), |reader, text, at| {
-        reader.number(text, at, "seed", u64::MAX)
-    });
+    let name = reader.given(&file.name, &root.key("name"), Reader::plain_name).unwrap_or_default();
+    let about = reader.given(&file.about, &root.key("about"), Reader::text).unwrap_or_default();
+    let seed = reader.given(&file.seed, &root.key("seed"), number("seed", u64::MAX));
     let settings = settings::resolve(&mut reader, file.cluster.value.settings.as_ref(), &options.sets);
     reader.extensions.annex = kubernetes::resolve(&mut reader, file.kubernetes.as_ref(), &options.sets);
     let mut cluster = cluster::resolve(&mut reader, &file.cluster, &settings.settings);
@@ -93,7 +90,10 @@ pub(crate) fn resolve(
     let expectations = expectations::resolve(&mut reader, expect, &cluster, &timeline);
     let last = expectations.iter().filter_map(|expectation| expectation.when.last()).max();
     let last = last.unwrap_or(SimTime::ZERO).max(timeline.last).max(end_of_scripts);
-    let until = end_of_run(&mut reader, file, last).max(end_of_scripts);
+    let until = reader
+        .given(&file.until, &root.key("until"), Reader::time)
+        .unwrap_or(last + AFTERWARDS)
+        .max(end_of_scripts);
     if matches!(scripts, Scripts::Played { .. }) {
         check_times(&mut reader, until, &timeline.times, &expectations);
     }
@@ -151,8 +151,8 @@ pub(crate) fn only_images(
     reader.extensions = std::mem::take(extensions);
     let calls = &mut server::Calls::default();
     let images = images::resolve(&mut reader, &file.images, settings.image, &cluster.names, calls);
-    *extensions = reader.extensions;
-    if reader.errors.is_empty() { Ok(images) } else { Err(ScenarioErrors::new(reader.errors)) }
+    *extensions = std::mem::take(&mut reader.extensions);
+    reader.finish(images)
 }
 
 /// Reads a fault of a running cluster: what a timeline has between the braces after `fault:`.
@@ -201,16 +201,8 @@ pub(crate) fn traffic(
     let alone =
         ResolvedTimeline { traffic: vec![traffic.clone()], traffic_starts, ..ResolvedTimeline::default() };
     load::check(&mut reader, &alone, SimTime::FAR_FUTURE);
-    if reader.errors.is_empty() {
-        Ok((traffic, reader.extensions))
-    } else {
-        Err(ScenarioErrors::new(reader.errors))
-    }
-}
-
-fn end_of_run(reader: &mut Reader<'_>, file: &ScenarioFile, last: SimTime) -> SimTime {
-    let pointer = Pointer::default().key("until");
-    reader.given(file.until.as_ref(), &pointer, Reader::time).unwrap_or(last + AFTERWARDS)
+    let extensions = std::mem::take(&mut reader.extensions);
+    reader.finish((traffic, extensions))
 }
 
 /// Reports everything that happens after the end of the run.
@@ -228,9 +220,4 @@ fn check_times(
         let problem = Problem::AfterEnd { until: until.to_string() };
         reader.fail(at, problem, "increase `until`, or leave it out");
     }
-}
-
-/// The text of a value without its place.
-fn raw(text: &YamlText) -> &str {
-    &text.value
 }

@@ -58,7 +58,7 @@ impl Translator<'_> {
         let (sent, steps) =
             (Sent { host, line, details, is_rejected, is_from_manager }, self.done.setup.steps.len());
         self.reason = phrases::typed(line).into();
-        let is_shown = match (swarm.extensions().commands.get(&id).map(|command| &**command), command) {
+        let is_shown = match (swarm.command(id).extended.as_deref(), command) {
             (Some(ExtendedCommand::UpdateNode { node, spec }), _) if !is_rejected => {
                 let Some(host) = self.host_of(node, host) else { return };
                 let own = self.nodes[node_of(host).0]

@@ -65,7 +65,7 @@ impl Translator<'_> {
     }
 
     fn program(&self, task: &TaskSpec, profile: &ImageProfile, check: Option<&HealthConfig>) -> Program {
-        let (container, extensions) = (&task.container, self.swarm.extensions());
+        let (container, behaviour) = (&task.container, self.swarm.program(&task.container.image));
         let mut program = Program::new(profile.prepare + profile.start, profile.stop);
         let is_always_pulled = ImageReference::parse(&container.image)
             .is_some_and(|image| !image.has_digest() && image.tagged() == image.name().tagged());
@@ -83,7 +83,7 @@ impl Translator<'_> {
         };
         program.ports = server.ports.as_ref().map(|ports| ports.iter().filter_map(tcp).collect());
         program.stop = program.stop.filter(|_| !profile.ignores_stop);
-        program.on_signal = match extensions.on_stop_of(&container.image) {
+        program.on_signal = match behaviour.on_stop {
             OnStop::Die => OnSignal::Dies,
             OnStop::Finish => OnSignal::Finishes,
             OnStop::KeepServing | _ => OnSignal::KeepsServing,
@@ -92,7 +92,7 @@ impl Translator<'_> {
         let cannot_start = profile.missing_user(container).or(profile.missing_program(container));
         let limit =
             task.resources.as_ref().and_then(|resources| resources.limits).map(|limits| limits.memory_bytes);
-        let memory = Some(extensions.memory_of(&container.image)).filter(|memory| !memory.in_child);
+        let memory = Some(behaviour.memory).filter(|memory| !memory.in_child);
         let outgrows =
             limit.filter(|limit| *limit > 0).and_then(|limit| memory?.time_to_exceed(limit.unsigned_abs()));
         let exits = [
@@ -161,18 +161,18 @@ impl Translator<'_> {
     }
 
     fn name_what_is_not_simulated(&mut self, container: &ContainerSpec, name: &str) {
-        let (image, extensions) = (&container.image, self.swarm.extensions());
-        let profile = self.profile(image);
+        let behaviour = self.swarm.program(&container.image);
+        let profile = self.profile(&container.image);
         let mounts = || container.mounts.iter().filter(|mount| mount.kind != MountKind::Tmpfs);
-        let has_data = mounts().any(|mount| !mount.read_only) || extensions.data_of(image).is_some();
+        let has_data = mounts().any(|mount| !mount.read_only) || behaviour.data.is_some();
         let texts =
             container.env.iter().chain([&container.hostname]).chain(mounts().map(|mount| &mount.source));
         let missing = [
             (mounts().next().is_some() || has_data, "volumes, mounts and their data"),
             (texts.into_iter().any(|text| text.contains("{{")), "templates such as `{{.Task.Slot}}`"),
-            (!extensions.needs_of(image).is_empty(), "what a program needs from other services"),
-            (!extensions.memory_of(image).is_none(), "nodes that run out of memory"),
-            (extensions.proxy_of(image).is_some(), "the routes of a proxy"),
+            (!behaviour.needs.is_empty(), "what a program needs from other services"),
+            (!behaviour.memory.is_none(), "nodes that run out of memory"),
+            (behaviour.proxy.is_some(), "the routes of a proxy"),
             (!profile.platforms.is_empty(), "the platforms of an image"),
         ];
         for (_, what) in missing.into_iter().filter(|(is_set, _)| *is_set) {

@@ -59,7 +59,7 @@ impl Translator<'_> {
         let mut traffic = Traffic::new(&source.service, source.port, origin, source.load.clone(), span);
         traffic.client = source.client;
         traffic.retransmission =
-            self.swarm.extensions().clients.get(&source.name).copied().unwrap_or_default().retransmission;
+            self.swarm.client_networks.get(&source.name).copied().unwrap_or_default().retransmission;
         self.done.setup.traffic.push(traffic);
         self.done.sources.push(source.name.clone());
     }
@@ -89,10 +89,7 @@ impl Translator<'_> {
         let mut ports = specs().flat_map(|spec| &spec.endpoint).flat_map(|endpoint| &endpoint.ports);
         let obstacles = [
             (source.sends_datagrams(), "requests over UDP"),
-            (
-                images().any(|image| self.swarm.extensions().proxy_of(image).is_some()),
-                "requests through a proxy",
-            ),
+            (images().any(|image| self.swarm.program(image).proxy.is_some()), "requests through a proxy"),
             (servers().any(|server| !server.calls.is_empty()), "requests that cause further calls"),
             (
                 servers().any(|server| self.can_overload(source, server)),

@@ -1,5 +1,6 @@
 //! Docker's formats for ages, durations and sizes.
 use crate::kernel::SimDuration;
+use crate::kernel::decimal::decimal;
 use crate::model::image::ImageReference;
 pub(super) use crate::model::spec::pinned_image;
 pub use crate::model::spec::with_digest;
@@ -37,29 +38,19 @@ pub(super) fn exact_duration(duration: SimDuration) -> String {
         return "0s".to_owned();
     }
     if nanoseconds < SECOND {
-        let (unit, name) = match nanoseconds {
-            ..1_000 => (1, "ns"),
-            1_000..1_000_000 => (1_000, "µs"),
-            1_000_000.. => (1_000_000, "ms"),
+        let (places, name) = match nanoseconds {
+            ..1_000 => (0, "ns"),
+            1_000..1_000_000 => (3, "µs"),
+            1_000_000.. => (6, "ms"),
         };
-        return format!("{}{name}", decimal(nanoseconds, unit));
+        return format!("{}{name}", decimal(nanoseconds, places));
     }
-    let seconds = format!("{}s", decimal(nanoseconds % MINUTE, SECOND));
+    let seconds = format!("{}s", decimal(nanoseconds % MINUTE, 9));
     match (nanoseconds / HOUR, nanoseconds / MINUTE % 60) {
         (0, 0) => seconds,
         (0, minutes) => format!("{minutes}m{seconds}"),
         (hours, minutes) => format!("{hours}h{minutes}m{seconds}"),
     }
-}
-
-/// `amount / unit` with as many decimals as needed. `unit` is a power of ten.
-fn decimal(amount: u64, unit: u64) -> String {
-    let (whole, rest) = (amount / unit, amount % unit);
-    if rest == 0 {
-        return whole.to_string();
-    }
-    let digits = format!("{:0width$}", rest, width = unit.ilog10() as usize);
-    format!("{whole}.{}", digits.trim_end_matches('0'))
 }
 
 /// An amount of memory with up to four significant digits: `512MiB`, `1.953GiB`.
@@ -71,13 +62,8 @@ pub(super) fn bytes_size(bytes: i64) -> String {
     let unit = 1u128 << (10 * power);
     let decimals = 4u32.saturating_sub((amount / unit).max(1).ilog10() + 1);
     let scaled = round_half_even(amount * 10u128.pow(decimals), unit);
-    let (whole, rest) = (scaled / 10u128.pow(decimals), scaled % 10u128.pow(decimals));
     let sign = if bytes < 0 { "-" } else { "" };
-    if rest == 0 {
-        return format!("{sign}{whole}{}", UNITS[power]);
-    }
-    let digits = format!("{:0width$}", rest, width = decimals as usize);
-    format!("{sign}{whole}.{}{}", digits.trim_end_matches('0'), UNITS[power])
+    format!("{sign}{}{}", decimal(scaled as u64, decimals), UNITS[power])
 }
 
 fn round_half_even(amount: u128, unit: u128) -> u128 {

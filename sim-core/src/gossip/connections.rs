@@ -96,30 +96,29 @@ impl<V: Payload> Gossip<V> {
         message: StreamMessage<V>,
         links: &mut impl Links,
     ) {
-        let now = self.now;
         match message {
             StreamMessage::PushPull(state) => {
                 let own = Arc::new(self.peers.get(to).expect("it was addressed").full_state());
                 self.reply(to, from, dialled, StreamMessage::PushPullReply(own), links);
-                self.step(to, links, |peer, rng, effects| peer.merge(now, &state, rng, effects));
+                self.step(to, links, |peer, rng, effects| peer.merge(&state, rng, effects));
             }
             StreamMessage::PushPullReply(state) => self.step(to, links, |peer, rng, effects| {
-                peer.merge(now, &state, rng, effects);
-                peer.dialled(now, dialled, true, rng, effects);
+                peer.merge(&state, rng, effects);
+                peer.dialled(dialled, true, rng, effects);
             }),
             StreamMessage::BulkSync(sync) => {
                 let news = self.news_among(&sync.records, to);
                 self.step(to, links, |peer, rng, effects| {
-                    peer.receive_records(now, sync.clock, &news, effects);
+                    peer.receive_records(sync.clock, &news, effects);
                     if sync.unsolicited {
                         peer.answer_records(from, &sync.networks, effects);
                     } else {
-                        peer.records_came(now, from, rng, effects);
+                        peer.records_came(from, rng, effects);
                     }
                 });
             }
             StreamMessage::NothingNew => {
-                self.step(to, links, |peer, rng, effects| peer.records_came(now, from, rng, effects));
+                self.step(to, links, |peer, rng, effects| peer.records_came(from, rng, effects));
             }
             StreamMessage::Ping => {
                 // A process does not answer for its predecessor.
@@ -128,7 +127,7 @@ impl<V: Payload> Gossip<V> {
                 }
             }
             StreamMessage::PingReply => {
-                self.step(to, links, |peer, rng, effects| peer.dialled(now, dialled, true, rng, effects));
+                self.step(to, links, |peer, rng, effects| peer.dialled(dialled, true, rng, effects));
             }
         }
     }

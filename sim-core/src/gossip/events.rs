@@ -60,12 +60,11 @@ impl<V: Payload> Gossip<V> {
                 return backlog.extend(std::iter::repeat_n(event, 1 + merged));
             }
         }
-        let now = self.now;
         match event {
             GossipEvent::Timer { peer, timer: PeerTimer::Probe } => self.probe(peer, links),
             GossipEvent::Timer { peer, timer: PeerTimer::Reap } => self.reap(peer, merged, links),
             GossipEvent::Timer { peer, timer } => {
-                self.step(peer, links, |peer, rng, effects| peer.fire(now, timer, rng, effects));
+                self.step(peer, links, |peer, rng, effects| peer.fire(timer, rng, effects));
             }
             GossipEvent::Datagram { datagram, .. } => {
                 if let Some(peer) = addressed {
@@ -75,7 +74,7 @@ impl<V: Payload> Gossip<V> {
                         Vec::new()
                     };
                     self.step(peer, links, |peer, rng, effects| {
-                        peer.receive(now, &datagram, &news, rng, effects);
+                        peer.receive(&datagram, &news, rng, effects);
                     });
                 }
             }
@@ -84,18 +83,16 @@ impl<V: Payload> Gossip<V> {
                 self.arrive(to, from, dialled, message, links)
             }
             GossipEvent::Dialled { peer, dialled, succeeded } => {
-                self.step(peer, links, |peer, rng, effects| {
-                    peer.dialled(now, dialled, succeeded, rng, effects)
-                });
+                self.step(peer, links, |peer, rng, effects| peer.dialled(dialled, succeeded, rng, effects));
             }
         }
     }
 
     /// Lets a peer check its tombstones. The timers that were merged with this one go on with the next one.
     fn reap(&mut self, id: PeerId, merged: usize, links: &mut impl Links) {
-        let (now, mut next) = (self.now, None);
+        let mut next = None;
         self.step(id, links, |peer, rng, effects| {
-            peer.fire(now, PeerTimer::Reap, rng, effects);
+            peer.fire(PeerTimer::Reap, rng, effects);
             next = effects.timers.iter().find(|(_, timer)| *timer == PeerTimer::Reap).map(|(at, _)| *at);
         });
         if let Some(next) = next {
@@ -114,6 +111,7 @@ impl<V: Payload> Gossip<V> {
         let host = peer.host;
         let site = self.sites.get_mut(host).expect("peers have hosts");
         let mut effects = self.spare.take().unwrap_or_default();
+        effects.now = self.now;
         peer.make_up_ticks(self.now, &mut site.rng);
         std::mem::swap(&mut self.versions, &mut effects.versions);
         act(peer, &mut site.rng, &mut effects);
@@ -125,9 +123,9 @@ impl<V: Payload> Gossip<V> {
     }
 
     fn perform(&mut self, id: PeerId, host: HostId, effects: &mut PeerEffects<V>, links: &mut impl Links) {
-        let now = self.now;
-        let PeerEffects { timers, tick, datagrams, multicasts, dials, changes, notices, versions: _ } =
+        let PeerEffects { now, timers, tick, datagrams, multicasts, dials, changes, notices, versions: _ } =
             effects;
+        let now = *now;
         for (at, timer) in timers.drain(..) {
             if timer != PeerTimer::Reap || self.reap_timers.set(at, id) {
                 self.queue.push(at, GossipEvent::Timer { peer: id, timer });
@@ -184,14 +182,13 @@ impl<V: Payload> Gossip<V> {
     }
 
     fn probe(&mut self, id: PeerId, links: &mut impl Links) {
-        let now = self.now;
         let mut target = None;
-        self.step(id, links, |peer, rng, effects| target = peer.turn_to_probe(now, rng, effects));
+        self.step(id, links, |peer, rng, effects| target = peer.turn_to_probe(rng, effects));
         let Some(target) = target else { return };
         if self.decides_early && self.is_effortless(id, target, links) {
-            self.step(id, links, |peer, _, effects| peer.probe_without_effort(now, effects));
+            self.step(id, links, |peer, _, effects| peer.probe_without_effort(effects));
         } else {
-            self.step(id, links, |peer, _, effects| peer.probe(now, target, effects));
+            self.step(id, links, |peer, _, effects| peer.probe(target, effects));
         }
     }
 }

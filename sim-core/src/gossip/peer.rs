@@ -96,6 +96,8 @@ pub(super) struct Multicast<V> {
 /// The effects of a step of a peer.
 #[derive(Clone, Debug)]
 pub(super) struct PeerEffects<V> {
+    /// The time of the step.
+    pub(super) now: SimTime,
     /// The versions of records that all peers share, for the time of the step.
     pub(super) versions: Versions<V>,
     pub(super) timers: Vec<(SimTime, PeerTimer)>,
@@ -149,13 +151,8 @@ pub(super) struct Peer<V> {
 
 impl<V> Default for PeerEffects<V> {
     fn default() -> Self {
-        PeerEffects::new()
-    }
-}
-
-impl<V> PeerEffects<V> {
-    pub(super) fn new() -> Self {
         PeerEffects {
+            now: SimTime::ZERO,
             versions: Versions::default(),
             timers: Vec::new(),
             tick: None,
@@ -222,47 +219,41 @@ impl<V: Payload> Peer<V> {
     }
 
     /// Handles a timer. `Gossip` starts probes and opens connections, see [`Peer::turn_to_probe`].
-    pub(super) fn fire(
-        &mut self,
-        now: SimTime,
-        timer: PeerTimer,
-        rng: &mut PeerRng,
-        effects: &mut PeerEffects<V>,
-    ) {
+    pub(super) fn fire(&mut self, timer: PeerTimer, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         match timer {
-            PeerTimer::Gossip => self.gossip(now, rng, effects),
+            PeerTimer::Gossip => self.gossip(rng, effects),
             PeerTimer::Probe => unreachable!("`Gossip` starts probes"),
-            PeerTimer::ProbeTimeout(number) => self.ask_others(now, number, rng, effects),
-            PeerTimer::ProbeDeadline(number) => self.probe_deadline(now, number, rng, effects),
-            PeerTimer::RelayTimeout(number) => self.relay_timeout(now, number, rng, effects),
+            PeerTimer::ProbeTimeout(number) => self.ask_others(number, rng, effects),
+            PeerTimer::ProbeDeadline(number) => self.probe_deadline(number, rng, effects),
+            PeerTimer::RelayTimeout(number) => self.relay_timeout(number, rng, effects),
             PeerTimer::Suspicion(peer) => {
-                if let Some(verdict) = self.members.verdict(now, peer) {
-                    self.receive_rumor(now, verdict, rng, effects);
+                if let Some(verdict) = self.members.verdict(effects.now, peer) {
+                    self.receive_rumor(verdict, rng, effects);
                 }
             }
-            PeerTimer::PushPull => self.begin_push_pull(now, rng, effects),
-            PeerTimer::BulkSync => self.begin_bulk_sync(now, rng, effects),
-            PeerTimer::Reconnect => self.begin_reconnect(now, rng, effects),
-            PeerTimer::Rejoin => self.begin_rejoin(now, effects),
-            PeerTimer::Exchange(exchange) => self.exchange_timeout(now, exchange, rng, effects),
-            PeerTimer::Reap => self.reap(now, effects),
-            PeerTimer::ReapNodes => self.reap_nodes(now, effects),
+            PeerTimer::PushPull => self.begin_push_pull(rng, effects),
+            PeerTimer::BulkSync => self.begin_bulk_sync(rng, effects),
+            PeerTimer::Reconnect => self.begin_reconnect(rng, effects),
+            PeerTimer::Rejoin => self.begin_rejoin(effects),
+            PeerTimer::Exchange(exchange) => self.exchange_timeout(exchange, rng, effects),
+            PeerTimer::Reap => self.reap(effects),
+            PeerTimer::ReapNodes => self.reap_nodes(effects),
         }
-        self.arm(now, effects);
+        self.arm(effects);
     }
 
     /// Handles a tick: sends rumors to some members, and records to some members of each network.
-    fn gossip(&mut self, now: SimTime, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
+    fn gossip(&mut self, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         self.gossip_armed = false;
         if self.has_rumors() {
-            for peer in self.members.draw_listeners(now, GOSSIP_PEERS, &mut rng.members) {
-                let rumors = self.take_rumors(now, PACKET_BYTES, effects);
+            for peer in self.members.draw_listeners(effects.now, GOSSIP_PEERS, &mut rng.members) {
+                let rumors = self.take_rumors(PACKET_BYTES, effects);
                 if rumors.is_empty() {
                     break;
                 }
                 // An exchange that waited for the last transmission of its event can continue before the packet leaves,
                 // so the next packet may already announce a leave.
-                self.go_on_announced(now, rng, effects);
+                self.go_on_announced(rng, effects);
                 let host = self.members.get(peer).expect("members were drawn").host;
                 self.send(host, PacketBody::Gossip, rumors, effects);
             }
@@ -309,7 +300,7 @@ impl<V: Payload> Peer<V> {
     }
 
     /// Takes rumors for a packet with this much room.
-    fn take_rumors(&mut self, now: SimTime, mut room: u32, effects: &mut PeerEffects<V>) -> Vec<Rumor> {
+    fn take_rumors(&mut self, mut room: u32, effects: &mut PeerEffects<V>) -> Vec<Rumor> {
         let mut taken = Vec::new();
         if !self.has_rumors() {
             return taken;
@@ -319,7 +310,7 @@ impl<V: Payload> Peer<V> {
         self.rumors.take(&mut room, RUMOR_OVERHEAD, members, &mut taken);
         self.network_rumors.take(&mut room, RUMOR_OVERHEAD, nodes, &mut taken);
         self.node_rumors.take(&mut room, RUMOR_OVERHEAD, nodes, &mut taken);
-        self.look_for_announced(now, effects);
+        self.look_for_announced(effects);
         taken
     }
 
@@ -333,14 +324,8 @@ impl<V: Payload> Peer<V> {
     }
 
     /// Sends a probe or the answer to one, with rumors if there is room.
-    fn send_with_rumors(
-        &mut self,
-        now: SimTime,
-        to: HostId,
-        body: PacketBody<V>,
-        effects: &mut PeerEffects<V>,
-    ) {
-        let rumors = self.take_rumors(now, PACKET_BYTES - PROBE_BYTES, effects);
+    fn send_with_rumors(&mut self, to: HostId, body: PacketBody<V>, effects: &mut PeerEffects<V>) {
+        let rumors = self.take_rumors(PACKET_BYTES - PROBE_BYTES, effects);
         self.send(to, body, rumors, effects);
     }
 
@@ -367,10 +352,10 @@ impl<V: Payload> Peer<V> {
     }
 
     /// Sets the timers for the work that is now pending.
-    pub(super) fn arm(&mut self, now: SimTime, effects: &mut PeerEffects<V>) {
+    pub(super) fn arm(&mut self, effects: &mut PeerEffects<V>) {
         if !self.gossip_armed && (self.has_rumors() || self.tables.has_queued()) {
             self.gossip_armed = true;
-            effects.tick = Some(self.tick_after(now, GOSSIP_INTERVAL));
+            effects.tick = Some(self.tick_after(effects.now, GOSSIP_INTERVAL));
         }
         if let Some(expiry) = self.tables.first_expiry()
             && self.reap_armed.is_none_or(|armed| armed > expiry)
@@ -379,23 +364,23 @@ impl<V: Payload> Peer<V> {
             let margin = REAP_INTERVAL + SimDuration::from_secs(1);
             effects
                 .timers
-                .push((self.tick_after((expiry - margin).max(now), REAP_INTERVAL), PeerTimer::Reap));
+                .push((self.tick_after((expiry - margin).max(effects.now), REAP_INTERVAL), PeerTimer::Reap));
         }
     }
 
-    fn reap(&mut self, now: SimTime, effects: &mut PeerEffects<V>) {
+    fn reap(&mut self, effects: &mut PeerEffects<V>) {
         self.reap_armed = None;
-        self.tables.reap(now, &mut effects.versions);
+        self.tables.reap(effects.now, &mut effects.versions);
     }
 
-    fn reap_nodes(&mut self, now: SimTime, effects: &mut PeerEffects<V>) {
-        self.nodes.reap(now);
-        self.arm_node_reaper(now, effects);
+    fn reap_nodes(&mut self, effects: &mut PeerEffects<V>) {
+        self.nodes.reap(effects.now);
+        self.arm_node_reaper(effects);
     }
 
-    fn arm_node_reaper(&self, now: SimTime, effects: &mut PeerEffects<V>) {
+    fn arm_node_reaper(&self, effects: &mut PeerEffects<V>) {
         if self.nodes.lacks_some() {
-            effects.timers.push((self.tick_after(now, NODE_REAP_INTERVAL), PeerTimer::ReapNodes));
+            effects.timers.push((self.tick_after(effects.now, NODE_REAP_INTERVAL), PeerTimer::ReapNodes));
         }
     }
 

@@ -44,8 +44,7 @@ pub struct Ppm(pub u32);
 /// As scenario files write it: `0.1%`.
 impl std::fmt::Display for Ppm {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let decimals = format!(".{:04}", self.0 % 10_000);
-        write!(out, "{}{}%", self.0 / 10_000, decimals.trim_end_matches('0').trim_end_matches('.'))
+        write!(out, "{}%", super::decimal::decimal(self.0.into(), 4))
     }
 }
 

@@ -2,6 +2,8 @@
 use std::fmt;
 use std::ops::{Add, AddAssign, Sub};
 
+use super::decimal::decimal;
+
 /// A point in virtual time: nanoseconds since the start of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SimTime(u64);
@@ -150,12 +152,7 @@ impl fmt::Display for SimTime {
 /// Seconds with as many decimals as needed: `0.05s`.
 impl fmt::Display for SimDuration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (seconds, nanoseconds) = (self.0 / 1_000_000_000, self.0 % 1_000_000_000);
-        if nanoseconds == 0 {
-            return write!(f, "{seconds}s");
-        }
-        let decimals = format!("{nanoseconds:09}");
-        write!(f, "{seconds}.{}s", decimals.trim_end_matches('0'))
+        write!(f, "{}s", decimal(self.0, 9))
     }
 }
 

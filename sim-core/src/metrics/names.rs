@@ -1,10 +1,10 @@
 //! Names of all objects. They are kept after the objects are removed.
-use std::fmt::Write as _;
 use std::sync::Arc;
 
 use super::object_index::{NodeEntry, ObjectIndex};
 use crate::kernel::SortedMap;
-use crate::model::command::{DockerCommand, StackCommand};
+use crate::model::command::DockerCommand;
+use crate::model::command::created::created_services;
 use crate::model::setup::{Setup, Stimulus, Traffic};
 use crate::model::{
     CommandId, ContainerAction, FaultKind, HostId, IdMap, NoEffect, NodeId, ObjectId, Place, RegistryState,
@@ -215,16 +215,11 @@ impl Names {
     }
 
     fn enumerate(&self, hosts: &[HostId]) -> String {
-        let mut text = String::new();
-        for (place, host) in hosts.iter().enumerate() {
-            let separator = match place {
-                0 => "",
-                _ if place + 1 == hosts.len() => " and ",
-                _ => ", ",
-            };
-            write!(text, "{separator}{}", self.host(*host)).expect("writing to a string never fails");
+        let names: Vec<&str> = hosts.iter().map(|host| self.host(*host)).collect();
+        match &names[..] {
+            [most @ .., last] if !most.is_empty() => format!("{} and {last}", most.join(", ")),
+            names => names.concat(),
         }
-        text
     }
 }
 
@@ -243,22 +238,10 @@ fn named(source: &Traffic) -> (String, String) {
 
 /// The services that a command refers to.
 fn services_of(command: &DockerCommand) -> Vec<String> {
-    match command {
-        DockerCommand::Service(command) => command.services(),
-        DockerCommand::Stack(StackCommand::Deploy(deploy)) => {
-            deploy.services.iter().map(|create| create.spec.annotations.name.clone()).collect()
-        }
-        DockerCommand::Node(_)
-        | DockerCommand::Network(_)
-        | DockerCommand::Swarm(_)
-        | DockerCommand::Info
-        | DockerCommand::FormattedInfo(_)
-        | DockerCommand::Version(_)
-        | DockerCommand::ContainerList { .. }
-        | DockerCommand::Container(_)
-        | DockerCommand::File(_)
-        | DockerCommand::Stack(_) => Vec::new(),
+    if let DockerCommand::Service(command) = command {
+        return command.services();
     }
+    created_services(command).iter().map(|create| create.spec.annotations.name.clone()).collect()
 }
 
 impl ObjectIndex {

@@ -7,6 +7,7 @@ use std::fmt;
 
 use super::GenericResource;
 use super::GenericResource::{Discrete, Named};
+use super::csv::{QuoteError, csv_fields};
 
 /// Subtracts `taken` from `available`. A discrete entry that is used up disappears; an entry whose type has changed
 /// in the meantime stays as it is.
@@ -190,8 +191,16 @@ pub fn parse(text: &str) -> Result<Vec<GenericResource>, GenericResourceError> {
     if text.contains('\n') {
         return error("a line break is not allowed");
     }
+    if text.is_empty() {
+        return error("it is empty");
+    }
+    let terms = csv_fields(text).or_else(|wrong| match wrong {
+        QuoteError::InsideField => error("a quote stands inside a field"),
+        QuoteError::TextBehind => error("a quoted field goes on behind its closing quote"),
+        QuoteError::Unclosed => error("a quoted field has no closing quote"),
+    })?;
     let mut kinds: Vec<(String, Vec<String>)> = Vec::new();
-    for term in fields(text)? {
+    for term in terms {
         let Some((kind, value)) = term.split_once('=').filter(|(_, value)| !value.contains('=')) else {
             return error(&format!("'{term}' is not of the form kind=value"));
         };
@@ -216,50 +225,6 @@ fn resources_of(kind: &str, values: &[String]) -> Result<Vec<GenericResource>, G
         }
         _ => error(&format!("'{kind}' has both an amount and further values")),
     }
-}
-
-/// The fields of one record of comma-separated values. A field that begins with a quote extends to the closing quote,
-/// and a doubled quote inside it stands for a single one.
-fn fields(text: &str) -> Result<Vec<String>, GenericResourceError> {
-    if text.is_empty() {
-        return error("it is empty");
-    }
-    let mut fields = Vec::new();
-    let mut rest = text;
-    loop {
-        let Some(quoted) = rest.strip_prefix('"') else {
-            let (field, behind) = rest.split_once(',').map_or((rest, None), |(f, b)| (f, Some(b)));
-            if field.contains('"') {
-                return error("a quote stands inside a field");
-            }
-            fields.push(field.to_owned());
-            let Some(behind) = behind else { return Ok(fields) };
-            rest = behind;
-            continue;
-        };
-        let (field, behind) = quoted_field(quoted)?;
-        fields.push(field);
-        if behind.is_empty() {
-            return Ok(fields);
-        }
-        let Some(next) = behind.strip_prefix(',') else {
-            return error("a quoted field goes on behind its closing quote");
-        };
-        rest = next;
-    }
-}
-
-/// The content of a quoted field, and what follows its closing quote.
-fn quoted_field(text: &str) -> Result<(String, &str), GenericResourceError> {
-    let mut field = String::new();
-    let mut rest = text;
-    while let Some((part, behind)) = rest.split_once('"') {
-        field.push_str(part);
-        let Some(more) = behind.strip_prefix('"') else { return Ok((field, behind)) };
-        field.push('"');
-        rest = more;
-    }
-    error("a quoted field has no closing quote")
 }
 
 fn error<T>(problem: &str) -> Result<T, GenericResourceError> {

@@ -71,15 +71,7 @@ impl TaskId {
     /// The id of the task's container: 64 hexadecimal digits.
     #[must_use]
     pub fn container_id(self, seed: u64) -> String {
-        let part = |number: u64| {
-            let mut digest = Digest::new();
-            digest.u64(seed);
-            digest.text("container");
-            digest.u64(u64::from(self.0));
-            digest.u64(number);
-            format!("{:016x}", digest.finish())
-        };
-        (0..4).map(part).collect()
+        super::spec::hex_id(seed, "container", &[u64::from(self.0)])
     }
 }
 

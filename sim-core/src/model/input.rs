@@ -16,7 +16,7 @@ use crate::kernel::{SimDuration, SimTime, SortedMap};
 /// Everything a run depends on, except its seed. Hosts, links, settings and other plain data need no translation, and are
 /// read from the set-up that it dereferences to.
 #[derive(Clone, Debug)]
-pub(crate) struct RunInput {
+pub struct RunInput {
     pub(crate) released: Arc<Setup>,
     /// Everything that comes from outside, each with its time.
     pub(crate) timeline: Vec<(SimTime, Action)>,
@@ -26,7 +26,7 @@ pub(crate) struct RunInput {
     pub(crate) plain_program: ImageBehaviour,
     pub(crate) commands: SortedMap<CommandId, CommandOptions>,
     /// By the name of a source of requests: the network of its clients, and what they ask a proxy for.
-    pub(crate) client_networks: BTreeMap<String, ClientNetwork>,
+    pub client_networks: BTreeMap<String, ClientNetwork>,
     pub(crate) urls: BTreeMap<String, RequestUrl>,
     /// The options of every swarm for its networks, unless the command that creates it has others.
     pub(crate) networking: SwarmNetworking,
@@ -51,21 +51,22 @@ pub(crate) enum Action {
 
 /// What the program of an image does, beyond the times in its [`ImageProfile`](super::setup::ImageProfile).
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ImageBehaviour {
-    pub(crate) needs: Needs,
-    pub(crate) memory: MemoryUse,
-    pub(crate) data: Option<DataBehaviour>,
-    pub(crate) on_stop: OnStop,
-    pub(crate) proxy: Option<ProxySetup>,
+#[expect(missing_docs, reason = "the type of each field documents it")]
+pub struct ImageBehaviour {
+    pub needs: Needs,
+    pub memory: MemoryUse,
+    pub data: Option<DataBehaviour>,
+    pub on_stop: OnStop,
+    pub proxy: Option<ProxySetup>,
     /// How long the token is valid that `--with-registry-auth` stores for the image. None: for ever.
     pub(crate) token_lifetime: Option<SimDuration>,
 }
 
 /// What belongs to a command besides its [`ClientCommand`].
 #[derive(Clone, Debug, Default)]
-pub(crate) struct CommandOptions {
+pub struct CommandOptions {
     /// What its requests have beyond those of the docker command, or in their place.
-    pub(crate) extended: Option<Arc<ExtendedCommand>>,
+    pub extended: Option<Arc<ExtendedCommand>>,
     /// The host on which its list of commands continues; `Some(None)` is the default host.
     pub(crate) moves_to: Option<Option<HostId>>,
     /// The flags of `docker swarm init` for networks.
@@ -76,7 +77,7 @@ pub(crate) struct CommandOptions {
 
 impl RunInput {
     /// The behaviour of an image. An entry for the full reference takes precedence over one for the name.
-    pub(crate) fn program(&self, reference: &str) -> &ImageBehaviour {
+    pub fn program(&self, reference: &str) -> &ImageBehaviour {
         by_image(&self.programs, reference).unwrap_or(&self.plain_program)
     }
 
@@ -85,7 +86,8 @@ impl RunInput {
         self.programs.values().filter_map(|program| program.proxy.as_ref())
     }
 
-    pub(crate) fn command(&self, id: CommandId) -> &CommandOptions {
+    /// The options of a command, which are empty for most.
+    pub fn command(&self, id: CommandId) -> &CommandOptions {
         static NONE: CommandOptions =
             CommandOptions { extended: None, moves_to: None, networking: None, address: None };
         self.commands.get(&id).unwrap_or(&NONE)

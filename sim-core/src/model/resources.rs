@@ -1,5 +1,6 @@
 //! CPU, memory and generic resources of nodes and reservations (spec scheduler 6).
 use crate::kernel::StateDigest;
+use crate::kernel::decimal::decimal;
 
 /// A user-defined resource: an amount of equal items, or a single named item.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, StateDigest)]
@@ -78,9 +79,5 @@ pub fn size_text(bytes: i64) -> String {
     let (sign, amount) = (if bytes < 0 { "-" } else { "" }, bytes.unsigned_abs());
     let unit = (0..UNITS.len()).rev().find(|unit| amount >> (10 * unit) > 0).unwrap_or(0);
     let size = 1_u64 << (10 * unit);
-    let (whole, tenth) = (amount / size, amount % size * 10 / size);
-    match tenth {
-        0 => format!("{sign}{whole} {}", UNITS[unit]),
-        _ => format!("{sign}{whole}.{tenth} {}", UNITS[unit]),
-    }
+    format!("{sign}{} {}", decimal(amount / size * 10 + amount % size * 10 / size, 1), UNITS[unit])
 }

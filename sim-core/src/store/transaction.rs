@@ -64,6 +64,9 @@ impl fmt::Display for StoreError {
     }
 }
 
+/// The variant of [`ObjectChange`] for one kind of object.
+type ChangeOf<T> = fn(Delta<T>) -> ObjectChange;
+
 /// An open transaction. Reads go through [`Transaction::store`].
 pub struct Transaction<'a> {
     store: &'a mut Store,
@@ -147,10 +150,8 @@ impl<'a> Transaction<'a> {
     /// # Errors
     /// If the id is taken.
     pub fn create_task(&mut self, mut task: Task) -> Result<(), StoreError> {
-        self.absent(self.store.task(task.id).is_some())?;
-        task.meta = self.created();
-        self.record(ObjectChange::Task(Delta { old: None, new: Some(Arc::new(task)) }));
-        Ok(())
+        task.meta = self.created(self.store.task(task.id), None)?;
+        self.write(ObjectChange::Task, None, Some(task))
     }
 
     /// Writes a task that was read before.
@@ -160,8 +161,7 @@ impl<'a> Transaction<'a> {
     pub fn update_task(&mut self, mut task: Task) -> Result<(), StoreError> {
         let old = self.store.task(task.id).cloned();
         task.meta = self.updated(old.as_ref().map(|old| old.meta), task.meta)?;
-        self.record(ObjectChange::Task(Delta { old, new: Some(Arc::new(task)) }));
-        Ok(())
+        self.write(ObjectChange::Task, old, Some(task))
     }
 
     /// Deletes a task.
@@ -169,9 +169,7 @@ impl<'a> Transaction<'a> {
     /// # Errors
     /// If it is gone.
     pub fn delete_task(&mut self, id: TaskId) -> Result<(), StoreError> {
-        let old = Some(self.store.task(id).cloned().ok_or(StoreError::NotExist)?);
-        self.record(ObjectChange::Task(Delta { old, new: None }));
-        Ok(())
+        self.delete(ObjectChange::Task, self.store.task(id).cloned())
     }
 
     /// Creates a node.
@@ -179,10 +177,8 @@ impl<'a> Transaction<'a> {
     /// # Errors
     /// If the id is taken.
     pub fn create_node(&mut self, mut node: Node) -> Result<(), StoreError> {
-        self.absent(self.store.node(node.id).is_some())?;
-        node.meta = self.created();
-        self.record(ObjectChange::Node(Delta { old: None, new: Some(Arc::new(node)) }));
-        Ok(())
+        node.meta = self.created(self.store.node(node.id), None)?;
+        self.write(ObjectChange::Node, None, Some(node))
     }
 
     /// Writes a node that was read before.
@@ -192,8 +188,7 @@ impl<'a> Transaction<'a> {
     pub fn update_node(&mut self, mut node: Node) -> Result<(), StoreError> {
         let old = self.store.node(node.id).cloned();
         node.meta = self.updated(old.as_ref().map(|old| old.meta), node.meta)?;
-        self.record(ObjectChange::Node(Delta { old, new: Some(Arc::new(node)) }));
-        Ok(())
+        self.write(ObjectChange::Node, old, Some(node))
     }
 
     /// Deletes a node.
@@ -201,9 +196,7 @@ impl<'a> Transaction<'a> {
     /// # Errors
     /// If it is gone.
     pub fn delete_node(&mut self, id: NodeId) -> Result<(), StoreError> {
-        let old = Some(self.store.node(id).cloned().ok_or(StoreError::NotExist)?);
-        self.record(ObjectChange::Node(Delta { old, new: None }));
-        Ok(())
+        self.delete(ObjectChange::Node, self.store.node(id).cloned())
     }
 
     /// Creates a service.
@@ -211,13 +204,9 @@ impl<'a> Transaction<'a> {
     /// # Errors
     /// If the id or the name is taken.
     pub fn create_service(&mut self, mut service: Service) -> Result<(), StoreError> {
-        self.absent(self.store.service(service.id).is_some())?;
-        if self.store.service_by_name(service.name()).is_some() {
-            return Err(StoreError::NameConflict);
-        }
-        service.meta = self.created();
-        self.record(ObjectChange::Service(Delta { old: None, new: Some(Arc::new(service)) }));
-        Ok(())
+        service.meta =
+            self.created(self.store.service(service.id), self.store.service_by_name(service.name()))?;
+        self.write(ObjectChange::Service, None, Some(service))
     }
 
     /// Writes a service that was read before.
@@ -227,8 +216,7 @@ impl<'a> Transaction<'a> {
     pub fn update_service(&mut self, mut service: Service) -> Result<(), StoreError> {
         let old = self.store.service(service.id).cloned();
         service.meta = self.updated(old.as_ref().map(|old| old.meta), service.meta)?;
-        self.record(ObjectChange::Service(Delta { old, new: Some(Arc::new(service)) }));
-        Ok(())
+        self.write(ObjectChange::Service, old, Some(service))
     }
 
     /// Deletes a service.
@@ -236,9 +224,7 @@ impl<'a> Transaction<'a> {
     /// # Errors
     /// If it is gone.
     pub fn delete_service(&mut self, id: ServiceId) -> Result<(), StoreError> {
-        let old = Some(self.store.service(id).cloned().ok_or(StoreError::NotExist)?);
-        self.record(ObjectChange::Service(Delta { old, new: None }));
-        Ok(())
+        self.delete(ObjectChange::Service, self.store.service(id).cloned())
     }
 
     /// Creates a network.
@@ -246,13 +232,11 @@ impl<'a> Transaction<'a> {
     /// # Errors
     /// If the id or the name is taken.
     pub fn create_network(&mut self, mut network: Network) -> Result<(), StoreError> {
-        self.absent(self.store.network(network.id).is_some())?;
-        if self.store.network_by_name(&network.spec.annotations.name).is_some() {
-            return Err(StoreError::NameConflict);
-        }
-        network.meta = self.created();
-        self.record(ObjectChange::Network(Delta { old: None, new: Some(Arc::new(network)) }));
-        Ok(())
+        network.meta = self.created(
+            self.store.network(network.id),
+            self.store.network_by_name(&network.spec.annotations.name),
+        )?;
+        self.write(ObjectChange::Network, None, Some(network))
     }
 
     /// Writes a network that was read before.
@@ -262,8 +246,7 @@ impl<'a> Transaction<'a> {
     pub fn update_network(&mut self, mut network: Network) -> Result<(), StoreError> {
         let old = self.store.network(network.id).cloned();
         network.meta = self.updated(old.as_ref().map(|old| old.meta), network.meta)?;
-        self.record(ObjectChange::Network(Delta { old, new: Some(Arc::new(network)) }));
-        Ok(())
+        self.write(ObjectChange::Network, old, Some(network))
     }
 
     /// Deletes a network.
@@ -271,9 +254,7 @@ impl<'a> Transaction<'a> {
     /// # Errors
     /// If it is gone.
     pub fn delete_network(&mut self, id: NetworkId) -> Result<(), StoreError> {
-        let old = Some(self.store.network(id).cloned().ok_or(StoreError::NotExist)?);
-        self.record(ObjectChange::Network(Delta { old, new: None }));
-        Ok(())
+        self.delete(ObjectChange::Network, self.store.network(id).cloned())
     }
 
     /// Creates a secret or config.
@@ -281,13 +262,9 @@ impl<'a> Transaction<'a> {
     /// # Errors
     /// If the id is taken, or the name by another one of its kind.
     pub fn create_file(&mut self, mut file: File) -> Result<(), StoreError> {
-        self.absent(self.store.file(file.id).is_some())?;
-        if self.store.file_by_name(file.spec.kind, file.name()).is_some() {
-            return Err(StoreError::NameConflict);
-        }
-        file.meta = self.created();
-        self.record(ObjectChange::File(Delta { old: None, new: Some(Arc::new(file)) }));
-        Ok(())
+        file.meta =
+            self.created(self.store.file(file.id), self.store.file_by_name(file.spec.kind, file.name()))?;
+        self.write(ObjectChange::File, None, Some(file))
     }
 
     /// Writes a secret or config that was read before.
@@ -297,8 +274,7 @@ impl<'a> Transaction<'a> {
     pub fn update_file(&mut self, mut file: File) -> Result<(), StoreError> {
         let old = self.store.file(file.id).cloned();
         file.meta = self.updated(old.as_ref().map(|old| old.meta), file.meta)?;
-        self.record(ObjectChange::File(Delta { old, new: Some(Arc::new(file)) }));
-        Ok(())
+        self.write(ObjectChange::File, old, Some(file))
     }
 
     /// Deletes a secret or config.
@@ -306,9 +282,7 @@ impl<'a> Transaction<'a> {
     /// # Errors
     /// If it is gone.
     pub fn delete_file(&mut self, id: FileId) -> Result<(), StoreError> {
-        let old = Some(self.store.file(id).cloned().ok_or(StoreError::NotExist)?);
-        self.record(ObjectChange::File(Delta { old, new: None }));
-        Ok(())
+        self.delete(ObjectChange::File, self.store.file(id).cloned())
     }
 
     /// Creates the cluster object.
@@ -316,10 +290,8 @@ impl<'a> Transaction<'a> {
     /// # Errors
     /// If it exists already.
     pub fn create_cluster(&mut self, mut cluster: Cluster) -> Result<(), StoreError> {
-        self.absent(self.store.cluster().is_some())?;
-        cluster.meta = self.created();
-        self.record(ObjectChange::Cluster(Delta { old: None, new: Some(Arc::new(cluster)) }));
-        Ok(())
+        cluster.meta = self.created(self.store.cluster(), None)?;
+        self.write(ObjectChange::Cluster, None, Some(cluster))
     }
 
     /// Writes a cluster that was read before.
@@ -329,8 +301,7 @@ impl<'a> Transaction<'a> {
     pub fn update_cluster(&mut self, mut cluster: Cluster) -> Result<(), StoreError> {
         let old = self.store.cluster().cloned();
         cluster.meta = self.updated(old.as_ref().map(|old| old.meta), cluster.meta)?;
-        self.record(ObjectChange::Cluster(Delta { old, new: Some(Arc::new(cluster)) }));
-        Ok(())
+        self.write(ObjectChange::Cluster, old, Some(cluster))
     }
 
     /// The number of changes made so far.
@@ -352,12 +323,13 @@ impl<'a> Transaction<'a> {
         ChangeSet::new(changes)
     }
 
-    fn absent(&self, present: bool) -> Result<(), StoreError> {
-        if present { Err(StoreError::AlreadyExists) } else { Ok(()) }
-    }
-
-    fn created(&self) -> Meta {
-        Meta { version: self.version, created_at: self.now, updated_at: self.now }
+    /// The meta data of a new object, unless the store has one with its id or with its name.
+    fn created<T>(&self, same_id: Option<&T>, same_name: Option<&T>) -> Result<Meta, StoreError> {
+        match (same_id, same_name) {
+            (Some(_), _) => Err(StoreError::AlreadyExists),
+            (None, Some(_)) => Err(StoreError::NameConflict),
+            (None, None) => Ok(Meta { version: self.version, created_at: self.now, updated_at: self.now }),
+        }
     }
 
     fn updated(&self, stored: Option<Meta>, given: Meta) -> Result<Meta, StoreError> {
@@ -368,10 +340,16 @@ impl<'a> Transaction<'a> {
         Ok(Meta { version: self.version, created_at: stored.created_at, updated_at: self.now })
     }
 
-    fn record(&mut self, object: ObjectChange) {
+    fn delete<T>(&mut self, kind: ChangeOf<T>, old: Option<Arc<T>>) -> Result<(), StoreError> {
+        self.write(kind, Some(old.ok_or(StoreError::NotExist)?), None)
+    }
+
+    fn write<T>(&mut self, kind: ChangeOf<T>, old: Option<Arc<T>>, new: Option<T>) -> Result<(), StoreError> {
+        let object = kind(Delta { old, new: new.map(Arc::new) });
         self.store.put(&object);
         self.bytes += object.size_bytes();
         self.changes.push(Change { object, cause: self.cause });
+        Ok(())
     }
 }
 

@@ -179,8 +179,7 @@ fn write_scenarios(folder: &Path, audit: &Audit) -> Result<(), CliError> {
             number.parse::<u16>().is_ok() && files::head(path).contains(&format!("\nname: {name}\n"))
         })
     };
-    for entry in fs::read_dir(folder).map_err(|error| CliError::file(folder, "read", error))?.flatten() {
-        let path = entry.path();
+    for path in files::entries(folder)? {
         if !paths.contains(&path) && is_own(&path) && has_own_name(&path) {
             files::remove(&path)?;
         }

@@ -91,7 +91,7 @@ fn changes_for_both(others: &[String]) -> Result<Vec<(String, String)>, CliError
 
 fn rule_for_ties(input: &Input) -> Result<Ties, CliError> {
     let scenario = input.to_scenario(&StackOptions::default())?.parse(&ScenarioOptions::default());
-    Ok(scenario.map_err(|errors| CliError::Scenarios(vec![errors]))?.setup.settings.ties)
+    Ok(scenario?.setup.settings.ties)
 }
 
 fn sides<'a>(file: &'a str, others: &'a [String]) -> Result<[Side<'a>; 2], CliError> {

@@ -11,7 +11,7 @@ use reports::locale::Locale;
 use reports::{Text, Tone, say};
 use scenarios::missions::course::{self, CHAPTERS, Entry};
 use scenarios::missions::{Mission, is_mission};
-use scenarios::{ScenarioErrors, limits, text_of};
+use scenarios::{limits, text_of};
 
 use crate::arguments::LearnArguments;
 use crate::failure::CliError;
@@ -31,10 +31,6 @@ pub(crate) fn run(arguments: &LearnArguments) -> Result<ExitStatus, CliError> {
     }
 }
 
-fn invalid(errors: ScenarioErrors) -> CliError {
-    CliError::Scenarios(vec![errors])
-}
-
 /// The mission of the course with this name or number, or else the one in this file.
 fn find(name: &str, locale: Locale) -> Result<(Mission, Option<Entry>), CliError> {
     if let Some(entry) = course::find(name) {
@@ -51,7 +47,7 @@ fn find(name: &str, locale: Locale) -> Result<(Mission, Option<Entry>), CliError
         return Err(CliError::refused(format!("{name} is a scenario, not a mission"), help));
     }
     let mission = text_of(&bytes, name).and_then(|text| Mission::parse(&text, name));
-    Ok((mission.map_err(invalid)?, None))
+    Ok((mission?, None))
 }
 
 /// The name and the text of a mission file, for the page. None for any other input.
@@ -60,8 +56,8 @@ pub(super) fn file_for_page(name: &str) -> Result<Option<serde_json::Value>, Cli
     if !is_mission(&bytes) {
         return Ok(None);
     }
-    let text = text_of(&bytes, name).map_err(invalid)?;
-    Mission::parse(&text, name).map_err(invalid)?;
+    let text = text_of(&bytes, name)?;
+    Mission::parse(&text, name)?;
     Ok(Some(serde_json::json!({ "name": name, "text": text })))
 }
 
@@ -96,7 +92,7 @@ fn verify(missions: &[Mission], locale: Locale) -> Result<ExitStatus, CliError> 
     for (Mission { name, .. }, flaws) in
         missions.iter().zip(parallel::run(None, &ProgressBar::hidden(), verify))
     {
-        let flaws = flaws.map_err(invalid)?;
+        let flaws = flaws?;
         if flaws.is_empty() {
             text.plain(format!("{}\n", say!(locale, "mission-sound", name)));
         }

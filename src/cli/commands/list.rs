@@ -1,6 +1,6 @@
 //! `swarm-sim list`: the scenarios of the library, by topic.
+use reports::internal::wrapped;
 use reports::{Text, Tone};
-use scenarios::lessons::wrapped;
 use scenarios::library::{self, TOPICS, Topic};
 
 use crate::arguments::ListArguments;

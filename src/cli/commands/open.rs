@@ -70,10 +70,9 @@ pub(crate) fn run(arguments: &OpenArguments) -> Result<ExitStatus, CliError> {
 /// The page with its first run. It also learns whether commands can read files, which language the user has chosen, and
 /// the name by which a link finds the scenario, and the mission file to begin with.
 fn page(source: &ScenarioSource, lang: Option<Locale>, mission: Option<Value>) -> Result<String, CliError> {
-    let refused = |errors| CliError::Scenarios(vec![errors]);
-    let (text, locale) = (source.text().map_err(refused)?, language::chosen(lang));
+    let (text, locale) = (source.text()?, language::chosen(lang));
     let first = RunSource { text: &text, label: &source.label, seed: None };
-    let first = first_run_in(first, &source.client(), locale).map_err(refused)?;
+    let first = first_run_in(first, &source.client(), locale)?;
     let mut first: Value = serde_json::from_str(&first).expect("an answer is JSON");
     first["mission"] = mission.unwrap_or_default();
     first["files"] = source.has_files().into();

@@ -131,7 +131,7 @@ pub(crate) fn run(arguments: &ServeArguments) -> Result<ExitStatus, CliError> {
             Session::new(&text, "session.yaml", real_time())
         }
     };
-    let session = session.map_err(|errors| CliError::Scenarios(vec![errors]))?;
+    let session = session?;
     let clock = Clock::new(session.cluster().now(), *speed);
     let served = Arc::new(Served { session: Mutex::new((session, clock)) });
     // One blocking thread uses the session, so requests, streams and slices of time take turns.

@@ -46,10 +46,9 @@ pub(crate) fn run(arguments: &ShellArguments) -> Result<ExitStatus, CliError> {
 
 impl<'a> Session<'a> {
     fn start(arguments: &'a ShellArguments) -> Result<Self, CliError> {
-        let invalid = |errors| CliError::Scenarios(vec![errors]);
         let source = arguments.file.as_deref().map(ScenarioSource::find).transpose()?;
         let (text, label) = match &source {
-            Some(source) => (source.text().map_err(invalid)?, source.label.as_str()),
+            Some(source) => (source.text()?, source.label.as_str()),
             None => (lab::PLAYGROUND.to_owned(), lab::PLAYGROUND_NAME),
         };
         let here =
@@ -57,7 +56,7 @@ impl<'a> Session<'a> {
         let client =
             source.as_ref().filter(|source| source.file.is_some()).map_or_else(here, ScenarioSource::client);
         let options = ScenarioOptions { seed: arguments.seed, ..ScenarioOptions::default() };
-        let mut lab = Lab::new(&text, label, &options, &client).map_err(invalid)?;
+        let mut lab = Lab::new(&text, label, &options, &client)?;
         let has_timeline = !lab.cluster().simulation().view().setup().timeline.is_empty();
         let start = arguments.at.or(has_timeline.then(|| lab.end_of_scenario())).unwrap_or_default();
         if arguments.at.is_some() && start < lab.cluster().now() {
@@ -98,8 +97,7 @@ impl<'a> Session<'a> {
     /// Runs all lines of standard input. Only the whole text shows which of its lines are pasted output.
     fn read_pipe(&mut self) -> Result<ExitStatus, CliError> {
         let bytes = files::read_input(STANDARD, &limits::SCENARIO_FILE)?;
-        let text = scenarios::text_of(&bytes, "standard input")
-            .map_err(|errors| CliError::Scenarios(vec![errors]))?;
+        let text = scenarios::text_of(&bytes, "standard input")?;
         let (mut all, mut pending) = (Vec::new(), String::new());
         for line in text.lines().map(Some).chain([None]) {
             let path = line.and_then(save_command).filter(|_| !lab::is_incomplete(&pending));
@@ -147,7 +145,7 @@ impl<'a> Session<'a> {
 
     fn save(&mut self, path: &Path) -> Result<(), CliError> {
         self.check_output(path)?;
-        let text = self.lab.scenario().map_err(|errors| CliError::Scenarios(vec![errors]))?;
+        let text = self.lab.scenario()?;
         limits::SCENARIO_FILE.check(text.len() as u64)?;
         files::write(path, &text)?;
         self.saved.push(path.to_owned());

@@ -174,7 +174,7 @@ fn with_workers(stack: &Input, arguments: &SizeArguments, workers: u16) -> Resul
     let source = stack.to_scenario(&StackOptions { nodes, ..StackOptions::default() })?;
     let sets = ties.setting().into_iter().collect();
     let scenario = source.parse(&ScenarioOptions { sets, ..ScenarioOptions::default() });
-    let mut scenario = scenario.map_err(|errors| CliError::Scenarios(vec![errors]))?;
+    let mut scenario = scenario?;
     for host in scenario.setup.hosts.values_mut() {
         host.resources.nano_cpus = cpus.unwrap_or(host.resources.nano_cpus);
         host.resources.memory_bytes = memory.unwrap_or(host.resources.memory_bytes);

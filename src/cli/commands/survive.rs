@@ -30,14 +30,13 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
         let problem = format!("--managers and --workers are for stack files, but {file} is a scenario");
         return Err(CliError::refused(problem, "change them under `cluster` in the scenario"));
     }
-    let invalid = |errors| CliError::Scenarios(vec![errors]);
-    let text = source.text().map_err(invalid)?;
+    let text = source.text()?;
     // Each seed has another placement, unless the flag or the scenario says how ties are broken.
     let sets_ties = edit::value(&text).is_some_and(|file| !file["cluster"]["settings"]["ties"].is_null());
     let ties = ties.rule().or((!sets_ties).then_some(Ties::Seeded));
     let setting = ties.map(|ties| ("settings.ties".to_owned(), edit::ties_name(ties).to_owned()));
     let options = ScenarioOptions { sets: setting.into_iter().collect(), ..ScenarioOptions::default() };
-    let scenario = source.parse(&options).map_err(invalid)?;
+    let scenario = source.parse(&options)?;
     // The labels of the nodes of a stack file are made up.
     if *zones && (source.is_stack || scenarios::zones::hosts(&scenario.setup).len() < 2) {
         let problem = format!("all hosts of {file} are in one zone");
@@ -58,7 +57,7 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     if let Some(assumption) = assumptions(&scenario).filter(|_| source.is_stack) {
         output::print_plain(&format!("{assumption}\n"))?;
     }
-    let fatal = survival.fatal_scenario(&text, &scenario).map_err(invalid)?;
+    let fatal = survival.fatal_scenario(&text, &scenario)?;
     if let (Some(out), Some(fatal)) = (out, fatal) {
         // Not every style of YAML can be edited in place.
         let (fatal, flag) = match ties.map(|ties| (edit::with_ties(&fatal, ties), ties)) {

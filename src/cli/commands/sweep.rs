@@ -38,7 +38,7 @@ pub(crate) fn run(arguments: &SweepArguments) -> Result<ExitStatus, CliError> {
 impl From<SweepError> for CliError {
     fn from(error: SweepError) -> Self {
         match error {
-            SweepError::Scenario(errors) => CliError::Scenarios(vec![errors]),
+            SweepError::Scenario(errors) => errors.into(),
             SweepError::Refused(problem, help) => CliError::refused(problem, help),
         }
     }

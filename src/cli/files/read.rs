@@ -53,6 +53,14 @@ fn open_regular(path: &Path) -> io::Result<File> {
     File::open(path)
 }
 
+/// What is in a folder, sorted.
+pub(crate) fn entries(folder: &Path) -> Result<Vec<PathBuf>, CliError> {
+    let paths = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let mut paths: Vec<PathBuf> = paths.map_err(|error| CliError::file(folder, "read", error))?;
+    paths.sort();
+    Ok(paths)
+}
+
 /// The first few lines of a regular file; empty if it cannot be read.
 pub(crate) fn head(path: &Path) -> String {
     let mut bytes = Vec::new();

@@ -5,6 +5,7 @@ use scenarios::keys;
 
 use super::{Input, ScenarioSource, StackOptions};
 use crate::failure::CliError;
+use crate::files::entries;
 
 /// The scenarios of a folder.
 #[derive(Debug, Default)]
@@ -47,11 +48,7 @@ impl ScenarioSource {
 
 /// All files of a folder, sorted. Hidden files, pinned hashes and symbolic links to folders are left out.
 fn collect_files(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), CliError> {
-    let failure = |error| CliError::file(folder, "read", error);
-    let entries = std::fs::read_dir(folder).map_err(failure)?;
-    let mut paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>, _>>().map_err(failure)?;
-    paths.sort();
-    for path in paths {
+    for path in entries(folder)? {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         if name.starts_with('.') || name == "hashes.txt" {
             continue;

@@ -155,7 +155,7 @@ pub(crate) fn refusal(error: PlanError) -> CliError {
             let help = std::mem::take(&mut error.help);
             CliError::refused(error.to_string().trim_end(), help)
         }
-        PlanError::Cluster(errors) => CliError::Scenarios(vec![errors]),
+        PlanError::Cluster(errors) => errors.into(),
         PlanError::Refused { problem, help } => CliError::refused(problem, help),
     }
 }
@@ -175,7 +175,7 @@ pub(crate) fn client(first: &str) -> Client<'static> {
 pub(crate) fn read_images(path: &Path) -> Result<ImagesFile, CliError> {
     let path = path.to_string_lossy();
     let (name, bytes) = (label(&path), read_input(&path, &limits::SCENARIO_FILE)?);
-    let text = scenarios::text_of(&bytes, name).map_err(|errors| CliError::Scenarios(vec![errors]))?;
+    let text = scenarios::text_of(&bytes, name)?;
     // A file that is not YAML has no keys, and the parser explains its mistake.
     if scenarios::keys(text.as_bytes()).is_some_and(|keys| keys.iter().all(|key| key != "images")) {
         let help = "write them below `images:`, as in scenario files";
@@ -188,6 +188,6 @@ pub(crate) fn read_images(path: &Path) -> Result<ImagesFile, CliError> {
             let problem = format!("{name}: a plan does not follow the calls between services");
             Err(CliError::refused(problem, "leave out `calls`"))
         }
-        Err(errors) => Err(CliError::Scenarios(vec![errors])),
+        Err(errors) => Err(errors.into()),
     }
 }

@@ -1,4 +1,6 @@
 //! Comma-separated `key=value` lists, the long form of several flags.
+use sim_core::internal::{QuoteError, csv_fields};
+
 use super::values::{Refused, refused};
 
 /// True if docker reads a value as the long form: it contains `=` between letters or digits.
@@ -7,45 +9,13 @@ pub(super) fn is_long_form(text: &str) -> bool {
     text.as_bytes().windows(3).any(|three| is_word(three[0]) && three[1] == b'=' && is_word(three[2]))
 }
 
-/// The fields of one record. A field that starts with a quote ends at the closing quote; a doubled quote inside stands
-/// for a single one.
+/// The fields of one record.
 pub(super) fn fields(text: &str) -> Result<Vec<String>, Refused> {
-    let mut fields = Vec::new();
-    let mut rest = text;
-    loop {
-        let (field, behind) = match rest.strip_prefix('"') {
-            Some(quoted) => quoted_field(quoted)?,
-            None => {
-                let end = rest.find(',').unwrap_or(rest.len());
-                (rest[..end].to_owned(), &rest[end..])
-            }
-        };
-        if !rest.starts_with('"') && field.contains('"') {
-            return refused("unexpected quote inside a field");
-        }
-        fields.push(field);
-        match behind.strip_prefix(',') {
-            Some(next) => rest = next,
-            None if behind.is_empty() => return Ok(fields),
-            None => return refused("unexpected text after a closing quote"),
-        }
-    }
-}
-
-fn quoted_field(text: &str) -> Result<(String, &str), Refused> {
-    let mut field = String::new();
-    let mut rest = text;
-    while let Some((part, behind)) = rest.split_once('"') {
-        field.push_str(part);
-        match behind.strip_prefix('"') {
-            Some(more) => {
-                field.push('"');
-                rest = more;
-            }
-            None => return Ok((field, behind)),
-        }
-    }
-    refused("missing closing quote")
+    csv_fields(text).or_else(|wrong| match wrong {
+        QuoteError::InsideField => refused("unexpected quote inside a field"),
+        QuoteError::TextBehind => refused("unexpected text after a closing quote"),
+        QuoteError::Unclosed => refused("missing closing quote"),
+    })
 }
 
 #[cfg(test)]

@@ -104,12 +104,8 @@ fn checked(listing: Listing) -> Result<Listing, CommandError> {
             return Err(error.with_help("`service inspect` shows the networks of a service"));
         }
         if key == "type" && !matches!(value.as_str(), "custom" | "builtin") {
-            let error = CommandError::value(
-                "--filter",
-                &format!("{key}={value}"),
-                "expected one of: custom, builtin",
-            );
-            return Err(error);
+            let reason = "expected one of: custom, builtin";
+            return Err(CommandError::value("--filter", &format!("{key}={value}"), reason));
         }
     }
     Ok(listing)

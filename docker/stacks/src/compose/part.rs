@@ -54,7 +54,7 @@ impl<'a> Reader<'a> {
         let Some((at, _)) = problems.first() else { return Ok(()) };
         let lines: Vec<&str> = problems.iter().map(|(_, problem)| problem.as_str()).collect();
         let message = format!("decoding failed due to the following error(s):\n\n{}", lines.join("\n"));
-        Err(Fault { kind: ErrorKind::Decode, message, at: *at, help: String::new(), detail: None })
+        Err(Fault::new(ErrorKind::Decode, message, *at))
     }
 
     /// Records a value that cannot be parsed.

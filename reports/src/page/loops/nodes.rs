@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 use sim_core::internal::Faults;
 use sim_core::kernel::SimTime;
-use sim_core::model::setup::Start;
 use sim_core::model::{Availability, Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, ObjectId};
 
 use super::host_of;
@@ -47,10 +46,9 @@ fn step<T: PartialEq>(steps: &mut Vec<(SimTime, T)>, time: SimTime, value: T) {
 impl<'a> Nodes<'a> {
     pub(super) fn at_start(run: &'a Run<'a>, view: &PageView) -> Self {
         let (setup, opening) = (run.view.setup(), &view.opening);
-        let engine = if setup.start == Start::Off { Engine::NoPower } else { Engine::Runs };
         let mut nodes = Nodes {
             run,
-            hosts: setup.hosts.ids().map(|id| (id, (HostTrack::new(engine), Vec::new()))).collect(),
+            hosts: setup.hosts.ids().map(|id| (id, (HostTrack::new(setup.start), Vec::new()))).collect(),
             nodes: opening.nodes.iter().map(|node| (node.host, node.id)).collect(),
             members: opening.members.iter().map(|(host, ..)| *host).collect(),
             managers: Vec::new(),

@@ -1,5 +1,4 @@
 //! How characters look on a terminal.
-pub(crate) use reports::char_width as of;
 
 /// The name of a character that looks like a plain space or like nothing.
 pub(super) fn invisible(c: char) -> Option<&'static str> {

@@ -41,6 +41,15 @@ impl<T> TextOrList<T> {
     }
 }
 
+impl<T> TextOrTable<T> {
+    pub fn at(&self) -> YamlPosition {
+        match self {
+            TextOrTable::Text(text) => text.at,
+            TextOrTable::Table(table) => table.at,
+        }
+    }
+}
+
 impl TextOrList<YamlText> {
     /// The single text, or all texts of the list.
     pub fn texts(&self) -> &[YamlText] {

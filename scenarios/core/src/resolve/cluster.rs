@@ -6,8 +6,8 @@ use sim_core::kernel::Ppm;
 use sim_core::model::setup::{HostSetup, LinkSetup, Settings, Start, SwarmPart};
 use sim_core::model::{Availability, GenericResource, HostId, IdMap, Labels, ObjectId, Platform, ZoneId};
 
-use super::names::{ALL, PlaceNames};
-use super::reader::{Pointer, Reader};
+use super::names::{self, ALL, PlaceNames};
+use super::reader::{Pointer, Reader, number, unit, word};
 use crate::error::{Location, NameKind, Problem};
 use crate::file::{
     ClusterFile, HostFile, LinkFile, NameList, NamedTable, PluginsFile, TextOrList, TextOrTable, YamlText,
@@ -43,10 +43,8 @@ pub(super) fn resolve(
     let ClusterFile { start, managers, workers, links, shared_folders, .. } = &file.value;
     reader.extensions.shared_folders =
         super::data::folders(reader, shared_folders.as_ref(), &pointer.key("shared_folders"));
-    let start = reader.given(start.as_ref(), &pointer.key("start"), |reader, text, at| {
-        let words = [("settled", Start::Settled), ("empty", Start::Empty), ("off", Start::Off)];
-        reader.word(text, at, "start state", &words)
-    });
+    let words = [("settled", Start::Settled), ("empty", Start::Empty), ("off", Start::Off)];
+    let start = reader.given(start, &pointer.key("start"), word("start state", &words));
     let mut cluster = ResolvedCluster { start: start.unwrap_or_default(), ..ResolvedCluster::default() };
     let errors = reader.errors.len();
     let groups = [(managers, "managers", SwarmPart::Manager), (workers, "workers", SwarmPart::Worker)];
@@ -80,9 +78,7 @@ impl ResolvedCluster {
         match group {
             TextOrList::Text(count) => {
                 let at = reader.place(count.at, pointer);
-                let count = reader.given(Some(count), pointer, |reader, text, at| {
-                    reader.number(text, at, "number of hosts", HOSTS_MAX)
-                });
+                let count = reader.given(count, pointer, number("number of hosts", HOSTS_MAX));
                 let word = if part == SwarmPart::Manager { "manager" } else { "worker" };
                 for number in 1..=count.unwrap_or(0) {
                     let host = HostSetup { part, ..self.plain_host(&format!("{word}-{number}"), ZONE) };
@@ -95,7 +91,7 @@ impl ResolvedCluster {
                     match host {
                         TextOrTable::Text(name) => {
                             let at = reader.place(name.at, &pointer);
-                            if let Some(name) = reader.given(Some(name), &pointer, Reader::plain_name) {
+                            if let Some(name) = reader.given(name, &pointer, Reader::plain_name) {
                                 self.add_listed(reader, &name, part, &at);
                             }
                         }
@@ -152,53 +148,44 @@ impl ResolvedCluster {
             swarm,
         } = file;
         let at = reader.place(name.at, &pointer.key("name"));
-        let name = reader.given(Some(name), &pointer.key("name"), Reader::plain_name);
-        let zone = reader.given(zone.as_ref(), &pointer.key("zone"), Reader::plain_name);
+        let name = reader.given(name, &pointer.key("name"), Reader::plain_name);
+        let zone = reader.given(zone, &pointer.key("zone"), Reader::plain_name);
         let mut host = self.plain_host(name.as_deref().unwrap_or_default(), zone.as_deref().unwrap_or(ZONE));
         host.part = part;
-        host.hostname = reader.given(hostname.as_ref(), &pointer.key("hostname"), Reader::plain_name);
+        host.hostname = reader.given(hostname, &pointer.key("hostname"), Reader::plain_name);
         host.labels = read_labels(reader, labels, &pointer.key("labels"));
         host.engine_labels = read_labels(reader, engine_labels, &pointer.key("engine_labels"));
-        let read =
-            reader.given(cpus.as_ref(), &pointer.key("cpus"), |r, text, at| r.unit(text, at, units::cpus));
+        let read = reader.given(cpus, &pointer.key("cpus"), unit(units::cpus));
         host.resources.nano_cpus = read.unwrap_or(host.resources.nano_cpus);
-        let read = reader
-            .given(memory.as_ref(), &pointer.key("memory"), |r, text, at| r.unit(text, at, units::size));
+        let read = reader.given(memory, &pointer.key("memory"), unit(units::size));
         host.resources.memory_bytes = read.unwrap_or(host.resources.memory_bytes);
         for (kind, amount) in &generic.0 {
-            host.resources.generic.extend(generic_resources(
-                reader,
-                &kind.value,
-                amount,
-                &pointer.key("generic"),
-            ));
+            let resources = generic_resources(reader, &kind.value, amount, &pointer.key("generic"));
+            host.resources.generic.extend(resources);
         }
-        let read = reader.given(availability.as_ref(), &pointer.key("availability"), read_availability);
+        let read = reader.given(availability, &pointer.key("availability"), read_availability);
         host.availability = read.unwrap_or_default();
-        let read = reader.given(platform.as_ref(), &pointer.key("platform"), read_platform);
+        let read = reader.given(platform, &pointer.key("platform"), read_platform);
         host.platform = read.unwrap_or(host.platform);
         if let Some(PluginsFile { volume, log }) = plugins {
             for (kind, key, names) in [("Volume", "volume", volume), ("Log", "log", log)] {
-                let pointer = pointer.key("plugins").key(key);
-                for name in names.iter().flat_map(TextOrList::texts) {
-                    let name = reader.given(Some(name), &pointer, Reader::text);
-                    host.plugins.extend(name.map(|name| (kind.to_owned(), name)));
-                }
+                let texts = names.iter().flat_map(TextOrList::texts);
+                let names = reader.each(texts, &pointer.key("plugins").key(key), Reader::text);
+                host.plugins.extend(names.into_iter().map(|name| (kind.to_owned(), name)));
             }
         }
-        for folder in folders.iter().flat_map(TextOrList::texts) {
-            host.folders.extend(reader.given(Some(folder), &pointer.key("folders"), read_folder));
-        }
+        let folders = folders.iter().flat_map(TextOrList::texts);
+        host.folders.extend(reader.each(folders, &pointer.key("folders"), read_folder));
         let addresses = self.own_addresses(reader, ip.as_ref(), &pointer.key("ip"));
         if let Some((first, others)) = addresses.split_first() {
             host.address = *first;
             host.other_addresses = others.to_vec();
         }
-        if reader.given(swarm.as_ref(), &pointer.key("swarm"), Reader::boolean) == Some(false) {
+        if reader.given(swarm, &pointer.key("swarm"), Reader::boolean) == Some(false) {
             host.part = SwarmPart::None;
         }
         if let Some(restore) = live_restore
-            && reader.given(Some(restore), &pointer.key("live_restore"), Reader::boolean) == Some(true)
+            && reader.given(restore, &pointer.key("live_restore"), Reader::boolean) == Some(true)
         {
             host.live_restore = true;
             if host.part != SwarmPart::None && self.start != Start::Empty {
@@ -221,7 +208,7 @@ impl ResolvedCluster {
     ) -> Vec<Ipv4Addr> {
         let mut addresses: Vec<Ipv4Addr> = Vec::new();
         for text in file.into_iter().flat_map(TextOrList::texts) {
-            let Some(address) = reader.given(Some(text), pointer, read_address) else { continue };
+            let Some(address) = reader.given(text, pointer, read_address) else { continue };
             if addresses.contains(&address) || self.names.addresses.contains_key(&address.to_string()) {
                 let problem = Problem::Contradiction("two hosts have the same address");
                 let help = "leave out `ip`, or give every host its own address";
@@ -308,11 +295,8 @@ impl ResolvedCluster {
         if let Err(exceeded) = limits::MANAGERS.check(managers as u64) {
             reader.exceed(at, exceeded);
         } else if self.start == Start::Empty && self.hosts.is_empty() {
-            reader.fail(
-                at,
-                Problem::Contradiction("the cluster has no hosts"),
-                "add hosts, such as `managers: 3`",
-            );
+            let help = "add hosts, such as `managers: 3`";
+            reader.fail(at, Problem::Contradiction("the cluster has no hosts"), help);
         } else if self.start != Start::Empty && managers == 0 {
             let help = "add one, such as `managers: 1`, or use `start: empty` for hosts without a swarm";
             reader.fail(at, Problem::Contradiction("the cluster has no manager"), help);
@@ -327,28 +311,15 @@ impl ResolvedCluster {
         pointer: &Pointer,
     ) -> Option<LinkSetup> {
         let LinkFile { between, latency, jitter, loss } = file;
-        let at = reader.place(between.at, &pointer.key("between"));
-        let [one, other] = between.value.as_slice() else {
-            let problem = Problem::WrongShape { expected: "a list of two zones".to_owned() };
-            reader.fail(at, problem, "for the links within a zone, write it twice");
-            return None;
-        };
-        let mut zone = |text| {
-            reader.given(Some(text), &pointer.key("between"), |reader, text, at| {
-                reader.zone(&self.names, text, at)
-            })
-        };
-        let ends = (zone(one), zone(other));
-        let is_inside = ends.0 == ends.1;
-        let usual = if is_inside { settings.latency_same_zone } else { settings.latency_between_zones };
-        let latency =
-            reader.given(latency.as_ref(), &pointer.key("latency"), Reader::duration).unwrap_or(usual);
-        let jitter =
-            reader.given(jitter.as_ref(), &pointer.key("jitter"), Reader::duration).unwrap_or_default();
-        let loss = reader.given(loss.as_ref(), &pointer.key("loss"), |reader, text, at| {
-            reader.unit(text, at, units::percentage)
-        });
-        Some(LinkSetup { between: (ends.0?, ends.1?), latency, jitter, loss: loss.unwrap_or(Ppm(0)) })
+        let help = "for the links within a zone, write it twice";
+        let ends = reader.pair(between, &pointer.key("between"), "zones", help)?.each_ref();
+        let [one, other] =
+            ends.map(|text| reader.given(text, &pointer.key("between"), names::zone(&self.names)));
+        let usual = if one == other { settings.latency_same_zone } else { settings.latency_between_zones };
+        let latency = reader.given(latency, &pointer.key("latency"), Reader::duration).unwrap_or(usual);
+        let jitter = reader.given(jitter, &pointer.key("jitter"), Reader::duration).unwrap_or_default();
+        let loss = reader.given(loss, &pointer.key("loss"), unit(units::percentage));
+        Some(LinkSetup { between: (one?, other?), latency, jitter, loss: loss.unwrap_or(Ppm(0)) })
     }
 }
 
@@ -364,20 +335,15 @@ pub(super) fn read_platform(reader: &mut Reader<'_>, text: &str, at: &Location) 
             Some(Platform { os: os.to_owned(), architecture: architecture.to_owned() })
         }
         _ => {
-            let problem = Problem::Invalid { what: "platform", text: text.to_owned() };
-            reader.fail(
-                at.clone(),
-                problem,
-                "write the operating system and the architecture, such as `linux/aarch64`",
-            );
-            None
+            let help = "write the operating system and the architecture, such as `linux/aarch64`";
+            reader.invalid(text, at, "platform", help)
         }
     }
 }
 
 fn read_labels(reader: &mut Reader<'_>, labels: &NamedTable<YamlText>, pointer: &Pointer) -> Labels {
     let read = |(name, value): &(YamlText, YamlText)| {
-        let value = reader.given(Some(value), pointer, Reader::text);
+        let value = reader.given(value, pointer, Reader::text);
         (name.value.clone(), value.unwrap_or_default())
     };
     labels.0.iter().map(read).collect()
@@ -387,18 +353,12 @@ pub(super) fn read_folder(reader: &mut Reader<'_>, text: &str, at: &Location) ->
     if text.starts_with('/') {
         return Some(text.to_owned());
     }
-    let problem = Problem::Invalid { what: "folder", text: text.to_owned() };
-    reader.fail(at.clone(), problem, "write an absolute path, such as `/data`");
-    None
+    reader.invalid(text, at, "folder", "write an absolute path, such as `/data`")
 }
 
 pub(super) fn read_address(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<Ipv4Addr> {
     let address = text.parse().ok().filter(|address: &Ipv4Addr| !address.is_unspecified());
-    if address.is_none() {
-        let problem = Problem::Invalid { what: "address", text: text.to_owned() };
-        reader.fail(at.clone(), problem, "write an IPv4 address, such as `192.168.56.10`");
-    }
-    address
+    address.or_else(|| reader.invalid(text, at, "address", "write an IPv4 address, such as `192.168.56.10`"))
 }
 
 /// `gpu: 2` is an amount, `gpu: [a, b]` are two named resources.
@@ -410,18 +370,9 @@ fn generic_resources(
 ) -> Vec<GenericResource> {
     let kind = kind.to_owned();
     if let TextOrList::Text(text) = amount {
-        let read = reader.given(Some(text), pointer, |reader, text, at| {
-            reader.number(text, at, "amount of a resource", i64::MAX as u64)
-        });
-        return read
-            .map(|value| GenericResource::Discrete { kind, value: value as i64 })
-            .into_iter()
-            .collect();
+        let read = reader.given(text, pointer, number("amount of a resource", i64::MAX as u64));
+        return Vec::from_iter(read.map(|value| GenericResource::Discrete { kind, value: value as i64 }));
     }
-    let mut named = Vec::new();
-    for text in amount.texts() {
-        let value = reader.given(Some(text), pointer, Reader::text);
-        named.extend(value.map(|value| GenericResource::Named { kind: kind.clone(), value }));
-    }
-    named
+    let names = reader.each(amount.texts(), pointer, Reader::text);
+    names.into_iter().map(|value| GenericResource::Named { kind: kind.clone(), value }).collect()
 }

@@ -3,7 +3,7 @@ use sim_core::model::setup::{DataBehaviour, DataVersion, Reads, SecondWriter};
 
 use super::cluster::read_folder;
 use super::images::read_exit;
-use super::reader::{Pointer, Reader};
+use super::reader::{Pointer, Reader, word};
 use crate::error::{Location, Problem};
 use crate::file::{DataFile, NameList};
 use crate::limits;
@@ -38,17 +38,17 @@ pub(super) fn of_image(
         let problem = Problem::Contradiction("`data` does not say where the data is");
         reader.fail(reader.place(file.at, pointer), problem, "add the folder, such as `paths: [/data]`");
     }
-    data.variable = reader.given(variable.as_ref(), &pointer.key("variable"), Reader::plain_name);
+    data.variable = reader.given(variable, &pointer.key("variable"), Reader::plain_name);
     data.per_hostname =
-        reader.given(per_hostname.as_ref(), &pointer.key("per_hostname"), Reader::boolean).unwrap_or(false);
-    for command in commands.iter().flat_map(NameList::texts) {
-        data.commands.extend(reader.given(Some(command), &pointer.key("commands"), Reader::plain_name));
-    }
-    data.second_writer =
-        reader.given(second_writer.as_ref(), &pointer.key("second_writer"), |reader, text, at| {
-            reader.word(text, at, "outcome of a second writer", &SECOND_WRITERS)
-        });
-    let reads = reader.given(reads.as_ref(), &pointer.key("reads"), |reader, text, at| {
+        reader.given(per_hostname, &pointer.key("per_hostname"), Reader::boolean).unwrap_or(false);
+    let commands = commands.iter().flat_map(NameList::texts);
+    data.commands.extend(reader.each(commands, &pointer.key("commands"), Reader::plain_name));
+    data.second_writer = reader.given(
+        second_writer,
+        &pointer.key("second_writer"),
+        word("outcome of a second writer", &SECOND_WRITERS),
+    );
+    let reads = reader.given(reads, &pointer.key("reads"), |reader, text, at| {
         let Some((oldest, newest)) = text.split_once("..") else {
             return reader.word(text, at, "rule for versions", &READS);
         };
@@ -60,7 +60,7 @@ pub(super) fn of_image(
         Some(Reads::Between(oldest, newest))
     });
     data.reads = reads.unwrap_or(data.reads);
-    data.version = reader.given(version.as_ref(), &pointer.key("version"), read_version);
+    data.version = reader.given(version, &pointer.key("version"), read_version);
     data.exit =
         exit.as_ref().and_then(|exit| read_exit(reader, exit, &pointer.key("exit"))).unwrap_or(data.exit);
     data
@@ -75,18 +75,13 @@ pub(super) fn folders(reader: &mut Reader<'_>, list: Option<&NameList>, pointer:
     }
     let mut folders = Vec::new();
     for text in list.texts() {
-        let folder =
-            reader.given(Some(text), pointer, read_folder).filter(|folder| !folders.contains(folder));
+        let folder = reader.given(text, pointer, read_folder).filter(|folder| !folders.contains(folder));
         folders.extend(folder);
     }
     folders
 }
 
 fn read_version(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<DataVersion> {
-    let version = DataVersion::parse(text);
-    if version.is_none() {
-        let problem = Problem::Invalid { what: "version", text: text.to_owned() };
-        reader.fail(at.clone(), problem, "write one or two numbers, such as `17` or `8.4`");
-    }
-    version
+    let help = "write one or two numbers, such as `17` or `8.4`";
+    DataVersion::parse(text).or_else(|| reader.invalid(text, at, "version", help))
 }

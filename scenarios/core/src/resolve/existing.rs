@@ -4,12 +4,12 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ExistingObjects, ExistingService, ExistingTask};
 use sim_core::model::{FileKind, FileSpec, ServiceMode, Slot, TaskState, UpdateState};
 
-use super::names::PlaceNames;
-use super::reader::{Pointer, Reader};
+use super::names::{self, PlaceNames};
+use super::reader::{Pointer, Reader, number, word};
 use crate::api::convert;
 use crate::docker::ReplicaCount;
 use crate::error::Problem;
-use crate::file::{ClusterFile, ServiceFile, TaskFile, TextOrTable, YamlText};
+use crate::file::{ClusterFile, ServiceFile, TaskFile, TextOrTable};
 use crate::yaml::{YamlNode, YamlValue};
 
 /// The hint for a spec that cannot be read.
@@ -61,9 +61,11 @@ fn read<T: FromJson + Default>(reader: &mut Reader<'_>, node: &YamlNode, pointer
     } else {
         (None, error.to_string())
     };
-    let at = reader.place(wrong.unwrap_or(node).at, pointer);
-    reader.fail(at, Problem::WrongShape { expected }, AS_INSPECTED);
-    None
+    reader.reject(
+        &reader.place(wrong.unwrap_or(node).at, pointer),
+        Problem::WrongShape { expected },
+        AS_INSPECTED,
+    )
 }
 
 /// The value of a key in a table, or the item at an index of a list.
@@ -107,11 +109,7 @@ fn converted<T>(
 ) -> Option<T> {
     match result {
         Ok(value) => Some(value),
-        Err(error) => {
-            let at = reader.place(node.at, pointer);
-            reader.fail(at, Problem::Refused(error), AS_INSPECTED);
-            None
-        }
+        Err(error) => reader.reject(&reader.place(node.at, pointer), Problem::Refused(error), AS_INSPECTED),
     }
 }
 
@@ -147,10 +145,8 @@ fn read_service(
     let ServiceFile { spec, previous, update, tasks } = file;
     let create = read_spec(reader, spec, &pointer.key("spec"))?;
     let previous = previous.as_ref().and_then(|spec| read_spec(reader, spec, &pointer.key("previous")));
-    let update = reader.given(update.as_ref(), &pointer.key("update"), |reader, text, at| {
-        let states = UpdateState::ALL.map(|state| (state.name(), state));
-        reader.word(text, at, "update state", &states)
-    });
+    let states = UpdateState::ALL.map(|state| (state.name(), state));
+    let update = reader.given(update, &pointer.key("update"), word("update state", &states));
     let is_numbered = matches!(create.spec.mode, ServiceMode::Replicated { .. });
     let mut existing = Vec::new();
     for (index, task) in tasks.iter().enumerate() {
@@ -169,30 +165,28 @@ fn read_task(
     names: &PlaceNames,
     pointer: &Pointer,
 ) -> Option<ExistingTask> {
-    let host = |reader: &mut Reader<'_>, text: &YamlText, pointer: &Pointer| {
-        reader.given(Some(text), pointer, |reader, text, at| reader.host(names, text, at))
-    };
     let TaskFile { node, slot, state, error, older } = match file {
         TextOrTable::Text(node) => {
-            let host = host(reader, node, pointer)?;
+            let host = reader.given(node, pointer, names::host(names))?;
             return Some(ExistingTask { slot: next, host, state: TaskState::Running, ..Default::default() });
         }
         TextOrTable::Table(table) => &table.value,
     };
-    let slot = reader.given(slot.as_ref(), &pointer.key("slot"), |reader, text, at| {
-        reader.number(text, at, "slot", u64::from(u32::MAX))
-    });
-    let state = reader.given(state.as_ref(), &pointer.key("state"), |reader, text, at| {
-        let ended = [TaskState::Complete, TaskState::Shutdown, TaskState::Failed, TaskState::Rejected];
-        let states: Vec<(&str, TaskState)> =
-            [TaskState::Running].into_iter().chain(ended).map(|state| (state.name(), state)).collect();
-        reader.word(text, at, "task state", &states)
-    });
-    let error = reader.given(error.as_ref(), &pointer.key("error"), Reader::text);
+    let slot = reader.given(slot, &pointer.key("slot"), number("slot", u64::from(u32::MAX)));
+    let states = [
+        TaskState::Running,
+        TaskState::Complete,
+        TaskState::Shutdown,
+        TaskState::Failed,
+        TaskState::Rejected,
+    ];
+    let states = states.map(|state| (state.name(), state));
+    let state = reader.given(state, &pointer.key("state"), word("task state", &states));
+    let error = reader.given(error, &pointer.key("error"), Reader::text);
     let older = older.as_ref().and_then(|spec| read_spec(reader, spec, &pointer.key("older")));
     Some(ExistingTask {
         slot: slot.map_or(next, |slot| Slot(slot as u32)),
-        host: host(reader, node, &pointer.key("node"))?,
+        host: reader.given(node, &pointer.key("node"), names::host(names))?,
         state: state.unwrap_or(TaskState::Running),
         error: error.unwrap_or_default(),
         older: older.map(Box::new),

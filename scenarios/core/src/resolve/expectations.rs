@@ -11,7 +11,7 @@ pub(super) use words::task_name;
 
 use super::cluster::ResolvedCluster;
 use super::names::PlaceNames;
-use super::reader::{Pointer, Reader};
+use super::reader::{Pointer, Reader, number, word};
 use super::timeline::ResolvedTimeline;
 use crate::Expectation;
 use crate::error::{Location, Problem};
@@ -57,18 +57,11 @@ impl<'s> ExpectationReader<'_, 's> {
         let errors = self.reader.errors.len();
         let when = self.when();
         let subject = self.subject(when);
-        let alive = self.bounds("alive", self.file.alive.as_ref()).map(ExtendedCondition::Alive);
-        let late = self.bounds("late", self.file.late.as_ref()).map(ExtendedCondition::Late);
-        let data = self.given("data", self.file.data.as_ref(), |reader, text, at| {
-            reader.word(
-                text,
-                at,
-                "state of data",
-                &DataCondition::ALL.map(|condition| (condition.word(), condition)),
-            )
-        });
-        let because =
-            self.reader.given(self.file.because.as_ref(), &self.pointer.key("because"), Reader::text);
+        let alive = self.bounds("alive", &self.file.alive).map(ExtendedCondition::Alive);
+        let late = self.bounds("late", &self.file.late).map(ExtendedCondition::Late);
+        let conditions = DataCondition::ALL.map(|condition| (condition.word(), condition));
+        let data = self.given("data", &self.file.data, word("state of data", &conditions));
+        let because = self.given("because", &self.file.because, Reader::text);
         if self.reader.errors.len() > errors {
             return None;
         }
@@ -80,14 +73,13 @@ impl<'s> ExpectationReader<'_, 's> {
     }
 
     fn fail<T>(&mut self, problem: Problem, help: &str) -> Option<T> {
-        self.reader.fail(self.at.clone(), problem, help);
-        None
+        self.reader.reject(&self.at, problem, help)
     }
 
-    fn given<T>(
+    fn given<'t, T>(
         &mut self,
         key: &str,
-        text: Option<&YamlText>,
+        text: impl Into<Option<&'t YamlText>>,
         read: impl FnOnce(&mut Reader<'s>, &str, &Location) -> Option<T>,
     ) -> Option<T> {
         self.reader.given(text, &self.pointer.key(key), read)
@@ -117,24 +109,21 @@ impl<'s> ExpectationReader<'_, 's> {
         }
     }
 
-    fn bounds(&mut self, key: &str, number: Option<&NumberOrBounds>) -> Option<Bounds> {
-        const MAX: u64 = 1_000_000_000;
-        let read =
-            |reader: &mut Reader<'_>, text: &str, at: &Location| reader.number(text, at, "number", MAX);
-        let table = match number? {
-            TextOrTable::Text(text) => return self.given(key, Some(text), read).map(Bounds::exactly),
+    fn bounds(&mut self, key: &str, value: &Option<NumberOrBounds>) -> Option<Bounds> {
+        let read = &number("number", 1_000_000_000);
+        let table = match value.as_ref()? {
+            TextOrTable::Text(text) => return self.given(key, text, read).map(Bounds::exactly),
             TextOrTable::Table(table) => table,
         };
         let file::BoundsFile { min, max } = &table.value;
-        let min_value = self.given(key, min.as_ref(), read).unwrap_or(0);
-        let max_value = self.given(key, max.as_ref(), read).unwrap_or(u64::MAX);
+        let min_value = self.given(key, min, read).unwrap_or(0);
+        let max_value = self.given(key, max, read).unwrap_or(u64::MAX);
         let problem = match (min, max) {
             (None, None) => "these bounds are empty",
             _ if min_value > max_value => "`min` is larger than `max`",
             _ => return Some(Bounds { min: min_value, max: max_value }),
         };
         let at = self.reader.place(table.at, &self.pointer.key(key));
-        self.reader.fail(at, Problem::Contradiction(problem), "set `min`, `max` or both");
-        None
+        self.reader.reject(&at, Problem::Contradiction(problem), "set `min`, `max` or both")
     }
 }

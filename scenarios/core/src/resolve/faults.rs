@@ -6,8 +6,8 @@ use sim_core::model::{ContainerAction, EndSignal, Firewall, HostId, Place, Regis
 
 use super::cluster::read_address;
 use super::infrastructure::{ClosedPorts, closed_ports, log_on_full_disk};
-use super::names::{ALL, PlaceNames};
-use super::reader::{Pointer, Reader};
+use super::names::{self, ALL, PlaceNames};
+use super::reader::{Pointer, Reader, position, unit, word};
 use crate::error::{Location, Problem};
 pub(super) use crate::file::FaultFile;
 use crate::file::{NameList, TextOrList, YamlText};
@@ -75,7 +75,7 @@ pub(super) fn resolve(
     let (key, kind) = kind(reader, file, &at)?;
     check_keys(reader, file, kind, &at, pointer);
     check_names(reader, file, kind, key, pointer);
-    let lasts = reader.given(file.lasts.as_ref(), &pointer.key("for"), Reader::positive_duration);
+    let lasts = reader.given(&file.lasts, &pointer.key("for"), Reader::positive_duration);
     let faults = match kind {
         Kind::DiskFull(hosts) => {
             let hosts = reader.hosts(names, hosts, &pointer.key(key));
@@ -91,15 +91,15 @@ pub(super) fn resolve(
             moved.into_iter().chain([host_fault(reader, file, kind, hosts, pointer)]).collect()
         }
         Kind::Task(kind, task) => {
-            let task = reader.given(Some(task), &pointer.key(key), Reader::text)?;
+            let task = reader.given(task, &pointer.key(key), Reader::text)?;
             vec![task_fault(reader, file, kind, task, pointer)]
         }
         Kind::Registry(name) => vec![registry_fault(reader, file, name, pointer)?],
         Kind::Push(image) => {
-            vec![FaultKind::Push { image: reader.given(Some(image), &pointer.key(key), read_tag)? }]
+            vec![FaultKind::Push { image: reader.given(image, &pointer.key(key), read_tag)? }]
         }
         Kind::Links(kind, sides) => {
-            let pairs = pairs(reader, sides, names, &pointer.key(key));
+            let pairs = pairs(reader, sides, names, &pointer.key(key)).unwrap_or_default();
             link_faults(reader, file, kind, pairs, pointer)
         }
     };
@@ -170,16 +170,10 @@ fn check_keys(reader: &mut Reader<'_>, file: &FaultFile, kind: Kind<'_>, at: &Lo
         ("for", &file.lasts, !ends_something, "there is nothing to repair afterwards"),
     ];
     for (key, text, belongs, reason) in keys {
-        if let Some(text) = text.as_ref().filter(|_| !belongs) {
-            let at = reader.place(text.at, &pointer.key(key));
-            reader.fail(at, Problem::KeyNotAllowed { key: key.to_owned(), reason }, "");
-        }
+        reader.forbid(key, position(text).filter(|_| !belongs), pointer, reason, "");
     }
-    if let Some(port) = file.port.as_ref().filter(|_| !is_block) {
-        let at = reader.place(port.at(), &pointer.key("port"));
-        let reason = "it only applies to `block`";
-        reader.fail(at, Problem::KeyNotAllowed { key: "port".to_owned(), reason }, "");
-    }
+    let port = file.port.as_ref().filter(|_| !is_block).map(NameList::at);
+    reader.forbid("port", port, pointer, "it only applies to `block`", "");
     if is_block && file.port.is_none() {
         let help = "write the port to block: 2377, 7946, 4789 or a list of them";
         reader.fail(at.clone(), Problem::MissingKey("port"), help);
@@ -216,11 +210,9 @@ fn host_fault(
     hosts: Vec<HostId>,
     pointer: &Pointer,
 ) -> FaultKind {
-    let containers =
-        reader.given(file.containers.as_ref(), &pointer.key("containers"), |reader, text, at| {
-            reader.word(text, at, "container behaviour", &[("survive", true), ("die", false)])
-        });
-    let by = reader.given(file.by.as_ref(), &pointer.key("by"), Reader::duration);
+    let survive = word("container behaviour", &[("survive", true), ("die", false)]);
+    let containers = reader.given(&file.containers, &pointer.key("containers"), survive);
+    let by = reader.given(&file.by, &pointer.key("by"), Reader::duration);
     match kind {
         HostKind::Crash => FaultKind::Crash { hosts },
         HostKind::LoseDisk => FaultKind::LoseDisk { hosts },
@@ -241,12 +233,11 @@ fn new_address(
     pointer: &Pointer,
 ) -> Option<FaultKind> {
     let text = file.ip.as_ref()?;
-    let address = reader.given(Some(text), &pointer.key("ip"), read_address)?;
+    let address = reader.given(text, &pointer.key("ip"), read_address)?;
     let [host] = hosts else {
         let at = reader.place(text.at, &pointer.key("ip"));
         let problem = Problem::Contradiction("several hosts cannot have one address");
-        reader.fail(at, problem, "write one entry per host");
-        return None;
+        return reader.reject(&at, problem, "write one entry per host");
     };
     Some(FaultKind::Readdress { host: *host, address })
 }
@@ -257,17 +248,15 @@ fn registry_fault(
     name: &YamlText,
     pointer: &Pointer,
 ) -> Option<FaultKind> {
-    let name = reader.given(Some(name), &pointer.key("registry"), Reader::text)?;
-    let by = reader.given(file.by.as_ref(), &pointer.key("by"), Reader::duration).unwrap_or_default();
+    let name = reader.given(name, &pointer.key("registry"), Reader::text)?;
+    let by = reader.given(&file.by, &pointer.key("by"), Reader::duration).unwrap_or_default();
     let words = [
         ("away", RegistryState::Away),
         ("closed", RegistryState::Closed),
         ("slow", RegistryState::Slow(by)),
         ("well", RegistryState::Well),
     ];
-    let state = reader.given(file.is.as_ref(), &pointer.key("is"), |reader, text, at| {
-        reader.word(text, at, "state of a registry", &words)
-    });
+    let state = reader.given(&file.is, &pointer.key("is"), word("state of a registry", &words));
     // Without a state, the most common one is meant.
     let state = if file.is.is_some() { state? } else { RegistryState::Away };
     Some(FaultKind::Registry { name, state })
@@ -276,11 +265,8 @@ fn registry_fault(
 /// An image whose tag can move.
 fn read_tag(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<String> {
     let image = ImageReference::parse(text).filter(|image| !image.has_digest());
-    if image.is_none() {
-        let problem = Problem::Invalid { what: "image with a tag", text: text.to_owned() };
-        reader.fail(at.clone(), problem, "write the image as services name it, such as `web:1.2`");
-    }
-    image.map(|_| text.to_owned())
+    let help = "write the image as services name it, such as `web:1.2`";
+    image.map(|_| text.to_owned()).or_else(|| reader.invalid(text, at, "image with a tag", help))
 }
 
 fn task_fault(
@@ -291,7 +277,7 @@ fn task_fault(
     pointer: &Pointer,
 ) -> FaultKind {
     let signal = reader
-        .given(file.signal.as_ref(), &pointer.key("signal"), |reader, text, at| {
+        .given(&file.signal, &pointer.key("signal"), |reader, text, at| {
             let signals = [EndSignal::Term, EndSignal::Int, EndSignal::Quit];
             let words = signals.map(|signal| (signal.name(), Some(signal)));
             let words: Vec<_> = words.into_iter().chain([("KILL", None)]).collect();
@@ -317,12 +303,9 @@ fn link_faults(
     pairs: Vec<(Place, Place)>,
     pointer: &Pointer,
 ) -> Vec<FaultKind> {
-    let one_way =
-        reader.given(file.one_way.as_ref(), &pointer.key("one_way"), Reader::boolean).unwrap_or(false);
-    let by = reader.given(file.by.as_ref(), &pointer.key("by"), Reader::duration).unwrap_or_default();
-    let rate = reader.given(file.rate.as_ref(), &pointer.key("rate"), |reader, text, at| {
-        reader.unit(text, at, units::percentage)
-    });
+    let one_way = reader.given(&file.one_way, &pointer.key("one_way"), Reader::boolean).unwrap_or(false);
+    let by = reader.given(&file.by, &pointer.key("by"), Reader::duration).unwrap_or_default();
+    let rate = reader.given(&file.rate, &pointer.key("rate"), unit(units::percentage));
     let rate = rate.unwrap_or_default();
     let ClosedPorts { ports, packets } = closed_ports(reader, file, pointer);
     if let Some(port) = &file.port
@@ -351,17 +334,10 @@ fn pairs(
     sides: &Spanned<Vec<NameList>>,
     names: &PlaceNames,
     pointer: &Pointer,
-) -> Vec<(Place, Place)> {
-    let [one, other] = sides.value.as_slice() else {
-        let at = reader.place(sides.at, pointer);
-        let problem = Problem::WrongShape { expected: "a list of two sides".to_owned() };
-        reader.fail(
-            at,
-            problem,
-            "write two hosts or zones, such as `[az1, az2]`, or lists of them, or `all`",
-        );
-        return Vec::new();
-    };
+) -> Option<Vec<(Place, Place)>> {
+    let at = reader.place(sides.at, pointer);
+    let help = "write two hosts or zones, such as `[az1, az2]`, or lists of them, or `all`";
+    let [one, other] = reader.pair(sides, pointer, "sides", help)?;
     let (from, to) = (side(reader, one, names, pointer), side(reader, other, names, pointer));
     let rest = |others: &[Place]| -> Vec<Place> {
         let others: Vec<HostId> = others.iter().flat_map(|place| names.hosts_of(*place)).collect();
@@ -372,31 +348,20 @@ fn pairs(
         (Some(from), None) => (from.clone(), rest(&from)),
         (None, Some(to)) => (rest(&to), to),
         (None, None) => {
-            let at = reader.place(sides.at, pointer);
-            reader.fail(at, Problem::Contradiction("both sides are `all`"), "name the hosts of one side");
-            return Vec::new();
+            let problem = Problem::Contradiction("both sides are `all`");
+            return reader.reject(&at, problem, "name the hosts of one side");
         }
     };
     if let Err(exceeded) = crate::limits::FAULTS.check(from.len() as u64 * to.len() as u64) {
-        reader.exceed(reader.place(sides.at, pointer), exceeded);
-        return Vec::new();
+        reader.exceed(at, exceeded);
+        return None;
     }
-    let mut pairs = Vec::new();
-    for one in &from {
-        for other in &to {
-            if one == other && matches!(one, Place::Host(_)) {
-                let at = reader.place(sides.at, pointer);
-                reader.fail(
-                    at,
-                    Problem::Contradiction("a host is on both sides"),
-                    "a host has no link to itself",
-                );
-                return Vec::new();
-            }
-            pairs.push((*one, *other));
-        }
+    let pairs: Vec<_> = from.iter().flat_map(|one| to.iter().map(|other| (*one, *other))).collect();
+    if pairs.iter().any(|(one, other)| one == other && matches!(one, Place::Host(_))) {
+        let problem = Problem::Contradiction("a host is on both sides");
+        return reader.reject(&at, problem, "a host has no link to itself");
     }
-    pairs
+    Some(pairs)
 }
 
 /// The places of one side; none for `all`.
@@ -406,14 +371,6 @@ fn side(
     names: &PlaceNames,
     pointer: &Pointer,
 ) -> Option<Vec<Place>> {
-    if let TextOrList::Text(YamlText { value, .. }) = names_of
-        && value == ALL
-    {
-        return None;
-    }
-    let mut places = Vec::new();
-    for text in names_of.texts() {
-        places.extend(reader.given(Some(text), pointer, |r, text, at| r.named_place(names, text, at)));
-    }
-    Some(places)
+    let is_all = matches!(names_of, TextOrList::Text(text) if text.value == ALL);
+    (!is_all).then(|| reader.each(names_of.texts(), pointer, names::place(names)))
 }

@@ -10,8 +10,8 @@ use sim_core::model::setup::{Exit, HealthBehaviour, ImageLogs, ImageProfile, Ima
 use sim_core::model::spec::HealthConfig;
 
 use super::cluster::read_platform;
-use super::names::PlaceNames;
-use super::reader::{Pointer, Reader};
+use super::names::{self, PlaceNames};
+use super::reader::{Pointer, Reader, number};
 use super::server::{self, Calls};
 use super::{memory, needs};
 use crate::error::Problem;
@@ -90,7 +90,7 @@ fn image(
     }
     for (host, there) in &file.on.0 {
         let pointer = pointer.key("on").key(&host.value);
-        let host = reader.given(Some(host), &pointer, |reader, text, at| reader.host(names, text, at));
+        let host = reader.given(host, &pointer, names::host(names));
         let ImageFile { cached, on_stop, on, .. } = &there.value;
         for (key, is_given) in [
             ("like", there.value.like.is_some()),
@@ -144,7 +144,7 @@ fn cached_on(
     pointer: &Pointer,
 ) -> Vec<HostId> {
     match cached {
-        TextOrList::Text(text) if super::raw(text) == NONE => Vec::new(),
+        TextOrList::Text(text) if text.value == NONE => Vec::new(),
         TextOrList::Text(_) | TextOrList::List(_) => reader.hosts(names, cached, pointer),
     }
 }
@@ -191,7 +191,7 @@ fn change(
         (ignores_stop, "ignores_stop", &mut profile.ignores_stop),
     ];
     for (text, key, target) in flags {
-        *target = reader.given(text.as_ref(), &pointer.key(key), Reader::boolean).unwrap_or(*target);
+        *target = reader.given(text, &pointer.key(key), Reader::boolean).unwrap_or(*target);
     }
     let durations = [
         (pull, "pull", &mut profile.pull),
@@ -200,26 +200,19 @@ fn change(
         (stop, "stop", &mut profile.stop),
     ];
     for (text, key, target) in durations {
-        *target = reader.given(text.as_ref(), &pointer.key(key), Reader::duration).unwrap_or(*target);
+        *target = reader.given(text, &pointer.key(key), Reader::duration).unwrap_or(*target);
     }
     for (names, key, target) in
         [(programs, "programs", &mut profile.programs), (users, "users", &mut profile.users)]
     {
         if let Some(names) = names {
-            let pointer = pointer.key(key);
-            let texts = names.texts().iter();
-            *target = texts.filter_map(|text| reader.given(Some(text), &pointer, Reader::text)).collect();
+            *target = reader.each(names.texts(), &pointer.key(key), Reader::text).into_iter().collect();
         }
     }
     if let Some(platforms) = platforms {
-        let pointer = pointer.key("platforms");
-        let texts = platforms.texts().iter();
-        profile.platforms =
-            texts.filter_map(|text| reader.given(Some(text), &pointer, read_platform)).collect();
+        profile.platforms = reader.each(platforms.texts(), &pointer.key("platforms"), read_platform);
     }
-    let code = reader.given(stop_code.as_ref(), &pointer.key("stop_code"), |reader, text, at| {
-        reader.number(text, at, "exit code", 255)
-    });
+    let code = reader.given(stop_code, &pointer.key("stop_code"), number("exit code", 255));
     profile.stop_code = code.map_or(profile.stop_code, |code| code as u8);
     if let Some(exit) = exit {
         profile.exit = read_exit(reader, exit, &pointer.key("exit"));
@@ -247,30 +240,27 @@ const SHORTEST_INTERVAL: SimDuration = SimDuration::from_secs(1);
 fn read_logs(reader: &mut Reader<'_>, file: &LogsFile, pointer: &Pointer) -> Option<ImageLogs> {
     match file {
         ListOrTable::List(lines) => {
-            let lines = lines.iter().map(|line| reader.given(Some(line), pointer, Reader::text));
+            let lines = lines.iter().map(|line| reader.given(line, pointer, Reader::text));
             lines.collect::<Option<_>>().map(ImageLogs::AtStart)
         }
         ListOrTable::Table(RepeatedLineFile { every, line }) => {
-            let interval = reader.given(Some(every), &pointer.key("every"), |reader, text, at| {
+            let interval = reader.given(every, &pointer.key("every"), |reader, text, at| {
                 let interval = reader.duration(text, at)?;
                 if interval < SHORTEST_INTERVAL {
                     let problem = Problem::Contradiction("the time between two lines is too short");
-                    reader.fail(at.clone(), problem, "write at least `1s`");
-                    return None;
+                    return reader.reject(at, problem, "write at least `1s`");
                 }
                 Some(interval)
             });
-            let line = reader.given(Some(line), &pointer.key("line"), Reader::text);
+            let line = reader.given(line, &pointer.key("line"), Reader::text);
             Some(ImageLogs::Every { interval: interval?, line: line? })
         }
     }
 }
 
 pub(super) fn read_exit(reader: &mut Reader<'_>, file: &ExitFile, pointer: &Pointer) -> Option<Exit> {
-    let code = reader.given(Some(&file.code), &pointer.key("code"), |reader, text, at| {
-        reader.number(text, at, "exit code", 255)
-    });
-    let after = reader.given(Some(&file.after), &pointer.key("after"), Reader::duration);
+    let code = reader.given(&file.code, &pointer.key("code"), number("exit code", 255));
+    let after = reader.given(&file.after, &pointer.key("after"), Reader::duration);
     Some(Exit { code: code? as u8, after: after? })
 }
 
@@ -287,8 +277,7 @@ fn read_health(reader: &mut Reader<'_>, file: &HealthFile, pointer: &Pointer) ->
         start_interval,
         needs: _,
     } = file;
-    let mut duration =
-        |text: &Option<_>, key| reader.given(text.as_ref(), &pointer.key(key), Reader::duration);
+    let mut duration = |text: &Option<_>, key| reader.given(text, &pointer.key(key), Reader::duration);
     let (healthy_after, unhealthy_after) =
         (duration(after, "after").unwrap_or_default(), duration(until, "until"));
     let check = HealthConfig {
@@ -299,10 +288,9 @@ fn read_health(reader: &mut Reader<'_>, file: &HealthFile, pointer: &Pointer) ->
         start_interval: duration(start_interval, "start_interval"),
         retries: 0,
     };
-    let retries = reader.given(retries.as_ref(), &pointer.key("retries"), |reader, text, at| {
-        reader.number(text, at, "number of retries", u64::from(u32::MAX))
-    });
+    let retries =
+        reader.given(retries, &pointer.key("retries"), number("number of retries", u64::from(u32::MAX)));
     let check = HealthConfig { retries: retries.unwrap_or(0) as u32, ..check };
-    let hangs = reader.given(hangs.as_ref(), &pointer.key("hangs"), Reader::boolean).unwrap_or(false);
+    let hangs = reader.given(hangs, &pointer.key("hangs"), Reader::boolean).unwrap_or(false);
     HealthBehaviour { healthy_after, unhealthy_after, hangs, check: Some(check) }
 }

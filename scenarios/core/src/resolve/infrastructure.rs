@@ -5,7 +5,7 @@ use sim_core::model::setup::{ImageProfile, Start, SwarmNetworking, SwarmPart};
 use sim_core::model::{LogOnFullDisk, Packets, SwarmPort};
 
 use super::cluster::ResolvedCluster;
-use super::reader::{Pointer, Reader};
+use super::reader::{Pointer, Reader, word};
 use crate::error::{Location, Problem};
 use crate::file::{FaultFile, ImageFile, NameList, SettingsFile};
 use crate::{docker, limits};
@@ -26,7 +26,7 @@ pub(super) struct ClosedPorts {
 pub(super) fn closed_ports(reader: &mut Reader<'_>, file: &FaultFile, pointer: &Pointer) -> ClosedPorts {
     let mut closed = ClosedPorts::default();
     for text in file.port.iter().flat_map(NameList::texts) {
-        reader.given(Some(text), &pointer.key("port"), |reader, text, at| {
+        reader.given(text, &pointer.key("port"), |reader, text, at| {
             let number = text.parse::<u16>().ok().filter(|number| number.to_string() == text);
             if let Some(port) = SwarmPort::ALL.into_iter().find(|port| Some(port.number()) == number) {
                 closed.ports.push(port);
@@ -82,9 +82,7 @@ pub(super) fn log_on_full_disk(
         ("irreparable", LogOnFullDisk::Irreparable),
         ("spared", LogOnFullDisk::Spared),
     ];
-    let log = reader.given(file.log.as_ref(), &pointer.key("log"), |reader, text, at| {
-        reader.word(text, at, "state of the log", &words)
-    });
+    let log = reader.given(&file.log, &pointer.key("log"), word("state of the log", &words));
     log.unwrap_or_default()
 }
 
@@ -96,14 +94,13 @@ pub(super) fn token_lifetime(
     profile: &mut ImageProfile,
     pointer: &Pointer,
 ) {
-    let lifetime =
-        reader.given(file.token_lasts.as_ref(), &pointer.key("token_lasts"), |reader, text, at| {
-            if file.private.is_some() && !profile.private {
-                let problem = Problem::Contradiction("an image that is not private needs no token");
-                reader.fail(at.clone(), problem, "remove `private` or `token_lasts`");
-            }
-            reader.positive_duration(text, at)
-        });
+    let lifetime = reader.given(&file.token_lasts, &pointer.key("token_lasts"), |reader, text, at| {
+        if file.private.is_some() && !profile.private {
+            let problem = Problem::Contradiction("an image that is not private needs no token");
+            reader.fail(at.clone(), problem, "remove `private` or `token_lasts`");
+        }
+        reader.positive_duration(text, at)
+    });
     if let Some(lifetime) = lifetime {
         profile.private = true;
         reader.extensions.token_lifetimes.insert(image.to_owned(), lifetime);
@@ -122,7 +119,7 @@ impl NetworkSettings {
     /// Applies those that a table has.
     pub(super) fn read(&mut self, reader: &mut Reader<'_>, file: &SettingsFile, pointer: &Pointer) {
         let NetworkSettings { networking, at: last } = self;
-        reader.given(file.data_path_port.as_ref(), &pointer.key("data_path_port"), |reader, text, at| {
+        reader.given(&file.data_path_port, &pointer.key("data_path_port"), |reader, text, at| {
             networking.data_path_port = u16::try_from(reader.number(text, at, "port", u16::MAX.into())?).ok();
             last.replace(at.clone())
         });
@@ -132,8 +129,7 @@ impl NetworkSettings {
             if let Err(exceeded) = limits::ADDRESS_POOLS.check(pools.texts().len() as u64) {
                 return reader.exceed(at, exceeded);
             }
-            let pools = pools.texts().iter().filter_map(|text| reader.given(Some(text), &pointer, read_pool));
-            (networking.pools, *last) = (pools.collect(), Some(at));
+            (networking.pools, *last) = (reader.each(pools.texts(), &pointer, read_pool), Some(at));
         }
         let length = file.default_addr_pool_mask_length.as_ref();
         reader.given(length, &pointer.key("default_addr_pool_mask_length"), |reader, text, at| {
@@ -164,10 +160,6 @@ impl NetworkSettings {
 }
 
 fn read_pool(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<sim_core::model::Subnet> {
-    let pool = docker::address_pool(text);
-    if pool.is_none() {
-        let problem = Problem::Invalid { what: "address pool", text: text.to_owned() };
-        reader.fail(at.clone(), problem, "write a range of IPv4 addresses, such as `10.20.0.0/16`");
-    }
-    pool
+    let help = "write a range of IPv4 addresses, such as `10.20.0.0/16`";
+    docker::address_pool(text).or_else(|| reader.invalid(text, at, "address pool", help))
 }

@@ -48,15 +48,11 @@ pub(crate) fn changed(mut settings: Settings, text: &str) -> Result<Settings, Sc
         file.value,
         KubernetesFile { toleration: None, min_ready: None, budget: None, pre_stop: None }
     ) {
-        let (at, problem) =
-            (reader.place(file.at, &Pointer::default()), Problem::Contradiction("the value is missing"));
-        reader.fail(
-            at,
-            problem,
-            "write a setting such as `toleration: 30s`; `kubernetes reset` takes all back",
-        );
+        let at = reader.place(file.at, &Pointer::default());
+        let help = "write a setting such as `toleration: 30s`; `kubernetes reset` takes all back";
+        reader.fail(at, Problem::Contradiction("the value is missing"), help);
     }
-    if reader.errors.is_empty() { Ok(settings) } else { Err(ScenarioErrors::new(reader.errors)) }
+    reader.finish(settings)
 }
 
 fn apply(settings: &mut Settings, reader: &mut Reader<'_>, file: &KubernetesFile) {
@@ -66,7 +62,7 @@ fn apply(settings: &mut Settings, reader: &mut Reader<'_>, file: &KubernetesFile
         (&file.min_ready, "min_ready", &mut settings.min_ready),
         (&file.pre_stop, "pre_stop", &mut settings.pre_stop),
     ] {
-        *setting = reader.given(text.as_ref(), &pointer.key(key), whole_seconds).or(*setting);
+        *setting = reader.given(text, &pointer.key(key), whole_seconds).or(*setting);
     }
     if let Some(written) = &file.budget {
         let pointer = pointer.key("budget");

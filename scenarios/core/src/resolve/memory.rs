@@ -14,17 +14,16 @@ pub(super) fn of_image(
 ) -> MemoryUse {
     let table = match file {
         TextOrTable::Text(text) => {
-            return MemoryUse::fixed(reader.given(Some(text), pointer, size).unwrap_or_default());
+            return MemoryUse::fixed(reader.given(text, pointer, size).unwrap_or_default());
         }
         TextOrTable::Table(table) => table,
     };
     let MemoryFile { start, grows, up_to, in_child } = &table.value;
     let mut memory = MemoryUse::default();
-    memory.initial = reader.given(start.as_ref(), &pointer.key("start"), size).unwrap_or_default();
-    memory.growth_per_hour = reader.given(grows.as_ref(), &pointer.key("grows"), growth).unwrap_or_default();
-    memory.ceiling = reader.given(up_to.as_ref(), &pointer.key("up_to"), size);
-    memory.in_child =
-        reader.given(in_child.as_ref(), &pointer.key("in_child"), Reader::boolean) == Some(true);
+    memory.initial = reader.given(start, &pointer.key("start"), size).unwrap_or_default();
+    memory.growth_per_hour = reader.given(grows, &pointer.key("grows"), growth).unwrap_or_default();
+    memory.ceiling = reader.given(up_to, &pointer.key("up_to"), size);
+    memory.in_child = reader.given(in_child, &pointer.key("in_child"), Reader::boolean) == Some(true);
     let mistake = if start.is_none() && grows.is_none() {
         Some(("the table does not say how much memory is used", "add `start: 200M` or `grows: 10M/m`"))
     } else if up_to.is_some() && grows.is_none() {
@@ -52,10 +51,8 @@ fn growth(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<u64> {
         Some((amount, "m")) => (amount, 60),
         Some((amount, "h")) => (amount, 1),
         Some(_) | None => {
-            let problem = Problem::Invalid { what: "growth of memory", text: text.to_owned() };
             let help = "write a size per second, minute or hour: `10M/s`, `10M/m` or `10M/h`";
-            reader.fail(at.clone(), problem, help);
-            return None;
+            return reader.invalid(text, at, "growth of memory", help);
         }
     };
     Some(size(reader, amount, at)? * times)

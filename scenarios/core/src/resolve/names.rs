@@ -3,9 +3,9 @@ use std::collections::BTreeMap;
 
 use sim_core::model::{HostId, Place, Setup, ZoneId};
 
-use super::reader::{Pointer, Reader};
+use super::reader::{Pointer, Read, Reader};
 use crate::error::{Location, NameKind, Problem};
-use crate::file::{NameList, YamlText};
+use crate::file::NameList;
 use crate::suggest;
 
 /// The word for all hosts.
@@ -56,69 +56,53 @@ impl PlaceNames {
     }
 }
 
-impl Reader<'_> {
-    /// The host of this name.
-    pub(super) fn host(&mut self, names: &PlaceNames, text: &str, at: &Location) -> Option<HostId> {
+/// Reads the name of a host.
+pub(super) fn host(names: &PlaceNames) -> impl Read<HostId> {
+    move |reader, text, at| {
         let host = names.hosts.get(text).copied();
-        if host.is_none() {
-            let help = suggest::help(text, names.hosts.keys().map(String::as_str), "hosts");
-            self.fail(at.clone(), Problem::UnknownName { kind: NameKind::Host, name: text.to_owned() }, help);
-        }
-        host
+        host.or_else(|| reader.unknown(text, at, NameKind::Host, names.hosts.keys(), "hosts"))
     }
+}
 
-    /// The zone of this name.
-    pub(super) fn zone(&mut self, names: &PlaceNames, text: &str, at: &Location) -> Option<ZoneId> {
+/// Reads the name of a zone.
+pub(super) fn zone(names: &PlaceNames) -> impl Read<ZoneId> {
+    move |reader, text, at| {
         let zone = names.zones.get(text).copied();
-        if zone.is_none() {
-            let help = suggest::help(text, names.zones.keys().map(String::as_str), "zones");
-            self.fail(at.clone(), Problem::UnknownName { kind: NameKind::Zone, name: text.to_owned() }, help);
-        }
-        zone
+        zone.or_else(|| reader.unknown(text, at, NameKind::Zone, names.zones.keys(), "zones"))
     }
+}
 
-    /// The host or zone of this name.
-    pub(super) fn named_place(&mut self, names: &PlaceNames, text: &str, at: &Location) -> Option<Place> {
+/// Reads the name of a host or zone.
+pub(super) fn place(names: &PlaceNames) -> impl Read<Place> {
+    move |reader, text, at| {
         let zone = || names.zones.get(text).map(|zone| Place::Zone(*zone));
         let place = names.hosts.get(text).map(|host| Place::Host(*host)).or_else(zone);
-        if place.is_none() {
-            let known = names.hosts.keys().chain(names.zones.keys()).map(String::as_str);
-            let help = suggest::help(text, known, "hosts and zones");
-            self.fail(
-                at.clone(),
-                Problem::UnknownName { kind: NameKind::Place, name: text.to_owned() },
-                help,
-            );
-        }
-        place
+        let known = names.hosts.keys().chain(names.zones.keys());
+        place.or_else(|| reader.unknown(text, at, NameKind::Place, known, "hosts and zones"))
+    }
+}
+
+impl Reader<'_> {
+    /// Rejects a name that is not among the known ones. `what` they are is for the hint.
+    pub(super) fn unknown<'n, T>(
+        &mut self,
+        name: &str,
+        at: &Location,
+        kind: NameKind,
+        known: impl Iterator<Item = &'n String>,
+        what: &str,
+    ) -> Option<T> {
+        let help = suggest::help(name, known.map(String::as_str), what);
+        self.reject(at, Problem::UnknownName { kind, name: name.to_owned() }, help)
     }
 
     /// The hosts that one name or a list of names refers to, without duplicates. Names can be hosts, zones or `all`.
     pub(super) fn hosts(&mut self, names: &PlaceNames, wanted: &NameList, pointer: &Pointer) -> Vec<HostId> {
-        let mut hosts = Vec::new();
-        for text in wanted.texts() {
-            let found = self.given(Some(text), pointer, |reader, text, at| match text {
-                ALL => Some(names.all().collect()),
-                _ => Some(names.hosts_of(reader.named_place(names, text, at)?)),
-            });
-            hosts.extend(found.unwrap_or_default());
-        }
+        let found = self.each(wanted.texts(), pointer, |reader, text, at| match text {
+            ALL => Some(names.all().collect()),
+            _ => Some(names.hosts_of(place(names)(reader, text, at)?)),
+        });
         let mut seen = std::collections::BTreeSet::new();
-        hosts.retain(|host| seen.insert(*host));
-        hosts
-    }
-
-    /// The hosts that one host name or a list of host names refers to.
-    pub(super) fn only_hosts(
-        &mut self,
-        names: &PlaceNames,
-        wanted: &[YamlText],
-        pointer: &Pointer,
-    ) -> Vec<HostId> {
-        let mut hosts = Vec::new();
-        for text in wanted {
-            hosts.extend(self.given(Some(text), pointer, |reader, text, at| reader.host(names, text, at)));
-        }
-        hosts
+        found.into_iter().flatten().filter(|host| seen.insert(*host)).collect()
     }
 }

@@ -2,7 +2,7 @@
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::{Need, Needs, StartNeed};
 
-use super::reader::{Pointer, Reader};
+use super::reader::{Pointer, Reader, position, word};
 use crate::error::{Location, Problem};
 use crate::file::{ImageFile, NeedFile, TextOrTable};
 use crate::limits;
@@ -29,33 +29,29 @@ pub(super) fn of_image(
     for (index, file) in file.needs.iter().enumerate() {
         let pointer = pointer.key("needs").index(index);
         needs.start.extend(match file {
-            TextOrTable::Text(to) => reader.given(Some(to), &pointer, need).map(StartNeed::or_exit),
+            TextOrTable::Text(to) => reader.given(to, &pointer, need).map(StartNeed::or_exit),
             TextOrTable::Table(table) => start_need(reader, &table.value, &pointer),
         });
     }
     for (index, to) in of_check.iter().enumerate() {
-        needs.health.extend(reader.given(Some(to), &pointer.key("health").key("needs").index(index), need));
+        needs.health.extend(reader.given(to, &pointer.key("health").key("needs").index(index), need));
     }
     needs
 }
 
 fn start_need(reader: &mut Reader<'_>, file: &NeedFile, pointer: &Pointer) -> Option<StartNeed> {
     let NeedFile { to, otherwise, every, lasts } = file;
-    let wanted = reader.given(Some(to), &pointer.key("to"), need);
-    let waits = reader.given(otherwise.as_ref(), &pointer.key("else"), |reader, text, at| {
-        reader.word(text, at, "reaction to a missing service", &[("exit", false), ("wait", true)])
-    });
+    let wanted = reader.given(to, &pointer.key("to"), need);
+    let reaction = word("reaction to a missing service", &[("exit", false), ("wait", true)]);
+    let waits = reader.given(otherwise, &pointer.key("else"), reaction);
     if otherwise.is_none() || waits == Some(false) {
         for (key, text) in [("every", every), ("for", lasts)] {
-            if let Some(text) = text {
-                let reason = "a program that exits does not try again";
-                let problem = Problem::KeyNotAllowed { key: key.to_owned(), reason };
-                reader.fail(reader.place(text.at, &pointer.key(key)), problem, "write `else: wait`");
-            }
+            let reason = "a program that exits does not try again";
+            reader.forbid(key, position(text), pointer, reason, "write `else: wait`");
         }
         return wanted.map(StartNeed::or_exit);
     }
-    let every = reader.given(every.as_ref(), &pointer.key("every"), |reader, text, at| {
+    let every = reader.given(every, &pointer.key("every"), |reader, text, at| {
         let pause = reader.duration(text, at)?;
         if pause < Need::PAUSE_MIN {
             let problem = Problem::Contradiction("the pause between two attempts is too short");
@@ -63,7 +59,7 @@ fn start_need(reader: &mut Reader<'_>, file: &NeedFile, pointer: &Pointer) -> Op
         }
         Some(pause)
     });
-    let lasts = reader.given(lasts.as_ref(), &pointer.key("for"), Reader::positive_duration);
+    let lasts = reader.given(lasts, &pointer.key("for"), Reader::positive_duration);
     let mut need = StartNeed::or_wait(wanted?, every.unwrap_or(EVERY_DEFAULT));
     need.gives_up_after = lasts;
     Some(need)
@@ -79,8 +75,7 @@ fn need(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<Need> {
     if is_name && name.bytes().all(|byte| byte.is_ascii_digit()) {
         let help =
             format!("a need begins with the name of a service, such as `db:{}`", port_example(name, number));
-        reader.fail(at.clone(), Problem::Invalid { what: "need", text: text.to_owned() }, help);
-        return None;
+        return reader.invalid(text, at, "need", help);
     }
     if is_name && !is_address && port.is_some() == number.is_some() {
         return Some(Need::new(name, number));
@@ -89,8 +84,7 @@ fn need(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<Need> {
         true => "addresses are not simulated here; write the name of a service, such as `db:5432`",
         false => "write a name, such as `db`, or a name and a TCP port from 1 to 65535, such as `db:5432`",
     };
-    reader.fail(at.clone(), Problem::Invalid { what: "need", text: text.to_owned() }, help);
-    None
+    reader.invalid(text, at, "need", help)
 }
 
 /// The port that was probably meant by a need that begins with a number.

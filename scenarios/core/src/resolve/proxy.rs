@@ -4,7 +4,7 @@ use sim_core::model::TransportProtocol;
 use sim_core::model::setup::{FixedRoute, ProxyKind, ProxySetup, RequestUrl};
 use sim_core::proxy::{POLL_MIN, RETRIES_MAX};
 
-use super::reader::{Pointer, Reader};
+use super::reader::{Pointer, Reader, position};
 use super::traffic::{self, TrafficTarget};
 use crate::error::{Location, Problem};
 use crate::file::{ImageFile, ProxyFile, RouteFile, TextOrTable, YamlText};
@@ -15,7 +15,7 @@ pub(super) fn of_image(reader: &mut Reader<'_>, image: &str, file: &ImageFile, p
     let pointer = pointer.key("proxy");
     let setup = match &file.proxy {
         None => None,
-        Some(TextOrTable::Text(text)) => reader.given(Some(text), &pointer, kind).map(ProxySetup::new),
+        Some(TextOrTable::Text(text)) => reader.given(text, &pointer, kind).map(ProxySetup::new),
         Some(TextOrTable::Table(table)) => with_settings(reader, table, &pointer),
     };
     reader.extensions.proxies.extend(setup.map(|setup| (image.to_owned(), setup)));
@@ -32,23 +32,23 @@ fn with_settings(
     pointer: &Pointer,
 ) -> Option<ProxySetup> {
     let file = &table.value;
-    let mut setup = ProxySetup::new(reader.given(Some(&file.kind), &pointer.key("kind"), kind)?);
+    let mut setup = ProxySetup::new(reader.given(&file.kind, &pointer.key("kind"), kind)?);
     check_keys(reader, file, setup.kind, pointer);
-    let poll = reader.given(file.poll.as_ref(), &pointer.key("poll"), interval);
-    let resolve = reader.given(file.resolve.as_ref(), &pointer.key("resolve"), |reader, text, at| {
+    let poll = reader.given(&file.poll, &pointer.key("poll"), interval);
+    let resolve = reader.given(&file.resolve, &pointer.key("resolve"), |reader, text, at| {
         if text == "once" { None } else { interval(reader, text, at) }
     });
     setup.poll = poll.or(resolve);
-    setup.poll_at = reader.given(file.poll_at.as_ref(), &pointer.key("poll_at"), Reader::time);
+    setup.poll_at = reader.given(&file.poll_at, &pointer.key("poll_at"), Reader::time);
     let timeout = file.connect_timeout.as_ref();
     setup.connect_timeout = reader.given(timeout, &pointer.key("connect_timeout"), Reader::positive_duration);
-    setup.retries = reader.given(file.retries.as_ref(), &pointer.key("retries"), |reader, text, at| {
+    setup.retries = reader.given(&file.retries, &pointer.key("retries"), |reader, text, at| {
         u8::try_from(reader.number(text, at, "number of retries", RETRIES_MAX.into())?).ok()
     });
     for (index, Spanned { value: RouteFile { host, path, to }, .. }) in file.routes.iter().enumerate() {
         let pointer = pointer.key("routes").index(index);
-        let host = reader.given(host.as_ref(), &pointer.key("host"), host_name);
-        let path = reader.given(path.as_ref(), &pointer.key("path"), request_path);
+        let host = reader.given(host, &pointer.key("host"), host_name);
+        let path = reader.given(path, &pointer.key("path"), request_path);
         setup.routes.extend(route(reader, to, &pointer).map(|mut route| {
             (route.host, route.path) = (host, path.unwrap_or_default());
             route
@@ -60,7 +60,6 @@ fn with_settings(
 
 /// Reports the keys that belong to other kinds of proxies.
 fn check_keys(reader: &mut Reader<'_>, file: &ProxyFile, kind: ProxyKind, pointer: &Pointer) {
-    let position = |text: &Option<YamlText>| text.as_ref().map(|text| text.at);
     let (reason, keys) = if kind.reads_labels() {
         let routes = file.routes.first().map(|route| route.at);
         let labels = "give the service labels instead";
@@ -74,10 +73,7 @@ fn check_keys(reader: &mut Reader<'_>, file: &ProxyFile, kind: ProxyKind, pointe
         ("this proxy only looks up names", vec![("poll", position(&file.poll), "use `resolve`")])
     };
     for (key, position, help) in keys {
-        if let Some(position) = position {
-            let at = reader.place(position, &pointer.key(key));
-            reader.fail(at, Problem::KeyNotAllowed { key: key.to_owned(), reason }, help);
-        }
+        reader.forbid(key, position, pointer, reason, help);
     }
 }
 
@@ -85,8 +81,7 @@ fn interval(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<SimDur
     let interval = reader.duration(text, at)?;
     if interval < POLL_MIN {
         let problem = Problem::Contradiction("the interval is too short");
-        reader.fail(at.clone(), problem, format!("write at least `{POLL_MIN}`"));
-        return None;
+        return reader.reject(at, problem, format!("write at least `{POLL_MIN}`"));
     }
     Some(interval)
 }
@@ -110,8 +105,7 @@ fn host_name(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<Strin
     let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.' | b'_');
     if text.is_empty() || text.len() > RequestUrl::HOST_MAX || !text.bytes().all(is_allowed) {
         let help = "write only the name, such as `shop.example.com`; the port belongs to `to`, and the path to `path`";
-        reader.fail(at.clone(), Problem::Invalid { what: "host name", text: text.to_owned() }, help);
-        return None;
+        return reader.invalid(text, at, "host name", help);
     }
     Some(text.to_ascii_lowercase())
 }
@@ -119,8 +113,7 @@ fn host_name(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<Strin
 fn request_path(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<String> {
     if !text.starts_with('/') || text.contains(['?', '#', ' ']) {
         let help = "begin with a slash and leave out the query, as in `/api/orders`";
-        reader.fail(at.clone(), Problem::Invalid { what: "path", text: text.to_owned() }, help);
-        return None;
+        return reader.invalid(text, at, "path", help);
     }
     Some(text.to_owned())
 }
@@ -153,9 +146,6 @@ pub(super) fn check_target(reader: &mut Reader<'_>, target: &TrafficTarget, imag
             "send them `to` the proxy, or write `proxy: traefik` or another kind for the image `{name}`"
         ),
     };
-    reader.fail(
-        at.clone(),
-        Problem::Contradiction("only a proxy routes requests by host name and path"),
-        help,
-    );
+    let problem = Problem::Contradiction("only a proxy routes requests by host name and path");
+    reader.fail(at.clone(), problem, help);
 }

@@ -1,18 +1,17 @@
 //! Reads single values: substitutes parameters, checks words and units, and collects errors.
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write as _;
 
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::Extensions;
 
 use super::parameters;
-use crate::error::{Location, NameKind, Problem, ScenarioError};
+use crate::error::{Location, NameKind, Problem, ScenarioError, ScenarioErrors};
 use crate::file::YamlText;
 use crate::limits::{self, Budget, Exceeded};
 use crate::source::SourceText;
 use crate::suggest;
 use crate::units::{self, UnitError, UnitFault};
-use crate::yaml::YamlPosition;
+use crate::yaml::{Spanned, YamlPosition};
 
 /// Path to a place in the file: `/timeline/3/docker`.
 #[derive(Clone, Debug, Default)]
@@ -24,9 +23,7 @@ impl Pointer {
     }
 
     pub(super) fn index(&self, index: usize) -> Pointer {
-        let mut path = self.0.clone();
-        write!(path, "/{index}").expect("a text takes everything");
-        Pointer(path)
+        self.key(&index.to_string())
     }
 }
 
@@ -75,6 +72,48 @@ impl<'a> Reader<'a> {
         self.errors.push(ScenarioError { at, problem, help: help.into() });
     }
 
+    /// Adds an error about a value, which is then left out.
+    pub(super) fn reject<T>(
+        &mut self,
+        at: &Location,
+        problem: Problem,
+        help: impl Into<String>,
+    ) -> Option<T> {
+        self.fail(at.clone(), problem, help);
+        None
+    }
+
+    /// Rejects a text that is not what it should be.
+    pub(super) fn invalid<T>(
+        &mut self,
+        text: &str,
+        at: &Location,
+        what: &'static str,
+        help: impl Into<String>,
+    ) -> Option<T> {
+        self.reject(at, Problem::Invalid { what, text: text.to_owned() }, help)
+    }
+
+    /// Reports a key that does not apply here, if the table at `pointer` has it.
+    pub(super) fn forbid(
+        &mut self,
+        key: &str,
+        position: Option<YamlPosition>,
+        pointer: &Pointer,
+        reason: &'static str,
+        help: &str,
+    ) {
+        if let Some(position) = position {
+            let at = self.place(position, &pointer.key(key));
+            self.fail(at, Problem::KeyNotAllowed { key: key.to_owned(), reason }, help);
+        }
+    }
+
+    /// The result of reading, which only counts if there were no errors.
+    pub(super) fn finish<T>(self, result: T) -> Result<T, ScenarioErrors> {
+        if self.errors.is_empty() { Ok(result) } else { Err(ScenarioErrors::new(self.errors)) }
+    }
+
     /// Adds the error for input above a limit.
     pub(super) fn exceed(&mut self, at: Location, exceeded: Exceeded) {
         self.fail(at, Problem::Refused(exceeded.to_string()), exceeded.help());
@@ -109,20 +148,62 @@ impl<'a> Reader<'a> {
         self.source.row(block, row)
     }
 
-    /// Reads an optional value. None if it is missing or invalid.
-    pub(super) fn given<T>(
+    /// Reads a value, which may be optional. None if it is missing or invalid.
+    pub(super) fn given<'t, T>(
         &mut self,
-        text: Option<&YamlText>,
+        text: impl Into<Option<&'t YamlText>>,
         pointer: &Pointer,
         read: impl FnOnce(&mut Self, &str, &Location) -> Option<T>,
     ) -> Option<T> {
-        let text = text?;
+        let text = text.into()?;
         let at = self.place(text.at, pointer);
         let value = self.filled(&text.value, &at)?;
         let errors = self.errors.len();
         let value = read(self, &value, &at);
         self.name_sets(&text.value, errors);
         value
+    }
+
+    /// Reads the values of a list, and leaves out those that are invalid.
+    pub(super) fn each<'t, T>(
+        &mut self,
+        texts: impl IntoIterator<Item = &'t YamlText>,
+        pointer: &Pointer,
+        mut read: impl FnMut(&mut Self, &str, &Location) -> Option<T>,
+    ) -> Vec<T> {
+        texts.into_iter().filter_map(|text| self.given(text, pointer, &mut read)).collect()
+    }
+
+    /// The items of a list that must have two. `of` is what they are.
+    pub(super) fn pair<'t, T>(
+        &mut self,
+        list: &'t Spanned<Vec<T>>,
+        pointer: &Pointer,
+        of: &str,
+        help: &str,
+    ) -> Option<&'t [T; 2]> {
+        let problem = || Problem::WrongShape { expected: format!("a list of two {of}") };
+        list.value.as_array().or_else(|| self.reject(&self.place(list.at, pointer), problem(), help))
+    }
+
+    /// The shortest and the longest time, written like `example`.
+    pub(super) fn durations(
+        &mut self,
+        list: &Spanned<Vec<YamlText>>,
+        pointer: &Pointer,
+        example: &str,
+    ) -> Option<(SimDuration, SimDuration)> {
+        let help = format!("write the shortest and the longest time, such as `{example}`");
+        let texts = self.pair(list, pointer, "durations", &help)?;
+        let [min, max] = texts.each_ref().map(|text| self.given(text, pointer, Reader::duration));
+        if min? > max? {
+            return self.reject(
+                &self.place(list.at, pointer),
+                Problem::EmptyInterval,
+                "write the shorter time first",
+            );
+        }
+        min.zip(max)
     }
 
     /// Adds the values from the command line to the new errors about a text: the file does not show them.
@@ -139,11 +220,7 @@ impl<'a> Reader<'a> {
     pub(super) fn filled(&mut self, text: &str, at: &Location) -> Option<String> {
         match parameters::fill(text, &self.parameters, &mut self.expansion) {
             Ok(text) => Some(text),
-            Err(error) => {
-                let at = self.narrowed(at, &error.part);
-                self.fail(at, error.problem, error.help);
-                None
-            }
+            Err(error) => self.reject(&self.narrowed(at, &error.part), error.problem, error.help),
         }
     }
 
@@ -174,11 +251,9 @@ impl<'a> Reader<'a> {
         if !text.is_empty() && text.chars().count() <= 63 && text.chars().all(is_plain) {
             return Some(text.to_owned());
         }
-        let problem = Problem::Invalid { what: "name", text: text.to_owned() };
         self.leave_undefined(text);
         let letters = if is_host { "letters from a to z" } else { "letters" };
-        self.fail(at.clone(), problem, format!("use up to 63 {letters}, digits, `-`, `_` and `.`"));
-        None
+        self.invalid(text, at, "name", format!("use up to 63 {letters}, digits, `-`, `_` and `.`"))
     }
 
     /// A quantity with its unit.
@@ -190,11 +265,7 @@ impl<'a> Reader<'a> {
     ) -> Option<T> {
         match read(text) {
             Ok(value) => Some(value),
-            Err(error) => {
-                let help = error.quantity.example();
-                self.fail(at.clone(), Problem::Unit(error), help);
-                None
-            }
+            Err(error) => self.reject(at, Problem::Unit(error.clone()), error.quantity.example()),
         }
     }
 
@@ -220,16 +291,15 @@ impl<'a> Reader<'a> {
     pub(super) fn number(&mut self, text: &str, at: &Location, what: &'static str, max: u64) -> Option<u64> {
         let is_number = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
         if !is_number {
-            let problem = Problem::Invalid { what: "number", text: text.to_owned() };
-            self.fail(at.clone(), problem, format!("write a whole number from 0 to {max}, without a unit"));
-            return None;
+            return self.invalid(
+                text,
+                at,
+                "number",
+                format!("write a whole number from 0 to {max}, without a unit"),
+            );
         }
         let number = text.parse().ok().filter(|number| *number <= max);
-        if number.is_none() {
-            let problem = Problem::OutOfRange { what, text: text.to_owned(), max };
-            self.fail(at.clone(), problem, "");
-        }
-        number
+        number.or_else(|| self.reject(at, Problem::OutOfRange { what, text: text.to_owned(), max }, ""))
     }
 
     /// The only present key of several. None or more than one is an error.
@@ -247,8 +317,7 @@ impl<'a> Reader<'a> {
         let quoted = |keys: &[&str]| keys.iter().map(|key| format!("`{key}`")).collect::<Vec<_>>();
         let all: Vec<&str> = keys.iter().map(|(key, _)| *key).collect();
         let of = reports::phrases::joined(&quoted(&all), "or");
-        self.fail(at.clone(), Problem::NotExactlyOne { of: of.into(), found: quoted(&given) }, help);
-        None
+        self.reject(at, Problem::NotExactlyOne { of: of.into(), found: quoted(&given) }, help)
     }
 
     pub(super) fn boolean(&mut self, text: &str, at: &Location) -> Option<bool> {
@@ -265,13 +334,42 @@ impl<'a> Reader<'a> {
     ) -> Option<T> {
         let plain = |text: &str| text.to_lowercase().replace([' ', '-'], "_");
         let found = words.iter().find(|(word, _)| plain(word) == plain(text));
-        if found.is_none() {
-            let problem = Problem::Invalid { what, text: text.to_owned() };
-            let help = suggest::help(text, words.iter().map(|(word, _)| *word), "expected one of");
-            self.fail(at.clone(), problem, help);
-        }
-        found.map(|(_, meaning)| *meaning)
+        let help = || suggest::help(text, words.iter().map(|(word, _)| *word), "expected one of");
+        found.map(|(_, meaning)| *meaning).or_else(|| self.invalid(text, at, what, help()))
     }
+}
+
+/// How [`Reader::given`] reads a text, which is at this place.
+pub(super) trait Read<T>: Fn(&mut Reader<'_>, &str, &Location) -> Option<T> {}
+
+impl<T, F: Fn(&mut Reader<'_>, &str, &Location) -> Option<T>> Read<T> for F {}
+
+/// Reads a [`Reader::number`].
+pub(super) fn number(what: &'static str, max: u64) -> impl Read<u64> {
+    move |reader, text, at| reader.number(text, at, what, max)
+}
+
+/// Reads a whole number that is not zero.
+pub(super) fn positive(what: &'static str, max: u64) -> impl Read<u32> {
+    move |reader, text, at| match reader.number(text, at, what, max)? {
+        0 => reader.invalid(text, at, what, format!("write a number from 1 to {max}")),
+        number => u32::try_from(number).ok(),
+    }
+}
+
+/// Reads a [`Reader::word`].
+pub(super) fn word<T: Copy>(what: &'static str, words: &[(&str, T)]) -> impl Read<T> {
+    move |reader, text, at| reader.word(text, at, what, words)
+}
+
+/// Reads a [`Reader::unit`].
+pub(super) fn unit<T>(parse: fn(&str) -> Result<T, UnitError>) -> impl Read<T> {
+    move |reader, text, at| reader.unit(text, at, parse)
+}
+
+/// The position of a value, if it is given.
+pub(super) fn position<T>(value: &Option<Spanned<T>>) -> Option<YamlPosition> {
+    value.as_ref().map(|value| value.at)
 }
 
 /// A letter or digit of any language, or a sign that belongs to one, as in Hindi and Thai.

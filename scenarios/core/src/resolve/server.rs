@@ -2,7 +2,7 @@
 use sim_core::model::setup::{ImageProfile, OnStop, ServerBehaviour, SlowStart, Traffic};
 use sim_core::model::{ObjectId, TrafficId, TransportProtocol};
 
-use super::reader::{Pointer, Reader};
+use super::reader::{Pointer, Reader, number, positive};
 use super::traffic::{self, TrafficTarget};
 use crate::error::Problem;
 use crate::file::{ImageFile, ServerFile, SlowStartFile, YamlText};
@@ -30,26 +30,22 @@ pub(super) fn change(
     calls: &mut Calls,
     pointer: &Pointer,
 ) {
-    let at = reader.place(file.at, pointer);
     let ServerFile { ports, listens_after, takes, at_once, queue, hangs_after, slow_start, calls: wanted } =
         &file.value;
     if let Some(ports) = ports {
         server.ports = Some(read_ports(reader, ports, &pointer.key("ports")));
     }
-    let listens = reader.given(listens_after.as_ref(), &pointer.key("listens_after"), Reader::duration);
+    let listens = reader.given(listens_after, &pointer.key("listens_after"), Reader::duration);
     server.listens_after = listens.unwrap_or(server.listens_after);
     if let Some(takes) = takes {
         server.takes = traffic::spread(reader, takes, &pointer.key("takes")).unwrap_or(server.takes);
     }
-    let at_once = reader.given(at_once.as_ref(), &pointer.key("at_once"), |reader, text, at| {
-        traffic::positive(reader, text, at, "number of requests", REQUESTS_MAX)
-    });
+    let at_once =
+        reader.given(at_once, &pointer.key("at_once"), positive("number of requests", REQUESTS_MAX));
     server.at_once = at_once.or(server.at_once);
-    let room = reader.given(queue.as_ref(), &pointer.key("queue"), |reader, text, at| {
-        reader.number(text, at, "number of requests", REQUESTS_MAX)
-    });
+    let room = reader.given(queue, &pointer.key("queue"), number("number of requests", REQUESTS_MAX));
     server.queue = room.map_or(server.queue, |room| room as u32);
-    let hangs = reader.given(hangs_after.as_ref(), &pointer.key("hangs_after"), Reader::duration);
+    let hangs = reader.given(hangs_after, &pointer.key("hangs_after"), Reader::duration);
     server.hangs_after = hangs.or(server.hangs_after);
     if let Some(file) = slow_start {
         server.slow_start = read_slow_start(reader, file, &pointer.key("slow_start"));
@@ -57,11 +53,8 @@ pub(super) fn change(
     let Some(image) = image else {
         if !wanted.is_empty() {
             let reason = "a program makes the same calls on all hosts";
-            reader.fail(
-                at,
-                Problem::KeyNotAllowed { key: "calls".to_owned(), reason },
-                "set it one level up",
-            );
+            let problem = Problem::KeyNotAllowed { key: "calls".to_owned(), reason };
+            reader.fail(reader.place(file.at, pointer), problem, "set it one level up");
         }
         return;
     };
@@ -84,7 +77,7 @@ pub(super) fn on_stop(
     pointer: &Pointer,
 ) -> OnStop {
     let words = [("die", OnStop::Die), ("finish", OnStop::Finish), ("ignore", OnStop::KeepServing)];
-    let on_stop = reader.given(file.on_stop.as_ref(), &pointer.key("on_stop"), |reader, text, at| {
+    let on_stop = reader.given(&file.on_stop, &pointer.key("on_stop"), |reader, text, at| {
         if file.ignores_stop.is_some() {
             let problem =
                 Problem::Contradiction("`on_stop` and `ignores_stop` both say what the stop signal does");
@@ -110,14 +103,12 @@ fn read_ports(
         reader.fail(at, problem, "add ports, such as `[80, 53/udp]`, or leave out `ports` to listen on all");
     }
     let ports = file.value.iter().enumerate();
-    let read = |(index, port)| reader.given(Some(port), &pointer.index(index), traffic::listened_port);
+    let read = |(index, port)| reader.given(port, &pointer.index(index), traffic::listened_port);
     ports.filter_map(read).collect()
 }
 
 fn read_slow_start(reader: &mut Reader<'_>, file: &SlowStartFile, pointer: &Pointer) -> Option<SlowStart> {
-    let times = reader.given(Some(&file.times), &pointer.key("times"), |reader, text, at| {
-        traffic::positive(reader, text, at, "factor", SLOWER_MAX)
-    });
-    let lasts = reader.given(Some(&file.lasts), &pointer.key("for"), Reader::positive_duration);
+    let times = reader.given(&file.times, &pointer.key("times"), positive("factor", SLOWER_MAX));
+    let lasts = reader.given(&file.lasts, &pointer.key("for"), Reader::positive_duration);
     Some(SlowStart { times: times?, lasts: lasts? })
 }

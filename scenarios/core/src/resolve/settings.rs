@@ -3,7 +3,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::HEARTBEAT_EPSILON;
 use sim_core::model::setup::{ImageProfile, ImageStoreKind, PlacementStrategy, Settings, Ties};
 
-use super::reader::{Pointer, Reader};
+use super::reader::{Pointer, Reader, number, word};
 use crate::error::{Location, Problem, ScenarioError};
 use crate::file::{FromNode, SettingsFile};
 use crate::parse;
@@ -75,11 +75,9 @@ fn apply(resolved: &mut ResolvedSettings, reader: &mut Reader<'_>, file: &Settin
     let pointer = Pointer::default().key("cluster").key("settings");
     let ResolvedSettings { settings, image, tie_seed, networks } = resolved;
     networks.read(reader, file, &pointer);
-    let mut positive = |text, key, target: &mut SimDuration| {
-        set(target, reader.given(text, &pointer.key(key), Reader::positive_duration));
-    };
-    positive(file.call_limit.as_ref(), "call_limit", &mut settings.call_limit);
-    let period = reader.given(file.heartbeat.as_ref(), &pointer.key("heartbeat"), heartbeat);
+    let limit = reader.given(&file.call_limit, &pointer.key("call_limit"), Reader::positive_duration);
+    set(&mut settings.call_limit, limit);
+    let period = reader.given(&file.heartbeat, &pointer.key("heartbeat"), heartbeat);
     set(&mut settings.cluster.heartbeat_period, period);
     let mut duration = |text, key, target: &mut SimDuration| {
         set(target, reader.given(text, &pointer.key(key), Reader::duration));
@@ -91,35 +89,26 @@ fn apply(resolved: &mut ResolvedSettings, reader: &mut Reader<'_>, file: &Settin
     duration(file.prepare.as_ref(), "prepare", &mut image.prepare);
     duration(file.start.as_ref(), "start", &mut image.start);
     duration(file.stop.as_ref(), "stop", &mut image.stop);
-    let history = reader.given(file.history.as_ref(), &pointer.key("history"), history);
+    let history = reader.given(&file.history, &pointer.key("history"), history);
     set(&mut settings.cluster.task_history_retention_limit, history);
-    let interval = reader.given(
-        file.snapshot_interval.as_ref(),
-        &pointer.key("snapshot_interval"),
-        |reader, text, at| reader.number(text, at, "number of entries between snapshots", u64::MAX),
-    );
+    let entries = number("number of entries between snapshots", u64::MAX);
+    let interval = reader.given(&file.snapshot_interval, &pointer.key("snapshot_interval"), entries);
     set(&mut settings.cluster.raft.snapshot_interval, interval);
-    let kept = reader.given(
-        file.slow_follower_entries.as_ref(),
-        &pointer.key("slow_follower_entries"),
-        |reader, text, at| reader.number(text, at, "number of entries kept behind a snapshot", u64::MAX),
-    );
+    let entries = number("number of entries kept behind a snapshot", u64::MAX);
+    let kept = reader.given(&file.slow_follower_entries, &pointer.key("slow_follower_entries"), entries);
     set(&mut settings.cluster.raft.log_entries_for_slow_followers, kept);
-    let ties = reader.given(file.ties.as_ref(), &pointer.key("ties"), |reader, text, at| {
-        reader.word(text, at, "tie rule", &[("by-id", Ties::ById), ("seeded", Ties::Seeded)])
-    });
-    set(&mut settings.ties, ties);
-    let number = reader.given(file.tie_seed.as_ref(), &pointer.key("tie_seed"), |reader, text, at| {
-        reader.number(text, at, "seed", u64::MAX)
-    });
-    set(tie_seed, number);
-    let store = reader.given(file.image_store.as_ref(), &pointer.key("image_store"), |reader, text, at| {
-        let words = [("containerd", ImageStoreKind::Containerd), ("classic", ImageStoreKind::Classic)];
-        reader.word(text, at, "image store", &words)
-    });
+    let ties = word("tie rule", &[("by-id", Ties::ById), ("seeded", Ties::Seeded)]);
+    set(&mut settings.ties, reader.given(&file.ties, &pointer.key("ties"), ties));
+    set(tie_seed, reader.given(&file.tie_seed, &pointer.key("tie_seed"), number("seed", u64::MAX)));
+    let stores = [("containerd", ImageStoreKind::Containerd), ("classic", ImageStoreKind::Classic)];
+    let store = reader.given(&file.image_store, &pointer.key("image_store"), word("image store", &stores));
     set(&mut settings.image_store, store);
-    set(&mut settings.scheduler, reader.given(file.scheduler.as_ref(), &pointer.key("scheduler"), scheduler));
-    persist(reader, file, &pointer.key("persist"), settings);
+    set(&mut settings.scheduler, reader.given(&file.scheduler, &pointer.key("scheduler"), scheduler));
+    if let Some(list) = &file.persist
+        && let Some(range) = reader.durations(list, &pointer.key("persist"), "[0.5ms, 1.5ms]")
+    {
+        (settings.persist_min, settings.persist_max) = range;
+    }
 }
 
 fn set<T>(target: &mut T, value: Option<T>) {
@@ -135,20 +124,15 @@ fn heartbeat(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<SimDu
         let problem = Problem::Contradiction("the heartbeat period is too short");
         let help =
             format!("the dispatcher shortens each period by up to {HEARTBEAT_EPSILON}: write a longer one");
-        reader.fail(at.clone(), problem, help);
-        return None;
+        return reader.reject(at, problem, help);
     }
     Some(period)
 }
 
 /// The number of tasks kept per slot; a negative number keeps all.
 fn history(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<i64> {
-    let number = text.parse().ok();
-    if number.is_none() {
-        let problem = Problem::Invalid { what: "number of tasks", text: text.to_owned() };
-        reader.fail(at.clone(), problem, "write a whole number; a negative number keeps all tasks");
-    }
-    number
+    let help = "write a whole number; a negative number keeps all tasks";
+    text.parse().ok().or_else(|| reader.invalid(text, at, "number of tasks", help))
 }
 
 fn scheduler(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<PlacementStrategy> {
@@ -159,23 +143,4 @@ fn scheduler(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<Place
         ("classic-random", PlacementStrategy::ClassicRandom),
     ];
     reader.word(text, at, "scheduler", &words)
-}
-
-/// `persist: [0.5ms, 1.5ms]`: the shortest and the longest time.
-fn persist(reader: &mut Reader<'_>, file: &SettingsFile, pointer: &Pointer, settings: &mut Settings) {
-    let Some(list) = &file.persist else { return };
-    let at = reader.place(list.at, pointer);
-    let [min, max] = list.value.as_slice() else {
-        let problem = Problem::WrongShape { expected: "a list of two durations".to_owned() };
-        reader.fail(at, problem, "write the shortest and the longest time, such as `[0.5ms, 1.5ms]`");
-        return;
-    };
-    let min = reader.given(Some(min), pointer, Reader::duration);
-    let max = reader.given(Some(max), pointer, Reader::duration);
-    if let (Some(min), Some(max)) = (min, max) {
-        if min > max {
-            reader.fail(at, Problem::EmptyInterval, "write the shorter time first");
-        }
-        (settings.persist_min, settings.persist_max) = (min, max);
-    }
 }

@@ -12,12 +12,11 @@ use sim_core::model::{CommandId, HostId, IdMap, Labels, ObjectId, TrafficId};
 use stacks::Client;
 
 use self::commands::GivenToClient;
-pub(crate) use self::commands::created;
 use super::addresses::Addresses;
 use super::cluster::ResolvedCluster;
 use super::faults;
-use super::names::PlaceNames;
-use super::reader::{Pointer, Reader};
+use super::names::{self, PlaceNames};
+use super::reader::{Pointer, Reader, position};
 use super::scripts::ScriptEntry;
 use super::server::Calls;
 use super::traffic::{self, TrafficTarget};
@@ -25,7 +24,6 @@ use crate::docker::ReplicaCount;
 use crate::error::{Location, NameKind, Problem};
 use crate::file::{EntryFile, TrafficFile, YamlText};
 use crate::limits::{self, Budget};
-use crate::suggest;
 use crate::yaml::Spanned;
 
 /// The resolved timeline.
@@ -74,9 +72,8 @@ struct Timeline<'a> {
     client: &'a Client<'a>,
     drafts: Vec<Draft>,
     commands: u32,
-    command_names: BTreeMap<String, Vec<CommandId>>,
-    host_changes: BTreeMap<CommandId, Option<HostId>>,
-    services: BTreeSet<String>,
+    /// The result so far. Its `entries` are made from the drafts at the end.
+    resolved: ResolvedTimeline,
     /// The image with which each service is first created.
     first_images: BTreeMap<String, String>,
     /// Aliases on networks, each with the network and the service.
@@ -85,17 +82,12 @@ struct Timeline<'a> {
     networks: BTreeMap<String, BTreeSet<String>>,
     /// Host names of tasks, each with its service. A `*` stands for what differs from task to task.
     task_names: Vec<(String, String)>,
-    traffic: Vec<Traffic>,
-    traffic_starts: Vec<(SimTime, Location)>,
-    scripts: Vec<ScriptEntry>,
     replicas: ReplicaCount,
     faults: Budget,
     /// The targets of requests.
     targets: Vec<TrafficTarget>,
-    times: Vec<(SimTime, Location)>,
     /// The last time that does not depend on a parameter.
     fixed: SimTime,
-    last: SimTime,
     /// References to services, checked when all services are known.
     mentioned: Vec<(String, Location)>,
 }
@@ -117,25 +109,18 @@ pub(super) fn resolve(
         client,
         drafts: Vec::new(),
         commands: 0,
-        command_names: BTreeMap::new(),
-        host_changes: BTreeMap::new(),
-        services: BTreeSet::new(),
+        resolved: ResolvedTimeline::default(),
         first_images: BTreeMap::new(),
         aliases: BTreeMap::new(),
         networks: BTreeMap::new(),
         task_names: Vec::new(),
-        traffic: Vec::new(),
-        traffic_starts: Vec::new(),
-        scripts: Vec::new(),
         replicas: ReplicaCount::with_services(
             cluster.hosts.len(),
             existing.at_start.services.iter().map(|service| &service.create.spec),
         ),
         faults: Budget::new(&limits::FAULTS),
         targets: calls.targets,
-        times: Vec::new(),
         fixed: SimTime::ZERO,
-        last: SimTime::ZERO,
         mentioned: Vec::new(),
     };
     let at_start = existing.at_start.services.iter().map(|service| &service.create);
@@ -152,51 +137,37 @@ pub(super) fn resolve(
     }
     timeline.addresses.check(reader);
     for (name, at) in std::mem::take(&mut timeline.mentioned) {
-        service(reader, &timeline.services, &name, &at);
+        service(reader, &timeline.resolved.services, &name, &at);
     }
     for TrafficTarget { service: name, at, .. } in &timeline.targets {
         if !timeline.aliases.contains_key(name) && timeline.owner_of_task(name).is_none() {
-            service(reader, &timeline.services, name, at);
+            service(reader, &timeline.resolved.services, name, at);
         }
     }
     for target in &timeline.targets {
         super::proxy::check_target(reader, target, timeline.first_images.get(&target.service));
     }
-    let mut traffic = std::mem::take(&mut timeline.traffic);
+    let mut traffic = std::mem::take(&mut timeline.resolved.traffic);
     traffic.extend(calls.traffic);
     if let (Err(exceeded), Some(last)) =
         (limits::TRAFFIC_SOURCES.check(traffic.len() as u64), timeline.targets.last())
     {
         reader.exceed(last.at.clone(), exceeded);
     }
-    for source in traffic.iter_mut().filter(|source| !timeline.services.contains(&source.service)) {
+    for source in traffic.iter_mut().filter(|source| !timeline.resolved.services.contains(&source.service)) {
         let of_alias = timeline.owner_of_alias(&source.service, &source.origin);
         if let Some(owner) = of_alias.or_else(|| timeline.owner_of_task(&source.service)) {
             owner.clone_into(&mut source.service);
         }
     }
-    let Timeline {
-        drafts, command_names, host_changes, services, traffic_starts, times, scripts, last, ..
-    } = timeline;
-    ResolvedTimeline {
-        entries: in_order(drafts),
-        command_names,
-        host_changes,
-        services,
-        traffic,
-        traffic_starts,
-        times,
-        scripts,
-        last,
-    }
+    ResolvedTimeline { entries: in_order(timeline.drafts), traffic, ..timeline.resolved }
 }
 
 /// Checks that a command creates a service with this name.
 pub(super) fn service(reader: &mut Reader<'_>, known: &BTreeSet<String>, name: &str, at: &Location) {
     if !known.contains(name) {
-        let help = suggest::help(name, known.iter().map(String::as_str), "services created in the timeline");
-        let problem = Problem::UnknownName { kind: NameKind::Service, name: name.to_owned() };
-        reader.fail(reader.narrowed(at, name), problem, help);
+        let at = reader.narrowed(at, name);
+        reader.unknown::<()>(name, &at, NameKind::Service, known.iter(), "services created in the timeline");
     }
 }
 
@@ -250,10 +221,7 @@ impl Timeline<'_> {
             ("allow_mistakes", allow_mistakes, script.is_some(), "it requires `script`"),
         ];
         for (key, text, is_allowed, reason) in dependent {
-            if let Some(text) = text.as_ref().filter(|_| !is_allowed) {
-                let at = reader.place(text.at, &pointer.key(key));
-                reader.fail(at, Problem::KeyNotAllowed { key: key.to_owned(), reason }, "");
-            }
+            reader.forbid(key, position(text).filter(|_| !is_allowed), pointer, reason, "");
         }
         if let Some(lines) = docker {
             let given =
@@ -261,14 +229,13 @@ impl Timeline<'_> {
             self.add_commands(reader, time, lines, &given, pointer);
         }
         if let Some(text) = script {
-            let host = reader
-                .given(on.as_ref(), &pointer.key("on"), |reader, text, at| reader.host(self.names, text, at));
-            let allowed =
-                reader.given(allow_mistakes.as_ref(), &pointer.key("allow_mistakes"), Reader::boolean);
+            let host = reader.given(on, &pointer.key("on"), names::host(self.names));
+            let allows_mistakes =
+                reader.given(allow_mistakes, &pointer.key("allow_mistakes"), Reader::boolean) == Some(true);
             let pointer = pointer.key("script");
             let script = (time, host, reader.with_known_parameters(text, &pointer));
             let (at, is_block) = (reader.place(text.at, &pointer), text.at.is_block);
-            self.scripts.push(ScriptEntry { script, at, is_block, allows_mistakes: allowed == Some(true) });
+            self.resolved.scripts.push(ScriptEntry { script, at, is_block, allows_mistakes });
         }
         if let Some(fault) = fault {
             self.add_faults(reader, time, fault, &pointer.key("fault"));
@@ -276,7 +243,7 @@ impl Timeline<'_> {
         if let Some(traffic) = traffic {
             self.add_traffic(reader, time, traffic, &pointer.key("traffic"));
         }
-        if let Some(text) = reader.given(note.as_ref(), &pointer.key("note"), Reader::text) {
+        if let Some(text) = reader.given(note, &pointer.key("note"), Reader::text) {
             self.push(time, None, note_stimulus(&text, &mut reader.extensions));
         }
     }
@@ -286,10 +253,10 @@ impl Timeline<'_> {
     fn time(&mut self, reader: &mut Reader<'_>, at: &YamlText, pointer: &Pointer) -> SimTime {
         let pointer = pointer.key("at");
         let before = self.fixed;
-        let Some(time) = reader.given(Some(at), &pointer, Reader::time) else { return before };
+        let Some(time) = reader.given(at, &pointer, Reader::time) else { return before };
         let place = reader.place(at.at, &pointer);
         if at.value.contains("${") {
-            self.times.push((time, place));
+            self.resolved.times.push((time, place));
             return time;
         }
         if time < before {
@@ -297,13 +264,13 @@ impl Timeline<'_> {
             reader.fail(place, problem, "timeline entries must be in order of time");
             return before;
         }
-        self.times.push((time, place));
+        self.resolved.times.push((time, place));
         self.fixed = time;
         time
     }
 
     fn push(&mut self, at: SimTime, heals: Option<usize>, stimulus: Stimulus) {
-        self.last = self.last.max(at);
+        self.resolved.last = self.resolved.last.max(at);
         self.drafts.push(Draft { at, heals, stimulus });
     }
 
@@ -360,13 +327,13 @@ impl Timeline<'_> {
     ) {
         let at = reader.place(file.value.name.at, &pointer.key("name"));
         // One source above the limit is enough to report it.
-        let has_room = self.traffic.len() as u64 <= limits::TRAFFIC_SOURCES.max;
+        let has_room = self.resolved.traffic.len() as u64 <= limits::TRAFFIC_SOURCES.max;
         let source = has_room.then(|| traffic::source(reader, file, self.names, pointer));
         let Some((traffic, target)) = source.flatten() else {
             reader.leave_undefined(&file.value.name.value);
             return;
         };
-        if self.traffic.iter().any(|known| known.name == traffic.name) {
+        if self.resolved.traffic.iter().any(|known| known.name == traffic.name) {
             let problem = Problem::DuplicateName { kind: NameKind::Traffic, name: traffic.name.clone() };
             reader.fail(at.clone(), problem, "every traffic source needs a unique name");
         }
@@ -376,17 +343,17 @@ impl Timeline<'_> {
             self.mentioned.push((service.clone(), from));
         }
         self.targets.push(target);
-        self.last = self.last.max(time + traffic.lasts);
-        let id = TrafficId::from_index(self.traffic.len());
-        self.traffic.push(traffic);
-        self.traffic_starts.push((time, reader.place(file.at, pointer)));
+        self.resolved.last = self.resolved.last.max(time + traffic.lasts);
+        let id = TrafficId::from_index(self.resolved.traffic.len());
+        self.resolved.traffic.push(traffic);
+        self.resolved.traffic_starts.push((time, reader.place(file.at, pointer)));
         self.push(time, None, Stimulus::Traffic(id));
     }
 
     /// Records the names that a command gives to a service.
     fn add_service(&mut self, create: &ServiceCreate) {
         let service = &create.spec.annotations.name;
-        self.services.insert(service.clone());
+        self.resolved.services.insert(service.clone());
         self.first_images.entry(service.clone()).or_insert_with(|| create.spec.task.container.image.clone());
         self.add_task_names(service, &create.spec.task.container.hostname);
         for NetworkReference { network, aliases, .. } in &create.networks {

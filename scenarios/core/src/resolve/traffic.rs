@@ -5,7 +5,7 @@ use sim_core::model::setup::{ClientBehaviour, EntryCheck, Load, Origin, Spread, 
 
 use super::client_network;
 use super::names::PlaceNames;
-use super::reader::{Pointer, Reader};
+use super::reader::{Pointer, Reader, number, position, positive, unit, word};
 use crate::error::{Location, Problem};
 use crate::file::{self, CallFile, CheckFile, TextOrTable, TrafficFile, YamlText};
 use crate::units;
@@ -42,13 +42,15 @@ pub(super) fn source(
 ) -> Option<(Traffic, TrafficTarget)> {
     let at = reader.place(file.at, pointer);
     let file = &file.value;
-    let name = reader.given(Some(&file.name), &pointer.key("name"), Reader::plain_name);
+    let name = reader.given(&file.name, &pointer.key("name"), Reader::plain_name);
     let target = target(reader, &file.to, file.protocol.as_ref(), pointer);
     let protocol = target.as_ref().map_or(TransportProtocol::Tcp, |target| target.protocol);
     let origin = origin(reader, file, names, &at, pointer);
     let load = load(reader, file, &at, pointer);
-    let lasts = reader.given(Some(&file.lasts), &pointer.key("for"), Reader::positive_duration);
-    let client = client(reader, ClientFile::of_source(file), protocol, pointer);
+    let lasts = reader.given(&file.lasts, &pointer.key("for"), Reader::positive_duration);
+    let TrafficFile { keep_alive, dns, timeout, connect_timeout, retries, .. } = file;
+    let keys = ClientFile { keep_alive, dns, timeout, connect_timeout, retries };
+    let client = client(reader, keys, protocol, pointer);
     check_keys(reader, file, protocol, pointer);
     let client = ClientBehaviour { kept_connections: clients(reader, file, &client, pointer), ..client };
     client_network::of_source(reader, name.as_deref().unwrap_or_default(), file, protocol, pointer);
@@ -70,15 +72,15 @@ pub(super) fn call(
     number: usize,
     pointer: &Pointer,
 ) -> Option<(Traffic, TrafficTarget)> {
-    let (to, keys) = match file {
-        TextOrTable::Text(to) => (to, ClientFile::default()),
-        TextOrTable::Table(call) => (&call.value.to, ClientFile::of_call(&call.value)),
-    };
+    let (TextOrTable::Text(to) | TextOrTable::Table(Spanned { value: CallFile { to, .. }, .. })) = file;
     let mut target = target(reader, to, None, pointer)?;
-    let client = client(reader, keys, target.protocol, pointer);
+    let mut behaviour = ClientBehaviour::default();
     let again = if number > 1 { format!("#{number}") } else { String::new() };
     let name = format!("{image}->{}{again}", target.service);
     if let TextOrTable::Table(call) = file {
+        let CallFile { keep_alive, dns, timeout, connect_timeout, retries, .. } = &call.value;
+        let keys = ClientFile { keep_alive, dns, timeout, connect_timeout, retries };
+        behaviour = client(reader, keys, target.protocol, pointer);
         client_network::of_call(reader, &name, &call.value, target.protocol, pointer);
         let url = [call.value.host.as_ref(), call.value.path.as_ref()];
         super::proxy::of_source(reader, &name, url, &mut target, pointer);
@@ -92,7 +94,7 @@ pub(super) fn call(
         protocol: target.protocol,
         origin: Origin::Calls { image: image.to_owned() },
         load: Load::OnDemand,
-        client,
+        client: behaviour,
         lasts: SimDuration::ZERO,
     };
     Some((traffic, target))
@@ -106,7 +108,7 @@ pub(super) fn spread(
 ) -> Option<Spread> {
     let table = match spread {
         TextOrTable::Text(text) => {
-            return reader.given(Some(text), pointer, Reader::duration).map(Spread::Constant);
+            return reader.given(text, pointer, Reader::duration).map(Spread::Constant);
         }
         TextOrTable::Table(table) => table,
     };
@@ -115,31 +117,16 @@ pub(super) fn spread(
         [("uniform", table.value.uniform.is_some()), ("exponential", table.value.exponential.is_some())];
     reader.exactly_one(&keys, &at, "for a constant time, write only the time, such as `20ms`")?;
     match &table.value.uniform {
-        Some(bounds) => uniform(reader, bounds, &pointer.key("uniform")),
+        Some(bounds) => {
+            let (low, high) = reader.durations(bounds, &pointer.key("uniform"), "[10ms, 30ms]")?;
+            Some(Spread::Uniform(low, high))
+        }
         None => {
             let mean = table.value.exponential.as_ref();
             let mean = reader.given(mean, &pointer.key("exponential"), Reader::positive_duration);
             mean.map(Spread::Exponential)
         }
     }
-}
-
-/// `[10ms, 30ms]`
-fn uniform(reader: &mut Reader<'_>, bounds: &Spanned<Vec<YamlText>>, pointer: &Pointer) -> Option<Spread> {
-    let at = reader.place(bounds.at, pointer);
-    let [low, high] = bounds.value.as_slice() else {
-        let problem = Problem::WrongShape { expected: "a list of two durations".to_owned() };
-        reader.fail(at, problem, "write the shortest and the longest time, such as `[10ms, 30ms]`");
-        return None;
-    };
-    let low = reader.given(Some(low), pointer, Reader::duration);
-    let high = reader.given(Some(high), pointer, Reader::duration);
-    let (low, high) = (low?, high?);
-    if low > high {
-        reader.fail(at, Problem::EmptyInterval, "write the shorter time first");
-        return None;
-    }
-    Some(Spread::Uniform(low, high))
 }
 
 /// `web:8080`, `dns:53/udp`; inside the swarm also `tasks.web:80` and `web.backend:80`. The protocol can also be a key
@@ -150,13 +137,11 @@ pub(super) fn target(
     key: Option<&YamlText>,
     pointer: &Pointer,
 ) -> Option<TrafficTarget> {
-    let key = reader.given(key, &pointer.key("protocol"), |reader, text, at| protocol(reader, text, at));
-    reader.given(Some(to), &pointer.key("to"), |reader, text, at| {
+    let key = reader.given(key, &pointer.key("protocol"), protocol);
+    reader.given(to, &pointer.key("to"), |reader, text, at| {
         if let Some((scheme, _)) = text.split_once("://") {
-            let problem = Problem::Invalid { what: "traffic target", text: text.to_owned() };
             let help = format!("write a service and a port without `{scheme}://`, such as `web:80`");
-            reader.fail(at.clone(), problem, help);
-            return None;
+            return reader.invalid(text, at, "traffic target", help);
         }
         let (text, suffix) = match text.rsplit_once('/') {
             Some((text, suffix)) => (text, Some(protocol(reader, suffix, at)?)),
@@ -170,13 +155,8 @@ pub(super) fn target(
         let parts = text.rsplit_once(':').filter(|(name, _)| !name.is_empty());
         let parts = parts.and_then(|(name, port)| Some((name, port.parse().ok().filter(|port| *port > 0)?)));
         let Some((address, port)) = parts else {
-            let problem = Problem::Invalid { what: "traffic target", text: text.to_owned() };
-            reader.fail(
-                at.clone(),
-                problem,
-                "write a service and a port from 1 to 65535, such as `web:8080`",
-            );
-            return None;
+            let help = "write a service and a port from 1 to 65535, such as `web:8080`";
+            return reader.invalid(text, at, "traffic target", help);
         };
         let service = address.strip_prefix(TASKS_PREFIX).unwrap_or(address);
         let service = service.split('.').next().unwrap_or(service).to_owned();
@@ -201,7 +181,7 @@ pub(super) fn listened_port(
         Some((port, suffix)) => (port, protocol(reader, suffix, at)?),
         None => (text, TransportProtocol::Tcp),
     };
-    let port = positive(reader, port, at, "port", u64::from(u16::MAX))?;
+    let port = positive("port", u64::from(u16::MAX))(reader, port, at)?;
     Some((protocol, u16::try_from(port).expect("it is at most the greatest port")))
 }
 
@@ -211,8 +191,7 @@ fn protocol(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<Transp
     if protocol == TransportProtocol::Sctp {
         let problem = Problem::Contradiction("requests over SCTP are not simulated");
         let help = "an `sctp` port can be published, but requests can only use `tcp` or `udp`";
-        reader.fail(at.clone(), problem, help);
-        return None;
+        return reader.reject(at, problem, help);
     }
     Some(protocol)
 }
@@ -229,7 +208,7 @@ fn origin(
     let help = "use `through` for requests from outside the swarm, or `from` for requests from the tasks of a service";
     reader.exactly_one(&keys, at, help)?;
     let Some(through) = &file.through else {
-        let service = reader.given(file.from.as_ref(), &pointer.key("from"), Reader::plain_name)?;
+        let service = reader.given(&file.from, &pointer.key("from"), Reader::plain_name)?;
         return Some(Origin::Tasks { service });
     };
     let errors = reader.errors.len();
@@ -247,11 +226,9 @@ fn origin(
 
 fn check_of(reader: &mut Reader<'_>, file: &Spanned<CheckFile>, pointer: &Pointer) -> EntryCheck {
     let CheckFile { every, falls, rises } = &file.value;
-    let every = reader.given(every.as_ref(), &pointer.key("every"), Reader::positive_duration);
+    let every = reader.given(every, &pointer.key("every"), Reader::positive_duration);
     let mut count = |text: &Option<YamlText>, key| {
-        reader.given(text.as_ref(), &pointer.key(key), |reader, text, at| {
-            positive(reader, text, at, "number of checks", 1_000)
-        })
+        reader.given(text, &pointer.key(key), positive("number of checks", 1_000))
     };
     let (falls, rises) = (count(falls, "falls"), count(rises, "rises"));
     EntryCheck {
@@ -271,25 +248,19 @@ fn load(reader: &mut Reader<'_>, file: &TrafficFile, at: &Location, pointer: &Po
 
 /// Requests that do not wait for earlier ones.
 fn rate(reader: &mut Reader<'_>, file: &TrafficFile, pointer: &Pointer) -> Option<Load> {
-    let interval = reader.given(file.rate.as_ref(), &pointer.key("rate"), |reader, text, at| {
-        reader.unit(text, at, units::rate)
-    });
-    let is_poisson = reader.given(file.arrivals.as_ref(), &pointer.key("arrivals"), |reader, text, at| {
-        reader.word(text, at, "arrival pattern", &[("constant", false), ("poisson", true)])
-    });
+    let interval = reader.given(&file.rate, &pointer.key("rate"), unit(units::rate));
+    let pattern = word("arrival pattern", &[("constant", false), ("poisson", true)]);
+    let is_poisson = reader.given(&file.arrivals, &pointer.key("arrivals"), pattern);
     let interval = interval?;
     Some(if is_poisson == Some(true) { Load::Poisson(interval) } else { Load::Constant(interval) })
 }
 
 /// Users who wait for each answer.
 fn users(reader: &mut Reader<'_>, file: &TrafficFile, at: &Location, pointer: &Pointer) -> Option<Load> {
-    let users = reader.given(file.users.as_ref(), &pointer.key("users"), |reader, text, at| {
-        positive(reader, text, at, "number of users", CLIENTS_MAX)
-    });
+    let users = reader.given(&file.users, &pointer.key("users"), positive("number of users", CLIENTS_MAX));
     let Some(think) = &file.think else {
         let help = "write how long users pause between an answer and their next request, such as `think: 1s`";
-        reader.fail(at.clone(), Problem::MissingKey("think"), help);
-        return None;
+        return reader.reject(at, Problem::MissingKey("think"), help);
     };
     let think = spread(reader, think, &pointer.key("think"))?;
     Some(Load::Users { users: users?, think })
@@ -298,93 +269,37 @@ fn users(reader: &mut Reader<'_>, file: &TrafficFile, at: &Location, pointer: &P
 /// Reports keys that do not apply here.
 fn check_keys(reader: &mut Reader<'_>, file: &TrafficFile, protocol: TransportProtocol, pointer: &Pointer) {
     let inside = file.from.is_some();
-    let check = file.check.as_ref().map(|check| check.at);
-    let think = file.think.as_ref().map(|think| match think {
-        TextOrTable::Text(text) => text.at,
-        TextOrTable::Table(table) => table.at,
-    });
-    let position = |text: &Option<YamlText>| text.as_ref().map(|text| text.at);
+    let (check, clients) = (position(&file.check), position(&file.clients));
+    let think = file.think.as_ref().map(TextOrTable::at);
+    let is_udp = protocol == TransportProtocol::Udp;
     let keys = [
         ("check", check, inside, "it requires `through`"),
-        (
-            "check",
-            check.filter(|_| !inside),
-            protocol == TransportProtocol::Udp,
-            "a UDP port cannot be checked by connecting to it",
-        ),
+        ("check", check, is_udp && !inside, "a UDP port cannot be checked by connecting to it"),
         ("dns", position(&file.dns), !inside, "it requires `from`"),
         ("arrivals", position(&file.arrivals), file.rate.is_none(), "it requires `rate`"),
         ("think", think, file.users.is_none(), "it requires `users`"),
-        (
-            "clients",
-            position(&file.clients),
-            file.users.is_some(),
-            "`users` already sets the number of clients",
-        ),
-        ("clients", position(&file.clients), inside, "with `from`, the tasks are the clients"),
+        ("clients", clients, file.users.is_some(), "`users` already sets the number of clients"),
+        ("clients", clients, inside, "with `from`, the tasks are the clients"),
     ];
     for (key, position, is_wrong, reason) in keys {
-        if let Some(position) = position.filter(|_| is_wrong) {
-            let at = reader.place(position, &pointer.key(key));
-            reader.fail(at, Problem::KeyNotAllowed { key: key.to_owned(), reason }, "");
-        }
+        reader.forbid(key, position.filter(|_| is_wrong), pointer, reason, "");
     }
 }
 
 /// The number of kept connections: one per client, if clients keep them.
 fn clients(reader: &mut Reader<'_>, file: &TrafficFile, client: &ClientBehaviour, pointer: &Pointer) -> u32 {
-    let clients = reader.given(file.clients.as_ref(), &pointer.key("clients"), |reader, text, at| {
-        positive(reader, text, at, "number of clients", CLIENTS_MAX)
-    });
+    let clients =
+        reader.given(&file.clients, &pointer.key("clients"), positive("number of clients", CLIENTS_MAX));
     client.kept_connections * clients.unwrap_or(1)
 }
 
 /// The keys for the behaviour of a client.
-#[derive(Default)]
 struct ClientFile<'a> {
-    keep_alive: Option<&'a YamlText>,
-    dns: Option<&'a YamlText>,
-    timeout: Option<&'a YamlText>,
-    connect_timeout: Option<&'a YamlText>,
-    retries: Option<&'a YamlText>,
-}
-
-impl<'a> ClientFile<'a> {
-    fn of_source(file: &'a TrafficFile) -> Self {
-        let TrafficFile { keep_alive, dns, timeout, connect_timeout, retries, .. } = file;
-        Self::of(keep_alive, dns, timeout, connect_timeout, retries)
-    }
-
-    fn of_call(file: &'a CallFile) -> Self {
-        let CallFile {
-            host: _,
-            path: _,
-            to: _,
-            retransmission: _,
-            keep_alive,
-            dns,
-            timeout,
-            connect_timeout,
-            retries,
-        } = file;
-        Self::of(keep_alive, dns, timeout, connect_timeout, retries)
-    }
-
-    fn of(
-        keep_alive: &'a Option<YamlText>,
-        dns: &'a Option<YamlText>,
-        timeout: &'a Option<YamlText>,
-        connect_timeout: &'a Option<YamlText>,
-        retries: &'a Option<YamlText>,
-    ) -> Self {
-        ClientFile {
-            keep_alive: keep_alive.as_ref(),
-            dns: dns.as_ref(),
-            timeout: timeout.as_ref(),
-            connect_timeout: connect_timeout.as_ref(),
-            retries: retries.as_ref(),
-        }
-    }
+    keep_alive: &'a Option<YamlText>,
+    dns: &'a Option<YamlText>,
+    timeout: &'a Option<YamlText>,
+    connect_timeout: &'a Option<YamlText>,
+    retries: &'a Option<YamlText>,
 }
 
 fn client(
@@ -399,17 +314,13 @@ fn client(
     let connect =
         reader.given(file.connect_timeout, &pointer.key("connect_timeout"), Reader::positive_duration);
     let keeps = reader.given(file.keep_alive, &pointer.key("keep_alive"), Reader::boolean).unwrap_or(false);
-    let keeps_addresses = reader.given(file.dns, &pointer.key("dns"), |reader, text, at| {
-        reader.word(text, at, "DNS mode", &[("each", false), ("cached", true)])
-    });
-    let retries = reader.given(file.retries, &pointer.key("retries"), |reader, text, at| {
-        reader.number(text, at, "number of retries", RETRIES_MAX)
-    });
-    if let Some(text) = file.connect_timeout.filter(|_| protocol == TransportProtocol::Udp) {
-        let at = reader.place(text.at, &pointer.key("connect_timeout"));
-        let reason = "UDP has no connections";
-        let help = "use `timeout` instead";
-        reader.fail(at, Problem::KeyNotAllowed { key: "connect_timeout".to_owned(), reason }, help);
+    let mode = word("DNS mode", &[("each", false), ("cached", true)]);
+    let keeps_addresses = reader.given(file.dns, &pointer.key("dns"), mode);
+    let retries =
+        reader.given(file.retries, &pointer.key("retries"), number("number of retries", RETRIES_MAX));
+    if protocol == TransportProtocol::Udp {
+        let (reason, help) = ("UDP has no connections", "use `timeout` instead");
+        reader.forbid("connect_timeout", position(file.connect_timeout), pointer, reason, help);
     } else if let (Some(text), Some(connect)) = (file.connect_timeout, connect)
         && connect > timeout
     {
@@ -424,21 +335,4 @@ fn client(
         kept_connections: u32::from(keeps),
         keeps_addresses: keeps_addresses.unwrap_or(false),
     }
-}
-
-/// A whole number that is not zero.
-pub(super) fn positive(
-    reader: &mut Reader<'_>,
-    text: &str,
-    at: &Location,
-    what: &'static str,
-    max: u64,
-) -> Option<u32> {
-    let number = reader.number(text, at, what, max)?;
-    if number == 0 {
-        let problem = Problem::Invalid { what, text: text.to_owned() };
-        reader.fail(at.clone(), problem, format!("write a number from 1 to {max}"));
-        return None;
-    }
-    u32::try_from(number).ok()
 }

@@ -8,8 +8,8 @@ use crate::kernel::SimTime;
 use crate::model::{
     Annotations, Availability, Endpoint, EngineDescription, GenericResource, HostId, Node, NodeDescription,
     NodeId, NodeRole, NodeSpec, NodeState, NodeStatus, Placement, Platform, PortConfig, PublishMode,
-    ResourceRequirements, Resources, Service, ServiceId, ServiceMode, ServiceSpec, Slot, Task, TaskId,
-    TaskSpec, TaskState,
+    ResourceRequirements, Resources, Service, ServiceId, ServiceSpec, Slot, Task, TaskId, TaskSpec,
+    TaskState,
 };
 
 /// A cluster and a list of events.
@@ -234,14 +234,8 @@ impl SceneNode {
 
 impl SceneService {
     pub(super) fn to_service(self, id: ServiceId) -> Service {
-        let spec = ServiceSpec {
-            annotations: Annotations { name: format!("s{}", id.0), ..Annotations::default() },
-            task: Arc::new(self.task_spec()),
-            mode: ServiceMode::Replicated { replicas: 0 },
-            update: None,
-            rollback: None,
-            endpoint: None,
-        };
+        let spec = ServiceSpec::replicated(&format!("s{}", id.0), "", 0);
+        let spec = ServiceSpec { task: Arc::new(self.task_spec()), ..spec };
         Service { spec_version: self.version(), ..Service::new(id, Arc::new(spec)) }
     }
 

@@ -78,27 +78,23 @@ pub(crate) struct Exchange {
 
 impl<V: Payload> Peer<V> {
     /// Starts the process: sets its timers, and joins the cluster through the given hosts.
-    pub(crate) fn start(&mut self, now: SimTime, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
+    pub(crate) fn start(&mut self, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
+        let now = effects.now;
         self.members.set_self(now, self.host, self.incarnation, &mut rng.probes);
         self.nodes.set(now, self.id, self.host, NetworkNodeStatus::Active);
-        self.arm_periodic(now, false, rng, effects);
+        self.arm_periodic(false, rng, effects);
         if self.bootstrap.is_empty() {
             effects.notices.push(Notice::JoinedCluster { peer: self.id });
             return;
         }
         let hosts = self.bootstrap.iter().copied().collect();
         let exchange = self.begin(now, ExchangeKind::Join { hosts, joined: false, anew_until: None });
-        self.join_next(now, exchange, effects);
+        self.join_next(exchange, effects);
     }
 
     /// Sets the timers of all periodic work. `at_start`: the process has run for a while.
-    pub(crate) fn arm_periodic(
-        &mut self,
-        now: SimTime,
-        at_start: bool,
-        rng: &mut PeerRng,
-        effects: &mut PeerEffects<V>,
-    ) {
+    pub(crate) fn arm_periodic(&mut self, at_start: bool, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
+        let now = effects.now;
         use super::super::limits::{PROBE_INTERVAL, PUSH_PULL_INTERVAL};
         effects.timers.push((self.tick_after(now, PROBE_INTERVAL), PeerTimer::Probe));
         effects.timers.push((self.tick_after(now, BULK_SYNC_INTERVAL), PeerTimer::BulkSync));
@@ -114,7 +110,8 @@ impl<V: Payload> Peer<V> {
     }
 
     /// Performs an operation on networks or records. Until the cluster has been joined, operations wait.
-    pub(crate) fn operate(&mut self, now: SimTime, operation: Operation<V>, effects: &mut PeerEffects<V>) {
+    pub(crate) fn operate(&mut self, operation: Operation<V>, effects: &mut PeerEffects<V>) {
+        let now = effects.now;
         let joining =
             |exchange: &Exchange| matches!(exchange.kind, ExchangeKind::Join { anew_until: None, .. });
         if self.exchanges.values().any(joining) {
@@ -122,7 +119,7 @@ impl<V: Payload> Peer<V> {
             return;
         }
         match operation {
-            Operation::Join(network) => self.join_network(now, network, effects),
+            Operation::Join(network) => self.join_network(network, effects),
             Operation::Leave(network) => {
                 let version = self.tables.leave(now, network, &mut effects.versions);
                 self.announce_part(network, version, true);
@@ -135,10 +132,10 @@ impl<V: Payload> Peer<V> {
             }
             Operation::LeaveCluster => {
                 let exchange = self.begin(now, ExchangeKind::Leave);
-                self.announce(now, exchange, true, effects);
+                self.announce(exchange, true, effects);
             }
         }
-        self.arm(now, effects);
+        self.arm(effects);
     }
 
     /// True as soon as it was told to leave.
@@ -151,7 +148,6 @@ impl<V: Payload> Peer<V> {
     /// other side has answered.
     pub(crate) fn dialled(
         &mut self,
-        now: SimTime,
         dialled: Dialled,
         succeeded: bool,
         rng: &mut PeerRng,
@@ -160,28 +156,22 @@ impl<V: Payload> Peer<V> {
         match dialled {
             Dialled::Exchange(exchange) => {
                 if self.exchanges.get(&exchange).is_some_and(|exchange| exchange.step == Step::Connect) {
-                    self.connected(now, exchange, succeeded, rng, effects);
+                    self.connected(exchange, succeeded, rng, effects);
                 }
             }
             Dialled::Probe { number, .. } if succeeded => self.reached_by_connection(number),
             Dialled::Probe { .. } | Dialled::Answer => {}
         }
-        self.arm(now, effects);
+        self.arm(effects);
     }
 
     /// Handles the answer of another peer to a bulk sync.
-    pub(crate) fn records_came(
-        &mut self,
-        now: SimTime,
-        from: PeerId,
-        rng: &mut PeerRng,
-        effects: &mut PeerEffects<V>,
-    ) {
+    pub(crate) fn records_came(&mut self, from: PeerId, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         let waits = |exchange: &Exchange| exchange.step == Step::Records { from };
         let waiting: Vec<u32> =
             self.exchanges.iter().filter(|(_, exchange)| waits(exchange)).map(|(id, _)| *id).collect();
         for exchange in waiting {
-            self.compared(now, exchange, true, rng, effects);
+            self.compared(exchange, true, rng, effects);
         }
     }
 
@@ -198,51 +188,47 @@ impl<V: Payload> Peer<V> {
     }
 
     /// Handles the deadline of a step.
-    pub(super) fn exchange_timeout(
-        &mut self,
-        now: SimTime,
-        id: u32,
-        rng: &mut PeerRng,
-        effects: &mut PeerEffects<V>,
-    ) {
-        let Some(exchange) = self.exchanges.get(&id).filter(|exchange| exchange.deadline <= now) else {
+    pub(super) fn exchange_timeout(&mut self, id: u32, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
+        let Some(exchange) = self.exchanges.get(&id).filter(|exchange| exchange.deadline <= effects.now)
+        else {
             return;
         };
         match exchange.step {
-            Step::Connect => self.connected(now, id, false, rng, effects),
+            Step::Connect => self.connected(id, false, rng, effects),
             Step::Announce { version } => {
                 let sent = self.is_alone() || !self.node_rumors.contains((self.id, version));
-                self.announced(now, id, sent, rng, effects);
+                self.announced(id, sent, rng, effects);
             }
             Step::BroadcastLeave => self.gone(id, effects),
             // A bulk sync without an answer counts as a success: the other side may have received the records.
-            Step::Records { .. } => self.compared(now, id, true, rng, effects),
-            Step::Pause => self.rejoin(now, id, effects),
+            Step::Records { .. } => self.compared(id, true, rng, effects),
+            Step::Pause => self.rejoin(id, effects),
         }
     }
 
-    pub(super) fn begin_push_pull(&mut self, now: SimTime, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
+    pub(super) fn begin_push_pull(&mut self, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         let drawn = self.members.draw(1, &mut rng.partners, |_, member| member.status == PeerStatus::Alive);
         match drawn.first().and_then(|partner| self.members.get(*partner)).map(|partner| partner.host) {
             Some(host) => {
-                let exchange = self.begin(now, ExchangeKind::PushPull);
-                self.connect(now, exchange, host, Purpose::PushPull, effects);
+                let exchange = self.begin(effects.now, ExchangeKind::PushPull);
+                self.connect(exchange, host, Purpose::PushPull, effects);
             }
-            None => self.arm_push_pull(now, effects),
+            None => self.arm_push_pull(effects),
         }
     }
 
-    fn arm_push_pull(&self, now: SimTime, effects: &mut PeerEffects<V>) {
-        effects.timers.push((now + push_pull_interval(self.members.len()), PeerTimer::PushPull));
+    fn arm_push_pull(&self, effects: &mut PeerEffects<V>) {
+        effects.timers.push((effects.now + push_pull_interval(self.members.len()), PeerTimer::PushPull));
     }
 
-    pub(super) fn begin_bulk_sync(&mut self, now: SimTime, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
+    pub(super) fn begin_bulk_sync(&mut self, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         let networks = self.tables.networks().collect();
-        let exchange = self.begin(now, ExchangeKind::BulkSync { networks, partners: VecDeque::new() });
-        self.sync_next(now, exchange, rng, effects);
+        let exchange =
+            self.begin(effects.now, ExchangeKind::BulkSync { networks, partners: VecDeque::new() });
+        self.sync_next(exchange, rng, effects);
     }
 
-    pub(super) fn begin_reconnect(&mut self, now: SimTime, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
+    pub(super) fn begin_reconnect(&mut self, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         let failed = self.nodes.failed();
         if failed.is_empty() {
             return;
@@ -250,40 +236,40 @@ impl<V: Payload> Peer<V> {
         let drawn = rng.partners.below(failed.len() as u64) as usize;
         let peer = *failed.iter().nth(drawn).expect("one of the failed was drawn");
         let host = self.nodes.host(peer).expect("failed nodes are known");
-        let exchange = self.begin(now, ExchangeKind::Reconnect { peer, announced: false });
-        self.connect(now, exchange, host, Purpose::PushPull, effects);
+        let exchange = self.begin(effects.now, ExchangeKind::Reconnect { peer, announced: false });
+        self.connect(exchange, host, Purpose::PushPull, effects);
     }
 
     /// Schedules attempts to reach failed nodes from the next tick on, unless one is under way.
-    pub(super) fn arm_reconnect(&mut self, now: SimTime, effects: &mut PeerEffects<V>) {
+    pub(super) fn arm_reconnect(&mut self, effects: &mut PeerEffects<V>) {
         let reconnects = |exchange: &Exchange| matches!(exchange.kind, ExchangeKind::Reconnect { .. });
         if !self.exchanges.values().any(reconnects) {
-            effects.timers.push((self.tick_after(now, RECONNECT_INTERVAL), PeerTimer::Reconnect));
+            effects.timers.push((self.tick_after(effects.now, RECONNECT_INTERVAL), PeerTimer::Reconnect));
         }
     }
 
-    pub(super) fn begin_rejoin(&mut self, now: SimTime, effects: &mut PeerEffects<V>) {
-        let anew_until = Some(now + REJOIN_DURATION);
+    pub(super) fn begin_rejoin(&mut self, effects: &mut PeerEffects<V>) {
+        let anew_until = Some(effects.now + REJOIN_DURATION);
         let exchange =
-            self.begin(now, ExchangeKind::Join { hosts: VecDeque::new(), joined: false, anew_until });
-        self.step(now, exchange, Step::Pause, RECONNECT_INTERVAL, effects);
+            self.begin(effects.now, ExchangeKind::Join { hosts: VecDeque::new(), joined: false, anew_until });
+        self.step(exchange, Step::Pause, RECONNECT_INTERVAL, effects);
     }
 
-    fn rejoin(&mut self, now: SimTime, id: u32, effects: &mut PeerEffects<V>) {
+    fn rejoin(&mut self, id: u32, effects: &mut PeerEffects<V>) {
         let all: VecDeque<HostId> = self.bootstrap.iter().copied().collect();
         if let Some(Exchange { kind: ExchangeKind::Join { hosts, .. }, .. }) = self.exchanges.get_mut(&id) {
             *hosts = all;
         }
-        self.join_next(now, id, effects);
+        self.join_next(id, effects);
     }
 
-    fn join_network(&mut self, now: SimTime, network: NetworkId, effects: &mut PeerEffects<V>) {
-        let version = self.tables.join(now, network, &mut effects.versions);
+    fn join_network(&mut self, network: NetworkId, effects: &mut PeerEffects<V>) {
+        let version = self.tables.join(effects.now, network, &mut effects.versions);
         self.announce_part(network, version, false);
         let own = self.id;
         let partners = self.tables.group(network).iter().copied().filter(|peer| *peer != own).collect();
-        let exchange = self.begin(now, ExchangeKind::JoinNetwork { network, partners });
-        self.compare_next(now, exchange, effects);
+        let exchange = self.begin(effects.now, ExchangeKind::JoinNetwork { network, partners });
+        self.compare_next(exchange, effects);
     }
 
     fn announce_part(&mut self, network: NetworkId, version: u64, leaves: bool) {
@@ -300,33 +286,26 @@ impl<V: Payload> Peer<V> {
         self.numbers
     }
 
-    fn step(&mut self, now: SimTime, id: u32, step: Step, limit: SimDuration, effects: &mut PeerEffects<V>) {
+    fn step(&mut self, id: u32, step: Step, limit: SimDuration, effects: &mut PeerEffects<V>) {
         let exchange = self.exchanges.get_mut(&id).expect("the exchange is under way");
         exchange.step = step;
-        exchange.deadline = now + limit;
+        exchange.deadline = effects.now + limit;
         effects.timers.push((exchange.deadline, PeerTimer::Exchange(id)));
     }
 
-    fn connect(
-        &mut self,
-        now: SimTime,
-        id: u32,
-        host: HostId,
-        purpose: Purpose,
-        effects: &mut PeerEffects<V>,
-    ) {
-        self.step(now, id, Step::Connect, CONNECT_TIMEOUT, effects);
+    fn connect(&mut self, id: u32, host: HostId, purpose: Purpose, effects: &mut PeerEffects<V>) {
+        self.step(id, Step::Connect, CONNECT_TIMEOUT, effects);
         effects.dials.push(Dial { host, purpose, dialled: Dialled::Exchange(id) });
     }
 
     /// Sends an event about this node, and waits until it has been sent often enough.
-    fn announce(&mut self, now: SimTime, id: u32, leaves: bool, effects: &mut PeerEffects<V>) {
+    fn announce(&mut self, id: u32, leaves: bool, effects: &mut PeerEffects<V>) {
         self.tables.network_clock += 1;
         let version = self.tables.network_clock;
         let rumor = Rumor::Node { peer: self.id, version, leaves };
         self.node_rumors.push((self.id, version), rumor.size_bytes(), rumor);
         let limit = if self.is_alone() { SimDuration::ZERO } else { BROADCAST_TIMEOUT };
-        self.step(now, id, Step::Announce { version }, limit, effects);
+        self.step(id, Step::Announce { version }, limit, effects);
     }
 
     fn is_alone(&self) -> bool {
@@ -334,7 +313,8 @@ impl<V: Payload> Peer<V> {
     }
 
     /// Called after a transmission, for which an exchange may have waited.
-    pub(super) fn look_for_announced(&mut self, now: SimTime, effects: &mut PeerEffects<V>) {
+    pub(super) fn look_for_announced(&mut self, effects: &mut PeerEffects<V>) {
+        let now = effects.now;
         let own = self.id;
         for exchange in self.exchanges.values_mut() {
             let sent = match exchange.step {
@@ -353,7 +333,7 @@ impl<V: Payload> Peer<V> {
 
     /// Continues exchanges whose event was sent often enough before the next packet leaves, if they win the race: in
     /// the real system, a goroutine waits for the transmission while the next packet is being sent.
-    pub(super) fn go_on_announced(&mut self, now: SimTime, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
+    pub(super) fn go_on_announced(&mut self, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         let own = self.id;
         let is_sent = |exchange: &Exchange| match exchange.step {
             Step::Announce { version } => !self.node_rumors.contains((own, version)),
@@ -363,41 +343,34 @@ impl<V: Payload> Peer<V> {
             self.exchanges.iter().filter(|(_, exchange)| is_sent(exchange)).map(|(id, _)| *id).collect();
         for id in sent {
             if rng.members.chance(QUICK_ENOUGH) {
-                self.announced(now, id, true, rng, effects);
+                self.announced(id, true, rng, effects);
             }
         }
     }
 
-    fn connected(
-        &mut self,
-        now: SimTime,
-        id: u32,
-        succeeded: bool,
-        rng: &mut PeerRng,
-        effects: &mut PeerEffects<V>,
-    ) {
+    fn connected(&mut self, id: u32, succeeded: bool, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         let exchange = self.exchanges.get_mut(&id).expect("the exchange is under way");
         match &mut exchange.kind {
-            ExchangeKind::PushPull => self.finish(now, id, effects),
+            ExchangeKind::PushPull => self.finish(id, effects),
             ExchangeKind::Reconnect { announced, .. } if succeeded && !*announced => {
                 *announced = true;
-                self.announce(now, id, false, effects);
+                self.announce(id, false, effects);
             }
             ExchangeKind::Reconnect { peer, .. } if succeeded => {
                 let from = *peer;
-                self.step(now, id, Step::Records { from }, BULK_SYNC_ACK, effects);
+                self.step(id, Step::Records { from }, BULK_SYNC_ACK, effects);
             }
-            ExchangeKind::Reconnect { .. } => self.finish(now, id, effects),
+            ExchangeKind::Reconnect { .. } => self.finish(id, effects),
             ExchangeKind::Join { joined, .. } => {
                 *joined |= succeeded;
-                self.join_next(now, id, effects);
+                self.join_next(id, effects);
             }
             ExchangeKind::BulkSync { partners, .. } | ExchangeKind::JoinNetwork { partners, .. } => {
                 let partner = partners.front().copied().expect("a partner was asked");
                 if succeeded {
-                    self.step(now, id, Step::Records { from: partner }, BULK_SYNC_ACK, effects);
+                    self.step(id, Step::Records { from: partner }, BULK_SYNC_ACK, effects);
                 } else {
-                    self.compared(now, id, false, rng, effects);
+                    self.compared(id, false, rng, effects);
                 }
             }
             ExchangeKind::Leave => unreachable!("leaving opens no connection"),
@@ -405,45 +378,36 @@ impl<V: Payload> Peer<V> {
     }
 
     /// Continues an exchange whose event was sent often enough, or has reached its deadline.
-    fn announced(
-        &mut self,
-        now: SimTime,
-        id: u32,
-        sent: bool,
-        rng: &mut PeerRng,
-        effects: &mut PeerEffects<V>,
-    ) {
+    fn announced(&mut self, id: u32, sent: bool, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         match self.exchanges[&id].kind {
-            ExchangeKind::Reconnect { peer, .. } if sent => {
-                self.compare_after_reconnect(now, id, peer, effects)
-            }
-            ExchangeKind::Leave => self.broadcast_leave(now, id, rng, effects),
+            ExchangeKind::Reconnect { peer, .. } if sent => self.compare_after_reconnect(id, peer, effects),
+            ExchangeKind::Leave => self.broadcast_leave(id, rng, effects),
             ExchangeKind::Reconnect { .. }
             | ExchangeKind::Join { .. }
             | ExchangeKind::PushPull
             | ExchangeKind::BulkSync { .. }
-            | ExchangeKind::JoinNetwork { .. } => self.finish(now, id, effects),
+            | ExchangeKind::JoinNetwork { .. } => self.finish(id, effects),
         }
     }
 
-    fn compare_after_reconnect(&mut self, now: SimTime, id: u32, peer: PeerId, effects: &mut PeerEffects<V>) {
+    fn compare_after_reconnect(&mut self, id: u32, peer: PeerId, effects: &mut PeerEffects<V>) {
         let networks = self.tables.common_networks(peer);
         match self.nodes.active(peer) {
             Some(node) if !networks.is_empty() => {
                 let host = node.host;
-                self.connect(now, id, host, Purpose::BulkSync { networks, unsolicited: true }, effects);
+                self.connect(id, host, Purpose::BulkSync { networks, unsolicited: true }, effects);
             }
-            Some(_) | None => self.finish(now, id, effects),
+            Some(_) | None => self.finish(id, effects),
         }
     }
 
-    fn broadcast_leave(&mut self, now: SimTime, id: u32, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
+    fn broadcast_leave(&mut self, id: u32, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         self.leaving = true;
         let alone = self.is_alone();
         let dead = Rumor::Dead { peer: self.id, incarnation: self.incarnation, from: self.id };
-        self.receive_rumor(now, dead, rng, effects);
+        self.receive_rumor(dead, rng, effects);
         let limit = if alone { SimDuration::ZERO } else { LEAVE_TIMEOUT };
-        self.step(now, id, Step::BroadcastLeave, limit, effects);
+        self.step(id, Step::BroadcastLeave, limit, effects);
     }
 
     fn gone(&mut self, id: u32, effects: &mut PeerEffects<V>) {
@@ -452,30 +416,32 @@ impl<V: Payload> Peer<V> {
     }
 
     /// Joins the cluster through the next of the given hosts. After the last one, this node announces itself.
-    fn join_next(&mut self, now: SimTime, id: u32, effects: &mut PeerEffects<V>) {
+    fn join_next(&mut self, id: u32, effects: &mut PeerEffects<V>) {
+        let now = effects.now;
         let exchange = self.exchanges.get_mut(&id).expect("the exchange is under way");
         let ExchangeKind::Join { hosts, joined, anew_until } = &mut exchange.kind else {
             unreachable!("only joining goes through a list of hosts")
         };
         if let Some(host) = hosts.pop_front() {
-            return self.connect(now, id, host, Purpose::PushPull, effects);
+            return self.connect(id, host, Purpose::PushPull, effects);
         }
         let (joined, anew_until) = (*joined, *anew_until);
         match anew_until {
-            _ if joined => self.announce(now, id, false, effects),
+            _ if joined => self.announce(id, false, effects),
             Some(until) if now + RECONNECT_INTERVAL < until => {
                 let pause = self.tick_after(now, RECONNECT_INTERVAL).since(now);
-                self.step(now, id, Step::Pause, pause, effects);
+                self.step(id, Step::Pause, pause, effects);
             }
-            Some(_) | None => self.finish(now, id, effects),
+            Some(_) | None => self.finish(id, effects),
         }
     }
 
     /// Ends an exchange: schedules the next one of its kind, or starts the operations that waited for it.
-    fn finish(&mut self, now: SimTime, id: u32, effects: &mut PeerEffects<V>) {
+    fn finish(&mut self, id: u32, effects: &mut PeerEffects<V>) {
+        let now = effects.now;
         let Exchange { kind, began, .. } = self.exchanges.remove(&id).expect("the exchange is under way");
         match kind {
-            ExchangeKind::PushPull => self.arm_push_pull(now, effects),
+            ExchangeKind::PushPull => self.arm_push_pull(effects),
             ExchangeKind::BulkSync { .. } => {
                 effects.timers.push((self.turn_after(began, now, BULK_SYNC_INTERVAL), PeerTimer::BulkSync));
             }
@@ -488,7 +454,7 @@ impl<V: Payload> Peer<V> {
             ExchangeKind::Join { anew_until: None, .. } => {
                 effects.notices.push(Notice::JoinedCluster { peer: self.id });
                 for operation in std::mem::take(&mut self.waiting) {
-                    self.operate(now, operation, effects);
+                    self.operate(operation, effects);
                 }
             }
             ExchangeKind::JoinNetwork { network, .. } => {

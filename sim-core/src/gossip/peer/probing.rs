@@ -33,31 +33,31 @@ impl<V: Payload> Peer<V> {
     /// Chooses the next member to probe. None: this tick does not probe any, and the next one is scheduled.
     pub(crate) fn turn_to_probe(
         &mut self,
-        now: SimTime,
         rng: &mut PeerRng,
         effects: &mut PeerEffects<V>,
     ) -> Option<PeerId> {
-        let target = self.members.next_to_probe(now, &mut rng.probes);
+        let target = self.members.next_to_probe(effects.now, &mut rng.probes);
         if target.is_none() {
-            effects.timers.push((self.tick_after(now, PROBE_INTERVAL), PeerTimer::Probe));
+            effects.timers.push((self.tick_after(effects.now, PROBE_INTERVAL), PeerTimer::Probe));
         }
         target
     }
 
     /// Counts a probe as answered at once, because nothing can prevent the answer.
-    pub(crate) fn probe_without_effort(&mut self, now: SimTime, effects: &mut PeerEffects<V>) {
+    pub(crate) fn probe_without_effort(&mut self, effects: &mut PeerEffects<V>) {
         self.awareness = self.awareness.saturating_sub(1);
-        effects.timers.push((self.tick_after(now, PROBE_INTERVAL), PeerTimer::Probe));
+        effects.timers.push((self.tick_after(effects.now, PROBE_INTERVAL), PeerTimer::Probe));
     }
 
     /// Probes a member. If the probes of this peer have failed lately, it allows more time for the answer.
-    pub(crate) fn probe(&mut self, now: SimTime, target: PeerId, effects: &mut PeerEffects<V>) {
+    pub(crate) fn probe(&mut self, target: PeerId, effects: &mut PeerEffects<V>) {
+        let now = effects.now;
         self.numbers += 1;
         let number = self.numbers;
         let member = self.members.get(target).expect("members are probed");
         let (host, incarnation, status) = (member.host, member.incarnation, member.status);
         let limit = PROBE_INTERVAL.times(u64::from(self.awareness) + 1);
-        let mut rumors = self.take_rumors(now, super::PACKET_BYTES - super::PROBE_BYTES, effects);
+        let mut rumors = self.take_rumors(super::PACKET_BYTES - super::PROBE_BYTES, effects);
         if status == PeerStatus::Suspect {
             // A suspect learns of the suspicion with the probe.
             rumors.insert(0, Rumor::Suspect { peer: target, incarnation, from: self.id });
@@ -77,13 +77,7 @@ impl<V: Payload> Peer<V> {
     }
 
     /// Called if there is no answer yet: asks others to probe the target, and tries to open a connection to it.
-    pub(super) fn ask_others(
-        &mut self,
-        now: SimTime,
-        number: u32,
-        rng: &mut PeerRng,
-        effects: &mut PeerEffects<V>,
-    ) {
+    pub(super) fn ask_others(&mut self, number: u32, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         let Some(probe) = self.probe.as_ref().filter(|probe| probe.number == number) else { return };
         let (target, host) = (probe.target, probe.host);
         let helpers = self.members.draw(INDIRECT_PROBES, &mut rng.probes, |peer, member| {
@@ -91,7 +85,7 @@ impl<V: Payload> Peer<V> {
         });
         for helper in &helpers {
             let to = self.members.get(*helper).expect("members were drawn").host;
-            self.send_with_rumors(now, to, PacketBody::IndirectPing { number, target, host }, effects);
+            self.send_with_rumors(to, PacketBody::IndirectPing { number, target, host }, effects);
         }
         if let Some(probe) = &mut self.probe {
             probe.helpers = helpers.len() as u8;
@@ -101,12 +95,12 @@ impl<V: Payload> Peer<V> {
     }
 
     /// Handles the answer to a probe, which another peer may have requested.
-    pub(super) fn receive_ack(&mut self, now: SimTime, number: u32, effects: &mut PeerEffects<V>) {
+    pub(super) fn receive_ack(&mut self, number: u32, effects: &mut PeerEffects<V>) {
         if let Some(Relay { host, number }) = self.relays.remove(&number) {
-            return self.send_with_rumors(now, host, PacketBody::Ack { number }, effects);
+            return self.send_with_rumors(host, PacketBody::Ack { number }, effects);
         }
         if self.probe.as_ref().is_some_and(|probe| probe.number == number) {
-            self.probe_succeeded(now, effects);
+            self.probe_succeeded(effects);
         }
     }
 
@@ -127,7 +121,6 @@ impl<V: Payload> Peer<V> {
     /// Probes a member on behalf of another peer.
     pub(super) fn probe_for(
         &mut self,
-        now: SimTime,
         asked_by: (HostId, u32),
         target: (PeerId, HostId),
         effects: &mut PeerEffects<V>,
@@ -135,48 +128,36 @@ impl<V: Payload> Peer<V> {
         self.numbers += 1;
         let number = self.numbers;
         self.relays.insert(number, Relay { host: asked_by.0, number: asked_by.1 });
-        self.send_with_rumors(now, target.1, PacketBody::Ping { number, target: target.0 }, effects);
-        effects.timers.push((now + PROBE_TIMEOUT, PeerTimer::RelayTimeout(number)));
+        self.send_with_rumors(target.1, PacketBody::Ping { number, target: target.0 }, effects);
+        effects.timers.push((effects.now + PROBE_TIMEOUT, PeerTimer::RelayTimeout(number)));
     }
 
-    pub(super) fn relay_timeout(
-        &mut self,
-        now: SimTime,
-        number: u32,
-        _: &mut PeerRng,
-        effects: &mut PeerEffects<V>,
-    ) {
+    pub(super) fn relay_timeout(&mut self, number: u32, _: &mut PeerRng, effects: &mut PeerEffects<V>) {
         if let Some(Relay { host, number }) = self.relays.remove(&number) {
-            self.send_with_rumors(now, host, PacketBody::Nack { number }, effects);
+            self.send_with_rumors(host, PacketBody::Nack { number }, effects);
         }
     }
 
     /// Handles the deadline of a probe. Missing reports of helpers suggest that this peer itself is badly connected.
-    pub(super) fn probe_deadline(
-        &mut self,
-        now: SimTime,
-        number: u32,
-        rng: &mut PeerRng,
-        effects: &mut PeerEffects<V>,
-    ) {
+    pub(super) fn probe_deadline(&mut self, number: u32, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         let Some(probe) = self.probe.take_if(|probe| probe.number == number) else { return };
         if probe.reached_by_connection {
             self.probe = Some(probe);
-            return self.probe_succeeded(now, effects);
+            return self.probe_succeeded(effects);
         }
         let Probe { target, began, helpers, nacks, .. } = probe;
         self.worse(if helpers == 0 { 1 } else { helpers.saturating_sub(nacks) });
         effects.notices.push(Notice::ProbeFailed { by: self.id, target });
-        effects.timers.push((self.turn_after(began, now, PROBE_INTERVAL), PeerTimer::Probe));
+        effects.timers.push((self.turn_after(began, effects.now, PROBE_INTERVAL), PeerTimer::Probe));
         if let Some(member) = self.members.get(target) {
             let suspect = Rumor::Suspect { peer: target, incarnation: member.incarnation, from: self.id };
-            self.receive_rumor(now, suspect, rng, effects);
+            self.receive_rumor(suspect, rng, effects);
         }
     }
 
-    fn probe_succeeded(&mut self, now: SimTime, effects: &mut PeerEffects<V>) {
+    fn probe_succeeded(&mut self, effects: &mut PeerEffects<V>) {
         let Some(probe) = self.probe.take() else { return };
         self.awareness = self.awareness.saturating_sub(1);
-        effects.timers.push((self.turn_after(probe.began, now, PROBE_INTERVAL), PeerTimer::Probe));
+        effects.timers.push((self.turn_after(probe.began, effects.now, PROBE_INTERVAL), PeerTimer::Probe));
     }
 }

@@ -10,7 +10,6 @@ impl<V: Payload> Peer<V> {
     /// Handles a packet. `news` are the records in it that may be new.
     pub(crate) fn receive(
         &mut self,
-        now: SimTime,
         datagram: &Datagram<V>,
         news: &[&TableEvent<V>],
         rng: &mut PeerRng,
@@ -20,47 +19,42 @@ impl<V: Payload> Peer<V> {
         match body {
             PacketBody::Gossip => {}
             PacketBody::Ping { number, target } if *target == self.id => {
-                self.send_with_rumors(now, *from_host, PacketBody::Ack { number: *number }, effects);
+                self.send_with_rumors(*from_host, PacketBody::Ack { number: *number }, effects);
             }
             // It is meant for an earlier process at this address.
             PacketBody::Ping { .. } => {}
-            PacketBody::Ack { number } => self.receive_ack(now, *number, effects),
+            PacketBody::Ack { number } => self.receive_ack(*number, effects),
             PacketBody::IndirectPing { number, target, host } => {
-                self.probe_for(now, (*from_host, *number), (*target, *host), effects);
+                self.probe_for((*from_host, *number), (*target, *host), effects);
             }
             PacketBody::Nack { number } => self.receive_nack(*number),
             PacketBody::Records(_) => {
                 for event in news {
-                    self.tables.receive(now, event, false, effects);
+                    self.tables.receive(effects.now, event, false, effects);
                 }
             }
         }
         for rumor in rumors {
-            self.receive_rumor(now, *rumor, rng, effects);
+            self.receive_rumor(*rumor, rng, effects);
         }
-        self.arm(now, effects);
+        self.arm(effects);
     }
 
     /// Handles a rumor, or an observation of this peer itself.
-    pub(crate) fn receive_rumor(
-        &mut self,
-        now: SimTime,
-        rumor: Rumor,
-        rng: &mut PeerRng,
-        effects: &mut PeerEffects<V>,
-    ) {
+    pub(crate) fn receive_rumor(&mut self, rumor: Rumor, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
+        let now = effects.now;
         match rumor {
             Rumor::Alive { peer, host, incarnation } => {
                 let outcome = self.members.alive(now, (peer, host), incarnation, &mut rng.probes);
-                self.react(now, rumor, peer, outcome, rng, effects);
+                self.react(rumor, peer, outcome, rng, effects);
             }
             Rumor::Suspect { peer, incarnation, from } => {
                 let outcome = self.members.suspect(now, peer, incarnation, from);
-                self.react(now, rumor, peer, outcome, rng, effects);
+                self.react(rumor, peer, outcome, rng, effects);
             }
             Rumor::Dead { peer, incarnation, from } => {
                 let outcome = self.members.dead(now, peer, incarnation, from);
-                self.react(now, rumor, peer, outcome, rng, effects);
+                self.react(rumor, peer, outcome, rng, effects);
             }
             Rumor::Network { peer, network, version, leaves: leaving } => {
                 let part = Membership { peer, network, version, leaving };
@@ -70,7 +64,7 @@ impl<V: Payload> Peer<V> {
                 }
             }
             Rumor::Node { peer, version, leaves } => {
-                if self.receive_node(now, peer, version, leaves, effects) {
+                if self.receive_node(peer, version, leaves, effects) {
                     self.node_rumors.push((peer, version), rumor.size_bytes(), rumor);
                 }
             }
@@ -79,7 +73,6 @@ impl<V: Payload> Peer<V> {
 
     fn react(
         &mut self,
-        now: SimTime,
         rumor: Rumor,
         peer: PeerId,
         outcome: RumorOutcome,
@@ -90,16 +83,16 @@ impl<V: Payload> Peer<V> {
             RumorOutcome::Old => return,
             RumorOutcome::Accused { incarnation } => {
                 if !self.leaving {
-                    self.refute(now, incarnation, rng);
+                    self.refute(effects.now, incarnation, rng);
                 }
                 return;
             }
             RumorOutcome::News => {}
             RumorOutcome::Suspected { until } => effects.timers.push((until, PeerTimer::Suspicion(peer))),
-            RumorOutcome::Joined => self.node_joined(now, peer, effects),
+            RumorOutcome::Joined => self.node_joined(peer, effects),
             // A peer that leaves does not react to its own departure.
             RumorOutcome::Gone { .. } if peer == self.id => {}
-            RumorOutcome::Gone { left } => self.node_gone(now, peer, left, effects),
+            RumorOutcome::Gone { left } => self.node_gone(peer, left, effects),
         }
         self.rumors.push(peer, rumor.size_bytes(), rumor);
     }
@@ -114,42 +107,41 @@ impl<V: Payload> Peer<V> {
     }
 
     /// Handles the arrival of a member. A new one replaces an old one at the same address.
-    fn node_joined(&mut self, now: SimTime, peer: PeerId, effects: &mut PeerEffects<V>) {
+    fn node_joined(&mut self, peer: PeerId, effects: &mut PeerEffects<V>) {
         let host = self.members.get(peer).expect("it has joined").host;
         effects.notices.push(Notice::Joined { seen_by: self.id, peer, host });
         if !self.nodes.contains(peer) {
-            self.replace_earlier(now, peer, host, effects);
+            self.replace_earlier(peer, host, effects);
         }
-        self.nodes.set(now, peer, host, NetworkNodeStatus::Active);
+        self.nodes.set(effects.now, peer, host, NetworkNodeStatus::Active);
     }
 
-    fn replace_earlier(&mut self, now: SimTime, peer: PeerId, host: HostId, effects: &mut PeerEffects<V>) {
+    fn replace_earlier(&mut self, peer: PeerId, host: HostId, effects: &mut PeerEffects<V>) {
         if let Some(earlier) = self.nodes.earlier_at(host, peer) {
-            self.nodes.set(now, earlier, host, NetworkNodeStatus::Left);
+            self.nodes.set(effects.now, earlier, host, NetworkNodeStatus::Left);
             self.tables.forget(earlier, effects);
         }
     }
 
     /// Handles the loss of a member that is dead or has left. Its records are dropped.
-    fn node_gone(&mut self, now: SimTime, peer: PeerId, left: bool, effects: &mut PeerEffects<V>) {
+    fn node_gone(&mut self, peer: PeerId, left: bool, effects: &mut PeerEffects<V>) {
         let host = self.members.get(peer).expect("it was there").host;
         effects.notices.push(Notice::Gone { seen_by: self.id, peer, host, left });
         if self.nodes.active(peer).is_none() {
             return;
         }
         let was_complete = self.nodes.failed().is_empty();
-        self.nodes.set(now, peer, host, NetworkNodeStatus::Failed);
+        self.nodes.set(effects.now, peer, host, NetworkNodeStatus::Failed);
         self.tables.forget(peer, effects);
-        self.arm_node_reaper(now, effects);
+        self.arm_node_reaper(effects);
         if was_complete {
-            self.arm_reconnect(now, effects);
+            self.arm_reconnect(effects);
         }
     }
 
     /// Handles the event that a node has joined, which changes nothing if it is active, or is about to leave.
     fn receive_node(
         &mut self,
-        now: SimTime,
         peer: PeerId,
         version: u64,
         leaves: bool,
@@ -161,7 +153,7 @@ impl<V: Payload> Peer<V> {
         if node.status != NetworkNodeStatus::Active || !leaves || peer == self.id {
             return false;
         }
-        self.nodes.set(now, peer, host, NetworkNodeStatus::Left);
+        self.nodes.set(effects.now, peer, host, NetworkNodeStatus::Left);
         self.tables.forget(peer, effects);
         true
     }
@@ -173,13 +165,7 @@ impl<V: Payload> Peer<V> {
 
     /// Merges the state of another peer. Members that are dead to the other peer become suspect here, so that they
     /// can refute it.
-    pub(crate) fn merge(
-        &mut self,
-        now: SimTime,
-        state: &FullState,
-        rng: &mut PeerRng,
-        effects: &mut PeerEffects<V>,
-    ) {
+    pub(crate) fn merge(&mut self, state: &FullState, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         for member in &state.members {
             let (peer, incarnation) = (member.peer, member.incarnation);
             let rumor = match member.status {
@@ -187,27 +173,26 @@ impl<V: Payload> Peer<V> {
                 PeerStatus::Left => Rumor::Dead { peer, incarnation, from: peer },
                 PeerStatus::Dead | PeerStatus::Suspect => Rumor::Suspect { peer, incarnation, from: self.id },
             };
-            self.receive_rumor(now, rumor, rng, effects);
+            self.receive_rumor(rumor, rng, effects);
         }
         for part in &state.memberships {
             let is_active = self.nodes.active(part.peer).is_some();
-            self.tables.receive_part(now, *part, is_active, effects);
+            self.tables.receive_part(effects.now, *part, is_active, effects);
         }
-        self.arm(now, effects);
+        self.arm(effects);
     }
 
     /// Merges those records of another peer that may be new. `clock` is the Lamport time at which they were sent.
     pub(crate) fn receive_records(
         &mut self,
-        now: SimTime,
         clock: u64,
         news: &[&TableEvent<V>],
         effects: &mut PeerEffects<V>,
     ) {
         self.tables.witness(clock);
         for event in news {
-            self.tables.receive(now, event, true, effects);
+            self.tables.receive(effects.now, event, true, effects);
         }
-        self.arm(now, effects);
+        self.arm(effects);
     }
 }

@@ -28,7 +28,7 @@ fn new_versions_of_two_records_change_the_sum() {
 fn a_peer_that_considers_itself_gone_still_announces_its_membership() {
     let (own, network) = (PeerId(1), NetworkId(0));
     let (mut here, mut there) = (Tables::<Nothing>::new(own), Tables::<Nothing>::new(PeerId(2)));
-    let mut effects = PeerEffects::new();
+    let mut effects = PeerEffects::default();
     here.join(SimTime::ZERO, network, &mut effects.versions);
     here.forget(own, &mut effects);
     assert!(!here.takes_part(own, network) && here.group(network).is_empty());

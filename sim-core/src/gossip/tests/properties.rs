@@ -30,7 +30,7 @@ struct OnePeer {
 
 impl OnePeer {
     fn new() -> Self {
-        let (mut tables, mut effects) = (Tables::new(PeerId(0)), PeerEffects::new());
+        let (mut tables, mut effects) = (Tables::new(PeerId(0)), PeerEffects::default());
         let group = Group::at_start(NetworkId(0), &[PeerId(0), PeerId(1), PeerId(2)]);
         tables.set_up(&group, &mut effects.versions);
         OnePeer { tables, effects }

@@ -30,44 +30,25 @@ pub(crate) enum AllocatorStep {
 /// Writes a step.
 pub(crate) fn write(step: &AllocatorStep, transaction: &mut Transaction<'_>) -> Result<(), StoreError> {
     match step {
-        AllocatorStep::Network(id, subnets) => write_network(*id, subnets, transaction),
-        AllocatorStep::Node(id, attachments) => write_node(*id, attachments, transaction),
-        AllocatorStep::Service(id, endpoint) => write_service(*id, endpoint, transaction),
+        AllocatorStep::Network(id, subnets) => {
+            let Some(network) = transaction.store().network(*id) else { return Ok(()) };
+            transaction
+                .update_network(Network { allocated: Some(subnets.clone()), ..Network::clone(network) })
+        }
+        AllocatorStep::Node(id, attachments) => {
+            let Some(node) = transaction.store().node(*id) else { return Ok(()) };
+            transaction.update_node(Node { attachments: attachments.clone(), ..Node::clone(node) })
+        }
+        // Only the endpoint is written, so all other changes made meanwhile are kept.
+        AllocatorStep::Service(id, endpoint) => {
+            let Some(service) = transaction.store().service(*id) else { return Ok(()) };
+            transaction
+                .update_service(Service { endpoint: Some(Arc::clone(endpoint)), ..Service::clone(service) })
+        }
         AllocatorStep::Task(id, networks, endpoint) => {
             write_task(*id, networks, endpoint.as_ref(), transaction)
         }
     }
-}
-
-fn write_network(
-    id: NetworkId,
-    subnets: &[AllocatedSubnet],
-    transaction: &mut Transaction<'_>,
-) -> Result<(), StoreError> {
-    let Some(network) = transaction.store().network(id) else { return Ok(()) };
-    let network = Network { allocated: Some(subnets.to_vec()), ..Network::clone(network) };
-    transaction.update_network(network)
-}
-
-fn write_node(
-    id: NodeId,
-    attachments: &[NetworkAttachment],
-    transaction: &mut Transaction<'_>,
-) -> Result<(), StoreError> {
-    let Some(node) = transaction.store().node(id) else { return Ok(()) };
-    let node = Node { attachments: attachments.to_vec(), ..Node::clone(node) };
-    transaction.update_node(node)
-}
-
-/// Writes only the endpoint and keeps all other changes made meanwhile.
-fn write_service(
-    id: ServiceId,
-    endpoint: &Arc<Endpoint>,
-    transaction: &mut Transaction<'_>,
-) -> Result<(), StoreError> {
-    let Some(service) = transaction.store().service(id) else { return Ok(()) };
-    let service = Service { endpoint: Some(Arc::clone(endpoint)), ..Service::clone(service) };
-    transaction.update_service(service)
 }
 
 fn write_task(

@@ -178,9 +178,11 @@ pub fn list_nodes(
     seed: u64,
 ) -> Result<Vec<NodeListing>, ApiError> {
     let conditions = Conditions::new(filters, &NODE_FILTERS, seed)?;
-    let is_role =
-        |word: &str| [NodeRole::Worker, NodeRole::Manager].iter().any(|role| same_word(role.name(), word));
-    let is_membership = |word: &str| ["pending", "accepted"].iter().any(|known| same_word(known, word));
+    let is_role = |word: &str| {
+        [NodeRole::Worker, NodeRole::Manager].iter().any(|role| role.name().eq_ignore_ascii_case(word))
+    };
+    let is_membership =
+        |word: &str| ["pending", "accepted"].iter().any(|known| known.eq_ignore_ascii_case(word));
     check_words(&conditions, "role", is_role)?;
     check_words(&conditions, "membership", is_membership)?;
     let nodes = store.nodes().filter(|node| conditions.admit_node(node));
@@ -242,10 +244,6 @@ fn check_words(
         Some(word) => Err(ApiError::InvalidFilterValue { key, value: word.to_owned() }),
         None => Ok(()),
     }
-}
-
-fn same_word(one: &str, other: &str) -> bool {
-    one.eq_ignore_ascii_case(other)
 }
 
 /// Adds the tasks that match the filters, with the names of their services and nodes.

@@ -1,5 +1,7 @@
 //! Numbers in billionths as text, without floats.
 
+use crate::kernel::decimal::decimal;
+
 /// The number in the format of Go's `%g`: `0.0005`, `5e-05`, `-1.5`.
 pub(crate) fn general_notation(billionths: i64) -> String {
     let sign = if billionths < 0 { "-" } else { "" };
@@ -11,22 +13,15 @@ pub(crate) fn general_notation(billionths: i64) -> String {
         let point = if rest.is_empty() { "" } else { "." };
         return format!("{sign}{first}{point}{rest}e-{exponent:02}");
     }
-    format!("{sign}{}", without_exponent(amount))
+    format!("{sign}{}", decimal(amount, 9))
 }
 
 /// The number in the format of Go's JSON encoder, for values that are never negative: `0.00005`, `5e-7`.
 pub(crate) fn json_notation(billionths: u32) -> String {
     match billionths {
         1..1_000 => general_notation(i64::from(billionths)).replace("e-0", "e-"),
-        _ => without_exponent(u64::from(billionths)),
+        _ => decimal(u64::from(billionths), 9),
     }
-}
-
-fn without_exponent(billionths: u64) -> String {
-    let fraction = format!("{:09}", billionths % 1_000_000_000);
-    let fraction = fraction.trim_end_matches('0');
-    let point = if fraction.is_empty() { "" } else { "." };
-    format!("{}{point}{fraction}", billionths / 1_000_000_000)
 }
 
 #[cfg(test)]

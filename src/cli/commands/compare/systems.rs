@@ -25,7 +25,7 @@ pub(super) fn run(arguments: &CompareArguments, changes: Vec<(String, String)>) 
     let source = ScenarioSource::find_with(file, &StackOptions::from_flag(*stack))?;
     let options =
         ScenarioOptions { sets: changes.into_iter().chain(ties.setting()).collect(), ..Default::default() };
-    let scenario = source.parse(&options).map_err(|errors| CliError::Scenarios(vec![errors]))?;
+    let scenario = source.parse(&options)?;
     let compare = |seed| {
         let scenario = Scenario { seed, ..scenario.clone() };
         simulate(&scenario, &source.label, || kubernetes::compare(&scenario, End::WhenSettled))

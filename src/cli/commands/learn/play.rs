@@ -14,7 +14,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::record::Keep;
 use stacks::Client;
 
-use super::{class, invalid, prose};
+use super::{class, prose};
 use crate::arguments::LearnArguments;
 use crate::failure::CliError;
 use crate::terminal::{self, Terminal};
@@ -59,7 +59,7 @@ pub(super) fn play(
         }
     } else {
         let text = text_of(&files::read_input(files::STANDARD, &limits::SOLUTION_FILE)?, "standard input");
-        Input::Pipe(text.map_err(invalid)?.lines().map(str::to_owned).collect())
+        Input::Pipe(text?.lines().map(str::to_owned).collect())
     };
     let mut game = Game { mission, locale, input };
     let title = match entry {
@@ -91,7 +91,7 @@ impl Game<'_> {
 
     fn lab(&self, opening: &Opening) -> Result<Lab, CliError> {
         let (options, client) = (ScenarioOptions::default(), Client::without_files());
-        let mut lab = Lab::new(&opening.scenario, &self.mission.name, &options, &client).map_err(invalid)?;
+        let mut lab = Lab::new(&opening.scenario, &self.mission.name, &options, &client)?;
         lab.advance_to(opening.begins);
         Ok(lab)
     }
@@ -333,8 +333,7 @@ impl Game<'_> {
     fn show(&self, failure: Option<&Failure>) -> Result<(), CliError> {
         let Some(failure) = failure else { return self.print_message("mission-nothing-to-show") };
         let name = &self.mission.name;
-        let scenario =
-            Scenario::parse(&failure.scenario, name, &ScenarioOptions::default()).map_err(invalid)?;
+        let scenario = Scenario::parse(&failure.scenario, name, &ScenarioOptions::default())?;
         if failure.is_under_kubernetes() {
             let compare = || scenarios::kubernetes::compare(&scenario, scenarios::kubernetes::End::AsPlanned);
             return output::print(&super::super::simulate(&scenario, name, compare)?.text(output::width()));

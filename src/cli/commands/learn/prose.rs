@@ -1,6 +1,6 @@
 //! The texts of missions in a terminal.
+use reports::internal::wrapped;
 use reports::{Text, Tone};
-use scenarios::lessons::wrapped;
 
 use crate::output;
 

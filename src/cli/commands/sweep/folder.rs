@@ -181,7 +181,7 @@ pub(super) fn read_sweep(path: &Path) -> Result<Sweep, CliError> {
 pub(super) fn in_file(path: &Path, error: SweepError) -> CliError {
     match error {
         SweepError::Refused(problem, help) => CliError::refused(format!("{}: {problem}", quoted(path)), help),
-        SweepError::Scenario(errors) => CliError::Scenarios(vec![errors]),
+        SweepError::Scenario(errors) => errors.into(),
     }
 }
 

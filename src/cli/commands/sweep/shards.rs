@@ -1,5 +1,4 @@
 //! A sweep on several machines: `--plan`, `--shard` and `--merge`.
-use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
@@ -10,7 +9,7 @@ use sweeps::{CheckedResults, Results, Runner};
 use super::folder::{Folder, MANIFEST, Purpose, in_file, read_results, read_sweep};
 use super::{NOT_REPRODUCED, other_version, quoted, run_seeds};
 use crate::failure::CliError;
-use crate::files::{NewFile, remove, write};
+use crate::files::{NewFile, entries, remove, write};
 use crate::{ExitStatus, output, parallel, progress};
 
 /// The file of a shard, and its seeds.
@@ -175,16 +174,11 @@ fn shard_file(folder: &Path, number: usize) -> PathBuf {
 
 /// The shards in a folder (`json`) or their results (`jsonl`), in order.
 pub(super) fn files_in(folder: &Path, extension: &str) -> Result<Vec<PathBuf>, CliError> {
-    let failure = |error| CliError::file(folder, "read", error);
-    let entries = fs::read_dir(folder).map_err(failure)?;
-    let paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>, _>>().map_err(failure)?;
     let is_shard = |path: &PathBuf| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let number =
             name.strip_prefix("shard-").and_then(|name| name.strip_suffix(extension)?.strip_suffix('.'));
         number.is_some_and(|number| number.len() == 4 && number.bytes().all(|byte| byte.is_ascii_digit()))
     };
-    let mut shards: Vec<PathBuf> = paths.into_iter().filter(is_shard).collect();
-    shards.sort();
-    Ok(shards)
+    Ok(entries(folder)?.into_iter().filter(is_shard).collect())
 }

@@ -123,7 +123,7 @@ impl Job<'_> {
             self.note("shell-hint", &[("hint", &hint)]);
         }
         self.note_images(&command);
-        self.shell.created.extend_from_slice(crate::resolve::created(&command));
+        self.shell.created.extend_from_slice(sim_core::internal::created_services(&command));
         if matches!(command, DockerCommand::Swarm(SwarmCommand::Unlock { .. })) && input.is_none() {
             self.note("shell-unlock", &[]);
         }

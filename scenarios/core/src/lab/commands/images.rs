@@ -1,18 +1,18 @@
 //! Remarks on what the simulator assumes of the images that a command names.
 use sim_core::client::full_command;
+use sim_core::internal::created_services;
 use sim_core::model::DockerCommand;
 use sim_core::model::command::{ServiceCommand, SpecChange};
 use sim_core::model::setup::image_name;
 
 use super::super::job::Job;
-use crate::resolve::created;
 
 /// The tags without a digit that well-known images have.
 const USUAL_TAGS: [&str; 7] = ["", "latest", "alpine", "stable", "mainline", "slim", "lts"];
 
 impl Job<'_> {
     pub(super) fn note_images(&mut self, command: &DockerCommand) {
-        for container in created(command).iter().map(|create| &create.spec.task.container) {
+        for container in created_services(command).iter().map(|create| &create.spec.task.container) {
             if self.view().setup().images.ends_at_once(container) {
                 self.note("shell-ends-at-once", &[("image", &container.image)]);
             }

@@ -16,12 +16,9 @@ impl ExpectationReader<'_, '_> {
         let help = format!("conditions for `{subject}`: {}", own.collect::<Vec<_>>().join(", "));
         let mut count = 0;
         for (key, position, subjects) in keys {
-            let Some(position) = position else { continue };
-            count += 1;
-            if !subjects.contains(&subject) {
-                let at = self.reader.place(position, &self.pointer.key(key));
-                let reason = "it does not apply to this subject";
-                self.reader.fail(at, Problem::KeyNotAllowed { key: key.to_owned(), reason }, help);
+            count += usize::from(position.is_some());
+            if position.is_some() && !subjects.contains(&subject) {
+                self.reader.forbid(key, position, &self.pointer, "it does not apply to this subject", &help);
                 return None;
             }
         }
@@ -34,12 +31,7 @@ impl ExpectationReader<'_, '_> {
 
 /// All conditions.
 fn keys(file: &ExpectationFile) -> [Key; 36] {
-    let number = |number: &Option<NumberOrBounds>| {
-        number.as_ref().map(|number| match number {
-            TextOrTable::Text(text) => text.at,
-            TextOrTable::Table(table) => table.at,
-        })
-    };
+    let number = |number: &Option<NumberOrBounds>| number.as_ref().map(TextOrTable::at);
     let text = |text: &Option<YamlText>| text.as_ref().map(|text| text.at);
     let state = file.cluster.as_ref().map(|cluster| &cluster.value);
     [

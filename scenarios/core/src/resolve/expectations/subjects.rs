@@ -1,7 +1,7 @@
 //! Expectations about services, nodes, tasks, the cluster and commands.
 use super::super::cluster::read_availability;
 use super::super::reader::Reader;
-use super::super::{raw, timeline};
+use super::super::{names, timeline};
 use super::ExpectationReader;
 use super::words::{NONE, manager_status, node_state, replicas, task_name, task_state, update_state};
 use crate::error::{NameKind, Problem};
@@ -9,25 +9,23 @@ use crate::expect::{
     ClusterCondition, CommandOutcome, ExpectationSubject, NodeCondition, ServiceCondition, TaskCondition,
 };
 use crate::file::{ClusterStateFile, NameList, TextOrList};
-use crate::suggest;
 
 impl ExpectationReader<'_, '_> {
     pub(super) fn service(&mut self) -> Option<ExpectationSubject> {
         let services = &self.timeline.services;
-        let name = self.given("service", self.file.service.as_ref(), |reader, name, at| {
+        let name = self.given("service", &self.file.service, |reader, name, at| {
             timeline::service(reader, services, name, at);
             Some(name.to_owned())
         })?;
         let mut conditions = Vec::new();
-        conditions.extend(self.bounds("running", self.file.running.as_ref()).map(ServiceCondition::Running));
-        let completed = self.bounds("completed", self.file.completed.as_ref());
+        conditions.extend(self.bounds("running", &self.file.running).map(ServiceCondition::Running));
+        let completed = self.bounds("completed", &self.file.completed);
         conditions.extend(completed.map(ServiceCondition::Completed));
-        conditions.extend(self.bounds("pending", self.file.pending.as_ref()).map(ServiceCondition::Pending));
-        conditions.extend(self.bounds("tasks", self.file.tasks.as_ref()).map(ServiceCondition::Tasks));
-        conditions.extend(self.given("replicas", self.file.replicas.as_ref(), replicas));
-        conditions.extend(
-            self.given("update", self.file.update.as_ref(), update_state).map(ServiceCondition::Update),
-        );
+        conditions.extend(self.bounds("pending", &self.file.pending).map(ServiceCondition::Pending));
+        conditions.extend(self.bounds("tasks", &self.file.tasks).map(ServiceCondition::Tasks));
+        conditions.extend(self.given("replicas", &self.file.replicas, replicas));
+        conditions
+            .extend(self.given("update", &self.file.update, update_state).map(ServiceCondition::Update));
         Some(ExpectationSubject::Service { name, conditions })
     }
 
@@ -37,46 +35,40 @@ impl ExpectationReader<'_, '_> {
                 .fail(Problem::WrongShape { expected: "one node".to_owned() }, "write one entry per node");
         };
         let names = self.names;
-        let (host, number) = self.given("node", Some(text), |reader, text, at| {
+        let (host, number) = self.given("node", text, |reader, text, at| {
             let (name, number) = match docker_commands::nth_node(text) {
                 Some(sim_core::model::command::NodeReference::Nth { hostname, number }) => {
                     (hostname, Some(number))
                 }
                 _ => (text.to_owned(), None),
             };
-            Some((reader.host(names, &name, at)?, number))
+            Some((names::host(names)(reader, &name, at)?, number))
         })?;
         let mut conditions = Vec::new();
-        conditions
-            .extend(self.given("status", self.file.status.as_ref(), node_state).map(NodeCondition::Status));
-        let availability = self.given("availability", self.file.availability.as_ref(), read_availability);
+        conditions.extend(self.given("status", &self.file.status, node_state).map(NodeCondition::Status));
+        let availability = self.given("availability", &self.file.availability, read_availability);
         conditions.extend(availability.map(NodeCondition::Availability));
-        conditions.extend(
-            self.given("manager", self.file.manager.as_ref(), manager_status).map(NodeCondition::Manager),
-        );
-        conditions.extend(self.bounds("running", self.file.running.as_ref()).map(NodeCondition::Running));
+        conditions
+            .extend(self.given("manager", &self.file.manager, manager_status).map(NodeCondition::Manager));
+        conditions.extend(self.bounds("running", &self.file.running).map(NodeCondition::Running));
         Some(ExpectationSubject::Node { host, number, conditions })
     }
 
     pub(super) fn task(&mut self) -> Option<ExpectationSubject> {
         let (names, services) = (self.names, &self.timeline.services);
-        let task = self.given("task", self.file.task.as_ref(), |reader, text, at| {
+        let task = self.given("task", &self.file.task, |reader, text, at| {
             let task = task_name(reader, text, at, names)?;
             timeline::service(reader, services, &task.service, at);
             Some(task)
         })?;
         let mut conditions = Vec::new();
-        conditions
-            .extend(self.given("state", self.file.state.as_ref(), task_state).map(TaskCondition::State));
-        conditions.extend(
-            self.given("desired", self.file.desired.as_ref(), task_state).map(TaskCondition::Desired),
-        );
+        conditions.extend(self.given("state", &self.file.state, task_state).map(TaskCondition::State));
+        conditions.extend(self.given("desired", &self.file.desired, task_state).map(TaskCondition::Desired));
         if let Some(nodes) = &self.file.node {
-            let hosts = self.reader.only_hosts(names, nodes.texts(), &self.pointer.key("node"));
+            let hosts = self.reader.each(nodes.texts(), &self.pointer.key("node"), names::host(names));
             conditions.push(TaskCondition::Node(hosts));
         }
-        conditions
-            .extend(self.given("error", self.file.error.as_ref(), Reader::text).map(TaskCondition::Error));
+        conditions.extend(self.given("error", &self.file.error, Reader::text).map(TaskCondition::Error));
         Some(ExpectationSubject::Task { task, conditions })
     }
 
@@ -86,30 +78,26 @@ impl ExpectationReader<'_, '_> {
         if let Some(leader) = leader {
             conditions.push(ClusterCondition::Leader(self.leaders(leader)));
         }
-        conditions.extend(self.bounds("cluster/ready", ready.as_ref()).map(ClusterCondition::Ready));
+        conditions.extend(self.bounds("cluster/ready", ready).map(ClusterCondition::Ready));
         Some(ExpectationSubject::Cluster { conditions })
     }
 
     /// The hosts of which one must be the leader; empty for `none`.
     fn leaders(&mut self, leader: &NameList) -> Vec<sim_core::model::HostId> {
         match leader {
-            TextOrList::Text(text) if raw(text) == NONE => Vec::new(),
+            TextOrList::Text(text) if text.value == NONE => Vec::new(),
             TextOrList::Text(_) | TextOrList::List(_) => {
-                self.reader.only_hosts(self.names, leader.texts(), &self.pointer.key("cluster").key("leader"))
+                let pointer = self.pointer.key("cluster").key("leader");
+                self.reader.each(leader.texts(), &pointer, names::host(self.names))
             }
         }
     }
 
     pub(super) fn command(&mut self) -> Option<ExpectationSubject> {
         let known = &self.timeline.command_names;
-        let name = self.given("command", self.file.command.as_ref(), |reader, name, at| {
+        let name = self.given("command", &self.file.command, |reader, name, at| {
             if !known.contains_key(name) {
-                let help = suggest::help(name, known.keys().map(String::as_str), "commands with an `id`");
-                reader.fail(
-                    at.clone(),
-                    Problem::UnknownName { kind: NameKind::Command, name: name.to_owned() },
-                    help,
-                );
+                reader.unknown::<()>(name, at, NameKind::Command, known.keys(), "commands with an `id`");
             }
             Some(name.to_owned())
         })?;
@@ -120,13 +108,11 @@ impl ExpectationReader<'_, '_> {
 
     /// The expected result of a command.
     fn outcome(&mut self) -> Option<CommandOutcome> {
-        let succeeds = self.given("succeeds", self.file.succeeds.as_ref(), Reader::boolean);
-        let fails = self.given("fails", self.file.fails.as_ref(), Reader::text);
-        let prints = self.file.prints.as_ref().map(|texts| {
-            let texts = texts.texts().iter();
-            texts.filter_map(|text| self.given("prints", Some(text), Reader::text)).collect::<Vec<_>>()
-        });
-        let waits = self.given("waits", self.file.waits.as_ref(), Reader::boolean);
+        let succeeds = self.given("succeeds", &self.file.succeeds, Reader::boolean);
+        let fails = self.given("fails", &self.file.fails, Reader::text);
+        let prints = self.file.prints.as_ref().map(TextOrList::texts);
+        let prints = prints.map(|texts| self.reader.each(texts, &self.pointer.key("prints"), Reader::text));
+        let waits = self.given("waits", &self.file.waits, Reader::boolean);
         match (succeeds, fails, prints, waits) {
             (Some(true), None, None, None) => Some(CommandOutcome::Succeeds),
             (Some(false), None, None, None) => Some(CommandOutcome::Fails(String::new())),

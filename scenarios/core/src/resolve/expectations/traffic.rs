@@ -7,16 +7,14 @@ use super::ExpectationReader;
 use crate::error::{NameKind, Problem};
 use crate::expect::{ExpectationSubject, RequestCount, TrafficCondition, When, latency_key};
 use crate::file::{self, NumberOrBounds, TextOrTable};
-use crate::suggest;
 
 impl ExpectationReader<'_, '_> {
     pub(super) fn traffic(&mut self, when: Option<When>) -> Option<ExpectationSubject> {
         let known = &self.timeline.traffic;
-        let name = self.given("traffic", self.file.traffic.as_ref(), |_, name, _| Some(name.to_owned()))?;
+        let name = self.given("traffic", &self.file.traffic, Reader::text)?;
         let Some(place) = known.iter().position(|traffic| traffic.name == name) else {
-            let names = known.iter().map(|traffic| traffic.name.as_str());
-            let help = suggest::help(&name, names, "traffic sources");
-            return self.fail(Problem::UnknownName { kind: NameKind::Traffic, name }, &help);
+            let names = known.iter().map(|traffic| &traffic.name);
+            return self.reader.unknown(&name, &self.at, NameKind::Traffic, names, "traffic sources");
         };
         let mut conditions = Vec::new();
         let file = self.file;
@@ -34,7 +32,7 @@ impl ExpectationReader<'_, '_> {
             (RequestCount::Tasks, &file.tasks),
         ];
         for (count, number) in counts {
-            let bounds = self.bounds(count.key(), number.as_ref());
+            let bounds = self.bounds(count.key(), number);
             conditions.extend(bounds.map(|bounds| TrafficCondition::Count(count, bounds)));
         }
         for (percent, number) in [(50, &file.p50), (90, &file.p90), (99, &file.p99), (100, &file.max)] {
@@ -67,12 +65,12 @@ impl ExpectationReader<'_, '_> {
     fn latency(&mut self, percent: u8, number: Option<&NumberOrBounds>) -> Option<TrafficCondition> {
         let key = latency_key(percent);
         let (min, max) = match number? {
-            TextOrTable::Text(text) => (SimDuration::ZERO, self.given(key, Some(text), Reader::duration)?),
+            TextOrTable::Text(text) => (SimDuration::ZERO, self.given(key, text, Reader::duration)?),
             TextOrTable::Table(table) => {
                 let file::BoundsFile { min, max } = &table.value;
-                let min = self.given(key, min.as_ref(), Reader::duration).unwrap_or_default();
+                let min = self.given(key, min, Reader::duration).unwrap_or_default();
                 let longest = SimDuration::from_nanos(u64::MAX);
-                (min, self.given(key, max.as_ref(), Reader::duration).unwrap_or(longest))
+                (min, self.given(key, max, Reader::duration).unwrap_or(longest))
             }
         };
         Some(TrafficCondition::Latency { percent, min, max })

@@ -27,7 +27,7 @@ impl ExpectationReader<'_, '_> {
         self.reader.exactly_one(&is_given, &self.at, "an expectation needs exactly one time")?;
         for (key, time) in points {
             if time.is_some() {
-                let time = self.given(key, time.as_ref(), Reader::time)?;
+                let time = self.given(key, time, Reader::time)?;
                 return Some(if key == "at" { When::At(time) } else { When::By(time) });
             }
         }
@@ -47,8 +47,7 @@ impl ExpectationReader<'_, '_> {
         let at = self.reader.place(span.at, &self.pointer.key("over"));
         let is_whole = |time: SimTime| time.as_nanos().is_multiple_of(1_000_000_000);
         if self.file.traffic.is_none() {
-            let reason = "it requires `traffic`";
-            self.reader.fail(at, Problem::KeyNotAllowed { key: "over".to_owned(), reason }, "");
+            self.reader.forbid("over", Some(span.at), &self.pointer, "it requires `traffic`", "");
         } else if !is_whole(first) || !is_whole(last) || first == last {
             let problem = Problem::Contradiction("requests are counted in whole seconds");
             self.reader.fail(at, problem, "write two different whole seconds, such as `[30s, 40s]`");
@@ -59,18 +58,13 @@ impl ExpectationReader<'_, '_> {
     }
 
     fn span(&mut self, key: &str, span: &Spanned<Vec<YamlText>>) -> Option<(SimTime, SimTime)> {
-        let at = self.reader.place(span.at, &self.pointer.key(key));
-        let [first, last] = span.value.as_slice() else {
-            let problem = Problem::WrongShape { expected: "a list of two times".to_owned() };
-            self.reader.fail(at, problem, "write the first and the last time, such as `[39s, 47s]`");
-            return None;
-        };
-        let first = self.given(key, Some(first), Reader::time);
-        let last = self.given(key, Some(last), Reader::time);
+        let help = "write the first and the last time, such as `[39s, 47s]`";
+        let texts = self.reader.pair(span, &self.pointer.key(key), "times", help)?;
+        let [first, last] = texts.each_ref().map(|text| self.given(key, text, Reader::time));
         let (first, last) = (first?, last?);
         if first > last || (first == last && key == "between") {
-            self.reader.fail(at, Problem::EmptyInterval, "write the earlier time first");
-            return None;
+            let at = self.reader.place(span.at, &self.pointer.key(key));
+            return self.reader.reject(&at, Problem::EmptyInterval, "write the earlier time first");
         }
         Some((first, last))
     }

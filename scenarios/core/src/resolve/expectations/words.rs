@@ -3,9 +3,8 @@ use sim_core::model::{NodeState, TaskState, UpdateState};
 
 use super::super::names::PlaceNames;
 use super::super::reader::Reader;
-use crate::error::{Location, NameKind, Problem};
+use crate::error::{Location, NameKind};
 use crate::expect::{ManagerCondition, Replica, ServiceCondition, TaskName};
-use crate::suggest;
 
 /// The word for a missing subject or state.
 pub(super) const NONE: &str = "none";
@@ -18,21 +17,19 @@ pub(in crate::resolve) fn task_name(
     names: &PlaceNames,
 ) -> Option<TaskName> {
     let Some((service, replica)) = text.split_once('.').filter(|(service, _)| !service.is_empty()) else {
-        let problem = Problem::Invalid { what: "task name", text: text.to_owned() };
-        reader.fail(
-            at.clone(),
-            problem,
-            "write the service and the replica, such as `web.2`, or `agent.w1` for a global service",
-        );
-        return None;
+        let help = "write the service and the replica, such as `web.2`, or `agent.w1` for a global service";
+        return reader.invalid(text, at, "task name", help);
     };
     let host = || names.hosts.get(replica).map(|host| Replica::Host(*host));
     let slot = replica.parse().ok().map(Replica::Slot);
     let Some(replica) = host().or(slot) else {
-        let help = suggest::help(replica, names.hosts.keys().map(String::as_str), "hosts");
-        let problem = Problem::UnknownName { kind: NameKind::Host, name: replica.to_owned() };
-        reader.fail(reader.narrowed(at, replica), problem, help);
-        return None;
+        return reader.unknown(
+            replica,
+            &reader.narrowed(at, replica),
+            NameKind::Host,
+            names.hosts.keys(),
+            "hosts",
+        );
     };
     Some(TaskName { service: service.to_owned(), replica })
 }
@@ -43,9 +40,8 @@ pub(super) fn replicas(reader: &mut Reader<'_>, text: &str, at: &Location) -> Op
     let parts = parts
         .and_then(|(running, desired)| Some((running.trim().parse().ok()?, desired.trim().parse().ok()?)));
     let Some((running, desired)) = parts else {
-        let problem = Problem::Invalid { what: "number of replicas", text: text.to_owned() };
-        reader.fail(at.clone(), problem, "write running and desired replicas as docker does, such as `6/6`");
-        return None;
+        let help = "write running and desired replicas as docker does, such as `6/6`";
+        return reader.invalid(text, at, "number of replicas", help);
     };
     Some(ServiceCondition::Replicas { running, desired })
 }

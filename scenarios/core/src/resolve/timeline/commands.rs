@@ -2,13 +2,14 @@
 use std::cell::Cell;
 use std::sync::Arc;
 
+use sim_core::internal::created_services;
 use sim_core::kernel::SimTime;
-use sim_core::model::command::{
-    JoinToken, ServiceCommand, ServiceCreate, SpecChange, StackCommand, SwarmCommand,
-};
+use sim_core::model::command::{JoinToken, ServiceCommand, SpecChange, SwarmCommand};
 use sim_core::model::setup::{ClientCommand, Stimulus};
 use sim_core::model::{CommandId, DockerCommand, HostId};
 
+use super::super::cluster::read_address;
+use super::super::names;
 use super::super::reader::{Pointer, Reader};
 use super::Timeline;
 use crate::docker::{self, CommandError, PastedText, Surroundings};
@@ -45,27 +46,14 @@ fn type_in(
     if is_read {
         return;
     }
-    let Some(text) = reader.given(Some(input), pointer, Reader::text) else { return };
+    let Some(text) = reader.given(input, &pointer.key("input"), Reader::text) else { return };
     for command in commands {
         if let DockerCommand::Swarm(SwarmCommand::Unlock { key }) = Arc::make_mut(&mut command.command) {
             (*key, is_read) = (docker::typed_key(&text), true);
         }
     }
     if !is_read {
-        let reason = "none of these commands asks for input";
-        let at = reader.place(input.at, pointer);
-        reader.fail(at, Problem::KeyNotAllowed { key: "input".to_owned(), reason }, "");
-    }
-}
-
-/// The services that a command creates.
-pub(crate) fn created(command: &DockerCommand) -> &[ServiceCreate] {
-    if let DockerCommand::Service(ServiceCommand::Create(create)) = command {
-        std::slice::from_ref(create)
-    } else if let DockerCommand::Stack(StackCommand::Deploy(deploy)) = command {
-        &deploy.services
-    } else {
-        &[]
+        reader.forbid("input", Some(input.at), pointer, "none of these commands asks for input", "");
     }
 }
 
@@ -88,9 +76,9 @@ impl Timeline<'_> {
         pointer: &Pointer,
     ) {
         let GivenToClient { id, on, ip, input } = *given;
-        let host = reader.given(on, &pointer.key("on"), |reader, text, at| reader.host(self.names, text, at));
+        let host = reader.given(on, &pointer.key("on"), names::host(self.names));
         if let Some((text, host)) = ip.zip(host)
-            && let Some(address) = reader.given(ip, &pointer.key("ip"), super::super::cluster::read_address)
+            && let Some(address) = reader.given(ip, &pointer.key("ip"), read_address)
         {
             self.addresses.change(time, host, address, reader.place(text.at, &pointer.key("ip")));
             reader.extensions.adopted_addresses.insert(CommandId(self.commands), address);
@@ -104,7 +92,7 @@ impl Timeline<'_> {
         let (hosts, mut commands): (Vec<Option<HostId>>, Vec<ClientCommand>) = placed.into_iter().unzip();
         for (pair, command) in hosts.windows(2).zip(commands.iter().skip(1)) {
             if pair[0] != pair[1] {
-                self.host_changes.insert(command.id, pair[1]);
+                self.resolved.host_changes.insert(command.id, pair[1]);
             }
         }
         let host = hosts.first().copied().flatten();
@@ -115,14 +103,14 @@ impl Timeline<'_> {
             reader.fail(at, Problem::Contradiction("this list of commands is empty"), "");
         }
         if let Some(input) = input {
-            type_in(reader, &mut commands, input, &pointer.key("input"), typed.is_read.get());
+            type_in(reader, &mut commands, input, pointer, typed.is_read.get());
         }
         let ids: Vec<CommandId> = commands.iter().map(|command| command.id).collect();
         self.push(time, None, Stimulus::Commands { host, commands });
         let Some(id) = id else { return };
         let at = reader.place(id.at, &pointer.key("id"));
-        let Some(name) = reader.given(Some(id), &pointer.key("id"), Reader::plain_name) else { return };
-        if self.command_names.insert(name.clone(), ids).is_some() {
+        let Some(name) = reader.given(id, &pointer.key("id"), Reader::plain_name) else { return };
+        if self.resolved.command_names.insert(name.clone(), ids).is_some() {
             let problem = Problem::DuplicateName { kind: NameKind::Command, name };
             reader.fail(at, problem, "every `id` must be unique");
         }
@@ -196,7 +184,7 @@ impl Timeline<'_> {
     }
 
     fn without_work(&self, command: &ClientCommand) -> Vec<String> {
-        let containers = created(&command.command).iter().map(|create| &create.spec.task.container);
+        let containers = created_services(&command.command).iter().map(|create| &create.spec.task.container);
         let idle = containers.filter(|container| self.images.ends_at_once(container));
         idle.map(|container| container.image.clone()).collect()
     }
@@ -221,7 +209,7 @@ impl Timeline<'_> {
         let find_host = |text: &str| self.addresses.host_of(text);
         let surroundings = Surroundings::new(&find_host, self.client, input.text.as_deref(), &input.is_read);
         let docker::ParsedCommand { command, extended, .. } = docker::parse_extended(&line, &surroundings)?;
-        created(&command).iter().for_each(|create| self.add_service(create));
+        created_services(&command).iter().for_each(|create| self.add_service(create));
         self.replicas.apply(&command)?;
         if let DockerCommand::Service(ServiceCommand::Update { service, changes, .. }) = &command {
             for change in changes {
@@ -275,7 +263,7 @@ impl Timeline<'_> {
         };
         match name {
             Some(name) => {
-                self.services.insert(name.trim_matches(['"', '\'']).to_owned());
+                self.resolved.services.insert(name.trim_matches(['"', '\'']).to_owned());
             }
             None if creates_nothing => {}
             None => reader.leave_services_undefined(),

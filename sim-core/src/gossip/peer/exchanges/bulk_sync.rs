@@ -6,17 +6,10 @@ use super::super::super::message::Purpose;
 use super::super::super::{Payload, PeerId};
 use super::super::{Peer, PeerEffects, PeerRng};
 use super::ExchangeKind;
-use crate::kernel::SimTime;
 
 impl<V: Payload> Peer<V> {
     /// Compares the records of the next network with a member of its group.
-    pub(super) fn sync_next(
-        &mut self,
-        now: SimTime,
-        id: u32,
-        rng: &mut PeerRng,
-        effects: &mut PeerEffects<V>,
-    ) {
+    pub(super) fn sync_next(&mut self, id: u32, rng: &mut PeerRng, effects: &mut PeerEffects<V>) {
         loop {
             let exchange = self.exchanges.get_mut(&id).expect("the exchange is under way");
             let ExchangeKind::BulkSync { networks, partners } = &mut exchange.kind else {
@@ -27,12 +20,12 @@ impl<V: Payload> Peer<V> {
                 let host = self.nodes.active(partner).map(|node| node.host);
                 if let Some(host) = host {
                     let purpose = Purpose::BulkSync { networks: common, unsolicited: true };
-                    return self.connect(now, id, host, purpose, effects);
+                    return self.connect(id, host, purpose, effects);
                 }
                 self.partners_of(id).pop_front();
                 continue;
             }
-            let Some(network) = networks.pop_front() else { return self.finish(now, id, effects) };
+            let Some(network) = networks.pop_front() else { return self.finish(id, effects) };
             let drawn = self.draw_from_group(network, 2, &mut rng.partners);
             self.partners_of(id).extend(drawn.into_iter().flatten());
         }
@@ -53,7 +46,6 @@ impl<V: Payload> Peer<V> {
     /// Handles the end of a bulk sync with one peer.
     pub(super) fn compared(
         &mut self,
-        now: SimTime,
         id: u32,
         succeeded: bool,
         rng: &mut PeerRng,
@@ -68,13 +60,13 @@ impl<V: Payload> Peer<V> {
                     let common = self.tables.common_networks(partner);
                     networks.retain(|network| !common.contains(network));
                 }
-                self.sync_next(now, id, rng, effects);
+                self.sync_next(id, rng, effects);
             }
             ExchangeKind::JoinNetwork { partners, .. } => {
                 partners.pop_front();
-                self.compare_next(now, id, effects);
+                self.compare_next(id, effects);
             }
-            ExchangeKind::Reconnect { .. } => self.finish(now, id, effects),
+            ExchangeKind::Reconnect { .. } => self.finish(id, effects),
             ExchangeKind::PushPull | ExchangeKind::Join { .. } | ExchangeKind::Leave => {
                 unreachable!("only bulk syncs have partners")
             }
@@ -82,20 +74,14 @@ impl<V: Payload> Peer<V> {
     }
 
     /// Compares the records of a newly joined network with the next member of its group.
-    pub(super) fn compare_next(&mut self, now: SimTime, id: u32, effects: &mut PeerEffects<V>) {
+    pub(super) fn compare_next(&mut self, id: u32, effects: &mut PeerEffects<V>) {
         while let Some(partner) = self.partners_of(id).front().copied() {
             if let Some(host) = self.nodes.active(partner).map(|node| node.host) {
                 let networks = self.tables.common_networks(partner);
-                return self.connect(
-                    now,
-                    id,
-                    host,
-                    Purpose::BulkSync { networks, unsolicited: true },
-                    effects,
-                );
+                return self.connect(id, host, Purpose::BulkSync { networks, unsolicited: true }, effects);
             }
             self.partners_of(id).pop_front();
         }
-        self.finish(now, id, effects);
+        self.finish(id, effects);
     }
 }

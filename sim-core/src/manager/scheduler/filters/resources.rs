@@ -1,5 +1,6 @@
 //! The task's reservations must fit into the node's free resources (spec scheduler 6.2).
 use super::{Filter, count_of};
+use crate::kernel::decimal::decimal;
 use crate::manager::scheduler::needs::Needs;
 use crate::manager::scheduler::node_info::{NodeInfo, described};
 use crate::model::resources::Resources as Amounts;
@@ -55,12 +56,8 @@ impl Filter for ResourceFilter {
 
 /// `1.5`, without trailing zeros.
 fn cpus(nano_cpus: i64) -> String {
-    let (sign, amount) = (if nano_cpus < 0 { "-" } else { "" }, nano_cpus.unsigned_abs());
-    let (whole, fraction) = (amount / 1_000_000_000, amount % 1_000_000_000);
-    if fraction == 0 {
-        return format!("{sign}{whole}");
-    }
-    format!("{sign}{whole}.{}", format!("{fraction:09}").trim_end_matches('0'))
+    let sign = if nano_cpus < 0 { "-" } else { "" };
+    format!("{sign}{}", decimal(nano_cpus.unsigned_abs(), 9))
 }
 
 /// `gpu 2`, or `gpu a,b` for named resources.
