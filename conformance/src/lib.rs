@@ -13,6 +13,7 @@ pub mod orchestration;
 pub mod proxy;
 mod recordings;
 pub mod report;
+mod scenario;
 pub mod scheduler;
 pub mod timelines;
 

@@ -19,7 +19,8 @@ pub struct RecordedNode {
     hostname: String,
     state: RecordedState,
     availability: RecordedAvailability,
-    role: RecordedRole,
+    #[serde(with = "RecordedRole")]
+    role: NodeRole,
     ip: Option<std::net::IpAddr>,
     #[serde(default)]
     labels: BTreeMap<String, String>,
@@ -55,8 +56,8 @@ pub enum RecordedAvailability {
     Drain,
 }
 
-#[derive(Clone, Copy, Debug, Deserialize)]
-#[serde(rename_all = "UPPERCASE")]
+#[derive(Deserialize)]
+#[serde(remote = "NodeRole", rename_all = "UPPERCASE")]
 enum RecordedRole {
     Worker,
     Manager,
@@ -97,11 +98,12 @@ pub struct RecordedReservation {
 #[serde(deny_unknown_fields)]
 pub struct RecordedHostPort {
     port: u16,
-    protocol: RecordedProtocol,
+    #[serde(with = "RecordedProtocol")]
+    protocol: TransportProtocol,
 }
 
-#[derive(Clone, Copy, Debug, Deserialize)]
-#[serde(rename_all = "lowercase")]
+#[derive(Deserialize)]
+#[serde(remote = "TransportProtocol", rename_all = "lowercase")]
 enum RecordedProtocol {
     Tcp,
     Udp,
@@ -111,10 +113,7 @@ impl RecordedNode {
     /// Converts it into a node object with this id.
     #[must_use]
     pub fn to_node(&self, id: NodeId) -> Node {
-        let role = match self.role {
-            RecordedRole::Worker => NodeRole::Worker,
-            RecordedRole::Manager => NodeRole::Manager,
-        };
+        let role = self.role;
         let annotations = Annotations { name: String::new(), labels: self.labels.clone() };
         Node {
             spec: Arc::new(NodeSpec {
@@ -181,10 +180,7 @@ impl RecordedHostPort {
     #[must_use]
     pub fn to_port(&self) -> PortConfig {
         PortConfig {
-            protocol: match self.protocol {
-                RecordedProtocol::Tcp => TransportProtocol::Tcp,
-                RecordedProtocol::Udp => TransportProtocol::Udp,
-            },
+            protocol: self.protocol,
             target_port: self.port,
             published_port: self.port,
             publish_mode: PublishMode::Host,

@@ -161,8 +161,8 @@ fn numbers_agree(
     slack_ms: f64,
 ) -> Agreement {
     let recorded = sorted(&recorded);
-    let mut medians: Vec<f64> = more_rounds.iter().map(|round| median(&sorted(round))).collect();
-    medians.sort_by(f64::total_cmp);
+    let medians: Vec<f64> = more_rounds.iter().map(|round| median(&sorted(round))).collect();
+    let medians = sorted(&medians);
     let (low, high) = (quantile(&medians, MISS), quantile(&medians, 1.0 - MISS));
     let middle = median(&recorded);
     let tolerance = |bound: f64| (bound.abs() * 0.05).max(slack_ms);

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
-use scenarios::{Scenario, ScenarioOptions};
+use scenarios::Scenario;
 use serde_json::Value;
 use sim_core::kernel::SimTime;
 use sim_core::model::{CommandId, Fact, FactRecord, HostId};
@@ -114,11 +114,7 @@ impl Observer for Answers {
 impl Replica {
     /// Begins a scenario, which is given as JSON.
     fn new(scenario: &Value, seed: u64) -> Result<Self, String> {
-        let options = ScenarioOptions { seed: Some(seed), ..ScenarioOptions::default() };
-        let scenario = Scenario::parse(&scenario.to_string(), "recorded", &options).map_err(|errors| {
-            let text = errors.to_string();
-            format!("not a scenario: {}", text.lines().next().unwrap_or_default())
-        })?;
+        let scenario = crate::scenario::parse_seeded(scenario, seed)?;
         let simulation = Simulation::new(Arc::new(scenario.setup.clone()), seed);
         Ok(Replica { scenario, simulation, answers: Answers::default() })
     }

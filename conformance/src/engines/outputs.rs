@@ -3,10 +3,7 @@
 //! Ids, times and the numbers of replicas do not count, nor does the order of the lines: they are left to chance.
 use std::collections::{BTreeMap, BTreeSet};
 
-use scenarios::runner::{self, NoRunObserver, RunOptions};
-use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Value, json};
-use sim_core::Keep;
 use sim_core::model::Fact;
 
 use super::recording::EngineRecording;
@@ -67,11 +64,7 @@ pub(super) fn compare(run: &EngineRecording, options: &EngineOptions) -> (Verdic
 
 /// The output of each command, in order.
 fn printed(scenario: &Value, seed: u64) -> Result<Vec<String>, String> {
-    let options = ScenarioOptions { seed: Some(seed), ..ScenarioOptions::default() };
-    let scenario = Scenario::parse(&scenario.to_string(), "recorded", &options);
-    let scenario = scenario.map_err(|errors| format!("not a scenario: {errors}"))?;
-    let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-    let recording = runner::run(&scenario, options, &mut NoRunObserver).recording;
+    let recording = crate::scenario::record(&crate::scenario::parse_seeded(scenario, seed)?);
     let mut outputs = BTreeMap::new();
     for record in &recording.facts {
         if let Fact::Answer { command, stdout, stderr, .. } = &record.fact {

@@ -32,7 +32,7 @@ pub(super) enum Measure {
 }
 
 /// A scenario that repeats a recorded run.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Plan {
     /// The file, as JSON, without seed and end.
     pub(super) scenario: Value,
@@ -93,19 +93,9 @@ struct File {
     hosts: BTreeMap<String, Value>,
     /// Entries with their times in milliseconds.
     timeline: Vec<(i64, Value)>,
-    plan: PlanExtras,
-}
-
-/// What a plan has besides its file.
-#[derive(Debug, Default)]
-struct PlanExtras {
     action_ms: Option<i64>,
-    measure: Measure,
-    roles: BTreeMap<String, String>,
-    left_out: BTreeMap<String, String>,
-    leads_again: bool,
-    watched_ms: Option<i64>,
-    renamed: Option<(String, String)>,
+    /// What the plan has besides its file.
+    plan: Plan,
 }
 
 impl File {
@@ -145,22 +135,13 @@ impl File {
         };
         let managers: Vec<Value> = self.managers.iter().map(host).collect();
         let workers: Vec<Value> = self.workers.iter().map(host).collect();
-        let PlanExtras { action_ms, measure, roles, left_out, leads_again, watched_ms, renamed } = self.plan;
-        Plan {
-            scenario: json!({
-                "name": "recorded",
-                "cluster": { "managers": managers, "workers": workers, "settings": self.settings },
-                "images": self.images,
-                "timeline": timeline,
-            }),
-            action_ms: action_ms.unwrap_or(ACTION_MS),
-            measure,
-            roles,
-            left_out,
-            leads_again,
-            watched_ms,
-            renamed,
-        }
+        let scenario = json!({
+            "name": "recorded",
+            "cluster": { "managers": managers, "workers": workers, "settings": self.settings },
+            "images": self.images,
+            "timeline": timeline,
+        });
+        Plan { scenario, action_ms: self.action_ms.unwrap_or(ACTION_MS), ..self.plan }
     }
 }
 

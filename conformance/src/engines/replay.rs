@@ -2,12 +2,10 @@
 #![allow(clippy::wildcard_enum_match_arm)] // Few kinds of facts are about tasks.
 use std::collections::{BTreeMap, BTreeSet};
 
-use scenarios::runner::{self, NoRunObserver, RunOptions};
-use scenarios::{Scenario, ScenarioOptions};
 use serde_json::json;
+use sim_core::Recording;
 use sim_core::kernel::SimTime;
 use sim_core::model::{Fact, FactRecord, TaskId, TaskState};
-use sim_core::{Keep, Recording};
 
 use super::history::{History, Row, Step, TaskLife, without_ids};
 use super::plan::Plan;
@@ -42,14 +40,7 @@ fn play(plan: &Plan, watched_ms: i64, seed: u64) -> Result<Recording, String> {
     let mut scenario = plan.scenario.clone();
     let end = plan.action_ms + super::compare::latest(watched_ms);
     scenario["until"] = json!(format!("{end}ms"));
-    let options = ScenarioOptions { seed: Some(seed), ..ScenarioOptions::default() };
-    let scenario = Scenario::parse(&scenario.to_string(), "recorded", &options).map_err(|errors| {
-        // Only the first line counts: the others point into a file that was made for this check.
-        let text = errors.to_string();
-        format!("not a scenario: {}", text.lines().next().unwrap_or_default())
-    })?;
-    let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-    Ok(runner::run(&scenario, options, &mut NoRunObserver).recording)
+    Ok(crate::scenario::record(&crate::scenario::parse_seeded(&scenario, seed)?))
 }
 
 /// True if the leader at the action has lost the leadership before.

@@ -1,10 +1,11 @@
 //! Builds the scenario of a recorded run from its set-up. The recorded requests play no part in it.
 use std::collections::BTreeMap;
 
-use scenarios::{Scenario, ScenarioOptions};
+use scenarios::Scenario;
 use serde_json::{Value, json};
 
 use super::recording::{Event, Image, MeshRecording, Source, Step};
+use crate::scenario::millis;
 
 /// The simulated time of the first action.
 pub(super) const ACTION_MS: i64 = 120_000;
@@ -55,15 +56,7 @@ pub(super) fn of(recording: &MeshRecording) -> Result<Scenario, String> {
         "timeline": entries,
         "until": millis(ACTION_MS + until),
     });
-    Scenario::parse(&file.to_string(), "recorded", &ScenarioOptions::default()).map_err(|errors| {
-        // Their locations are in a file that the user has never seen.
-        let problems: Vec<String> = errors.iter().map(|error| error.problem.to_string()).collect();
-        format!("cannot be replayed: {}", problems.join("; "))
-    })
-}
-
-fn millis(value: impl std::fmt::Display) -> String {
-    format!("{value}ms")
+    crate::scenario::parse(&file)
 }
 
 /// How long containers took to start in this run, on average. Three engines shared one processor, so this depends on

@@ -1,5 +1,5 @@
 //! The format of a recorded case of the orchestrators: one line of a file.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::Deserialize;
@@ -13,6 +13,7 @@ use sim_core::model::{
 use crate::objects::{
     RecordedAvailability, RecordedHostPort, RecordedNode, RecordedReservation, RecordedState,
 };
+use crate::recordings::distinct;
 
 /// One case: its input and the expected output.
 #[derive(Clone, Debug, Deserialize)]
@@ -161,7 +162,8 @@ enum RecordedMode {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct RecordedRestart {
-    condition: RecordedCondition,
+    #[serde(with = "RecordedCondition")]
+    condition: RestartCondition,
     delay_ms: Option<u64>,
     #[serde(default)]
     max_attempts: u64,
@@ -169,8 +171,8 @@ struct RecordedRestart {
     window_ms: u64,
 }
 
-#[derive(Clone, Copy, Debug, Deserialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Deserialize)]
+#[serde(remote = "RestartCondition", rename_all = "kebab-case")]
 enum RecordedCondition {
     None,
     OnFailure,
@@ -184,23 +186,25 @@ struct RecordedUpdate {
     parallelism: u64,
     #[serde(default)]
     delay_ms: u64,
-    failure_action: RecordedAction,
+    #[serde(with = "RecordedAction")]
+    failure_action: FailureAction,
     monitor_ms: Option<u64>,
     #[serde(default)]
     max_failure_ratio: f64,
-    order: RecordedOrder,
+    #[serde(with = "RecordedOrder")]
+    order: UpdateOrder,
 }
 
-#[derive(Clone, Copy, Debug, Deserialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Deserialize)]
+#[serde(remote = "FailureAction", rename_all = "kebab-case")]
 enum RecordedAction {
     Pause,
     Continue,
     Rollback,
 }
 
-#[derive(Clone, Copy, Debug, Deserialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Deserialize)]
+#[serde(remote = "UpdateOrder", rename_all = "kebab-case")]
 enum RecordedOrder {
     StopFirst,
     StartFirst,
@@ -257,12 +261,8 @@ impl Case {
     pub(super) fn check(&self) -> Result<(), String> {
         let Case { given, expected, .. } = self;
         let added = given.timeline.iter().filter_map(|event| event.op.new_node());
-        let mut nodes = BTreeSet::new();
-        for node in given.nodes.iter().chain(added) {
-            if !nodes.insert(node.id.as_str()) {
-                return Err(format!("duplicate node: {}", node.id));
-            }
-        }
+        let nodes: Vec<&str> = given.nodes.iter().chain(added).map(|node| node.id.as_str()).collect();
+        distinct("node", nodes.iter().copied())?;
         let mut at_ms = 0;
         for event in &given.timeline {
             if event.at_ms < at_ms || event.at_ms > given.end_ms {
@@ -357,11 +357,7 @@ impl RecordedSpec {
 impl RecordedRestart {
     fn to_policy(&self) -> RestartPolicy {
         RestartPolicy {
-            condition: match self.condition {
-                RecordedCondition::None => RestartCondition::None,
-                RecordedCondition::OnFailure => RestartCondition::OnFailure,
-                RecordedCondition::Any => RestartCondition::Any,
-            },
+            condition: self.condition,
             delay: self.delay_ms.map(SimDuration::from_millis),
             max_attempts: self.max_attempts,
             window: (self.window_ms > 0).then(|| SimDuration::from_millis(self.window_ms)),
@@ -374,17 +370,10 @@ impl RecordedUpdate {
         UpdateConfig {
             parallelism: self.parallelism,
             delay: SimDuration::from_millis(self.delay_ms),
-            failure_action: match self.failure_action {
-                RecordedAction::Pause => FailureAction::Pause,
-                RecordedAction::Continue => FailureAction::Continue,
-                RecordedAction::Rollback => FailureAction::Rollback,
-            },
+            failure_action: self.failure_action,
             monitor: self.monitor_ms.map(SimDuration::from_millis),
             max_failure_ratio_ppb: (self.max_failure_ratio * 1e9).round() as u32,
-            order: match self.order {
-                RecordedOrder::StopFirst => UpdateOrder::StopFirst,
-                RecordedOrder::StartFirst => UpdateOrder::StartFirst,
-            },
+            order: self.order,
         }
     }
 }

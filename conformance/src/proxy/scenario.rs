@@ -1,15 +1,12 @@
 //! What the scenarios of all recordings of Traefik share: the hosts, the proxy, and its users.
-use scenarios::runner::{self, NoRunObserver, RunOptions};
-use scenarios::{Scenario, ScenarioOptions};
+use scenarios::Scenario;
 use serde_json::{Value, json};
-use sim_core::{Keep, Recording};
+use sim_core::Recording;
+
+pub(super) use crate::scenario::millis;
 
 /// How long the recorded users waited for an answer.
 pub(super) const TIMEOUT_MS: i64 = 35_000;
-
-pub(super) fn millis(value: i64) -> String {
-    format!("{value}ms")
-}
 
 /// The command that creates Traefik on the manager `h1`, as it was recorded.
 pub(super) fn traefik(networks: &[String], flags: &str) -> String {
@@ -48,15 +45,10 @@ pub(super) fn parse(
         "timeline": timeline,
         "until": millis(until_ms),
     });
-    Scenario::parse(&file.to_string(), "recorded", &ScenarioOptions::default()).map_err(|errors| {
-        // Their locations are in a file that the user has never seen.
-        let problems: Vec<String> = errors.iter().map(|error| error.problem.to_string()).collect();
-        format!("cannot be replayed: {}", problems.join("; "))
-    })
+    crate::scenario::parse(&file)
 }
 
 /// Runs a scenario with a seed, and keeps its facts.
 pub(super) fn run(scenario: &Scenario, seed: u64) -> Recording {
-    let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-    runner::run(&Scenario { seed, ..scenario.clone() }, options, &mut NoRunObserver).recording
+    crate::scenario::record(&Scenario { seed, ..scenario.clone() })
 }

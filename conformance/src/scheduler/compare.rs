@@ -2,7 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use super::case::{Expected, RecordedPlacement, ServiceFacts, Unscheduled};
+use super::case::{Expected, Outcome, RecordedPlacement, ServiceFacts, Unscheduled};
 use super::replay::{Created, Observed, UnscheduledCounts};
 use crate::cases::Comparison;
 use crate::report::Difference;
@@ -16,8 +16,12 @@ pub(super) fn compare(expected: &Expected, observed: &Observed, ties_are_drawn: 
     if expected.deterministic {
         exact(expected, end, &mut comparison.differences);
     } else if expected.canonical_deterministic {
-        let recorded = Recorded { placement: &expected.placement, unscheduled: &expected.unscheduled };
-        comparison.differences.extend(up_to_classes(expected, &recorded, end));
+        comparison.differences.extend(up_to_classes(
+            expected,
+            &expected.placement,
+            &expected.unscheduled,
+            end,
+        ));
     } else if expected.outcomes_exhaustive {
         comparison.warnings.extend(among_outcomes(expected, end));
     }
@@ -46,12 +50,6 @@ fn checks(expected: &Expected) -> usize {
     usize::from(whole) + usize::from(expected.unscheduled_stable) + steps + of_services.sum::<usize>()
 }
 
-/// One recorded outcome.
-struct Recorded<'a> {
-    placement: &'a RecordedPlacement,
-    unscheduled: &'a [Unscheduled],
-}
-
 /// Checks that the same tasks are on the same nodes.
 fn exact(expected: &Expected, end: &Created, differences: &mut Vec<Difference>) {
     let services: BTreeSet<&String> = expected.placement.keys().chain(end.placement.keys()).collect();
@@ -65,8 +63,13 @@ fn exact(expected: &Expected, end: &Created, differences: &mut Vec<Difference>) 
 }
 
 /// Checks the same, but treats nodes that no rule distinguishes as interchangeable.
-fn up_to_classes(expected: &Expected, recorded: &Recorded<'_>, end: &Created) -> Option<Difference> {
-    let theirs = by_class(expected, recorded.placement, &counted(recorded.unscheduled));
+fn up_to_classes(
+    expected: &Expected,
+    placement: &RecordedPlacement,
+    unscheduled: &[Unscheduled],
+    end: &Created,
+) -> Option<Difference> {
+    let theirs = by_class(expected, placement, &counted(unscheduled));
     let ours = by_class(expected, &end.placement, &end.unscheduled);
     let mut differences = Vec::new();
     counts("placement up to swaps of equivalent nodes", &theirs, &ours, &mut differences);
@@ -75,7 +78,7 @@ fn up_to_classes(expected: &Expected, recorded: &Recorded<'_>, end: &Created) ->
             let tasks = counts.iter().filter(|((_, node, _), _)| node.is_none());
             tasks.map(|(key, count)| (entry_text(key), *count)).collect()
         };
-        let (theirs, ours) = (without_node(&counted(recorded.unscheduled)), without_node(&end.unscheduled));
+        let (theirs, ours) = (without_node(&counted(unscheduled)), without_node(&end.unscheduled));
         counts("unscheduled tasks", &theirs, &ours, &mut differences);
     }
     differences.into_iter().next()
@@ -112,10 +115,7 @@ fn by_class(
 }
 
 fn among_outcomes(expected: &Expected, end: &Created) -> Option<Difference> {
-    let differs = |outcome: &super::case::Outcome| {
-        let recorded = Recorded { placement: &outcome.placement, unscheduled: &outcome.unscheduled };
-        up_to_classes(expected, &recorded, end)
-    };
+    let differs = |outcome: &Outcome| up_to_classes(expected, &outcome.placement, &outcome.unscheduled, end);
     let found: Option<Vec<Difference>> = expected.outcomes.iter().map(differs).collect();
     let nearest = found?.into_iter().min_by_key(|difference| difference.details.len())?;
     let what = format!("none of {} recorded outcomes; {}", expected.outcomes.len(), nearest.what);

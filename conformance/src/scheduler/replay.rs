@@ -6,8 +6,8 @@ use sim_core::bench::{Bench, EmptyWorld, LoopKind, LoopSettings, Store, StoreErr
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::constraint::{Constraint, label_name};
 use sim_core::model::{
-    Annotations, Endpoint, EndpointSpec, Meta, Node, NodeId, Placement as PlacementSpec,
-    ResourceRequirements, ServiceId, ServiceMode, ServiceSpec, Slot, Task, TaskId, TaskSpec, TaskState,
+    Annotations, Endpoint, EndpointSpec, Node, NodeId, Placement as PlacementSpec, ResourceRequirements,
+    ServiceId, ServiceMode, ServiceSpec, Slot, Task, TaskId, TaskSpec, TaskState,
 };
 
 use super::case::{Given, InitialTask, Mode, NodeChange, Op, RecordedPlacement, Service};
@@ -269,16 +269,11 @@ impl RunningService {
             rollback: None,
             endpoint: self.endpoint.as_ref().map(|endpoint| endpoint.spec.clone()),
         };
+        let service = sim_core::model::Service::new(self.id, Arc::new(spec));
         sim_core::model::Service {
-            id: self.id,
-            meta: Meta::default(),
-            spec: Arc::new(spec),
             spec_version: Some(SPEC_VERSION),
-            previous_spec: None,
-            previous_spec_version: None,
-            update_status: None,
-            job_status: None,
             endpoint: self.endpoint.clone(),
+            ..service
         }
     }
 

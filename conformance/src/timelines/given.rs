@@ -3,6 +3,7 @@ mod check;
 
 use serde::Deserialize;
 use serde::de::IgnoredAny;
+use sim_core::model::{FailureAction, UpdateOrder};
 
 use crate::objects::RecordedAvailability;
 
@@ -63,23 +64,25 @@ pub(super) struct Update {
     pub(super) monitor_ms: Option<u64>,
     #[serde(default)]
     pub(super) max_failure_ratio: f64,
-    pub(super) failure_action: RecordedFailureAction,
-    pub(super) order: RecordedOrder,
+    #[serde(with = "RecordedFailureAction")]
+    pub(super) failure_action: FailureAction,
+    #[serde(with = "RecordedOrder")]
+    pub(super) order: UpdateOrder,
 }
 
 /// What happens to an update when its tasks fail.
-#[derive(Clone, Copy, Debug, Deserialize)]
-#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
-pub(super) enum RecordedFailureAction {
+#[derive(Deserialize)]
+#[serde(remote = "FailureAction", rename_all = "SCREAMING_SNAKE_CASE")]
+enum RecordedFailureAction {
     Pause,
     Continue,
     Rollback,
 }
 
 /// Whether the old task of a slot stops first, or the new one starts first.
-#[derive(Clone, Copy, Debug, Deserialize)]
-#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
-pub(super) enum RecordedOrder {
+#[derive(Deserialize)]
+#[serde(remote = "UpdateOrder", rename_all = "SCREAMING_SNAKE_CASE")]
+enum RecordedOrder {
     StopFirst,
     StartFirst,
 }

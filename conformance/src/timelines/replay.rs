@@ -19,13 +19,11 @@ use sim_core::model::setup::{
     Stimulus, SwarmPart, TimelineEntry,
 };
 use sim_core::model::{
-    Annotations, Availability, CommandId, ContainerSpec, FailureAction, Fault, HostId, NodeId, NodeRole,
-    ObjectId, Placement, ServiceMode, ServiceSpec, Slot, TaskSpec, UpdateConfig, UpdateOrder, ZoneId,
+    Annotations, Availability, CommandId, ContainerSpec, Fault, HostId, NodeId, NodeRole, ObjectId,
+    Placement, ServiceMode, ServiceSpec, Slot, TaskSpec, UpdateConfig, ZoneId,
 };
 
-use super::given::{
-    Action, Deed, Given, RecordedFailureAction, RecordedMode, RecordedOrder, RecordedRole, Service, Update,
-};
+use super::given::{Action, Deed, Given, RecordedMode, RecordedRole, Service, Update};
 use super::history::History;
 use super::probes;
 use super::recording::TimelineRecording;
@@ -155,15 +153,8 @@ fn update_config(given: &Update) -> UpdateConfig {
         parallelism: given.parallelism,
         delay: SimDuration::from_millis(given.delay_ms),
         monitor: given.monitor_ms.map(SimDuration::from_millis),
-        failure_action: match given.failure_action {
-            RecordedFailureAction::Pause => FailureAction::Pause,
-            RecordedFailureAction::Continue => FailureAction::Continue,
-            RecordedFailureAction::Rollback => FailureAction::Rollback,
-        },
-        order: match given.order {
-            RecordedOrder::StopFirst => UpdateOrder::StopFirst,
-            RecordedOrder::StartFirst => UpdateOrder::StartFirst,
-        },
+        failure_action: given.failure_action,
+        order: given.order,
         max_failure_ratio_ppb: (given.max_failure_ratio * 1e9).round() as u32,
     }
 }

@@ -78,16 +78,11 @@ fn behaviour(program: &str, second_signal_ms: u64) -> Result<Value, String> {
     Err(unknown(program))
 }
 
-/// The hosts that the action hits: all workers.
-fn victims(file: &File) -> Vec<String> {
-    file.workers.clone()
-}
-
 pub(super) fn power_loss(recording: &EngineRecording) -> Result<Plan, String> {
     let pause = number(&recording.variant, "back after ", " s").ok_or_else(|| unknown(&recording.variant))?;
     let mut file = File::new(recording);
     create(&mut file, recording, &Services::default())?;
-    let hosts = victims(&file);
+    let hosts = file.workers.clone();
     file.fault(ACTION_MS, json!({ "crash": hosts }));
     for host in &hosts {
         let back = recording.heard_of(host, pause.cast_signed() * 1_000);
@@ -110,7 +105,7 @@ pub(super) fn orderly_stop(recording: &EngineRecording) -> Result<Plan, String> 
     let mut file = File::new(recording);
     file.docker(0, "network create --driver overlay net");
     create(&mut file, recording, &how)?;
-    let hosts = victims(&file);
+    let hosts = file.workers.clone();
     file.fault(ACTION_MS, json!({ "stop": hosts }));
     for host in &hosts {
         let started = format!("the engine of {host} is started");
@@ -128,7 +123,7 @@ pub(super) fn engine_killed(recording: &EngineRecording) -> Result<Plan, String>
     let mut file = File::new(recording);
     let flags = format!("--stop-grace-period {grace}s");
     create(&mut file, recording, &Services { flags: &flags, ..Services::default() })?;
-    let hosts = victims(&file);
+    let hosts = file.workers.clone();
     file.fault(ACTION_MS, json!({ "kill": hosts }));
     file.fault(ACTION_MS + pause.cast_signed() * 1_000, json!({ "restart": hosts }));
     Ok(file.finish())

@@ -45,7 +45,7 @@ pub(super) fn second_time_leader(recording: &EngineRecording) -> Result<Vec<Plan
             file.fault(at + 20_000, json!({ "heal": [leader, "all"] }));
         }
         file.docker(110_000, &format!("{job} --name job app"));
-        file.plan.action_ms = Some(110_000);
+        file.action_ms = Some(110_000);
         file.plan.measure = Measure::Job;
         file.plan.leads_again = true;
         file.finish()
