@@ -1,6 +1,7 @@
 //! `swarm-sim audit`.
 mod fixes;
 mod rows;
+mod timing;
 
 use std::fs;
 use std::path::{Path, PathBuf};

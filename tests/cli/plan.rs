@@ -180,3 +180,36 @@ fn a_leak_is_a_crash_loop_but_failing_until_the_database_is_up_is_none() {
     assert!(plan.contains("The new tasks of leak are in a crash loop"), "{plan}");
     assert_eq!(plan.matches("PROBLEM").count(), 1, "{plan}");
 }
+
+#[test]
+fn an_update_names_its_loops_however_fast_they_are() {
+    let folder = folder("plan-loops");
+    let stack = "services: { slow: { image: 'slow:1' }, fast: { image: 'fast:1' }, tock: { image: 'tock:1' },
+        hourly: { image: 'tock:1', deploy: { restart_policy: { delay: 1h } } } }";
+    let images = "images:
+  'slow:2': { exit: { code: 1, after: 25s } }
+  'fast:2': { exit: { code: 1, after: 1s } }
+  'tock:2': { exit: { code: 0, after: 25s } }";
+    for (name, text) in [("old.yml", stack), ("new.yml", &stack.replace(":1", ":2")), ("images.yml", images)]
+    {
+        fs::write(folder.join(name), text).expect("it can be written");
+    }
+    let plan = |arguments: &[&str]| {
+        let ran = run(&folder, &[&["plan", "-c", "new.yml", "--images", "images.yml"], arguments].concat());
+        ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ")
+    };
+    let update = plan(&["--was", "old.yml"]);
+    for part in [
+        "~ slow 1 of 1 task replaced",
+        "The new tasks of slow are in a crash loop",
+        "No task of slow runs between its restarts.",
+        "A new task of fast fails. Docker says: task: non-zero exit (1). Its successors fail too, in a crash loop.",
+    ] {
+        assert!(update.contains(part), "`{part}` is not in {update}");
+    }
+    for plan in [update, plan(&[])] {
+        for name in ["tock", "hourly"] {
+            assert!(plan.contains(&format!("The new tasks of {name} exit with code 0, and are")), "{plan}");
+        }
+    }
+}

@@ -237,6 +237,19 @@ fn placeholders_are_unknown_unless_only_the_new_file_has_them() {
 }
 
 #[test]
+fn a_placeholder_that_may_be_a_part_of_a_secret_is_not_named() {
+    let stack = "services:\n  web:\n    image: web:{{tag}} # was <hunter1>\n    command: [login, '%HUNTER2%']\n    \
+                 environment:\n      PASSWORD: pa{{hunter3}}\n      VERSION: v{{tag}}\n";
+    let project = Project::new("secret-placeholders", &[("stack.yml", stack)]);
+    let project = project.write(&[("stack.yml", &stack.replace("v{{", "w{{"))]);
+    says(&project.plan("stack.yml --was git:HEAD"), "stay the same: {{tag}}, and 3 more.");
+    for format in ["text", "markdown", "json", "sarif"] {
+        let said = project.plan(&format!("stack.yml --was git:HEAD --details --format {format}")).stdout;
+        assert!(!said.is_empty() && !said.to_lowercase().contains("hunter"), "{said}");
+    }
+}
+
+#[test]
 fn unknown_values_are_those_that_a_dump_has() {
     let project = Project::new("dump", &[("stack.yml", UNKNOWN)]);
     let labels = json!({ "com.docker.stack.namespace": "shop" });

@@ -21,6 +21,7 @@ pub use self::secrets::remove::Values;
 /// What only the other crates of swarm-sim use. Nothing here is promised to programs.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::scenario::cpus;
     pub use crate::secrets::*;
 }
 

@@ -10,6 +10,7 @@ use super::syntax::{self, HOW_TO};
 use super::{Dump, DumpError, DumpFile, DumpedNetwork, DumpedService};
 
 /// The state of reading the files of a dump.
+#[derive(Default)]
 struct Reading<'a> {
     dump: Dump,
     /// The indices of objects in their lists, by ID.
@@ -24,8 +25,7 @@ impl Dump {
     /// # Errors
     /// If a file is not JSON, or has nothing to do with a swarm.
     pub fn read(files: &[DumpFile]) -> Result<Self, DumpError> {
-        let mut reading =
-            Reading { dump: Dump::default(), indices: BTreeMap::new(), file: "", unknown: BTreeSet::new() };
+        let mut reading = Reading::default();
         for file in files {
             reading.file = &file.name;
             for document in syntax::documents(file)? {

@@ -3,6 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios_core::edit::yaml;
 use serde_json::{Map, Value, json};
+use sim_core::model::setup::image_name;
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use stacks::api;
 
@@ -55,14 +56,8 @@ impl Dump {
 
     fn write(&self, values: Values) -> Imported {
         let mut remarks = self.remarks.clone();
-        let names = Names {
-            nodes: node_names(&self.nodes),
-            networks: self
-                .networks
-                .iter()
-                .map(|network| (network.id.as_str(), network.name.as_str()))
-                .collect(),
-        };
+        let networks = self.networks.iter().map(|network| (network.id.as_str(), network.name.as_str()));
+        let names = Names { nodes: node_names(&self.nodes), networks: networks.collect() };
         let mut cluster = Map::new();
         let of_role = |is_manager: bool| -> Vec<Value> {
             let nodes = self.nodes.iter().filter(|node| node.is_manager() == is_manager);
@@ -89,7 +84,7 @@ impl Dump {
             remarks.push(format!("{}: IPv6 subnets are not simulated and were left out", network.name));
         }
         cluster.insert("networks".to_owned(), self.network_tables().into());
-        let (secrets, configs) = (self.known_secrets(), self.known_configs());
+        let [secrets, configs] = self.known_files();
         cluster.insert("secrets".to_owned(), secrets.into());
         cluster.insert("configs".to_owned(), configs.into());
         let mut tasks: BTreeMap<&str, Vec<&DumpedTask>> = BTreeMap::new();
@@ -102,8 +97,7 @@ impl Dump {
             let tasks = tasks.remove(service.id.as_str()).unwrap_or_default();
             service_table(service, &tasks, &names, values, &mut remarks)
         });
-        let tables: Vec<Value> = tables.collect();
-        cluster.insert("services".to_owned(), tables.into());
+        cluster.insert("services".to_owned(), tables.collect());
         cluster.retain(|_, value| value.as_array().is_none_or(|list| !list.is_empty()));
         let mut text = self.heading();
         text.push_str(&yaml::entry("cluster", &Value::Object(cluster)));
@@ -159,30 +153,19 @@ impl Dump {
         own.collect()
     }
 
-    /// The secrets of the dump, and those that services refer to.
-    fn known_secrets(&self) -> Vec<Value> {
-        let references =
-            self.services.iter().flat_map(|service| &service.spec.task_template.container_spec.secrets);
-        let mut known: BTreeMap<&str, Value> =
-            references.map(|secret| (secret.secret_name.as_str(), json!(secret.secret_name))).collect();
-        for secret in &self.secrets {
-            let value = if secret.labels.is_empty() { json!(secret.name) } else { json!(secret) };
-            known.insert(&secret.name, value);
+    /// The secrets and the configs of the dump, and those that services refer to. A bare one is only its name.
+    fn known_files(&self) -> [Vec<Value>; 2] {
+        let (mut secrets, mut configs) = (BTreeMap::new(), BTreeMap::new());
+        for container in self.services.iter().map(|service| &service.spec.task_template.container_spec) {
+            secrets.extend(container.secrets.iter().map(|own| (&own.secret_name, None)));
+            configs.extend(container.configs.iter().map(|own| (&own.config_name, None)));
         }
-        known.into_values().collect()
-    }
-
-    /// The same for configs.
-    fn known_configs(&self) -> Vec<Value> {
-        let references =
-            self.services.iter().flat_map(|service| &service.spec.task_template.container_spec.configs);
-        let mut known: BTreeMap<&str, Value> =
-            references.map(|config| (config.config_name.as_str(), json!(config.config_name))).collect();
-        for config in &self.configs {
-            let is_bare = config.labels.is_empty() && config.data.is_empty();
-            known.insert(&config.name, if is_bare { json!(config.name) } else { json!(config) });
-        }
-        known.into_values().collect()
+        secrets
+            .extend(self.secrets.iter().map(|own| (&own.name, (!own.labels.is_empty()).then(|| json!(own)))));
+        let is_bare = |config: &api::ConfigSpec| config.labels.is_empty() && config.data.is_empty();
+        configs.extend(self.configs.iter().map(|own| (&own.name, (!is_bare(own)).then(|| json!(own)))));
+        [secrets, configs]
+            .map(|all| all.into_iter().map(|(name, spec)| spec.unwrap_or(json!(name))).collect())
     }
 
     /// The shortest time in which containers of each image have started for the first time, which is mostly that of the
@@ -195,7 +178,7 @@ impl Dump {
                 continue;
             };
             let Ok(took) = running.duration_since(created) else { continue };
-            let shortest = times.entry(repository(&task.spec.container_spec.image)).or_insert(u128::MAX);
+            let shortest = times.entry(image_name(&task.spec.container_spec.image)).or_insert(u128::MAX);
             *shortest = (*shortest).min(took.as_millis());
         }
         let slow = times.into_iter().filter(|(_, took)| *took >= 2 * USUAL_START_MS);
@@ -206,13 +189,6 @@ impl Dump {
 
 fn is_ipv6(pool: &api::IpamPool) -> bool {
     pool.subnet.contains(':')
-}
-
-/// The name of an image without its tag and digest.
-fn repository(image: &str) -> &str {
-    let image = image.split('@').next().unwrap_or_default();
-    let tag = image.rfind(':').filter(|at| !image[*at..].contains('/'));
-    tag.map_or(image, |at| &image[..at])
 }
 
 /// The names of nodes in the scenario: their hostnames, with a number if several have the same one.
@@ -304,8 +280,9 @@ const BUILT_IN: [&str; 13] = [
 ];
 
 /// A number of CPUs with as many decimals as it needs.
-fn cpus(nano: i64) -> String {
-    let (whole, rest) = (nano / 1_000_000_000, nano % 1_000_000_000);
+#[must_use]
+pub fn cpus(nano: i64) -> String {
+    let (whole, rest) = (nano / 1_000_000_000, (nano % 1_000_000_000).abs());
     if rest == 0 { whole.to_string() } else { format!("{whole}.{rest:09}").trim_end_matches('0').to_owned() }
 }
 

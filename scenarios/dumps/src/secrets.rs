@@ -14,7 +14,7 @@ pub(crate) mod remove;
 use std::fmt;
 
 pub use self::conceal::{Addresses, CONFIG, conceal};
-pub use self::errors::conceal_error;
+pub use self::errors::{conceal_error, secret_lines};
 pub use self::places::{Kind, Place, visit_dump, visit_objects, visit_service};
 pub use self::proxies::is_readable_label;
 pub use self::readable::{may_be_shown, readable_error};
@@ -24,7 +24,7 @@ pub const HIDDEN: &str = "(hidden)";
 
 /// A value that may be secret. It can be compared, but neither displayed nor serialized. Each of its methods but
 /// [`expose`](Secret::expose) returns only what may be printed of one kind of value.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Secret(String);
 
 impl Secret {

@@ -177,3 +177,11 @@ networks: { edge: { external: true } }";
         "If a release is bad, web is down until someone acts."
     );
 }
+
+#[test]
+fn only_services_and_volumes_lose_the_name_of_their_stack() {
+    let stack =
+        "services: { web: { image: app, deploy: { placement: { constraints: [node.hostname == s_1] } } } }";
+    let audit = audited(&with_file("prefix", "s.yml", stack), &["s.yml", "--workers", "1"]);
+    assert_has(&risk(&audit, "tied-to-node", "s_web")["cause"], "node.hostname == s_1");
+}

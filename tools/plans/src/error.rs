@@ -20,6 +20,12 @@ pub enum PlanError {
     },
 }
 
+impl PlanError {
+    pub(crate) fn refused(problem: impl Into<String>, help: impl Into<String>) -> Self {
+        PlanError::Refused { problem: problem.into(), help: help.into() }
+    }
+}
+
 impl fmt::Display for PlanError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

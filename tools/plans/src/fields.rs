@@ -5,14 +5,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios::dump::internal::Secret;
-use sim_core::kernel::SimDuration;
-use sim_core::model::spec::{DEFAULT_MONITOR, DEFAULT_RESTART_DELAY, HealthConfig, Labels, MountKind};
+use sim_core::model::spec::{DEFAULT_MONITOR, HealthConfig, Labels, MountKind};
 use sim_core::model::{
     FileKind, GenericResource, NetworkId, PublishMode, Resources, RestartCondition, RestartPolicy,
     ServiceMode, ServiceSpec, TaskSpec, TransportProtocol, UpdateConfig,
 };
 
-use crate::words::{cpus, memory, stack_duration};
+use crate::specs::{restart_policy, stop_grace_period};
+use crate::words::{cpus, memory, plain, stack_duration};
 
 /// A setting that differs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -112,12 +112,11 @@ fn moved_files(before: &ServiceSpec, after: &ServiceSpec) -> Vec<Field> {
             .filter(|file| old.iter().all(|own| (&own.name, &own.target) != (&file.name, &file.target)))
         {
             let Some(earlier) = old.iter().find(|own| own.name == file.name) else { continue };
-            let [from, to] = [earlier, file].map(|file| {
-                file.target.as_ref().map_or(NONE.to_owned(), |target| crate::words::plain(&target.name))
-            });
+            let [from, to] = [earlier, file]
+                .map(|file| file.target.as_ref().map_or(NONE.to_owned(), |target| plain(&target.name)));
             let what = if from == to { "permissions" } else { "target" };
             fields.push(Field {
-                path: crate::words::plain(&format!("{}s.{}.{what}", kind.name(), file.name)),
+                path: plain(&format!("{}s.{}.{what}", kind.name(), file.name)),
                 change: Change::Changed,
                 values: (from != to).then_some((from, to)),
                 replaces_tasks: true,
@@ -144,11 +143,9 @@ pub(crate) fn differences(
             (_, None) => Change::Removed,
             _ => Change::Changed,
         };
-        let shown = |value: Option<&Secret>| {
-            value.map_or(Some(NONE), |value| value.setting(path)).map(crate::words::plain)
-        };
+        let shown = |value: Option<&Secret>| value.map_or(Some(NONE), |value| value.setting(path)).map(plain);
         Some(Field {
-            path: crate::words::plain(path),
+            path: plain(path),
             change,
             values: shown(old).zip(shown(new)),
             replaces_tasks: !KEEPS_TASKS.iter().any(|start| path.starts_with(start)),
@@ -255,8 +252,7 @@ impl Settings {
         self.set_some("user", container.user.as_str());
         self.set_some("working_dir", container.directory.as_str());
         self.set_some("stop_signal", container.stop_signal.as_str());
-        let grace = container.stop_grace_period.unwrap_or(SimDuration::from_secs(10));
-        self.set("stop_grace_period", stack_duration(grace));
+        self.set("stop_grace_period", stack_duration(stop_grace_period(container)));
         for variable in &container.env {
             let (name, value) = variable.split_once('=').unwrap_or((variable, ""));
             self.set(&format!("environment.{name}"), value);
@@ -296,7 +292,7 @@ impl Settings {
         }
         self.list("networks", task.networks.iter().map(|attachment| network(attachment.network)));
         self.resources(task);
-        self.restart(task.restart);
+        self.restart(restart_policy(task));
         if let Some(placement) = &task.placement {
             self.list("deploy.placement.constraints", placement.constraints.iter().cloned());
             self.set_some("deploy.placement.preferences", placement.preferences.join(", "));
@@ -352,21 +348,16 @@ impl Settings {
         }
     }
 
-    fn restart(&mut self, policy: Option<RestartPolicy>) {
-        let always = RestartPolicy { condition: RestartCondition::Any, ..RestartPolicy::default() };
-        let policy = policy.unwrap_or(always);
+    fn restart(&mut self, policy: RestartPolicy) {
         let condition = match policy.condition {
             RestartCondition::None => "none",
             RestartCondition::OnFailure => "on-failure",
             RestartCondition::Any => "any",
         };
         self.set("deploy.restart_policy.condition", condition);
-        self.set(
-            "deploy.restart_policy.delay",
-            stack_duration(policy.delay.unwrap_or(DEFAULT_RESTART_DELAY)),
-        );
+        self.set("deploy.restart_policy.delay", stack_duration(policy.delay.unwrap_or_default()));
         self.set("deploy.restart_policy.max_attempts", policy.max_attempts.to_string());
-        self.set("deploy.restart_policy.window", stack_duration(policy.window.unwrap_or(SimDuration::ZERO)));
+        self.set("deploy.restart_policy.window", stack_duration(policy.window.unwrap_or_default()));
     }
 }
 

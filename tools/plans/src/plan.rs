@@ -191,15 +191,12 @@ pub fn plan_report(
                 Inputs { old_refusal: Some(prepared.unknown.show(&error)), ..options.inputs.clone() };
             return plan_report(question, &PlanOptions { inputs, ..options.clone() }, tick);
         }
-        return Err(PlanError::Refused {
-            problem: format!("docker refuses the stack as it was: {error}"),
-            help: "give --was the files that are deployed now".to_owned(),
-        });
+        let problem = format!("docker refuses the stack as it was: {error}");
+        return Err(PlanError::refused(problem, "give --was the files that are deployed now"));
     }
     let moves = |service: &&ServiceOutcome| service.replaced + service.new + service.stopped > 0;
     let moving = first.services.values().filter(moves).count().max(1) as u64;
     let count = (WORK_MAX / first.work.max(1)).min(CHANGES_MAX / moving + 1).clamp(1, RUNS_MAX);
-    let story = first.story.clone();
     runs.add(2..=count);
     let stack = &prepared.deploy.stack;
     let services = runs.services();
@@ -216,21 +213,17 @@ pub fn plan_report(
         runs.outcomes[0].services.values().filter_map(|service| Some(service.requests.as_ref()?.rate));
     basis.load = rates.collect::<BTreeSet<u64>>().into_iter().collect();
     basis.assumes_pull = services.iter().any(|service| has_unknown_pull_time(&prepared, service));
-    let what_if = if options.is_for_files { Vec::new() } else { what_if::all(&runs, &services) };
+    let what_if = if options.is_for_files { Vec::new() } else { what_if::cases(&runs, &services, true) };
     let against_bad_release = advice::against_bad_release(&what_if, &evidence, &findings, &files);
+    let ignored = |(service, key)| format!("services.{service}.{key}");
     let plan = Plan {
         stack: stack.clone(),
         is_new,
         new_networks: runs.outcomes[0].new_networks,
-        ignored_keys: prepared
-            .stack
-            .ignored_keys()
-            .iter()
-            .map(|(service, key)| format!("services.{service}.{key}"))
-            .collect(),
+        ignored_keys: prepared.stack.ignored_keys().into_iter().map(ignored).collect(),
         findings: findings.iter().map(|reported| reported.finding.clone()).collect(),
         what_if,
-        story,
+        story: runs.outcomes[0].story.clone(),
         begins: runs.outcomes[0].start,
         services,
         memory: runs.outcomes[0].memory.clone(),

@@ -80,11 +80,8 @@ pub fn first_scenario_with(
             let _ = writeln!(text, "  {key}: [{}]", names.join(", "));
         }
     };
-    let networks = existing
-        .networks
-        .iter()
-        .map(|network| format!("{{Name: {}, Attachable: true}}", scalar(&network.annotations.name)));
-    list("networks", networks.collect(), &mut text);
+    let names = existing.networks.iter().map(|network| scalar(&network.annotations.name));
+    list("networks", names.map(|name| format!("{{Name: {name}, Attachable: true}}")).collect(), &mut text);
     for kind in sim_core::model::FileKind::ALL {
         let files = existing.files.iter().filter(|file| file.kind == kind);
         let key = format!("{}s", kind.name());
@@ -176,21 +173,19 @@ fn write_hosts(setup: &Setup, text: &mut String) {
 
 /// The keys in which a host differs from the default, each after a comma.
 fn assumed_keys(host: &HostSetup) -> String {
-    let table = |entries: Vec<(String, String)>| {
+    let table = |entries: &mut dyn Iterator<Item = (&String, String)>| {
         let entries: Vec<String> =
-            entries.iter().map(|(name, value)| format!("{}: {value}", scalar(name))).collect();
+            entries.map(|(name, value)| format!("{}: {value}", scalar(name))).collect();
         (!entries.is_empty()).then(|| format!("{{{}}}", entries.join(", ")))
     };
-    let labels =
-        |labels: &Labels| table(labels.iter().map(|(name, value)| (name.clone(), scalar(value))).collect());
+    let labels = |labels: &Labels| table(&mut labels.iter().map(|(name, value)| (name, scalar(value))));
     let mut plugins: BTreeMap<String, Vec<String>> = BTreeMap::new();
     // Scenario files have no key for network plugins.
-    host.plugins
-        .iter()
-        .filter(|(kind, _)| kind != "Network")
-        .for_each(|(kind, name)| plugins.entry(kind.to_lowercase()).or_default().push(scalar(name)));
-    let generic = host.resources.generic.iter().filter_map(|resource| match resource {
-        GenericResource::Discrete { kind, value } => Some((kind.clone(), value.to_string())),
+    for (kind, name) in host.plugins.iter().filter(|(kind, _)| kind != "Network") {
+        plugins.entry(kind.to_lowercase()).or_default().push(scalar(name));
+    }
+    let mut generic = host.resources.generic.iter().filter_map(|resource| match resource {
+        GenericResource::Discrete { kind, value } => Some((kind, value.to_string())),
         GenericResource::Named { .. } => None,
     });
     let (usual, own) = (HostSetup::new(&host.name, host.zone, host.address), &host.resources);
@@ -198,21 +193,16 @@ fn assumed_keys(host: &HostSetup) -> String {
     let keys = [
         ("hostname", host.hostname.as_deref().map(scalar)),
         ("cpus", (own.nano_cpus > usual.resources.nano_cpus).then(|| cpus(own.nano_cpus))),
-        ("generic", table(generic.collect())),
+        ("generic", table(&mut generic)),
         ("platform", (host.platform != usual.platform).then(|| scalar(&platform))),
         (
             "plugins",
-            table(
-                plugins.into_iter().map(|(kind, names)| (kind, format!("[{}]", names.join(", ")))).collect(),
-            ),
+            table(&mut plugins.iter().map(|(kind, names)| (kind, format!("[{}]", names.join(", "))))),
         ),
         ("labels", labels(&host.labels)),
         ("engine_labels", labels(&host.engine_labels)),
     ];
-    keys.into_iter()
-        .filter_map(|(key, value)| Some(format!(", {key}: {}", value?)))
-        .collect::<Vec<_>>()
-        .concat()
+    keys.into_iter().filter_map(|(key, value)| Some(format!(", {key}: {}", value?))).collect()
 }
 
 /// A source of requests in the timeline.
@@ -247,13 +237,9 @@ fn traffic<'a>(users: &'a Users, prepared: &Prepared) -> (Vec<Traffic<'a>>, Vec<
             caveats.push(format!("Only the first {ROUTES_MAX} routes of {name} get requests."));
         }
         let mut add = |whose: String, port: u16, url| {
-            let mut source = format!("users-of-{whose}");
-            for number in 2.. {
-                if names.insert(source.clone()) {
-                    break;
-                }
-                source = format!("users-of-{whose}-{number}");
-            }
+            let numbered = (2..).map(|number| format!("users-of-{whose}-{number}"));
+            let mut candidates = std::iter::once(format!("users-of-{whose}")).chain(numbered);
+            let source = candidates.find(|name| names.insert(name.clone())).expect("numbers never end");
             traffic.push(Traffic { name: source, to: format!("{name}:{port}"), url });
         };
         for port in ports.iter().filter(|_| routes.is_empty()) {

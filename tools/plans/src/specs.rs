@@ -1,6 +1,10 @@
 //! Questions about the spec of a service.
+use sim_core::kernel::SimDuration;
 use sim_core::model::command::ServiceCreate;
-use sim_core::model::{RestartCondition, ServiceMode, ServiceSpec, Setup, UpdateOrder};
+use sim_core::model::spec::DEFAULT_RESTART_DELAY;
+use sim_core::model::{
+    ContainerSpec, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, Setup, TaskSpec, UpdateOrder,
+};
 
 /// The services that a cluster has from the start.
 pub(crate) fn existing(setup: &Setup) -> impl Iterator<Item = &ServiceCreate> + Clone {
@@ -20,9 +24,32 @@ pub(crate) fn replicas(spec: &ServiceSpec) -> Option<u64> {
     }
 }
 
+/// The restart policy of a task, with all defaults filled in.
+pub(crate) fn restart_policy(task: &TaskSpec) -> RestartPolicy {
+    let own = task
+        .restart
+        .unwrap_or(RestartPolicy { condition: RestartCondition::Any, ..RestartPolicy::default() });
+    let (delay, window) = (own.delay.or(Some(DEFAULT_RESTART_DELAY)), own.window.or(Some(SimDuration::ZERO)));
+    RestartPolicy { delay, window, ..own }
+}
+
+/// True if each task that ends is replaced, however it ends and however often.
+pub(crate) fn restarts_always(spec: &ServiceSpec) -> bool {
+    let policy = restart_policy(&spec.task);
+    policy.condition == RestartCondition::Any && policy.max_attempts == 0 && !spec.mode.is_job()
+}
+
+/// How long the replacement of a task waits.
+pub(crate) fn restart_delay(spec: &ServiceSpec) -> SimDuration {
+    restart_policy(&spec.task).delay.unwrap_or_default()
+}
+
+pub(crate) fn stop_grace_period(container: &ContainerSpec) -> SimDuration {
+    container.stop_grace_period.unwrap_or(SimDuration::from_secs(10))
+}
+
 /// True for a job, and for a service without a port whose tasks are never restarted.
 pub(crate) fn runs_once(spec: &ServiceSpec) -> bool {
     let has_port = spec.endpoint.iter().any(|endpoint| !endpoint.ports.is_empty());
-    spec.mode.is_job()
-        || !has_port && spec.task.restart.is_some_and(|policy| policy.condition == RestartCondition::None)
+    spec.mode.is_job() || !has_port && restart_policy(&spec.task).condition == RestartCondition::None
 }

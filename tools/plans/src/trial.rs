@@ -1,4 +1,5 @@
 //! One run of a deployment on a copy of the cluster.
+pub(crate) mod exits;
 mod fork;
 mod obstacle;
 mod outcome;
@@ -8,6 +9,7 @@ mod refusal;
 mod requests;
 mod runs;
 mod services;
+pub(crate) mod settle;
 mod start;
 mod traffic;
 pub(crate) mod what_if;
@@ -15,10 +17,10 @@ pub(crate) mod what_if;
 use std::sync::Arc;
 
 use scenarios::Cluster;
-use scenarios::cluster::{CommandFailure, secs};
+use scenarios::cluster::secs;
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::command::{StackCommand, StackDeploy};
-use sim_core::model::{DockerCommand, Fact, HostId, Setup};
+use sim_core::model::command::StackDeploy;
+use sim_core::model::{Fact, HostId, Setup};
 use sim_core::record::Recording;
 
 pub(crate) use self::fork::{Base, in_parallel, start_cluster, through_nodes};
@@ -28,20 +30,20 @@ use self::outcome::{Deployed, Snapshot};
 pub(crate) use self::outcome::{End, Outcome, ServiceOutcome, TaskEnd};
 pub(crate) use self::progress::eligible_nodes;
 use self::progress::{Progress, node_memory};
-pub(crate) use self::refusal::Refusal;
+pub(crate) use self::refusal::{Refusal, deploy_stack};
 pub use self::requests::RequestLoss;
 pub(crate) use self::requests::{Cause, WayOutcome};
 pub(crate) use self::runs::{Runs, full_name};
 pub use self::services::{Action, ServicePlan};
+use self::settle::{Look, STABLE_PERIOD, settle};
 use self::start::Starts;
 pub(crate) use self::traffic::Asked;
 use self::traffic::Senders;
 pub use self::what_if::WhatIf;
 use crate::inputs::{Prepared, assumed};
+use crate::specs::stop_grace_period;
 use crate::words::belongs;
 
-/// How long a service must have all its tasks before it counts as converged.
-const STABLE_PERIOD: SimDuration = secs(3);
 /// How long a deployment may make no progress before it counts as stuck, besides the time that its tasks need.
 const STALL_TIMEOUT: SimDuration = secs(60);
 
@@ -57,6 +59,8 @@ pub(crate) struct Trial<'a> {
     pub(crate) crash: Option<String>,
     /// True to keep the story.
     pub(crate) keeps_story: bool,
+    /// True if its images are broken on purpose.
+    pub(crate) is_bad_release: bool,
 }
 
 /// The memory of a node in bytes.
@@ -112,52 +116,32 @@ impl Trial<'_> {
         outcome
     }
 
-    /// Runs `docker stack deploy`.
     fn deploy(&self, cluster: &mut Cluster, deploy: &StackDeploy) -> Result<(), Refusal> {
-        let line = format!("stack deploy {}", deploy.stack);
-        let command =
-            DockerCommand::Stack(StackCommand::Deploy(Box::new(assumed::as_simulated(&self.setup, deploy))));
-        match cluster.run_command(None, &line, command) {
-            Ok(_) => Ok(()),
-            Err(CommandFailure::Failed(_)) => Err(Refusal::of(cluster.last_command_details(), deploy)),
-            Err(other) => Err(Refusal::Unanswered(other.to_string())),
-        }
+        deploy_stack(cluster, assumed::as_simulated(&self.setup, deploy))
     }
 
     /// Lets time pass until all services of the stack have their tasks, or the deployment stalls. Returns the time
     /// from which they had them.
     fn converge(&self, cluster: &mut Cluster, deploy: &StackDeploy) -> Option<SimTime> {
-        let (stack, settle) = (&deploy.stack, self.time_to_settle(deploy));
         let timeout = STALL_TIMEOUT + self.slowest_task_time(deploy);
-        let (mut best, mut progress_at, mut stable_since) = (0, cluster.now(), None);
-        loop {
+        let lifetimes =
+            deploy.services.iter().filter_map(|create| exits::lifetime(&self.setup, &create.spec));
+        let stable = STABLE_PERIOD + lifetimes.fold(self.time_to_listen(), Ord::max);
+        let mut best = 0;
+        let look = || {
             cluster.run_for(secs(1));
-            let now = cluster.now();
-            let Some(store) = cluster.simulation().view().store() else {
-                if now.since(progress_at) > timeout {
-                    return None;
-                }
-                continue;
-            };
-            let mut has_converged = true;
-            let mut up_to_date = 0;
-            for service in store.services().filter(|service| belongs(&service.spec.annotations.labels, stack))
-            {
-                let progress = Progress::of(service, store, cluster);
-                has_converged &= progress.has_converged();
-                up_to_date += progress.up_to_date;
-            }
-            if !has_converged {
-                stable_since = None;
-            } else if now.since(*stable_since.get_or_insert(now)) >= settle {
-                return stable_since;
-            }
-            if up_to_date > best {
-                (best, progress_at) = (up_to_date, now);
-            } else if !has_converged && now.since(progress_at) > timeout {
-                return None;
-            }
-        }
+            let Some(store) = cluster.store() else { return Look { timeout, ..Look::default() } };
+            let own =
+                store.services().filter(|service| belongs(&service.spec.annotations.labels, &deploy.stack));
+            let all: Vec<Progress> = own.map(|service| Progress::of(service, store, cluster)).collect();
+            let up_to_date: u64 = all.iter().map(|progress| progress.up_to_date).sum();
+            let has_progress = up_to_date > best;
+            best = up_to_date.max(best);
+            let has_converged = all.iter().all(Progress::has_converged);
+            Look { is_idle: has_converged, is_well: has_converged, has_progress, timeout }
+        };
+        let idle = settle(stable, std::iter::repeat_with(look))?;
+        Some(cluster.now() - idle)
     }
 
     /// The time that the slowest task of the stack may need, with the pauses of its update.
@@ -165,15 +149,11 @@ impl Trial<'_> {
         let times = deploy.services.iter().map(|create| {
             let container = &create.spec.task.container;
             let profile = self.setup.images.profile(&container.image, HostId(0));
-            let health = container.health.as_ref().or(profile.health.check.as_ref());
-            let checks = health.map_or(SimDuration::ZERO, |check| {
-                let interval = check.interval.unwrap_or(secs(30));
-                check.start_period.unwrap_or_default() + interval.times(u64::from(check.retries.max(3)))
-            });
+            let checks = exits::time_to_fail_check(&self.setup, &create.spec).unwrap_or_default();
             let update = create.spec.update.unwrap_or_default();
-            let grace = container.stop_grace_period.unwrap_or(secs(10));
+            let grace = stop_grace_period(container);
             // Some programs never become healthy.
-            let healthy = profile.health.healthy_after.min(secs(600));
+            let healthy = profile.health.healthy_after.min(exits::WAIT_MAX);
             let starts = profile.pull + profile.prepare + profile.start + healthy;
             starts + checks + grace + update.delay + update.monitor.unwrap_or(secs(5))
         });
@@ -182,34 +162,11 @@ impl Trial<'_> {
 
     /// How long the programs of the stack as it was need until they have written their data.
     fn time_to_have_data(&self) -> SimDuration {
-        let images = self
-            .prepared
-            .was
-            .iter()
-            .flat_map(|was| &was.services)
-            .map(|create| &create.spec.task.container.image);
+        let old = self.prepared.was.iter().flat_map(|was| &was.services);
+        let images = old.map(|create| &create.spec.task.container.image);
         let with_data = images.filter(|image| self.setup.extensions().data_of(image).is_some());
-        with_data
-            .map(|image| self.setup.images.profile(image, HostId(0)).server.listens_after)
-            .max()
-            .unwrap_or_default()
-    }
-
-    /// How long tasks must run before they count as stable.
-    fn time_to_settle(&self, deploy: &StackDeploy) -> SimDuration {
-        STABLE_PERIOD
-            + self.time_to_listen().max(self.time_to_fail(deploy)).max(self.time_to_memory_limit(deploy))
-    }
-
-    /// How long growing programs of the stack run until they reach their memory limit, as far as a plan waits for that.
-    fn time_to_memory_limit(&self, deploy: &StackDeploy) -> SimDuration {
-        let times = deploy.services.iter().filter_map(|create| {
-            let task = &create.spec.task;
-            let limit = task.resources.as_ref()?.limits.as_ref()?.memory_bytes;
-            let limit = u64::try_from(limit).ok().filter(|bytes| *bytes > 0)?;
-            self.setup.extensions().memory_of(&task.container.image).time_to_exceed(limit)
-        });
-        times.filter(|time| *time <= secs(600)).max().unwrap_or_default()
+        let times = with_data.map(|image| self.setup.images.profile(image, HostId(0)).server.listens_after);
+        times.max().unwrap_or_default()
     }
 
     /// How long programs of the stack need until they listen.
@@ -219,14 +176,6 @@ impl Trial<'_> {
         let listed = called.map(|(_, image)| &image.profile);
         let all = listed.chain([&self.setup.images.unlisted]);
         all.map(|profile| profile.server.listens_after).max().unwrap_or_default()
-    }
-
-    /// How long programs of the stack may run until they exit by themselves.
-    fn time_to_fail(&self, deploy: &StackDeploy) -> SimDuration {
-        let images = deploy.services.iter().map(|create| &create.spec.task.container.image);
-        let profiles = images.map(|image| self.setup.images.profile(image, HostId(0)));
-        let ends = profiles.filter_map(|profile| Some(profile.exit?.after + secs(2)));
-        ends.max().unwrap_or_default()
     }
 }
 

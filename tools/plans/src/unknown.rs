@@ -4,6 +4,8 @@
 //! in the old and the new files.
 use std::collections::{BTreeMap, BTreeSet};
 
+use scenarios::dump::internal::Secret;
+
 /// How each word begins.
 const MARK: &str = "zq";
 /// The length of a word.
@@ -19,6 +21,8 @@ pub(crate) enum Missing {
     Unnamed(String),
     /// A placeholder that a script replaces before it deploys, as it is written: `{{version}}`.
     Placeholder(String),
+    /// One that stands only where values may be secret, and may be a part of a password: `pa{{word}}`.
+    Concealed(Secret),
     /// A file, by its path from the folder of the stack.
     File(String),
 }
@@ -135,9 +139,11 @@ impl Unknown {
         let word = match &missing {
             Missing::Variable(name) | Missing::Unnamed(name) => word_for(&format!("${name}")),
             Missing::Placeholder(text) => word_for(text),
+            Missing::Concealed(text) => word_for(text.expose()),
             Missing::File(path) => word_for(&format!("/{path}")),
         };
-        if !matches!(missing, Missing::Unnamed(_)) || !self.words.contains_key(&word) {
+        if !matches!(missing, Missing::Unnamed(_) | Missing::Concealed(_)) || !self.words.contains_key(&word)
+        {
             self.words.insert(word.clone(), Meaning::Missing(missing));
         }
         word
@@ -170,6 +176,8 @@ impl Unknown {
                 Missing::Variable(name) => format!("${{{name}}}"),
                 Missing::Unnamed(_) => "${...}".to_owned(),
                 Missing::Placeholder(text) => text.clone(),
+                // The value around it has been found to be printable, such as the host name in a label.
+                Missing::Concealed(text) => text.expose().to_owned(),
                 Missing::File(path) => self.show(path),
             });
             done = at + LENGTH;

@@ -1,6 +1,9 @@
 //! Formats durations, sizes and lists.
+use std::collections::BTreeSet;
+
 pub(crate) use reports::on_one_line as plain;
 pub(crate) use reports::phrases::{joined, wrap};
+pub(crate) use scenarios::dump::internal::cpus;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::spec::Labels;
@@ -61,13 +64,6 @@ pub(crate) fn memory(bytes: i64) -> String {
     unit.map_or_else(|| format!("{bytes}b"), |(unit, size)| format!("{}{unit}", bytes / size))
 }
 
-/// Billionths of a CPU as stack files have them: `0.5`.
-pub(crate) fn cpus(nano: i64) -> String {
-    let (whole, rest) = (nano / 1_000_000_000, (nano % 1_000_000_000).abs());
-    let text = format!("{whole}.{rest:09}");
-    text.trim_end_matches('0').trim_end_matches('.').to_owned()
-}
-
 /// `w1, w2 and w3`, with a number instead of names that would make it long.
 pub(crate) fn list<S: AsRef<str>>(names: &[S]) -> String {
     list_with(names, "and")
@@ -91,10 +87,42 @@ pub(crate) fn key<'a>(stack: &str, name: &'a str) -> &'a str {
     name.strip_prefix(stack).and_then(|rest| rest.strip_prefix('_')).unwrap_or(name)
 }
 
-/// A sentence with the names that the files of a stack have: `web` for `shop_web`.
-pub(crate) fn as_in_files(text: &str, stack: Option<&str>) -> String {
-    let Some(stack) = stack else { return text.to_owned() };
-    text.split(' ').map(|word| key(stack, word)).collect::<Vec<_>>().join(" ")
+/// How sentences name the services and volumes of a stack that is audited alone: `web` for `shop_web`. None for full names.
+#[derive(Clone, Copy)]
+pub(crate) struct Names<'a>(pub(crate) Option<&'a str>);
+
+impl Names<'_> {
+    pub(crate) fn of(self, name: &str) -> &str {
+        self.0.map_or(name, |stack| key(stack, name))
+    }
+
+    pub(crate) fn list<S: AsRef<str>>(self, names: &[S]) -> String {
+        list(&names.iter().map(|name| self.of(name.as_ref())).collect::<Vec<_>>())
+    }
+
+    /// The list of these names, if there are any.
+    pub(crate) fn any(self, names: impl IntoIterator<Item = impl AsRef<str>>) -> Option<String> {
+        let names = Vec::from_iter(names);
+        (!names.is_empty()).then(|| self.list(&names))
+    }
+}
+
+/// Values by their keys, in the order in which these first appear.
+pub(crate) fn grouped<K: PartialEq, V>(pairs: impl Iterator<Item = (K, V)>) -> Vec<(K, Vec<V>)> {
+    let mut groups: Vec<(K, Vec<V>)> = Vec::new();
+    for (key, value) in pairs {
+        match groups.iter_mut().find(|(own, _)| *own == key) {
+            Some((_, values)) => values.push(value),
+            None => groups.push((key, vec![value])),
+        }
+    }
+    groups
+}
+
+/// Each item once, where it first appears.
+pub(crate) fn distinct<T: Ord + Clone>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut seen = BTreeSet::new();
+    items.into_iter().filter(|item| seen.insert(item.clone())).collect()
 }
 
 /// The beginning of a text that is too long for a title or a cell.

@@ -27,7 +27,11 @@ pub fn conceal_error(error: &mut StackError, quotation: Option<&str>, files: &[S
     }
     let Some(at) = &mut error.at else { return };
     let mut files = files.iter().filter(|file| file.name == at.file);
-    if !files.any(|file| may_be_secret(&String::from_utf8_lossy(&file.contents).replace('\0', ""), at.line)) {
+    let may_be_secret = |file: &StackFile| {
+        let text = String::from_utf8_lossy(&file.contents).replace('\0', "");
+        secret_lines(&text).take(at.line).last() == Some(true)
+    };
+    if !files.any(may_be_secret) {
         if error.kind == ErrorKind::Schema {
             hide_value_of_marked_key(at);
         }
@@ -66,22 +70,22 @@ fn hide_value_of_marked_key(at: &mut Location) {
     }
 }
 
-/// True if a line, counted from 1, or a line that encloses it has a secret key. The file may not be valid YAML,
-/// so this goes by indentation.
-fn may_be_secret(text: &str, line: usize) -> bool {
-    let lines: Vec<&str> = text.lines().take(line).collect();
-    let mut depth = usize::MAX;
-    for line in lines.into_iter().rev().filter(|line| !line.trim().is_empty()) {
+/// For each line of a stack file, whether it or a line that encloses it has a secret key. The file may not be valid YAML,
+/// so this goes by indentation. An empty line counts as the one before it.
+pub fn secret_lines(text: &str) -> impl Iterator<Item = bool> {
+    let (mut outermost, mut is_secret) = (None, false);
+    text.lines().map(move |line| {
+        if line.trim().is_empty() {
+            return is_secret;
+        }
         // The items of a list may be indented like its key.
         let indent = line.len() - line.trim_start_matches([' ', '\t', '-']).len();
-        if indent >= depth || depth != usize::MAX && line.trim_start().starts_with('#') {
-            continue;
-        }
-        depth = indent;
+        let is_enclosed = outermost.is_some_and(|depth| indent > depth);
         let mut words = line.split([' ', '\t', '{', ',', '"', '\'', ':', '\u{feff}']);
-        if words.any(|word| SECRET_KEYS.iter().any(|key| word.starts_with(key))) {
-            return true;
+        is_secret = is_enclosed || words.any(|word| SECRET_KEYS.iter().any(|key| word.starts_with(key)));
+        if !is_enclosed && !line.trim_start().starts_with('#') {
+            outermost = is_secret.then_some(indent);
         }
-    }
-    false
+        is_secret
+    })
 }

@@ -1,55 +1,60 @@
 //! What does not work although nothing has happened.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use reports::plural;
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::dead::Death;
+use super::dead::{Death, Symptom};
 use super::model::{Model, Site};
 use super::{Risk, RiskCase, scenario, trial};
 use crate::findings::{Finding, Level};
-use crate::words::{list, plain};
+use crate::words::{Names, grouped, plain};
 
 pub(super) fn risks(model: &Model) -> Vec<Risk> {
-    let mut by_code: BTreeMap<&str, Vec<&Finding>> = BTreeMap::new();
-    model.unreachable.iter().for_each(|finding| by_code.entry(finding.code).or_default().push(finding));
-    let mut by_death: BTreeMap<&Death, Vec<&String>> = BTreeMap::new();
-    model.dead.iter().for_each(|(name, death)| by_death.entry(death).or_default().push(name));
+    let mut by_code = grouped(model.unreachable.iter().map(|own| (own.0.code, own)));
+    by_code.sort_by_key(|(code, _)| *code);
+    let mut by_death = grouped(model.dead.iter().map(|(name, death)| (death, name)));
+    by_death.sort();
     let refused = model.input.refused.iter().map(|(stack, reason)| refused(model, stack, reason));
     let dead = by_death.iter().map(|(death, names)| dead(model, death, names));
-    refused.chain(dead).chain(by_code.values().map(|findings| unreachable(model, findings))).collect()
+    refused.chain(dead).chain(by_code.iter().map(|(_, findings)| unreachable(model, findings))).collect()
 }
 
 /// Sentences about what is left out because it does not work in the simulation, and may well in reality.
 pub(super) fn caveats(model: &Model) -> Vec<String> {
-    let idle = &model.idle;
-    let unexplained = model.silent_sites.iter().filter(|site| {
-        model.unreachable.iter().all(|finding| finding.service.as_ref() != Some(&site.service))
-    });
-    let silent: Vec<String> = unexplained.map(Site::name).collect::<BTreeSet<_>>().into_iter().collect();
-    let cluster = if model.is_assumed { "on the assumed cluster" } else { "in the simulation" };
-    let idle =
-        (!idle.is_empty()).then(|| format!("Left out, because no task runs {cluster}: {}.", list(idle)));
-    let silent = (!silent.is_empty())
-        .then(|| format!("Left out, because requests fail {cluster} from the start: {}.", list(&silent)));
+    let names = model.names();
+    let is_explained =
+        |site: &Site| model.unreachable.iter().any(|own| own.0.service.as_ref() == Some(&site.service));
+    let silent: BTreeSet<String> =
+        model.silent_sites.iter().filter(|site| !is_explained(site)).map(Site::name).collect();
     let is_judged = |name: &String| model.services.get(name).is_some_and(|service| service.is_judged);
     let placed: Vec<&String> = model.input.without_tasks.iter().filter(|name| is_judged(name)).collect();
-    let placed = (!placed.is_empty()).then(|| {
-        format!("The dump has no running task of {}, so the nodes for that are assumed.", list(&placed))
-    });
     let sites = model.sites.iter().chain(&model.silent_sites);
     let asked: BTreeSet<(String, String)> = sites.map(|site| (site.service.clone(), site.name())).collect();
     // One host name stands for all of a route.
     let unasked = model.routes.iter().filter(|(service, names)| {
-        is_judged(service) && names.iter().all(|name| !asked.contains(&(service.clone(), name.clone())))
+        let is_asked = names.iter().any(|name| asked.contains(&(service.clone(), name.clone())));
+        is_judged(service) && !is_asked && !model.setup.without_gossip
     });
     let unasked: BTreeSet<String> =
-        unasked.map(|(service, names)| format!("{} of {service}", names[0])).collect();
-    let unasked = Vec::from_iter(unasked);
-    let unasked = (!unasked.is_empty() && !model.setup.without_gossip).then(|| {
-        format!("No requests were sent to {}: the rule or the proxy is not simulated.", list(&unasked))
-    });
-    [placed, idle, silent, unasked].into_iter().flatten().collect()
+        unasked.map(|(service, routes)| format!("{} of {}", routes[0], names.of(service))).collect();
+    let cluster = if model.is_assumed { "on the assumed cluster" } else { "in the simulation" };
+    let sentences = [
+        names.any(&placed).map(|list| {
+            format!("The dump has no running task of {list}, so the nodes for that are assumed.")
+        }),
+        names.any(&model.idle).map(|list| format!("Left out, because no task runs {cluster}: {list}.")),
+        names
+            .any(&model.repeating)
+            .map(|list| format!("Left out, because tasks exit with code 0 and are restarted: {list}.")),
+        Names(None)
+            .any(&silent)
+            .map(|list| format!("Left out, because requests fail {cluster} from the start: {list}.")),
+        Names(None)
+            .any(&unasked)
+            .map(|list| format!("No requests were sent to {list}: the rule or the proxy is not simulated.")),
+    ];
+    sentences.into_iter().flatten().collect()
 }
 
 /// A stack that cannot be deployed.
@@ -57,33 +62,44 @@ fn refused(model: &Model, stack: &str, reason: &str) -> Risk {
     let text = format!("Broken already: docker refuses the stack {stack}, which the audit leaves out.");
     let cases = vec![RiskCase { service: None, ..case(stack, Vec::new(), text.clone()) }];
     let cause = format!("Docker says: {}.", reason.trim_end_matches('.'));
-    risk(model, "refused", (text, cause), cases, (Vec::new(), Vec::new()))
+    let scenario = scenario::as_it_is(model, "refused", &plain(&text), Vec::new(), &[]);
+    risk(scenario, model, "refused", (text, cause), cases)
 }
 
 /// The services that have no task for one reason.
 fn dead(model: &Model, death: &Death, names: &[&String]) -> Risk {
-    let text = |names: &[&String]| {
-        format!("Broken already: {} {} no task.", list(names), plural(names.len() as u64, "has", "have"))
+    let (code, one, several, what) = match death.symptom {
+        Symptom::Wait => ("no-node", "has no task", "have no task", "The task is pending"),
+        Symptom::Fail => ("tasks-fail", "has no task", "have no task", "New tasks fail"),
+        Symptom::Crash => ("tasks-fail", "is in a crash loop", "are in a crash loop", "New tasks fail"),
+        Symptom::Complete => ("tasks-fail", "keeps exiting", "keep exiting", "New tasks exit with code 0"),
     };
-    let cases = names.iter().map(|name| case(name, Vec::new(), text(&[*name]))).collect();
-    let now = format!("{}s", model.settled_at);
-    let expectation = death.is_simulated.then(|| json!({ "at": now, "service": names[0], "running": 0 }));
-    let (code, what) =
-        if death.is_pending { ("no-node", "The task is pending") } else { ("tasks-fail", "New tasks fail") };
+    let text = |style: Names<'_>, names: &[&String]| {
+        format!("Broken already: {} {}.", style.list(names), plural(names.len() as u64, one, several))
+    };
+    let cases = names.iter().map(|name| case(name, Vec::new(), text(model.names(), &[*name]))).collect();
+    let [now, end] = [model.settled_at, model.watched_until].map(|second| format!("{second}s"));
+    let expectation = death.is_simulated.then(|| match model.services[names[0]].hosts.len() {
+        0 => json!({ "at": now, "service": names[0], "running": 0 }),
+        all => json!({ "sometimes": [now, end], "service": names[0], "running": { "max": all - 1 } }),
+    });
     let cause = match death.error.as_str() {
+        "" if death.symptom == Symptom::Complete => format!("{what}, and are restarted again and again."),
         "" => format!("{what}. `docker service ps --no-trunc` shows the error."),
         error => format!("{what}: {error}."),
     };
-    risk(model, code, (text(names), cause), cases, (Vec::new(), expectation.into_iter().collect()))
+    let about = plain(&text(Names(None), &names[..1]));
+    let scenario = scenario::as_it_is(model, code, &about, Vec::new(), expectation.as_slice());
+    risk(scenario, model, code, (text(model.names(), names), cause), cases)
 }
 
 /// Findings of one kind about routes, networks and ports. They come from rules, which requests may have confirmed.
-fn unreachable(model: &Model, findings: &[&Finding]) -> Risk {
+fn unreachable(model: &Model, findings: &[&(Finding, String)]) -> Risk {
     let silent = |finding: &Finding| {
         model.silent_sites.iter().find(|site| finding.service.as_ref() == Some(&site.service))
     };
-    let first = findings.iter().find(|finding| silent(finding).is_some()).unwrap_or(&findings[0]);
-    let others = findings.iter().filter(|finding| !std::ptr::eq(**finding, *first));
+    let (first, about) = findings.iter().find(|own| silent(&own.0).is_some()).unwrap_or(&findings[0]);
+    let others = findings.iter().map(|own| &own.0).filter(|finding| !std::ptr::eq(*finding, first));
     let cases = std::iter::once(first).chain(others).map(|finding| {
         let sites = silent(finding).map(Site::name).into_iter().collect();
         case(finding.service.as_deref().unwrap_or_default(), sites, finding.text.clone())
@@ -100,13 +116,12 @@ fn unreachable(model: &Model, findings: &[&Finding]) -> Risk {
         ),
         None => ("The settings show it; no request was sent.".to_owned(), Vec::new(), Vec::new()),
     };
-    let others: Vec<&String> = cases[1..].iter().flat_map(|case| &case.service).collect();
-    cause.extend(
-        (!others.is_empty()).then(|| format!(" There is a mistake of this kind in {}, too.", list(&others))),
-    );
+    let others = model.names().any(cases[1..].iter().flat_map(|case| &case.service));
+    cause.extend(others.map(|others| format!(" There is a mistake of this kind in {others}, too.")));
     let texts = (format!("Broken already: {}", first.text), cause);
     let why_no_fix = format!("Not tried: {}", first.reasons.join(" "));
-    Risk { why_no_fix, ..risk(model, first.code, texts, cases, (timeline, expectations)) }
+    let scenario = scenario::as_it_is(model, first.code, &plain(about), timeline, &expectations);
+    Risk { why_no_fix, ..risk(scenario, model, first.code, texts, cases) }
 }
 
 fn case(service: &str, sites: Vec<String>, text: String) -> RiskCase {
@@ -126,22 +141,21 @@ fn case(service: &str, sites: Vec<String>, text: String) -> RiskCase {
 }
 
 fn risk(
+    scenario: String,
     model: &Model,
     code: &'static str,
     (text, cause): (String, String),
     cases: Vec<RiskCase>,
-    (timeline, expectations): (Vec<Value>, Vec<Value>),
 ) -> Risk {
     let services: BTreeSet<String> = cases.iter().flat_map(|case| case.service.clone()).collect();
+    let is_noticed = |name| model.services.get(name).is_some_and(|service| service.is_noticed);
     Risk {
         code,
         level: Level::Problem,
         is_of_data: false,
-        is_noticed: services
-            .iter()
-            .any(|name| model.services.get(name).is_some_and(|service| service.is_noticed)),
+        is_noticed: services.iter().any(is_noticed),
         services: services.into_iter().collect(),
-        scenario: scenario::as_it_is(model, code, &plain(&cases[0].text), timeline, &expectations),
+        scenario,
         text,
         cause,
         fix: None,

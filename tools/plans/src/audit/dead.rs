@@ -1,29 +1,51 @@
 //! The services that should run and have no task, each with what its tasks say.
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::dump::internal::readable_error;
 use scenarios::dump::{Dump, DumpedTask};
-use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop, tasks_by_replica};
+use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop};
 use sim_core::kernel::SimDuration;
-use sim_core::model::{ServiceId, TaskId, TaskState};
+use sim_core::model::{ServiceId, Setup, TaskState};
+use sim_core::record::Keep;
 
-use crate::trial::Obstacle;
+use crate::specs::restart_delay;
+use crate::trial::exits::{Fate, WAIT_MAX, fates, is_slow_loop, lifetime};
+use crate::trial::{Obstacle, start_cluster};
 
-/// A task that runs this long after a crash loop has ended the loop.
+/// How long services with tasks that end are watched, besides the rounds of a loop.
 const PROBATION: SimDuration = SimDuration::from_secs(60);
 
-/// Why a service has no task.
+/// What happens to the tasks of a service.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Symptom {
+    /// They are rejected, or fail soon or for good.
+    Fail,
+    /// They find no node.
+    Wait,
+    /// They run for a while, in a crash loop.
+    Crash,
+    /// They exit with code 0, and are restarted.
+    Complete,
+}
+
+/// Why a service has no task that lasts.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Death {
-    /// True if its task finds no node. Otherwise its tasks are rejected or fail.
-    pub(super) is_pending: bool,
+    pub(super) symptom: Symptom,
     /// The error of its latest task, as far as it cannot be secret. Empty if nothing of it is readable.
     pub(super) error: String,
     /// True if the error is whole.
     is_whole: bool,
     /// True if the simulation has no task of it either.
     pub(super) is_simulated: bool,
+}
+
+impl Death {
+    /// That of a service with users whose tasks keep exiting with code 0.
+    pub(super) const COMPLETION: Death =
+        Death { symptom: Symptom::Complete, error: String::new(), is_whole: true, is_simulated: true };
 }
 
 /// The services that are dead in a dump, by name.
@@ -51,8 +73,8 @@ pub(super) fn in_dump(dump: &Dump) -> BTreeMap<String, Death> {
         let keeps_failing = state(latest).and_then(RestartLoop::of_end) == Some(RestartLoop::Crash)
             && (is_given_up || RestartLoop::of(history.filter_map(state)).is_some());
         let (error, is_whole) = readable_error(&latest.status.err);
-        let death =
-            Death { is_pending: waits(latest), error: error.to_owned(), is_whole, is_simulated: false };
+        let symptom = if waits(latest) { Symptom::Wait } else { Symptom::Fail };
+        let death = Death { symptom, error: error.to_owned(), is_whole, is_simulated: false };
         ((keeps_failing || waits(latest)) && !tasks.iter().any(|task| task.is_running())).then_some(death)
     };
     let dead =
@@ -60,20 +82,31 @@ pub(super) fn in_dump(dump: &Dump) -> BTreeMap<String, Death> {
     dead.collect()
 }
 
-/// True if all replicas of a service are in a restart loop, even though a task may run at this moment.
-pub(super) fn keeps_restarting(cluster: &Cluster, service: ServiceId) -> bool {
-    let state = |task: &TaskId, cluster: &Cluster| Some(cluster.objects().task(*task)?.state);
-    let replicas = tasks_by_replica(service, cluster.objects());
-    let has_looped = |tasks: &Vec<TaskId>| {
-        RestartLoop::of(tasks.iter().rev().filter_map(|task| state(task, cluster))).is_some()
-    };
-    if !replicas.iter().all(has_looped) {
-        return false;
+/// The cluster some time after it has settled, with the facts that show restart loops.
+pub(super) struct Outlook {
+    pub(super) cluster: Cluster,
+    /// The services whose tasks end by themselves, and none of which lasts.
+    pub(super) exiting: BTreeSet<ServiceId>,
+}
+
+impl Outlook {
+    /// None if no task has ended by itself, or is going to soon.
+    pub(super) fn of(settled: &Cluster, setup: &Arc<Setup>) -> Option<Self> {
+        let ended = settled.objects().tasks().filter(|(_, task)| task.ended.is_some());
+        let ended = ended.filter_map(|(_, task)| RestartLoop::of_end(task.state).and(task.service));
+        let ended: BTreeSet<ServiceId> = ended.collect();
+        let rounds = settled.store()?.services().filter_map(|service| {
+            let lifetime = lifetime(setup, &service.spec).filter(|time| *time <= WAIT_MAX);
+            let round = lifetime.map(|time| time + restart_delay(&service.spec).min(WAIT_MAX));
+            Some((service.id, round.or(ended.contains(&service.id).then_some(SimDuration::ZERO))?))
+        });
+        let (mut exiting, rounds): (BTreeSet<ServiceId>, Vec<SimDuration>) = rounds.unzip();
+        let end = settled.now() + PROBATION + rounds.into_iter().max()?.times(LOOP_LENGTH_MIN as u64);
+        let mut cluster = start_cluster(Arc::clone(setup), 0, Keep::Facts);
+        cluster.run_for(end.since(cluster.now()));
+        exiting.retain(|service| !fates(*service, &cluster).contains(&Fate::Lasts));
+        Some(Outlook { cluster, exiting })
     }
-    // A program that has waited for another one may be over its loop.
-    let mut later = cluster.fork();
-    later.run_for(PROBATION);
-    replicas.iter().filter_map(|tasks| state(tasks.last()?, &later)).all(TaskState::is_terminal)
 }
 
 /// Why a service has no task in the simulation. None if none of its tasks has an error.
@@ -86,9 +119,23 @@ pub(super) fn in_simulation(cluster: &Cluster, service: ServiceId, dumped: Optio
         if let (true, Some(Obstacle::Unschedulable(reasons))) = (is_pending, obstacle) {
             error.extend(reasons.first().map(|reason| format!("; {}: {}", reason.names[0], reason.detail)));
         }
-        Death { is_pending, error, is_whole: true, is_simulated: true }
+        let is_slow = store.service(service).is_some_and(|stored| {
+            let setup = cluster.simulation().view().setup();
+            is_slow_loop(setup, &stored.spec)
+                && fates(service, cluster).contains(&Fate::Loops(RestartLoop::Crash))
+        });
+        let symptom = match (is_pending, is_slow) {
+            (true, _) => Symptom::Wait,
+            (false, true) => Symptom::Crash,
+            (false, false) => Symptom::Fail,
+        };
+        Death { symptom, error, is_whole: true, is_simulated: true }
     });
     // The simulation only supplies what the dump conceals.
-    let adds = |own: &Death| dumped.is_none_or(|real| !real.is_whole && real.is_pending == own.is_pending);
+    let adds = |own: &Death| {
+        dumped.is_none_or(|real| {
+            !real.is_whole && (real.symptom == Symptom::Wait) == (own.symptom == Symptom::Wait)
+        })
+    };
     simulated.filter(adds).or_else(|| Some(Death { is_simulated: true, ..dumped?.clone() }))
 }

@@ -7,12 +7,14 @@ use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
 use sim_core::model::{Availability, ServiceMode};
 
-use super::model::{Host, Model};
+use super::model::{Host, Model, Service};
+use crate::words::grouped;
 
 /// A kind of event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
     /// Nothing happens.
+    #[default]
     Nothing,
     /// Hosts lose power, and come back when the cluster has settled.
     Loss,
@@ -39,22 +41,16 @@ impl Kind {
     }
 }
 
-/// The hosts with one value of a node label.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Zone {
-    pub(super) label: String,
-    pub(super) value: String,
-}
-
 /// Something that is tried on a fork.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Event {
     pub(super) kind: Kind,
     /// The hosts that it hits.
     pub(super) hosts: Vec<String>,
     /// Hosts with the same role and tasks as its only host, for which it stands.
     pub(super) alike: Vec<String>,
-    pub(super) zone: Option<Zone>,
+    /// The node label that all its hosts have, and the value.
+    pub(super) zone: Option<(String, String)>,
     /// The services that it updates.
     pub(super) services: Vec<String>,
     /// The nodes that take no new tasks meanwhile.
@@ -72,8 +68,12 @@ pub(super) enum Step {
 
 impl Event {
     pub(super) fn of(kind: Kind) -> Self {
-        let (hosts, alike, services, paused) = Default::default();
-        Event { kind, hosts, alike, zone: None, services, paused, lacks_registry: false }
+        Event { kind, ..Event::default() }
+    }
+
+    /// The hosts that it hits or stands for.
+    pub(super) fn all_hosts(&self) -> impl Iterator<Item = &String> {
+        self.hosts.iter().chain(&self.alike)
     }
 
     /// True if it hits a single host.
@@ -87,7 +87,7 @@ impl Event {
         match (self.lacks_registry, &self.zone) {
             _ if other.lacks_registry || other.kind != self.kind => false,
             (true, _) => other.hosts == self.hosts,
-            (false, Some(_)) => other.is_of_host() && other.hosts.iter().chain(&other.alike).any(hits),
+            (false, Some(_)) => other.is_of_host() && other.all_hosts().any(hits),
             (false, None) => false,
         }
     }
@@ -169,7 +169,7 @@ pub(super) fn all(model: &Model) -> Vec<Event> {
     for lacks_registry in [false, true] {
         events.push(Event { hosts: everywhere.clone(), lacks_registry, ..Event::of(Kind::ColdStart) });
     }
-    let names = |wanted: &dyn Fn(&super::model::Service) -> bool| -> Vec<String> {
+    let names = |wanted: &dyn Fn(&Service) -> bool| -> Vec<String> {
         let own = model.services.iter().filter(|(_, service)| service.is_judged && wanted(service));
         own.map(|(name, _)| name.clone()).collect()
     };
@@ -180,8 +180,7 @@ pub(super) fn all(model: &Model) -> Vec<Event> {
     for kind in [Kind::BrokenImage, Kind::MissingImage] {
         // A broken proxy would hide what the services behind it do. A task that fails on a node can make
         // the paused update of a global service go on there. Others do not affect each other.
-        let is_alone =
-            |service: &super::model::Service| service.is_proxy || service.spec.mode == ServiceMode::Global;
+        let is_alone = |service: &Service| service.is_proxy || service.spec.mode == ServiceMode::Global;
         names(&is_alone).into_iter().for_each(|name| update(kind, vec![name]));
         update(kind, names(&|service| !is_alone(service)));
     }
@@ -200,31 +199,24 @@ fn alike_hosts(model: &Model) -> Vec<Vec<String>> {
     for (name, service) in &model.services {
         service.hosts.iter().for_each(|host| tasks.entry(host).or_default().push(name));
     }
-    let (mut groups, mut places) = (Vec::<Vec<String>>::new(), BTreeMap::new());
-    for host in &model.hosts {
+    let keyed = model.hosts.iter().map(|host| {
         let is_leader = model.leader.as_ref() == Some(&host.name);
         let is_active = host.availability == Availability::Active;
-        let key = (is_leader, host.is_manager, is_active, tasks.remove(host.name.as_str()));
-        let place = *places.entry(key).or_insert(groups.len());
-        groups.resize_with(groups.len().max(place + 1), Vec::new);
-        groups[place].push(host.name.clone());
-    }
-    groups
+        ((is_leader, host.is_manager, is_active, tasks.remove(host.name.as_str())), host.name.clone())
+    });
+    grouped(keyed).into_iter().map(|(_, hosts)| hosts).collect()
 }
 
 /// The zones with several hosts, but not all. An assumed cluster has none.
-fn zones(model: &Model) -> Vec<(Zone, Vec<String>)> {
+fn zones(model: &Model) -> Vec<((String, String), Vec<String>)> {
     let labels = scenarios::zones::labels(&model.setup);
-    let mut zones: BTreeMap<Zone, Vec<String>> = BTreeMap::new();
+    let mut zones: BTreeMap<_, Vec<String>> = BTreeMap::new();
     for host in model.hosts.iter().filter(|_| !model.is_assumed) {
         for (label, value) in host.labels.iter().filter(|(label, _)| labels.contains(&label.as_str())) {
-            let zone = Zone { label: label.clone(), value: value.clone() };
-            zones.entry(zone).or_default().push(host.name.clone());
+            zones.entry((label.clone(), value.clone())).or_default().push(host.name.clone());
         }
     }
     let mut seen = BTreeSet::new();
-    let is_new = |(_, hosts): &(Zone, Vec<String>)| {
-        (2..model.hosts.len()).contains(&hosts.len()) && seen.insert(hosts.clone())
-    };
-    zones.into_iter().filter(is_new).collect()
+    zones.retain(|_, hosts| (2..model.hosts.len()).contains(&hosts.len()) && seen.insert(hosts.clone()));
+    zones.into_iter().collect()
 }

@@ -7,8 +7,8 @@ use scenarios::cluster::secs;
 use scenarios::shell::quote;
 
 use super::Trials;
-use super::events::Kind;
-use super::harm::{self, Case, Harm, Length};
+use super::events::{Event, Kind};
+use super::harm::{self, Case, Harm};
 use super::remedy::{Change, Remedy, workers_to_promote};
 use super::rows::{Family, Row};
 use super::trial::{self, Outcome};
@@ -71,11 +71,9 @@ pub(super) fn tried(trials: &Trials<'_>, all: &[Case], row: Row) -> (Vec<Row>, u
     });
     let is_helped =
         |name: &Option<String>| subjects.iter().zip(&verdicts).any(|pair| pair == (name, &Verdict::Helps));
-    let has_command = |name: &Option<String>| {
-        name.as_ref().is_none_or(|name| {
-            first.changes.iter().any(|own| own.service == *name && own.command().is_some())
-        })
-    };
+    let commanded = || first.changes.iter().filter(|change| change.command().is_some());
+    let has_command =
+        |name: &Option<String>| name.iter().all(|name| commanded().any(|own| own.service == *name));
     let parts = [
         Row { fix: confirmed, is_tried: true, ..part(&is_helped) },
         Row { is_tried: true, ..part(&|name| !is_helped(name) && has_command(name)) },
@@ -136,12 +134,10 @@ impl Attempt {
         name: &Option<String>,
     ) -> Measurement<Option<Harm>, Harm> {
         let worst = self.worst(row, name);
+        let no_quorum = self.cases.iter().map(|case| case.harm).find(|harm| *harm == Harm::NoQuorum);
         let (before, after) = match name {
             Some(_) => (concerning(&row.cases, name).map(|case| case.harm).max(), worst),
-            None => (
-                Some(Harm::NoQuorum),
-                self.cases.iter().map(|case| case.harm).find(|harm| *harm == Harm::NoQuorum),
-            ),
+            None => (Some(Harm::NoQuorum), no_quorum),
         };
         let is_applied = !self.applied.is_refused && name.iter().all(|name| self.fix.changes(name));
         let by_commands = (trials.model.services.iter())
@@ -149,20 +145,15 @@ impl Attempt {
             .find_map(|(own, service)| Some(harm::data_harm(own, service, &self.applied)?.0));
         // Harm to data may only remain if the same event did it before, and the row is about something else.
         let is_tolerable = |case: &&Case| {
-            let is_subject = row.family == Family::Data && case.harm == row.harm();
-            !is_subject
-                && all
-                    .iter()
-                    .any(|old| (old.event, &old.service, old.harm) == (case.event, &case.service, case.harm))
+            let is_same =
+                |old: &Case| (old.event, &old.service, old.harm) == (case.event, &case.service, case.harm);
+            (row.family != Family::Data || case.harm != row.harm()) && all.iter().any(is_same)
         };
         let by_events =
             concerning(&self.cases, name).filter(|case| !is_tolerable(case)).map(|case| case.harm);
         let side_effect = by_events.chain(worst).chain(by_commands).find(|harm| harm.is_of_data());
-        Measurement {
-            before: impact(before),
-            after: impact(if is_applied { after } else { before }),
-            side_effect,
-        }
+        let after = if is_applied { after } else { before };
+        Measurement { before: impact(before), after: impact(after), side_effect }
     }
 }
 
@@ -172,12 +163,7 @@ fn concerning<'a>(cases: &'a [Case], name: &'a Option<String>) -> impl Iterator<
 }
 
 fn impact(harm: Option<Harm>) -> Impact<Option<Harm>> {
-    let seconds =
-        if let Some(Harm::Down(Length::Seconds(seconds)) | Harm::Errors(Length::Seconds(seconds))) = harm {
-            seconds
-        } else {
-            0
-        };
+    let seconds = harm.and_then(Harm::seconds).unwrap_or(0);
     Impact { kind: harm.map(Harm::class), outage: secs(seconds), failed_requests: 0 }
 }
 
@@ -203,17 +189,10 @@ fn promotion(trials: &Trials<'_>, all: &[Case], events: &BTreeSet<usize>) -> Opt
     let model = trials.model;
     let workers = workers_to_promote(model, &trials.events)?;
     let mut changes = Vec::new();
-    for (name, service) in
-        model.services.iter().filter(|(_, service)| service.has_data && service.hosts.len() == 1)
-    {
-        let mut hits = events.iter().map(|index| &trials.events[*index]);
-        let Some(event) =
-            hits.find(|event| event.hosts.iter().chain(&event.alike).any(|host| *host == service.hosts[0]))
-        else {
-            continue;
-        };
-        let has_role =
-            service.spec.task.constraints().iter().any(|constraint| constraint.key() == "node.role");
+    for (name, service) in model.services.iter().filter(|(_, own)| own.has_data && own.hosts.len() == 1) {
+        let is_hit = |event: &&Event| event.all_hosts().any(|host| *host == service.hosts[0]);
+        let Some(event) = events.iter().map(|index| &trials.events[*index]).find(is_hit) else { continue };
+        let has_role = service.has_constraint("node.role");
         let can_move = service.is_judged && !service.is_pinned() && (service.eligible.len() > 1 || has_role);
         // A pin does nothing for data that each restart loses.
         if can_move && !harm::loses_data_on_restart(all, name) {
@@ -223,9 +202,6 @@ fn promotion(trials: &Trials<'_>, all: &[Case], events: &BTreeSet<usize>) -> Opt
             changes.extend(Remedy::Pin.change(model, name, event));
         }
     }
-    Some(Fix {
-        changes,
-        promoted: workers.iter().map(|host| host.argument.clone()).collect(),
-        ..Fix::default()
-    })
+    let promoted = workers.iter().map(|host| host.argument.clone()).collect();
+    Some(Fix { changes, promoted, ..Fix::default() })
 }

@@ -11,6 +11,7 @@ use sim_core::model::{DataCertainty, DataEvent, Storage};
 use super::events::{Event, Kind};
 use super::model::{Model, Service};
 use super::trial::{FINAL_WINDOW, Outcome, REQUEST_TIMEOUT, Second};
+use crate::specs::restarts_always;
 
 /// Folders of a container for sockets, caches and temporary files. A volume there holds nothing that has to last.
 const SCRATCH_FOLDERS: [&str; 5] = ["/run", "/var/run", "/tmp", "/var/tmp", "/var/cache"];
@@ -47,18 +48,20 @@ impl Harm {
         self >= Harm::TwoWriters
     }
 
+    /// The length of an outage.
+    pub(super) fn length(self) -> Option<Length> {
+        if let Harm::Errors(length) | Harm::Down(length) = self { Some(length) } else { None }
+    }
+
+    /// That of one that ends by itself.
+    pub(super) fn seconds(self) -> Option<u64> {
+        if let Length::Seconds(seconds) = self.length()? { Some(seconds) } else { None }
+    }
+
     /// The same without a number of seconds.
     pub(super) fn class(self) -> Harm {
-        match self {
-            Harm::Errors(Length::Seconds(_)) => Harm::Errors(Length::Seconds(0)),
-            Harm::Down(Length::Seconds(_)) => Harm::Down(Length::Seconds(0)),
-            Harm::Errors(_)
-            | Harm::Down(_)
-            | Harm::NoQuorum
-            | Harm::TwoWriters
-            | Harm::DataLost
-            | Harm::DataDamaged => self,
-        }
+        let class = if matches!(self, Harm::Down(_)) { Harm::Down } else { Harm::Errors };
+        self.seconds().map_or(self, |_| class(Length::Seconds(0)))
     }
 }
 
@@ -122,6 +125,7 @@ pub(super) struct Case {
 }
 
 /// An outage, and the seconds that show it.
+#[derive(Clone)]
 struct Outage {
     harm: Harm,
     seconds: Range<usize>,
@@ -157,10 +161,8 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
         }
         let sites = failing.remove(name.as_str()).unwrap_or_default();
         let of_requests = sites.iter().max_by_key(|(_, outage)| outage.harm).map(|(site, outage)| {
-            (
-                outage.harm,
-                Proof::Requests { site: *site, seconds: outage.seconds.clone(), failed: outage.failed },
-            )
+            let Outage { harm, seconds, failed } = outage.clone();
+            (harm, Proof::Requests { site: *site, seconds, failed })
         });
         let of_tasks = task_outage(name, outcome).map(|outage| (outage.harm, Proof::NoTask(outage.seconds)));
         let has_no_gap = of_tasks.is_none();
@@ -175,38 +177,29 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
         let is_looping = event.kind == Kind::BrokenImage
             && !outcome.rolled_back.contains(&service.id)
             && service.spec.task.container.health.is_none();
-        let harm = match observed {
-            Harm::Errors(Length::Seconds(seconds))
+        // The host does not come back in this event, and the registry is not the reason.
+        let is_host_missing = event.lacks_registry && event.kind == Kind::Loss && waits_for_host;
+        let harm = match (matches!(observed, Harm::Down(_)), observed.length()) {
+            (_, Some(Length::Forever)) if is_host_missing => continue,
+            (false, Some(Length::Seconds(seconds)))
                 if is_looping && service.retries_forever() && seconds > FINAL_WINDOW.as_secs() =>
             {
                 Harm::Errors(Length::Forever)
             }
             // No old task is left, and the new ones only take turns.
-            Harm::Down(Length::Seconds(_)) if is_looping && !has_no_gap => Harm::Down(Length::Forever),
+            (true, Some(Length::Seconds(_))) if is_looping && !has_no_gap => Harm::Down(Length::Forever),
             // A few requests in a row can all meet the one replica that is lost.
-            Harm::Down(length @ Length::Seconds(_)) if has_no_gap && !event.hosts.is_empty() => {
+            (true, Some(length @ Length::Seconds(_))) if has_no_gap && !event.hosts.is_empty() => {
                 Harm::Errors(length)
             }
-            // The host does not come back in this event, and the registry is not the reason.
-            Harm::Down(Length::Forever) | Harm::Errors(Length::Forever)
-                if event.lacks_registry && event.kind == Kind::Loss && waits_for_host =>
-            {
-                continue;
-            }
-            Harm::Errors(_)
-            | Harm::Down(_)
-            | Harm::NoQuorum
-            | Harm::TwoWriters
-            | Harm::DataLost
-            | Harm::DataDamaged => observed,
+            _ => observed,
         };
-        let is_assumed_to_last =
-            harm != observed && matches!(harm, Harm::Down(Length::Forever) | Harm::Errors(Length::Forever));
-        let is_short = matches!(harm, Harm::Down(Length::Seconds(_)) | Harm::Errors(Length::Seconds(_)));
+        let is_assumed_to_last = harm != observed && harm.length() == Some(Length::Forever);
+        let is_short = harm.seconds().is_some();
         // An update is what plans are for, and no setting keeps a service up while all hosts are off.
         let is_expected = event.kind == Kind::Update || event.kind == Kind::ColdStart && is_short;
-        if !is_expected && (data.is_none() || !is_short || service.is_proxy) {
-            let cause = cause(name, service, harm, event, outcome);
+        let cause = cause(name, service, harm, event, outcome);
+        if cause == Cause::NoImage || !is_expected && (data.is_none() || !is_short || service.is_proxy) {
             let sites = sites.iter().filter(|(_, outage)| outage.harm.class() == harm.class());
             cases.push(Case {
                 is_assumed_to_last,
@@ -220,24 +213,17 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
 
 /// True if the cases show that a service loses its data whenever its task is replaced.
 pub(super) fn loses_data_on_restart(cases: &[Case], service: &str) -> bool {
-    let is_own = |case: &&Case| case.service.as_deref() == Some(service);
-    cases
-        .iter()
-        .filter(is_own)
-        .any(|case| matches!(case.cause, Cause::InContainer | Cause::FolderPerHostname))
+    let mut own = cases.iter().filter(|case| case.service.as_deref() == Some(service));
+    own.any(|case| matches!(case.cause, Cause::InContainer | Cause::FolderPerHostname))
 }
 
 /// The seconds until all services had tasks again, and until no request failed any more. None if one stays down.
 pub(super) fn time_to_recover(model: &Model, outcome: &Outcome) -> Option<(u64, u64)> {
     let judged = model.services.iter().filter(|(_, service)| service.is_judged);
     let mut of_tasks = judged.filter_map(|(name, _)| task_outage(name, outcome));
-    let mut of_sites = outcome.visits.iter().filter_map(|visits| outage(&visits.seconds, outcome));
-    let end = |outage: Outage| {
-        let is_over =
-            matches!(outage.harm, Harm::Down(Length::Seconds(_)) | Harm::Errors(Length::Seconds(_)));
-        is_over.then_some(outage.seconds.end as u64)
-    };
-    let later = |latest: u64, outage| Some(end(outage)?.max(latest));
+    let mut of_sites =
+        outcome.visits.iter().filter_map(|visits| outage(&visits.seconds, visits.round, outcome));
+    let later = |latest: u64, own: Outage| own.harm.seconds().map(|_| latest.max(own.seconds.end as u64));
     let tasks = of_tasks.try_fold(0, later)?;
     Some((tasks, of_sites.try_fold(tasks, later)?))
 }
@@ -255,19 +241,22 @@ fn failing_sites<'a>(
             || model.services[name].hosts.iter().any(|host| event.hosts.contains(host))
     };
     for visits in &outcome.visits {
-        let (site, Some(outage)) = (&model.sites[visits.site], outage(&visits.seconds, outcome)) else {
-            continue;
-        };
+        let site = &model.sites[visits.site];
+        let Some(mut outage) = outage(&visits.seconds, visits.round, outcome) else { continue };
         let of_proxy = task_outage(&site.entry, outcome).map(|outage| outage.harm.class());
         let of_service = task_outage(&site.service, outcome).map(|outage| outage.harm.class());
         let has_moved =
             site.is_host_port && is_hit(&site.entry) && Some(outage.harm.class()) > of_service.max(of_proxy);
         let is_proxy = of_proxy.is_some() && (of_proxy >= of_service || has_moved)
             || is_hit(&site.entry) && !is_hit(&site.service);
-        failing
-            .entry(if is_proxy { &site.entry } else { &site.service })
-            .or_default()
-            .push((visits.site, outage));
+        // The tasks of a crash loop answer some requests, and how many is chance.
+        if let Harm::Errors(length @ (Length::UntilRepair | Length::Forever)) = outage.harm
+            && (if is_proxy { of_proxy } else { of_service }) == Some(Harm::Down(length))
+        {
+            outage.harm = Harm::Down(length);
+        }
+        let blamed = if is_proxy { &site.entry } else { &site.service };
+        failing.entry(blamed).or_default().push((visits.site, outage));
     }
     failing
 }
@@ -276,24 +265,24 @@ fn task_outage(service: &str, outcome: &Outcome) -> Option<Outage> {
     let counts = outcome.running.get(service).filter(|counts| counts.contains(&0))?;
     let seconds: Vec<Second> =
         counts.iter().map(|count| Second { tried: 1, failed: u64::from(*count == 0) }).collect();
-    let outage = outage(&seconds, outcome)?;
+    let outage = outage(&seconds, 0, outcome)?;
     // Tasks that come and go serve nobody in between.
     let harm = if let Harm::Errors(length) = outage.harm { Harm::Down(length) } else { outage.harm };
     Some(Outage { harm, ..outage })
 }
 
-/// The outage in a series of seconds.
-fn outage(seconds: &[Second], outcome: &Outcome) -> Option<Outage> {
+/// The outage in a series of seconds. A lasting failure may show only once in `round` of them.
+fn outage(seconds: &[Second], round: usize, outcome: &Outcome) -> Option<Outage> {
     let has_failures = |second: &Second| second.failed > 0;
     let first = seconds.iter().position(has_failures)?;
     let last = seconds.iter().rposition(has_failures)?;
-    let final_seconds = FINAL_WINDOW.as_secs() as usize;
+    let final_seconds = (FINAL_WINDOW.as_secs() as usize).max(2 * round);
     // The last seconds before an end, if failures go on until then. Requests of its last moments may be answered after it.
     let lasting = |end: usize| {
         let end = end.min(seconds.len()).saturating_sub(REQUEST_TIMEOUT.as_secs() as usize);
         let window = end.saturating_sub(final_seconds)..end;
         let has_failed = |range: Range<usize>| seconds[range].iter().any(has_failures);
-        (has_failed(end.saturating_sub(3)..end)
+        (has_failed(end.saturating_sub(round.max(3))..end)
             && has_failed(window.start..end.saturating_sub(final_seconds / 2)))
         .then_some(window)
     };
@@ -308,11 +297,8 @@ fn outage(seconds: &[Second], outcome: &Outcome) -> Option<Outage> {
         let (tried, failed) =
             seconds[window.clone()].iter().fold((0, 0), |sum, one| (sum.0 + one.tried, sum.1 + one.failed));
         let is_total = failed * 4 >= tried * 3 && tried >= 2 * seconds[first].tried;
-        Outage {
-            harm: if is_total { Harm::Down(length) } else { Harm::Errors(length) },
-            seconds: window,
-            failed,
-        }
+        let harm = if is_total { Harm::Down(length) } else { Harm::Errors(length) };
+        Outage { harm, seconds: window, failed }
     };
     let worst = at_end.into_iter().chain(at_repair).map(judge).max_by_key(|outage| outage.harm);
     worst.or_else(|| Some(judge(short)))
@@ -371,8 +357,11 @@ fn cause(name: &str, service: &Service, harm: Harm, event: &Event, outcome: &Out
         {
             Cause::HostPort
         }
-        Harm::Down(Length::Forever) if !service.is_always_restarted() => Cause::NotRestarted,
+        Harm::Down(Length::Forever) if !restarts_always(&service.spec) => Cause::NotRestarted,
         Harm::Down(Length::UntilRepair) if event.lacks_registry => Cause::NoImage,
+        Harm::Down(Length::Seconds(_)) if event.lacks_registry && outcome.rejected.contains(&service.id) => {
+            Cause::NoImage
+        }
         Harm::Down(Length::UntilRepair) if service.eligible.iter().all(is_hit) => Cause::Tied,
         _ if is_lasting && !outcome.has_quorum => Cause::NoQuorum,
         _ if is_lasting && outcome.pending.contains(name) => Cause::NoRoom,

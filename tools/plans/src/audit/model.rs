@@ -9,14 +9,14 @@ use scenarios::cluster::secs;
 use scenarios::known_images::{self, ImagesFile};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::ServiceCreate;
-use sim_core::model::setup::{RequestUrl, SecondWriter, SwarmPart};
+use sim_core::model::setup::{HostSetup, RequestUrl, SecondWriter, SwarmPart};
 use sim_core::model::{
     Availability, FailureAction, HostId, Labels, NodeState, PublishMode, RestartCondition, ServiceId,
     ServiceSpec, Setup, Storage, TaskState, constraint,
 };
 use sim_core::record::Keep;
 
-use super::dead::{self, Death};
+use super::dead::{self, Death, Outlook, Symptom};
 use super::start::{Input, Start};
 use super::trial;
 use crate::databases::Databases;
@@ -24,8 +24,9 @@ use crate::error::PlanError;
 use crate::findings::{Finding, Level, reach};
 use crate::inputs::users::{Users, Way, label_proxy};
 use crate::inputs::{NODES_WITH_REQUESTS, data_nodes};
-use crate::specs::{existing, runs_once, starts_first};
+use crate::specs::{existing, restart_policy, runs_once, starts_first};
 use crate::trial::{Base, eligible_nodes, start_cluster};
+use crate::words::Names;
 
 pub(super) struct Model {
     pub(super) input: Input,
@@ -51,8 +52,12 @@ pub(super) struct Model {
     pub(super) dead: BTreeMap<String, Death>,
     /// Those that have none in the simulation, and may well have one in reality.
     pub(super) idle: Vec<String>,
-    /// The problems with routes, networks and ports that the settings show.
-    pub(super) unreachable: Vec<Finding>,
+    /// Those without users whose tasks exit with code 0, and are restarted.
+    pub(super) repeating: Vec<String>,
+    /// The second of the run until which tasks that end by themselves were watched.
+    pub(super) watched_until: u64,
+    /// The problems with routes, networks and ports that the settings show, each also in a sentence with full names.
+    pub(super) unreachable: Vec<(Finding, String)>,
     /// The time that programs need to listen, and then proxies to find them, in whole seconds.
     pub(super) warm_up: SimDuration,
 }
@@ -75,6 +80,10 @@ pub(super) struct Service {
     pub(super) hosts: Vec<String>,
     /// The hosts that could take a task, as far as its constraints go.
     pub(super) eligible: Vec<String>,
+    /// Those of them that have its image.
+    pub(super) hosts_with_image: Vec<String>,
+    /// True if its tasks end by themselves, and none lasts.
+    is_exiting: bool,
     /// False if it has no task, is not meant to last, or is only assumed.
     pub(super) is_judged: bool,
     pub(super) is_proxy: bool,
@@ -132,6 +141,15 @@ impl Service {
         })
     }
 
+    pub(super) fn has_constraint(&self, key: &str) -> bool {
+        self.spec.task.constraints().iter().any(|constraint| constraint.key() == key)
+    }
+
+    /// Its constraints as they are written.
+    pub(super) fn constraints(&self) -> &[String] {
+        self.spec.task.placement.as_ref().map_or(&[], |placement| &placement.constraints)
+    }
+
     pub(super) fn rolls_back(&self) -> bool {
         self.spec.update.unwrap_or_default().failure_action == FailureAction::Rollback
     }
@@ -143,13 +161,8 @@ impl Service {
 
     /// True if a task that fails is replaced, however often that happens.
     pub(super) fn retries_forever(&self) -> bool {
-        let mut policy = self.spec.task.restart.iter();
-        policy.all(|policy| policy.condition != RestartCondition::None && policy.max_attempts == 0)
-    }
-
-    pub(super) fn is_always_restarted(&self) -> bool {
-        let mut policy = self.spec.task.restart.iter();
-        policy.all(|policy| policy.condition == RestartCondition::Any && policy.max_attempts == 0)
+        let policy = restart_policy(&self.spec.task);
+        policy.condition != RestartCondition::None && policy.max_attempts == 0
     }
 }
 
@@ -178,26 +191,26 @@ impl Model {
         cluster.run_for(warm_up + secs(1));
         let leader = cluster.leader().map(str::to_owned);
         if leader.is_none() {
-            return Err(PlanError::Refused {
-                problem: "the swarm has no leader, because too many of its managers are down".to_owned(),
-                help: "bring them back or demote them, and make a new dump".to_owned(),
-            });
+            let problem = "the swarm has no leader, because too many of its managers are down";
+            return Err(PlanError::refused(problem, "bring them back or demote them, and make a new dump"));
         }
         let mut own = creates(&whole);
         own.retain(|create| !input.is_assumed_proxy(&create.spec.annotations.name));
-        let findings = reach::of_services("", &own, !input.is_assumed, &setup, &input.unknown);
-        let problems = findings.into_iter().filter(|reported| reported.level == Level::Problem);
-        let unreachable = problems.map(|reported| reported.finding).collect();
+        let unreachable = unreachable(&own, &setup, &input);
+        let outlook = Outlook::of(&cluster, &setup);
+        let latest = outlook.as_ref().map_or(&cluster, |outlook| &outlook.cluster);
         let mut model = Model {
             is_assumed: input.is_assumed,
             hosts: hosts(&cluster, &setup),
             managers: setup.managers().count(),
-            services: services(&cluster, &setup),
+            services: services(&cluster, (&setup, &whole), &input, outlook.as_ref()),
             sites: Vec::new(),
             silent_sites: Vec::new(),
             routes: reach::routes(&own, &setup, &input.unknown),
             dead: BTreeMap::new(),
             idle: Vec::new(),
+            repeating: Vec::new(),
+            watched_until: latest.now().as_nanos() / 1_000_000_000,
             unreachable,
             input,
             start,
@@ -207,26 +220,31 @@ impl Model {
             leader,
             warm_up,
         };
-        let running = |name: &String| model.services.get(name).filter(|service| !service.hosts.is_empty());
+        for site in &sites {
+            model.services.entry(site.service.clone()).and_modify(|own| own.has_users |= own.is_exiting);
+        }
+        let running = |name: &String| {
+            model.services.get(name).is_some_and(|own| !own.hosts.is_empty() && !own.is_exiting)
+        };
         let is_served = |site: &Site| {
-            running(&site.entry)
-                .and(running(&site.service))
-                .is_some_and(|_| !model.input.is_assumed_proxy(&site.service))
+            running(&site.entry) && running(&site.service) && !model.input.is_assumed_proxy(&site.service)
         };
         model.sites = sites.into_iter().filter(is_served).collect();
         if !is_large {
             model.keep_answering_sites();
         }
-        model.find_users(&cluster, &whole);
-        model.apply_safety_rules(&whole);
-        model.find_dead(&cluster);
+        model.find_users(&whole);
+        model.find_judged(&cluster, latest);
+        model.find_dead(latest);
         model.find_unclear_data();
         model.sites.retain(|_| !is_large);
         if model.services.values().all(|service| !service.is_judged) && model.dead.is_empty() {
-            return Err(PlanError::Refused {
-problem: "there is nothing to audit, because no service keeps a task running".to_owned(),
-help: "jobs, one-time tasks and services without replicas are left out; `swarm-sim run` shows why a task does not start".to_owned(),
-});
+            let problem = "there is nothing to audit, because no service keeps a task running";
+            let help = match model.repeating.as_slice() {
+                [] => "jobs, one-time tasks and services without replicas are left out; `swarm-sim run` shows why a task does not start".to_owned(),
+                names => format!("the tasks of {} exit with code 0, and are restarted again and again", model.names().list(names)),
+            };
+            return Err(PlanError::refused(problem, help));
         }
         Ok(model)
     }
@@ -247,8 +265,8 @@ help: "jobs, one-time tasks and services without replicas are left out; `swarm-s
         self.silent_sites.retain(|site| site.url.is_some() || !entries.contains(&site.entry));
     }
 
-    /// Finds out who depends on each service, and which ones are judged. `whole` has the values of variables.
-    fn find_users(&mut self, cluster: &Cluster, whole: &Setup) {
+    /// Finds out who depends on each service. `whole` has the values of variables.
+    fn find_users(&mut self, whole: &Setup) {
         for site in self.sites.iter().chain(&self.silent_sites) {
             for name in [&site.entry, &site.service] {
                 self.services.entry(name.clone()).and_modify(|service| service.has_users = true);
@@ -259,41 +277,41 @@ help: "jobs, one-time tasks and services without replicas are left out; `swarm-s
                 service.callers.extend(call.resolves.then_some(call.caller));
             }
         }
-        let mut noticed: BTreeSet<String> = BTreeSet::new();
-        loop {
-            let is_new = |(name, service): &(&String, &Service)| {
-                !noticed.contains(*name) && (service.has_users || !service.callers.is_disjoint(&noticed))
-            };
-            let new: Vec<String> =
-                self.services.iter().filter(is_new).map(|(name, _)| name.clone()).collect();
-            if new.is_empty() {
-                break;
+        let mut news: Vec<String> =
+            self.services.iter().filter(|(_, own)| own.has_users).map(|(name, _)| name.clone()).collect();
+        while let Some(noticed) = news.pop() {
+            for (name, service) in self.services.iter_mut().filter(|(_, own)| !own.is_noticed) {
+                service.is_noticed = *name == noticed || service.callers.contains(&noticed);
+                news.extend(service.is_noticed.then(|| name.clone()));
             }
-            noticed.extend(new);
-        }
-        for (name, service) in &mut self.services {
-            service.is_noticed = noticed.contains(name);
-            let lasts = service.has_users || !runs_once(&service.spec);
-            let is_own = !self.input.is_assumed_proxy(name);
-            let tasks = cluster.tasks(name);
-            let is_done = tasks.is_empty() || tasks.iter().any(|task| task.state == TaskState::Complete);
-            service.is_judged = lasts
-                && is_own
-                && trial::running(cluster, service.id) > 0
-                && !dead::keeps_restarting(cluster, service.id);
-            self.idle.extend((lasts && is_own && !is_done && !service.is_judged).then(|| name.clone()));
         }
     }
 
-    /// Finds out what must not be advised for each service. `whole` has the values of variables and commands.
-    fn apply_safety_rules(&mut self, whole: &Setup) {
-        let databases = Databases::of(creates(whole), &self.setup, &self.input.unknown);
-        for create in creates(whole) {
-            let Some(service) = self.services.get_mut(&create.spec.annotations.name) else { continue };
-            service.must_run_once = must_run_once(&create.spec, &self.setup);
-            service.is_migration = is_migration(&create.spec);
-            service.may_migrate_data = databases.may_be_migrated_by(create);
+    /// Finds out which services are judged, and why the others are not. `latest` has run on from `settled`.
+    fn find_judged(&mut self, settled: &Cluster, latest: &Cluster) {
+        for (name, service) in &mut self.services {
+            if !service.has_users && runs_once(&service.spec) || self.input.is_assumed_proxy(name) {
+                continue;
+            }
+            service.is_judged = trial::running(settled, service.id) > 0 && !service.is_exiting;
+            let tasks = latest.tasks(name);
+            let has_completed = tasks.iter().any(|task| task.state == TaskState::Complete);
+            let is_restarted = has_completed && tasks.iter().any(|task| task.desired <= TaskState::Running);
+            match (is_restarted && service.is_exiting, service.has_users) {
+                (true, true) => drop(self.dead.insert(name.clone(), Death::COMPLETION)),
+                (true, false) => self.repeating.push(name.clone()),
+                _ if service.is_judged || has_completed || tasks.is_empty() => {}
+                _ => self.idle.push(name.clone()),
+            }
         }
+    }
+
+    pub(super) fn is_up(&self, host: &str) -> bool {
+        self.hosts.iter().any(|up| up.name == host)
+    }
+
+    pub(super) fn names(&self) -> Names<'_> {
+        Names(self.input.stack.as_deref())
     }
 
     /// Finds the services that have no task as it is. They are not judged, even if the simulation can run them.
@@ -307,7 +325,8 @@ help: "jobs, one-time tasks and services without replicas are left out; `swarm-s
             };
             // Assumed nodes and unknown values prove nothing.
             let is_known = |death: &Death| {
-                !(self.is_assumed && death.is_pending || self.input.unknown.is_in(&death.error))
+                !(self.input.is_assumed && death.symptom == Symptom::Wait
+                    || self.input.unknown.is_in(&death.error))
             };
             if let Some(death) = death.filter(is_known) {
                 service.is_judged = false;
@@ -318,10 +337,9 @@ help: "jobs, one-time tasks and services without replicas are left out; `swarm-s
     }
 
     fn find_unclear_data(&mut self) {
-        let hosts = self.setup.hosts.values();
-        let hostnames: BTreeMap<&String, &String> =
-            hosts.map(|host| (&host.name, host.hostname.as_ref().unwrap_or(&host.name))).collect();
-        for (name, nodes) in data_nodes::of(&self.input.dump).into_iter().filter(|_| !self.is_assumed) {
+        let hostnames: BTreeMap<_, _> =
+            self.setup.hosts.values().map(|own| (&own.name, hostname_of(own))).collect();
+        for (name, nodes) in data_nodes::of(&self.input.dump).into_iter().filter(|_| !self.input.is_assumed) {
             let Some(service) = self.services.get_mut(&name).filter(|service| service.can_leave_data) else {
                 continue;
             };
@@ -329,6 +347,14 @@ help: "jobs, one-time tasks and services without replicas are left out; `swarm-s
             service.unclear_data = (!nodes.is_certain() || !has_stayed).then(|| nodes.history(&name));
         }
     }
+}
+
+fn unreachable(services: &[&ServiceCreate], setup: &Setup, input: &Input) -> Vec<(Finding, String)> {
+    let [full, short] = ["", input.stack.as_deref().unwrap_or_default()].map(|stack| {
+        let findings = reach::of_services(stack, services, !input.is_assumed, setup, &input.unknown);
+        findings.into_iter().map(|own| own.finding).filter(|finding| finding.level == Level::Problem)
+    });
+    full.zip(short).map(|(full, short)| (Finding { service: full.service, ..short }, full.text)).collect()
 }
 
 fn creates(setup: &Setup) -> Vec<&ServiceCreate> {
@@ -358,15 +384,15 @@ fn sites(users: &Users) -> Vec<Site> {
     sites
 }
 
+fn hostname_of(host: &HostSetup) -> &String {
+    host.hostname.as_ref().unwrap_or(&host.name)
+}
+
 fn hosts(cluster: &Cluster, setup: &Setup) -> Vec<Host> {
-    let mut hostnames: BTreeMap<&String, usize> = BTreeMap::new();
-    for host in setup.hosts.values() {
-        *hostnames.entry(host.hostname.as_ref().unwrap_or(&host.name)).or_default() += 1;
-    }
     let ready = setup.hosts.values().filter(|host| cluster.node(&host.name) == Some(NodeState::Ready));
-    let host = |host: &sim_core::model::setup::HostSetup| {
-        let hostname = host.hostname.as_ref().unwrap_or(&host.name);
-        let (key, argument) = match hostnames[hostname] {
+    let host = |host: &HostSetup| {
+        let hostname = hostname_of(host);
+        let (key, argument) = match setup.hosts.values().filter(|own| hostname_of(own) == hostname).count() {
             1 => ("hostname", hostname.clone()),
             _ => ("id", format!("{}#1", host.name)),
         };
@@ -382,17 +408,26 @@ fn hosts(cluster: &Cluster, setup: &Setup) -> Vec<Host> {
     ready.map(host).collect()
 }
 
-fn services(cluster: &Cluster, setup: &Setup) -> BTreeMap<String, Service> {
+/// `whole` is the set-up with the values of variables and commands.
+fn services(
+    cluster: &Cluster,
+    (setup, whole): (&Setup, &Setup),
+    input: &Input,
+    outlook: Option<&Outlook>,
+) -> BTreeMap<String, Service> {
+    let databases = Databases::of(existing(whole), setup, &input.unknown);
     let (view, Some(store)) = (cluster.simulation().view(), cluster.store()) else { return BTreeMap::new() };
     let name_of = |host: HostId| view.host_name(host).to_owned();
     let service = |stored: &Arc<sim_core::model::Service>| {
         let (name, spec) = (stored.name(), &stored.spec);
-        let (container, eligible) = (&spec.task.container, eligible_nodes(stored, store, view.seed()));
-        let is_proxy = label_proxy(spec, setup).is_some();
+        let create = existing(whole).find(|create| create.spec.annotations.name == name)?;
+        let container = &spec.task.container;
+        let allowed = || eligible_nodes(stored, store, view.seed()).map(|node| node.host);
+        let with_image = allowed().filter(|host| setup.images.profile(&container.image, *host).cached);
         let known = known_images::of_reference(&container.image).map(|known| known.name());
         let second_writer = setup.extensions().data_of(&container.image).and_then(|data| data.second_writer);
         let (hosts, eligible): (_, Vec<String>) =
-            (trial::hosts_of(cluster, name), eligible.map(|node| name_of(node.host)).collect());
+            (trial::hosts_of(cluster, name), allowed().map(name_of).collect());
         let is_local = |storage| matches!(storage, Storage::NamedVolume | Storage::HostPath);
         let has_local_data =
             cluster.volumes().replicas_of(name).any(|replica| is_local(replica.copy.storage));
@@ -402,20 +437,22 @@ fn services(cluster: &Cluster, setup: &Setup) -> BTreeMap<String, Service> {
             spec: Arc::clone(spec),
             hosts,
             eligible,
+            hosts_with_image: with_image.map(name_of).collect(),
+            is_exiting: outlook.is_some_and(|outlook| outlook.exiting.contains(&stored.id)),
             unclear_data: None,
             is_judged: false,
-            is_proxy,
+            is_proxy: label_proxy(spec, setup).is_some(),
             has_data: keeps_data(setup, spec),
             is_database: second_writer.is_some_and(|writer| writer != SecondWriter::Shares)
                 && !matches!(known, Some("redis" | "valkey")),
-            must_run_once: true,
-            is_migration: true,
-            may_migrate_data: true,
+            must_run_once: must_run_once(&create.spec, setup),
+            is_migration: is_migration(&create.spec),
+            may_migrate_data: databases.may_be_migrated_by(create),
             has_users: false,
             callers: BTreeSet::new(),
             is_noticed: false,
         };
-        (name.to_owned(), service)
+        Some((name.to_owned(), service))
     };
-    store.services().filter(|service| !service.spec.mode.is_job()).map(service).collect()
+    store.services().filter(|service| !service.spec.mode.is_job()).filter_map(service).collect()
 }

@@ -128,13 +128,10 @@ impl Remedy {
             }
             Cause::Together if service.has_data => Remedy::Withheld(Reason::HasData),
             Cause::Together => Remedy::Spread,
-            Cause::NoRollback | Cause::SlowRollback if can_start_first => {
-                if service.may_migrate_data {
-                    Remedy::StartFirst
-                } else {
-                    Remedy::RollbackStartFirst
-                }
-            }
+            Cause::NoRollback | Cause::SlowRollback if can_start_first => match service.may_migrate_data {
+                true => Remedy::StartFirst,
+                false => Remedy::RollbackStartFirst,
+            },
             Cause::NoRollback if service.may_migrate_data => Remedy::Withheld(Reason::MayMigrateData),
             Cause::NoRollback => Remedy::Rollback,
             Cause::SlowRollback => more_tasks(Remedy::Withheld(Reason::NoneKnown)),
@@ -177,13 +174,8 @@ impl Remedy {
                 };
                 let hostname =
                     if data.per_hostname { format!(" --hostname {}", hostname(name)) } else { String::new() };
-                data.paths
-                    .iter()
-                    .filter(|path| !is_kept(path))
-                    .enumerate()
-                    .map(mount)
-                    .chain([hostname])
-                    .collect()
+                let unkept = data.paths.iter().filter(|path| !is_kept(path));
+                unkept.enumerate().map(mount).chain([hostname]).collect()
             }
             Remedy::Hostname => format!("--hostname {}", hostname(name)),
             Remedy::SecondReplica => "--replicas 2".to_owned(),
@@ -195,10 +187,9 @@ impl Remedy {
                 flags + if service.hosts.len() == 1 { "--replicas 2" } else { "--force" }
             }
             Remedy::Spread => match &event.zone {
-                Some(zone) => format!(
-                    "--placement-pref-add {} --force",
-                    quote(&format!("spread=node.labels.{}", zone.label))
-                ),
+                Some((label, _)) => {
+                    format!("--placement-pref-add {} --force", quote(&format!("spread=node.labels.{label}")))
+                }
                 None => "--force".to_owned(),
             },
             Remedy::Restart => "--restart-condition any --restart-max-attempts 0".to_owned(),
@@ -230,11 +221,8 @@ fn hostname(service: &str) -> String {
 /// The fewest workers whose promotion keeps the quorum through each of these losses. Workers whose tasks ask for a role
 /// are left alone, because those would move.
 pub(super) fn workers_to_promote<'a>(model: &'a Model, events: &[Event]) -> Option<Vec<&'a Host>> {
-    let asks_for_role = |service: &&Service| {
-        service.spec.task.constraints().iter().any(|constraint| constraint.key() == "node.role")
-    };
-    let bound: BTreeSet<&String> =
-        model.services.values().filter(asks_for_role).flat_map(|service| &service.hosts).collect();
+    let with_role = model.services.values().filter(|service| service.has_constraint("node.role"));
+    let bound: BTreeSet<&String> = with_role.flat_map(|service| &service.hosts).collect();
     let zones: Vec<&Event> =
         events.iter().filter(|event| event.kind == Kind::Loss && event.zone.is_some()).collect();
     let mut managers: Vec<&Host> = model.hosts.iter().filter(|host| host.is_manager).collect();
@@ -248,12 +236,9 @@ pub(super) fn workers_to_promote<'a>(model: &'a Model, events: &[Event]) -> Opti
                 && !bound.contains(&host.name)
                 && managers.iter().all(|known| known.name != host.name)
         };
-        let crowding = |host: &&Host| {
-            zones
-                .iter()
-                .filter(|zone| zone.hosts.contains(&host.name))
-                .map(|zone| in_zone(zone, &managers))
-                .sum::<usize>()
+        let crowding = |host: &&Host| -> usize {
+            let own = zones.iter().filter(|zone| zone.hosts.contains(&host.name));
+            own.map(|zone| in_zone(zone, &managers)).sum()
         };
         let next = model.hosts.iter().filter(is_free).min_by_key(crowding)?;
         managers.push(next);
@@ -299,11 +284,10 @@ impl Service {
 
     /// The constraints that name nodes or their labels, and whether it needs a new one for managers without them.
     pub(super) fn loosened(&self) -> (Vec<&String>, bool) {
-        let texts = self.spec.task.placement.iter().flat_map(|placement| &placement.constraints);
         let is_general = |text: &&String| {
             ["node.role", "node.platform"].iter().any(|key| text.trim_start().starts_with(key))
         };
-        let (kept, dropped): (Vec<&String>, Vec<&String>) = texts.partition(is_general);
+        let (kept, dropped): (Vec<&String>, Vec<&String>) = self.constraints().iter().partition(is_general);
         (dropped, self.has_socket() && kept.iter().all(|text| !text.contains("node.role")))
     }
 }

@@ -2,7 +2,6 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
 use sim_core::model::constraint;
 
 use super::Trials;
@@ -12,6 +11,7 @@ use super::harm::{Case, Cause, Harm, Length};
 use super::model::{Model, Service};
 use super::remedy::{Reason, Remedy};
 use crate::findings::Level;
+use crate::trial::in_parallel;
 
 /// The events that a row is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -79,11 +79,7 @@ impl Row {
 /// The rows, the worst first, and the number of trials for their fixes.
 pub(super) fn of(trials: &Trials<'_>, cases: &[Case]) -> (Vec<Row>, usize) {
     let model = trials.model;
-    let tried: Vec<(Vec<Row>, usize)> = merged(trials, cases)
-        .into_par_iter()
-        .with_max_len(1)
-        .map(|row| fix::tried(trials, cases, row))
-        .collect();
+    let tried = in_parallel(merged(trials, cases), &|| (), |row| fix::tried(trials, cases, row));
     let count = tried.iter().map(|(_, count)| count).sum();
     let mut rows = joined(trials, tried.into_iter().flat_map(|(rows, _)| rows).collect());
     rows.sort_by_cached_key(|row| {
@@ -118,7 +114,11 @@ pub(super) fn news<'a>(events: &[Event], cases: &'a [Case]) -> Vec<&'a Case> {
     cases.iter().for_each(|case| by_service.entry(&case.service).or_default().push(case));
     let is_known = |case: &Case| {
         let covers = |other: &&Case| {
-            other.harm.class() >= case.harm.class() && events[case.event].contains(&events[other.event])
+            // The search for a node with the image makes an outage longer, also if it ends by itself.
+            let is_longer = case.cause == Cause::NoImage && case.harm > other.harm;
+            other.harm.class() >= case.harm.class()
+                && !is_longer
+                && events[case.event].contains(&events[other.event])
         };
         by_service[&case.service].iter().any(covers)
     };
@@ -133,7 +133,7 @@ fn merged(trials: &Trials<'_>, all: &[Case]) -> Vec<Row> {
         (Reverse((case.harm.class(), is_noticed(case), case.harm)), events[case.event].kind)
     });
     let mut worst = BTreeMap::new();
-    let mut rows = BTreeMap::new();
+    let mut rows: BTreeMap<_, Vec<Case>> = BTreeMap::new();
     for case in cases {
         let (event, cause, class) = (&events[case.event], case.cause, case.harm.class());
         let family = family(case, event);
@@ -157,32 +157,20 @@ fn merged(trials: &Trials<'_>, all: &[Case]) -> Vec<Row> {
             };
             (class, is_apart)
         });
-        let row = || Row {
-            family,
-            cause,
-            remedy,
-            rests_on_assumption,
-            cases: Vec::new(),
-            fix: None,
-            is_tried: false,
-            without_registry: None,
-        };
-        rows.entry((family, cause, remedy, rests_on_assumption, kind))
-            .or_insert_with(row)
-            .cases
-            .push(case.clone());
+        rows.entry((family, cause, remedy, rests_on_assumption, kind)).or_default().push(case.clone());
     }
-    rows.into_values().collect()
+    let row = |((family, cause, remedy, rests_on_assumption, _), cases)| {
+        let (fix, is_tried, without_registry) = (None, false, None);
+        Row { family, cause, remedy, rests_on_assumption, cases, fix, is_tried, without_registry }
+    };
+    rows.into_iter().map(row).collect()
 }
 
 /// True if a cause follows from the labels, sizes or placement of an assumed cluster.
 fn depends_on_nodes(service: &Service, cause: Cause) -> bool {
     let constraints = service.spec.task.constraints();
-    let has = |key: &str| constraints.iter().any(|constraint| constraint.key() == key);
-    let has_label = constraints
-        .iter()
-        .any(|constraint| constraint::label_name(constraint.key(), "node.labels.").is_some());
-    cause == Cause::Tied && has_label && !has("node.hostname")
+    let has_label = constraints.iter().any(|own| constraint::label_name(own.key(), "node.labels.").is_some());
+    cause == Cause::Tied && has_label && !service.has_constraint("node.hostname")
         || matches!(cause, Cause::NoRoom | Cause::Together)
 }
 
@@ -201,6 +189,7 @@ fn joined(trials: &Trials<'_>, rows: Vec<Row>) -> Vec<Row> {
         (known.cause, row.cause) == (Cause::SingleReplica, Cause::NoImage)
             && (known.remedy, known.is_tried, known.fix.is_some())
                 == (row.remedy, row.is_tried, row.fix.is_some())
+            && row.harm() == Harm::Down(Length::UntilRepair)
             && known.without_registry.is_none()
             && row.cases.iter().all(is_known)
     };

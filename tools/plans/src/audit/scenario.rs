@@ -25,12 +25,9 @@ pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str)
         .map(|name| bad_image(&model.services[name].spec.task.container.image, event.kind))
         .collect();
     for (index, (time, step)) in outcome.timeline.iter().enumerate() {
-        let (seconds, nanos) = (time.as_nanos() / 1_000_000_000, time.as_nanos() % 1_000_000_000);
-        let time =
-            format!("{}s", format!("{seconds}.{nanos:09}").trim_end_matches('0').trim_end_matches('.'));
         timeline.extend(released.is_none_or(|own| own == index).then(|| match step {
-            Step::Fault(fault) => json!({ "at": time, "fault": fault }),
-            Step::Docker(line) => json!({ "at": time, "docker": line }),
+            Step::Fault(fault) => json!({ "at": time.to_string(), "fault": fault }),
+            Step::Docker(line) => json!({ "at": time.to_string(), "docker": line }),
         }));
     }
     let whole = [at(0), at(outcome.length)];
@@ -54,11 +51,9 @@ pub(super) fn of_case(trials: &Trials<'_>, case: &Case, name: &str, about: &str)
         }
         Proof::Requests { site, seconds, failed } => {
             // Other users change which task gets a request, and other releases the time of a command.
-            let (over, least) = match case.harm {
-                Harm::Down(_) => ([at(seconds.start), at(seconds.end)], (failed / 2).max(1)),
-                Harm::Errors(_) | Harm::NoQuorum | Harm::TwoWriters | Harm::DataLost | Harm::DataDamaged => {
-                    (whole, 1)
-                }
+            let (over, least) = match matches!(case.harm, Harm::Down(_)) {
+                true => ([at(seconds.start), at(seconds.end)], (failed / 2).max(1)),
+                false => (whole, 1),
             };
             json!({ "over": over, "traffic": model.sites[*site].source, "failed": { "min": least } })
         }
@@ -76,6 +71,8 @@ pub(super) fn as_it_is(
     expectations: &[Value],
 ) -> String {
     let end = model.settled_at + (super::trial::probe_time(model) + REQUEST_TIMEOUT).as_secs();
+    let is_watched = expectations.iter().any(|expectation| expectation.get("sometimes").is_some());
+    let end = if is_watched { end.max(model.watched_until) } else { end };
     write(model, (name, about), &[], timeline, &format!("{end}s"), expectations)
 }
 
@@ -86,8 +83,8 @@ pub(super) fn traffic(site: &super::model::Site, through: &[String], start: u64,
         "to": format!("{}:{}", site.entry, site.port),
         "through": through,
         "rate": format!("{RATE}/s"),
-        "timeout": format!("{}s", REQUEST_TIMEOUT.as_secs()),
-        "connect_timeout": format!("{}s", REQUEST_TIMEOUT.as_secs()),
+        "timeout": REQUEST_TIMEOUT.to_string(),
+        "connect_timeout": REQUEST_TIMEOUT.to_string(),
         "for": format!("{seconds}s"),
     });
     if let Some(url) = &site.url {
@@ -108,11 +105,8 @@ fn users(model: &Model, case: &Case, outcome: &Outcome) -> Vec<Value> {
         }
     };
     let visits = outcome.visits.iter().filter(|visits| shown(visits.site));
-    visits
-        .map(|visits| {
-            traffic(&model.sites[visits.site], &visits.through, outcome.start, outcome.length as u64)
-        })
-        .collect()
+    let length = outcome.length as u64;
+    visits.map(|own| traffic(&model.sites[own.site], &own.through, outcome.start, length)).collect()
 }
 
 fn write(

@@ -3,13 +3,13 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use scenarios::cluster::secs;
-use scenarios::dump::{Dump, DumpedNetwork, DumpedNode, DumpedService, DumpedTask};
+use scenarios::dump::{DumpedNetwork, DumpedNode, DumpedService, DumpedTask};
 use scenarios::{Cluster, known_images};
 use serde_json::json;
 use sim_core::kernel::SimTime;
-use sim_core::model::command::{ServiceCreate, StackCommand, StackDeploy};
+use sim_core::model::command::{ServiceCreate, StackDeploy};
 use sim_core::model::setup::{HostSetup, SwarmPart};
-use sim_core::model::{DockerCommand, FileSpec, GenericResource, ServiceSpec, Setup, TaskState};
+use sim_core::model::{FileSpec, GenericResource, ServiceSpec, Setup, TaskState};
 use sim_core::record::Keep;
 use stacks::api;
 
@@ -18,7 +18,10 @@ use super::{AuditOptions, AuditedStack};
 use crate::error::PlanError;
 use crate::inputs::assumed::{self, is_same, provide_prerequisites};
 use crate::inputs::labels::stack_in_labels;
+use crate::inputs::users::{Port, published_ports};
 use crate::inputs::{NAME_MAX, ReadStack, read_stack};
+use crate::specs::existing;
+use crate::trial::{Refusal, deploy_stack};
 use crate::unknown::Unknown;
 use crate::words::key;
 
@@ -40,8 +43,10 @@ pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> R
         };
         let name = &stack.deploy.stack;
         if read.iter().any(|known| known.deploy.stack == *name) {
-            let help = "give each stack a name of its own".to_owned();
-            return Err(PlanError::Refused { problem: format!("two stacks are named {name}"), help });
+            return Err(PlanError::refused(
+                format!("two stacks are named {name}"),
+                "give each stack a name of its own",
+            ));
         }
 
         let names = stack.objects.services.iter().map(|service| &service.name);
@@ -50,30 +55,25 @@ pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> R
     }
     loop {
         let (setup, assumptions) = assumed_cluster(&read, options)?;
-        match deploy(&setup, &read, &unknown) {
+        match deploy(&setup, &read) {
             Ok(cluster) => {
                 let stack = (stacks.len() == 1).then(|| read[0].deploy.stack.clone());
                 let input = described(&cluster, &setup, &read);
                 return Ok(Input { stack, unknown, uncertain, refused, assumptions, ..input });
             }
-            Err(Refused { index, reason, help }) => {
-                let stack = read.remove(index).deploy.stack;
+            Err((index, refusal)) => {
+                let (stack, reason) = (read.remove(index).deploy.stack, unknown.show(&refusal.to_string()));
                 if read.is_empty() {
-                    let problem = format!("docker refuses the stack {stack}: {reason}");
-                    return Err(PlanError::Refused { problem, help });
+                    let help = refusal.remedy().unwrap_or("`swarm-sim plan -c FILE` says more");
+                    return Err(PlanError::refused(
+                        format!("docker refuses the stack {stack}: {reason}"),
+                        help,
+                    ));
                 }
                 refused.push((stack, reason));
             }
         }
     }
-}
-
-/// A deployment that docker has given up.
-struct Refused {
-    /// The place of its stack.
-    index: usize,
-    reason: String,
-    help: String,
 }
 
 /// A cluster with all that the stacks need, and what that assumes.
@@ -85,8 +85,10 @@ fn assumed_cluster(
     let mut setup =
         parse(&format!("name: cluster\ncluster:\n  managers: {managers}\n  workers: {workers}\n"))?;
     let Some(all) = merged(read) else {
-        let help = "give a stack file with `services`, or a dump".to_owned();
-        return Err(PlanError::Refused { problem: "there are no services to audit".to_owned(), help });
+        return Err(PlanError::refused(
+            "there are no services to audit",
+            "give a stack file with `services`, or a dump",
+        ));
     };
     let mut assumptions = Vec::new();
     provide_prerequisites(&mut setup, &all, None, assumed::NodeSize::AsNeeded, &mut assumptions);
@@ -103,7 +105,7 @@ fn assumed_cluster(
 
 /// The cluster as a dump.
 fn described(cluster: &Cluster, setup: &Setup, read: &[ReadStack]) -> Input {
-    let mut input = Input::new(Dump::default(), true);
+    let mut input = Input { is_assumed: true, ..Input::default() };
     input.dump.nodes = setup.hosts.values().map(node).collect();
     let own = read.iter().flat_map(|stack| &stack.objects.networks).cloned();
     let external = read
@@ -113,13 +115,13 @@ fn described(cluster: &Cluster, setup: &Setup, read: &[ReadStack]) -> Input {
     let mut names = BTreeSet::new();
     input.dump.networks =
         own.chain(external).filter(|spec| names.insert(spec.name.clone())).map(network).collect();
-    for service in &setup.initial.existing.services {
-        let image = &service.create.spec.task.container.image;
+    for create in existing(setup) {
+        let image = &create.spec.task.container.image;
         let kind = setup.extensions().proxy_of(image).map(|proxy| proxy.kind.name());
         input.images.insert(image.clone(), json!({ "proxy": kind }));
     }
-    let proxies = setup.initial.existing.services.iter().map(|service| proxy(&service.create));
-    let services = read.iter().flat_map(|stack| &stack.objects.services).cloned().chain(proxies);
+    let services =
+        read.iter().flat_map(|stack| &stack.objects.services).cloned().chain(existing(setup).map(proxy));
     // Jobs have ended by the time that anything happens.
     for spec in services.filter(|spec| spec.mode.replicated_job.is_none() && spec.mode.global_job.is_none()) {
         input.dump.tasks.extend(tasks(cluster, &spec));
@@ -164,8 +166,8 @@ fn merged(read: &[ReadStack]) -> Option<StackDeploy> {
     (!all.services.is_empty()).then_some(all)
 }
 
-/// Lets the scheduler place the tasks of all stacks.
-fn deploy(setup: &Arc<Setup>, read: &[ReadStack], unknown: &Unknown) -> Result<Cluster, Refused> {
+/// Lets the scheduler place the tasks of all stacks. An error has the index of its stack.
+fn deploy(setup: &Arc<Setup>, read: &[ReadStack]) -> Result<Cluster, (usize, Refusal)> {
     let mut cluster = Cluster::new(Arc::clone(setup), 0, Keep::Nothing);
     let existing = &setup.initial.existing;
     for (index, ReadStack { deploy, .. }) in read.iter().enumerate() {
@@ -174,13 +176,7 @@ fn deploy(setup: &Arc<Setup>, read: &[ReadStack], unknown: &Unknown) -> Result<C
         let is_provided = |name: &str| existing.networks.iter().any(|known| known.annotations.name == name);
         deploy.networks.retain(|own| !exists(&own.annotations.name) && !is_provided(&own.annotations.name));
         deploy.files.retain(|own| !existing.files.iter().any(|known| is_same(own, known)));
-        let stack = deploy.stack.clone();
-        let command = DockerCommand::Stack(StackCommand::Deploy(Box::new(deploy)));
-        if cluster.run_command(None, &format!("stack deploy {stack}"), command).is_err() {
-            let refusal = crate::trial::Refusal::of(cluster.last_command_details(), &read[index].deploy);
-            let help = refusal.remedy().unwrap_or("`swarm-sim plan -c FILE` says more").to_owned();
-            return Err(Refused { index, reason: unknown.show(&refusal.to_string()), help });
-        }
+        deploy_stack(&mut cluster, deploy).map_err(|refusal| (index, refusal))?;
         cluster.run_for(secs(1));
     }
     super::trial::bring_up(&mut cluster);
@@ -190,11 +186,10 @@ fn deploy(setup: &Arc<Setup>, read: &[ReadStack], unknown: &Unknown) -> Result<C
 fn node(host: &HostSetup) -> DumpedNode {
     let mut node = DumpedNode { id: host.name.clone(), ..DumpedNode::default() };
     node.spec.role = if host.part == SwarmPart::Manager { "manager" } else { "worker" }.to_owned();
-    node.spec.labels = host.labels.iter().map(|(name, value)| (name.clone(), value.clone())).collect();
+    node.spec.labels.clone_from(&host.labels);
     let description = &mut node.description;
     description.hostname = host.hostname.clone().unwrap_or_else(|| host.name.clone());
-    description.engine.labels =
-        host.engine_labels.iter().map(|(name, value)| (name.clone(), value.clone())).collect();
+    description.engine.labels.clone_from(&host.engine_labels);
     description.resources.nano_cpus = host.resources.nano_cpus;
     description.resources.memory_bytes = host.resources.memory_bytes;
     let generic = host.resources.generic.iter().filter_map(|resource| match resource {
@@ -226,8 +221,7 @@ fn network(spec: api::NetworkSpec) -> DumpedNetwork {
 fn proxy(create: &ServiceCreate) -> api::ServiceSpec {
     let mut spec =
         api::ServiceSpec { name: create.spec.annotations.name.clone(), ..api::ServiceSpec::default() };
-    spec.labels =
-        create.spec.annotations.labels.iter().map(|(key, value)| (key.clone(), value.clone())).collect();
+    spec.labels.clone_from(&create.spec.annotations.labels);
     spec.mode.global = Some(api::Global::default());
     let (task, own) = (&mut spec.task_template, &create.spec.task);
     task.container_spec.image.clone_from(&own.container.image);
@@ -235,14 +229,13 @@ fn proxy(create: &ServiceCreate) -> api::ServiceSpec {
     task.placement.constraints = own.placement.iter().flat_map(|own| own.constraints.clone()).collect();
     let attachment = |name: &String| api::NetworkAttachment { target: name.clone(), ..Default::default() };
     task.networks = create.networks.iter().map(|network| attachment(&network.network)).collect();
-    let port = |port: crate::inputs::users::Port| api::PortConfig {
+    let port = |port: Port| api::PortConfig {
         protocol: "tcp".to_owned(),
         target_port: port.target.into(),
         published_port: port.published.into(),
         publish_mode: "host".to_owned(),
     };
-    spec.endpoint_spec.ports =
-        crate::inputs::users::published_ports(&create.spec).into_iter().map(port).collect();
+    spec.endpoint_spec.ports = published_ports(&create.spec).into_iter().map(port).collect();
     spec
 }
 

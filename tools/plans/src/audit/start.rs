@@ -17,6 +17,7 @@ use crate::error::PlanError;
 use crate::unknown::Unknown;
 
 /// A cluster as its inputs describe it.
+#[derive(Default)]
 pub(super) struct Input {
     pub(super) dump: Dump,
     pub(super) is_assumed: bool,
@@ -35,42 +36,23 @@ pub(super) struct Input {
 }
 
 impl Input {
-    pub(super) fn new(dump: Dump, is_assumed: bool) -> Self {
-        let (images, unknown, uncertain, refused, without_tasks, assumptions) = Default::default();
-        Input {
-            dump,
-            is_assumed,
-            stack: None,
-            images,
-            unknown,
-            uncertain,
-            refused,
-            without_tasks,
-            assumptions,
-        }
-    }
-
     pub(super) fn is_assumed_proxy(&self, service: &str) -> bool {
         self.images.contains_key(service)
     }
 
     pub(super) fn of_dump(dump: &Dump) -> Result<Self, PlanError> {
-        let lacks = |what: &str| PlanError::Refused {
-            problem: format!("the dump has no {what}"),
-            help: "an audit needs the nodes, services and tasks: `swarm-sim dump` writes them all".to_owned(),
+        let lacks = match dump.nodes.iter().any(DumpedNode::is_manager) {
+            true => dump.services.is_empty().then_some("services"),
+            false => Some("manager"),
         };
-        if !dump.nodes.iter().any(DumpedNode::is_manager) {
-            return Err(lacks("manager"));
+        if let Some(what) = lacks {
+            let help = "an audit needs the nodes, services and tasks: `swarm-sim dump` writes them all";
+            return Err(PlanError::refused(format!("the dump has no {what}"), help));
         }
-        if dump.services.is_empty() {
-            return Err(lacks("services"));
-        }
-        let mut input = Input::new(dump.clone(), false);
-        // The first manager leads.
-        input
-            .dump
-            .nodes
-            .sort_by_key(|node| !node.manager_status.as_ref().is_some_and(|status| status.leader));
+        let mut input = Input { dump: dump.clone(), ..Input::default() };
+        let leads = |node: &DumpedNode| node.manager_status.as_ref().is_some_and(|status| status.leader);
+        // The first manager of a scenario leads.
+        input.dump.nodes.sort_by_key(|node| !leads(node));
         let ran: BTreeSet<&String> = (dump.tasks.iter())
             .filter(|task| task.is_running() || task.status.state == "complete")
             .map(|task| &task.service_id)

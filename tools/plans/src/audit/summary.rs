@@ -16,7 +16,7 @@ use super::wording::{self, Wording};
 use super::{Audit, Risk, RiskCase, RiskFix, Trials, scenario};
 use crate::findings::Level;
 use crate::inputs::{NODES_WITH_REQUESTS, shown};
-use crate::words::{as_in_files, list, plain, span};
+use crate::words::{Names, list, plain, span};
 
 /// The most unknown values that the caveats name.
 const UNKNOWN_MAX: usize = 4;
@@ -25,8 +25,7 @@ const GOSSIP_TIME: u64 = 10;
 
 pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trials: usize) -> Audit {
     let model = trials.model;
-    let restored = |text: &String| plain(&model.input.unknown.show(text));
-    let shown = |text: &String| as_in_files(&restored(text), model.input.stack.as_deref());
+    let shown = |text: &String| plain(&model.input.unknown.show(text));
     let is_first = |row: &&Row| row.harm().is_of_data() && row.level(model) == Level::Problem;
     let (first, rest) = rows.split_at(rows.iter().take_while(is_first).count());
     let (mut risks, mut pins) = (Vec::new(), BTreeMap::new());
@@ -38,8 +37,7 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
     }
     for (index, risk) in risks.iter_mut().enumerate() {
         risk.file_name = format!("{:02}-{}.yaml", index + 1, risk.code);
-        risk.fix.iter_mut().flat_map(|fix| &mut fix.commands).for_each(|line| *line = restored(line));
-        let fix = risk.fix.iter_mut().map(|fix| &mut fix.text);
+        let fix = risk.fix.iter_mut().flat_map(|fix| fix.commands.iter_mut().chain([&mut fix.text]));
         let cases =
             risk.cases.iter_mut().flat_map(|case| std::iter::once(&mut case.text).chain(&mut case.sites));
         let texts =
@@ -82,38 +80,34 @@ fn without_earlier_pins(fix: &Fix, (number, pins): (usize, &mut Pins)) -> (Fix, 
 }
 
 fn risk(trials: &Trials<'_>, row: &Row, place: (usize, &mut Pins)) -> Risk {
-    let (model, wording) = (trials.model, Wording::new(trials, row));
+    let (model, wording) = (trials.model, Wording::new(trials, row, trials.model.names()));
     let fix = row.fix.as_ref().map(|fix| {
-        let (mut shown, earlier): (Fix, BTreeSet<usize>) = if row.remedy.leaves_data_behind() {
-            Default::default()
-        } else {
-            without_earlier_pins(fix, place)
-        };
+        let has_commands = !row.remedy.leaves_data_behind();
+        let (mut shown, earlier) =
+            if has_commands { without_earlier_pins(fix, place) } else { Default::default() };
         if model.is_assumed {
             let pins = shown.changes.iter_mut().filter_map(|change| change.pin.as_mut());
             pins.for_each(|pin| "node.hostname==NODE".clone_into(pin));
             shown.promoted.fill("NODE".to_owned());
         }
         let numbers: Vec<String> = earlier.iter().map(usize::to_string).collect();
-        let after = match numbers.len() as u64 {
-            0 => String::new(),
-            count => {
-                format!(" (run the commands of {} {} first)", plural(count, "row", "rows"), list(&numbers))
-            }
-        };
+        let rows = plural(numbers.len() as u64, "row", "rows");
+        let after =
+            (!numbers.is_empty()).then(|| format!(" (run the commands of {rows} {} first)", list(&numbers)));
         RiskFix {
-            text: wording.remedy(Some(fix)) + &after,
+            text: wording.remedy(Some(fix)) + &after.unwrap_or_default(),
             remains: wording.remains(fix),
             commands: shown.commands().iter().map(|line| format!("docker {line}")).collect(),
         }
     });
     let mut cases: Vec<RiskCase> = Vec::new();
     for row in std::iter::once(row).chain(row.without_registry.as_deref()) {
-        let wording = Wording::new(trials, row);
+        let wording = Wording::new(trials, row, model.names());
         cases.extend(row.cases.iter().map(|own| case(trials, own, wording.case(own))));
     }
     let mut seen = BTreeSet::new();
     cases.retain(|case| seen.insert(case.text.clone()));
+    let about = plain(&Wording::new(trials, row, Names(None)).case(&row.cases[0]));
     Risk {
         code: row.cause.code(),
         level: row.level(model),
@@ -124,7 +118,7 @@ fn risk(trials: &Trials<'_>, row: &Row, place: (usize, &mut Pins)) -> Risk {
         cause: wording.cause(),
         why_no_fix: if fix.is_some() { String::new() } else { wording.why_no_fix() },
         fix,
-        scenario: scenario::of_case(trials, &row.cases[0], row.cause.code(), &plain(&cases[0].text)),
+        scenario: scenario::of_case(trials, &row.cases[0], row.cause.code(), &about),
         cases,
         file_name: String::new(),
     }
@@ -132,19 +126,18 @@ fn risk(trials: &Trials<'_>, row: &Row, place: (usize, &mut Pins)) -> Risk {
 
 fn case(trials: &Trials<'_>, case: &Case, text: String) -> RiskCase {
     let (model, event) = (trials.model, &trials.events[case.event]);
-    let (harm, length) = match case.harm {
-        Harm::Errors(length) => ("errors", Some(length)),
-        Harm::NoQuorum => ("no-quorum", Some(Length::UntilRepair)),
-        Harm::Down(length) => ("down", Some(length)),
-        Harm::TwoWriters => ("two-writers", None),
-        Harm::DataLost => ("data-lost", None),
-        Harm::DataDamaged => ("data-damaged", None),
+    let harm = match case.harm {
+        Harm::Errors(_) => "errors",
+        Harm::NoQuorum => "no-quorum",
+        Harm::Down(_) => "down",
+        Harm::TwoWriters => "two-writers",
+        Harm::DataLost => "data-lost",
+        Harm::DataDamaged => "data-damaged",
     };
-    let (seconds, until) = match length {
-        Some(Length::Seconds(seconds)) => (Some(seconds), None),
-        Some(Length::UntilRepair) => (None, Some("repair")),
-        Some(Length::Forever) => (None, Some("operator")),
-        None => (None, None),
+    let until = match case.harm.length() {
+        Some(Length::UntilRepair) => Some("repair"),
+        Some(Length::Forever) => Some("operator"),
+        _ => (case.harm == Harm::NoQuorum).then_some("repair"),
     };
     RiskCase {
         event: match event.kind {
@@ -157,11 +150,11 @@ fn case(trials: &Trials<'_>, case: &Case, text: String) -> RiskCase {
             Kind::MissingImage => "missing-image",
         },
         lacks_registry: event.lacks_registry,
-        hosts: event.hosts.iter().chain(&event.alike).filter(|_| !model.is_assumed).cloned().collect(),
+        hosts: event.all_hosts().filter(|_| !model.is_assumed).cloned().collect(),
         zone: wording::zone(event),
         service: case.service.clone(),
         harm,
-        seconds,
+        seconds: case.harm.seconds(),
         until,
         is_until_assumed: case.is_assumed_to_last,
         sites: case.sites.iter().map(|site| model.sites[*site].name()).collect(),
@@ -183,7 +176,7 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
             .filter(|(index, event)| !harmful.contains(index) && event.is_of_host() == is_of_host);
         let names = |(_, event): (usize, &Event)| match wording::zone(event) {
             Some(zone) => vec![zone],
-            None => event.hosts.iter().chain(&event.alike).cloned().collect(),
+            None => event.all_hosts().cloned().collect(),
         };
         own.flat_map(names).collect::<Vec<String>>()
     };
@@ -221,30 +214,21 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     // A service that moves without its data is not tried again without the registry.
     let is_open = cases.iter().any(|case| case.harm == Harm::DataLost);
     fine.extend((!needs_registry && !is_open).then(|| "a registry that is away adds no harm".to_owned()));
-    let hurt: BTreeSet<&String> = cases
-        .iter()
-        .filter(|case| events[case.event].kind.bad_tag().is_some())
-        .flat_map(|case| &case.service)
-        .collect();
-    let safe: Vec<&String> = of_kind(Kind::BrokenImage)
-        .filter(|(index, _)| !trials.outcomes[*index].is_refused)
-        .flat_map(|(_, event)| &event.services)
-        .filter(|name| !hurt.contains(name))
-        .collect();
-    fine.extend((!safe.is_empty()).then(|| format!("a bad release of {}", list(&safe))));
+    let of_releases = cases.iter().filter(|case| events[case.event].kind.bad_tag().is_some());
+    let hurt: BTreeSet<&String> = of_releases.flat_map(|case| &case.service).collect();
+    let tried = of_kind(Kind::BrokenImage).filter(|(index, _)| !trials.outcomes[*index].is_refused);
+    let safe = tried.flat_map(|(_, event)| &event.services).filter(|name| !hurt.contains(name));
+    fine.extend(model.names().any(safe).map(|safe| format!("a bad release of {safe}")));
     fine
 }
 
 fn caveats(trials: &Trials<'_>) -> Vec<String> {
     let model = trials.model;
     let mut caveats = Vec::new();
-    let down: Vec<&String> = (model.setup.hosts.values().map(|host| &host.name))
-        .filter(|name| model.hosts.iter().all(|up| up.name != **name))
-        .collect();
-    caveats.extend(
-        (!down.is_empty())
-            .then(|| format!("{} {} down already.", list(&down), plural(down.len() as u64, "is", "are"))),
-    );
+    let hosts = model.setup.hosts.values().map(|host| &host.name);
+    let down: Vec<&String> = hosts.filter(|name| !model.is_up(name)).collect();
+    let are = plural(down.len() as u64, "is", "are");
+    caveats.extend((!down.is_empty()).then(|| format!("{} {are} down already.", list(&down))));
     caveats.extend(super::broken::caveats(model));
     caveats.extend(unchecked_data(model));
     let unknown = model.input.unknown.all().len();
@@ -258,10 +242,8 @@ fn caveats(trials: &Trials<'_>) -> Vec<String> {
     let losses = trials.events.iter().filter(|event| event.kind == Kind::Loss && !event.lacks_registry);
     let skipped = losses.map(|event| event.alike.len() as u64).sum::<u64>();
     if skipped > 0 && !model.is_assumed {
-        caveats.push(format!(
-            "Not tried: {} with the same role and tasks as one that was.",
-            counted(skipped, "host")
-        ));
+        let hosts = counted(skipped, "host");
+        caveats.push(format!("Not tried: {hosts} with the same role and tasks as one that was."));
     }
     if trials.outcomes.iter().any(|outcome| outcome.is_refused) {
         caveats.push(
@@ -280,8 +262,8 @@ fn unchecked_data(model: &Model) -> Option<String> {
         known_images::of_reference(image).is_none() && model.setup.extensions().data_of(image).is_none()
     });
     unchecked.sort_by_key(|(_, service)| !service.must_run_once);
-    let names: Vec<&String> = unchecked.into_iter().map(|(name, _)| name).collect();
-    (!names.is_empty()).then(|| format!("Not checked for data (unknown image, no volume): {}.", list(&names)))
+    let names = model.names().any(unchecked.into_iter().map(|(name, _)| name))?;
+    Some(format!("Not checked for data (unknown image, no volume): {names}."))
 }
 
 fn unknown_sentence(model: &Model) -> Option<String> {
@@ -297,7 +279,11 @@ fn assumptions(model: &Model) -> Vec<String> {
         ));
     }
     assumptions.push("Nodes have only the images of their own tasks, and a pull takes 5 s unless the inputs say otherwise.".to_owned());
-    let specs: Vec<ServiceSpec> = model.services.values().map(|service| (*service.spec).clone()).collect();
+    let mut specs: Vec<ServiceSpec> =
+        model.services.values().map(|service| (*service.spec).clone()).collect();
+    for ServiceSpec { annotations, .. } in &mut specs {
+        annotations.name = model.names().of(&annotations.name).to_owned();
+    }
     assumptions.extend(known_images::sentence(&model.setup, &model.start.known_images, &specs));
     assumptions
 }

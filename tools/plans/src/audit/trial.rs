@@ -5,13 +5,15 @@ use scenarios::Cluster;
 use scenarios::advice::internal::data_notes;
 use scenarios::cluster::{millis, secs};
 use scenarios::edit::yaml::inline;
-use sim_core::internal::{RestartLoop, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{NodeRole, NodeState, ServiceId, TaskId, TaskState, TrafficId, UpdateState};
+use sim_core::traffic::Counts;
 use sim_core::{DataNote, Store};
 
 use super::events::{Event, Kind, Step};
 use super::model::Model;
+use crate::specs::restart_delay;
+use crate::trial::settle::{Look, STABLE_PERIOD, has_work, settle};
 use crate::trial::{Base, through_nodes};
 
 /// Requests per second to each site.
@@ -22,14 +24,15 @@ pub(super) const REQUEST_TIMEOUT: SimDuration = secs(3);
 pub(super) const POWER_OFF_TIME: SimDuration = secs(10);
 /// The time before a repair, or before the end, in which failed requests count as lasting.
 pub(super) const FINAL_WINDOW: SimDuration = secs(12);
-/// How long all must be healthy before a run ends early.
-const STABLE_PERIOD: SimDuration = secs(4);
 /// How long an outage is observed after the managers have done all they can, besides the time that programs and proxies need.
 const OBSERVATION_TIME: SimDuration = secs(20);
-/// The same if requests fail although their tasks run. Nodes can take minutes to find each other again by gossip.
-const GOSSIP_OBSERVATION_TIME: SimDuration = secs(240);
-/// The longest time that a cluster gets to settle.
-const SETTLING_TIMEOUT: SimDuration = secs(600);
+/// The same if it may still end by itself. Nodes can take minutes to find each other again by gossip, and so can the
+/// scheduler to try a node that has the image.
+const LONG_OBSERVATION_TIME: SimDuration = secs(240);
+/// The most seconds that a cluster gets to settle.
+const LOOKS_MAX: usize = 600;
+/// The longest restart delay that a trial sits out besides.
+const DELAY_MAX: SimDuration = secs(3_600);
 
 /// How many of the attempts in one second failed: requests, or one look at the tasks.
 #[derive(Clone, Copy, Debug, Default)]
@@ -42,12 +45,16 @@ pub(super) struct Second {
 pub(super) struct Visits {
     /// Its index in the model.
     pub(super) site: usize,
+    source: TrafficId,
     /// The hosts that got them.
     pub(super) through: Vec<String>,
+    /// The seconds until each of these hosts has got one, if they can fail on their own. Otherwise zero.
+    pub(super) round: usize,
     pub(super) seconds: Vec<Second>,
 }
 
 /// What an event has done. Seconds count from its start.
+#[derive(Default)]
 pub(super) struct Outcome {
     /// The second of the run in which it began.
     pub(super) start: u64,
@@ -73,6 +80,8 @@ pub(super) struct Outcome {
     pub(super) pending: BTreeSet<String>,
     /// The services whose update was rolled back.
     pub(super) rolled_back: BTreeSet<ServiceId>,
+    /// The services with a task that was rejected meanwhile.
+    pub(super) rejected: BTreeSet<ServiceId>,
     /// True if docker has refused a command.
     pub(super) is_refused: bool,
 }
@@ -80,8 +89,8 @@ pub(super) struct Outcome {
 struct Trial<'a> {
     model: &'a Model,
     cluster: Cluster,
-    sources: Vec<TrafficId>,
-    hits_hosts: bool,
+    /// The newest task before the trial.
+    newest: Option<TaskId>,
     /// The number of notes about data that are older than the trial.
     first_note: usize,
     outcome: Outcome,
@@ -91,29 +100,20 @@ struct Trial<'a> {
 pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
     let mut trial = Trial::new(model, base);
     trial.start_users(event);
-    trial.hits_hosts = !event.hosts.is_empty();
-    let is_manager = |node: &scenarios::cluster::NodeStatus| node.role == NodeRole::Manager;
-    let managers: Vec<String> =
-        trial.cluster.nodes().into_iter().filter(is_manager).map(|node| node.host).collect();
     let lost = if event.kind == Kind::Loss { event.hosts.as_slice() } else { &[] };
-    let expects_leader = |lost: &[String]| {
-        let is_up = |host: &&String| !lost.contains(host) && model.hosts.iter().any(|up| up.name == **host);
-        managers.iter().filter(is_up).count() * 2 > managers.len()
-    };
     trial.apply(event.steps(model));
     if event.kind == Kind::ColdStart {
         trial.watch(POWER_OFF_TIME);
         trial.apply(vec![event.restart()]);
     }
-    trial.outcome.is_healthy = trial.settle(lost, expects_leader(lost));
+    trial.outcome.is_healthy = trial.settle(event, lost);
     trial.outcome.has_quorum = trial.cluster.leader().is_some();
     trial.outcome.pending = pending(&trial.cluster);
     let repairs = event.repairs(model);
     if !trial.outcome.is_healthy && !repairs.is_empty() {
         trial.outcome.repaired_at = Some(trial.outcome.length);
         trial.apply(repairs);
-        let lost = if event.lacks_registry { lost } else { &[] };
-        trial.outcome.is_healthy = trial.settle(lost, expects_leader(lost));
+        trial.outcome.is_healthy = trial.settle(event, if event.lacks_registry { lost } else { &[] });
     }
     trial.finish()
 }
@@ -122,7 +122,7 @@ pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
 pub(super) fn prepare(model: &Model, commands: &[String]) -> (Base, Outcome) {
     let mut trial = Trial::new(model, &model.base);
     trial.apply(commands.iter().cloned().map(Step::Docker).collect());
-    trial.settle(&[], true);
+    trial.settle(&Event::of(Kind::Nothing), &[]);
     trial.watch(model.warm_up);
     (Base::new(trial.cluster.fork()), trial.finish())
 }
@@ -132,11 +132,8 @@ pub(super) fn silent_sites(model: &Model) -> BTreeSet<usize> {
     let mut trial = Trial::new(model, &model.base);
     trial.start_users(&Event::of(Kind::Nothing));
     trial.watch(probe_time(model));
-    let visits = trial.finish().visits.into_iter();
-    visits
-        .filter(|visits| visits.seconds.iter().any(|second| second.failed > 0))
-        .map(|visits| visits.site)
-        .collect()
+    let fails = |visits: &Visits| visits.seconds.iter().any(|second| second.failed > 0);
+    trial.finish().visits.into_iter().filter(fails).map(|visits| visits.site).collect()
 }
 
 /// How long sites are probed. A proxy that draws the network of a task at each poll may answer for a while.
@@ -146,40 +143,27 @@ pub(super) fn probe_time(model: &Model) -> SimDuration {
 
 /// Lets a new cluster run until its managers have done all they can, to a whole second.
 pub(super) fn bring_up(cluster: &mut Cluster) {
-    let newest = cluster.objects().tasks().map(|(id, _)| id).max();
-    let mut quiet = SimDuration::ZERO;
-    for _ in 0..SETTLING_TIMEOUT.as_secs() {
+    let newest = newest_task(cluster);
+    let look = || {
         cluster.run_for(secs(1));
         let is_busy = cluster.store().is_some_and(|store| has_work(store, cluster, newest));
-        quiet = if is_busy { SimDuration::ZERO } else { quiet + secs(1) };
-        if quiet >= STABLE_PERIOD {
-            return;
-        }
-    }
+        Look { is_idle: !is_busy, is_well: !is_busy, has_progress: is_busy, ..Look::default() }
+    };
+    settle(STABLE_PERIOD, std::iter::repeat_with(look).take(LOOKS_MAX));
+}
+
+fn newest_task(cluster: &Cluster) -> Option<TaskId> {
+    cluster.objects().tasks().map(|(id, _)| id).max()
 }
 
 impl<'a> Trial<'a> {
     fn new(model: &'a Model, base: &Base) -> Self {
         let cluster = base.fork();
         let running = model.services.keys().map(|name| (name.clone(), Vec::new())).collect();
-        let outcome = Outcome {
-            start: cluster.now().as_nanos() / 1_000_000_000,
-            length: 0,
-            repaired_at: None,
-            is_healthy: true,
-            timeline: Vec::new(),
-            running,
-            without_containers: BTreeSet::new(),
-            visits: Vec::new(),
-            data: Vec::new(),
-            has_quorum: true,
-            leaderless: 0,
-            pending: BTreeSet::new(),
-            rolled_back: BTreeSet::new(),
-            is_refused: false,
-        };
-        let first_note = cluster.volumes().notes().len();
-        Trial { model, cluster, first_note, sources: Vec::new(), hits_hosts: false, outcome }
+        let outcome =
+            Outcome { start: cluster.now().since(SimTime::ZERO).as_secs(), running, ..Outcome::default() };
+        let (first_note, newest) = (cluster.volumes().notes().len(), newest_task(&cluster));
+        Trial { model, cluster, first_note, newest, outcome }
     }
 
     /// Users avoid the hosts that are hit as long as another one has the port, as a load balancer would.
@@ -197,10 +181,11 @@ impl<'a> Trial<'a> {
             let Some(requests) = through_nodes(&site.entry, site.port, &through, site.source.clone()) else {
                 continue;
             };
-            self.sources.push(self.cluster.send(requests.every(millis(1_000 / RATE)).with(|traffic| {
+            let source = self.cluster.send(requests.every(millis(1_000 / RATE)).with(|traffic| {
                 (traffic.client.timeout, traffic.client.connect_timeout) = (REQUEST_TIMEOUT, REQUEST_TIMEOUT);
-            })));
-            self.outcome.visits.push(Visits { site: index, through, seconds: Vec::new() });
+            }));
+            let round = if site.is_host_port { through.len().div_ceil(RATE as usize) } else { 0 };
+            self.outcome.visits.push(Visits { site: index, source, through, round, seconds: Vec::new() });
         }
     }
 
@@ -209,14 +194,10 @@ impl<'a> Trial<'a> {
             let now = self.cluster.now();
             match &step {
                 Step::Fault(fault) => {
-                    let keys = fault
-                        .as_object()
-                        .into_iter()
-                        .flatten()
-                        .map(|(key, value)| format!("{key}: {}", inline(value)));
-                    self.cluster
-                        .fault(&keys.collect::<Vec<_>>().join(", "))
-                        .expect("its hosts and registries exist");
+                    let keys = fault.as_object().into_iter().flatten();
+                    let keys: Vec<String> =
+                        keys.map(|(key, value)| format!("{key}: {}", inline(value))).collect();
+                    self.cluster.fault(&keys.join(", ")).expect("its hosts and registries exist");
                 }
                 Step::Docker(line) => self.outcome.is_refused |= self.cluster.docker(line).is_err(),
             }
@@ -245,22 +226,43 @@ impl<'a> Trial<'a> {
     }
 
     /// Lets time pass until nothing more is going to change. Returns true if all services and sites are up then.
-    fn settle(&mut self, lost: &[String], expects_leader: bool) -> bool {
-        let newest = self.cluster.objects().tasks().map(|(id, _)| id).max();
-        let mut quiet = SimDuration::ZERO;
-        for _ in 0..SETTLING_TIMEOUT.as_secs() {
+    fn settle(&mut self, event: &Event, lost: &[String]) -> bool {
+        let (model, newest) = (self.model, newest_task(&self.cluster));
+        let managers = self.cluster.nodes().into_iter().filter(|node| node.role == NodeRole::Manager);
+        let is_up = |host: &String| !lost.contains(host) && model.is_up(host);
+        let (up, down): (Vec<String>, Vec<String>) = managers.map(|node| node.host).partition(is_up);
+        let expects_leader = up.len() > down.len();
+        let round = self.outcome.visits.iter().map(|visits| visits.round as u64).max().unwrap_or(0);
+        let usual = OBSERVATION_TIME + model.warm_up + secs(2 * round).saturating_sub(FINAL_WINDOW);
+        let delays = model.services.values().filter(|own| own.is_judged).map(|own| restart_delay(&own.spec));
+        let delays = delays.filter(|delay| *delay <= DELAY_MAX && event.kind.bad_tag().is_none());
+        let delay = delays.max().unwrap_or_default();
+        // A task that is rejected during its delay is replaced only after it, and its successor waits again.
+        let usual = if event.lacks_registry { usual.max(delay + STABLE_PERIOD) } else { usual };
+        let look = || {
             self.watch_second();
-            quiet =
-                if self.is_busy(lost, expects_leader, newest) { SimDuration::ZERO } else { quiet + secs(1) };
-            if quiet >= STABLE_PERIOD && expects_leader && self.is_healthy() {
-                return true;
-            }
-            let is_open = self.hits_hosts && expects_leader && quiet < GOSSIP_OBSERVATION_TIME;
-            if quiet >= OBSERVATION_TIME + self.model.warm_up && !(is_open && self.fails_with_tasks()) {
-                break;
-            }
-        }
-        false
+            let is_idle = !self.is_busy(lost, expects_leader, newest);
+            let lacks_registry = event.lacks_registry && self.outcome.repaired_at.is_none();
+            let may_end = is_idle
+                && expects_leader
+                && !event.hosts.is_empty()
+                && (self.fails_with_tasks() || lacks_registry && self.may_find_image(lost));
+            let observed = if may_end { LONG_OBSERVATION_TIME.max(usual) } else { usual };
+            let is_well = is_idle && expects_leader && self.is_healthy();
+            // The first look comes after a second.
+            Look { is_idle, is_well, has_progress: !is_idle, timeout: observed.saturating_sub(secs(1)) }
+        };
+        let looks = LOOKS_MAX + 2 * delay.as_secs() as usize;
+        settle(STABLE_PERIOD, std::iter::repeat_with(look).take(looks)).is_some()
+    }
+
+    /// True if a service is down, and its next task could go to a node that has its image.
+    fn may_find_image(&self, lost: &[String]) -> bool {
+        self.model.services.iter().any(|(name, service)| {
+            let wanted = self.cluster.objects().service(service.id).map_or(0, |own| own.counts.wanted);
+            let has_host = service.hosts_with_image.iter().any(|host| !lost.contains(host));
+            service.is_judged && wanted > 0 && has_host && !self.is_up(name)
+        })
     }
 
     fn is_busy(&self, lost: &[String], expects_leader: bool, newest: Option<TaskId>) -> bool {
@@ -268,35 +270,31 @@ impl<'a> Trial<'a> {
         let Some(store) = self.cluster.store().filter(|_| has_leader && expects_leader) else {
             return has_leader != expects_leader;
         };
-        let is_awaited = |node: &&std::sync::Arc<sim_core::model::Node>| {
-            let name = self.cluster.simulation().view().host_name(node.host);
-            !lost.iter().any(|host| host == name) && self.model.hosts.iter().any(|host| host.name == name)
-        };
+        let view = self.cluster.simulation().view();
+        let is_awaited = |name: &str| !lost.iter().any(|host| host == name) && self.model.is_up(name);
         let mut unready = store.nodes().filter(|node| node.status.state != NodeState::Ready);
-        unready.any(|node| is_awaited(&node)) || has_work(store, &self.cluster, newest)
+        unready.any(|node| is_awaited(view.host_name(node.host))) || has_work(store, &self.cluster, newest)
     }
 
     fn is_healthy(&self) -> bool {
         let mut services = self.model.services.iter().filter(|(_, service)| service.is_judged);
         services.all(|(name, _)| self.is_up(name))
-            && self.sources.iter().all(|source| self.is_answered(*source))
+            && self.outcome.visits.iter().all(|visits| self.is_answered(visits.source))
     }
 
     /// True if requests to a site fail although its service and its proxy are up.
     fn fails_with_tasks(&self) -> bool {
-        self.sources.iter().zip(&self.outcome.visits).any(|(source, visits)| {
+        self.outcome.visits.iter().any(|visits| {
             let site = &self.model.sites[visits.site];
-            self.is_up(&site.entry) && self.is_up(&site.service) && !self.is_answered(*source)
+            self.is_up(&site.entry) && self.is_up(&site.service) && !self.is_answered(visits.source)
         })
     }
 
     /// True if a service has had a task in each of the last seconds.
     fn is_up(&self, service: &str) -> bool {
-        self.outcome.running[service]
-            .iter()
-            .rev()
-            .take(STABLE_PERIOD.as_secs() as usize)
-            .all(|count| *count > 0)
+        let mut latest =
+            self.outcome.running[service].iter().rev().take(1 + STABLE_PERIOD.as_secs() as usize);
+        latest.all(|count| *count > 0)
     }
 
     /// True if all recent requests of a source were answered.
@@ -308,18 +306,18 @@ impl<'a> Trial<'a> {
     }
 
     fn finish(mut self) -> Outcome {
-        for (source, visits) in self.sources.iter().zip(&mut self.outcome.visits) {
-            let seconds = self.cluster.requests(*source).seconds();
-            let second = |counts: &sim_core::traffic::Counts| Second {
-                tried: counts.answered + counts.failed(),
-                failed: counts.failed(),
-            };
-            visits.seconds = seconds.map(|(_, counts)| second(counts)).collect();
+        let second =
+            |(_, own): (_, &Counts)| Second { tried: own.answered + own.failed(), failed: own.failed() };
+        for visits in &mut self.outcome.visits {
+            visits.seconds = self.cluster.requests(visits.source).seconds().map(second).collect();
         }
         let objects = self.cluster.objects();
         let rolled_back =
             objects.services().filter(|(_, entry)| entry.update == Some(UpdateState::RollbackCompleted));
         self.outcome.rolled_back = rolled_back.map(|(id, _)| id).collect();
+        let new =
+            objects.tasks().filter(|(id, task)| Some(*id) > self.newest && task.state == TaskState::Rejected);
+        self.outcome.rejected = new.filter_map(|(_, task)| task.service).collect();
         let notes = data_notes(&self.cluster.volumes().notes()[self.first_note..], objects);
         self.outcome.data = notes.map(|(service, note)| (service.to_owned(), note.clone())).collect();
         self.outcome
@@ -347,34 +345,4 @@ pub(super) fn pending(cluster: &Cluster) -> BTreeSet<String> {
     let waiting = tasks
         .filter(|task| task.status.state == TaskState::Pending && task.desired_state <= TaskState::Running);
     waiting.map(|task| task.service_annotations.name.clone()).collect()
-}
-
-/// True while a task is starting, a dead one is still listed as running, or an update goes on. A restart loop of the tasks
-/// after `newest` is not waited for.
-fn has_work(store: &Store, cluster: &Cluster, newest: Option<TaskId>) -> bool {
-    let view = cluster.simulation().view();
-    store.services().filter(|service| !service.spec.mode.is_job()).any(|service| {
-        let (mut has_new_end, mut is_starting, mut is_stuck) = (false, false, false);
-        for task in store.tasks_of_service(service.id) {
-            let state = task.status.state;
-            if state > TaskState::Running {
-                has_new_end |= Some(task.id) > newest && RestartLoop::of_end(state).is_some();
-            } else if task.desired_state <= TaskState::Running {
-                let host = task.node.and_then(|node| store.node(node)).map(|node| node.host);
-                let runs =
-                    state == TaskState::Running && host.is_some_and(|host| view.runs_task(host, task.id));
-                is_stuck |= state <= TaskState::Pending;
-                is_starting |= state > TaskState::Pending && !runs;
-            }
-        }
-        let update = service.update_status.as_ref().map(|status| status.state);
-        let is_updating = matches!(update, Some(UpdateState::Updating | UpdateState::RollbackStarted));
-        let is_loop = |tasks: &Vec<TaskId>| {
-            let new = tasks.iter().rev().take_while(|task| Some(**task) > newest);
-            RestartLoop::of(new.filter_map(|task| Some(cluster.objects().task(*task)?.state))).is_some()
-        };
-        let is_looping =
-            || has_new_end && tasks_by_replica(service.id, cluster.objects()).iter().any(is_loop);
-        is_updating && !is_stuck || is_starting && !is_looping()
-    })
 }

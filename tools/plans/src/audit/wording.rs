@@ -9,12 +9,10 @@ use sim_core::kernel::SimDuration;
 use super::Trials;
 use super::events::{Event, Kind};
 use super::harm::{Case, Cause, Harm, Length, Proof};
-use super::model::Model;
+use super::model::{Model, Service, Site};
 use super::rows::{Family, Row};
-use crate::words::{NAMES_MAX, list, list_with, span};
-
-/// What follows a length that no trial has shown.
-const LOOP_ASSUMED: &str = " (assumed: the crash loop goes on)";
+use crate::findings::Level;
+use crate::words::{NAMES_MAX, Names, list, list_with, span};
 
 /// Puts a row into words.
 pub(super) struct Wording<'a> {
@@ -22,6 +20,7 @@ pub(super) struct Wording<'a> {
     events: &'a [Event],
     row: &'a Row,
     services: Vec<(&'a str, &'a Case)>,
+    names: Names<'a>,
 }
 
 impl Cause {
@@ -51,8 +50,17 @@ impl Cause {
 }
 
 impl<'a> Wording<'a> {
-    pub(super) fn new(trials: &'a Trials<'a>, row: &'a Row) -> Self {
-        Wording { model: trials.model, events: &trials.events, row, services: row.services() }
+    pub(super) fn new(trials: &'a Trials<'a>, row: &'a Row, names: Names<'a>) -> Self {
+        Wording { model: trials.model, events: &trials.events, row, services: row.services(), names }
+    }
+
+    fn members(&self) -> impl Iterator<Item = &Service> {
+        self.services.iter().map(|(name, _)| &self.model.services[*name])
+    }
+
+    /// The event of its worst case.
+    fn event(&self) -> &'a Event {
+        &self.events[self.row.cases[0].event]
     }
 
     /// The singular or the plural, by the number of services.
@@ -65,7 +73,7 @@ impl<'a> Wording<'a> {
         let cases =
             self.row.cases.iter().filter(|case| service.is_none() || case.service.as_deref() == service);
         let events = cases.map(|case| &self.events[case.event]).filter(|event| event.is_of_host());
-        events.flat_map(|event| event.hosts.iter().chain(&event.alike)).map(String::as_str).collect()
+        events.flat_map(Event::all_hosts).map(String::as_str).collect()
     }
 
     /// True if each service suffers from the same hosts.
@@ -94,9 +102,7 @@ impl<'a> Wording<'a> {
         let mut parts: Vec<String> =
             verbs(true).map(|verbs| format!("{} {verbs}", self.node())).into_iter().collect();
         let zones: BTreeSet<String> = events.iter().filter_map(|event| zone(event)).collect();
-        parts.extend(
-            verbs(false).map(|verbs| format!("{} {verbs}", any_of(&zones.iter().collect::<Vec<_>>()))),
-        );
+        parts.extend(verbs(false).map(|verbs| format!("{} {verbs}", any_of(&Vec::from_iter(zones)))));
         // A node that fails is enough to name.
         let is_open = parts.is_empty();
         if has(Kind::ColdStart, false) && is_open {
@@ -108,7 +114,9 @@ impl<'a> Wording<'a> {
             parts.push(format!("the service is updated{meanwhile}"));
         }
         let release = match self.services.as_slice() {
-            [(proxy, _)] if self.sites_behind_proxy().is_some() => format!("a release of {proxy}"),
+            [(proxy, _)] if self.sites_behind_proxy().is_some() => {
+                format!("a release of {}", self.names.of(proxy))
+            }
             _ => "a release".to_owned(),
         };
         match (has(Kind::BrokenImage, false), has(Kind::MissingImage, false)) {
@@ -128,60 +136,48 @@ impl<'a> Wording<'a> {
             _ if !self.model.is_assumed && self.has_common_hosts() => any_of(&hosts),
             _ if self.row.cause == Cause::NoQuorum && self.model.managers == 1 => "the manager".to_owned(),
             _ if self.row.cause == Cause::NoQuorum => "a manager".to_owned(),
-            [(name, _)] => format!("{} node of {name}", if is_single { "the" } else { "a" }),
+            [(name, _)] => format!("{} node of {}", if is_single { "the" } else { "a" }, self.names.of(name)),
             _ if is_single => "their node".to_owned(),
             _ => "one of their nodes".to_owned(),
         }
     }
 
     /// The services, with their nodes if those differ.
-    fn names(&self) -> String {
-        let with_host = |(name, _): &(&str, &Case)| match self
-            .hosts(Some(name))
-            .into_iter()
-            .collect::<Vec<_>>()
-            .as_slice()
-        {
+    fn subjects(&self) -> String {
+        let with_host = |(name, _): &(&str, &Case)| match Vec::from_iter(self.hosts(Some(name))).as_slice() {
             [host] if !self.model.is_assumed && !self.has_common_hosts() => format!("{name} ({host})"),
-            _ => (*name).to_owned(),
+            _ => self.names.of(name).to_owned(),
         };
         list(&self.services.iter().map(with_host).collect::<Vec<_>>())
     }
 
     fn effect(&self) -> String {
-        let (harm, case) = (self.row.harm(), &self.row.cases[0]);
+        let harm = self.row.harm();
         let is_named = self.services.len() == 1 && self.model.is_assumed && !self.hosts(None).is_empty();
         let names =
-            if is_named && self.row.cause != Cause::NoQuorum { "it".to_owned() } else { self.names() };
-        let length = |length| self.length(length, &self.events[case.event]);
+            if is_named && self.row.cause != Cause::NoQuorum { "it".to_owned() } else { self.subjects() };
         match harm {
             _ if self.row.cause == Cause::NoQuorum => {
-                let stays = match harm {
-                    Harm::Down(_) => format!(", and {names} {} down", self.form("is", "are")),
-                    Harm::Errors(_)
-                    | Harm::NoQuorum
-                    | Harm::TwoWriters
-                    | Harm::DataLost
-                    | Harm::DataDamaged => String::new(),
+                let is_down = matches!(harm, Harm::Down(_));
+                let stays = if is_down {
+                    format!(", and {names} {} down", self.form("is", "are"))
+                } else {
+                    String::new()
                 };
                 format!("the swarm has no quorum{stays} until it is back")
             }
             Harm::Down(until) => match self.sites_behind_proxy().filter(|_| self.services.len() == 1) {
-                Some(sites) => format!("{sites} down {}", length(until)),
-                None => format!("{names} {} {}", self.outage_verb(), length(until)),
+                Some(sites) => format!("{sites} down {}", self.length(until)),
+                None => format!("{names} {} {}", self.outage_verb(), self.length(until)),
             },
-            Harm::Errors(until) => format!("some requests to {names} fail {}", length(until)),
+            Harm::Errors(until) => format!("some requests to {names} fail {}", self.length(until)),
             Harm::DataLost if self.row.cause == Cause::InContainer => {
                 format!("{names} {} data", self.form("loses its", "lose their"))
             }
-            Harm::DataLost if self.row.cause == Cause::HostPath => {
-                format!(
-                    "{names} {} data, unless the path is shared",
-                    self.form("starts without its", "start without their")
-                )
-            }
             Harm::DataLost => {
-                format!("{names} {} data", self.form("starts without its", "start without their"))
+                let unless =
+                    if self.row.cause == Cause::HostPath { ", unless the path is shared" } else { "" };
+                format!("{names} {} data{unless}", self.form("starts without its", "start without their"))
             }
             Harm::DataDamaged => {
                 format!("two tasks of {names} write to the same files, which damages the data")
@@ -202,15 +198,10 @@ impl<'a> Wording<'a> {
     /// `all 12 sites behind edge_proxy are`, if the first service of the row is a proxy.
     fn sites_behind_proxy(&self) -> Option<String> {
         let (name, case) = self.services.first()?;
-        let routed = |site: &&super::model::Site| site.entry == *name && site.url.is_some();
+        let routed = |site: &&Site| site.entry == *name && site.url.is_some();
         let all: BTreeSet<String> = self.model.sites.iter().filter(routed).map(|site| site.name()).collect();
-        let hit: BTreeSet<String> = case
-            .sites
-            .iter()
-            .map(|site| &self.model.sites[*site])
-            .filter(routed)
-            .map(|site| site.name())
-            .collect();
+        let hit = case.sites.iter().map(|site| &self.model.sites[*site]).filter(routed);
+        let (hit, name) = (hit.map(|site| site.name()).collect::<BTreeSet<_>>(), self.names.of(name));
         Some(match hit.len() {
             0 => return None,
             1 => format!("{} behind {name} is", hit.first()?),
@@ -219,37 +210,28 @@ impl<'a> Wording<'a> {
         })
     }
 
-    fn length(&self, length: Length, event: &Event) -> String {
+    fn length(&self, length: Length) -> String {
         let is_uniform = self.row.cases.iter().all(|case| case.harm == self.row.harm());
-        match length {
-            Length::Seconds(seconds) if !is_uniform => {
-                format!("for up to {}", span(SimDuration::from_secs(seconds)))
-            }
-            Length::Forever if self.row.cases.iter().any(|case| case.is_assumed_to_last) => {
-                how_long(length, event) + LOOP_ASSUMED
-            }
-            Length::Seconds(_) | Length::UntilRepair | Length::Forever => how_long(length, event),
-        }
+        let is_assumed = self.row.cases.iter().any(|case| case.is_assumed_to_last);
+        how_long(length, self.event(), if is_uniform { "about" } else { "up to" }, is_assumed)
     }
 
     pub(super) fn cause(&self) -> String {
         let (it, its) = (self.form("it", "them"), self.form("Its", "Their"));
         let place = |noun: &str| match self.services.as_slice() {
-            [(_, case)] => format!("Its {noun} {} is", case.place),
+            [(_, case)] => format!("Its {noun} {} is", self.names.of(&case.place)),
             _ => format!("Their {noun}s are"),
         };
-        let is_zone = self.events[self.row.cases[0].event].zone.is_some();
+        let event = self.event();
+        let together = if event.zone.is_some() { "in that zone" } else { "on one node" };
         let mut text = match self.row.cause {
             Cause::LocalVolume => format!("{} local, and nothing keeps {it} on that node", place("volume")),
             Cause::HostPath => {
                 format!("{} on the host, and nothing keeps {it} on that node", place("folder"))
             }
             Cause::InContainer => {
-                let remark = if self.row.level(self.model) == crate::findings::Level::Problem {
-                    ""
-                } else {
-                    ", which is fine only for a cache"
-                };
+                let is_problem = self.row.level(self.model) == Level::Problem;
+                let remark = if is_problem { "" } else { ", which is fine only for a cache" };
                 format!("No named volume holds the data, so each new task starts empty{remark}")
             }
             Cause::FolderPerHostname => {
@@ -279,25 +261,20 @@ impl<'a> Wording<'a> {
             Cause::SingleReplica => {
                 format!("{} one replica, which has to start elsewhere", self.form("It has", "Each has"))
             }
-            Cause::Together => format!(
-                "All {} replicas are {}",
-                its.to_lowercase(),
-                if is_zone { "in that zone" } else { "on one node" }
-            ),
+            Cause::Together => format!("All {} replicas are {together}", self.form("its", "their")),
             Cause::StaleRoute => "Requests go to a lost task until Swarm or the proxy notices".to_owned(),
             Cause::NoRollback => "The update stops old tasks, and nothing rolls it back".to_owned(),
             Cause::SlowRollback => "The old task is gone before the update is rolled back".to_owned(),
             Cause::Unknown => "`swarm-sim why` explains it in the scenario".to_owned(),
         };
+        let is_short = self.row.harm().seconds().is_some();
+        if self.row.cause == Cause::NoImage && is_short {
+            text.push_str(", so tasks are rejected until one gets a node that has it");
+        }
         text.push_str(&self.assumption());
         text.push('.');
-        let event = &self.events[self.row.cases[0].event];
-        let is_short =
-            matches!(self.row.harm(), Harm::Down(Length::Seconds(_)) | Harm::Errors(Length::Seconds(_)));
-        if is_short
-            && event.kind == Kind::Loss
-            && self.model.leader.iter().any(|leader| event.hosts.contains(leader))
-        {
+        let is_leader = self.model.leader.iter().any(|leader| event.hosts.contains(leader));
+        if is_short && event.kind == Kind::Loss && is_leader {
             text.push_str(if self.model.is_assumed {
                 " That time is for a node that is also the leader."
             } else {
@@ -309,35 +286,25 @@ impl<'a> Wording<'a> {
         }
         if let Some(row) = &self.row.without_registry {
             let names: Vec<&str> = row.services().into_iter().map(|(name, _)| name).collect();
-            let whom = if names.len() == self.services.len() {
-                String::new()
-            } else {
-                format!(" for {}", list(&names))
-            };
+            let is_all = names.len() == self.services.len();
+            let whom = if is_all { String::new() } else { format!(" for {}", self.names.list(&names)) };
             text.push_str(&format!(" If the registry is away, the outage lasts{whom} until that is back (assumed: the new node lacks the image)."));
         }
         if let ([(name, _)], false) = (self.services.as_slice(), self.row.family == Family::Data) {
             let callers: Vec<&String> = self.model.services[*name].callers.iter().collect();
             let depend = plural(callers.len() as u64, "depends", "depend");
-            text.extend((!callers.is_empty()).then(|| format!(" {} {depend} on it.", list(&callers))));
+            text.extend(
+                (!callers.is_empty()).then(|| format!(" {} {depend} on it.", self.names.list(&callers))),
+            );
         }
         text
     }
 
     fn tie(&self) -> String {
-        let constraints = |name: &str| {
-            self.model.services[name]
-                .spec
-                .task
-                .placement
-                .iter()
-                .flat_map(|own| own.constraints.clone())
-                .collect::<Vec<_>>()
-        };
-        let all: BTreeSet<Vec<String>> = self.services.iter().map(|(name, _)| constraints(name)).collect();
+        let all: BTreeSet<&[String]> = self.members().map(Service::constraints).collect();
         let it = self.form("it", "them");
         match all.first().filter(|_| all.len() == 1) {
-            Some(none) if none.is_empty() => "There is no other active node".to_owned(),
+            Some([]) => "There is no other active node".to_owned(),
             Some(common) => format!("Only there can a task meet {}", list(common)),
             None => format!("Constraints tie {it} there"),
         }
@@ -345,11 +312,9 @@ impl<'a> Wording<'a> {
 
     /// What a cause rests on in an assumed cluster, in parentheses.
     fn assumption(&self) -> String {
-        let wants_manager = |(name, _): &(&str, &Case)| {
-            let constraints = self.model.services[*name].spec.task.constraints();
-            constraints
-                .iter()
-                .any(|constraint| constraint.key() == "node.role" && constraint.value() == "manager")
+        let wants_manager = |service: &Service| {
+            let constraints = service.spec.task.constraints();
+            constraints.iter().any(|own| own.key() == "node.role" && own.value() == "manager")
         };
         let moves = matches!(self.row.cause, Cause::LocalVolume | Cause::HostPath | Cause::HostPort);
         if self.services.iter().any(|(name, _)| self.model.input.uncertain.contains(*name)) {
@@ -358,7 +323,7 @@ impl<'a> Wording<'a> {
             " (assumed: no other node has the label)".to_owned()
         } else if self.row.rests_on_assumption {
             " (on the assumed nodes)".to_owned()
-        } else if self.model.is_assumed && moves && self.services.iter().any(wants_manager) {
+        } else if self.model.is_assumed && moves && self.members().any(wants_manager) {
             format!(" (assumed: {})", counted(self.model.managers as u64, "manager"))
         } else {
             String::new()
@@ -367,34 +332,30 @@ impl<'a> Wording<'a> {
 
     /// One case as a sentence.
     pub(super) fn case(&self, case: &Case) -> String {
-        let row = Row { cases: vec![case.clone()], fix: None, without_registry: None, ..*self.row };
-        let row = Row {
-            cause: if case.service.is_some() && row.cause == Cause::NoQuorum {
-                Cause::Unknown
-            } else {
-                row.cause
-            },
-            ..row
-        };
-        Wording { model: self.model, events: self.events, services: row.services(), row: &row }.text()
+        let is_of_quorum = case.service.is_some() && self.row.cause == Cause::NoQuorum;
+        let cause = if is_of_quorum { Cause::Unknown } else { self.row.cause };
+        let row = Row { cause, cases: vec![case.clone()], fix: None, without_registry: None, ..*self.row };
+        Wording { services: row.services(), row: &row, ..*self }.text()
     }
 }
 
 /// `zone=a`, if the event hits a zone.
 pub(super) fn zone(event: &Event) -> Option<String> {
-    event.zone.as_ref().map(|zone| format!("{}={}", zone.label, zone.value))
+    event.zone.as_ref().map(|(label, value)| format!("{label}={value}"))
 }
 
 fn any_of<S: AsRef<str>>(names: &[S]) -> String {
     if names.len() <= NAMES_MAX { list_with(names, "or") } else { format!("any of {}", list(names)) }
 }
 
-fn how_long(length: Length, event: &Event) -> String {
+/// `is_assumed` says that no trial has shown an outage to last.
+fn how_long(length: Length, event: &Event, about: &str, is_assumed: bool) -> String {
     match length {
-        Length::Seconds(seconds) => format!("for about {}", span(SimDuration::from_secs(seconds))),
+        Length::Seconds(seconds) => format!("for {about} {}", span(SimDuration::from_secs(seconds))),
         Length::UntilRepair if event.lacks_registry => "until the registry is back".to_owned(),
         Length::UntilRepair if event.zone.is_some() => "until the nodes are back".to_owned(),
         Length::UntilRepair => "until the node is back".to_owned(),
+        Length::Forever if is_assumed => "until someone acts (assumed: the crash loop goes on)".to_owned(),
         Length::Forever => "until someone acts".to_owned(),
     }
 }

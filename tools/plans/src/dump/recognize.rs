@@ -64,10 +64,7 @@ fn digests_of(dump: &mut Dump, variables: &BTreeMap<String, String>) -> Result<V
     dump.configs.iter().filter_map(|config| str::from_utf8(&config.data).ok()).for_each(note);
     if salts.len() > SALTS_MAX {
         let problem = format!("the files have digests of more than {SALTS_MAX} dumps");
-        return Err(PlanError::Refused {
-            problem,
-            help: "give --cluster one file of `swarm-sim dump`".to_owned(),
-        });
+        return Err(PlanError::refused(problem, "give --cluster one file of `swarm-sim dump`"));
     }
     let key = variables.get(KEY_VARIABLE).map(String::as_str).filter(|key| !key.is_empty());
     salts.iter().map(|salt| Digests::of_salt(salt, key)).collect::<Option<_>>().ok_or_else(|| {

@@ -3,12 +3,13 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use scenarios::dump::Dump;
-use sim_core::kernel::SimDuration;
+use sim_core::model::TaskSpec;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::ExistingService;
-use sim_core::model::spec::{ContainerOptions, DEFAULT_RESTART_DELAY};
-use sim_core::model::{RestartCondition, RestartPolicy, TaskSpec};
+use sim_core::model::spec::ContainerOptions;
 use stacks::Objects;
+
+use crate::specs::{restart_policy, stop_grace_period};
 
 /// Only tasks show which IDs the networks `host` and `bridge` have. A service without tasks is on such a network if the
 /// stack says so, and the dump has other networks but not this one.
@@ -34,21 +35,15 @@ pub(crate) fn adopt_defaults(service: &mut ExistingService, deploy: &StackDeploy
     let name = &service.create.spec.annotations.name;
     let own = deploy.services.iter().find(|own| own.spec.annotations.name == *name);
     let Some(own) = own.filter(|_| service.tasks.is_empty()).map(|own| &*own.spec.task) else { return };
-    let grace = |task: &TaskSpec| task.container.stop_grace_period.unwrap_or(SimDuration::from_secs(10));
-    let restart = |task: &TaskSpec| {
-        let always = RestartPolicy { condition: RestartCondition::Any, ..RestartPolicy::default() };
-        let RestartPolicy { condition, delay, max_attempts, window } = task.restart.unwrap_or(always);
-        (condition, delay.unwrap_or(DEFAULT_RESTART_DELAY), max_attempts, window.unwrap_or_default())
-    };
     let amounts = |task: &TaskSpec| {
         let resources = task.resources.clone().unwrap_or_default();
         (resources.limits.unwrap_or_default(), resources.reservations.unwrap_or_default())
     };
     let task = Arc::make_mut(&mut service.create.spec.task);
-    if grace(task) == grace(own) {
+    if stop_grace_period(&task.container) == stop_grace_period(&own.container) {
         task.container.stop_grace_period = own.container.stop_grace_period;
     }
-    if restart(task) == restart(own) {
+    if restart_policy(task) == restart_policy(own) {
         task.restart = own.restart;
     }
     if amounts(task) == amounts(own) {

@@ -46,12 +46,8 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
         return;
     }
     let runs = evidence.runs;
-    let released: BTreeSet<String> = evidence
-        .services
-        .iter()
-        .filter(|service| is_touched(service))
-        .map(|service| full_name(runs, &service.name))
-        .collect();
+    let touched = evidence.services.iter().filter(|service| is_touched(service));
+    let released: BTreeSet<String> = touched.map(|service| full_name(runs, &service.name)).collect();
     let prepared = prepare(runs, &released);
     let mut baseline = runs.variant(&prepared, []);
     let all = if released.is_empty() { 1 } else { runs.outcomes.len() };
@@ -231,15 +227,12 @@ fn covers(old: &ReportedFinding, new: &ReportedFinding, baseline: &Runs<'_>) -> 
 /// What the runs have shown about the service of a finding.
 fn seen<'a>(finding: &ReportedFinding, runs: &'a Runs<'_>) -> Vec<&'a ServiceOutcome> {
     let name = finding.service.as_ref().map(|service| full_name(runs, service));
-    let outcomes = runs.outcomes.iter();
-    outcomes.filter_map(|outcome| outcome.services.get(name.as_ref()?)).collect()
+    runs.outcomes.iter().filter_map(|outcome| outcome.services.get(name.as_ref()?)).collect()
 }
 
 /// True for requests that fail, or a service that is down, only while tasks are replaced.
 fn is_passing(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
-    let recovers = |run: &&ServiceOutcome| {
-        run.end == End::Converged && !run.requests.as_ref().map_or(run.is_down, |loss| loss.is_lasting)
-    };
+    let recovers = |run: &&ServiceOutcome| run.end == End::Converged && !run.stays_down();
     finding.topic() == Some(Topic::Requests)
         && finding.level != Level::Note
         && finding.times.is_some()

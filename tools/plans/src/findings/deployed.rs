@@ -4,6 +4,7 @@ use sim_core::model::{ContainerSpec, RestartCondition, ServiceSpec};
 
 use super::{Evidence, Kind, ReportedFinding, Statement};
 use crate::inputs::Prepared;
+use crate::specs::restart_policy;
 use crate::trial::{ServiceOutcome, ServicePlan, full_name};
 
 /// A service of the files.
@@ -60,8 +61,7 @@ impl<'a> Deployed<'a> {
 
     /// True if its tasks are meant to end.
     pub(super) fn runs_once(&self) -> bool {
-        let restart = self.after.task.restart.as_ref();
-        self.after.mode.is_job() || restart.is_some_and(|policy| policy.condition == RestartCondition::None)
+        self.after.mode.is_job() || restart_policy(&self.after.task).condition == RestartCondition::None
     }
 
     /// True if a value has a placeholder, so that nothing follows from it.

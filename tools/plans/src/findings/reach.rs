@@ -17,6 +17,7 @@ use crate::findings::kinds::{
 };
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Statement};
 use crate::inputs::{Prepared, assumed};
+use crate::specs::existing;
 use crate::unknown::Unknown;
 use crate::words::{belongs, key, plain};
 
@@ -114,9 +115,8 @@ pub(crate) fn in_plan(evidence: &Evidence<'_>, check: Check) -> Vec<ReportedFind
 /// The cluster before and after a deployment.
 fn layouts(prepared: &Prepared) -> (Layout<'_>, Layout<'_>) {
     let (stack, deploy) = (prepared.deploy.stack.as_str(), &prepared.deploy);
-    let existing = prepared.setup.initial.existing.services.iter().map(|service| &service.create);
     let mut before = BTreeMap::new();
-    for create in existing.chain(prepared.was.iter().flat_map(|was| &was.services)) {
+    for create in existing(&prepared.setup).chain(prepared.was.iter().flat_map(|was| &was.services)) {
         before.insert(full_name(create), create);
     }
     let is_own = |create: &ServiceCreate| belongs(&create.spec.annotations.labels, stack);

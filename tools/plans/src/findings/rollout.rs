@@ -1,5 +1,6 @@
 //! What the kinds of findings about services that do not get all their tasks share.
 use reports::plural;
+use sim_core::internal::RestartLoop;
 use sim_core::model::ServiceMode;
 
 use super::{Level, ReportedFinding, causes, how_often};
@@ -28,7 +29,7 @@ pub(super) fn survivors(service: &ServicePlan, seen: &ServiceOutcome) -> String 
 /// Why an update pauses or is rolled back.
 pub(super) fn why_update_fails(service: &ServicePlan, seen: &ServiceOutcome) -> String {
     let name = &service.name;
-    match &seen.task_end {
+    let why = match &seen.task_end {
         Some(TaskEnd::Failed(error)) => format!("A new task of {name} fails. {}", causes::docker_says(error)),
         Some(TaskEnd::Completed) => {
             format!(
@@ -38,6 +39,11 @@ pub(super) fn why_update_fails(service: &ServicePlan, seen: &ServiceOutcome) -> 
         None => format!(
             "A new task of {name} stops within update_config.monitor, which docker counts as a failure."
         ),
+    };
+    why + match seen.restart_loop {
+        Some(RestartLoop::Crash) => " Its successors fail too, in a crash loop.",
+        Some(RestartLoop::Completion) => " It is restarted again and again.",
+        None => "",
     }
 }
 

@@ -1,4 +1,5 @@
 //! Placeholders that a script replaces before it deploys: `{{version}}`, `__TAG__`, `<domain>`.
+use scenarios::dump::internal::{Secret, secret_lines};
 use stacks::StackFile;
 
 use crate::unknown::{Missing, Unknown};
@@ -41,13 +42,14 @@ const FUNCTIONS: [&str; 12] = [
 pub(super) fn filled(files: &[StackFile], unknown: &mut Unknown) -> Vec<StackFile> {
     let fill = |file: &StackFile| {
         let Ok(text) = std::str::from_utf8(&file.contents) else { return file.clone() };
-        let text: String = text.split_inclusive('\n').map(|line| filled_line(line, unknown)).collect();
+        let lines = text.split_inclusive('\n').zip(secret_lines(text));
+        let text: String = lines.map(|(line, is_secret)| filled_line(line, is_secret, unknown)).collect();
         StackFile { name: file.name.clone(), contents: text.into_bytes() }
     };
     files.iter().map(fill).collect()
 }
 
-fn filled_line(line: &str, unknown: &mut Unknown) -> String {
+fn filled_line(line: &str, is_secret: bool, unknown: &mut Unknown) -> String {
     if line.trim_start().starts_with('#') {
         return line.to_owned();
     }
@@ -56,7 +58,11 @@ fn filled_line(line: &str, unknown: &mut Unknown) -> String {
         let found = if at < done { None } else { placeholder(&line[..at], &line[at..]) };
         let Some((length, shown)) = found else { continue };
         filled.push_str(&line[done..at]);
-        filled.push_str(&unknown.word(Missing::Placeholder(shown)));
+        // A comment can have any value.
+        filled.push_str(&unknown.word(match is_secret || line[..at].contains(" #") {
+            true => Missing::Concealed(Secret::new(shown)),
+            false => Missing::Placeholder(shown),
+        }));
         done = at + length;
     }
     filled + &line[done..]

@@ -19,7 +19,7 @@ pub(crate) fn summary(unknown: &Unknown, has_before: bool) -> Option<Assumption>
     let name = |missing: &&Missing| match missing {
         Missing::Variable(name) | Missing::Placeholder(name) => Some(plain(name)),
         Missing::File(path) => Some(plain(&unknown.show(path))),
-        Missing::Unnamed(_) => None,
+        Missing::Unnamed(_) | Missing::Concealed(_) => None,
     };
     let subjects: Vec<String> = all.iter().filter_map(name).collect();
     let has_variables = all.iter().any(|missing| matches!(missing, Missing::Variable(_)));

@@ -54,10 +54,9 @@ pub(crate) fn add_to(
             "With `order: stop-first`, the old task ends before the new one starts, at the price of a pause.";
         finding.reasons.push(untried.to_owned());
     }
-    findings
-        .iter_mut()
-        .filter(|finding| finding.is_about_requests())
-        .for_each(|finding| explain_missing_advice(finding, evidence));
+    for finding in findings.iter_mut().filter(|finding| finding.is_about_requests()) {
+        explain_missing_advice(finding, evidence);
+    }
     fixed.filter(|_| is_for_files)
 }
 
@@ -76,11 +75,8 @@ fn try_remedies(
     let mut all: Vec<(usize, Goal<'_>, Vec<Remedy>)> = Vec::new();
     for (finding, service) in &cases.stuck {
         let rules = drafter.rules(service, Symptom::Unschedulable).into_iter();
-        all.push((
-            *finding,
-            Goal::Convergence,
-            rules.filter_map(|rule| drafter.remedy(service, &[rule])).collect(),
-        ));
+        let remedies = rules.filter_map(|rule| drafter.remedy(service, &[rule]));
+        all.push((*finding, Goal::Convergence, remedies.collect()));
     }
     for (finding, service) in &cases.sharing {
         all.push((*finding, Goal::OneWriter, drafter.stop_first(service).into_iter().collect()));
@@ -208,8 +204,7 @@ fn explain_missing_advice(finding: &mut Finding, evidence: &Evidence<'_>) {
             finding.reasons.push(why("looks like a program that must run only once"));
         }
     }
-    let is_lasting = worst.requests.as_ref().map_or(worst.is_down, |requests| requests.is_lasting);
-    if finding.code == kinds::outage::KIND.code && finding.advice.is_empty() && !is_lasting {
+    if finding.code == kinds::outage::KIND.code && finding.advice.is_empty() && !worst.stays_down() {
         let hint = evidence.accepted.hint(&name, finding.code);
         finding.reasons.push(format!("If the outage is intended, {hint}."));
     }

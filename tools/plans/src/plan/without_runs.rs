@@ -62,11 +62,8 @@ fn finding(error: &StackError, client: &Client<'_>) -> ReportedFinding {
     let mut finding =
         refused::KIND.finding(None, format!("Docker refuses {file}: {}.", message(error, client)));
     if !error.help.is_empty() {
-        finding.reasons.push(format!(
-            "Help: {}{}",
-            plain(&error.help),
-            if error.help.ends_with('?') { "" } else { "." }
-        ));
+        let end = if error.help.ends_with('?') { "" } else { "." };
+        finding.reasons.push(format!("Help: {}{end}", plain(&error.help)));
     }
     if error.kind == ErrorKind::Image && error.at.as_ref().is_some_and(|at| !at.excerpt.contains("image")) {
         finding.reasons.push("If this file extends another one, give both: `-c BASE -c FILE`.".to_owned());

@@ -7,7 +7,7 @@ use super::document::{Block, Document, Entry, Language, Span};
 use super::formats::terminal;
 use crate::audit::{Audit, Risk};
 use crate::findings::Level;
-use crate::words::{as_in_files, list, plain};
+use crate::words::{Names, plain};
 
 /// The lines of one screen.
 const SCREEN: usize = 30;
@@ -34,13 +34,9 @@ pub(super) enum Medium<'a> {
 }
 
 pub(super) fn document(audit: &Audit, medium: Medium<'_>) -> Document {
-    let (mut shown, mut footnote) = (audit.risks.len(), basis(audit));
-    match medium {
-        Medium::Screen { shown: fitting, .. } => shown = fitting,
-        Medium::Terminal | Medium::Comment { .. } | Medium::Page { .. } => {
-            footnote.extend_from_slice(&audit.assumptions)
-        }
-    }
+    let fitting = if let Medium::Screen { shown, .. } = medium { Some(shown) } else { None };
+    let (shown, mut footnote) = (fitting.unwrap_or(audit.risks.len()), basis(audit));
+    footnote.extend(audit.assumptions.iter().filter(|_| fitting.is_none()).cloned());
     let mut blocks = vec![match medium {
         Medium::Screen { .. } | Medium::Terminal => Block::Paragraph(Tone::Heading, headline(audit)),
         Medium::Comment { .. } => Block::Heading(format!("Audit of {}", headline(audit))),
@@ -109,15 +105,8 @@ fn entry(risk: &Risk, index: usize, medium: Medium<'_>) -> Entry {
     }
     let is_data = risk.is_of_data && risk.level == Level::Problem;
     let label = if is_data { "data" } else { risk.level.name() }.to_uppercase();
-    Entry {
-        level: risk.level,
-        label,
-        text: risk.text.clone(),
-        place: None,
-        reasons: Vec::new(),
-        body,
-        alert: None,
-    }
+    let text = risk.text.clone();
+    Entry { level: risk.level, label, text, place: None, reasons: Vec::new(), body, alert: None }
 }
 
 /// Its commands, its cases and its scenario.
@@ -160,16 +149,12 @@ fn headline(audit: &Audit) -> String {
 
 /// What the answer rests on, in sentences.
 fn basis(audit: &Audit) -> Vec<String> {
-    let by_tasks = match audit.without_requests.as_slice() {
-        [] => None,
-        all if all.len() == audit.services.len() => {
-            Some("No requests were sent: services are judged by their tasks.".to_owned())
+    let by_tasks = Names(audit.stack.as_deref()).any(&audit.without_requests).map(|names| {
+        match audit.without_requests.len() == audit.services.len() {
+            true => "No requests were sent: services are judged by their tasks.".to_owned(),
+            false => format!("Judged by their tasks, without requests: {names}."),
         }
-        some => Some(format!(
-            "Judged by their tasks, without requests: {}.",
-            as_in_files(&list(some), audit.stack.as_deref())
-        )),
-    };
+    });
     let trials =
         format!("{}; times rest on assumed pulls and starts.", counted(audit.trials as u64, "trial"));
     std::iter::once(trials).chain(by_tasks).chain(audit.caveats.iter().cloned()).collect()

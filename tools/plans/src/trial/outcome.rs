@@ -4,21 +4,20 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::advice::internal::data_notes;
-use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop, tasks_by_replica, user_options};
+use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop, user_options};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{Network, NetworkId, Service, ServiceSpec, TaskId, TaskState, UpdateState};
 use sim_core::record::Recording;
 use sim_core::{DataNote, Store};
 
+use super::exits::{Fate, fates, is_slow_loop, restart_loop};
 use super::progress::{
-    Progress, RunningCounts, eligible_nodes, free_memory, last_end, last_failure, running_tasks,
-    time_to_converge,
+    Progress, RunningCounts, eligible_nodes, free_memory, last_end, running_tasks, time_to_converge,
 };
-use super::{NodeMemory, Obstacle, Refusal, RequestLoss, Trial, WayOutcome};
+use super::{NodeMemory, Obstacle, Refusal, RequestLoss, STALL_TIMEOUT, Trial, WayOutcome};
 use crate::fields::differences;
 use crate::inputs::assumed::as_written;
-use crate::specs::runs_once;
+use crate::specs::{restart_delay, restarts_always, runs_once};
 use crate::words::belongs;
 
 /// What a run has shown.
@@ -83,8 +82,12 @@ pub(crate) struct ServiceOutcome {
     pub(crate) requests: Option<RequestLoss>,
     /// What requests have shown about its ports, its routes and the calls to it.
     pub(crate) ways: Vec<WayOutcome>,
-    /// How the latest of its new tasks has ended, if its update has failed.
+    /// How the latest of its new tasks has ended by itself.
     pub(crate) task_end: Option<TaskEnd>,
+    /// The loop that one of its replicas is in at the end.
+    pub(crate) restart_loop: Option<RestartLoop>,
+    /// True if its tasks serve most of the time nevertheless. One that waits for its restart then counts as running.
+    pub(crate) has_slow_loop: bool,
 }
 
 impl ServiceOutcome {
@@ -103,6 +106,11 @@ impl ServiceOutcome {
             (None, Some((_, length))) => length,
             (None, None) => SimDuration::ZERO,
         }
+    }
+
+    /// True if it still does not answer at the end or, if it has no users, has no running task.
+    pub(crate) fn stays_down(&self) -> bool {
+        self.requests.as_ref().map_or(self.is_down, |requests| requests.is_lasting)
     }
 
     pub(crate) fn failed_requests(&self) -> u64 {
@@ -151,18 +159,14 @@ impl Snapshot {
     pub(super) fn of_stack(cluster: &Cluster, trial: &Trial<'_>) -> BTreeMap<String, Snapshot> {
         let stack = &trial.deploy.stack;
         let Some(store) = cluster.simulation().view().store() else { return BTreeMap::new() };
-        let mut snapshots = BTreeMap::new();
+        let (mut snapshots, is_pinned) = (BTreeMap::new(), !trial.prepared.pins.is_empty());
         for service in store.services().filter(|service| belongs(&service.spec.annotations.labels, stack)) {
             let (progress, running) =
-                (Progress::of(service, store, cluster), running_tasks(service.id, store, cluster));
+                (Progress::of(service, store, cluster), running_tasks(service.id, store, cluster, false));
             let snapshot = Snapshot {
                 spec: as_written(&service.spec),
                 // The first placement of the old tasks is not a part of their history.
-                previous: service
-                    .previous_spec
-                    .as_ref()
-                    .filter(|_| trial.prepared.pins.is_empty())
-                    .map(as_written),
+                previous: service.previous_spec.as_ref().filter(|_| !is_pinned).map(as_written),
                 idle: progress.desired.saturating_sub(running.len() as u64),
                 running,
                 has_converged: progress.has_converged(),
@@ -244,21 +248,33 @@ impl Deployed<'_> {
     ) -> ServiceOutcome {
         let no_tasks = BTreeMap::new();
         let old_tasks = before.map_or(&no_tasks, |before| &before.running);
-        let tasks = running_tasks(service.id, store, self.cluster);
+        let after = as_written(&service.spec);
+        let running = running_tasks(service.id, store, self.cluster, false);
+        // Docker may have stored the same settings with other defaults or another digest.
+        let is_same = |old: &ServiceSpec| {
+            *old == *after
+                || running.keys().eq(old_tasks.keys())
+                    && differences(old, &after, &|id| format!("{id:?}")).is_empty()
+        };
+        // The deployment is not to blame for a service that was stuck before and that it leaves alone.
+        let is_untouched = before.is_some_and(|before| !before.has_converged && is_same(&before.spec));
+        let end = if is_untouched { End::Converged } else { self.end(service, store) };
+        let restart_loop = match end {
+            End::Exits(kind, _) => kind,
+            End::Paused if !self.trial.is_bad_release && restart_delay(&after) <= STALL_TIMEOUT => {
+                restart_loop(&self.final_fates(service))
+            }
+            End::Converged | End::Paused | End::RolledBack | End::Stuck(_) => None,
+        };
+        let has_slow_loop = restart_loop.is_some() && is_slow_loop(&self.trial.setup, &after);
+        let tasks =
+            if has_slow_loop { running_tasks(service.id, store, self.cluster, true) } else { running };
         let kept = tasks.keys().filter(|id| old_tasks.contains_key(id)).count() as u64;
         let (gone, added) = (old_tasks.len() as u64 - kept, tasks.len() as u64 - kept);
         // A new task in the place of one that did not run replaces that one.
         let replaced = (gone + before.map_or(0, |before| before.idle)).min(added);
-
-        // The deployment is not to blame for a service that was stuck before and that it leaves alone.
-        let after = as_written(&service.spec);
-        // Docker may have stored the same settings with other defaults or another digest.
-        let is_same = |old: &ServiceSpec| {
-            *old == *after
-                || gone + added == 0 && differences(old, &after, &|id| format!("{id:?}")).is_empty()
-        };
-        let is_untouched = before.is_some_and(|before| !before.has_converged && is_same(&before.spec));
-        let end = if is_untouched { End::Converged } else { self.end(service, store) };
+        let new_tasks = store.tasks_of_service(service.id).filter(|task| task.meta.created_at >= self.start);
+        let is_stuck = matches!(end, End::Stuck(_));
         let eligible = || eligible_nodes(service, store, self.trial.seed);
         let (fewest, down) = counts.since(service.id, self.start, self.cluster.now());
         let view = self.cluster.simulation().view();
@@ -272,25 +288,19 @@ impl Deployed<'_> {
             replaced,
             new: added - replaced,
             stopped: gone.saturating_sub(replaced),
-            data: Vec::new(),
             excludes_old_node: old_tasks.values().any(|node| !allowed.contains(node.as_str())),
             is_down: tasks.is_empty(),
             nodes: tasks.into_values().collect(),
             eligible: allowed.len(),
-            free_memory: if let End::Stuck(_) = end {
-                eligible().map(|node| free_memory(node, store)).max()
-            } else {
-                None
-            },
-            task_end: matches!(end, End::Paused | End::RolledBack)
-                .then(|| last_end(service, store, &self.trial.setup, self.start))
-                .flatten(),
+            free_memory: eligible().filter(|_| is_stuck).map(|node| free_memory(node, store)).max(),
+            task_end: last_end(new_tasks, &self.trial.setup),
+            restart_loop,
+            has_slow_loop,
             end,
             took: time_to_converge(service, store, self.start),
             fewest,
             down: down.filter(|_| before.is_some() && !runs_once(&service.spec)),
-            requests: None,
-            ways: Vec::new(),
+            ..ServiceOutcome::default()
         }
     }
 
@@ -302,44 +312,38 @@ impl Deployed<'_> {
             Some(UpdateState::Updating | UpdateState::RollbackStarted | UpdateState::Completed) | None => {}
         }
         let has_converged = Progress::of(service, store, self.cluster).has_converged();
-        let mut ongoing = if has_converged { None } else { restart_loop(service, self.cluster) };
+        let since = Some(self.converged.unwrap_or(self.start));
+        let recent = store
+            .tasks_of_service(service.id)
+            .filter(|task| task.status.timestamp > since && task.status.state != TaskState::Rejected);
         // A program that exits after the monitoring period does not fail the update.
-        if update.is_none_or(|status| status.completed_at.is_some())
-            && let Some(error) =
-                last_failure(service, store, &self.trial.setup, self.converged.unwrap_or(self.start))
-        {
-            // The run may have ended before a loop shows, or just after one that is over.
-            let mut later = None;
-            if ongoing.is_none() {
-                let round = self.cluster.now().since(self.start)
-                    + service
-                        .spec
-                        .task
-                        .restart
-                        .and_then(|policy| policy.delay)
-                        .unwrap_or(DEFAULT_RESTART_DELAY);
-                let later = later.insert(self.cluster.fork());
-                later.run_for(round.times(LOOP_LENGTH_MIN as u64));
-                ongoing = restart_loop(service, later);
+        let is_updated = update.is_none_or(|status| status.completed_at.is_some());
+        let is_restarted_soon = !runs_once(&service.spec) && restart_delay(&service.spec) <= STALL_TIMEOUT;
+        let (fates, error) = match last_end(recent, &self.trial.setup).filter(|_| is_updated) {
+            Some(TaskEnd::Failed(error)) => (self.final_fates(service), Some(error)),
+            Some(TaskEnd::Completed) if is_restarted_soon => (self.final_fates(service), None),
+            _ if has_converged => return End::Converged,
+            // Its successor sits out a delay that is too long to wait for several times.
+            Some(TaskEnd::Completed) if restarts_always(&service.spec) => {
+                return End::Exits(Some(RestartLoop::Completion), None);
             }
-            let objects = later.as_ref().unwrap_or(self.cluster).objects();
-            let is_given_up = |tasks: &Vec<TaskId>| {
-                tasks
-                    .last()
-                    .and_then(|task| objects.task(*task))
-                    .is_some_and(|task| task.state == TaskState::Failed)
-            };
-            if ongoing == Some(RestartLoop::Crash)
-                || tasks_by_replica(service.id, objects).iter().any(is_given_up)
-            {
-                return End::Exits(ongoing.filter(|kind| *kind == RestartLoop::Crash), Some(error));
-            }
+            _ => (fates(service.id, self.cluster), None),
+        };
+        match restart_loop(&fates) {
+            kind @ Some(RestartLoop::Crash) if error.is_some() => End::Exits(kind, error),
+            _ if error.is_some() && fates.contains(&Fate::GivenUp) => End::Exits(None, error),
+            kind @ Some(RestartLoop::Completion) => End::Exits(kind, None),
+            _ if has_converged => End::Converged,
+            _ => End::Stuck(Obstacle::of(service, store, self.cluster)),
         }
-        match (has_converged, ongoing) {
-            (true, _) => End::Converged,
-            (false, Some(RestartLoop::Completion)) => End::Exits(ongoing, None),
-            (false, _) => End::Stuck(Obstacle::of(service, store, self.cluster)),
-        }
+    }
+
+    /// What becomes of the replicas of a service. The run may have ended before a loop shows, or just after one that is over.
+    fn final_fates(&self, service: &Service) -> Vec<Fate> {
+        let round = self.cluster.now().since(self.start) + restart_delay(&service.spec);
+        let mut later = self.cluster.fork();
+        later.run_for(round.times(LOOP_LENGTH_MIN as u64));
+        fates(service.id, &later)
     }
 
     /// The name of an existing network and the options that the files change, if they change any.
@@ -362,11 +366,4 @@ impl Deployed<'_> {
             options.into_iter().filter(|(_, differs)| *differs).map(|(key, _)| key).collect();
         (!options.is_empty()).then(|| (network.name().to_owned(), options))
     }
-}
-
-/// The loop that a replica of a service is in.
-fn restart_loop(service: &Service, cluster: &Cluster) -> Option<RestartLoop> {
-    let ongoing =
-        |tasks: &Vec<TaskId>| RestartLoop::ongoing(tasks, cluster.facts(), cluster.objects(), cluster.now());
-    tasks_by_replica(service.id, cluster.objects()).iter().find_map(ongoing).map(|(kind, _)| kind)
 }

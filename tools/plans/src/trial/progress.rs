@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use sim_core::Store;
+use sim_core::internal::RestartLoop;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::{Label, METRICS, keys};
 use sim_core::model::{
@@ -13,6 +14,7 @@ use sim_core::model::{
 use sim_core::record::Recording;
 
 use super::quotations::task_error;
+use super::settle::Activity;
 use super::{NodeMemory, TaskEnd};
 
 /// How many of its tasks a service has.
@@ -36,7 +38,7 @@ impl Progress {
             ready: 0,
             up_to_date: 0,
             desired: 0,
-            is_busy: matches!(state, Some(UpdateState::Updating | UpdateState::RollbackStarted)),
+            is_busy: Activity::of(service, store, cluster).is_unfinished(),
             is_paused: matches!(state, Some(UpdateState::Paused | UpdateState::RollbackPaused)),
         };
         let mut slots: BTreeMap<_, &Arc<Task>> = BTreeMap::new();
@@ -47,9 +49,6 @@ impl Progress {
             if task.id > newest.id {
                 *newest = task;
             }
-            let runs = task.status.state == TaskState::Running;
-            let is_wanted = task.desired_state <= TaskState::Complete;
-            progress.is_busy |= if is_wanted { task.status.state < TaskState::Running } else { runs };
         }
         for task in slots.into_values() {
             let runs = task.status.state == TaskState::Running && task.desired_state <= TaskState::Complete;
@@ -108,14 +107,17 @@ fn total_memory(node: &Node) -> i64 {
     resources.map_or(0, |resources| resources.memory_bytes)
 }
 
-/// The running tasks of a service with their nodes.
+/// The running tasks of a service with their nodes. `with_restarting` adds those that are about to run.
 pub(super) fn running_tasks(
     service: ServiceId,
     store: &Store,
     cluster: &Cluster,
+    with_restarting: bool,
 ) -> BTreeMap<TaskId, String> {
     let runs = |task: &&Arc<Task>| {
-        task.status.state == TaskState::Running && task.desired_state <= TaskState::Complete
+        let state = task.status.state;
+        (state == TaskState::Running || with_restarting && state < TaskState::Running)
+            && task.desired_state <= TaskState::Complete
     };
     let node = |task: &Arc<Task>| {
         let host = task.node.and_then(|id| store.node(id)).map(|node| node.host);
@@ -133,27 +135,9 @@ pub(super) fn time_to_converge(service: &Service, store: &Store, start: SimTime)
     last.map_or(SimDuration::ZERO, |last| last.since(start))
 }
 
-/// Docker's error for the latest task that has failed since a time.
-pub(super) fn last_failure(
-    service: &Service,
-    store: &Store,
-    setup: &Setup,
-    since: SimTime,
-) -> Option<String> {
-    let failed = store.tasks_of_service(service.id).filter(|task| {
-        task.status.state == TaskState::Failed && task.status.timestamp.is_some_and(|time| time > since)
-    });
-    let last = failed.max_by_key(|task| task.status.timestamp)?;
-    Some(task_error(last, setup))
-}
-
-/// How the latest task has ended that was created since a time, and has not been stopped.
-pub(super) fn last_end(service: &Service, store: &Store, setup: &Setup, since: SimTime) -> Option<TaskEnd> {
-    let ended = store.tasks_of_service(service.id).filter(|task| {
-        let has_ended =
-            matches!(task.status.state, TaskState::Failed | TaskState::Rejected | TaskState::Complete);
-        has_ended && task.meta.created_at >= since
-    });
+/// How the latest of some tasks has ended by itself. A failure comes before a completion.
+pub(super) fn last_end<'a>(tasks: impl Iterator<Item = &'a Arc<Task>>, setup: &Setup) -> Option<TaskEnd> {
+    let ended = tasks.filter(|task| RestartLoop::of_end(task.status.state).is_some());
     let last = ended.max_by_key(|task| (task.status.state != TaskState::Complete, task.status.timestamp))?;
     Some(match last.status.state == TaskState::Complete {
         true => TaskEnd::Completed,

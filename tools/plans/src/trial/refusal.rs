@@ -1,11 +1,11 @@
 //! Why docker gives up a deployment, and what it has done by then.
 use std::fmt;
 
-use sim_core::model::ConstraintError;
-use sim_core::model::command::StackDeploy;
-use sim_core::model::details::{
-    Action, CommandDetails, DockerError, ErrorKind, ErrorReason, ObjectChange, ObjectKind,
-};
+use scenarios::Cluster;
+use scenarios::cluster::CommandFailure;
+use sim_core::model::command::{StackCommand, StackDeploy};
+use sim_core::model::details::{Action, DockerError, ErrorKind, ErrorReason, ObjectChange, ObjectKind};
+use sim_core::model::{ConstraintError, DockerCommand};
 
 use super::quotations;
 
@@ -18,12 +18,21 @@ pub(crate) enum Refusal {
     Unanswered(String),
 }
 
-impl Refusal {
-    pub(crate) fn of(details: &CommandDetails, deploy: &StackDeploy) -> Self {
-        let errors = details.errors.iter().map(|error| quotations::error(error, deploy)).collect();
-        Refusal::Errors { errors, done: details.changes.clone() }
+/// Runs `docker stack deploy`.
+pub(crate) fn deploy_stack(cluster: &mut Cluster, deploy: StackDeploy) -> Result<(), Refusal> {
+    let command = DockerCommand::Stack(StackCommand::Deploy(Box::new(deploy.clone())));
+    match cluster.run_command(None, &format!("stack deploy {}", deploy.stack), command) {
+        Ok(_) => Ok(()),
+        Err(CommandFailure::Failed(_)) => {
+            let details = cluster.last_command_details();
+            let errors = details.errors.iter().map(|error| quotations::error(error, &deploy)).collect();
+            Err(Refusal::Errors { errors, done: details.changes.clone() })
+        }
+        Err(other) => Err(Refusal::Unanswered(other.to_string())),
     }
+}
 
+impl Refusal {
     /// The update of a config or secret that docker has refused, since only their labels can change.
     pub(crate) fn edit(&self) -> Option<&ObjectChange> {
         let Refusal::Errors { errors, .. } = self else { return None };

@@ -37,7 +37,15 @@ impl<'a> Runs<'a> {
     /// A run of the deployment as it is.
     pub(crate) fn trial(&self, seed: u64) -> Trial<'a> {
         let (setup, deploy) = (Arc::clone(&self.prepared.setup), self.prepared.deploy.clone());
-        Trial { prepared: self.prepared, setup, deploy, seed, crash: None, keeps_story: false }
+        Trial {
+            prepared: self.prepared,
+            setup,
+            deploy,
+            seed,
+            crash: None,
+            keeps_story: false,
+            is_bad_release: false,
+        }
     }
 
     /// Runs several trials at once.

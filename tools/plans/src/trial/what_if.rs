@@ -34,17 +34,8 @@ pub struct WhatIf {
 pub(crate) const IMAGE_MISSING: &str = "image-missing";
 pub(crate) const NODE_FAILS: &str = "node-fails";
 
-pub(crate) fn all(runs: &Runs<'_>, services: &[ServicePlan]) -> Vec<WhatIf> {
-    cases(runs, services, true)
-}
-
-/// Only the cases in which a new image is missing or broken.
-pub(crate) fn bad_releases(runs: &Runs<'_>, services: &[ServicePlan]) -> Vec<WhatIf> {
-    cases(runs, services, false)
-}
-
-/// Each case breaks the new images of all services at once.
-fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure: bool) -> Vec<WhatIf> {
+/// The cases of a bad release, each of which breaks the new images of all services at once, and perhaps of a node that fails.
+pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure: bool) -> Vec<WhatIf> {
     let is_refused = runs.outcomes.iter().any(|outcome| outcome.refusal.is_some());
     let seen = &runs.outcomes[0].services;
     // An image that runs already is neither missing nor broken.
@@ -103,7 +94,7 @@ fn with_broken_images<'a>(
     specs: &[&ServiceSpec],
     fault: impl Fn(&str, &mut ImageProfile),
 ) -> Trial<'a> {
-    let mut trial = runs.trial(1);
+    let mut trial = Trial { is_bad_release: true, ..runs.trial(1) };
     let setup = Arc::make_mut(&mut trial.setup);
     for name in specs.iter().map(|spec| image(spec)) {
         let mut profile = setup.images.profile(name, HostId(0)).clone();
@@ -127,10 +118,8 @@ fn busiest_node(runs: &Runs<'_>, updated: &[&ServicePlan]) -> Option<String> {
             *tasks.entry(node).or_default() += 1;
         }
     }
-    tasks
-        .into_iter()
-        .max_by_key(|(name, count)| (*count, std::cmp::Reverse(*name)))
-        .map(|(name, _)| name.to_owned())
+    let busiest = tasks.into_iter().min_by_key(|(_, count)| std::cmp::Reverse(*count));
+    busiest.map(|(name, _)| name.to_owned())
 }
 
 fn case(

@@ -2,27 +2,23 @@
 use std::collections::BTreeSet;
 
 use reports::counted;
-use sim_core::kernel::SimDuration;
 
-use super::{LOOP_ASSUMED, Wording, how_long};
+use super::{Wording, how_long};
 use crate::audit::fix::Fix;
-use crate::audit::harm::{Cause, Harm, Length};
+use crate::audit::harm::{Cause, Harm};
 use crate::audit::model::Service;
 use crate::audit::remedy::{Reason, Remedy};
 use crate::audit::rows::Family;
 use crate::inputs::data_nodes::CHECK_COPIES;
-use crate::words::{list, span};
+use crate::words::list;
 
 const NONE_KNOWN: &str = "No fix tried: the audit knows no safe one for this.";
 
 impl Wording<'_> {
     /// The services of the row that meet a condition.
     fn those(&self, meets: impl Fn(&Service) -> bool) -> Vec<&str> {
-        self.services
-            .iter()
-            .map(|(name, _)| *name)
-            .filter(|name| meets(&self.model.services[*name]))
-            .collect()
+        let names = self.services.iter().map(|(name, _)| *name);
+        names.filter(|name| meets(&self.model.services[*name])).collect()
     }
 
     /// ` with order: stop-first`, for some services of the row.
@@ -32,14 +28,13 @@ impl Wording<'_> {
             count if count == self.services.len() && self.row.remedy != Remedy::Promote => {
                 " with order: stop-first".to_owned()
             }
-            _ => format!(", with order: stop-first for {}", list(names)),
+            _ => format!(", with order: stop-first for {}", self.names.list(names)),
         }
     }
 
     /// The folders in which the image keeps its data, if the row is about one service.
     fn data_paths(&self) -> String {
-        let images =
-            self.services.iter().map(|(name, _)| &self.model.services[*name].spec.task.container.image);
+        let images = self.members().map(|service| &service.spec.task.container.image);
         let data = images.filter_map(|image| self.model.setup.extensions().data_of(image));
         let paths: BTreeSet<&String> = data.flat_map(|data| &data.paths).collect();
         if paths.is_empty() || self.services.len() > 1 {
@@ -54,7 +49,7 @@ impl Wording<'_> {
         let it = self.form("it", "each");
         let remedy = self.row.remedy;
         let pinned = self.those(|service| remedy.pins(service));
-        let whom = if pinned.len() == self.services.len() { it.to_owned() } else { list(&pinned) };
+        let whom = if pinned.len() == self.services.len() { it.to_owned() } else { self.names.list(&pinned) };
         let node = match pinned.as_slice() {
             [name] if !self.model.is_assumed => self.model.services[*name].hosts[0].as_str(),
             _ if self.row.cause == Cause::HostPort || remedy.leaves_data_behind() => "its node",
@@ -82,8 +77,8 @@ impl Wording<'_> {
                 let more = if is_single { " and run at least 2 replicas" } else { "" };
                 format!("if nothing needs {it} there, drop that constraint{more}")
             }
-            Remedy::Spread => match &self.events[self.row.cases[0].event].zone {
-                Some(zone) => format!("spread {it} over node.labels.{}, and update with --force", zone.label),
+            Remedy::Spread => match &self.event().zone {
+                Some((label, _)) => format!("spread {it} over node.labels.{label}, and update with --force"),
                 None => "spread the replicas with an update with --force".to_owned(),
             },
             Remedy::Promote => {
@@ -91,16 +86,15 @@ impl Wording<'_> {
                 let pinned: Vec<&str> = changes.map(|change| change.service.as_str()).collect();
                 let mut overlapping = pinned.clone();
                 overlapping.retain(|name| self.model.services[*name].overlaps_on_data());
-                let first = match pinned.is_empty() {
-                    true => String::new(),
-                    false => format!(
-                        "pin {}, which could then move{}, and ",
-                        list(&pinned),
-                        self.with_stop_first(&overlapping)
-                    ),
-                };
+                let (names, order) = (self.names.list(&pinned), self.with_stop_first(&overlapping));
+                let first =
+                    (!pinned.is_empty()).then(|| format!("pin {names}, which could then move{order}, and "));
                 let count = fix.map(|fix| counted(fix.promoted.len() as u64, "worker"));
-                format!("{first}promote {}", count.unwrap_or_else(|| "workers".to_owned()))
+                format!(
+                    "{}promote {}",
+                    first.unwrap_or_default(),
+                    count.unwrap_or_else(|| "workers".to_owned())
+                )
             }
             Remedy::Restart => format!(
                 "restart_policy with condition: any and no max_attempts, which restarts {it}{and_pin}"
@@ -118,7 +112,6 @@ impl Wording<'_> {
 
     /// What remains with a fix, without a full stop.
     pub(in crate::audit) fn remains(&self, fix: &Fix) -> String {
-        let event = &self.events[self.row.cases[0].event];
         let gain = match (self.row.family, self.row.remedy) {
             (_, Remedy::Volume | Remedy::Hostname) => Some("data from after the change is kept"),
             (Family::Data, _) if self.row.harm() == Harm::DataLost => Some("no data lost"),
@@ -126,11 +119,7 @@ impl Wording<'_> {
             (_, Remedy::Promote) => Some("the quorum holds"),
             _ => None,
         };
-        let time = |length| match length {
-            Length::Seconds(seconds) => format!("for up to {}", span(SimDuration::from_secs(seconds))),
-            Length::Forever if fix.is_assumed_to_last => how_long(length, event) + LOOP_ASSUMED,
-            Length::UntilRepair | Length::Forever => how_long(length, event),
-        };
+        let time = |length| how_long(length, self.event(), "up to", fix.is_assumed_to_last);
         let had_requests = self.services.iter().all(|(name, _)| {
             self.model.sites.iter().any(|site| site.service == *name || site.entry == *name)
         });
@@ -171,7 +160,7 @@ impl Wording<'_> {
                 format!("No fix tried: any update may restart {} empty. Save the data first.", self.form("it", "them"))
             }
             Remedy::Withheld(Reason::UnclearData) => {
-                let histories: Vec<&str> = self.services.iter().filter_map(|(name, _)| self.model.services[*name].unclear_data.as_deref()).collect();
+                let histories: Vec<&str> = self.members().filter_map(|service| service.unclear_data.as_deref()).collect();
                 let order = self.with_stop_first(&self.those(Service::overlaps_on_data));
                 format!("No command, because {}. {CHECK_COPIES}, and pin {} to that node{order}.", list(&histories), self.form("it", "each"))
             }

@@ -41,6 +41,7 @@ pub(super) fn outage(
         (None, None) => SimDuration::ZERO,
     };
     let text = match is_lasting {
+        _ if worst.has_slow_loop => format!("{what} between its restarts{often}."),
         true => format!("{what} from {} on, without end{often}.", span(from)),
         false => format!("{what} for {}{often}.", spans(shortest, worst.outage())),
     };

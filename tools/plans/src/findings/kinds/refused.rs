@@ -3,8 +3,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use reports::counted;
-use sim_core::model::FileSpec;
 use sim_core::model::details::{self, ObjectChange};
+use sim_core::model::{FileSpec, ServiceSpec};
 
 use crate::fields::RENEWED;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
@@ -70,27 +70,32 @@ pub(crate) fn intended(runs: &Runs<'_>) -> Vec<ServicePlan> {
         return Vec::new();
     }
     // A longer name might exceed docker's limit.
-    let renamed = |(index, name)| (name, format!("edited-{index}-file"));
-    let names: BTreeMap<&String, String> =
+    let renamed = |(index, name): (usize, &String)| (name.clone(), format!("edited-{index}-file"));
+    let names: BTreeMap<String, String> =
         edited(runs.prepared).into_iter().enumerate().map(renamed).collect();
-    let rename = |name: &mut String| names.get(&*name).cloned().into_iter().for_each(|new| *name = new);
     let mut trial = runs.trial(1);
-    trial.deploy.files.iter_mut().for_each(|file| rename(&mut file.annotations.name));
-    for create in &mut trial.deploy.services {
-        let container = &mut Arc::make_mut(&mut create.spec.task).container;
-        container.configs.iter_mut().chain(&mut container.secrets).for_each(|file| rename(&mut file.name));
-    }
+    trial.deploy.files.iter_mut().for_each(|file| rename(&mut file.annotations.name, &names));
+    trial.deploy.services.iter_mut().for_each(|create| rename_files(&mut create.spec, &names));
     let mut other = runs.variant(runs.prepared, []);
     other.outcomes = runs.all(vec![trial]);
+    let shown = names.into_iter().map(|(old, new)| (new, format!("{old}{RENEWED}"))).collect();
+    for spec in other.outcomes[0].services.values_mut().filter_map(|service| service.after.as_mut()) {
+        rename_files(Arc::make_mut(spec), &shown);
+    }
     let mut services = if other.outcomes[0].refusal.is_none() { other.services() } else { Vec::new() };
     services.retain(|service| !service.stays());
-    let fields = services.iter_mut().flat_map(|service| &mut service.fields);
-    for (_, value) in fields.filter_map(|field| field.values.as_mut()) {
-        for (old, new) in &names {
-            *value = value.replace(new, &format!("{}{RENEWED}", plain(old)));
-        }
-    }
     services
+}
+
+fn rename_files(spec: &mut ServiceSpec, names: &BTreeMap<String, String>) {
+    let container = &mut Arc::make_mut(&mut spec.task).container;
+    container.configs.iter_mut().chain(&mut container.secrets).for_each(|file| rename(&mut file.name, names));
+}
+
+fn rename(name: &mut String, names: &BTreeMap<String, String>) {
+    if let Some(new) = names.get(name) {
+        name.clone_from(new);
+    }
 }
 
 /// What docker has done before it gives up, in the order of its first step of each kind.

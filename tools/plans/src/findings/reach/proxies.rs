@@ -11,7 +11,7 @@ use super::{Layout, full_name, networks};
 use crate::inputs::labels;
 use crate::inputs::users::label_proxy;
 use crate::specs::replicas;
-use crate::words::list;
+use crate::words::Names;
 
 /// A proxy that reads labels.
 pub(crate) struct Proxy<'a> {
@@ -77,10 +77,7 @@ impl Routed<'_> {
         let routes = self.declared.routes.iter().chain(&self.misplaced.routes);
         let hosts = routes.flat_map(|route| &route.urls).map(|url| url.host.as_str());
         let hosts: BTreeSet<&str> = hosts.filter(|host| !host.is_empty()).collect();
-        match hosts.is_empty() {
-            true => "Requests".to_owned(),
-            false => format!("Requests for {}", list(&Vec::from_iter(hosts))),
-        }
+        Names(None).any(hosts).map_or("Requests".to_owned(), |hosts| format!("Requests for {hosts}"))
     }
 }
 

@@ -9,6 +9,7 @@ use super::files::Files;
 use super::remedy::{Drafter, Remedy, sets};
 use crate::findings::{Evidence, ReportedFinding, Setting};
 use crate::trial::{WhatIf, full_name};
+use crate::words::distinct;
 
 /// A plan that can afford fewer runs than these does without the three of this trial.
 const RUNS_MIN: usize = 6;
@@ -26,13 +27,8 @@ pub(crate) fn against_bad_release(
 ) -> BTreeMap<String, Vec<Setting>> {
     let runs = evidence.runs;
     let loses = |case: &&WhatIf| case.requests.as_ref().is_some_and(|loss| !loss.is_small());
-    let mut names: Vec<&str> = cases
-        .iter()
-        .filter(|case| case.is_bad_release())
-        .filter(loses)
-        .map(|case| case.service.as_str())
-        .collect();
-    names.dedup();
+    let losing = cases.iter().filter(|case| case.is_bad_release()).filter(loses);
+    let names = distinct(losing.map(|case| case.service.as_str()));
     if names.is_empty() || runs.outcomes.len() < RUNS_MIN {
         return BTreeMap::new();
     }

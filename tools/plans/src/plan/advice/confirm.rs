@@ -64,7 +64,7 @@ pub(super) fn together(
         let services = runs.services();
         let findings = Evidence { runs: &runs, services: &services, ..*evidence }.findings();
         let bad_releases =
-            if is_for_bad_release { what_if::bad_releases(&runs, &services) } else { Vec::new() };
+            if is_for_bad_release { what_if::cases(&runs, &services, false) } else { Vec::new() };
         let trial = Trial { planned, runs: &runs, tried: &tried, known, findings, bad_releases };
         let measurements = tried.iter().map(|(remedy, goal)| {
             let (before, after) = trial.impacts(remedy, *goal);

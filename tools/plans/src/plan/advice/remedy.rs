@@ -205,14 +205,8 @@ impl<'a> Drafter<'a> {
         });
         let name = key(&prepared.deploy.stack, service).to_owned();
         let is_behind_proxy = self.routes(service).next().is_some();
-        Some(Remedy {
-            is_behind_proxy,
-            service: service.to_owned(),
-            name,
-            rules: rules.to_vec(),
-            steps,
-            spec,
-        })
+        let (service, rules) = (service.to_owned(), rules.to_vec());
+        Some(Remedy { service, name, rules, steps, is_behind_proxy, spec })
     }
 }
 

@@ -1,13 +1,11 @@
 //! The last lines: the inputs and the assumptions.
-use std::collections::BTreeSet;
-
 use reports::counted;
 
 use crate::assumption::Assumption;
 use crate::findings::{Level, ReportedFinding, Topic};
 use crate::inputs::shown::listing;
 use crate::plan::{PlanReport, merged};
-use crate::words::{list, plain};
+use crate::words::{Names, distinct, list, plain};
 
 /// The most characters of the names of unknown values without details.
 const NAMES_WIDTH: usize = 45;
@@ -45,17 +43,11 @@ pub(super) fn sentences(reports: &[&PlanReport], with_details: bool) -> Vec<Stri
     let printed: Vec<&ReportedFinding> = printed.collect();
     let pull = assumes_pull.then(|| "pulls take 5 s".to_owned());
     let phrases = pull.into_iter().chain(assumptions.iter().filter_map(|own| phrase(own, reports, &printed)));
-    let phrases = distinct(phrases.collect());
+    let phrases = distinct(phrases);
     if has_answer && !phrases.is_empty() {
         sentences.push(format!("Assumed: {} (--details).", phrases.join("; ")));
     }
     distinct(sentences)
-}
-
-fn distinct(mut texts: Vec<String>) -> Vec<String> {
-    let mut seen = BTreeSet::new();
-    texts.retain(|text| seen.insert(text.clone()));
-    texts
 }
 
 /// The sentence of an assumption about what the inputs leave open. None for other assumptions.
@@ -77,10 +69,8 @@ fn phrase(assumption: &Assumption, reports: &[&PlanReport], printed: &[&Reported
     let subjects = &assumption.subjects;
     let about = |topic: Topic| printed.iter().filter(move |finding| finding.topic() == Some(topic));
     let lacks_node = printed.iter().any(|finding| !finding.nodes.is_empty());
-    let those = |is_meant: &dyn Fn(&String) -> bool| {
-        let names: Vec<&String> = subjects.iter().filter(|name| is_meant(name)).collect();
-        (!names.is_empty()).then(|| list(&names))
-    };
+    let those =
+        |is_meant: &dyn Fn(&String) -> bool| Names(None).any(subjects.iter().filter(|own| is_meant(own)));
     match assumption.code {
         "start" => {
             let services = || reports.iter().flat_map(|report| &report.plan.services);

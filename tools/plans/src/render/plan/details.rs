@@ -44,11 +44,8 @@ pub(super) fn of(report: &PlanReport, with_story: bool) -> Vec<Block> {
 /// `2.5 GiB`
 fn gibibytes(bytes: i64) -> String {
     let tenths = (bytes * 10 + (1 << 29)) >> 30;
-    if tenths % 10 == 0 {
-        format!("{} GiB", tenths / 10)
-    } else {
-        format!("{}.{} GiB", tenths / 10, tenths % 10)
-    }
+    let fraction = if tenths % 10 == 0 { String::new() } else { format!(".{}", tenths % 10) };
+    format!("{}{fraction} GiB", tenths / 10)
 }
 
 fn what_if(case: &WhatIf) -> Vec<String> {

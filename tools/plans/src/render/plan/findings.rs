@@ -5,12 +5,12 @@ use reports::{counted, plural};
 use serde_json::json;
 
 use super::Detail;
-use super::standing::{by_kind, grouped};
-use crate::findings::{Advice, Kind, Level, ReportedFinding, Setting, Topic, kinds};
+use super::standing::by_kind;
+use crate::findings::{Advice, Kind, Level, ReportedFinding, Setting, Topic, in_words, kinds};
 use crate::plan::PlanReport;
 use crate::render::document::{Alert, Block, Document, Entry, Language, Rule, Span};
 use crate::trial::NodeReason;
-use crate::words::{list, plain, span};
+use crate::words::{grouped, list, plain, span};
 
 /// How many groups of findings are printed in full without details, and how many findings of each.
 const GROUPS_MAX: usize = 15;
@@ -24,19 +24,12 @@ struct Group<'a>(Vec<&'a ReportedFinding>);
 impl<'a> Group<'a> {
     /// The groups, in the order of their first findings.
     fn all(findings: &'a [ReportedFinding]) -> Vec<Self> {
-        let key = |finding: &'a ReportedFinding| {
+        let keyed = findings.iter().enumerate().map(|(index, finding)| {
             let settings = finding.advice.first().map(|advice| &advice.settings);
-            let stands_alone = !finding.nodes.is_empty() || finding.diff.is_some();
-            (!stands_alone).then_some((finding.code, finding.level, settings))
-        };
-        let mut groups: Vec<Group<'a>> = Vec::new();
-        for finding in findings {
-            match groups.iter_mut().find(|group| key(finding).is_some() && key(group.0[0]) == key(finding)) {
-                Some(group) => group.0.push(finding),
-                None => groups.push(Group(vec![finding])),
-            }
-        }
-        groups
+            let alone = (!finding.nodes.is_empty() || finding.diff.is_some()).then_some(index);
+            ((alone, finding.code, finding.level, settings), finding)
+        });
+        grouped(keyed).into_iter().map(|(_, findings)| Group(findings)).collect()
     }
 
     /// The reasons that hold for each of several findings.
@@ -143,9 +136,9 @@ pub(in crate::render) fn all(reports: &[PlanReport]) -> Document {
     let advised = |report: &PlanReport, finding: &ReportedFinding| {
         let (mut entry, group) = (entry(report, finding), Group(vec![finding]));
         let advice = finding.advice.first();
-        entry
-            .reasons
-            .extend(advice.map(|own| format!("{} {}.", group.introduction(report, own), in_line(own))));
+        entry.reasons.extend(
+            advice.map(|own| format!("{} {}.", group.introduction(report, own), in_words(&own.settings))),
+        );
         entry
     };
     let entries = |report: &PlanReport| {
@@ -272,7 +265,7 @@ fn advice(report: &PlanReport, group: &Group<'_>) -> Vec<Block> {
             let row = |advice: &Advice| {
                 let result =
                     format!("done after {}, {}", span(advice.took), remaining_impact(advice, were_sent));
-                vec![in_line(advice), result]
+                vec![in_words(&advice.settings), result]
             };
             let either =
                 format!("Either of these under services.{} helps (tried):", service.unwrap_or_default());
@@ -282,12 +275,6 @@ fn advice(report: &PlanReport, group: &Group<'_>) -> Vec<Block> {
             [Block::plain(either), table].into_iter().chain(first.into_iter().flatten()).collect()
         }
     }
-}
-
-/// The settings of a piece of advice in one line.
-fn in_line(advice: &Advice) -> String {
-    let settings = advice.settings.iter().map(|setting| format!("{}: {}", setting.path, setting.value));
-    settings.collect::<Vec<_>>().join(", ")
 }
 
 /// What still fails with a piece of advice. Without requests, only tasks were counted.
@@ -335,12 +322,9 @@ fn yaml(settings: &[Setting]) -> String {
         let remark =
             if setting.remark.is_empty() { String::new() } else { format!("   # {}", setting.remark) };
         // The value of a label is a string.
-        let quote = if outer == ["deploy", "labels"] { "\"" } else { "" };
-        text.push_str(&format!(
-            "{}{last}: {quote}{}{quote}{remark}\n",
-            "  ".repeat(outer.len()),
-            setting.value
-        ));
+        let quote = if setting.is_label() { "\"" } else { "" };
+        let indent = "  ".repeat(outer.len());
+        text.push_str(&format!("{indent}{last}: {quote}{}{quote}{remark}\n", setting.value));
     }
     text
 }

@@ -1,12 +1,12 @@
 //! A plan as JSON. Times are in nanoseconds from the deployment on.
 use serde_json::{Map, Value, json};
-use sim_core::kernel::SimDuration;
 
 use crate::assumption::Assumption;
 use crate::fields::Field;
 use crate::findings::{Advice, ReportedFinding, Setting};
 use crate::plan::{Plan, PlanReport, PlanSet};
-use crate::trial::{RequestLoss, ServicePlan, WhatIf};
+use crate::trial::{NodeReason, RequestLoss, ServicePlan, WhatIf};
+use crate::words::distinct;
 
 impl Plan {
     /// The plan as one JSON object. `docs/plans.md` lists its keys.
@@ -38,19 +38,10 @@ impl PlanReport {
     #[must_use]
     pub fn to_json(&self) -> Value {
         let (plan, basis) = (&self.plan, &self.plan.basis);
-        let mut assumed = Vec::new();
-        if basis.assumes_pull {
-            assumed.push("pull");
-        }
-        if basis.cluster.is_none() {
-            assumed.push("cluster");
-        }
+        let assumed = [basis.assumes_pull.then_some("pull"), basis.cluster.is_none().then_some("cluster")];
         let start = (!self.known_images.is_empty()).then_some("start");
-        for code in self.assumptions.iter().map(|assumption| assumption.code).chain(start) {
-            if !assumed.contains(&code) {
-                assumed.push(code);
-            }
-        }
+        let codes = self.assumptions.iter().map(|assumption| assumption.code);
+        let assumed = distinct(assumed.into_iter().flatten().chain(codes).chain(start));
         json!({
             "schema": "swarm-sim/plan/1",
             "stack": plan.stack,
@@ -83,10 +74,6 @@ fn assumption(assumption: &Assumption) -> Value {
     json!({ "code": assumption.code, "subjects": assumption.subjects, "text": assumption.text })
 }
 
-fn nanos(span: SimDuration) -> u64 {
-    span.as_nanos()
-}
-
 fn service(report: &PlanReport, service: &ServicePlan) -> Value {
     json!({
         "name": service.name,
@@ -100,7 +87,7 @@ fn service(report: &PlanReport, service: &ServicePlan) -> Value {
         "nodes": service.nodes,
         "ports": service.ports,
         "converges": service.converges,
-        "took_ns": { "min": nanos(service.took.0), "max": nanos(service.took.1) },
+        "took_ns": { "min": service.took.0.as_nanos(), "max": service.took.1.as_nanos() },
         "fewest_running": service.fewest,
         "requests_lost": service.lost,
         "was_sent_requests": report.requested.as_ref().map(|requested| requested.contains(&service.name)),
@@ -133,19 +120,17 @@ fn finding(report: &PlanReport, finding: &ReportedFinding) -> Value {
     set("text", finding.text.clone().into());
     set("reasons", json!(finding.reasons));
     if let Some((from, to)) = finding.times {
-        set("from_ns", nanos(from).into());
-        set("to_ns", nanos(to).into());
+        set("from_ns", from.as_nanos().into());
+        set("to_ns", to.as_nanos().into());
         set("assumed_times", report.rests_on_assumed_times(finding).into());
     }
     if let Some(loss) = &finding.requests {
         set("requests", requests(loss));
     }
     if !finding.nodes.is_empty() {
-        let nodes = finding
-            .nodes
-            .iter()
-            .map(|reason| json!({ "names": reason.names, "reason": reason.filter, "detail": reason.detail }));
-        set("nodes", nodes.collect());
+        let node =
+            |own: &NodeReason| json!({ "names": own.names, "reason": own.filter, "detail": own.detail });
+        set("nodes", finding.nodes.iter().map(node).collect());
     }
     let diffs = std::iter::once(finding.diff.as_deref()).chain(std::iter::repeat(None));
     set("advice", finding.advice.iter().zip(diffs).map(|(own, diff)| advice(own, diff)).collect());
@@ -163,7 +148,7 @@ fn advice(advice: &Advice, diff: Option<&str>) -> Value {
         "diff": diff,
         "tried": true,
         "lost": advice.lost,
-        "took_ns": nanos(advice.took),
+        "took_ns": advice.took.as_nanos(),
     })
 }
 
@@ -177,7 +162,7 @@ fn what_if(report: &PlanReport, case: &WhatIf) -> Value {
         "case": case.case,
         "service": case.service,
         "outcome": case.outcome,
-        "took_ns": nanos(case.took),
+        "took_ns": case.took.as_nanos(),
         "fewest_running": case.fewest,
         "prevented_by": remedy.map(|remedy| settings(remedy)),
         "requests": case.requests.as_ref().map(requests),

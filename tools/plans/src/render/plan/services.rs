@@ -95,18 +95,14 @@ impl ServicePlan {
         const NUMBERS: [&str; 6] = ["none", "one", "two", "three", "four", "five"];
         let tasks = usize::try_from(self.new).unwrap_or(usize::MAX);
         let place = match self.nodes.len() {
-            0 => String::new(),
             nodes if nodes <= tasks || tasks == 0 => format!("on {}", list(&self.nodes)),
             _ if self.eligible > 5 => format!("on {tasks} of {} nodes", self.eligible),
             _ => format!("on {} of {}", NUMBERS.get(tasks).unwrap_or(&"some"), self.nodes.join(", ")),
         };
         let ports: Vec<String> = self.ports.iter().map(u16::to_string).collect();
-        let ports = match ports.len() {
-            0 => String::new(),
-            1 => format!("port {}", ports[0]),
-            _ => format!("ports {}", list(&ports)),
-        };
-        [place, ports].into_iter().filter(|part| !part.is_empty()).collect()
+        let noun = plural(ports.len() as u64, "port", "ports");
+        let ports = (!ports.is_empty()).then(|| format!("{noun} {}", list(&ports)));
+        (!self.nodes.is_empty()).then_some(place).into_iter().chain(ports).collect()
     }
 }
 

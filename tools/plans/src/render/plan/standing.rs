@@ -6,7 +6,7 @@ use super::summary::ASSUMED_TIMES;
 use crate::findings::{Level, ReportedFinding, Topic, in_short, kinds};
 use crate::plan::PlanReport;
 use crate::trial::{ServicePlan, WhatIf, what_if};
-use crate::words::{full_list, list, span};
+use crate::words::{distinct, full_list, grouped, list, span};
 
 /// The most kinds of standing findings that one part of the line names.
 const KINDS_MAX: usize = 3;
@@ -107,12 +107,7 @@ fn part(opening: &str, findings: &[&ReportedFinding], kinds_max: usize) -> Optio
 
 /// The services of findings, each once.
 fn names<'a>(findings: &[&'a ReportedFinding]) -> Vec<&'a str> {
-    let mut seen = std::collections::BTreeSet::new();
-    findings
-        .iter()
-        .filter_map(|finding| finding.service.as_deref())
-        .filter(|name| seen.insert(*name))
-        .collect()
+    distinct(findings.iter().filter_map(|finding| finding.service.as_deref()))
 }
 
 /// `outage (db, worker), key-ignored`
@@ -123,18 +118,6 @@ pub(super) fn by_kind(findings: &[&ReportedFinding]) -> String {
     };
     let kinds = grouped(findings.iter().map(|finding| (finding.code, *finding)));
     kinds.into_iter().map(kind).collect::<Vec<_>>().join(", ")
-}
-
-/// Values by their keys, in the order in which these first appear.
-pub(super) fn grouped<K: PartialEq, V>(pairs: impl Iterator<Item = (K, V)>) -> Vec<(K, Vec<V>)> {
-    let mut groups: Vec<(K, Vec<V>)> = Vec::new();
-    for (key, value) in pairs {
-        match groups.iter_mut().find(|(own, _)| *own == key) {
-            Some((_, values)) => values.push(value),
-            None => groups.push((key, vec![value])),
-        }
-    }
-    groups
 }
 
 /// What a bad release does to a service, the worst first.
@@ -197,11 +180,8 @@ pub(super) fn bad_release(report: &PlanReport) -> Option<String> {
     let remedies =
         report.against_bad_release.iter().map(|(name, settings)| (in_short(settings), name.as_str()));
     let clause = |(settings, names): (String, Vec<&str>)| {
-        format!(
-            "with {settings}, {} then {} no request",
-            full_list(&names),
-            plural(names.len() as u64, "loses", "lose")
-        )
+        let lose = plural(names.len() as u64, "loses", "lose");
+        format!("with {settings}, {} then {lose} no request", full_list(&names))
     };
     let remedies: Vec<String> = grouped(remedies).into_iter().map(clause).collect();
     if !sentences.is_empty() && !remedies.is_empty() {

@@ -152,12 +152,8 @@ impl PlanReport {
             0 => format!("No request to {} fails.", names(&sent)),
             _ => {
                 let each = if sent.len() == 1 { "" } else { "each of " };
-                format!(
-                    "At most {} to {each}{} {}.",
-                    counted(lost, "request"),
-                    names(&sent),
-                    plural(lost, "fails", "fail")
-                )
+                let (requests, fail) = (counted(lost, "request"), plural(lost, "fails", "fail"));
+                format!("At most {requests} to {each}{} {fail}.", names(&sent))
             }
         });
         let is_known = self.requested.is_some() && !unsent.is_empty();

@@ -1,0 +1,79 @@
+//! Results that must not depend on the moment at which a trial looks.
+use std::fs;
+
+use serde_json::json;
+
+use super::{assert_has, audited, risk, with_file};
+
+#[test]
+fn a_service_whose_tasks_keep_exiting_is_not_judged_as_if_it_lasted() {
+    let stack = "services:
+  ok: { image: ok }
+  slow: { image: slow, deploy: { replicas: 2 } }
+  sick: { image: sick, healthcheck: { test: [CMD, check], interval: 2s } }
+  tired: { image: tired, deploy: { restart_policy: { max_attempts: 1 } } }
+  tick: { image: tick }
+  tock: { image: tock }
+  site: { image: tock, ports: ['80:80'] }";
+    let images = "images:
+  slow: { exit: { code: 1, after: 25s } }
+  sick: { health: { until: 40s }, stop_code: 143 }
+  tired: { exit: { code: 2, after: 25s } }
+  tick: { exit: { code: 0, after: 1s } }
+  tock: { exit: { code: 0, after: 25s } }";
+    let folder = with_file("loops", "s.yml", stack);
+    fs::write(folder.join("images.yml"), images).expect("written");
+    let audit = audited(&folder, &["s.yml", "--workers", "0", "--images", "images.yml"]);
+    assert_eq!(audit["based_on"]["services"], json!(["s_ok"]));
+    for (service, text) in [
+        ("s_slow", "Broken already: slow is in a crash loop."),
+        ("s_sick", "Broken already: sick is in a crash loop."),
+        ("s_tired", "Broken already: tired has no task."),
+        ("s_site", "Broken already: site keeps exiting."),
+    ] {
+        assert_eq!(risk(&audit, "tasks-fail", service)["text"], text);
+    }
+    assert_has(&audit["based_on"]["caveats"][0], "tasks exit with code 0 and are restarted: tick and tock.");
+}
+
+#[test]
+fn an_outage_without_the_registry_ends_on_a_node_that_has_the_image() {
+    let stack = "services: { a: { image: app }, b: { image: app }, own: { image: own } }";
+    let audit = audited(&with_file("shared-image", "s.yml", stack), &["s.yml"]);
+    let search = risk(&audit, "image-not-on-node", "s_a");
+    assert_eq!(search["services"].as_array().map(Vec::len), Some(2));
+    assert_has(&search["cause"], "until one gets a node that has it");
+    assert_has(&risk(&audit, "single-replica", "s_own")["cause"], "lasts for own until that is back");
+}
+
+#[test]
+fn a_service_in_a_crash_loop_is_down_although_it_answers_some_requests() {
+    for delay in 2..6 {
+        let stack = format!(
+            "services: {{ web: {{ image: app, ports: ['80:80'], deploy: {{ replicas: 2, restart_policy: {{ delay: {delay}s }} }} }} }}"
+        );
+        let audit = audited(&with_file("some-answers", "s.yml", &stack), &["s.yml", "--workers", "0"]);
+        let release = risk(&audit, "no-rollback", "s_web");
+        assert_has(&release["text"], "web is down until someone acts");
+        assert_eq!(release["cases"][0]["sites"], json!(["port 80"]));
+    }
+}
+
+#[test]
+fn a_port_that_fails_on_one_of_many_nodes_fails_for_good() {
+    let stack = "services: { peer: { image: app, ports: [{ target: 80, published: 80, mode: host }],
+        deploy: { mode: global, restart_policy: { delay: 20s, max_attempts: 20 } } } }";
+    let folder = with_file("one-of-many", "s.yml", stack);
+    for workers in ["7", "9", "11"] {
+        let audit = audited(&folder, &["s.yml", "--workers", workers]);
+        assert_has(&risk(&audit, "no-rollback", "s_peer")["text"], "fail until someone acts");
+    }
+}
+
+#[test]
+fn a_long_restart_delay_ends_by_itself() {
+    let stack = "services: { backup: { image: app, deploy: { restart_policy: { delay: 15m } } } }";
+    let audit = audited(&with_file("long-delay", "s.yml", stack), &["s.yml", "--workers", "0"]);
+    assert_has(&risk(&audit, "single-replica", "s_backup")["text"], "it has no task for up to 16 min");
+    assert!(super::risks(&audit).iter().all(|risk| risk["code"] != "other"), "{audit}");
+}

@@ -1,0 +1,95 @@
+//! When a trial is over: the one rule for plans and audits, and what keeps the managers busy.
+use scenarios::Cluster;
+use scenarios::cluster::secs;
+use sim_core::Store;
+use sim_core::internal::{RestartLoop, tasks_by_replica};
+use sim_core::kernel::SimDuration;
+use sim_core::model::{Service, TaskId, TaskState, UpdateState};
+
+/// How long a cluster must stay calm before it has settled, besides the time that its programs need.
+pub(crate) const STABLE_PERIOD: SimDuration = secs(3);
+
+/// How a cluster looks after a further second.
+#[derive(Default)]
+pub(crate) struct Look {
+    /// True if the managers have nothing left to do.
+    pub(crate) is_idle: bool,
+    /// True if nothing is missing that the trial waits for.
+    pub(crate) is_well: bool,
+    /// True if the managers get on with their work.
+    pub(crate) has_progress: bool,
+    /// How long after the last progress the trial gives up, unless the cluster is well.
+    pub(crate) timeout: SimDuration,
+}
+
+/// Takes a look each second until the cluster is well and its managers have been idle for `stable`. Returns for how
+/// long they have been. None if the trial gives up, or the looks end.
+pub(crate) fn settle(stable: SimDuration, looks: impl Iterator<Item = Look>) -> Option<SimDuration> {
+    let (mut idle, mut stalled) = (None, SimDuration::ZERO);
+    for look in looks {
+        idle = look.is_idle.then(|| idle.map_or(SimDuration::ZERO, |idle| idle + secs(1)));
+        stalled = if look.has_progress { SimDuration::ZERO } else { stalled + secs(1) };
+        if look.is_well && idle >= Some(stable) {
+            return idle;
+        } else if !look.is_well && stalled > look.timeout {
+            return None;
+        }
+    }
+    None
+}
+
+/// What is going on in a service.
+#[derive(Default)]
+pub(super) struct Activity {
+    is_updating: bool,
+    /// True if a task has no node.
+    is_pending: bool,
+    is_starting: bool,
+    is_stopping: bool,
+    /// True if a task whose container is gone is still listed as running.
+    has_dead_task: bool,
+}
+
+impl Activity {
+    pub(super) fn of(service: &Service, store: &Store, cluster: &Cluster) -> Self {
+        let update = service.update_status.as_ref().map(|status| status.state);
+        let is_updating = matches!(update, Some(UpdateState::Updating | UpdateState::RollbackStarted));
+        let mut activity = Activity { is_updating, ..Activity::default() };
+        for task in store.tasks_of_service(service.id) {
+            let (state, is_wanted) = (task.status.state, task.desired_state <= TaskState::Complete);
+            let is_alive = || {
+                let node = task.node.and_then(|node| store.node(node));
+                node.is_some_and(|node| cluster.simulation().view().runs_task(node.host, task.id))
+            };
+            activity.is_pending |= is_wanted && state <= TaskState::Pending;
+            activity.is_starting |= is_wanted && state > TaskState::Pending && state < TaskState::Running;
+            activity.is_stopping |= !is_wanted && state == TaskState::Running;
+            activity.has_dead_task |= is_wanted && state == TaskState::Running && !is_alive();
+        }
+        activity
+    }
+
+    /// True unless the managers take the service to be as they want it.
+    pub(super) fn is_unfinished(&self) -> bool {
+        self.is_updating || self.is_pending || self.is_starting || self.is_stopping
+    }
+}
+
+/// True while the managers can still bring up a task or go on with an update. A restart loop of the tasks after `newest` is
+/// not waited for.
+pub(crate) fn has_work(store: &Store, cluster: &Cluster, newest: Option<TaskId>) -> bool {
+    let is_loop = |tasks: &Vec<TaskId>| {
+        let new = tasks.iter().rev().take_while(|task| Some(**task) > newest);
+        RestartLoop::of(new.filter_map(|task| Some(cluster.objects().task(*task)?.state))).is_some()
+    };
+    store.services().filter(|service| !service.spec.mode.is_job()).any(|service| {
+        let is_looping = || {
+            let mut new = store.tasks_of_service(service.id).filter(|task| Some(task.id) > newest);
+            new.any(|task| RestartLoop::of_end(task.status.state).is_some())
+                && tasks_by_replica(service.id, cluster.objects()).iter().any(is_loop)
+        };
+        let activity = Activity::of(service, store, cluster);
+        activity.is_updating && !activity.is_pending
+            || (activity.is_starting || activity.has_dead_task) && !is_looping()
+    })
+}
