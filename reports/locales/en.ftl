@@ -1361,14 +1361,15 @@ proxy-unknown-network = { $name ->
        *[other] { $proxy } could not find a network named "{ $name }" for { $service }, and takes any: is the stack's prefix missing?
       }
   }
+proxy-unread-label = { $proxy } is Traefik { $version } and ignores the label { $label } of { $service }, which exists from { $first } on: write { $instead }
 proxy-random-network = { $service ->
     [0] { $name ->
-        [0] { $proxy } draws a network at each poll, and cannot use all: set the label traefik.swarm.network (traefik.docker.network in Traefik 2)
-       *[other] { $proxy } draws a network at each poll, and cannot use "{ $name }": set the label traefik.swarm.network (traefik.docker.network in Traefik 2)
+        [0] { $proxy } draws a network at each poll, and cannot use all: set the label traefik.swarm.network (traefik.docker.network before Traefik 3.2.2)
+       *[other] { $proxy } draws a network at each poll, and cannot use "{ $name }": set the label traefik.swarm.network (traefik.docker.network before Traefik 3.2.2)
       }
    *[other] { $name ->
-        [0] { $proxy } draws a network of { $service } at each poll, and cannot use all: set the label traefik.swarm.network (traefik.docker.network in Traefik 2)
-       *[other] { $proxy } draws a network of { $service } at each poll, and cannot use "{ $name }": set the label traefik.swarm.network (traefik.docker.network in Traefik 2)
+        [0] { $proxy } draws a network of { $service } at each poll, and cannot use all: set the label traefik.swarm.network (traefik.docker.network before Traefik 3.2.2)
+       *[other] { $proxy } draws a network of { $service } at each poll, and cannot use "{ $name }": set the label traefik.swarm.network (traefik.docker.network before Traefik 3.2.2)
       }
   }
 proxy-other-network = { $service ->

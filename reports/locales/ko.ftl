@@ -871,14 +871,15 @@ proxy-unknown-network = { $service ->
        *[other] { $proxy } 프록시가 { $service } 서비스의 "{ $name }" 네트워크를 찾지 못해 아무 네트워크나 고름: 스택 접두사가 빠졌는지 확인 필요
       }
   }
+proxy-unread-label = { $proxy } 프록시는 Traefik { $version } 버전이어서 { $first } 버전부터 있는 { $service } 서비스의 { $label } 레이블을 무시함: { $instead } 레이블을 쓰세요
 proxy-random-network = { $service ->
     [0] { $name ->
-        [0] { $proxy } 프록시가 폴링할 때마다 네트워크를 무작위로 고르는데, 일부 네트워크는 쓸 수 없음: traefik.swarm.network 레이블을 지정하세요(Traefik 2에서는 traefik.docker.network)
-       *[other] { $proxy } 프록시가 폴링할 때마다 네트워크를 무작위로 고르는데, "{ $name }" 네트워크는 쓸 수 없음: traefik.swarm.network 레이블을 지정하세요(Traefik 2에서는 traefik.docker.network)
+        [0] { $proxy } 프록시가 폴링할 때마다 네트워크를 무작위로 고르는데, 일부 네트워크는 쓸 수 없음: traefik.swarm.network 레이블을 지정하세요(Traefik 3.2.2 이전에는 traefik.docker.network)
+       *[other] { $proxy } 프록시가 폴링할 때마다 네트워크를 무작위로 고르는데, "{ $name }" 네트워크는 쓸 수 없음: traefik.swarm.network 레이블을 지정하세요(Traefik 3.2.2 이전에는 traefik.docker.network)
       }
    *[other] { $name ->
-        [0] { $proxy } 프록시가 폴링할 때마다 { $service } 서비스의 네트워크를 무작위로 고르는데, 일부 네트워크는 쓸 수 없음: traefik.swarm.network 레이블을 지정하세요(Traefik 2에서는 traefik.docker.network)
-       *[other] { $proxy } 프록시가 폴링할 때마다 { $service } 서비스의 네트워크를 무작위로 고르는데, "{ $name }" 네트워크는 쓸 수 없음: traefik.swarm.network 레이블을 지정하세요(Traefik 2에서는 traefik.docker.network)
+        [0] { $proxy } 프록시가 폴링할 때마다 { $service } 서비스의 네트워크를 무작위로 고르는데, 일부 네트워크는 쓸 수 없음: traefik.swarm.network 레이블을 지정하세요(Traefik 3.2.2 이전에는 traefik.docker.network)
+       *[other] { $proxy } 프록시가 폴링할 때마다 { $service } 서비스의 네트워크를 무작위로 고르는데, "{ $name }" 네트워크는 쓸 수 없음: traefik.swarm.network 레이블을 지정하세요(Traefik 3.2.2 이전에는 traefik.docker.network)
       }
   }
 proxy-other-network = { $service ->

@@ -22,28 +22,62 @@ fn typed(lab: &mut Lab, lines: &str) -> String {
         .collect()
 }
 
-/// The log of a container that runs a script.
+/// The log of a container that runs a script. `shell` is an image with its program.
 fn logged(mut lab: Lab, shell: &str, script: &str) -> String {
     let script = quote(&format!("{script}\nsleep infinity"));
-    typed(&mut lab, &format!("docker service create -d --name it alpine {shell} -c {script}; sleep 10"));
+    typed(&mut lab, &format!("docker service create -d --name it {shell} -c {script}; sleep 10"));
     typed(&mut lab, "docker service logs --raw it")
+}
+
+/// The scripts below a title of the table, each with its lines.
+fn cases(title: &str) -> Vec<(String, String)> {
+    let part = CASES.split("\n## ").find(|part| part.starts_with(title)).expect("the table has this part");
+    let case = |text: &str| {
+        let text = text.split("\n\n#").next().unwrap_or(text).trim_end().replace("\n> ", "\0") + "\n";
+        let (script, lines) = text.split_once('\n').expect("it ends with a line break");
+        (script.replace('\0', "\n"), lines.to_owned())
+    };
+    let cases: Vec<_> = part.split("\n$ ").skip(1).map(case).collect();
+    assert!(cases.len() > 5, "{title}");
+    cases
+}
+
+fn is_refusal(log: &str) -> bool {
+    log.lines().any(|line| line.starts_with("swarm-sim: ") && line.contains("known"))
 }
 
 #[test]
 fn scripts_print_what_real_shells_print() {
-    let (posix, bash) = CASES.split_once("\n# Only bash").expect("the file has both parts");
-    let (lab, mut count) = (lab(), 0);
-    for (shell, cases) in [("sh", posix), ("bash", posix), ("bash", bash)] {
-        for case in cases.split("\n$ ").skip(1) {
-            let case = case.split("\n\n#").next().unwrap_or(case).trim_end().replace("\n> ", "\0");
-            let (script, lines) = case.split_once('\n').expect("each script prints something");
-            let (script, lines) = (script.replace('\0', "\n"), format!("{lines}\n"));
+    let (lab, shells) = (lab(), ["debian bash", "alpine sh", "debian sh"]);
+    for (title, count) in [("All", 3), ("Not dash", 2), ("Only bash", 1), ("Only the lab", 0)] {
+        for (script, lines) in cases(title) {
             assert_eq!(typed(&mut lab.clone(), &script), lines, "in the lab: {script}");
-            assert_eq!(logged(lab.clone(), shell, &script), lines, "in the log of {shell}: {script}");
-            count += 1;
+            for shell in &shells[..count] {
+                assert_eq!(logged(lab.clone(), shell, &script), lines, "in the log of {shell}: {script}");
+            }
         }
     }
-    assert!(count > 70, "{count}");
+}
+
+#[test]
+fn a_shell_refuses_the_extensions_that_it_may_lack() {
+    let lab = lab();
+    let of_bash = ["((1))", "cat <<< a", "echo `((1))`"].map(|script| ("alpine sh", script.to_owned()));
+    let others = cases("Not dash").into_iter().map(|(script, _)| ("debian sh", script));
+    for (shell, script) in others.chain(of_bash) {
+        let log = logged(lab.clone(), shell, &script);
+        assert!(is_refusal(&log), "in the log of {shell}: {script}: {log}");
+    }
+}
+
+#[test]
+fn the_other_scripts_of_the_table_are_refused() {
+    let lab = lab();
+    for (script, _) in cases("Refused") {
+        let exchanges = lab.clone().enter(&script, &Client::without_files());
+        assert!(exchanges.iter().any(|exchange| exchange.is_mistake), "in the lab: {script}");
+        assert!(is_refusal(&logged(lab.clone(), "debian bash", &script)), "in the log: {script}");
+    }
 }
 
 #[test]
@@ -69,7 +103,7 @@ fn what_is_not_understood_is_refused_in_both() {
         (format!("echo {}", "{a,b}".repeat(40)), "maximum size of the words"),
         ("seq -9223372036854775808 9223372036854775807".to_owned(), "maximum number of commands"),
     ] {
-        let (printed, log) = (typed(&mut lab.clone(), &script), logged(lab.clone(), "bash", &script));
+        let (printed, log) = (typed(&mut lab.clone(), &script), logged(lab.clone(), "debian bash", &script));
         assert!(printed.contains(error), "{script:.40}: {printed:.200}");
         assert!(log.starts_with("swarm-sim: ") && log.contains("known"), "{script:.40}: {log:.200}");
     }

@@ -1,6 +1,6 @@
 //! What the interpreter needs from the program that it runs in.
 use crate::parser::SyntaxError;
-use crate::state::{Execution, Scope, Stream};
+use crate::state::{Dialect, Execution, Scope, Stream};
 
 /// The exit code of a line that is not understood.
 pub const MISUSE: u8 = 2;
@@ -22,8 +22,8 @@ pub trait Host: Sized {
     /// Runs a command that is not built in.
     fn command(&mut self, name: &str, arguments: &[&str]) -> Outcome<Self>;
 
-    /// The value of a variable: that in its scope, or one of its own such as `$RANDOM`.
-    fn variable(&mut self, name: &str) -> Outcome<Self, String>;
+    /// The value of a variable: that in its scope, or one of its own such as `$RANDOM`. `None` if it is not set.
+    fn variable(&mut self, name: &str) -> Option<String>;
 
     /// Shows output that is not redirected.
     fn show(&mut self, stream: Stream, text: &str) -> Outcome<Self, ()>;
@@ -108,4 +108,14 @@ pub enum Problem<'a> {
 pub(crate) fn abort<H: Host, T>(host: &mut H, problem: Problem<'_>) -> Outcome<H, T> {
     host.report(problem)?;
     Err(Stop::Abort(MISUSE))
+}
+
+/// Ends the script at something that is valid in other shells.
+pub(crate) fn refuse<H: Host, T>(host: &mut H, what: &str) -> Outcome<H, T> {
+    abort(host, Problem::Syntax(&SyntaxError::Unsupported(what.to_owned())))
+}
+
+/// Does so unless the shell has the extensions of a dialect.
+pub(crate) fn require<H: Host>(host: &mut H, dialect: Dialect, what: &str) -> Outcome<H, ()> {
+    if host.scope().dialect < dialect { refuse(host, what) } else { Ok(()) }
 }

@@ -4,13 +4,14 @@ pub(crate) mod builtins;
 mod expansion;
 
 use self::expansion::{fields, text_of};
-use crate::host::{Host, MISUSE, Outcome, Problem, Round, Stop, Work, abort};
+use crate::host::{Host, MISUSE, Outcome, Problem, Round, Stop, Work, abort, require};
 use crate::parser::{DEPTH_MAX, SyntaxError, parse};
-use crate::state::{Sink, Stream};
+use crate::state::{Dialect, Sink, Stream};
 use crate::syntax::{Command, Condition, Kind, List, Part, Pipeline, Redirection, Script, Word};
 
 /// Runs a script.
 pub fn run<H: Host>(host: &mut H, script: &Script) -> Outcome<H> {
+    require(host, script.needs, "an extension of bash")?;
     list(host, &script.list)
 }
 
@@ -133,7 +134,8 @@ fn list<H: Host>(host: &mut H, list: &List) -> Outcome<H> {
             let scope = host.scope();
             scope.status = status;
             // The failure of a compound command has had its effect inside.
-            let is_simple = matches!(next.last.kind, Kind::Simple { .. }) || !next.earlier.is_empty();
+            let is_simple = matches!(next.last.kind, Kind::Simple { .. } | Kind::Arithmetic(_))
+                || !next.earlier.is_empty();
             if status != 0 && scope.exits_on_error && is_simple && !is_tested && scope.conditions == 0 {
                 return Err(Stop::Exit(status));
             }
@@ -295,7 +297,8 @@ fn simple<H: Host>(host: &mut H, assignments: &[(String, Word)], words: &[Word])
     let expand = |host: &mut H| -> Outcome<H, Vec<String>> {
         let mut all = Vec::new();
         for word in words {
-            if name == Some("[[") || name == Some("export") && word.assignment().is_some() {
+            let is_value = name == Some("export") && word.assignment().is_some() && word.plain().is_none();
+            if is_value || name == Some("[[") && host.scope().dialect == Dialect::Bash {
                 all.push(text_of(host, word)?);
             } else {
                 all.extend(fields(host, std::slice::from_ref(word))?);

@@ -2,6 +2,7 @@
 //!
 //! The `parser` turns a text into the tree of `syntax`, and the `interpreter` runs that on a `Host`, which supplies all
 //! commands but the `builtins`. Nothing runs on this machine. What is not supported is refused, not guessed.
+//! For scripts that are only looked at, the parser also gives an `outline`.
 //! `testdata/expressions.txt` has the cases, which the tests of `scenarios` run in both hosts.
 mod host;
 mod interpreter;
@@ -16,7 +17,8 @@ pub mod internal {
     pub use crate::interpreter::arithmetic::apply;
     pub use crate::interpreter::builtins::{BUILTINS, UTILITIES};
     pub use crate::interpreter::{call, evaluate, in_subshell, print, run, with_environment};
+    pub use crate::parser::outline::{Call, file_name, is_shell, outline, outline_of_check, script_at};
     pub use crate::parser::{DEPTH_MAX, LENGTH_MAX, SplitError, SyntaxError, parse, split};
-    pub use crate::state::{Execution, Scope, Stream};
+    pub use crate::state::{Dialect, Execution, Scope, Stream};
     pub use crate::syntax::{Script, assignment};
 }

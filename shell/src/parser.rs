@@ -1,11 +1,12 @@
 //! Parses commands, in one pass over the text.
+pub(crate) mod outline;
 mod words;
 
 use std::ops::Range;
 
-use self::words::ends_word;
+use self::words::{Mode, ends_word};
 pub use self::words::{SplitError, split};
-use crate::state::Stream;
+use crate::state::{Dialect, Stream};
 use crate::syntax::{Command, Condition, Kind, List, Part, Pipeline, Redirection, Script, Word, is_name};
 
 /// How deep commands, expansions and calls may be nested.
@@ -57,7 +58,7 @@ pub fn parse(text: &str, secret_reader: Option<[&str; 2]>) -> Parsed<Script> {
         }
     }
     shown += &text[copied..];
-    Ok(Script { list, shown: shown.trim().to_owned() })
+    Ok(Script { list, needs: parser.needs, shown: shown.trim().to_owned() })
 }
 
 #[derive(Default)]
@@ -65,8 +66,8 @@ struct Parser<'a> {
     text: &'a str,
     next: usize,
     depth: usize,
-    /// True if `$` has no meaning, as in [`split`].
-    is_literal: bool,
+    mode: Mode,
+    needs: Dialect,
     /// The here-documents of the current line, which are skipped at its end.
     documents: Option<Range<usize>>,
     secret_reader: Option<[&'a str; 2]>,
@@ -217,6 +218,13 @@ impl<'a> Parser<'a> {
         let (mut words, mut redirections) = (Vec::new(), Vec::new());
         loop {
             self.skip_blanks();
+            let is_word = |word: Option<&Word>, text| word.and_then(Word::plain) == Some(text);
+            if is_word(words.first(), "[[")
+                && !is_word(words.last(), "]]")
+                && let Some(sign) = ["&&", "||", "<", ">", "("].into_iter().find(|sign| self.sees(sign))
+            {
+                return Err(unsupported(&format!("[[ ... {sign}")));
+            }
             if self.redirection(&mut redirections, fed)? {
                 continue;
             }
@@ -247,6 +255,7 @@ impl<'a> Parser<'a> {
         } else if self.takes_keyword("{") {
             Kind::Group(self.commands_until("}")?)
         } else if self.takes("((") {
+            self.needs = Dialect::Bash;
             Kind::Arithmetic(self.arithmetic("))")?)
         } else if self.sees("(") {
             return Err(unsupported("(...)"));
@@ -258,7 +267,10 @@ impl<'a> Parser<'a> {
     fn for_loop(&mut self) -> Parsed<Kind> {
         self.skip_blanks();
         if self.takes("((") {
-            let (mut first, condition, step) = (self.clause(";")?, self.clause(";")?, self.clause("))")?);
+            self.needs = Dialect::Bash;
+            let (mut first, condition, mut step) = (self.clause(";")?, self.clause(";")?, self.clause("))")?);
+            // Their values are not failures for `set -e`.
+            (first[0].1.is_negated, step[0].1.is_negated) = (true, true);
             first.extend(alone(Kind::While { goes_on_if: true, condition, body: self.body()?, step }));
             return Ok(Kind::Group(first));
         }
@@ -302,6 +314,7 @@ impl<'a> Parser<'a> {
     /// Reads a redirection, if one follows.
     fn redirection(&mut self, all: &mut Vec<Redirection>, fed: &mut Vec<Range<usize>>) -> Parsed<bool> {
         if self.takes("<<<") {
+            self.needs = Dialect::Bash;
             let start = self.next;
             let Word(mut parts) = self.target()?;
             fed.push(start..self.next);
@@ -320,10 +333,11 @@ impl<'a> Parser<'a> {
                 () if self.takes_keyword("&2") => Redirection::Duplicate { stream, to: Stream::Error },
                 () => Redirection::Write { stream, appends: self.takes(">"), file: self.target()? },
             });
-            all.extend(
-                (sign == "&>").then_some(Redirection::Duplicate { stream: Stream::Error, to: stream }),
-            );
-        } else if let [b'0'..=b'9', b'>', ..] = self.rest().as_bytes() {
+            if sign == "&>" {
+                self.needs = self.needs.max(Dialect::BusyBox);
+                all.push(Redirection::Duplicate { stream: Stream::Error, to: stream });
+            }
+        } else if let [b'0'..=b'9', b'>' | b'<', ..] = self.rest().as_bytes() {
             return Err(unsupported(&self.rest()[..2]));
         } else {
             return Ok(false);
@@ -368,8 +382,11 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses an embedded text, to which no further lines can be added.
-    fn inside<T>(&self, text: &str, parse: fn(&mut Parser<'_>) -> Parsed<T>) -> Parsed<T> {
-        parse(&mut Parser { text, depth: self.depth, ..Parser::default() }).map_err(|error| {
+    fn inside<T>(&mut self, text: &str, parse: fn(&mut Parser<'_>) -> Parsed<T>) -> Parsed<T> {
+        let mut inner = Parser { text, depth: self.depth, mode: self.mode, ..Parser::default() };
+        let parsed = parse(&mut inner);
+        self.needs = self.needs.max(inner.needs);
+        parsed.map_err(|error| {
             let is_open = matches!(error, SyntaxError::Incomplete | SyntaxError::InDocument(_));
             if is_open { SyntaxError::Unexpected("end of file".to_owned()) } else { error }
         })

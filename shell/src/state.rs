@@ -1,6 +1,18 @@
 //! What a shell remembers: its variables, and the streams of the commands in progress.
 use std::collections::{BTreeMap, BTreeSet};
 
+/// Which shell runs a script. Each has the extensions of the one before.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Dialect {
+    /// `sh`, which may be any of them, or `dash`. What they do differently is refused.
+    #[default]
+    Posix,
+    /// The `ash` of BusyBox: `echo -e`, `[[`, `==`, `let`, `++`, `&>` and `$RANDOM`.
+    BusyBox,
+    /// `bash`: `{1..5}`, `((...))` and `<<<`.
+    Bash,
+}
+
 /// What lasts from one script to the next. A subshell works on a copy.
 #[derive(Clone, Debug, Default)]
 pub struct Scope {
@@ -12,10 +24,12 @@ pub struct Scope {
     pub arguments: Vec<String>,
     /// `$?`.
     pub status: u8,
-    /// True in bash, which expands `{1..5}`.
-    pub is_bash: bool,
+    /// The kind of shell.
+    pub dialect: Dialect,
     /// `set -e`.
     pub exits_on_error: bool,
+    /// `set -u`.
+    pub exits_on_unset: bool,
     /// The number of conditions in progress, whose failures do not end the shell.
     pub(crate) conditions: usize,
     /// The number of loops in progress.
@@ -25,11 +39,11 @@ pub struct Scope {
 impl Scope {
     /// That of a shell that has just started with these environment variables.
     #[must_use]
-    pub fn new(environment: BTreeMap<String, String>, is_bash: bool) -> Self {
+    pub fn new(environment: BTreeMap<String, String>, dialect: Dialect) -> Self {
         Scope {
             exported: environment.keys().cloned().collect(),
             variables: environment,
-            is_bash,
+            dialect,
             ..Scope::default()
         }
     }

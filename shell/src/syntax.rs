@@ -1,10 +1,12 @@
 //! The syntax tree.
-use crate::state::Stream;
+use crate::state::{Dialect, Stream};
 
 /// A text that parses.
 #[derive(Clone, Debug)]
 pub struct Script {
     pub(crate) list: List,
+    /// The first shell that has all of its syntax.
+    pub(crate) needs: Dialect,
     /// The text without here-documents and secrets.
     pub shown: String,
 }

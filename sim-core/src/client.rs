@@ -5,7 +5,7 @@
 mod api;
 pub(crate) mod calendar;
 mod command;
-mod container;
+pub(crate) mod container;
 mod deploy_order;
 mod engine;
 mod error;
@@ -45,7 +45,6 @@ pub use words::{human_duration, pretty, with_digest};
 pub(crate) use api::ApiView;
 pub(crate) use calendar::date_of_certificate;
 pub(crate) use command::{CommandRun, NodeIds};
-pub(crate) use container::container_id;
 pub(crate) use deploy_order::in_deploy_order;
 pub(crate) use engine::MANAGERS_LIMIT;
 pub(crate) use error::{ClientError, EngineError};

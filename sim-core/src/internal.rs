@@ -1,5 +1,6 @@
 //! What only the other crates of swarm-sim use. Nothing here is promised to programs, and all enums are exhaustive.
 pub use crate::client::calendar::timestamp;
+pub use crate::client::container::has_label;
 pub use crate::client::json::{Json, Object};
 pub use crate::cluster::engine_api::engine_document;
 pub use crate::compat::events::is_fault_or_note;

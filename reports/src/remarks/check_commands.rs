@@ -2,6 +2,7 @@
 //! the image has `health.needs`, but they never do in a real swarm.
 use std::collections::{BTreeMap, BTreeSet};
 
+use shell::internal::{Call, outline, outline_of_check, script_at};
 use sim_core::Recording;
 use sim_core::internal::{Event, Events};
 use sim_core::kernel::{SimDuration, SimTime};
@@ -105,32 +106,29 @@ pub fn hosts_of_check(spec: &ServiceSpec) -> Vec<String> {
     let Some([_, command @ ..]) = container.health.as_ref().map(|health| &health.test[..]) else {
         return Vec::new();
     };
-    let mut hosts = hosts_in(&command.join(" ").to_ascii_lowercase().replace(['"', '\''], " "));
+    let mut hosts = hosts_in(&outline_of_check(command));
     hosts.retain(|host| host != "localhost" && !host.eq_ignore_ascii_case(&container.hostname));
     hosts
 }
 
 /// The hosts that a shell command asks for. None if it may succeed without them.
-fn hosts_in(script: &str) -> Vec<String> {
-    let fails =
-        |rest: &str| matches!(rest.split_whitespace().collect::<Vec<_>>()[..], ["false"] | ["exit", "1"]);
-    if !script.split("||").skip(1).all(fails)
-        || script.trim_end_matches([';', ' ']).contains([';', '!', '\n'])
-    {
+fn hosts_in(calls: &[Call]) -> Vec<String> {
+    // A substitution is one word, which may have a fallback inside.
+    let turns_around = |word: &String| word == "!" || word == "!=" || word.contains("||");
+    let is_unsure = |call: &Call| call.is_fallback() || call.words.iter().any(turns_around);
+    if calls.iter().any(is_unsure) || calls.iter().skip(1).any(|call| call.after == ";") {
         return Vec::new();
     }
-    script.split(['|', '&']).flat_map(hosts_in_command).collect()
+    calls.iter().flat_map(hosts_in_command).collect()
 }
 
-fn hosts_in_command(command: &str) -> Vec<String> {
-    let words: Vec<&str> = command.split_whitespace().collect();
-    let words = match &words[..] {
-        [shell, "-c", inner @ ..] if shell.ends_with("sh") => inner,
-        all => all,
-    };
-    let Some((program, arguments)) = words.split_first() else { return Vec::new() };
-    let program = program.rsplit('/').next().unwrap_or(program);
-    let mut plain = arguments.iter().copied().filter(|word| !word.starts_with('-') && !word.contains('>'));
+fn hosts_in_command(call: &Call) -> Vec<String> {
+    if let Some(place) = script_at(&call.words) {
+        return hosts_in(&outline(&call.words[place]));
+    }
+    let program = call.program();
+    let arguments: Vec<&str> = call.words.iter().skip(1).flat_map(|word| word.split_whitespace()).collect();
+    let mut plain = arguments.iter().copied().filter(|word| !word.starts_with('-'));
     let urls: Vec<&str> = arguments.iter().filter_map(|word| Some(word.split_once("://")?.1)).collect();
     let addresses: Vec<&str> = if ["echo", "grep"].contains(&program) {
         Vec::new()
@@ -151,9 +149,9 @@ fn hosts_in_command(command: &str) -> Vec<String> {
 /// `db` of `user@tasks.db.:5432/path`. None for numbers and addresses.
 fn host_name(address: &str) -> Option<String> {
     let authority = address.split(['/', '?']).next()?;
-    let host = authority.rsplit('@').next()?.split(':').next()?.trim_end_matches('.');
+    let host = authority.rsplit('@').next()?.split([':', '"', '\'', ')']).next()?.trim_end_matches('.');
     let name = host.strip_prefix("tasks.").unwrap_or(host);
-    name.contains(|letter: char| letter.is_ascii_alphabetic()).then(|| name.to_owned())
+    name.contains(|letter: char| letter.is_ascii_alphabetic()).then(|| name.to_ascii_lowercase())
 }
 
 #[cfg(test)]
@@ -166,11 +164,13 @@ mod tests {
             "curl -f http://db:8080/health || exit 1",
             "/usr/bin/wget -q -o /dev/null db/ping >/dev/null",
             "nslookup -type=a db. | grep name:",
-            "sh -c nc -z tasks.db 5432",
+            "sh -c 'nc -z tasks.db 5432'",
+            "curl -H 'Accept: a;b' \"http://db/?a&b\" 3>&1\n",
+            "test \"$(curl -s http://db/health | tr -d ';')\" = ok",
             "pg_isready -h db -d shop",
             "test -f /ready && psql postgres://shop@db/shop",
         ] {
-            assert_eq!(hosts_in(command), ["db"], "{command}");
+            assert_eq!(hosts_in(&outline(command)), ["db"], "{command}");
         }
     }
 
@@ -184,7 +184,7 @@ mod tests {
             "curl 127.0.0.1",
             "echo http://db",
         ] {
-            assert_eq!(hosts_in(command), [""; 0], "{command}");
+            assert_eq!(hosts_in(&outline(command)), [""; 0], "{command}");
         }
     }
 }

@@ -2,6 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::traefik::{TraefikLabels, Version};
 use sim_core::internal::{Event, EventRecord};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
@@ -19,6 +20,7 @@ const REPEATS_MAX: usize = 6;
 /// What has been told so far. A proxy is known by the name of its service.
 struct Told<'a> {
     objects: &'a ObjectIndex,
+    recording: &'a Recording,
     locale: Locale,
     names: TaskNames<'a>,
     remarks: Vec<Remark>,
@@ -35,6 +37,7 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
     let objects = &recording.census;
     let mut told = Told {
         objects,
+        recording,
         locale,
         names: TaskNames::new(objects),
         remarks: Vec::new(),
@@ -64,6 +67,7 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
 impl<'a> Told<'a> {
     fn add(&mut self, at: SimTime, fact: &'a ProxyFact) {
         if let ProxyFact::Lists { proxy, service, tasks } = fact {
+            self.unread_labels(at, *proxy, *service);
             self.list(at, *proxy, *service, tasks);
         } else if let ProxyFact::PollFails { proxy, problem, keeps_routes } = *fact {
             let (failing, count) = self.failing.entry(proxy_name(proxy, self.objects)).or_default();
@@ -94,6 +98,7 @@ impl<'a> Told<'a> {
                 );
             }
         } else if let ProxyFact::Notices { proxy, service, problem, name } = fact {
+            service.iter().for_each(|service| self.unread_labels(at, *proxy, *service));
             let service_name = service.map(|service| self.objects.service_name(service));
             let text = sentence(
                 *problem,
@@ -112,6 +117,36 @@ impl<'a> Told<'a> {
                         | ProxyProblem::NotSimulated
                 );
                 self.say(at, text, is_warning, *proxy, *service);
+            }
+        }
+    }
+
+    /// Names the labels of a service for which Traefik is too old. A real one logs nothing about them.
+    fn unread_labels(&mut self, at: SimTime, proxy: TaskId, service: ServiceId) {
+        let (own, name) = (proxy_name(proxy, self.objects), self.objects.service_name(service));
+        let spec = |name| self.recording.specs.until(name, at).next_back();
+        let version = spec(&own).and_then(|spec| Version::of(&spec.task.container.image));
+        let Some((version, spec)) = version.zip(spec(&name)) else { return };
+        for (label, instead) in TraefikLabels::unread(&spec.annotations.labels, version) {
+            let (version, first) = (version.to_string(), Version::SWARM_LABELS.to_string());
+            let text = say!(
+                self.locale,
+                "proxy-unread-label",
+                proxy = &own,
+                service = &name,
+                label,
+                version,
+                first,
+                instead
+            );
+            if self.notices.insert(text.clone()) {
+                let recording = self.recording;
+                let lost = recording.facts.iter().filter(|record| {
+                    recording.proxy_failure(record.id).is_some_and(|failure| failure.service == Some(service))
+                });
+                let about = lost.map(|record| record.fact.subject());
+                let about = about.chain([Subject::Task(proxy), Subject::Service(service)]).collect();
+                self.remarks.push(Remark { at, sentence: text, is_warning: true, about });
             }
         }
     }

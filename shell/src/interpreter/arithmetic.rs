@@ -1,9 +1,10 @@
 //! The expressions of `$((...))`, `((...))` and `let`: whole numbers, the basic operations, comparisons and counters.
-use super::expansion::variable;
+use super::expansion::text_of;
 use super::{assign, deciding};
-use crate::host::{Host, Outcome, Problem, Work, abort};
+use crate::host::{Host, Outcome, Problem, Work, abort, require};
 use crate::parser::DEPTH_MAX;
-use crate::syntax::{first_token, is_name};
+use crate::state::Dialect;
+use crate::syntax::{Part, Word, first_token, is_name};
 
 /// The binary operators, from the loosest to the tightest.
 const LEVELS: [&[&str]; 4] = [&["==", "!="], &["<=", ">=", "<", ">"], &["+", "-"], &["*", "/", "%"]];
@@ -13,7 +14,7 @@ pub(super) fn calculate<H: Host>(host: &mut H, text: &str) -> Outcome<H, i64> {
     host.spend(Work::Steps(text.len() / 8))?;
     deciding(host, |host| {
         let mut reader = Reader { host, text, rest: text };
-        let value = if text.trim().is_empty() { 0 } else { reader.binary(0, 0)? };
+        let value = reader.binary(0, 0)?;
         reader.known(reader.rest.trim().is_empty().then_some(value))
     })
 }
@@ -37,13 +38,12 @@ pub fn apply(left: i64, operator: &str, right: i64) -> Option<i64> {
     }
 }
 
-/// A number as C writes it: `-9`, `011` or `0x9`. An empty text is zero.
+/// A number as C writes it: `-9`, `011` or `0x9`.
 pub(super) fn number(text: &str) -> Option<i64> {
     let text = text.trim();
     let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
     let (digits, radix) = match unsigned.strip_prefix("0x").or(unsigned.strip_prefix("0X")) {
         Some(digits) => (digits, 16),
-        None if text.is_empty() => return Some(0),
         None => (unsigned, if unsigned.starts_with('0') { 8 } else { 10 }),
     };
     let size = i64::from_str_radix(digits, radix).ok().filter(|_| !digits.starts_with(['-', '+']))?;
@@ -93,6 +93,7 @@ impl<'a, H: Host> Reader<'a, H> {
             Some("(") => Some(self.binary(0, depth)?).filter(|_| self.operator(&[")"]).is_some()),
             Some(operator @ ("++" | "--")) if is_name(first_token(self.rest.trim_start())) => {
                 let name = self.token();
+                require(self.host, Dialect::BusyBox, operator)?;
                 return self.change(name, &operator[..1], 1);
             }
             Some("-") => self.operand(depth + 1)?.checked_neg(),
@@ -100,7 +101,7 @@ impl<'a, H: Host> Reader<'a, H> {
             Some(_) => return self.operand(depth + 1),
             None => match self.token() {
                 name if is_name(name) => return self.after_name(name, depth),
-                digits => number(digits).filter(|_| !digits.is_empty()),
+                digits => number(digits),
             },
         };
         self.known(value)
@@ -113,6 +114,7 @@ impl<'a, H: Host> Reader<'a, H> {
         }
         match self.operator(&["++", "--", "+=", "-=", "*=", "/=", "%=", "="]) {
             Some(operator @ ("++" | "--")) => {
+                require(self.host, Dialect::BusyBox, operator)?;
                 let before = self.value(name)?;
                 self.change(name, &operator[..1], 1).map(|_| before)
             }
@@ -126,8 +128,8 @@ impl<'a, H: Host> Reader<'a, H> {
     }
 
     fn value(&mut self, name: &str) -> Outcome<H, i64> {
-        let text = variable(self.host, name)?;
-        self.known(number(&text))
+        let text = text_of(self.host, &Word(vec![(Part::Variable(name.to_owned(), None), true)]))?;
+        self.known(if text.trim().is_empty() { Some(0) } else { number(&text) })
     }
 
     fn change(&mut self, name: &str, operator: &str, operand: i64) -> Outcome<H, i64> {

@@ -2,7 +2,8 @@
 use super::arithmetic::{apply, calculate, number};
 use super::expansion::numbers;
 use super::{assign, evaluate, print};
-use crate::host::{Host, MISUSE, Outcome, Problem, Stop};
+use crate::host::{Host, MISUSE, Outcome, Problem, Stop, refuse, require};
+use crate::state::Dialect;
 use crate::syntax::{assignment, is_name};
 
 /// The commands that only a shell has.
@@ -13,6 +14,9 @@ pub const UTILITIES: [&str; 7] = ["[", "echo", "false", "printf", "seq", "test",
 /// Runs one of these commands, or else one of the host.
 pub(super) fn run<H: Host>(host: &mut H, name: &str, arguments: &[&str]) -> Outcome<H> {
     let usage = |host: &mut H, usage| host.report(Problem::Usage { name, usage }).map(|()| MISUSE);
+    if matches!(name, "[[" | "let") || matches!(name, "[" | "test") && arguments.contains(&"==") {
+        require(host, Dialect::BusyBox, name)?;
+    }
     match name {
         ":" | "true" => Ok(0),
         "false" => Ok(1),
@@ -30,6 +34,8 @@ pub(super) fn run<H: Host>(host: &mut H, name: &str, arguments: &[&str]) -> Outc
             Err(_) => usage(host, "exit [CODE]"),
         },
         "eval" => evaluate(host, &arguments.join(" ")),
+        "export" if arguments.is_empty() => usage(host, "export NAME=VALUE..."),
+        "unset" if !arguments.iter().all(|name| is_name(name)) => usage(host, "unset NAME..."),
         "export" => {
             for argument in arguments {
                 let variable = match assignment(argument) {
@@ -54,16 +60,21 @@ pub(super) fn run<H: Host>(host: &mut H, name: &str, arguments: &[&str]) -> Outc
         "let" => {
             arguments.iter().try_fold(1, |_, expression| Ok(u8::from(calculate(host, expression)? == 0)))
         }
-        "test" | "[" | "[[" => match condition(name, arguments).and_then(holds) {
+        "test" | "[" | "[[" => match condition(name, arguments)
+            .and_then(|words| holds(words, name, host.scope().dialect))
+        {
             Some(holds) => Ok(u8::from(!holds)),
             None => {
                 usage(host, "[ -z|-n TEXT ], [ TEXT =|!= TEXT ], [ NUMBER -eq|-ne|-lt|-le|-gt|-ge NUMBER ]")
             }
         },
-        "echo" => print(host, &echo(arguments)),
+        "echo" => match echo(arguments, host.scope().dialect) {
+            Some(text) => print(host, &text),
+            None => refuse(host, "echo with this escape"),
+        },
         "printf" => match printf(host, arguments)? {
             Some(()) => Ok(0),
-            None => usage(host, "printf FORMAT [VALUE...], with %s, %d and %%"),
+            None => usage(host, "printf FORMAT [VALUE...], with %s, %d, %%, \\n and \\t"),
         },
         "seq" => {
             let given: Result<Vec<i64>, _> = arguments.iter().map(|word| word.parse()).collect();
@@ -89,7 +100,16 @@ fn condition<'a>(name: &str, arguments: &'a [&'a str]) -> Option<&'a [&'a str]> 
 }
 
 /// The result of `test`. `None` for a question about files.
-fn holds(words: &[&str]) -> Option<bool> {
+fn holds(words: &[&str], name: &str, dialect: Dialect) -> Option<bool> {
+    // In the `[[` of bash, operands are arithmetic.
+    let is_arithmetic = name == "[[" && dialect == Dialect::Bash;
+    let operand = |text: &str| {
+        if is_arithmetic {
+            number(if text.is_empty() { "0" } else { text })
+        } else {
+            text.trim().parse().ok()
+        }
+    };
     Some(match *words {
         [] => false,
         [text] | ["-n", text] => !text.is_empty(),
@@ -97,37 +117,55 @@ fn holds(words: &[&str]) -> Option<bool> {
         [left, "=" | "==", right] => left == right,
         [left, "!=", right] => left != right,
         [left, operator @ ("-eq" | "-ne" | "-lt" | "-le" | "-gt" | "-ge"), right] => {
-            apply(left.trim().parse().ok()?, operator, right.trim().parse().ok()?)? != 0
+            apply(operand(left)?, operator, operand(right)?)? != 0
         }
-        ["!", ..] if words.len() <= 4 => !holds(&words[1..])?,
+        ["!", ..] if words.len() <= 4 => !holds(&words[1..], name, dialect)?,
         _ => return None,
     })
 }
 
-fn echo(arguments: &[&str]) -> String {
-    let is_flag = |word: &&&str| matches!(**word, "-n" | "-e" | "-ne" | "-en");
+/// `None` for an escape that is not known here, or where `dash` differs: it has only `-n`, and always replaces escapes.
+fn echo(arguments: &[&str], dialect: Dialect) -> Option<String> {
+    let is_flag = |word: &&&str| word.len() > 1 && word.trim_end_matches(['n', 'e', 'E']) == "-";
     let (flags, words) = arguments.split_at(arguments.iter().take_while(is_flag).count());
-    let has = |flag: char| flags.iter().any(|flags| flags.contains(flag));
-    let text = if has('e') { unescaped(&words.join(" ")) } else { words.join(" ") };
-    if has('n') { text } else { text + "\n" }
+    let (flags, mut text) = (flags.concat(), words.join(" "));
+    if dialect == Dialect::Posix && (!matches!(&*flags, "" | "-n") || unescaped(&text)? != text) {
+        return None;
+    }
+    if flags.contains('e') {
+        text = unescaped(&text).filter(|_| !flags.contains('E'))?;
+    }
+    Some(if flags.contains('n') { text } else { text + "\n" })
 }
 
-fn unescaped(text: &str) -> String {
-    let pieces = text.split("\\\\").map(|piece| piece.replace("\\n", "\n").replace("\\t", "\t"));
-    pieces.collect::<Vec<_>>().join("\\")
+/// Replaces `\n`, `\r`, `\t` and `\\`. `None` for the other escapes that some shell has.
+fn unescaped(text: &str) -> Option<String> {
+    let (mut plain, mut rest) = (String::new(), text.chars());
+    while let Some(c) = rest.next() {
+        match (c == '\\').then(|| rest.next()).flatten() {
+            None | Some('\\') => plain.push(c),
+            Some('n') => plain.push('\n'),
+            Some('r') => plain.push('\r'),
+            Some('t') => plain.push('\t'),
+            Some(other) if "01234567abceEfuUvx'\"?%".contains(other) => return None,
+            Some(other) => plain.extend([c, other]),
+        }
+    }
+    Some(plain)
 }
 
 /// `None` for a format with more than `%s`, `%d` and `%%`, or a value that is not a number where one has to be.
 fn printf<H: Host>(host: &mut H, arguments: &[&str]) -> Outcome<H, Option<()>> {
     let Some((format, values)) = arguments.split_first() else { return Ok(None) };
-    let (format, mut values) = (unescaped(format), values.iter().copied());
+    let Some(format) = unescaped(format).filter(|format| !format.starts_with('-')) else { return Ok(None) };
+    let mut values = values.iter().copied();
     loop {
         let (mut text, mut rest, left) = (String::new(), format.chars(), values.len());
         while let Some(c) = rest.next() {
             match (c == '%').then(|| rest.next()) {
                 None | Some(Some('%')) => text.push(c),
                 Some(Some('s')) => text += values.next().unwrap_or_default(),
-                Some(Some('d' | 'i')) if let Some(value) = number(values.next().unwrap_or_default()) => {
+                Some(Some('d' | 'i')) if let Some(value) = values.next().map_or(Some(0), number) => {
                     text += &value.to_string();
                 }
                 Some(_) => return Ok(None),

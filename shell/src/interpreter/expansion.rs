@@ -1,21 +1,32 @@
-//! Turns words into text: braces, variables, substitutions and field splitting. Patterns match no file.
-use super::arithmetic;
-use super::{captured, list};
-use crate::host::{Host, Outcome, Problem, Work, abort};
-use crate::parser::SyntaxError;
+//! Turns words into text: braces, variables, substitutions and field splitting.
+use std::ops::Range;
+
+use super::{arithmetic, captured, list};
+use crate::host::{Host, Outcome, Work, refuse};
+use crate::state::Dialect;
 use crate::syntax::{Part, Word};
+
+/// Variables that real shells set. They are refused unless the host has a value.
+const SHELL_VARIABLES: &str =
+    "0 _ BASH BASHPID BASH_VERSION EUID HOME IFS LINENO OSTYPE PIPESTATUS PPID PWD RANDOM SECONDS SHLVL UID";
 
 /// The arguments that words become: what is expanded outside of quotes is split at white space.
 pub(super) fn fields<H: Host>(host: &mut H, words: &[Word]) -> Outcome<H, Vec<String>> {
     let mut all = Vec::new();
     for word in words {
-        match word.plain() {
-            Some(text) if text.contains('{') && host.scope().is_bash => all.extend(alternatives(host, text)?),
-            _ => {
-                let mut open = None;
-                add_fields(host, word, false, &mut all, &mut open)?;
-                all.extend(open);
-            }
+        let shape = shape(word);
+        // Other patterns are mostly not meant as such, and stay as they are because they match no file.
+        if shape.starts_with('*') {
+            return refuse(host, "*");
+        }
+        if host.scope().dialect != Dialect::Bash || first_braces(&shape).is_none() {
+            let mut open = None;
+            add_fields(host, word, false, &mut all, &mut open)?;
+            all.extend(open);
+        } else if word.plain().is_some() {
+            all.extend(alternatives(host, shape)?);
+        } else {
+            return refuse(host, "{...} beside quotes or $");
         }
     }
     Ok(all)
@@ -32,7 +43,7 @@ fn add_fields<H: Host>(
     for (part, is_quoted) in &word.0 {
         let text = match part {
             Part::Variable(name, Some(default)) if !is_quoted => {
-                let value = variable(host, name)?;
+                let value = variable(host, name)?.unwrap_or_default();
                 if value.is_empty() {
                     add_fields(host, default, true, all, open)?;
                 }
@@ -56,7 +67,7 @@ fn add_fields<H: Host>(
             continue;
         }
         if host.scope().variables.get("IFS").is_some_and(|separators| separators != " \t\n") {
-            return abort(host, Problem::Syntax(&SyntaxError::Unsupported("IFS".to_owned())));
+            return refuse(host, "IFS");
         }
         for (number, piece) in text.split([' ', '\t', '\n']).enumerate() {
             all.extend(open.take_if(|_| number > 0));
@@ -78,18 +89,18 @@ fn expanded<H: Host>(host: &mut H, part: &Part) -> Outcome<H, String> {
     let text = match part {
         Part::Text(text) => text.clone(),
         Part::Variable(name, default) => {
-            let value = variable(host, name)?;
-            return default
-                .as_ref()
-                .filter(|_| value.is_empty())
-                .map_or(Ok(value), |word| text_of(host, word));
+            return match (variable(host, name)?, default) {
+                (value, Some(word)) if value.as_ref().is_none_or(String::is_empty) => text_of(host, word),
+                (None, _) if host.scope().exits_on_unset => refuse(host, &format!("${name} after set -u")),
+                (value, _) => Ok(value.unwrap_or_default()),
+            };
         }
         Part::Output(commands) => {
             // The input is for the command whose word this is.
             let input = host.execution().input.take();
             let (status, text) = captured(host, |host| {
                 let scope = host.scope();
-                scope.exits_on_error &= !scope.is_bash;
+                scope.exits_on_error &= scope.dialect == Dialect::Posix;
                 list(host, commands)
             })?;
             host.scope().status = status;
@@ -105,56 +116,98 @@ fn expanded<H: Host>(host: &mut H, part: &Part) -> Outcome<H, String> {
 }
 
 /// The value of a variable or a special parameter. The shell is process 1, and has started no job.
-pub(super) fn variable<H: Host>(host: &mut H, name: &str) -> Outcome<H, String> {
+fn variable<H: Host>(host: &mut H, name: &str) -> Outcome<H, Option<String>> {
     let scope = host.scope();
     let value = match (name, name.parse::<usize>()) {
-        ("?", _) => scope.status.to_string(),
-        ("$", _) => "1".to_owned(),
-        ("#", _) => scope.arguments.len().to_string(),
-        ("@" | "*", _) => scope.arguments.join(" "),
-        (_, Ok(0)) => return abort(host, Problem::Syntax(&SyntaxError::Unsupported("$0".to_owned()))),
-        (_, Ok(number)) => scope.arguments.get(number - 1).cloned().unwrap_or_default(),
-        (_, Err(_)) => host.variable(name)?,
+        ("?", _) => Some(scope.status.to_string()),
+        ("$", _) => Some("1".to_owned()),
+        ("#", _) => Some(scope.arguments.len().to_string()),
+        ("@" | "*", _) => Some(scope.arguments.join(" ")),
+        (_, Ok(number @ 1..)) => scope.arguments.get(number - 1).cloned(),
+        _ => host.variable(name),
     };
-    host.spend(Work::Text(value.len())).map(|()| value)
-}
-
-/// The words that `worker{1..3}`, `node{01..03}` or `{a,b}-{1,2}` stands for. Braces inside braces stay as they are.
-fn alternatives<H: Host>(host: &mut H, mut rest: &str) -> Outcome<H, Vec<String>> {
-    let mut words = vec![String::new()];
-    while let Some((before, after)) = rest.split_once('{')
-        && let Some((inside, after)) = after.split_once('}').filter(|(inside, _)| !inside.contains('{'))
-    {
-        let ends = inside
-            .split_once("..")
-            .and_then(|(first, last)| Some((first, first.parse().ok()?, last.parse().ok()?)));
-        let middles: Vec<String> = match ends {
-            Some((written, first, last)) => {
-                let width = if written.starts_with('0') { written.len().min(20) } else { 0 };
-                let numbers = numbers(host, first, if first <= last { 1 } else { -1 }, last)?;
-                numbers.map(|number| format!("{number:0width$}")).collect()
-            }
-            None if inside.contains(',') => inside.split(',').map(str::to_owned).collect(),
-            None => vec![format!("{{{inside}}}")],
-        };
-        (words, rest) = (product(host, &words, before, &middles)?, after);
+    if value.is_none() && SHELL_VARIABLES.split(' ').any(|own| own == name) {
+        return refuse(host, &format!("${name}"));
     }
-    let mut words = product(host, &words, rest, &[String::new()])?;
-    words.retain(|word| !word.is_empty());
-    Ok(words)
+    host.spend(Work::Text(value.as_ref().map_or(0, String::len))).map(|()| value)
 }
 
-/// Each of `firsts` before each of `lasts`, with a text between them.
-fn product<H: Host>(
-    host: &mut H,
-    firsts: &[String],
-    between: &str,
-    lasts: &[String],
-) -> Outcome<H, Vec<String>> {
-    let words =
-        firsts.iter().flat_map(|first| lasts.iter().map(move |last| format!("{first}{between}{last}")));
-    // An empty word takes room too.
-    words.map(|word| host.spend(Work::Text(word.len() + size_of::<String>())).map(|()| word)).collect()
+/// The text of a word in which braces and patterns count, with `$` for each other part.
+fn shape(word: &Word) -> String {
+    word.0.iter().map(|part| if let (Part::Text(text), false) = part { text.as_str() } else { "$" }).collect()
+}
+
+/// What stands between braces.
+enum Braces<'a> {
+    /// `{a,b}`.
+    List(Vec<&'a str>),
+    /// `{1..9}`, `{01..09..2}` or `{a..c}`. Numbers have a width, and letters none.
+    Sequence { first: i64, last: i64, step: i64, width: Option<usize> },
+}
+
+/// The place of the leftmost braces that bash expands, and what is between them.
+fn first_braces(text: &str) -> Option<(Range<usize>, Braces<'_>)> {
+    // For each open brace, its place and those of its commas.
+    let (mut open, mut first) = (Vec::<Vec<usize>>::new(), None::<(Range<usize>, _)>);
+    for (place, sign) in text.match_indices(['{', ',', '}']) {
+        if sign == "{" {
+            open.push(Vec::new());
+        }
+        open.last_mut().into_iter().for_each(|marks| marks.push(place));
+        let Some(marks) = open.pop_if(|_| sign == "}") else { continue };
+        let items: Vec<&str> = marks.windows(2).map(|pair| &text[pair[0] + 1..pair[1]]).collect();
+        match if let [only] = items[..] { sequence(only) } else { Some(Braces::List(items)) } {
+            // Bash goes on to look for a comma: `{a}b,c}` is `a}b c`.
+            None if open.is_empty() && marks[0] + 1 < place => open.push(vec![marks[0]]),
+            Some(braces) if first.as_ref().is_none_or(|(known, _)| marks[0] < known.start) => {
+                first = Some((marks[0]..place + 1, braces));
+            }
+            None | Some(_) => {}
+        }
+    }
+    first
+}
+
+fn sequence(text: &str) -> Option<Braces<'_>> {
+    let (first, rest) = Some(text).filter(|text| text.len() <= 64)?.split_once("..")?;
+    let (last, step) = rest.split_once("..").unwrap_or((rest, "1"));
+    let is_padded = |end: &str| end != "0" && end.trim_start_matches('-').starts_with('0');
+    let width = if is_padded(first) || is_padded(last) { first.len().max(last.len()) } else { 0 };
+    let (first, last, width) = match (first.as_bytes(), last.as_bytes()) {
+        ([first], [last]) if first.is_ascii_alphabetic() && last.is_ascii_alphabetic() => {
+            (i64::from(*first), i64::from(*last), None)
+        }
+        _ => (first.parse().ok()?, last.parse().ok()?, Some(width)),
+    };
+    let step = step.parse::<i64>().ok()?.checked_abs()?.max(1);
+    Some(Braces::Sequence { first, last, step: if first <= last { step } else { -step }, width })
+}
+
+/// The words that `worker{1..3}` or `{a,b}-{1,2}` stands for.
+fn alternatives<H: Host>(host: &mut H, text: String) -> Outcome<H, Vec<String>> {
+    let (mut pending, mut words) = (vec![text], Vec::new());
+    while let Some(word) = pending.pop() {
+        let (place, middles): (_, Vec<String>) = match first_braces(&word) {
+            Some((place, Braces::List(items))) => (place, items.into_iter().map(str::to_owned).collect()),
+            Some((place, Braces::Sequence { first, last, step, width })) => {
+                let written = |number: i64| match width {
+                    Some(width) => format!("{number:0width$}"),
+                    None => char::from(number as u8).to_string(),
+                };
+                (place, numbers(host, first, step, last)?.map(written).collect())
+            }
+            None => {
+                words.extend(Some(word).filter(|word| !word.is_empty()));
+                continue;
+            }
+        };
+        for middle in middles.iter().rev() {
+            // An empty word takes room too.
+            host.spend(Work::Text(word.len() + middle.len() + size_of::<String>()))?;
+            pending.push([&word[..place.start], middle, &word[place.end..]].concat());
+        }
+    }
+    Ok(words)
 }
 
 /// The numbers from one to another in steps, which must not be zero.

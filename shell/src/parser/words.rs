@@ -1,6 +1,18 @@
 //! Parses words: quotes, variables and substitutions.
 use super::{Parsed, Parser, SyntaxError, unsupported};
-use crate::syntax::{Part, Word, first_token};
+use crate::syntax::{Part, Word, first_token, is_name};
+
+/// What becomes of `$` and backquotes.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Mode {
+    /// They begin expansions.
+    #[default]
+    Script,
+    /// Variables stay as text, and substitutions are refused.
+    Split,
+    /// Both stay as text.
+    Outline,
+}
 
 /// Why a line is more than words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,7 +28,7 @@ pub enum SplitError {
 /// # Errors
 /// If a shell would do more than split the line and replace variables.
 pub fn split(line: &str) -> Result<Vec<String>, SplitError> {
-    let (mut parser, mut words) = (Parser { text: line, is_literal: true, ..Parser::default() }, Vec::new());
+    let (mut parser, mut words) = (Parser { text: line, mode: Mode::Split, ..Parser::default() }, Vec::new());
     loop {
         while parser.takes("\\\n") || parser.peek().is_some_and(char::is_whitespace) && parser.take().is_ok()
         {
@@ -40,6 +52,11 @@ pub(super) fn ends_word(c: char) -> bool {
 }
 
 impl Word {
+    /// True if it is empty so far, or `NAME=`.
+    fn is_before_value(&self) -> bool {
+        self.0.is_empty() || self.plain().and_then(|text| text.strip_suffix('=')).is_some_and(is_name)
+    }
+
     fn push(&mut self, c: char, is_quoted: bool) {
         match self.0.last_mut() {
             Some((Part::Text(text), same)) if *same == is_quoted => text.push(c),
@@ -63,22 +80,32 @@ impl Parser<'_> {
         self.word_until(ends_word, false)
     }
 
-    fn word_until(&mut self, ends: fn(char) -> bool, is_quoted: bool) -> Parsed<Word> {
+    pub(super) fn word_until(&mut self, ends: fn(char) -> bool, is_quoted: bool) -> Parsed<Word> {
         let mut word = Word::default();
         while self.peek().is_some_and(|c| !ends(c)) {
             match self.take()? {
                 '\'' if !is_quoted => word.0.push((Part::Text(self.until('\'', &[])?), true)),
                 '"' => word.0.extend(self.quoted_text(Some('"'))?.0),
                 // These are left of a continued line that YAML has joined with the next.
-                '\\' if self.is_literal
+                '\\' if self.mode == Mode::Split
                     && (self.peek().is_none() || self.sees(" --") || word.0.is_empty() && self.sees(" ")) =>
                 {
                     return Err(self.refuse_taken());
                 }
                 '\\' => match self.take()? {
                     '\n' => {}
+                    c if is_quoted && !"\\$`\"}".contains(c) => {
+                        word.0.push((Part::Text(format!("\\{c}")), true))
+                    }
                     escaped => word.push(escaped, true),
                 },
+                '~' if self.mode == Mode::Script
+                    && !is_quoted
+                    && word.is_before_value()
+                    && self.peek().is_none_or(|c| c == '/' || ends(c)) =>
+                {
+                    word.0.push((Part::Variable("HOME".to_owned(), None), true));
+                }
                 c => self.expansion_or(c, &mut word, is_quoted)?,
             }
         }
@@ -116,14 +143,20 @@ impl Parser<'_> {
 
     /// Adds the expansion that begins with a character, or else the character.
     fn expansion_or(&mut self, c: char, word: &mut Word, is_quoted: bool) -> Parsed<()> {
-        let part = match c {
-            '`' if self.is_literal => return Err(self.refuse_taken()),
-            '$' if self.is_literal && !is_quoted && self.sees("(") => return Err(self.refuse_taken()),
-            '`' => {
-                let text = self.until('`', &['\\', '$', '`'])?;
+        let part = match (c, self.mode) {
+            ('`', Mode::Split) => return Err(self.refuse_taken()),
+            ('$', Mode::Split) if !is_quoted && self.sees("(") => return Err(self.refuse_taken()),
+            ('`', Mode::Script) => {
+                let text = self.until('`', &['\\', '$', '`', if is_quoted { '"' } else { '`' }])?;
                 Some(Part::Output(self.inside(&text, |parser| parser.whole())?))
             }
-            '$' if !self.is_literal => self.after_dollar(is_quoted)?,
+            ('$', Mode::Script) => self.after_dollar(is_quoted)?,
+            ('$' | '`', Mode::Outline) => {
+                let start = self.next - 1;
+                self.nested(|parser| parser.skip_expansion(c))?;
+                word.0.push((Part::Text(self.text[start..self.next].to_owned()), false));
+                return Ok(());
+            }
             _ => None,
         };
         match part {
@@ -133,8 +166,24 @@ impl Parser<'_> {
         Ok(())
     }
 
+    /// Skips the rest of `$(...)`, `${...}` or backquotes.
+    fn skip_expansion(&mut self, first: char) -> Parsed<()> {
+        let ends: fn(char) -> bool = match (first, self.peek()) {
+            ('`', _) => |c| c == '`',
+            (_, Some('(')) => |c| c == ')',
+            (_, Some('{')) => |c| c == '}',
+            _ => return Ok(()),
+        };
+        self.word_until(ends, false)?;
+        self.take().map(drop)
+    }
+
     /// `None` if the dollar sign stands for itself.
     fn after_dollar(&mut self, is_quoted: bool) -> Parsed<Option<Part>> {
+        let lacking: &[&str] = if is_quoted { &["-", "[", "(<"] } else { &["-", "[", "(<", "'", "\""] };
+        if let Some(start) = lacking.iter().find(|start| self.sees(start)) {
+            return Err(unsupported(&format!("${start}...")));
+        }
         Ok(Some(if self.takes("((") {
             Part::Arithmetic(self.arithmetic("))")?)
         } else if self.takes("(") {
@@ -142,10 +191,6 @@ impl Parser<'_> {
             if self.takes(")") { Part::Output(list) } else { return Err(self.unexpected()) }
         } else if self.takes("{") {
             self.nested(|parser| parser.in_braces(is_quoted))?
-        } else if !is_quoted && self.sees("'") {
-            return Err(unsupported("$'...'"));
-        } else if self.sees("-") {
-            return Err(unsupported("$-"));
         } else {
             let name = self.parameter(false);
             return Ok((!name.is_empty()).then_some(Part::Variable(name, None)));

@@ -1,7 +1,6 @@
 //! Objects as the Engine API returns them, for clients that read them themselves.
 use std::sync::Arc;
 
-use super::container::container_id;
 use super::file::file_json;
 use super::info::{SwarmInfo, cluster_json, info_json};
 use super::json::{Json, Object};
@@ -81,7 +80,7 @@ impl ApiView {
             .set("Image", container.image)
             .set("ImageID", "")
             .set("Command", container.command.join(" "))
-            .set("Created", 1_767_225_600 + created.as_nanos() / 1_000_000_000)
+            .set("Created", super::calendar::FIRST_UNIX_SECOND + created.as_nanos() / 1_000_000_000)
             .set("Ports", container.ports.iter().map(port).collect::<Json>())
             .set("Labels", labels_json(&container.labels))
             .set("State", listed.state.name())
@@ -162,11 +161,7 @@ impl ApiView {
     }
 
     pub(crate) fn tasks(self, tasks: &[Arc<Task>]) -> Json {
-        tasks.iter().map(|task| self.task_object(task)).collect()
-    }
-
-    pub(crate) fn task(self, task: &Task) -> Json {
-        self.task_object(task).into()
+        tasks.iter().map(|task| self.task(task)).collect()
     }
 
     pub(crate) fn service(self, details: &ServiceDetails) -> Json {
@@ -191,12 +186,12 @@ impl ApiView {
         service.set_some("ServiceStatus", self.status.then_some(counts))
     }
 
-    fn task_object(self, task: &Task) -> Object {
+    pub(crate) fn task(self, task: &Task) -> Json {
         let seed = self.view.seed;
         let container = task.status.exit_code.map(u64::try_from).map_or(0, |code| code.unwrap_or(1));
         let has_arrived = task.node.is_some() && task.status.state >= TaskState::Ready;
         let is_rejected = task.status.state == TaskState::Rejected;
-        let id = if is_rejected { String::new() } else { container_id(task.id, seed) };
+        let id = if is_rejected { String::new() } else { task.id.container_id(seed) };
         let container = Object::new().set("ContainerID", id).set("PID", 0u64).set("ExitCode", container);
         let ports: Json = task.status.ports.iter().map(port_json).collect();
         let observed = Object::new()
@@ -222,10 +217,8 @@ impl ApiView {
             .set("Status", observed)
             .set("DesiredState", task.desired_state.name().to_lowercase())
             .set("NetworksAttachments", task.networks.iter().map(attachment).collect::<Json>())
-            .set_unless_empty(
-                "GenericResources",
-                task.assigned_generic.iter().map(generic_json).collect::<Json>(),
-            )
+            .set_list("GenericResources", task.assigned_generic.iter().map(generic_json))
             .set_some("JobIteration", task.job_iteration.map(|index| Object::new().set("Index", index)))
+            .into()
     }
 }

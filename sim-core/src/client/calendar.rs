@@ -3,9 +3,8 @@ use crate::kernel::SimTime;
 
 const SECOND: u64 = 1_000_000_000;
 const DAY: u64 = 86_400;
-const FIRST_YEAR: u64 = 2026;
-/// The beginning of the first year, in seconds since 1970.
-const FIRST_UNIX_SECOND: u64 = 1_767_225_600;
+/// The beginning of 2026, in seconds since 1970.
+pub(super) const FIRST_UNIX_SECOND: u64 = 1_767_225_600;
 /// From the first day on, which is a Thursday.
 const WEEKDAYS: [&str; 7] = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
 const MONTHS: [&str; 12] =
@@ -13,20 +12,20 @@ const MONTHS: [&str; 12] =
 
 /// Go's default format for a time: `2026-01-01 00:00:05.25 +0000 UTC`.
 pub(super) fn date_and_time(time: SimTime) -> String {
-    let (date, clock) = parts(time);
-    format!("{date} {clock} +0000 UTC")
+    timestamp(time).replace('T', " ").replace('Z', " +0000 UTC")
 }
 
 /// The format of a time in JSON: `2026-01-01T00:00:05.25Z`.
 pub fn timestamp(time: SimTime) -> String {
-    let (date, clock) = parts(time);
-    format!("{date}T{clock}Z")
+    log_timestamp(time).trim_end_matches(['Z', '0']).trim_end_matches('.').to_owned() + "Z"
 }
 
 /// The format of a time in logs, with all digits: `2026-01-01T00:00:05.250000000Z`.
 pub(super) fn log_timestamp(time: SimTime) -> String {
-    let (date, clock) = parts(SimTime::from_secs(time.as_nanos() / SECOND));
-    format!("{date}T{clock}.{:09}Z", time.as_nanos() % SECOND)
+    let (seconds, nanoseconds) = (time.as_nanos() / SECOND, time.as_nanos() % SECOND);
+    let (year, month, day) = date(seconds / DAY);
+    let (hour, minute, second) = (seconds % DAY / 3_600, seconds / 60 % 60, seconds % 60);
+    format!("{year}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{nanoseconds:09}Z")
 }
 
 /// The format in errors about certificates: `Thu, 01 Jan 2026 00:00:05 UTC`.
@@ -69,33 +68,14 @@ pub(super) fn formatted(time: SimTime, format: &str) -> Option<String> {
     Some(text)
 }
 
-fn parts(time: SimTime) -> (String, String) {
-    let (seconds, nanoseconds) = (time.as_nanos() / SECOND, time.as_nanos() % SECOND);
-    let (year, month, day) = date(seconds / DAY);
-    let clock = seconds % DAY;
-    let (hour, minute, second) = (clock / 3_600, clock / 60 % 60, clock % 60);
-    let fraction = format!(".{nanoseconds:09}");
-    let fraction = fraction.trim_end_matches('0').trim_end_matches('.');
-    (format!("{year}-{month:02}-{day:02}"), format!("{hour:02}:{minute:02}:{second:02}{fraction}"))
-}
-
 /// The year, month and day of the month, given the number of days since the start of the first year.
 fn date(mut days: u64) -> (u64, u64, u64) {
-    let mut year = FIRST_YEAR;
-    while days >= year_length(year) {
-        days -= year_length(year);
-        year += 1;
-    }
-    let mut month = 1;
+    let (mut year, mut month) = (2026, 1);
     while days >= month_length(year, month) {
         days -= month_length(year, month);
-        month += 1;
+        (year, month) = (year + month / 12, month % 12 + 1);
     }
     (year, month, days + 1)
-}
-
-fn year_length(year: u64) -> u64 {
-    (1..=12).map(|month| month_length(year, month)).sum()
 }
 
 fn month_length(year: u64, month: u64) -> u64 {

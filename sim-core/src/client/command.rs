@@ -36,7 +36,7 @@ use crate::protocol::{
 const INGRESS_WARNING: &str = "WARNING! Before removing the routing-mesh network, make sure all the nodes in your swarm run the same docker engine version. Otherwise, removal may not be effective and functionality of newly create ingress networks will be impaired.\nAre you sure you want to continue? [y/N] y\n";
 
 /// A command in progress. It sends requests to the swarm's control API or to its own engine.
-#[derive(Clone, Debug, StateDigest)]
+#[derive(Clone, Debug, Default, StateDigest)]
 pub(crate) struct CommandRun {
     /// None if `extended` is the whole command.
     #[digest(skip = "never changes")]
@@ -140,28 +140,12 @@ impl CommandRun {
     /// A run without a docker command and without requests, which [`Self::extend`] gives its work.
     pub(crate) fn empty(seed: u64, host: &dyn OwnHost) -> Self {
         CommandRun {
-            stack: None,
-            unknown_image: None,
-            read_version: None,
-            waiting: VecDeque::new(),
-            command: None,
-            extended: None,
             seed,
             own_node: host.own_node(),
             manager: host.manager(),
             networking: host.networking(),
             swarm_spec: host.swarm().map(|swarm| Arc::clone(&swarm.spec)),
-            asked: None,
-            info: None,
-            engine_networks: EngineNetworks::default(),
-            new_swarm_node: None,
-            service_log: ServiceLog::default(),
-            stdout: String::new(),
-            errors: Vec::new(),
-            changes: Vec::new(),
-            logs: Vec::new(),
-            volumes: Vec::new(),
-            remarks: String::new(),
+            ..CommandRun::default()
         }
     }
 

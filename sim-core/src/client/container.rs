@@ -1,9 +1,9 @@
 //! `docker ps`: the containers of one host.
-use super::DisplayContext;
 use super::calendar::date_and_time;
 use super::image_defaults::{command_of, exposed_ports};
 use super::table::TextTable;
-use super::words::{ellipsis, human_duration, pinned_image, short_image};
+use super::words::{ellipsis, human_duration, label_list, pinned_image, short_image};
+use super::{DisplayContext, SHORT_ID};
 use crate::kernel::{SimTime, SortIndirect};
 use crate::model::command::Listing;
 use crate::model::image::ImageReference;
@@ -29,7 +29,6 @@ pub(super) const COLUMNS: [(&str, &str); 14] = [
 ];
 /// The number of columns of the usual table.
 const USUAL_COLUMNS: usize = 7;
-const SHORT_ID: usize = 12;
 const COMMAND_LENGTH: usize = 20;
 const MOUNT_LENGTH: usize = 15;
 
@@ -64,9 +63,9 @@ pub(super) fn container_table(
     let cut = |text: String, length| if listing.no_trunc { text } else { ellipsis(&text, length) };
     for container in shown {
         let spec = &container.task.spec.container;
-        let id = container_id(container.task.id, view.seed);
+        let id = container.task.id.container_id(view.seed);
         let image = if listing.no_trunc { pinned_image(spec) } else { short_image(&spec.image) };
-        let created_at = container.times.created_at;
+        let created_at = whole_seconds(container.times.created_at);
         let mounts: Vec<String> =
             spec.mounts.iter().map(|mount| cut(mount.source.clone(), MOUNT_LENGTH)).collect();
         let is_local = |mount: &&Mount| mount.kind == MountKind::Volume;
@@ -76,19 +75,14 @@ pub(super) fn container_table(
             if listing.no_trunc { id } else { id[..SHORT_ID].to_owned() }.into(),
             image.into(),
             format!("\"{}\"", cut(command(container), COMMAND_LENGTH)).into(),
-            format!("{} ago", age(created_at, view.now)).into(),
+            format!("{} ago", human_duration(view.now.since(created_at))).into(),
             status(container, view.now).into(),
             all_ports(container).into(),
             container.name.as_str().into(),
-            date_and_time(whole_seconds(created_at)).into(),
+            date_and_time(created_at).into(),
             container.state.name().into(),
             container.health.map_or("", |health| health.name()).into(),
-            labels(container, view.seed)
-                .iter()
-                .map(|(name, value)| format!("{name}={value}"))
-                .collect::<Vec<_>>()
-                .join(",")
-                .into(),
+            label_list(&labels(container, &container.name, view.seed)).into(),
             mounts.join(",").into(),
             spec.mounts.iter().filter(is_local).count().to_string().into(),
             networks.join(",").into(),
@@ -98,11 +92,6 @@ pub(super) fn container_table(
     table.print(&Listing { format: listing.format.clone().filter(|_| !listing.quiet), ..listing.clone() })
 }
 
-/// The id of a container: 64 hexadecimal digits.
-pub(crate) fn container_id(task: TaskId, seed: u64) -> String {
-    task.container_id(seed)
-}
-
 /// The words that the service sets, and those of the image if they are known.
 fn command(container: &ContainerListing) -> String {
     let words = command_of(&container.task.spec.container);
@@ -110,12 +99,8 @@ fn command(container: &ContainerListing) -> String {
 }
 
 /// The API has only whole seconds.
-fn whole_seconds(time: SimTime) -> SimTime {
+pub(super) fn whole_seconds(time: SimTime) -> SimTime {
     SimTime::from_secs(time.as_nanos() / 1_000_000_000)
-}
-
-fn age(since: SimTime, now: SimTime) -> String {
-    human_duration(now.since(whole_seconds(since)))
 }
 
 pub(super) fn status(container: &ContainerListing, now: SimTime) -> String {
@@ -172,12 +157,12 @@ fn ports(ports: &[PortConfig]) -> String {
     ranges.chain(other).collect::<Vec<_>>().join(", ")
 }
 
-/// The labels of a container: its own, and those by which the engine finds its task.
-fn labels(container: &ContainerListing, seed: u64) -> Labels {
+/// The labels of a container: its own, and those by which the engine finds its task, which has this name.
+pub(super) fn labels(container: &ContainerListing, name: &str, seed: u64) -> Labels {
     let task = &container.task;
     let mut labels = task.spec.container.labels.clone();
     let service = (task.service, task.service_annotations.name.as_str());
-    labels.extend(swarm_labels((task.id, &container.name), service, task.node, seed));
+    labels.extend(swarm_labels((task.id, name), service, task.node, seed));
     labels
 }
 
@@ -199,10 +184,10 @@ pub(super) fn swarm_labels(
     .map(|(name, value)| (format!("com.docker.swarm.{name}"), value))
 }
 
-/// True if a container passes all filters. Values of one key are alternatives, except for labels.
+/// True if a container passes all filters.
 fn passes(container: &ContainerListing, listing: &Listing, view: DisplayContext) -> bool {
     let matches = |key: &str, value: &str| match key {
-        "id" => container_id(container.task.id, view.seed).starts_with(value),
+        "id" => container.task.id.container_id(view.seed).starts_with(value),
         "name" => name_matches(&container.name, value),
         "status" => container.state.name() == value,
         "health" => container.health.map_or("none", |health| health.name()) == value,
@@ -213,10 +198,15 @@ fn passes(container: &ContainerListing, listing: &Listing, view: DisplayContext)
             };
             tagged(&container.task.spec.container.image) == tagged(value)
         }
-        "label" => has_label(&labels(container, view.seed), value),
+        "label" => has_label(&labels(container, &container.name, view.seed), value),
         "is-task" => value == "true",
         _ => false,
     };
+    passes_all(listing, matches)
+}
+
+/// True if an object passes all filters, given whether it matches one. Values of one key are alternatives, except for labels.
+pub(super) fn passes_all(listing: &Listing, matches: impl Fn(&str, &str) -> bool) -> bool {
     listing.filters.iter().all(|(key, value)| {
         let mut values = listing.filters.iter().filter(|(other, _)| other == key);
         if key == "label" { matches(key, value) } else { values.any(|(_, value)| matches(key, value)) }
@@ -224,7 +214,8 @@ fn passes(container: &ContainerListing, listing: &Listing, view: DisplayContext)
 }
 
 /// True if labels pass the filter `name` or `name=value`.
-pub(super) fn has_label(labels: &Labels, filter: &str) -> bool {
+#[must_use]
+pub fn has_label(labels: &Labels, filter: &str) -> bool {
     let (name, value) = filter.split_once('=').map_or((filter, None), |(name, value)| (name, Some(value)));
     labels.get(name).is_some_and(|known| value.is_none_or(|value| known == value))
 }

@@ -1,6 +1,7 @@
 //! `docker secret` and `docker config`.
-use std::fmt::Write;
 use std::sync::Arc;
+
+use base64::prelude::{BASE64_STANDARD, Engine};
 
 use super::DisplayContext;
 use super::calendar::date_and_time;
@@ -8,7 +9,7 @@ use super::json::{Json, Object};
 use super::natural::natural_order;
 use super::service_json::{driver_json, labels_json, meta};
 use super::table::TextTable;
-use super::words::human_duration;
+use super::words::{human_duration, label_list, pairs, write_section};
 use crate::kernel::{SimTime, SortIndirect};
 use crate::model::command::Listing;
 use crate::model::{File, FileKind};
@@ -52,22 +53,13 @@ pub(super) fn file_table(
     let mut table = TextTable::new(columns, columns.len() - 1);
     let age = |time: SimTime| format!("{} ago", human_duration(view.now.since(time)));
     for file in files {
-        let labels = file.spec.annotations.labels.iter().map(|(name, value)| format!("{name}={value}"));
-        let labels = labels.collect::<Vec<_>>().join(",");
-        let (id, created, updated) =
-            (file.id.text(view.seed), age(file.meta.created_at), age(file.meta.updated_at));
+        let (id, labels) = (file.id.text(view.seed), label_list(&file.spec.annotations.labels));
+        let (name, [created, updated]) = (file.name(), [file.meta.created_at, file.meta.updated_at].map(age));
         match kind {
-            FileKind::Secret => table.add([
-                id.into(),
-                file.name().into(),
-                driver_name(file).into(),
-                created.into(),
-                updated.into(),
-                labels.into(),
-            ]),
-            FileKind::Config => {
-                table.add([id.into(), file.name().into(), created.into(), updated.into(), labels.into()]);
+            FileKind::Secret => {
+                table.add([&*id, name, driver_name(file), &created, &updated, &labels].map(Json::from))
             }
+            FileKind::Config => table.add([&*id, name, &created, &updated, &labels].map(Json::from)),
         }
     }
     table.print(listing)
@@ -76,7 +68,8 @@ pub(super) fn file_table(
 /// A secret or config as the engine's API returns it. Only configs show their content.
 pub(super) fn file_json(file: &File, view: DisplayContext) -> Json {
     let spec = &file.spec;
-    let data = Some(&spec.data).filter(|_| spec.kind == FileKind::Config).map(|data| base64(data));
+    let data =
+        Some(&spec.data).filter(|_| spec.kind == FileKind::Config).map(|data| BASE64_STANDARD.encode(data));
     let spec = Object::new()
         .set("Name", file.name())
         .set("Labels", labels_json(&spec.annotations.labels))
@@ -91,18 +84,14 @@ pub(super) fn file_pretty(file: &File, view: DisplayContext) -> String {
     let (id, name) = (file.id.text(view.seed), file.name());
     let [created, updated] = [file.meta.created_at, file.meta.updated_at].map(date_and_time);
     let mut labels = String::new();
-    for (name, value) in &file.spec.annotations.labels {
-        let title = if labels.is_empty() { "Labels:\n" } else { "" };
-        let equals = if value.is_empty() { "" } else { "=" };
-        let _ = writeln!(labels, "{title} - {name}{equals}{value}");
-    }
+    write_section(&mut labels, "\nLabels:", pairs(&file.spec.annotations.labels, " - ", "="));
     match file.spec.kind {
         FileKind::Secret => format!(
-            "ID:              {id}\nName:              {name}\n{labels}Driver:            {}\nCreated at:        {created}\nUpdated at:        {updated}\n",
+            "ID:              {id}\nName:              {name}{labels}\nDriver:            {}\nCreated at:        {created}\nUpdated at:        {updated}\n",
             driver_name(file)
         ),
         FileKind::Config => format!(
-            "ID:\t\t\t{id}\nName:\t\t\t{name}\n{labels}Created at:            \t{created}\nUpdated at:            \t{updated}\nData:\n{}\n",
+            "ID:\t\t\t{id}\nName:\t\t\t{name}{labels}\nCreated at:            \t{created}\nUpdated at:            \t{updated}\nData:\n{}\n",
             String::from_utf8_lossy(&file.spec.data)
         ),
     }
@@ -110,30 +99,4 @@ pub(super) fn file_pretty(file: &File, view: DisplayContext) -> String {
 
 fn driver_name(file: &File) -> &str {
     file.spec.driver.as_ref().map_or("", |driver| &driver.name)
-}
-
-/// Bytes as text in base 64, with padding.
-fn base64(bytes: &[u8]) -> String {
-    const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let mut text = String::with_capacity(bytes.len().div_ceil(3) * 4);
-    for group in bytes.chunks(3) {
-        let bits =
-            group.iter().fold(0u32, |bits, byte| bits << 8 | u32::from(*byte)) << (8 * (3 - group.len()));
-        for place in 0..4 {
-            let digit = DIGITS[(bits >> (18 - 6 * place)) as usize % 64];
-            text.push(if place > group.len() { '=' } else { char::from(digit) });
-        }
-    }
-    text
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn base64_pads_the_last_group() {
-        let texts = ["", "f", "fo", "foo", "foob", "fooba", "foobar"].map(|text| base64(text.as_bytes()));
-        assert_eq!(texts, ["", "Zg==", "Zm8=", "Zm9v", "Zm9vYg==", "Zm9vYmE=", "Zm9vYmFy"]);
-    }
 }

@@ -149,7 +149,7 @@ pub(super) fn cluster_json(cluster: &Cluster, networking: &SwarmNetworking, seed
     };
     let authority = Object::new()
         .set("NodeCertExpiry", spec.certificate_validity)
-        .set_unless_empty("ExternalCAs", extras.external_cas.iter().map(external_ca).collect::<Json>())
+        .set_list("ExternalCAs", extras.external_cas.iter().map(external_ca))
         .set_unless_empty("ForceRotate", extras.force_rotate);
     let task_defaults = spec
         .log_driver()
@@ -283,14 +283,10 @@ fn swarm_section(
         write_cluster(&mut text, cluster, networking, nodes, managers, seed);
     }
     let _ = writeln!(text, "  Node Address: {}", engine.address);
-    if !engine.managers.is_empty() {
-        text.push_str("  Manager Addresses:\n");
-        let mut addresses = engine.managers.clone();
-        addresses.sort_indirect();
-        addresses.iter().for_each(|address| {
-            let _ = writeln!(text, "   {address}");
-        });
-    }
+    let mut addresses = engine.managers.clone();
+    addresses.sort_indirect();
+    text.extend(addresses.first().map(|_| "  Manager Addresses:\n"));
+    text.extend(addresses.iter().map(|address| format!("   {address}\n")));
     let two = !failed && swarm.nodes.is_some_and(|(_, managers)| managers == 2);
     (text, if two { TWO_MANAGERS.to_owned() } else { String::new() })
 }
@@ -312,30 +308,19 @@ fn write_cluster(
         let _ = writeln!(text, "  Default Address Pool: {pools}\n  SubnetSize: {bits}");
     }
     let _ = writeln!(text, "  Data Path Port: {}", networking.port());
-    let _ = writeln!(
-        text,
-        "  Orchestration:\n   Task History Retention Limit: {}",
-        spec.task_history_retention_limit
-    );
-    let _ = writeln!(text, "  Raft:\n   Snapshot Interval: {}", spec.raft.snapshot_interval);
-    let _ = writeln!(text, "   Number of Old Snapshots to Retain: {}", extras.keep_old_snapshots);
-    let _ = writeln!(
-        text,
-        "   Heartbeat Tick: {}\n   Election Tick: {}",
-        extras.heartbeat_tick, extras.election_tick
-    );
-    let heartbeat_period = extras.short_heartbeat_period.unwrap_or(spec.heartbeat_period);
-    let _ = writeln!(text, "  Dispatcher:\n   Heartbeat Period: {}", human_duration(heartbeat_period));
-    let _ = writeln!(
-        text,
-        "  CA Configuration:\n   Expiry Duration: {}",
-        human_duration(spec.certificate_validity)
-    );
-    let _ = writeln!(text, "   Force Rotate: {}", extras.force_rotate);
-    for (index, ca) in extras.external_cas.iter().enumerate() {
-        let _ =
-            writeln!(text, "{}     cfssl: {}", if index == 0 { "   External CAs:\n" } else { "" }, ca.url);
-    }
+    let SwarmExtras { keep_old_snapshots, heartbeat_tick, election_tick, force_rotate, .. } = &extras;
+    let (retention, snapshots) = (spec.task_history_retention_limit, spec.raft.snapshot_interval);
+    let heartbeat_period = human_duration(extras.short_heartbeat_period.unwrap_or(spec.heartbeat_period));
+    let expiry = human_duration(spec.certificate_validity);
+    let _ = writeln!(text, "  Orchestration:\n   Task History Retention Limit: {retention}");
+    let _ = writeln!(text, "  Raft:\n   Snapshot Interval: {snapshots}");
+    let _ = writeln!(text, "   Number of Old Snapshots to Retain: {keep_old_snapshots}");
+    let _ = writeln!(text, "   Heartbeat Tick: {heartbeat_tick}\n   Election Tick: {election_tick}");
+    let _ = writeln!(text, "  Dispatcher:\n   Heartbeat Period: {heartbeat_period}");
+    let _ =
+        writeln!(text, "  CA Configuration:\n   Expiry Duration: {expiry}\n   Force Rotate: {force_rotate}");
+    text.extend(extras.external_cas.first().map(|_| "   External CAs:\n"));
+    text.extend(extras.external_cas.iter().map(|ca| format!("     cfssl: {}\n", ca.url)));
     let _ = writeln!(text, "  Autolock Managers: {}", spec.auto_lock);
     text.push_str("  Root Rotation In Progress: false\n");
 }

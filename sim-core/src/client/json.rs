@@ -58,16 +58,7 @@ impl Object {
     /// True for a list or map that is left out because it is empty. Docker's client has `nil` there.
     pub(super) fn is_nil(&self, name: &str) -> bool {
         let field = self.fields.iter().find(|field| field.name == name).filter(|field| field.is_left_out);
-        field.is_some_and(|field| match &field.value {
-            Json::List(items) => items.is_empty(),
-            Json::Object(object) => object.is_map && object.fields.is_empty(),
-            Json::Null
-            | Json::Text(_)
-            | Json::Number(_)
-            | Json::Bool(_)
-            | Json::Time(_)
-            | Json::Duration(_) => false,
-        })
+        field.is_some_and(|field| [Json::List(Vec::new()), Object::map().into()].contains(&field.value))
     }
 
     /// The fields that are printed.
@@ -94,6 +85,11 @@ impl Object {
             Json::Object(object) => object.printed().next().is_none(),
         };
         self.add(name, value, empty)
+    }
+
+    /// Sets a list unless it is empty.
+    pub(super) fn set_list(self, name: &str, items: impl IntoIterator<Item: Into<Json>>) -> Self {
+        self.set_unless_empty(name, Json::from_iter(items))
     }
 
     /// Sets an object unless it is empty and need not be shown.
@@ -196,19 +192,14 @@ impl Json {
 
     /// The text without white space.
     pub(crate) fn compact(&self) -> String {
-        struct Compact<'a>(&'a Json);
-        impl fmt::Display for Compact<'_> {
-            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                print(self.0, None, f)
-            }
-        }
-        Compact(self).to_string()
+        format!("{self:#}")
     }
 }
 
+/// The alternate form has no white space.
 impl fmt::Display for Json {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        print(self, Some(0), f)
+        print(self, (!f.alternate()).then_some(0), f)
     }
 }
 

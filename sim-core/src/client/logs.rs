@@ -137,7 +137,7 @@ pub(super) fn log_text(
                 let most = LINES_MAX.min(ALL_LINES_MAX / logs.len()).max(1);
                 let lines = options.tail.map_or(most, |tail| tail.min(most));
                 let window = Window { since, until: until.min(end), lines, steps: STEPS_MAX / logs.len() };
-                let printed = program.printed(started_at, window);
+                let printed = program.printed(&log.task.spec.container.image, started_at, window);
                 if printed.is_cut && options.tail.is_none_or(|tail| tail > most) {
                     remarks.push(format!("only the last {most} lines of each container are shown"));
                 }

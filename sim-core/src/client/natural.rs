@@ -4,46 +4,24 @@ use std::cmp::Ordering;
 /// Compares two names. Digits come before other characters. Of two equal numbers, the one with fewer leading zeros
 /// comes first.
 pub(super) fn natural_order(one: &str, other: &str) -> Ordering {
-    let (mut one, mut other) = (one.as_bytes(), other.as_bytes());
-    loop {
-        let (Some(first), Some(second)) = (one.first(), other.first()) else {
-            return one.len().cmp(&other.len());
-        };
-        let order = match (first.is_ascii_digit(), second.is_ascii_digit()) {
-            (true, true) => {
-                let (number_one, number_other) = (DigitRun::take(&mut one), DigitRun::take(&mut other));
-                number_one.cmp(&number_other)
-            }
-            (false, false) => {
-                let order = first.cmp(second);
-                (one, other) = (&one[1..], &other[1..]);
-                order
-            }
-            (one_is_digit, other_is_digit) => other_is_digit.cmp(&one_is_digit),
-        };
-        if order != Ordering::Equal {
-            return order;
-        }
-    }
+    pieces(one).cmp(pieces(other))
 }
 
-/// A run of digits. Its fields are declared in the order in which they are compared.
+/// A part of a name. Variants and fields are declared in the order in which they are compared.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct DigitRun<'a> {
-    length: usize,
-    digits: &'a [u8],
-    zeros: usize,
+enum Piece<'a> {
+    Number { length: usize, digits: &'a [u8], zeros: usize },
+    Other(u8),
 }
 
-impl<'a> DigitRun<'a> {
-    /// Removes the number at the beginning of a text and returns it.
-    fn take(text: &mut &'a [u8]) -> Self {
-        let run = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
-        let zeros = text.iter().take_while(|byte| **byte == b'0').count();
-        let digits = &text[zeros..run];
-        *text = &text[run..];
-        DigitRun { length: digits.len(), digits, zeros }
-    }
+fn pieces(name: &str) -> impl Iterator<Item = Piece<'_>> {
+    name.as_bytes().chunk_by(|one, next| one.is_ascii_digit() && next.is_ascii_digit()).map(|run| {
+        let zeros = run.iter().take_while(|byte| **byte == b'0').count();
+        match run[0] {
+            b'0'..=b'9' => Piece::Number { length: run.len() - zeros, digits: &run[zeros..], zeros },
+            other => Piece::Other(other),
+        }
+    })
 }
 
 #[cfg(test)]

@@ -2,9 +2,7 @@
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 
-use super::container::container_id;
 use super::json::{Json, Object};
-use super::network::{GATEWAY_NETWORK, LOCAL_NETWORKS, local_network_id};
 use super::service_json::{labels_json, meta};
 use super::{DisplayContext, NetworkSummary, SHORT_ID, hex_id};
 use crate::kernel::{SimTime, SortIndirect};
@@ -13,6 +11,12 @@ use crate::model::network_extras::NetworkExtras;
 use crate::model::reserved::user_options;
 use crate::model::{AllocatedSubnet, HostId, Labels, Network, NetworkSpec, NodeId, Subnet};
 use crate::protocol::{ContainerListing, ContainerState, EngineNetworks, JoinedNetwork};
+
+/// The networks of every engine, with their drivers. The second one exists only in a swarm.
+const LOCAL_NETWORKS: [(&str, &str); 4] =
+    [("bridge", "bridge"), (GATEWAY_NETWORK, "bridge"), ("host", "host"), ("none", "null")];
+/// The network through which containers on overlay networks reach the world outside.
+pub(super) const GATEWAY_NETWORK: &str = "docker_gwbridge";
 
 /// The fields of a network in the engine's API.
 pub(super) const FIELDS: [&str; 19] = [
@@ -157,11 +161,11 @@ pub(super) fn network_json(network: &Network, engine: &EngineNetworks, view: Dis
 /// A predefined network of an engine.
 pub(crate) struct LocalNetwork {
     pub(crate) summary: NetworkSummary,
-    driver: &'static str,
+    pub(super) driver: &'static str,
     options: &'static [(&'static str, &'static str)],
 }
 
-/// The predefined networks of an engine. `own` is its node, if it is in a swarm.
+/// The predefined networks of an engine. `own` is its node, if it is in a swarm. Their ids differ between engines.
 pub(crate) fn local_networks(own: Option<NodeId>, seed: u64) -> Vec<LocalNetwork> {
     let present = LOCAL_NETWORKS.into_iter().filter(|(name, _)| own.is_some() || *name != GATEWAY_NETWORK);
     let network = |(name, driver): (&str, &'static str)| {
@@ -171,7 +175,7 @@ pub(crate) fn local_networks(own: Option<NodeId>, seed: u64) -> Vec<LocalNetwork
             _ => (None, &[]),
         };
         let summary = NetworkSummary {
-            id: local_network_id(name, own, seed),
+            id: hex_id(seed, name, &[own.map_or(0, |node| u64::from(node.0) + 1)]),
             name: name.to_owned(),
             subnets: subnet.into_iter().map(|subnet| (subnet, nth(subnet, 1))).collect(),
             ..NetworkSummary::default()
@@ -278,7 +282,7 @@ fn attached(network: &Network, joined: &JoinedNetwork, engine: &EngineNetworks, 
     let containers = running(engine).filter_map(|container| {
         let attachment = container.task.networks.iter().find(|known| known.network.id == network.id)?;
         let address = *attachment.addresses.first()?;
-        Some((container_id(container.task.id, seed), endpoint(container.name.clone(), address)?))
+        Some((container.task.id.container_id(seed), endpoint(container.name.clone(), address)?))
     });
     let name = network.name();
     let balancer = joined.balancer.and_then(|address| {
@@ -303,7 +307,7 @@ fn attached_locally(name: &str, subnet: Subnet, engine: &EngineNetworks, seed: u
     let ingress = (is_gateway && !engine.joined.is_empty())
         .then(|| ("ingress-sbox".to_owned(), "gateway_ingress-sbox".to_owned()));
     let containers = containers.into_iter().map(|container| {
-        let id = container_id(container.task.id, seed);
+        let id = container.task.id.container_id(seed);
         let sandbox = &hex_id(seed, "sandbox", &[u64::from(container.task.id.0)])[..SHORT_ID];
         let name = if is_gateway { format!("gateway_{sandbox}") } else { container.name.clone() };
         (id, name)

@@ -6,10 +6,10 @@ use super::DisplayContext;
 use super::calendar::date_and_time;
 use super::natural::natural_order;
 use super::table::TextTable;
-use super::words::{bytes_size, pretty};
+use super::words::{bytes_size, pairs, pretty, write_section};
 use crate::kernel::SortIndirect;
 use crate::model::command::Listing;
-use crate::model::{Labels, Node, NodeDescription, NodeId};
+use crate::model::{Node, NodeDescription, NodeId};
 use crate::protocol::{ManagerStatus, NodeListing};
 
 /// The first column of the usual table combines two fields.
@@ -82,7 +82,7 @@ pub(crate) fn node_pretty(listed: &NodeListing, view: DisplayContext) -> String 
     if !name.is_empty() {
         let _ = write!(text, "\nName:\t\t\t{name}");
     }
-    write_labels(&mut text, "Labels", &node.spec.annotations.labels);
+    write_section(&mut text, "\nLabels:", pairs(&node.spec.annotations.labels, " - ", "="));
     let _ = write!(text, "\nHostname:              \t{}", node.hostname());
     let _ = write!(text, "\nJoined at:             \t{}", pretty(&date_and_time(node.meta.created_at)));
     write_status(&mut text, node);
@@ -140,22 +140,8 @@ fn write_description(text: &mut String, description: &NodeDescription) {
     for (kind, name) in &engine.plugins {
         plugins.entry(kind).or_default().push(name);
     }
-    if !plugins.is_empty() {
-        text.push_str("\nPlugins:");
-    }
-    for (kind, names) in plugins {
-        let _ = write!(text, "\n {kind}:\t\t{}", names.join(", "));
-    }
+    let plugins = plugins.iter().map(|(kind, names)| format!(" {kind}:\t\t{}", names.join(", ")));
+    write_section(text, "\nPlugins:", plugins);
     let _ = write!(text, "\nEngine Version:\t\t{}", engine.version);
-    write_labels(text, "Engine Labels", &engine.labels);
-}
-
-fn write_labels(text: &mut String, title: &str, labels: &Labels) {
-    if !labels.is_empty() {
-        let _ = write!(text, "\n{title}:");
-    }
-    for (name, value) in labels {
-        let equals = if value.is_empty() { "" } else { "=" };
-        let _ = write!(text, "\n - {name}{equals}{value}");
-    }
+    write_section(text, "\nEngine Labels:", pairs(&engine.labels, " - ", "="));
 }

@@ -2,7 +2,7 @@
 use super::DisplayContext;
 use super::json::{Json, Object};
 use super::node::manager_address;
-use super::service_json::{generic_json, labels_json, meta};
+use super::service_json::{generic_json, labels_json, meta, platform_json};
 use crate::model::{EngineDescription, NodeDescription, NodeSpec, NodeStatus, Resources, RootCertificate};
 use crate::protocol::{ManagerStatus, NodeListing};
 
@@ -41,16 +41,12 @@ pub(super) fn node_json(listed: &NodeListing, root: &RootCertificate, view: Disp
 
 fn description_json(description: &NodeDescription, root: &RootCertificate) -> Object {
     let NodeDescription { hostname, platform, resources, engine } = description;
-    let platform = platform.clone().unwrap_or_default();
     let Resources { nano_cpus, memory_bytes, generic } = resources.clone().unwrap_or_default();
     let EngineDescription { version, labels, plugins } = engine.clone().unwrap_or_default();
-    let platform = Object::new()
-        .set_unless_empty("Architecture", &platform.architecture)
-        .set_unless_empty("OS", &platform.os);
     let resources = Object::new()
         .set_unless_empty("NanoCPUs", nano_cpus)
         .set_unless_empty("MemoryBytes", memory_bytes)
-        .set_unless_empty("GenericResources", generic.iter().map(generic_json).collect::<Json>());
+        .set_list("GenericResources", generic.iter().map(generic_json));
     let plugins: Json =
         plugins.iter().map(|(kind, name)| Object::new().set("Type", kind).set("Name", name)).collect();
     let engine = Object::new()
@@ -59,7 +55,7 @@ fn description_json(description: &NodeDescription, root: &RootCertificate) -> Ob
         .set_unless_empty("Plugins", plugins);
     Object::new()
         .set_unless_empty("Hostname", hostname)
-        .set("Platform", platform)
+        .set("Platform", platform_json(&platform.clone().unwrap_or_default()))
         .set("Resources", resources)
         .set("Engine", engine)
         .set("TLSInfo", authority_json(root))

@@ -66,9 +66,9 @@ pub(super) struct Printed {
 }
 
 impl Program {
-    /// What it prints if it starts at this time.
-    pub(super) fn printed(&self, start: SimTime, window: Window) -> Printed {
-        shell::Shell::new(self, start, window).run()
+    /// What it prints if it starts at this time, in a container of this image.
+    pub(super) fn printed(&self, image: &str, start: SimTime, window: Window) -> Printed {
+        shell::Shell::new(self, image, start, window).run()
     }
 }
 

@@ -5,7 +5,6 @@ use super::words::short_image;
 use super::{DisplayContext, short};
 use crate::kernel::SortIndirect;
 use crate::model::command::Listing;
-use crate::model::spec::TransportProtocol;
 use crate::model::{PortConfig, PublishMode, Service, ServiceMode};
 use crate::protocol::ServiceListing;
 
@@ -89,49 +88,30 @@ fn ports(service: &Service) -> String {
     let mut ports: Vec<&PortConfig> =
         given.filter(|port| port.publish_mode == PublishMode::Ingress).collect();
     ports.sort_indirect_by_key(|port| (port.protocol.name(), port.published_port));
-    let mut ranges: Vec<PortRange> = Vec::new();
+    // The first and the last port of each.
+    let mut ranges: Vec<(&PortConfig, &PortConfig)> = Vec::new();
     for port in ports {
-        match ranges.last_mut().filter(|range| range.continues_with(port)) {
-            Some(range) => (range.published.1, range.target.1) = (port.published_port, port.target_port),
-            None => ranges.push(PortRange::of(port)),
+        match ranges.last_mut().filter(|(first, last)| continues(first, last, port)) {
+            Some((_, last)) => *last = port,
+            None => ranges.push((port, port)),
         }
     }
-    let texts: Vec<String> = ranges.iter().map(PortRange::text).collect();
-    texts.join(", ")
+    let span =
+        |first: u16, last: u16| if last > first { format!("{first}-{last}") } else { first.to_string() };
+    let text = |(first, last): (&PortConfig, &PortConfig)| {
+        let published = span(first.published_port, last.published_port);
+        format!("*:{published}->{}/{}", span(first.target_port, last.target_port), first.protocol.name())
+    };
+    ranges.into_iter().map(text).collect::<Vec<_>>().join(", ")
 }
 
-/// A range of published ports that lead to a single port or to a range of ports.
-struct PortRange {
-    published: (u16, u16),
-    target: (u16, u16),
-    protocol: TransportProtocol,
-}
-
-impl PortRange {
-    fn of(port: &PortConfig) -> Self {
-        let PortConfig { published_port, target_port, protocol, .. } = *port;
-        PortRange {
-            published: (published_port, published_port),
-            target: (target_port, target_port),
-            protocol,
-        }
-    }
-
-    /// True if the port extends the range on both sides. Several published ports may lead to one target port, but
-    /// once the target ports form a range, none may repeat.
-    fn continues_with(&self, port: &PortConfig) -> bool {
-        let next = |end: u16, number: u16| number == end || Some(number) == end.checked_add(1);
-        let targets_are_a_range = self.target.0 != self.target.1;
-        port.protocol == self.protocol
-            && next(self.published.1, port.published_port)
-            && next(self.target.1, port.target_port)
-            && !(targets_are_a_range && port.target_port <= self.target.1)
-    }
-
-    fn text(&self) -> String {
-        let span = |(first, last): (u16, u16)| {
-            if last > first { format!("{first}-{last}") } else { first.to_string() }
-        };
-        format!("*:{}->{}/{}", span(self.published), span(self.target), self.protocol.name())
-    }
+/// True if a port extends a range on both sides. Several published ports may lead to one target port, but once the
+/// target ports form a range, none may repeat.
+fn continues(first: &PortConfig, last: &PortConfig, port: &PortConfig) -> bool {
+    let next = |end: u16, number: u16| number == end || Some(number) == end.checked_add(1);
+    let targets_are_a_range = first.target_port != last.target_port;
+    port.protocol == first.protocol
+        && next(last.published_port, port.published_port)
+        && next(last.target_port, port.target_port)
+        && !(targets_are_a_range && port.target_port <= last.target_port)
 }

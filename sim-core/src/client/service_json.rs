@@ -12,8 +12,8 @@ use crate::model::spec::{
 };
 use crate::model::{
     ContainerSpec, Endpoint, EndpointSpec, FileKind, FileReference, FileTarget, GenericResource, JobStatus,
-    Labels, Meta, Network, NetworkId, Placement, PortConfig, ResourceRequirements, RestartCondition,
-    RestartPolicy, Service, ServiceMode, ServiceSpec, TaskSpec, UpdateConfig, UpdateStatus,
+    Labels, Meta, Network, NetworkId, Placement, Platform, PortConfig, ResourceRequirements,
+    RestartCondition, RestartPolicy, Service, ServiceMode, ServiceSpec, TaskSpec, UpdateConfig, UpdateStatus,
 };
 use crate::protocol::{ServiceDetails, json_notation};
 
@@ -82,23 +82,18 @@ pub(super) fn task_json(task: &TaskSpec, defaults: bool, view: DisplayContext) -
         .restart
         .unwrap_or(RestartPolicy { condition: RestartCondition::Any, ..RestartPolicy::default() });
     let placement = task.placement.clone().unwrap_or_default();
-    let networks: Json = task
-        .networks
-        .iter()
-        .map(|attachment| {
-            let aliases: Json = attachment.aliases.iter().collect();
-            Object::new()
-                .set("Target", attachment.network.text(view.seed))
-                .set_unless_empty("Aliases", aliases)
-                .set_unless_empty("DriverOpts", labels_json(&attachment.driver_options))
-        })
-        .collect();
+    let networks = task.networks.iter().map(|attachment| {
+        Object::new()
+            .set("Target", attachment.network.text(view.seed))
+            .set_list("Aliases", &attachment.aliases)
+            .set_unless_empty("DriverOpts", labels_json(&attachment.driver_options))
+    });
     Object::new()
         .set("ContainerSpec", container_json(&task.container, &options, defaults, view))
         .set_some("Resources", filled(task.resources.is_some()).then(|| resources_json(&resources, &options)))
         .set_some("RestartPolicy", filled(task.restart.is_some()).then(|| restart_json(restart, defaults)))
         .set_some("Placement", filled(task.placement.is_some()).then(|| placement_json(&placement)))
-        .set_unless_empty("Networks", networks)
+        .set_list("Networks", networks)
         .set_some("LogDriver", task.log_driver.as_ref().map(driver_json))
         .set("ForceUpdate", task.force_update)
 }
@@ -115,7 +110,6 @@ fn container_json(
     defaults: bool,
     view: DisplayContext,
 ) -> Object {
-    let list = |items: &[String]| items.iter().collect::<Json>();
     let blocks = ContainerBlocks::of(container);
     let grace = container.stop_grace_period.or(defaults.then_some(DEFAULT_STOP_GRACE_PERIOD));
     let files = |kind, name: &str| -> Json {
@@ -128,31 +122,31 @@ fn container_json(
     Object::new()
         .set_unless_empty("Image", container.image_as_sent())
         .set_unless_empty("Labels", labels_json(&container.labels))
-        .set_unless_empty("Command", list(&container.command))
-        .set_unless_empty("Args", list(&container.args))
+        .set_list("Command", &container.command)
+        .set_list("Args", &container.args)
         .set_unless_empty("Hostname", &container.hostname)
-        .set_unless_empty("Env", list(&container.env))
+        .set_list("Env", &container.env)
         .set_unless_empty("Dir", &container.directory)
         .set_unless_empty("User", &container.user)
-        .set_unless_empty("Groups", list(&options.groups))
+        .set_list("Groups", &options.groups)
         .set_unless_empty("Privileges", privileges_json(options, blocks))
         .set_some("Init", options.init)
         .set_unless_empty("StopSignal", &container.stop_signal)
         .set_unless_empty("TTY", options.tty)
         .set_unless_empty("OpenStdin", options.open_stdin)
         .set_unless_empty("ReadOnly", options.read_only)
-        .set_unless_empty("Mounts", container.mounts.iter().map(mount_json).collect::<Json>())
+        .set_list("Mounts", container.mounts.iter().map(mount_json))
         .set_some("StopGracePeriod", grace)
         .set_some("Healthcheck", container.health.as_ref().map(health_json))
-        .set_unless_empty("Hosts", list(&container.hosts))
+        .set_list("Hosts", &container.hosts)
         .set_some("DNSConfig", (blocks.dns || defaults).then(|| dns_json(&container.dns)))
         .set_unless_empty("Secrets", secrets)
         .set_unless_empty("Configs", configs)
         .set("Isolation", if options.isolation.is_empty() { "default" } else { options.isolation.as_str() })
         .set_unless_empty("Sysctls", labels_json(&options.sysctls))
-        .set_unless_empty("CapabilityAdd", list(&options.capabilities_added))
-        .set_unless_empty("CapabilityDrop", list(&options.capabilities_dropped))
-        .set_unless_empty("Ulimits", options.ulimits.iter().map(ulimit).collect::<Json>())
+        .set_list("CapabilityAdd", &options.capabilities_added)
+        .set_list("CapabilityDrop", &options.capabilities_dropped)
+        .set_list("Ulimits", options.ulimits.iter().map(ulimit))
         .set_unless_empty("OomScoreAdj", options.oom_score_adj)
 }
 
@@ -200,10 +194,7 @@ fn reference_json(reference: &FileReference, kind: &str, view: DisplayContext) -
 
 fn dns_json(dns: &DnsConfig) -> Object {
     let DnsConfig { nameservers, search, options } = dns;
-    Object::new()
-        .set_unless_empty("Nameservers", nameservers.iter().collect::<Json>())
-        .set_unless_empty("Search", search.iter().collect::<Json>())
-        .set_unless_empty("Options", options.iter().collect::<Json>())
+    Object::new().set_list("Nameservers", nameservers).set_list("Search", search).set_list("Options", options)
 }
 
 fn mount_json(mount: &Mount) -> Object {
@@ -246,7 +237,7 @@ fn health_json(health: &HealthConfig) -> Object {
     let HealthConfig { test, interval, timeout, retries, start_period, start_interval } = health;
     let duration = |time: &Option<SimDuration>| time.unwrap_or(SimDuration::ZERO);
     Object::new()
-        .set_unless_empty("Test", test.iter().collect::<Json>())
+        .set_list("Test", test)
         .set_unless_empty("Interval", duration(interval))
         .set_unless_empty("Timeout", duration(timeout))
         .set_unless_empty("StartPeriod", duration(start_period))
@@ -265,7 +256,7 @@ fn resources_json(resources: &ResourceRequirements, options: &ContainerOptions) 
         Object::new()
             .set_unless_empty("NanoCPUs", reserved.nano_cpus)
             .set_unless_empty("MemoryBytes", reserved.memory_bytes)
-            .set_unless_empty("GenericResources", reserved.generic.iter().map(generic_json).collect::<Json>())
+            .set_list("GenericResources", reserved.generic.iter().map(generic_json))
     });
     Object::new()
         .set_some("Limits", limits)
@@ -300,23 +291,18 @@ fn restart_json(restart: RestartPolicy, defaults: bool) -> Object {
 
 fn placement_json(placement: &Placement) -> Object {
     let Placement { constraints, preferences, max_replicas, platforms } = placement;
-    let preferences: Json = preferences
-        .iter()
-        .map(|spread| Object::new().set("Spread", Object::new().set("SpreadDescriptor", spread)))
-        .collect();
-    let platforms: Json = platforms
-        .iter()
-        .map(|platform| {
-            Object::new()
-                .set_unless_empty("Architecture", &platform.architecture)
-                .set_unless_empty("OS", &platform.os)
-        })
-        .collect();
+    let spread = |label| Object::new().set("Spread", Object::new().set("SpreadDescriptor", label));
     Object::new()
-        .set_unless_empty("Constraints", constraints.iter().collect::<Json>())
-        .set_unless_empty("Preferences", preferences)
+        .set_list("Constraints", constraints)
+        .set_list("Preferences", preferences.iter().map(spread))
         .set_unless_empty("MaxReplicas", *max_replicas)
-        .set_unless_empty("Platforms", platforms)
+        .set_list("Platforms", platforms.iter().map(platform_json))
+}
+
+pub(super) fn platform_json(platform: &Platform) -> Object {
+    Object::new()
+        .set_unless_empty("Architecture", &platform.architecture)
+        .set_unless_empty("OS", &platform.os)
 }
 
 fn mode_json(mode: ServiceMode) -> Object {
@@ -351,27 +337,20 @@ fn endpoint_json(
     networks: &BTreeMap<NetworkId, Arc<Network>>,
     view: DisplayContext,
 ) -> Object {
-    let addresses: Json = endpoint
-        .virtual_ips
-        .iter()
-        .map(|VirtualIp { network, address }| {
-            let known = networks.get(network);
-            let address = address.map(|address| {
-                known.map_or_else(|| address.to_string(), |network| network.with_prefix(address))
-            });
-            Object::new().set("NetworkID", network.text(view.seed)).set_some("Addr", address)
-        })
-        .collect();
+    let addresses = endpoint.virtual_ips.iter().map(|VirtualIp { network, address }| {
+        let known = networks.get(network);
+        let address = address
+            .map(|address| known.map_or_else(|| address.to_string(), |network| network.with_prefix(address)));
+        Object::new().set("NetworkID", network.text(view.seed)).set_some("Addr", address)
+    });
     Object::new()
         .set("Spec", endpoint_spec(&endpoint.spec))
-        .set_unless_empty("Ports", endpoint.ports.iter().map(port_json).collect::<Json>())
-        .set_unless_empty("VirtualIPs", addresses)
+        .set_list("Ports", endpoint.ports.iter().map(port_json))
+        .set_list("VirtualIPs", addresses)
 }
 
 fn endpoint_spec(endpoint: &EndpointSpec) -> Object {
-    Object::new()
-        .set("Mode", endpoint.mode.name())
-        .set_unless_empty("Ports", endpoint.ports.iter().map(port_json).collect::<Json>())
+    Object::new().set("Mode", endpoint.mode.name()).set_list("Ports", endpoint.ports.iter().map(port_json))
 }
 
 pub(super) fn port_json(port: &PortConfig) -> Object {

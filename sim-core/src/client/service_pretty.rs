@@ -2,11 +2,11 @@
 use std::fmt::Write;
 
 use super::DisplayContext;
-use super::words::{bytes_size, exact_duration, human_duration, pinned_image};
+use super::words::{bytes_size, exact_duration, human_duration, pairs, pinned_image, write_section};
 use crate::kernel::{SimDuration, SimTime};
 use crate::model::spec::{ContainerOptions, DEFAULT_MONITOR, Driver, HealthConfig, Limits, Mount, Ulimit};
 use crate::model::{
-    ContainerSpec, FileReference, Labels, Placement, PortConfig, Reservations, ResourceRequirements, Service,
+    ContainerSpec, FileReference, Placement, PortConfig, Reservations, ResourceRequirements, Service,
     ServiceMode, UpdateConfig, UpdateState, UpdateStatus,
 };
 use crate::protocol::{ServiceDetails, general_notation};
@@ -17,7 +17,7 @@ pub(crate) fn service_pretty(details: &ServiceDetails, view: DisplayContext) -> 
     let service = &details.service;
     let spec = &service.spec;
     let mut text = format!("\nID:\t\t{}\nName:\t\t{}", service.id.text(view.seed), service.name());
-    write_labels(&mut text, &spec.annotations.labels);
+    write_section(&mut text, "\nLabels:", pairs(&spec.annotations.labels, " ", "="));
     write_mode(&mut text, spec.mode);
     if let Some(status) = &service.update_status {
         write_update_status(&mut text, status, view.now);
@@ -37,16 +37,6 @@ pub(crate) fn service_pretty(details: &ServiceDetails, view: DisplayContext) -> 
     }
     text.push_str("\n\n");
     text
-}
-
-fn write_labels(text: &mut String, labels: &Labels) {
-    if !labels.is_empty() {
-        text.push_str("\nLabels:");
-    }
-    for (name, value) in labels {
-        let equals = if value.is_empty() { "" } else { "=" };
-        let _ = write!(text, "\n {name}{equals}{value}");
-    }
 }
 
 /// Docker prints no mode for jobs.
@@ -119,69 +109,37 @@ fn write_container(text: &mut String, container: &ContainerSpec) {
         let _ = write!(text, "\n User: {}", container.user);
     }
     write_options(text, &options);
-    write_mounts(text, &container.mounts);
-    write_references(text, "Configs", &container.configs);
-    write_references(text, "Secrets", &container.secrets);
+    let mount = |Mount { kind, source, target, read_only, .. }: &Mount| {
+        format!(
+            " Target:\t{target}\n  Source:\t{source}\n  ReadOnly:\t{read_only}\n  Type:\t\t{}",
+            kind.name()
+        )
+    };
+    write_section(text, "\nMounts:", container.mounts.iter().map(mount));
+    let reference = |FileReference { name, target, .. }: &FileReference| {
+        format!(" Target:\t{}\n  Source:\t{name}", target.as_ref().map_or("", |target| &target.name))
+    };
+    write_section(text, "\nConfigs:", container.configs.iter().map(reference));
+    write_section(text, "\nSecrets:", container.secrets.iter().map(reference));
 }
 
 /// Capabilities, kernel parameters and limits.
 fn write_options(text: &mut String, options: &ContainerOptions) {
-    let added = options.capabilities_added.join(", ");
-    let dropped = options.capabilities_dropped.join(", ");
-    if !added.is_empty() || !dropped.is_empty() {
-        text.push_str("\nCapabilities:");
-    }
-    for (title, names) in [("Add", added), ("Drop", dropped)].iter().filter(|(_, names)| !names.is_empty()) {
-        let _ = write!(text, "\n {title}: {names}");
-    }
-    let sysctls = &options.sysctls;
-    if !sysctls.is_empty() {
-        text.push_str("\nSysCtls:");
-    }
-    for (name, value) in sysctls {
-        let colon = if value.is_empty() { "" } else { ": " };
-        let _ = write!(text, "\n {name}{colon}{value}");
-    }
-    let ulimits = &options.ulimits;
-    if !ulimits.is_empty() {
-        text.push_str("\nUlimits:");
-    }
-    for Ulimit { name, soft, hard } in ulimits {
-        let _ = write!(text, "\n {name}: {soft}:{hard}");
-    }
+    let changes = [("Add", &options.capabilities_added), ("Drop", &options.capabilities_dropped)];
+    let changes = changes.into_iter().filter(|(_, names)| !names.is_empty());
+    write_section(
+        text,
+        "\nCapabilities:",
+        changes.map(|(verb, names)| format!(" {verb}: {}", names.join(", "))),
+    );
+    write_section(text, "\nSysCtls:", pairs(&options.sysctls, " ", ": "));
+    let ulimit = |Ulimit { name, soft, hard }: &Ulimit| format!(" {name}: {soft}:{hard}");
+    write_section(text, "\nUlimits:", options.ulimits.iter().map(ulimit));
 }
 
 fn write_words(text: &mut String, title: &str, words: &[String]) {
     if !words.is_empty() {
-        let _ = write!(text, "\n {title}:\t\t");
-    }
-    for word in words {
-        let _ = write!(text, "{word} ");
-    }
-}
-
-fn write_mounts(text: &mut String, mounts: &[Mount]) {
-    if !mounts.is_empty() {
-        text.push_str("\nMounts:");
-    }
-    for mount in mounts {
-        let Mount { kind, source, target, read_only, driver: _, options: _ } = mount;
-        let kind = kind.name();
-        let _ = write!(
-            text,
-            "\n Target:\t{target}\n  Source:\t{source}\n  ReadOnly:\t{read_only}\n  Type:\t\t{kind}"
-        );
-    }
-}
-
-/// Secrets or configs, each with the file that shows it.
-fn write_references(text: &mut String, title: &str, references: &[FileReference]) {
-    if !references.is_empty() {
-        let _ = write!(text, "\n{title}:");
-    }
-    for FileReference { name, target, .. } in references {
-        let target = target.as_ref().map_or("", |target| &target.name);
-        let _ = write!(text, "\n Target:\t{target}\n  Source:\t{name}");
+        let _ = write!(text, "\n {title}:\t\t{} ", words.join(" "));
     }
 }
 
@@ -190,13 +148,7 @@ fn write_log_driver(text: &mut String, driver: &Driver) {
     if !driver.name.is_empty() {
         let _ = write!(text, "\n Name:\t\t{}", driver.name);
     }
-    if !driver.options.is_empty() {
-        text.push_str("\n LogOpts:");
-    }
-    for (name, value) in &driver.options {
-        let colon = if value.is_empty() { "" } else { ":       " };
-        let _ = write!(text, "\n  {name}{colon}{value}");
-    }
+    write_section(text, "\n LogOpts:", pairs(&driver.options, "  ", ":       "));
     text.push('\n');
 }
 
@@ -245,19 +197,14 @@ fn write_endpoint(text: &mut String, service: &Service) {
     let mode = service.spec.endpoint.as_ref().map_or("", |endpoint| endpoint.mode.name());
     let _ = write!(text, "\nEndpoint Mode:\t{mode}");
     let ports: &[PortConfig] = service.endpoint.as_ref().map_or(&[], |endpoint| &endpoint.ports);
-    if ports.is_empty() {
-        return;
-    }
-    text.push_str("\nPorts:");
-    for port in ports {
-        let PortConfig { name: _, protocol, target_port, published_port, publish_mode } = port;
+    let port = |PortConfig { protocol, target_port, published_port, publish_mode, .. }: &PortConfig| {
         let (protocol, publish_mode) = (protocol.name(), publish_mode.name());
-        let _ = write!(
-            text,
-            "\n PublishedPort = {published_port}\n  Protocol = {protocol}\n  TargetPort = {target_port}\n  PublishMode = {publish_mode}"
-        );
-    }
-    text.push(' ');
+        format!(
+            " PublishedPort = {published_port}\n  Protocol = {protocol}\n  TargetPort = {target_port}\n  PublishMode = {publish_mode}"
+        )
+    };
+    write_section(text, "\nPorts:", ports.iter().map(port));
+    text.extend(ports.first().map(|_| ' '));
 }
 
 fn write_health(text: &mut String, health: &HealthConfig) {
@@ -270,11 +217,6 @@ fn write_health(text: &mut String, health: &HealthConfig) {
         time(start_period),
         time(timeout)
     );
-    if !test.is_empty() {
-        text.push_str("\n  Tests:");
-        for word in test {
-            let _ = write!(text, "\n\t Test = {word}");
-        }
-        text.push(' ');
-    }
+    write_section(text, "\n  Tests:", test.iter().map(|word| format!("\t Test = {word}")));
+    text.extend(test.first().map(|_| ' '));
 }

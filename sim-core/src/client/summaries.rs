@@ -3,7 +3,7 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 use super::DisplayContext;
-use super::container::{container_id, status, swarm_labels};
+use super::container::{labels, status};
 use super::image_defaults::command_of;
 use super::words::pinned_image;
 use crate::kernel::SimTime;
@@ -49,13 +49,6 @@ impl TaskContainer {
         let spec = &task.spec.container;
         let replica = listed.name.rsplit_once('.').map_or(&*listed.name, |(replica, _)| replica);
         let name = format!("{replica}.{}", task.id.text(seed));
-        let mut labels = spec.labels.clone();
-        labels.extend(swarm_labels(
-            (task.id, &name),
-            (task.service, &task.service_annotations.name),
-            task.node,
-            seed,
-        ));
         let started_at = Some(times.started_at.unwrap_or(times.created_at));
         let (started_at, exited) = match listed.state {
             ContainerState::Created => (None, None),
@@ -63,12 +56,12 @@ impl TaskContainer {
             ContainerState::Exited(code) => (started_at, Some((times.ended_at.unwrap_or(view.now), code))),
         };
         TaskContainer {
-            id: container_id(task.id, seed),
+            id: task.id.container_id(seed),
             name: listed.name.clone(),
             task: Arc::clone(task),
             image: pinned_image(spec),
             command: command_of(spec),
-            labels,
+            labels: labels(listed, &name, seed),
             health: listed.health.map(|health| health.name()),
             status: status(listed, view.now),
             ports: listed.ports.clone(),

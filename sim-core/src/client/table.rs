@@ -90,16 +90,7 @@ impl TextTable {
 }
 
 fn text(value: &Json) -> String {
-    match value {
-        Json::Text(text) => text.clone(),
-        Json::Null
-        | Json::Number(_)
-        | Json::Bool(_)
-        | Json::Time(_)
-        | Json::Duration(_)
-        | Json::List(_)
-        | Json::Object(_) => value.compact(),
-    }
+    if let Json::Text(text) = value { text.clone() } else { value.compact() }
 }
 
 /// Aligns lines whose cells are separated by tabs. The last cell of a line is not padded, so a row with an empty last

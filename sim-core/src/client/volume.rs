@@ -1,11 +1,12 @@
 //! `docker volume`: its requests and its output.
-use super::container::{has_label, name_matches};
+use super::container::{has_label, name_matches, passes_all, whole_seconds};
 use super::json::{Json, Object};
 use super::natural::natural_order;
 use super::service_json::labels_json;
 use super::table::TextTable;
+use super::words::label_list;
 use super::{Ask, EngineError, calendar};
-use crate::kernel::{SimTime, SortIndirect};
+use crate::kernel::SortIndirect;
 use crate::model::command::{Listing, VolumeCommand};
 use crate::model::details::ErrorKind;
 use crate::model::{ANONYMOUS_LABEL, Labels, Volume};
@@ -50,7 +51,7 @@ pub(super) fn asks(command: &VolumeCommand) -> Vec<Ask> {
     requests.into_iter().map(|request| HostRequest::Volume(request).into()).collect()
 }
 
-/// The volumes that pass all filters. Values of one key are alternatives, except for labels.
+/// The volumes that pass all filters.
 pub(super) fn filtered<'a>(volumes: &'a [Volume], listing: &Listing) -> Result<Vec<&'a Volume>, EngineError> {
     for (key, value) in &listing.filters {
         let filter = match (key.as_str(), value.as_str()) {
@@ -61,15 +62,11 @@ pub(super) fn filtered<'a>(volumes: &'a [Volume], listing: &Listing) -> Result<V
         return Err(EngineError::new(ErrorKind::Invalid, format!("invalid filter '{filter}'")));
     }
     let passes = |volume: &&Volume| {
-        let matches = |key: &str, value: &str| match key {
+        passes_all(listing, |key, value| match key {
             "name" => name_matches(&volume.spec.name, value),
             "driver" => volume.spec.driver == value,
             "label" => has_label(&volume.spec.labels, value),
             _ => volume.containers.is_empty() == matches!(value, "true" | "1"),
-        };
-        listing.filters.iter().all(|(key, value)| {
-            let mut values = listing.filters.iter().filter(|(other, _)| other == key);
-            if key == "label" { matches(key, value) } else { values.any(|(_, value)| matches(key, value)) }
         })
     };
     Ok(volumes.iter().filter(passes).collect())
@@ -110,9 +107,7 @@ pub(super) fn volume_table(mut volumes: Vec<&Volume>, listing: &Listing) -> Resu
     }
     let mut table = TextTable::new(&COLUMNS, 2);
     for volume in volumes {
-        let labels: Vec<String> =
-            volume.spec.labels.iter().map(|(name, value)| format!("{name}={value}")).collect();
-        let (spec, path, labels) = (&volume.spec, volume.mountpoint(), labels.join(","));
+        let (spec, path, labels) = (&volume.spec, volume.mountpoint(), label_list(&volume.spec.labels));
         let cells =
             [&*spec.driver, &spec.name, volume.scope(), &path, &labels, "N/A", "N/A", "N/A", "N/A", "N/A"];
         table.add(cells.map(Json::from));
@@ -123,9 +118,8 @@ pub(super) fn volume_table(mut volumes: Vec<&Volume>, listing: &Listing) -> Resu
 /// A volume as the engine's API returns it.
 pub(super) fn volume_json(volume: &Volume) -> Json {
     let map = |labels: &Labels| if labels.is_empty() { Json::Null } else { labels_json(labels).into() };
-    let second = SimTime::from_secs(volume.created_at.since(SimTime::ZERO).as_secs());
     Object::new()
-        .set("CreatedAt", calendar::timestamp(second))
+        .set("CreatedAt", calendar::timestamp(whole_seconds(volume.created_at)))
         .set("Driver", &volume.spec.driver)
         .set("Labels", map(&volume.spec.labels))
         .set("Mountpoint", volume.mountpoint())

@@ -1,6 +1,7 @@
-//! Docker's formats for ages, durations and sizes.
+//! Docker's formats for ages, durations, sizes and labels.
 use crate::kernel::SimDuration;
 use crate::kernel::decimal::decimal;
+use crate::model::Labels;
 use crate::model::image::ImageReference;
 pub(super) use crate::model::spec::pinned_image;
 pub use crate::model::spec::with_digest;
@@ -86,6 +87,25 @@ pub(super) fn ellipsis(text: &str, most: usize) -> String {
     }
     let kept: String = text.chars().take(most - 1).collect();
     format!("{kept}…")
+}
+
+/// Labels in a cell of a table: `a=1,b=`.
+pub(super) fn label_list(labels: &Labels) -> String {
+    labels.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(",")
+}
+
+/// Labels or options as lines of `--pretty`. Those without a value have no separator.
+pub(super) fn pairs(labels: &Labels, indent: &str, separator: &str) -> impl Iterator<Item = String> {
+    labels.iter().map(move |(name, value)| {
+        format!("{indent}{name}{}{value}", if value.is_empty() { "" } else { separator })
+    })
+}
+
+/// Writes a title with each item on a new line, or nothing if there are none.
+pub(super) fn write_section(text: &mut String, title: &str, items: impl Iterator<Item = String>) {
+    for (index, item) in items.enumerate() {
+        text.extend([if index == 0 { title } else { "" }, "\n", &item]);
+    }
 }
 
 /// An image in docker's short form, without its digest if it also has a tag.

@@ -3,8 +3,8 @@ use std::sync::Arc;
 
 use super::{EngineRefusal, Host, SimulatedCluster};
 use crate::client::{
-    ClientError, DisplayContext, EngineError, EngineEvent, NetworkSummary, TaskContainer, container_id,
-    find_local_network, local_networks,
+    ClientError, DisplayContext, EngineError, EngineEvent, NetworkSummary, TaskContainer, find_local_network,
+    local_networks,
 };
 use crate::kernel::{SimTime, SortIndirect};
 use crate::manager::Manager;
@@ -81,7 +81,7 @@ impl<'a> EngineView<'a> {
     /// The container of a task. `web.1` stands for the newest container of that replica.
     pub fn container(self, reference: &str) -> Result<TaskContainer, EngineRefusal> {
         let listings = self.listings();
-        let found = find_container(&listings, reference, |listed| container_id(listed.task.id, self.seed()));
+        let found = find_container(&listings, reference, |listed| listed.task.id.container_id(self.seed()));
         let found = found.ok_or_else(|| self.refusal(&EngineError::no_such_container(reference).into()))?;
         Ok(TaskContainer::of(found, self.display()))
     }

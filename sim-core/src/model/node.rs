@@ -234,6 +234,8 @@ impl NodeMessage {
     }
 
     /// Classifies a stored text. None if it is empty or not the dispatcher's.
+    ///
+    /// This is the only reader of that text, which is all that a real cluster and `Fact::NodeStatus` have.
     #[must_use]
     pub fn of(text: &str) -> Option<Self> {
         let all = [NodeMessage::HeartbeatFailure, NodeMessage::NotRegistered, NodeMessage::LeadershipChange];

@@ -293,6 +293,8 @@ impl NonZeroExit {
     const UNHEALTHY: &str = ": dockerexec: unhealthy container";
 
     /// Classifies the error of a task. None for all other errors.
+    ///
+    /// This is the only reader of that text, which is all that a real cluster and `Fact::TaskState` have.
     #[must_use]
     pub fn of(error: &str) -> Option<Self> {
         let (code, rest) = error.strip_prefix(Self::PREFIX)?.split_once(')')?;

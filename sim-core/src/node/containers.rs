@@ -1,7 +1,7 @@
 //! What docker clients do to single containers of a host: `docker kill`, `stop`, `restart` and `rm`.
 use super::SwarmNode;
 use super::requests::EngineAnswer;
-use crate::client::{ClientError, EngineError, container_id};
+use crate::client::{ClientError, EngineError};
 use crate::kernel::StateDigest;
 use crate::model::details::ErrorKind;
 use crate::model::{ContainerAction, TaskId};
@@ -28,7 +28,7 @@ impl SwarmNode {
     /// The container with this name, and its id.
     fn container(&self, name: &str, effects: &Effects) -> Result<(ContainerListing, String), EngineError> {
         let (seed, containers) = (self.life.seed, self.containers(effects));
-        let id = |container: &ContainerListing| container_id(container.task.id, seed);
+        let id = |container: &ContainerListing| container.task.id.container_id(seed);
         let found = find_container(&containers, name, id).cloned();
         let found = found.ok_or_else(|| EngineError::no_such_container(name))?;
         let id = id(&found);

@@ -256,7 +256,7 @@ pub(crate) struct Status {
     pub(crate) text: Cow<'static, str>,
 }
 
-/// The gRPC status codes that occur.
+/// The gRPC status codes that occur. `Debug` gives the names that gRPC prints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum StatusCode {
     Canceled,
@@ -275,25 +275,6 @@ pub(crate) enum StatusCode {
 }
 
 impl StatusCode {
-    /// The name that gRPC prints.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            StatusCode::Canceled => "Canceled",
-            StatusCode::Unknown => "Unknown",
-            StatusCode::InvalidArgument => "InvalidArgument",
-            StatusCode::NotFound => "NotFound",
-            StatusCode::AlreadyExists => "AlreadyExists",
-            StatusCode::PermissionDenied => "PermissionDenied",
-            StatusCode::FailedPrecondition => "FailedPrecondition",
-            StatusCode::ResourceExhausted => "ResourceExhausted",
-            StatusCode::Aborted => "Aborted",
-            StatusCode::Unimplemented => "Unimplemented",
-            StatusCode::Internal => "Internal",
-            StatusCode::Unavailable => "Unavailable",
-            StatusCode::DeadlineExceeded => "DeadlineExceeded",
-        }
-    }
-
     /// The class of error that an engine makes of it.
     pub(crate) fn kind(self) -> ErrorKind {
         match self {
@@ -321,7 +302,7 @@ impl Status {
 
 impl fmt::Display for Status {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "rpc error: code = {} desc = {}", self.code.name(), self.text)
+        write!(f, "rpc error: code = {:?} desc = {}", self.code, self.text)
     }
 }
 

@@ -1,7 +1,7 @@
 //! The parameter `filters` of list requests.
 use regex_lite::Regex;
 use serde_json::{Map, Value};
-use sim_core::model::Labels;
+pub(crate) use sim_core::internal::has_label;
 
 use crate::http::{Request, Response};
 
@@ -79,14 +79,6 @@ impl Filters {
             "label!" => !self.values(name).all(|value| matches(name, value)),
             _ => self.0.iter().any(|(other, value)| other == name && matches(name, value)),
         })
-    }
-}
-
-/// Evaluates a label filter: `NAME` or `NAME=VALUE`.
-pub(crate) fn has_label(labels: &Labels, filter: &str) -> bool {
-    match filter.split_once('=') {
-        Some((name, value)) => labels.get(name).is_some_and(|label| label == value),
-        None => labels.contains_key(filter),
     }
 }
 

@@ -23,7 +23,7 @@ use self::accept::Accepted;
 pub use self::advice::{Advice, Setting};
 pub(crate) use self::advice::{in_short, in_words};
 use self::kinds::KINDS;
-use crate::trial::{Action, NodeReason, RequestLoss, Runs, ServiceOutcome, ServicePlan, full_name};
+use crate::trial::{NodeReason, RequestLoss, Runs, ServiceOutcome, ServicePlan, full_name};
 
 /// Something that an operator should know.
 #[derive(Clone, Debug)]
@@ -124,6 +124,23 @@ impl ReportedFinding {
             self.keys = vec!["services".to_owned()];
             stack.location(&self.keys)
         });
+    }
+
+    /// Adds sentences that say why, or what helps.
+    pub(crate) fn because(mut self, reasons: impl IntoIterator<Item: Into<String>>) -> Self {
+        self.reasons.extend(reasons.into_iter().map(Into::into));
+        self
+    }
+
+    /// Replaces the usual level of its kind.
+    pub(crate) fn at_level(mut self, level: Level) -> Self {
+        self.level = level;
+        self
+    }
+
+    /// Makes it a problem if the harm is certain.
+    pub(crate) fn problem_if(self, is_certain: bool) -> Self {
+        if is_certain { self.at_level(Level::Problem) } else { self }
     }
 
     /// Sets its subject.
@@ -248,17 +265,6 @@ impl Evidence<'_> {
             find(self.runs, service, &seen)
         };
         self.services.iter().flat_map(of_service).collect()
-    }
-
-    /// Looks at each service of the files with what the first run has shown about it.
-    pub(crate) fn each_deployed<F: IntoIterator<Item = ReportedFinding>>(
-        &self,
-        find: impl Fn(&Runs<'_>, &ServicePlan, &ServiceOutcome) -> F,
-    ) -> Vec<ReportedFinding> {
-        self.each_service(|runs, service, seen| {
-            let first = seen.first().filter(|_| !matches!(service.action, Action::Orphan | Action::Remove));
-            first.map(|first| find(runs, service, first)).into_iter().flatten()
-        })
     }
 
     /// The findings of all kinds.

@@ -46,14 +46,14 @@ impl Host for Job<'_> {
     }
 
     /// The shell never sees the environment of this machine.
-    fn variable(&mut self, name: &str) -> Result<String, Stop> {
-        Ok(match (self.shell.scope.variables.get(name), name) {
+    fn variable(&mut self, name: &str) -> Option<String> {
+        Some(match (self.shell.scope.variables.get(name), name) {
             (Some(value), _) => value.clone(),
-            (None, "RANDOM") => return Err(Stop::Abort(self.unsupported("$RANDOM"))),
             (None, "HOSTNAME") => self.hostname(),
             (None, "USER") => "root".to_owned(),
+            (None, "UID" | "EUID") => "0".to_owned(),
             (None, "HOME" | "PWD") => "/root".to_owned(),
-            (None, _) => String::new(),
+            (None, _) => return None,
         })
     }
 
@@ -113,13 +113,11 @@ impl Job<'_> {
                 self.mistake(&problem, "shell-unexpected", &[])
             }
             SyntaxError::Background => self.mistake("sh: `&` is not supported", "shell-background", &[]),
-            SyntaxError::Unsupported(what) => self.unsupported(what),
+            SyntaxError::Unsupported(what) => {
+                self.mistake(&format!("sh: `{what}` is not supported"), "shell-see-help", &[])
+            }
             SyntaxError::TooDeep => self.refuse_excess(limits::SHELL_DEPTH.exceeded()),
             SyntaxError::TooLong => self.refuse_excess(limits::SHELL_SCRIPT.exceeded()),
         }
-    }
-
-    fn unsupported(&mut self, what: &str) -> u8 {
-        self.mistake(&format!("sh: `{what}` is not supported"), "shell-see-help", &[])
     }
 }

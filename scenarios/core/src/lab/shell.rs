@@ -1,7 +1,7 @@
 //! The state of the shell that lasts from line to line.
 use std::collections::BTreeMap;
 
-use shell::internal::Scope;
+use shell::internal::{Dialect, Scope};
 use side_by_side::Settings;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::ServiceCreate;
@@ -58,7 +58,7 @@ impl Default for Shell {
             came_from: Vec::new(),
             host_count: None,
             added_hosts: 0,
-            scope: Scope::new(BTreeMap::new(), true),
+            scope: Scope::new(BTreeMap::new(), Dialect::Bash),
             files: BTreeMap::new(),
             firewalls: BTreeMap::new(),
             token_roles: BTreeMap::new(),

@@ -2,7 +2,7 @@
 use std::sync::Arc;
 
 use super::CommandRun;
-use crate::client::container::{Selection, container_id, container_table};
+use crate::client::container::{Selection, container_table};
 use crate::client::logs::{ContainerLog, log_text};
 use crate::client::{Ask, DisplayContext, EngineError, has_terminal};
 use crate::kernel::SimTime;
@@ -24,7 +24,7 @@ impl CommandRun {
         } else if let DockerCommand::Container(ContainerCommand::Latest { count, listing }) = &*command {
             self.print_containers(containers, Selection { all: true, last: Some(*count) }, listing, view);
         } else if let DockerCommand::Container(ContainerCommand::Logs { container, .. }) = &*command {
-            let id = |container: &ContainerListing| container_id(container.task.id, view.seed);
+            let id = |container: &ContainerListing| container.task.id.container_id(view.seed);
             match find_container(containers, container, id) {
                 Some(found) => self.waiting.push_back(Ask::Logs(vec![Arc::clone(&found.task)])),
                 None => self.errors.push(EngineError::no_such_container(container).details()),

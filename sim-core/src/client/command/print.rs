@@ -38,12 +38,7 @@ impl CommandRun {
 
     /// Prints a template for one object.
     pub(super) fn print_filled(&mut self, template: &Template, object: &Json) {
-        match filled(template, object) {
-            Ok(text) => {
-                let _ = writeln!(self.stdout, "{text}");
-            }
-            Err(error) => self.fail(ErrorKind::Invalid, format!("template parsing error: {error}")),
-        }
+        self.print_list(filled(template, object).map(|text| text + "\n"));
     }
 
     /// Prints a list, or the error of its template.

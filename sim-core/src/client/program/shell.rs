@@ -1,7 +1,9 @@
 //! Runs the command of a container on a clock of its own, and collects the lines that it prints.
 use std::collections::VecDeque;
 
-use shell::internal::{Execution, Host, Outcome, Problem, Round, Scope, Stop, Stream, Work, assignment};
+use shell::internal::{
+    Dialect, Execution, Host, Outcome, Problem, Round, Scope, Stop, Stream, Work, assignment,
+};
 
 use super::{BYTES_PER_STEP, Ending, Printed, Program, Window};
 use crate::kernel::{Digest, SimDuration, SimTime};
@@ -15,6 +17,8 @@ pub(super) fn unknown(what: impl Into<String>) -> Stop<Ending> {
 
 pub(super) struct Shell<'a> {
     pub(super) program: &'a Program,
+    /// What `sh` is in its image.
+    pub(super) sh: Dialect,
     pub(super) scope: Scope,
     pub(super) execution: Execution,
     window: Window,
@@ -26,15 +30,19 @@ pub(super) struct Shell<'a> {
     /// The number of all lines so far, also those outside the window.
     line_count: usize,
     is_cut: bool,
+    has_exit_trap: bool,
 }
 
 impl<'a> Shell<'a> {
-    pub(super) fn new(program: &'a Program, start: SimTime, window: Window) -> Self {
+    pub(super) fn new(program: &'a Program, image: &str, start: SimTime, window: Window) -> Self {
         let hostname = ("HOSTNAME".to_owned(), program.hostname.clone());
         let variables = program.env.iter().filter_map(|variable| assignment(variable));
+        let has_busybox = ["alpine", "busybox"].iter().any(|name| image.contains(name));
         Shell {
             program,
-            scope: Scope::new(std::iter::once(hostname).chain(variables).collect(), false),
+            sh: if has_busybox { Dialect::BusyBox } else { Dialect::Posix },
+            // Without a shell, `echo` and `test` are programs, which have these extensions in every image.
+            scope: Scope::new(std::iter::once(hostname).chain(variables).collect(), Dialect::BusyBox),
             execution: Execution::default(),
             window,
             start,
@@ -43,6 +51,7 @@ impl<'a> Shell<'a> {
             lines: VecDeque::new(),
             line_count: 0,
             is_cut: false,
+            has_exit_trap: false,
         }
     }
 
@@ -50,6 +59,7 @@ impl<'a> Shell<'a> {
         let words: Vec<&str> = self.program.command.iter().map(String::as_str).collect();
         let ending = match self.execute(&words) {
             Err(Stop::Interrupted(ending)) => ending,
+            _ if self.has_exit_trap => Ending::Unknown("`trap`".to_owned()),
             Ok(_) | Err(Stop::Break(_) | Stop::Continue(_) | Stop::Exit(_) | Stop::Abort(_)) => {
                 // The engine logs a line without an end when the output is closed.
                 if !self.line.is_empty() {
@@ -117,26 +127,30 @@ impl Host for Shell<'_> {
 
     fn command(&mut self, name: &str, arguments: &[&str]) -> Flow {
         match (name, arguments) {
-            ("trap", _) => Ok(0),
+            ("trap", _) => {
+                self.has_exit_trap |= arguments.iter().any(|signal| ["EXIT", "0"].contains(signal));
+                Ok(0)
+            }
             ("exec", [_, ..]) => Err(Stop::Exit(self.execute(arguments)?)),
             ("set", [flags @ ("-e" | "-eu" | "-u")]) => {
                 self.scope.exits_on_error |= flags.contains('e');
+                self.scope.exits_on_unset |= flags.contains('u');
                 Ok(0)
             }
             _ => self.execute(&[&[name], arguments].concat()),
         }
     }
 
-    fn variable(&mut self, name: &str) -> Flow<String> {
-        Ok(match name {
-            "RANDOM" => {
+    fn variable(&mut self, name: &str) -> Option<String> {
+        match (name, self.scope.dialect) {
+            ("RANDOM", Dialect::BusyBox | Dialect::Bash) => {
                 // The numbers depend on how many were drawn, so no round may be left out.
                 self.execution.changes += 1;
-                (self.random(self.execution.changes) % 32_768).to_string()
+                Some((self.random(self.execution.changes) % 32_768).to_string())
             }
-            "SECONDS" if self.scope.is_bash => self.clock().since(self.start).as_secs().to_string(),
-            _ => self.scope.variables.get(name).cloned().unwrap_or_default(),
-        })
+            ("SECONDS", Dialect::Bash) => Some(self.clock().since(self.start).as_secs().to_string()),
+            _ => self.scope.variables.get(name).cloned(),
+        }
     }
 
     fn show(&mut self, _: Stream, text: &str) -> Flow<()> {

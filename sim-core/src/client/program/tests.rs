@@ -11,7 +11,7 @@ fn printed(shell: &str, script: &str, window: Window) -> Printed {
         services: vec![("db".to_owned(), Ipv4Addr::new(10, 0, 1, 2))],
         ..Program::default()
     };
-    program.printed(SimTime::from_secs(10), window)
+    program.printed("alpine", SimTime::from_secs(10), window)
 }
 
 /// The lines, each after its second.
@@ -90,6 +90,7 @@ fn the_work_is_bounded() {
         "export a='sh -c \"$a\"'; sh -c \"$a\"",
         "ping 8.8.8.8 | cat",
         "echo 'a",
+        "trap 'echo bye' EXIT",
         "while true; do",
         "echo $((1/0))",
     ];

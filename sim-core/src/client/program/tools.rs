@@ -1,5 +1,5 @@
 //! The small programs that nearly every image has.
-use shell::internal::{Scope, UTILITIES, apply, call, evaluate, in_subshell, print};
+use shell::internal::{Dialect, Scope, UTILITIES, apply, call, evaluate, in_subshell, print};
 
 use super::shell::{Flow, Shell, unknown};
 use crate::client::calendar::formatted;
@@ -14,8 +14,14 @@ impl Shell<'_> {
         match (name, arguments) {
             _ if UTILITIES.contains(&name) => call(self, &[&[name], arguments].concat()),
             ("sh" | "ash" | "dash" | "bash", [flags @ ("-c" | "-ec" | "-ce"), script]) => {
+                let dialect = match name {
+                    "bash" => Dialect::Bash,
+                    "ash" => Dialect::BusyBox,
+                    "dash" => Dialect::Posix,
+                    _ => self.sh,
+                };
                 in_subshell(self, |shell| {
-                    shell.scope = Scope::new(shell.scope.environment(), name == "bash");
+                    shell.scope = Scope::new(shell.scope.environment(), dialect);
                     shell.scope.exits_on_error = flags.contains('e');
                     evaluate(shell, script)
                 })
@@ -37,7 +43,7 @@ impl Shell<'_> {
                 self.sleep(SimDuration::from_nanos(u64::MAX))
             }
             ("sleep", [span]) => self.sleep(duration(span).ok_or_else(other_use)?),
-            ("expr", [left, operator, right]) => {
+            ("expr", [left, operator, right]) if operator.len() <= 2 => {
                 let operands = left.parse().ok().zip(right.parse().ok());
                 let value =
                     operands.and_then(|(left, right)| apply(left, operator, right)).ok_or_else(other_use)?;

@@ -1,4 +1,6 @@
 //! Where the program of an image keeps its data, and what it tolerates there (spec volumes 3).
+use shell::internal::{Call, file_name, is_shell, outline, script_at};
+
 use super::Exit;
 use crate::kernel::{SimDuration, StateDigest};
 use crate::model::ContainerSpec;
@@ -65,11 +67,13 @@ pub fn runs_program(container: &ContainerSpec, commands: &[String]) -> bool {
         // A file is what the program reads, such as `redis.conf`.
         first.starts_with('-') || name.ends_with(".conf") || commands.iter().any(|command| command == name)
     };
-    if let Some(mut words) = last_of_script(container) {
-        let is_program = |word: &str| commands.iter().any(|command| command == file_name(word));
-        if words.next().is_some_and(is_program) && words.next().is_none_or(|word| is_own(&word.to_owned())) {
-            return true;
-        }
+    let is_program = |call: &Call| {
+        let mut words = call.words.iter().skip_while(|word| *word == "exec" || word.contains('='));
+        words.next().is_some_and(|first| commands.iter().any(|command| command == file_name(first)))
+            && words.next().is_none_or(is_own)
+    };
+    if last_of_script(container).iter().any(is_program) {
+        return true;
     }
     match container.command.first() {
         Some(entry_point) => is_own(entry_point) && container.args.first().is_none_or(is_own),
@@ -77,28 +81,12 @@ pub fn runs_program(container: &ContainerSpec, commands: &[String]) -> bool {
     }
 }
 
-/// The words of the last command, if a container runs `sh -c SCRIPT`. Leaves out `exec` and variables before it.
-fn last_of_script(container: &ContainerSpec) -> Option<impl Iterator<Item = &str>> {
-    let mut words = container.command.iter().chain(&container.args);
-    words.next().filter(|shell| ["sh", "bash", "ash", "dash"].contains(&file_name(shell)))?;
-    words.find(|flag| flag.starts_with('-') && !flag.starts_with("--") && flag.contains('c'))?;
-    let script = words.next()?.trim_end_matches(|c: char| c.is_whitespace() || c == ';');
-    let ends_command = |&(place, c): &(usize, char)| match c {
-        '\n' => !script[..place].ends_with('\\'),
-        '&' => script[..place].ends_with('&'),
-        _ => c == ';',
-    };
-    let start = script.char_indices().rfind(ends_command).map_or(0, |(place, _)| place + 1);
-    let words = script[start..].split_whitespace().filter(|word| *word != "\\");
-    Some(
-        words
-            .map(|word| word.trim_matches(['"', '\'']))
-            .skip_while(|word| *word == "exec" || word.contains('=')),
-    )
-}
-
-fn file_name(path: &str) -> &str {
-    path.rsplit('/').next().unwrap_or_default()
+/// The commands after the last `;` or `&&`, if a container runs `sh -c SCRIPT`.
+fn last_of_script(container: &ContainerSpec) -> Vec<Call> {
+    let words: Vec<&String> = container.command.iter().chain(&container.args).collect();
+    let script = script_at(&words).filter(|_| is_shell(words[0]));
+    let mut calls = script.map(|place| outline(words[place])).unwrap_or_default();
+    calls.split_off(calls.iter().rposition(|call| matches!(call.after, ";" | "&&")).unwrap_or_default())
 }
 
 /// What happens if a program starts while another one has its data open.

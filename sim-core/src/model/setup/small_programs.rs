@@ -1,4 +1,6 @@
 //! The ends of commands that do the same in every image, such as `sleep 5` or `sh -c 'sleep 5; exit 3'`.
+use shell::internal::{is_shell, outline};
+
 use super::Exit;
 use crate::kernel::SimDuration;
 
@@ -8,10 +10,7 @@ const AT_ONCE: SimDuration = SimDuration::from_millis(50);
 /// The end of a command. None if it is not one of these, or if it does not end.
 pub(super) fn end(command: &[&str]) -> Option<Exit> {
     match command {
-        [shell, "-c", script] => {
-            let shell = shell.rsplit('/').next().unwrap_or_default();
-            ["sh", "ash", "bash", "dash"].contains(&shell).then(|| end_of_script(script))?
-        }
+        [shell, "-c", script] if is_shell(shell) => end_of_script(script),
         _ => end_of_program(command),
     }
 }
@@ -39,23 +38,25 @@ fn end_of_program(command: &[&str]) -> Option<Exit> {
     Some(Exit { code, after: AT_ONCE })
 }
 
-/// The end of commands that are joined by `;` or `&&`.
+/// The end of plain commands that run one after the other.
 fn end_of_script(script: &str) -> Option<Exit> {
+    shell::internal::parse(script, None).ok()?;
     let (mut code, mut after) = (0, SimDuration::ZERO);
-    for chain in script.split(';').filter(|chain| !chain.trim().is_empty()) {
-        for command in chain.split("&&") {
-            let words: Vec<&str> = command.split_whitespace().collect();
-            // Whatever a shell does with these is not simulated.
-            if command.contains(['|', '&', '<', '>', '$', '`', '(', ')', '\n']) {
-                return None;
+    let calls = outline(script);
+    for (place, call) in calls.iter().enumerate() {
+        let words: Vec<&str> = call.words.iter().map(String::as_str).collect();
+        let is_piped = calls.get(place + 1).is_some_and(|next| next.after == "|");
+        match (call.after, code, &words[..]) {
+            _ if !call.is_plain || is_piped => return None,
+            // It may go on over the commands that follow.
+            (_, _, ["{" | "if" | "for" | "while" | "until", ..]) => return None,
+            ("&&", 1.., _) | ("||", 0, _) => {}
+            (_, _, ["exit", given]) => {
+                return Some(Exit { code: given.parse().ok()?, after: after.max(AT_ONCE) });
             }
-            if let ["exit", code] = words[..] {
-                return Some(Exit { code: code.parse().ok()?, after: after.max(AT_ONCE) });
-            }
-            let end = end_of_program(&words)?;
-            (code, after) = (end.code, after + end.after);
-            if code != 0 {
-                break;
+            _ => {
+                let end = end_of_program(&words)?;
+                (code, after) = (end.code, after + end.after);
             }
         }
     }
@@ -73,6 +74,11 @@ mod tests {
         assert_eq!(ends(&["sh", "-c", "exit 3"]), Some((3, 50)));
         assert_eq!(ends(&["/bin/sh", "-c", "sleep 5; false && sleep 9; sleep 1"]), Some((0, 6_050)));
         assert_eq!(ends(&["sh", "-c", "sleep 2 && exit 4; sleep 9"]), Some((4, 2_000)));
+        assert_eq!(ends(&["sh", "-c", "echo 'a; exit 3'\nsleep \"2\" # ; exit 4\n"]), Some((0, 2_050)));
+        assert_eq!(ends(&["sh", "-c", "true || exit 2; false || exit 3"]), Some((3, 100)));
+        for other in ["true || { echo a; exit 1; }", "exit 1 | cat", "sleep 5 &", "echo 'a", "echo `nginx`"] {
+            assert_eq!(ends(&["sh", "-c", other]), None, "{other}");
+        }
         for other in ["while true; do sleep 1; done", "nginx", "sleep 5 | cat", "sleep 1d", "echo $HOME"] {
             assert_eq!(ends(&["sh", "-c", other]), None, "{other}");
         }

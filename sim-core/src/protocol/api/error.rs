@@ -145,7 +145,7 @@ impl ApiError {
     pub fn rpc_text(&self, seed: u64) -> String {
         let text = self.text(seed);
         match self.origin() {
-            ErrorOrigin::Leader(code) => format!("rpc error: code = {} desc = {text}", code.name()),
+            ErrorOrigin::Leader(code) => crate::protocol::Status::new(code, text).to_string(),
             ErrorOrigin::Engine | ErrorOrigin::Client => text,
         }
     }

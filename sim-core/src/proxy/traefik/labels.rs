@@ -1,6 +1,7 @@
 //! What the labels of one service ask of Traefik. Polls, findings and advice all read them here.
 use super::keys::{self, PORT, ROOT, Section, Spelling};
 use super::matcher;
+use super::version::Version;
 use crate::kernel::SortedMap;
 use crate::model::Labels;
 use crate::proxy::rule::Rule;
@@ -69,6 +70,17 @@ impl<'a> TraefikLabels<'a> {
     pub fn option(&self, name: &str, reads_swarm_labels: Option<bool>) -> Option<(&'a str, &'a str)> {
         let new = self.get(&Spelling::Swarm.key(name)).filter(|_| reads_swarm_labels != Some(false));
         new.or_else(|| self.get(&Spelling::Docker.key(name)))
+    }
+
+    /// The keys for which a version is too old and that nothing replaces, each with the one that it would read.
+    #[must_use]
+    pub fn unread(labels: &'a Labels, version: Version) -> Vec<(&'a str, String)> {
+        let Some(own) = (!version.reads(Spelling::Swarm)).then(|| Self::of(labels)) else {
+            return Vec::new();
+        };
+        let unread =
+            ["network", "lbswarm"].into_iter().filter(|name| own.option(name, Some(false)).is_none());
+        unread.filter_map(|name| Some((own.option(name, None)?.0, Spelling::Docker.key(name)))).collect()
     }
 
     /// The spelling in which a further option works.

@@ -29,6 +29,9 @@ pub(super) fn heartbeat_error(error: &CallError) -> Cow<'static, str> {
 
 impl CallFailure {
     /// Classifies the error of a failed session or node, by its gRPC status code if it has one.
+    ///
+    /// This is the only reader of that text, which is all that `SessionEvent::Failed` and `Fact::NodeFailed` have. It compares
+    /// with what the types of the errors print, so the two cannot drift apart.
     #[must_use]
     pub fn of(error: &str) -> Self {
         let has_code = |code| error.starts_with(&Status::new(code, "").to_string());

@@ -1,14 +1,19 @@
 //! What the environment, the command and the health check of a container name.
+use shell::internal::{Call, outline_of_check};
+pub(super) use shell::internal::{file_name, script_at};
 use sim_core::model::ContainerSpec;
 
-/// Programs that run a script after `-c`.
-const SHELLS: [&str; 5] = ["sh", "bash", "ash", "dash", "zsh"];
 /// Words that only a shell understands.
 const OPERATORS: [&str; 7] = ["&&", "||", "|", ">", ">>", "2>&1", ">/dev/null"];
 
 /// The names and values of the environment.
 pub(super) fn variables(container: &ContainerSpec) -> impl Iterator<Item = (&str, &str)> {
     container.env.iter().map(|entry| entry.split_once('=').unwrap_or((entry, "")))
+}
+
+/// The value of one of them.
+pub(super) fn variable<'a>(container: &'a ContainerSpec, name: &str) -> Option<&'a str> {
+    variables(container).find(|(own, _)| *own == name).map(|(_, value)| value)
 }
 
 /// The entry point and the command.
@@ -22,21 +27,14 @@ pub(super) fn check(container: &ContainerSpec) -> Option<(&[String], bool)> {
     (!command.is_empty()).then_some((command, form == "CMD-SHELL"))
 }
 
+/// The commands of the health check, or of the script that it gives to a shell.
+pub(super) fn check_calls(container: &ContainerSpec) -> Vec<Call> {
+    check(container).map(|(command, _)| outline_of_check(command)).unwrap_or_default()
+}
+
 /// True if the health check of the image is turned off.
 pub(super) fn disables_check(container: &ContainerSpec) -> bool {
     container.health.as_ref().is_some_and(|health| health.test.first().is_some_and(|form| form == "NONE"))
-}
-
-pub(super) fn file_name(path: &str) -> &str {
-    path.rsplit('/').next().unwrap_or_default()
-}
-
-/// The position of the script among the words, if they are `sh -c SCRIPT`.
-pub(super) fn script_at<S: AsRef<str>>(words: &[S]) -> Option<usize> {
-    let shell = words.iter().position(|word| SHELLS.contains(&file_name(word.as_ref())))?;
-    let is_flag = |word: &str| word.starts_with('-') && !word.starts_with("--") && word.ends_with('c');
-    let flag = words[shell..].iter().position(|word| is_flag(word.as_ref()))?;
-    Some(shell + flag + 1).filter(|script| *script < words.len())
 }
 
 /// The first operator of a shell among words that no shell reads.

@@ -1,10 +1,11 @@
 //! A service of the files beside what it was before, for the kinds of findings that follow from its settings.
 use scenarios::known_images::{self, KnownImage};
+use sim_core::model::command::ServiceCreate;
 use sim_core::model::{ContainerSpec, RestartCondition, ServiceSpec};
 
 use super::{Evidence, Kind, ReportedFinding, Statement};
 use crate::inputs::Prepared;
-use crate::specs::restart_policy;
+use crate::specs::{existing, restart_policy};
 use crate::trial::{ServiceOutcome, ServicePlan, full_name};
 
 /// A service of the files.
@@ -28,12 +29,16 @@ pub(super) fn all<'a>(evidence: &Evidence<'a>) -> Vec<Deployed<'a>> {
         let name = full_name(runs, &plan.name);
         let mut specs = prepared.deploy.services.iter().map(|create| &create.spec);
         let after = specs.find(|spec| spec.annotations.name == name)?;
-        let seen: Vec<&ServiceOutcome> =
-            runs.outcomes.iter().filter_map(|outcome| outcome.services.get(&name)).collect();
+        let seen: Vec<&ServiceOutcome> = runs.of(&name).collect();
         let before = seen.first()?.before.as_deref();
         Some(Deployed { prepared, plan, name: &plan.name, before, after, seen })
     };
     evidence.services.iter().filter_map(deployed).collect()
+}
+
+/// The services of the cluster, and then those of the old files.
+pub(super) fn earlier_services(prepared: &Prepared) -> impl Iterator<Item = &ServiceCreate> {
+    existing(&prepared.setup).chain(prepared.was.iter().flat_map(|was| &was.services))
 }
 
 /// Looks at each service of the files.
@@ -81,8 +86,6 @@ impl<'a> Deployed<'a> {
         text: impl Into<Statement>,
         reasons: &[&str],
     ) -> ReportedFinding {
-        let mut finding = kind.finding(Some(self.name), text);
-        finding.reasons.extend(reasons.iter().map(|reason| (*reason).to_owned()));
-        finding
+        kind.finding(Some(self.name), text).because(reasons.iter().copied())
     }
 }

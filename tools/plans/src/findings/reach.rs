@@ -12,6 +12,7 @@ use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 use stacks::{IgnoredNetworking, Stack};
 
 pub(crate) use self::proxies::{Proxy, Routed, in_labels};
+use crate::findings::deployed::earlier_services;
 use crate::findings::kinds::{
     no_route, peer_unreachable, port_exposed, proxy_network, proxy_settings, route_conflict, wrong_port,
 };
@@ -115,10 +116,8 @@ pub(crate) fn in_plan(evidence: &Evidence<'_>, check: Check) -> Vec<ReportedFind
 /// The cluster before and after a deployment.
 fn layouts(prepared: &Prepared) -> (Layout<'_>, Layout<'_>) {
     let (stack, deploy) = (prepared.deploy.stack.as_str(), &prepared.deploy);
-    let mut before = BTreeMap::new();
-    for create in existing(&prepared.setup).chain(prepared.was.iter().flat_map(|was| &was.services)) {
-        before.insert(full_name(create), create);
-    }
+    let before: BTreeMap<_, _> =
+        earlier_services(prepared).map(|create| (full_name(create), create)).collect();
     let is_own = |create: &ServiceCreate| belongs(&create.spec.annotations.labels, stack);
     let mut orphans: BTreeSet<&str> =
         before.values().filter(|create| is_own(create)).map(|create| full_name(create)).collect();
@@ -223,9 +222,11 @@ impl<'a> Layout<'a> {
     ) -> ReportedFinding {
         let Statement { claim, text } = text.into();
         let text = Statement { claim: plain(&claim), text: plain(&text) };
-        let mut finding = kind.finding(Some(&self.name(service)), text).at_keys(keys);
-        finding.level = level;
-        finding.reasons.push(plain(&remedy));
+        let mut finding = kind
+            .finding(Some(&self.name(service)), text)
+            .at_keys(keys)
+            .at_level(level)
+            .because([plain(&remedy)]);
         if !belongs(&service.spec.annotations.labels, self.stack) || self.is_orphan(service) {
             finding.keys.clear();
         }

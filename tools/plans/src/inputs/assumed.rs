@@ -19,12 +19,7 @@ pub(crate) fn is_same(left: &FileSpec, right: &FileSpec) -> bool {
     left.kind == right.kind && left.annotations.name == right.annotations.name
 }
 
-/// True if a service runs a known proxy that asks an engine for the labels of services.
-fn polls_engine(spec: &ServiceSpec) -> bool {
-    polling_kind(spec).is_some()
-}
-
-/// The kind of such a proxy.
+/// The kind of proxy that a service runs, if it is a known one that asks an engine for the labels of services.
 pub(crate) fn polling_kind(spec: &ServiceSpec) -> Option<ProxyKind> {
     match known_images::of_reference(&spec.task.container.image)?.name() {
         "traefik" => Some(ProxyKind::Traefik),

@@ -1,5 +1,5 @@
 //! The commands of the shell itself.
-use shell::internal::{Scope, assignment, call, evaluate, in_subshell, with_environment};
+use shell::internal::{Dialect, Scope, assignment, call, evaluate, in_subshell, with_environment};
 use sim_core::kernel::SimDuration;
 
 use super::super::job::{Job, Outcome};
@@ -91,7 +91,7 @@ pub(super) fn sh(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
         return run(job);
     }
     in_subshell(job, |job| {
-        job.shell.scope = Scope::new(job.shell.scope.environment(), true);
+        job.shell.scope = Scope::new(job.shell.scope.environment(), Dialect::Bash);
         run(job)
     })
 }
@@ -134,6 +134,9 @@ pub(super) fn xargs(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     let Some(read) = Arguments::read(arguments, "r n= I=", Flags::First) else { return job.usage(USAGE) };
     let Ok(count @ 1..) = read.value("n").map_or(Ok(usize::MAX), str::parse) else { return job.usage(USAGE) };
     let input = job.execution.input.take().unwrap_or_default();
+    if input.contains(['"', '\'', '\\']) {
+        return job.usage(&format!("{USAGE}, with input that has no quotes or backslashes"));
+    }
     let command = if read.rest.is_empty() { vec!["echo"] } else { read.rest.clone() };
     let words: Vec<&str> = input.split_whitespace().collect();
     let calls: Box<dyn Iterator<Item = Vec<String>>> = match read.value("I").filter(|mark| !mark.is_empty()) {
@@ -142,11 +145,8 @@ pub(super) fn xargs(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
             job.has_room_for(input.len().saturating_mul(marks));
             job.check_text()?;
             let command = &command;
-            Box::new(
-                input
-                    .lines()
-                    .map(move |line| command.iter().map(|word| word.replace(mark, line.trim())).collect()),
-            )
+            let lines = input.lines().map(str::trim).filter(|line| !line.is_empty());
+            Box::new(lines.map(move |line| command.iter().map(|word| word.replace(mark, line)).collect()))
         }
         None if words.is_empty() && !read.has("r") => Box::new(std::iter::once(owned(&command))),
         None => Box::new(words.chunks(count).map(|some| owned(&[&command, some].concat()))),

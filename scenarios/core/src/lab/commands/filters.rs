@@ -16,7 +16,7 @@ impl Job<'_> {
 }
 
 pub(super) fn grep(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
-    const USAGE: &str = "grep [-icqvwoEF] [-A|-B|-C LINES] PATTERN [FILE...]";
+    const USAGE: &str = "grep [-icqvwoEF] [-A|-B|-C LINES] PATTERN [FILE]";
     let Some(mut read) = Arguments::read(arguments, "i c q v w o E F e= A= B= C= color", Flags::Anywhere)
     else {
         return job.usage(USAGE);
@@ -26,7 +26,9 @@ pub(super) fn grep(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome
         patterns.push(read.rest.remove(0));
     }
     let context = |names| read.value(names).map_or(Ok(0), str::parse::<usize>);
-    let (Ok(before), Ok(after), false) = (context("B C"), context("A C"), patterns.is_empty()) else {
+    let (Ok(before), Ok(after), false) =
+        (context("B C"), context("A C"), patterns.is_empty() || read.rest.len() > 1)
+    else {
         return job.usage(USAGE);
     };
     let translated = |pattern: &&str| match (read.has("F"), read.has("E") || name == "egrep") {
@@ -36,8 +38,9 @@ pub(super) fn grep(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome
     };
     let any = patterns.iter().map(translated).collect::<Vec<_>>().join("|");
     let any = if read.has("w") { format!(r"\b(?:{any})\b") } else { any };
-    let Ok(regex) = RegexBuilder::new(&any).case_insensitive(read.has("i")).size_limit(1 << 16).build()
-    else {
+    let regex = RegexBuilder::new(&any).case_insensitive(read.has("i")).size_limit(1 << 16).build();
+    // GNU's grep has no `\d`.
+    let Some(regex) = regex.ok().filter(|_| !any.replace(r"\\", "").contains(r"\d")) else {
         return Ok(job.refuse("grep: invalid regular expression", ""));
     };
     let Some(text) = job.read_all(name, &read.rest) else { return Ok(2) };
@@ -92,7 +95,7 @@ pub(super) fn head_or_tail(job: &mut Job<'_>, name: &str, arguments: &[&str]) ->
         return job.usage(&usage);
     };
     let given = read.value("n lines").or(short).unwrap_or("10");
-    let Ok(count) = given.parse::<usize>() else { return job.usage(&usage) };
+    let (Ok(count), ..=1) = (given.parse::<usize>(), read.rest.len()) else { return job.usage(&usage) };
     let Some(text) = job.read_all(name, &read.rest) else { return Ok(1) };
     let lines: Vec<&str> = text.split_inclusive('\n').collect();
     let shown = match name {
@@ -116,12 +119,22 @@ pub(super) fn sort(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome
         return job.usage("sort [-nru] [FILE]");
     };
     let Some(text) = job.read_all(name, &read.rest) else { return Ok(1) };
-    let number = |line: &str| line.split_whitespace().next().filter(|_| read.has("n"))?.parse::<i64>().ok();
+    // The number with which a line begins, or zero.
+    let number = |line: &str| {
+        let line = line.trim_start();
+        let length = line.bytes().take_while(|byte| byte.is_ascii_digit() || b"-.".contains(byte)).count();
+        (1..=length.min(40)).rev().find_map(|end| line[..end].parse::<f64>().ok()).unwrap_or_default() + 0.0
+    };
+    let order = |one: &&str, other: &&str| match read.has("n") {
+        true => number(one).total_cmp(&number(other)),
+        false => one.cmp(other),
+    };
     let mut lines: Vec<&str> = text.lines().collect();
-    lines.sort_by_key(|line| (number(line).unwrap_or_default(), *line));
     if read.has("u") {
-        lines.dedup();
+        lines.sort_by(order);
+        lines.dedup_by(|one, other| order(one, other).is_eq());
     }
+    lines.sort_by(|one, other| order(one, other).then(one.cmp(other)));
     if read.has("r") {
         lines.reverse();
     }
@@ -155,9 +168,15 @@ pub(super) fn awk(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome 
         list.trim_end_matches(';').split(',').map(column).collect()
     };
     let Some(columns) = read.rest.first().and_then(columns) else { return job.usage(USAGE) };
+    // A longer one is a regular expression.
+    let separator =
+        read.value("F").map(|text| if text == "\\t" { "\t" } else { text }).filter(|text| *text != " ");
+    if separator.is_some_and(|text| text.is_empty() || text.len() > 1 && regex_lite::escape(text) != text) {
+        return job.usage(USAGE);
+    }
     let Some(text) = job.read_all(name, &read.rest[1..]) else { return Ok(1) };
     for line in text.lines() {
-        let fields: Vec<&str> = match read.value("F") {
+        let fields: Vec<&str> = match separator {
             Some(separator) => line.split(separator).collect(),
             None => line.split_whitespace().collect(),
         };
@@ -198,7 +217,8 @@ pub(super) fn tr(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     let set = |text: &str| -> Vec<char> {
         text.replace("\\n", "\n").replace("\\r", "\r").replace("\\t", "\t").chars().collect()
     };
-    let is_listed = |text: &str| text.len() == 1 || !text.is_empty() && !text.contains(['-', '[']);
+    let is_listed =
+        |text: &str| text.len() == 1 || !text.is_empty() && !set(text).iter().any(|c| "-[\\".contains(*c));
     let (from, to) = match *arguments {
         ["-d", from] if is_listed(from) => (set(from), Vec::new()),
         [from, to] if is_listed(from) && is_listed(to) => (set(from), set(to)),

@@ -366,7 +366,7 @@ fn describe_answer(answer: &CallResult) -> String {
     match answer {
         Ok(Response::Done) => "done".to_owned(),
         Ok(Response::Heartbeat { period }) => format!("next heartbeat in {period}"),
-        Err(CallError::Status(status)) => format!("{} \"{}\"", status.code.name(), status.text),
+        Err(CallError::Status(status)) => format!("{:?} \"{}\"", status.code, status.text),
         Ok(response) => unreachable!("a dispatcher does not answer {response:?}"),
         Err(error) => unreachable!("a dispatcher does not answer {error}"),
     }

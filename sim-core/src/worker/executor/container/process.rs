@@ -91,14 +91,8 @@ impl Process {
         if let Some((_, moment)) = self.checkup.take() {
             moment.alarm.cancel(effects);
         }
-        let at = effects.now() + exit.after;
-        match &self.end {
-            Some((_, moment)) if moment.alarm.at() <= at => return,
-            Some((_, moment)) => moment.alarm.cancel(effects),
-            None => {}
-        }
-        self.end =
-            Some((ProcessEnd { code: i32::from(exit.code), overdue: false }, owner.exit_at(at, effects)));
+        let end = ProcessEnd { code: i32::from(exit.code), overdue: false };
+        self.end_within(exit.after, end, owner, effects);
     }
 
     /// A process that is already running at the start of a run. It is healthy, and its age counts from now.
@@ -260,6 +254,11 @@ impl Process {
             owner.send_stop_signal(effects);
         }
         let (takes, end) = owner.end_of_stop(grace);
+        self.end_within(takes, end, owner, effects);
+    }
+
+    /// Schedules its end, unless it ends by then anyway.
+    fn end_within(&mut self, takes: SimDuration, end: ProcessEnd, owner: Owner<'_>, effects: &mut Effects) {
         let at = effects.now() + takes;
         match &self.end {
             Some((_, moment)) if moment.alarm.at() <= at => return,

@@ -40,11 +40,7 @@ fn moving_address(
         "{name} moves to another node{often}{assumed}, and the address of its {noun} {} with it.",
         list(&ports)
     );
-    let mut finding = KIND.finding(Some(name), text).at_keys(&["ports"]);
-    finding.reasons.push(
-        "A port in host mode answers on the nodes of running tasks only. If clients know one address, tie the service to \
-         that node with a constraint."
-            .to_owned(),
-    );
-    Some(finding)
+    let why = "A port in host mode answers on the nodes of running tasks only. If clients know one address, tie the service to \
+               that node with a constraint.";
+    Some(KIND.finding(Some(name), text).at_keys(&["ports"]).because([why]))
 }

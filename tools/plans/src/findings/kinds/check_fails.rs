@@ -1,4 +1,5 @@
 //! The command of a health check cannot pass. Runs do not carry out commands, so this follows from rules.
+use shell::internal::Call;
 use sim_core::internal::traefik::TraefikLabels;
 use sim_core::model::{HostId, ServiceSpec};
 
@@ -36,9 +37,9 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let text =
         Statement { claim: format!("{check} {}", what.claim), text: format!("{check} {}.", what.text) };
     let why = "Swarm stops a task whose check fails, and starts the next one.";
-    let mut finding = service.finding(&KIND, text, &[why]).at_keys(&["healthcheck", "test"]).about(subject);
-    finding.level = level;
-    Some(finding)
+    Some(
+        service.finding(&KIND, text, &[why]).at_keys(&["healthcheck", "test"]).about(subject).at_level(level),
+    )
 }
 
 fn syntax(command: &[String], has_shell: bool) -> Option<(Level, Statement)> {
@@ -56,16 +57,16 @@ fn syntax(command: &[String], has_shell: bool) -> Option<(Level, Statement)> {
 
 fn missing_program(service: &Deployed<'_>, command: &[String], has_shell: bool) -> Option<String> {
     let (container, image) = (service.container(), service.known_image()?);
-    let line = command.join(" ");
+    let calls = commands::check_calls(container);
     // A script may install the program, and a check may have a second way to pass.
-    let has_fallback = line.split("||").skip(1).any(|rest| !matches!(rest.trim(), "exit 1" | "false"));
+    let has_fallback = calls.iter().any(Call::is_fallback);
     if !container.command.is_empty() || commands::script_at(&container.args).is_some() {
         return None;
     }
-    let first = line.split_whitespace().next().filter(|_| !has_fallback);
+    let first = calls.first().filter(|_| !has_fallback).map(Call::program);
     let is_mounted =
         |program: &&str| container.mounts.iter().any(|mount| file_name(&mount.target) == *program);
-    let mut programs = has_shell.then_some("sh").into_iter().chain(first.map(file_name));
+    let mut programs = [if has_shell { "sh" } else { file_name(&command[0]) }].into_iter().chain(first);
     let program = programs.find(|program| image.lacks(&container.image, program) && !is_mounted(program))?;
     Some(format!("needs {program}, which {} does not have", shown(&container.image)))
 }
@@ -73,8 +74,10 @@ fn missing_program(service: &Deployed<'_>, command: &[String], has_shell: bool) 
 /// Small images have the `wget` of BusyBox, and no `curl`.
 fn curl_for_wget(service: &Deployed<'_>) -> Option<String> {
     let calls = |container, program: &str| {
-        let words = commands::check(container).into_iter().flat_map(|(command, _)| command);
-        words.flat_map(|word| word.split_whitespace()).any(|word| file_name(word) == program)
+        commands::check_calls(container)
+            .iter()
+            .flat_map(|call| &call.words)
+            .any(|word| file_name(word) == program)
     };
     let (old, new) = (service.old_container()?, service.container());
     let switches = calls(old, "wget") && !calls(old, "curl") && calls(new, "curl") && !calls(new, "wget");

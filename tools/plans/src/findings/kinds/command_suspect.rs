@@ -21,7 +21,7 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         let why = "No shell removes them from an item of a list.";
         return Some(service.finding(&KIND, text, &[why]).at_keys(&["command"]).about("quotes"));
     }
-    let is_set = |name: &&str| commands::variables(container).any(|(own, _)| own == *name);
+    let is_set = |name: &&str| commands::variable(container, name).is_some();
     let (subject, what) = if let Some(script) = commands::script_at(&words) {
         let is_cut = script + 1 < words.len()
             && !words[script].contains([' ', '$', '\n'])

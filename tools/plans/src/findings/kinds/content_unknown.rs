@@ -23,12 +23,9 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
             "The {kind} {} gets another file under the same name, and one of the two is missing.",
             plain(name)
         );
-        let mut finding = KIND.finding(None, text).about(name).at_keys(&[&format!("{kind}s"), name]);
-        finding.level = Level::Warning;
-        finding
-            .reasons
-            .push(format!("If they differ, docker refuses the deployment: give the {kind} a new name."));
-        findings.push(finding);
+        let why = format!("If they differ, docker refuses the deployment: give the {kind} a new name.");
+        let finding = KIND.finding(None, text).about(name).at_keys(&[&format!("{kind}s"), name]);
+        findings.push(finding.at_level(Level::Warning).because([why]));
     }
     if !unknown_files.is_empty() {
         let text = format!(

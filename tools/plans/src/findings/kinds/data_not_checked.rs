@@ -58,7 +58,5 @@ pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let text =
         format!("It was not checked whether {new} can read the data of {name}, which {old} has written.");
     let remedy = format!("Read the upgrade notes of the image, and back up {} first.", kept.place);
-    let mut finding = service.finding(&KIND, text, &[why, &remedy]).at_keys(&["image"]);
-    finding.level = level;
-    Some(finding)
+    Some(service.finding(&KIND, text, &[why, &remedy]).at_keys(&["image"]).at_level(level))
 }

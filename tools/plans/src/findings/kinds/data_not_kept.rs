@@ -46,11 +46,9 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         }
     };
     let text = claim(format!("{name} loses its data with each task"), &format!(": {why}."));
-    let mut finding = service.finding(&KIND, text, &[]).at_keys(&["volumes"]);
-    finding.reasons.extend(service.before.map(|_| remedy));
+    let finding =
+        service.finding(&KIND, text, &[]).at_keys(&["volumes"]).because(service.before.map(|_| remedy));
     let is_database = matches!(behaviour.second_writer, Some(SecondWriter::Fails | SecondWriter::Damages));
-    if service.plan.replaced > 0 && !service.is_cache() && (is_database || service.known_image().is_none()) {
-        finding.level = Level::Problem;
-    }
-    Some(finding)
+    let is_lost = service.plan.replaced > 0 && !service.is_cache();
+    Some(finding.problem_if(is_lost && (is_database || service.known_image().is_none())))
 }

@@ -14,11 +14,8 @@ pub(crate) const KIND: Kind = Kind {
 fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let finding = |MissingFile { config, file }: &MissingFile| {
         let text = format!("The file {} of the config {} does not exist.", plain(file), plain(config));
-        let mut finding = KIND.finding(None, text).about(file).at_keys(&["configs", config, "file"]);
-        finding
-            .reasons
-            .push("Docker refuses the deployment unless a script creates the file first.".to_owned());
-        finding
+        let why = "Docker refuses the deployment unless a script creates the file first.";
+        KIND.finding(None, text).about(file).at_keys(&["configs", config, "file"]).because([why])
     };
     evidence.runs.prepared.gaps.missing.iter().map(finding).collect()
 }

@@ -45,9 +45,7 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
             let is_added = old_keys.as_ref().map_or(service.before.is_none(), |old| !old.contains(pair));
             let (key, (level, effect)) = (&pair.1, effect(service, &pair.1, is_added)?);
             let text = claim(format!("Swarm ignores `{key}` of {}", service.name), &format!(": {effect}."));
-            let mut finding = service.finding(&KIND, text, &[]).at_keys(&[key]).about(key);
-            finding.level = level;
-            Some(finding)
+            Some(service.finding(&KIND, text, &[]).at_keys(&[key]).about(key).at_level(level))
         };
         keys.iter().filter(|(name, _)| name == service.name).filter_map(finding).collect::<Vec<_>>()
     };

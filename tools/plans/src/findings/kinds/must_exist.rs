@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use sim_core::model::FileKind;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
 
+use crate::findings::deployed::earlier_services;
 use crate::findings::places::is_external;
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
 use crate::words::{list, plain};
@@ -25,13 +26,11 @@ const BUILT_IN: [&str; 3] = ["host", "bridge", "none"];
 
 fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let prepared = evidence.runs.prepared;
-    let running = prepared.setup.initial.existing.services.iter().map(|service| &service.create);
-    let mut old: BTreeSet<(&str, &str)> = running.flat_map(volumes).collect();
+    let mut old: BTreeSet<(&str, &str)> = earlier_services(prepared).flat_map(volumes).collect();
     if let Some(was) = &prepared.was {
         old.extend(externals(was));
         old.extend(was.files.iter().map(|file| (file.kind.name(), file.annotations.name.as_str())));
         old.extend(was.networks.iter().map(|network| ("network", network.annotations.name.as_str())));
-        old.extend(was.services.iter().flat_map(volumes));
     }
     let mut new = externals(&prepared.deploy);
     new.retain(|object| !old.contains(object) && (object.0 == VOLUME || prepared.basis.cluster.is_none()));

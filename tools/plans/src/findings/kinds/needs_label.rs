@@ -3,9 +3,9 @@ use std::collections::BTreeSet;
 
 use scenarios::suggest::closest;
 
+use crate::findings::deployed::{self, Deployed};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
 use crate::inputs::assumed::{added, is_assumed, wanted};
-use crate::trial::{Runs, ServiceOutcome, ServicePlan};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {
@@ -28,33 +28,24 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let old = was.services.iter().flat_map(|create| create.spec.task.constraints());
     let known: BTreeSet<String> = old.filter(is_assumed).map(|constraint| wanted(&constraint)).collect();
     let known: Vec<&str> = known.iter().map(String::as_str).collect();
-    evidence.each_deployed(|runs, service, seen| new_labels(runs, service, seen, &known))
+    deployed::each(evidence, |service| new_labels(service, &known))
 }
 
-fn new_labels(
-    runs: &Runs<'_>,
-    service: &ServicePlan,
-    seen: &ServiceOutcome,
-    known: &[&str],
-) -> Option<ReportedFinding> {
-    let (name, after) = (&service.name, seen.after.as_deref()?);
-    let added = added(seen.before.as_deref(), after);
-    let added: Vec<String> =
-        added.iter().map(wanted).filter(|label| !runs.prepared.unknown.is_in(label)).collect();
+fn new_labels(service: &Deployed<'_>, known: &[&str]) -> Option<ReportedFinding> {
+    let (name, after) = (service.name, service.seen[0].after.as_deref()?);
+    let added = added(service.before, after);
+    let added: Vec<String> = added.iter().map(wanted).filter(|label| !service.is_unknown(label)).collect();
     let new: Vec<&String> = added.iter().filter(|label| !known.contains(&label.as_str())).collect();
     if new.is_empty() {
         return None;
     }
     let text = format!("{name} needs a node with {}, which the old file did not need.", list(&new));
-    let mut finding = KIND.finding(Some(name), text).at_keys(&["deploy", "placement", "constraints"]);
     let meant = new.iter().find_map(|label| misspelled(label, known));
-    finding.reasons.extend(meant.map(|meant| format!("Did you mean {meant}?")));
-    let harm = if service.before() > 0 { "its update never ends" } else { "it never starts" };
-    finding.reasons.push(format!("The plan assumes that a node has it. If none does, {harm}."));
-    if seen.before.is_none() && meant.is_none() {
-        finding.level = Level::Note;
-    }
-    Some(finding)
+    let harm = if service.plan.before() > 0 { "its update never ends" } else { "it never starts" };
+    let why = format!("The plan assumes that a node has it. If none does, {harm}.");
+    let level = if service.before.is_none() && meant.is_none() { Level::Note } else { KIND.level };
+    let finding = KIND.finding(Some(name), text).at_keys(&["deploy", "placement", "constraints"]);
+    Some(finding.at_level(level).because(meant.map(|meant| format!("Did you mean {meant}?"))).because([why]))
 }
 
 /// The known `key=value` of which another one looks like a misspelling. Names that differ in digits are meant to differ.

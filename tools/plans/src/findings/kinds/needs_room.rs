@@ -1,9 +1,9 @@
 //! A service reserves more than a usual node has, and no dump shows that one is large enough.
 use sim_core::model::ServiceSpec;
 
+use crate::findings::deployed::{self, Deployed};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::inputs::assumed::usual_resources;
-use crate::trial::{Runs, ServiceOutcome, ServicePlan};
 use crate::words::{cpus, list, memory};
 
 pub(crate) const KIND: Kind = Kind {
@@ -13,27 +13,25 @@ pub(crate) const KIND: Kind = Kind {
     meaning: &[
         "a task reserves more than before, and more than 4 CPUs or 8 GiB, and no dump shows a node that has that",
     ],
-    find: |evidence| evidence.each_deployed(find),
+    find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutcome) -> Option<ReportedFinding> {
+fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let reserved = |spec: Option<&ServiceSpec>| {
         spec.and_then(|spec| spec.task.resources.as_ref()?.reservations.clone()).unwrap_or_default()
     };
     let (old, new, usual) =
-        (reserved(seen.before.as_deref()), reserved(seen.after.as_deref()), usual_resources());
+        (reserved(service.before), reserved(service.seen[0].after.as_deref()), usual_resources());
     let amounts = [
         (new.nano_cpus > old.nano_cpus.max(usual.nano_cpus)).then(|| format!("{} CPUs", cpus(new.nano_cpus))),
         (new.memory_bytes > old.memory_bytes.max(usual.memory_bytes))
             .then(|| format!("{} of memory", memory(new.memory_bytes))),
     ];
     let amounts: Vec<String> = amounts.into_iter().flatten().collect();
-    if amounts.is_empty() || runs.prepared.basis.cluster.is_some() {
+    if amounts.is_empty() || service.prepared.basis.cluster.is_some() {
         return None;
     }
     let text = format!("Each task of {} needs a node with {} free.", service.name, list(&amounts));
-    let mut finding =
-        KIND.finding(Some(&service.name), text).at_keys(&["deploy", "resources", "reservations"]);
-    finding.reasons.push("The plan assumes that there is one. If not, its new tasks never start.".to_owned());
-    Some(finding)
+    let finding = KIND.finding(Some(service.name), text).at_keys(&["deploy", "resources", "reservations"]);
+    Some(finding.because(["The plan assumes that there is one. If not, its new tasks never start."]))
 }

@@ -17,7 +17,7 @@ pub(crate) const KIND: Kind = Kind {
 fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
     let (first, often) = rollout::first_failure(seen)?;
     let (name, is_update) = (&service.name, service.before() > 0);
-    let mut finding = match &first.end {
+    let finding = match &first.end {
         End::Converged | End::Paused | End::RolledBack => return None,
         End::Exits(restart_loop, error) => {
             let (what, rest) = match restart_loop {
@@ -25,13 +25,10 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
                 Some(RestartLoop::Completion) => ("exit with code 0, and are restarted again and again", "."),
                 None => ("fail, and in the end the restart policy does not replace them", "."),
             };
-            let mut finding =
-                KIND.finding(Some(name), claim(format!("The new tasks of {name} {what}"), rest));
-            finding.reasons.extend(error.as_deref().map(causes::docker_says));
-            if is_update {
-                finding.reasons.push("The update is complete by then, so nothing is rolled back.".to_owned());
-            }
-            finding
+            let too_late = "The update is complete by then, so nothing is rolled back.";
+            KIND.finding(Some(name), claim(format!("The new tasks of {name} {what}"), rest))
+                .because(error.as_deref().map(causes::docker_says))
+                .because(is_update.then_some(too_late))
         }
         End::Stuck(obstacle) => {
             let text = match is_update && service.fields.iter().any(|field| field.replaces_tasks) {
@@ -53,8 +50,7 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
             finding
         }
     };
-    finding.reasons.extend(rollout::why_program_exits(runs, service, first));
-    Some(finding)
+    Some(finding.because(rollout::why_program_exits(runs, service, first)))
 }
 
 /// `1 of 3 run`.

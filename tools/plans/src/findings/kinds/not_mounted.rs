@@ -150,24 +150,18 @@ fn named(service: &Deployed<'_>) -> Option<ReportedFinding> {
                 continue;
             };
             let keys = [key, variable];
-            let mut finding = service.finding(&KIND, format!("{who} of {name} {what}."), &[]);
-            finding = finding.at_keys(&keys[..2 - usize::from(variable.is_empty())]).about(&who);
-            if had.is_some_and(|old| old.kind != MOUNT) {
-                finding.level = Level::Problem;
-            }
-            findings.push((had.is_none(), finding));
+            let finding = service.finding(&KIND, format!("{who} of {name} {what}."), &[]);
+            let finding = finding.at_keys(&keys[..2 - usize::from(variable.is_empty())]).about(&who);
+            findings.push((had.is_none(), finding.problem_if(had.is_some_and(|old| old.kind != MOUNT))));
         }
     }
     // What the change takes away comes first.
     findings.sort_by_key(|(is_older, _)| *is_older);
     findings.dedup_by(|left, right| left.1.subject == right.1.subject);
     let subjects: Vec<String> = findings.iter().map(|(_, finding)| finding.subject.clone()).collect();
-    let mut finding = findings.into_iter().next()?.1.about(&subjects.join(" "));
-    finding.reasons.extend(
-        (subjects.len() > 1)
-            .then(|| format!("Other paths of {name} are missing too: {}.", list(&subjects[1..]))),
-    );
-    Some(finding)
+    let finding = findings.into_iter().next()?.1.about(&subjects.join(" "));
+    let others = format!("Other paths of {name} are missing too: {}.", list(&subjects[1..]));
+    Some(finding.because((subjects.len() > 1).then_some(others)))
 }
 
 /// Files that go although the program, its command and its variables stay.
@@ -178,11 +172,10 @@ fn lost(service: &Deployed<'_>) -> Option<ReportedFinding> {
     // No image has a secret of its own to fall back on, so one that goes with its declaration goes on purpose.
     gone.retain(|old| old.kind != FileKind::Secret.name() || is_declared(service, old.source));
     // The program is told where the engine is now.
-    let has_engine = commands::variables(new).any(|(name, _)| name == "DOCKER_HOST");
+    let has_engine = commands::variable(new, "DOCKER_HOST").is_some();
     gone.retain(|old| !(has_engine && file_name(&old.target) == "docker.sock"));
     let first = gone.first()?;
-    let keeps_variables =
-        commands::variables(old).all(|(name, _)| commands::variables(new).any(|(own, _)| own == name));
+    let keeps_variables = commands::variables(old).all(|(name, _)| commands::variable(new, name).is_some());
     let is_moved =
         |old: &Provided<'_>| now.iter().find(|own| own.source == old.source && !has(&had, &own.target));
     let has_successor =

@@ -1,6 +1,7 @@
 //! Only one node can run a service.
+use crate::findings::deployed::{self, Deployed};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
-use crate::trial::{Action, Runs, ServiceOutcome, ServicePlan};
+use crate::trial::Action;
 use crate::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -8,21 +9,24 @@ pub(crate) const KIND: Kind = Kind {
     level: Level::Warning,
     topic: Topic::Settings,
     meaning: &["a single node can run the service"],
-    find: |evidence| evidence.each_deployed(single_node),
+    find: |evidence| deployed::each(evidence, single_node),
 };
 
-fn single_node(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutcome) -> Option<ReportedFinding> {
-    let is_placed_anew = service.action == Action::Create
-        || service.fields.iter().any(|field| field.path == "deploy.placement.constraints");
-    if !is_placed_anew || runs.prepared.basis.cluster.is_none() {
+fn single_node(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let is_placed_anew = service.plan.action == Action::Create
+        || service.plan.fields.iter().any(|field| field.path == "deploy.placement.constraints");
+    if !is_placed_anew || service.prepared.basis.cluster.is_none() {
         return None;
     }
-    let (name, node) = (&service.name, service.nodes.first()?);
-    if seen.eligible != 1 || service.nodes.len() != 1 {
+    let (name, node) = (service.name, service.plan.nodes.first()?);
+    if service.seen[0].eligible != 1 || service.plan.nodes.len() != 1 {
         return None;
     }
-    let constraints =
-        seen.after.iter().flat_map(|spec| &spec.task.placement).flat_map(|placement| &placement.constraints);
+    let constraints = service.seen[0]
+        .after
+        .iter()
+        .flat_map(|spec| &spec.task.placement)
+        .flat_map(|placement| &placement.constraints);
     let constraints: Vec<String> = constraints.map(|constraint| plain(constraint)).collect();
     let why = match constraints.is_empty() {
         true => String::new(),

@@ -14,8 +14,6 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
     let (first, often) = rollout::first_failure(seen).filter(|(first, _)| first.end == End::Paused)?;
     let (name, survivors) = (&service.name, rollout::survivors(service, first));
     let text = claim(format!("The update of {name} pauses{often} and waits for you"), &survivors);
-    let mut finding = KIND.finding(Some(name), text);
-    finding.reasons.push(rollout::why_update_fails(service, first));
-    finding.reasons.extend(rollout::why_program_exits(runs, service, first));
-    Some(finding)
+    let finding = KIND.finding(Some(name), text).because([rollout::why_update_fails(service, first)]);
+    Some(finding.because(rollout::why_program_exits(runs, service, first)))
 }

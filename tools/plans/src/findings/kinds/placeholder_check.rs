@@ -1,6 +1,6 @@
 //! A health check runs the placeholder that advice shows for a command that only the user knows.
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::trial::{ServiceOutcome, ServicePlan};
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, commands};
 
 const PLACEHOLDER: &str = "your-check";
 
@@ -11,19 +11,18 @@ pub(crate) const KIND: Kind = Kind {
     meaning: &[
         "a health check runs `your-check`, the placeholder of [advice](advice.md), so no task becomes healthy",
     ],
-    find: |evidence| evidence.each_deployed(|_, service, seen| placeholder_check(service, seen)),
+    find: |evidence| deployed::each(evidence, placeholder_check),
 };
 
-fn placeholder_check(service: &ServicePlan, seen: &ServiceOutcome) -> Option<ReportedFinding> {
-    let test = &seen.after.as_ref()?.task.container.health.as_ref()?.test;
-    if test.get(1)?.split_whitespace().next() != Some(PLACEHOLDER) {
+fn placeholder_check(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let calls = commands::check_calls(&service.seen[0].after.as_ref()?.task.container);
+    if calls.first()?.program() != PLACEHOLDER {
         return None;
     }
-    let name = &service.name;
+    let name = service.name;
     let text = format!(
         "The health check of {name} runs the placeholder `{PLACEHOLDER}`, so no new task becomes healthy."
     );
-    let mut finding = KIND.finding(Some(name), text);
-    finding.reasons.push("Replace it with a command that succeeds when the service answers.".to_owned());
-    Some(finding.at_keys(&["healthcheck", "test"]))
+    let remedy = "Replace it with a command that succeeds when the service answers.";
+    Some(KIND.finding(Some(name), text).at_keys(&["healthcheck", "test"]).because([remedy]))
 }

@@ -56,11 +56,9 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
             plain(full_name(proxy)),
             plain(&list(&networks(proxy)))
         );
-        let mut finding = KIND.finding(Some(&name), text).at_keys(&["networks"]);
-        finding.reasons.push(format!(
-            "Add a network of the proxy to services.{name}.networks, and declare it as external."
-        ));
-        Some(finding)
+        let remedy =
+            format!("Add a network of the proxy to services.{name}.networks, and declare it as external.");
+        Some(KIND.finding(Some(&name), text).at_keys(&["networks"]).because([remedy]))
     };
     deploy.services.iter().filter_map(finding).collect()
 }

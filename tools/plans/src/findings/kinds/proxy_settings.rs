@@ -10,7 +10,7 @@ use sim_core::model::setup::{ProxyKind, SwarmPart};
 use sim_core::proxy::Notice;
 
 use crate::findings::reach::{self, Layout, Proxy, full_name, is_private, mentions, networks, variable};
-use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
+use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim, commands};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {
@@ -186,13 +186,8 @@ impl Case<'_> {
             format!("{other_name} does not let {} list the {}.", self.name, list(&missing).to_lowercase());
         let remedy = format!("Set {} to 1 in services.{other_name}.environment.", list(&missing));
         // The variables may be in a file that the plan does not have.
-        let is_known = !other
-            .spec
-            .task
-            .container
-            .env
-            .iter()
-            .any(|variable| self.layout.is_unknown(variable.split('=').next().unwrap_or_default()));
+        let mut names = commands::variables(&other.spec.task.container).map(|(name, _)| name);
+        let is_known = !names.any(|name| self.layout.is_unknown(name));
         (!missing.is_empty() && is_known).then_some((
             Level::Warning,
             "socket-proxy",
@@ -275,24 +270,16 @@ impl Case<'_> {
                     }
                     _ => compare("ingress network", &was.networks, &now.networks),
                 }
+                let is_constrained = now.constraints.is_some() && now.constraints != was.constraints;
+                let changes = [
+                    (now.needs_enable && !was.needs_enable, &*format!("routes without {ENABLE}")),
+                    (is_constrained, "routes outside its new constraints"),
+                    (was.has_file_provider && !now.has_file_provider, "the provider for files"),
+                    (now.has_new_rules && !was.has_new_rules, "rules in the syntax of Traefik 2"),
+                    (was.has_new_rules && !now.has_new_rules, "rules in the syntax of Traefik 3"),
+                ];
                 lost.extend(
-                    (now.needs_enable && !was.needs_enable).then(|| format!("routes without {ENABLE}")),
-                );
-                lost.extend(
-                    (now.constraints.is_some() && now.constraints != was.constraints)
-                        .then(|| "routes outside its new constraints".to_owned()),
-                );
-                lost.extend(
-                    (was.has_file_provider && !now.has_file_provider)
-                        .then(|| "the provider for files".to_owned()),
-                );
-                lost.extend(
-                    (now.has_new_rules && !was.has_new_rules)
-                        .then(|| "rules in the syntax of Traefik 2".to_owned()),
-                );
-                lost.extend(
-                    (was.has_new_rules && !now.has_new_rules)
-                        .then(|| "rules in the syntax of Traefik 3".to_owned()),
+                    changes.iter().filter(|(is_lost, _)| *is_lost).map(|(_, what)| (*what).to_owned()),
                 );
             }
             if (was.reads_swarm_labels, now.reads_swarm_labels) == (Some(true), Some(false)) {

@@ -12,11 +12,8 @@ pub(crate) const KIND: Kind = Kind {
 
 fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
     let (first, often) = rollout::first_failure(seen).filter(|(first, _)| first.end == End::RolledBack)?;
-    let name = &service.name;
-    let mut finding =
-        KIND.finding(Some(name), format!("The update of {name} fails{often} and is rolled back."));
-    finding.reasons.push("The command reports success all the same.".to_owned());
-    finding.reasons.push(rollout::why_update_fails(service, first));
-    finding.reasons.extend(rollout::why_program_exits(runs, service, first));
-    Some(finding)
+    let text = format!("The update of {} fails{often} and is rolled back.", service.name);
+    let why = ["The command reports success all the same.", &rollout::why_update_fails(service, first)];
+    let finding = KIND.finding(Some(&service.name), text).because(why);
+    Some(finding.because(rollout::why_program_exits(runs, service, first)))
 }

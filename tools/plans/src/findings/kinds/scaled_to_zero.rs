@@ -22,9 +22,5 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let port = service.plan.ports.first();
     let effect = port.map_or(String::new(), |port| format!(", and port {port} no longer answers"));
     let text = format!("{} is scaled to zero: all its tasks stop{effect}.", service.name);
-    let mut finding = service.finding(&KIND, text, &[]).at_keys(&["deploy", "replicas"]);
-    if port.is_some() {
-        finding.level = Level::Problem;
-    }
-    Some(finding)
+    Some(service.finding(&KIND, text, &[]).at_keys(&["deploy", "replicas"]).problem_if(port.is_some()))
 }

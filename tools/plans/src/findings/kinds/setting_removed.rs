@@ -4,8 +4,8 @@ use sim_core::model::ServiceSpec;
 
 use crate::fields::Change;
 use crate::findings::commands::disables_check;
+use crate::findings::deployed::{self, Deployed};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::trial::{ServiceOutcome, ServicePlan};
 use crate::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -15,22 +15,25 @@ pub(crate) const KIND: Kind = Kind {
     meaning: &[
         "a limit, reservation, constraint or health check is gone, or an environment variable is empty",
     ],
-    find: |evidence| evidence.each_deployed(|_, service, seen| removed_settings(service, seen)),
+    find: |evidence| deployed::each(evidence, removed_settings),
 };
 
-fn removed_settings(service: &ServicePlan, seen: &ServiceOutcome) -> Option<ReportedFinding> {
+fn removed_settings(service: &Deployed<'_>) -> Option<ReportedFinding> {
     const PROTECTION: [&str; 3] = ["deploy.resources", "deploy.placement.constraints", "healthcheck.test"];
-    let name = &service.name;
+    let name = service.name;
     let is_protection = |path: &str| PROTECTION.iter().any(|start| path.starts_with(start));
-    let gone =
-        service.fields.iter().filter(|field| field.change == Change::Removed && is_protection(&field.path));
+    let gone = service
+        .plan
+        .fields
+        .iter()
+        .filter(|field| field.change == Change::Removed && is_protection(&field.path));
     let mut gone: Vec<String> = gone.map(|field| field.path.clone()).collect();
     let variables = |spec: &ServiceSpec, is_empty: bool| -> Vec<String> {
         let all = spec.task.container.env.iter().filter_map(|variable| variable.split_once('='));
         let wanted = all.filter(|(_, value)| value.is_empty() == is_empty);
         wanted.map(|(name, _)| plain(name)).collect()
     };
-    let (before, after) = (seen.before.as_ref()?, seen.after.as_ref()?);
+    let (before, after) = (service.before?, service.seen[0].after.as_ref()?);
     if disables_check(&before.task.container) {
         gone.retain(|path| path != "healthcheck.test");
     }

@@ -7,7 +7,6 @@ use crate::findings::commands;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::{Kept, Place, contains, is_external, is_same_volume, mount_at};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::specs::existing;
 use crate::words::{key, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -47,12 +46,9 @@ pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         service.data_mounts(before).into_iter().filter(|old| !old.is_declared || new_paths.is_empty());
     losses.extend(others.filter_map(|old| of_mount(service, &old)));
     let (first, more) = losses.split_first()?;
-    let mut finding = service.finding(&KIND, first.text.clone(), &[]).at_keys(&["volumes", &first.target]);
-    finding.reasons.extend(more.iter().map(|loss| loss.text.clone()).chain([first.remedy.to_owned()]));
-    if first.is_certain && !service.is_cache() {
-        finding.level = Level::Problem;
-    }
-    Some(finding)
+    let finding = service.finding(&KIND, first.text.clone(), &[]).at_keys(&["volumes", &first.target]);
+    let reasons = more.iter().map(|loss| loss.text.as_str()).chain([first.remedy]);
+    Some(finding.because(reasons).problem_if(first.is_certain && !service.is_cache()))
 }
 
 /// What becomes of a mount, if the image does not say where its data is.
@@ -117,8 +113,7 @@ fn heir(service: &Deployed<'_>, mount: &Mount) -> Option<String> {
     let has_it = |create: &&ServiceCreate| {
         create.spec.task.container.mounts.iter().any(|own| is_same_volume(own, mount))
     };
-    let before =
-        existing(&prepared.setup).chain(prepared.was.iter().flat_map(|was| &was.services)).filter(has_it);
+    let before = deployed::earlier_services(prepared).filter(has_it);
     let had: Vec<&String> = before.map(|create| &create.spec.annotations.name).collect();
     let mut names =
         prepared.deploy.services.iter().filter(has_it).map(|create| &create.spec.annotations.name);
@@ -140,8 +135,7 @@ fn first_mount(service: &Deployed<'_>, new: &Kept<'_>) -> Option<Loss> {
 
 /// True if the stack creates a local volume that no service has had.
 pub(super) fn is_new_volume(service: &Deployed<'_>, mount: &Mount, place: &Place) -> bool {
-    let prepared = service.prepared;
-    let all = existing(&prepared.setup).chain(prepared.was.iter().flat_map(|was| &was.services));
+    let all = deployed::earlier_services(service.prepared);
     let mut mounts = all.flat_map(|create| &create.spec.task.container.mounts);
     place.storage == Storage::NamedVolume
         && !is_external(mount)

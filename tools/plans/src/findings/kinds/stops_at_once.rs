@@ -2,29 +2,29 @@
 use reports::counted;
 use sim_core::model::ServiceMode;
 
+use crate::findings::deployed::{self, Deployed};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::trial::{ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
     code: "stops-at-once",
     level: Level::Warning,
     topic: Topic::Rollout,
     meaning: &["tasks of a global service no longer fit their nodes, and stop together"],
-    find: |evidence| evidence.each_deployed(|_, service, seen| simultaneous_stop(service, seen)),
+    find: |evidence| deployed::each(evidence, simultaneous_stop),
 };
 
-fn simultaneous_stop(service: &ServicePlan, seen: &ServiceOutcome) -> Option<ReportedFinding> {
+fn simultaneous_stop(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let is_placement = |path: &str| path.starts_with("deploy.placement");
-    let moved = service.fields.iter().any(|field| is_placement(&field.path));
-    let replaces = service.fields.iter().any(|field| field.replaces_tasks);
+    let moved = service.plan.fields.iter().any(|field| is_placement(&field.path));
+    let replaces = service.plan.fields.iter().any(|field| field.replaces_tasks);
     // The tasks of a replicated service move in an ordinary update.
-    let is_global = seen.after.as_ref().is_some_and(|spec| spec.mode == ServiceMode::Global);
-    let gone = seen.stopped + seen.replaced;
+    let is_global = service.seen[0].after.as_ref().is_some_and(|spec| spec.mode == ServiceMode::Global);
+    let gone = service.seen[0].stopped + service.seen[0].replaced;
     if !moved || replaces || !is_global || gone < 2 {
         return None;
     }
-    let all = counted(service.before(), "task");
+    let all = counted(service.plan.before(), "task");
     let text =
         format!("{gone} of {all} of {} stop at once: update_config does not apply here.", service.name);
-    Some(KIND.finding(Some(&service.name), text))
+    Some(KIND.finding(Some(service.name), text))
 }

@@ -1,8 +1,8 @@
 //! The file has what the service had before its last change.
 use sim_core::model::ObjectId;
 
+use crate::findings::deployed::{self, Deployed};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::trial::{ServiceOutcome, ServicePlan};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {
@@ -10,30 +10,27 @@ pub(crate) const KIND: Kind = Kind {
     level: Level::Warning,
     topic: Topic::Settings,
     meaning: &["the file has what the service had before its last change"],
-    find: |evidence| evidence.each_deployed(|_, service, seen| reverted_change(service, seen)),
+    find: |evidence| deployed::each(evidence, reverted_change),
 };
 
-fn reverted_change(service: &ServicePlan, seen: &ServiceOutcome) -> Option<ReportedFinding> {
-    let (before, previous, after) = (seen.before.as_ref()?, seen.previous.as_ref()?, seen.after.as_ref()?);
+fn reverted_change(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let seen = service.seen[0];
+    let (before, previous, after) = (service.before?, seen.previous.as_ref()?, seen.after.as_ref()?);
     let back = crate::fields::differences(previous, after, &|id| id.index().to_string());
     let back: Vec<&str> = back.iter().map(|field| field.path.as_str()).collect();
     // An image that the stack has deployed itself was not changed by hand.
     let deployed = before.annotations.labels.get(sim_core::model::command::STACK_IMAGE_LABEL);
     let own_image = deployed == Some(&before.task.container.image);
-    let undone = service.fields.iter().filter(|field| !back.contains(&field.path.as_str()));
+    let undone = service.plan.fields.iter().filter(|field| !back.contains(&field.path.as_str()));
     let undone: Vec<_> = undone.filter(|field| field.path != "image" || !own_image).collect();
     let (first, others) = undone.split_first()?;
-    let name = &service.name;
+    let name = service.name;
     let what = match &first.values {
         Some((now, then)) if others.is_empty() => format!("{} goes back from {now} to {then}", first.path),
         _ => format!("{} go back", list(&undone.iter().map(|field| field.path.clone()).collect::<Vec<_>>())),
     };
-    let mut finding = KIND.finding(
-        Some(name),
-        format!("This undoes the last change of {name}, which may have been made by hand: {what}."),
-    );
-    if let (Some((now, _)), true) = (&first.values, others.is_empty()) {
-        finding.reasons.push(format!("To keep it, write {}: {now}.", first.path));
-    }
-    Some(finding)
+    let text = format!("This undoes the last change of {name}, which may have been made by hand: {what}.");
+    let only = first.values.as_ref().filter(|_| others.is_empty());
+    let remedy = only.map(|(now, _)| format!("To keep it, write {}: {now}.", first.path));
+    Some(KIND.finding(Some(name), text).because(remedy))
 }

@@ -3,7 +3,7 @@ use sim_core::model::ContainerSpec;
 use sim_core::model::setup::image_name;
 
 use crate::dump::has_digest;
-use crate::findings::commands::{self, file_name};
+use crate::findings::commands::{file_name, variable};
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::{Place, contains};
 use crate::findings::versions::shown;
@@ -95,7 +95,7 @@ fn lasting_data(service: &Deployed<'_>, family: &Family) -> Option<Place> {
     let is_per_hostname = service.behaviour(service.after).is_some_and(|data| data.per_hostname);
     let keeps_hostname =
         old.hostname == new.hostname && !new.hostname.is_empty() && !new.hostname.contains(".Task.ID");
-    if is_per_hostname && !keeps_hostname || value(old, "PGDATA") != value(new, "PGDATA") {
+    if is_per_hostname && !keeps_hostname || variable(old, "PGDATA") != variable(new, "PGDATA") {
         return None;
     }
     let is_described = !service.data_paths(service.after).is_empty();
@@ -105,13 +105,9 @@ fn lasting_data(service: &Deployed<'_>, family: &Family) -> Option<Place> {
     Some(kept.place)
 }
 
-fn value<'a>(container: &'a ContainerSpec, name: &str) -> Option<&'a str> {
-    commands::variables(container).find(|(own, _)| *own == name).map(|(_, value)| value)
-}
-
 /// The value of a variable, or the name of the secret if it names the file of one.
 fn source<'a>(container: &'a ContainerSpec, name: &str) -> Option<&'a str> {
-    let value = value(container, name)?;
+    let value = variable(container, name)?;
     if !name.ends_with("_FILE") {
         return Some(value);
     }

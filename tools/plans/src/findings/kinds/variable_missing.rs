@@ -26,7 +26,7 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
 fn still_read(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let (old, new) = (service.old_container()?, service.container());
     let check = commands::check(new).map_or(&[][..], |(command, _)| command);
-    let has = |container, name: &str| commands::variables(container).any(|(own, _)| own == name);
+    let has = |container, name: &str| commands::variable(container, name).is_some();
     let scripts = [("command", commands::words(new).join(" ")), ("health check", check.join(" "))];
     scripts.iter().find_map(|(what, script)| {
         let is_gone =

@@ -57,7 +57,7 @@ fn of_service(service: &Deployed<'_>, known: &BTreeSet<String>) -> Vec<ReportedF
         let text = claim(format!("The variable {start} of {} {what}", service.name), &rest);
         Some(service.finding(&KIND, text, &[]).at_keys(&["environment", &start]).about(&start))
     };
-    let is_set = |name: &str| commands::variables(service.container()).any(|(own, _)| own == name);
+    let is_set = |name: &str| commands::variable(service.container(), name).is_some();
     let has_twin = |entry: &&String| {
         corrected(entry.split('=').next().unwrap_or_default(), known).is_some_and(|name| is_set(&name))
     };

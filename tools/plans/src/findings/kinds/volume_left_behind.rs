@@ -29,23 +29,21 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     }
     let is_tied = |kept: &Kept<'_>| kept.place.is_local() && !kept.mount.changes_on_purpose();
     let kept = service.data_mounts(service.after).into_iter().find(is_tied)?;
-    let (mut finding, is_at_stake) = moved(service, &kept).or_else(|| unpinned(service, &kept, tasks?))?;
+    let (finding, is_at_stake) = moved(service, &kept).or_else(|| unpinned(service, &kept, tasks?))?;
     // Neither the files nor a dump say what is behind a path or an external volume.
     if kept.place.storage == Storage::HostPath {
-        finding
-            .reasons
-            .push("If all nodes share the path, as over NFS, accept `volume-left-behind`.".to_owned());
-    } else if is_at_stake
+        return Some(
+            finding.because(["If all nodes share the path, as over NFS, accept `volume-left-behind`."]),
+        );
+    }
+    let is_certain = is_at_stake
         // A global service may have a copy on each node.
         && tasks.is_some()
         && kept.is_declared
         && !service.is_cache()
         && !is_external(kept.mount)
-        && !service.is_unknown(kept.place.source.expose())
-    {
-        finding.level = Level::Problem;
-    }
-    Some(finding)
+        && !service.is_unknown(kept.place.source.expose());
+    Some(finding.problem_if(is_certain))
 }
 
 /// A new constraint that may exclude the node with the data, and whether it certainly does.

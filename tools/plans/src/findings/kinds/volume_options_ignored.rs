@@ -41,21 +41,13 @@ fn finding(service: &Deployed<'_>, old: &Mount, new: &Mount) -> ReportedFinding 
     let what = if driver(old) == driver(new) { "options" } else { "driver" };
     let text =
         format!("{name} does not get the new {what} of {volume} on a node that has this volume already.");
-    let mut finding = service.finding(&KIND, text, &[]).at_keys(&["volumes", &new.target]).about(&volume);
-    match service.place(old).zip(service.place(new)).filter(|(old, new)| old != new) {
-        Some((had, gets)) => {
-            finding.reasons.push(format!("There it still uses {had}, and on other nodes {gets}."));
-            finding
-                .reasons
-                .push("Stop the service, copy the data, and give the volume a new name.".to_owned());
-            let mounts = service.data_mounts(service.after);
-            if !service.is_cache() && mounts.iter().any(|kept| kept.is_declared && kept.mount == new) {
-                finding.level = Level::Problem;
-            }
-        }
-        None => finding
-            .reasons
-            .push("Docker never changes a volume. Under a new name it is created anew.".to_owned()),
-    }
-    finding
+    let finding = service.finding(&KIND, text, &[]).at_keys(&["volumes", &new.target]).about(&volume);
+    let Some((had, gets)) = service.place(old).zip(service.place(new)).filter(|(old, new)| old != new) else {
+        return finding.because(["Docker never changes a volume. Under a new name it is created anew."]);
+    };
+    let why = format!("There it still uses {had}, and on other nodes {gets}.");
+    let remedy = "Stop the service, copy the data, and give the volume a new name.";
+    let is_declared =
+        service.data_mounts(service.after).iter().any(|kept| kept.is_declared && kept.mount == new);
+    finding.because([why.as_str(), remedy]).problem_if(is_declared && !service.is_cache())
 }

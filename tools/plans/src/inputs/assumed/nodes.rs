@@ -85,7 +85,7 @@ pub(super) fn meet_constraints(
     let mut wants: Vec<Want<'_>> = specs().chain(old_specs()).map(Want::of).collect();
     wants.retain(|want| want.constraints.iter().any(is_assumed));
     // A proxy that polls its engine only works on a manager, so its labels go there, before others can ask for them.
-    wants.sort_by_key(|want| (!super::polls_engine(want.spec), Reverse(want.constraints.len())));
+    wants.sort_by_key(|want| (super::polling_kind(want.spec).is_none(), Reverse(want.constraints.len())));
     for want in &wants {
         want.claim(setup, &mut claims);
     }
@@ -120,7 +120,7 @@ impl<'a> Want<'a> {
     /// Lets the best nodes meet the constraints. False if too few can.
     fn claim(&self, setup: &Setup, claims: &mut [Claims]) -> bool {
         let own = || self.constraints.iter().filter(|constraint| is_assumed(constraint));
-        let part = if super::polls_engine(self.spec) { SwarmPart::Manager } else { SwarmPart::Worker };
+        let part = super::polling_kind(self.spec).map_or(SwarmPart::Worker, |_| SwarmPart::Manager);
         let mut candidates = Vec::new();
         for (place, (host, known)) in setup.hosts.values().zip(&*claims).enumerate() {
             let mut all = known.clone();

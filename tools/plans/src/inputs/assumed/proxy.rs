@@ -56,7 +56,7 @@ pub(crate) fn proxy(setup: &mut Setup, deploys: &[&StackDeploy]) -> Vec<Assumpti
         }
         let specs = others.iter().map(|create| &create.spec);
         let undescribed =
-            specs.filter(|spec| super::polls_engine(spec) && label_proxy(spec, setup).is_none());
+            specs.filter(|spec| super::polling_kind(spec).is_some() && label_proxy(spec, setup).is_none());
         let undescribed: Vec<ServiceSpec> = undescribed.cloned().collect();
         known_images::describe(setup, &undescribed, &|_| false);
         let all = || own.iter().copied().chain(&others);
