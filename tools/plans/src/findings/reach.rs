@@ -18,7 +18,6 @@ use crate::findings::kinds::{
 };
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Statement};
 use crate::inputs::{Prepared, assumed};
-use crate::specs::existing;
 use crate::unknown::Unknown;
 use crate::words::{belongs, key, plain};
 
