@@ -81,8 +81,11 @@ pub(crate) fn stale(failed: &RequestsFailed) -> Option<Known> {
 
 /// The backends to which a node sends no new connections after a fact.
 fn left(record: &FactRecord, of: &BTreeMap<Known, BTreeSet<SimTime>>, recording: &Recording) -> Vec<Known> {
-    if let Some(fault) = recording.census.fault(record) {
-        return of.keys().copied().filter(|(host, _)| forgets(fault, *host)).collect();
+    // A host has no backends after it has lost power, or when a new engine starts.
+    if let Some(FaultKind::Crash { hosts } | FaultKind::LoseDisk { hosts } | FaultKind::Restart { hosts }) =
+        recording.census.fault(record)
+    {
+        return of.keys().copied().filter(|(host, _)| hosts.contains(host)).collect();
     }
     let Fact::Backends { host, event: BackendEvent::Disabled | BackendEvent::Removed, tasks, .. } =
         &record.fact
@@ -90,13 +93,4 @@ fn left(record: &FactRecord, of: &BTreeMap<Known, BTreeSet<SimTime>>, recording:
         return Vec::new();
     };
     tasks.iter().map(|task| (*host, *task)).filter(|known| of.contains_key(known)).collect()
-}
-
-/// True if a host has no backends after a fault, because it lost power or a new engine starts.
-fn forgets(fault: &FaultKind, host: HostId) -> bool {
-    let (FaultKind::Crash { hosts } | FaultKind::LoseDisk { hosts } | FaultKind::Restart { hosts }) = fault
-    else {
-        return false;
-    };
-    hosts.contains(&host)
 }

@@ -25,6 +25,11 @@ pub(crate) fn is_fault_cause(cause: &Fact) -> bool {
     sim_core::internal::is_fault_or_note(cause)
 }
 
+/// True if a container has exited, or was lost with its host.
+pub(crate) fn ends_container(fact: &Fact) -> bool {
+    matches!(fact, Fact::Container { event: ContainerEvent::Exited { .. } | ContainerEvent::Lost, .. })
+}
+
 /// True if a program ended or became unhealthy by itself, or if requests were lost because of that: nothing since its
 /// start explains it. Also true if a node became Ready although the explanation is a fault. `explanation` is the nearest
 /// cause that a reader would accept as a reason.

@@ -8,7 +8,7 @@ use sim_core::kernel::SimTime;
 use sim_core::model::command::{DockerCommand, ServiceCommand};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{
-    CommandId, ContainerSpec, Fact, Placement, RestartCondition, RestartPolicy, ServiceId, ServiceSpec,
+    CommandId, ContainerSpec, Fact, RestartCondition, RestartPolicy, ServiceId, ServiceSpec,
 };
 
 /// The difference between the spec that a service got at a time and the one before: `new image and ports`. None if the
@@ -63,11 +63,20 @@ pub(crate) fn changes_nothing(command: CommandId, time: SimTime, recording: &Rec
     own.find_map(|record| decides(&record.fact)).unwrap_or(false)
 }
 
+/// The index of the version of a service that has the same tasks as a spec. If none has, the spec becomes a new one.
+pub(crate) fn version_of<'a>(spec: &'a ServiceSpec, versions: &mut Vec<&'a ServiceSpec>) -> usize {
+    let known = versions.iter().position(|version| changes(version, spec, Locale::ENGLISH).is_none());
+    known.unwrap_or_else(|| {
+        versions.push(spec);
+        versions.len() - 1
+    })
+}
+
 /// What a new spec changes in the tasks. None if they stay as they are.
-pub(crate) fn changes(before: &ServiceSpec, after: &ServiceSpec, locale: Locale) -> Option<String> {
+fn changes(before: &ServiceSpec, after: &ServiceSpec, locale: Locale) -> Option<String> {
     let (old, new) = (&*before.task, &*after.task);
     let mut parts = container_changes(&old.container, &new.container, locale);
-    let (was, is) = (placement(old.placement.as_ref()), placement(new.placement.as_ref()));
+    let [was, is] = [old, new].map(|task| task.placement.clone().unwrap_or_default());
     let endpoints = [before, after].map(|spec| spec.endpoint.clone().unwrap_or_default());
     let others = [
         ("change-ports", endpoints[0].ports != endpoints[1].ports),
@@ -128,10 +137,6 @@ fn container_changes(old: &ContainerSpec, new: &ContainerSpec, locale: Locale) -
         }
     }
     names
-}
-
-fn placement(placement: Option<&Placement>) -> Placement {
-    placement.cloned().unwrap_or_default()
 }
 
 /// A restart policy with all values. Swarm compares them as written, so the same policy can still be a change.

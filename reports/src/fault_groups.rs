@@ -22,7 +22,8 @@ pub(crate) struct FaultGroup {
     pub(crate) facts: Vec<FactId>,
     pub(crate) time: SimTime,
     pub(crate) is_repair: bool,
-    noun: String,
+    /// Its name: `cut between az1 and [n4 to n7]`.
+    pub(crate) noun: String,
     /// What the story says after `fault:` or `repair:`.
     pub(crate) headline: String,
     /// A clause in the past tense: `m1 crashed`.
@@ -30,14 +31,14 @@ pub(crate) struct FaultGroup {
 }
 
 impl FaultGroup {
-    /// Its name: `cut between az1 and [n4 to n7]`.
-    pub(crate) fn words(&self) -> String {
-        self.noun.clone()
+    /// The end of a sentence that says, after a comma, that something happened during these faults.
+    pub(crate) fn during(&self, locale: Locale) -> String {
+        format!(", {}", say!(locale, "story-during-fault", fault = self.noun, at = locale.time(self.time)))
     }
 }
 
 /// Finds the group of each fault of a run.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct FaultIndex {
     groups: Vec<FaultGroup>,
     group_of: BTreeMap<FactId, usize>,
@@ -53,12 +54,14 @@ impl FaultIndex {
         FaultIndex { group_of: entries.collect(), groups }
     }
 
-    /// The group of a fact.
-    ///
-    /// # Panics
-    /// If the fact is not a fault of this run.
+    /// The group of a fact, if it is a fault.
+    pub(crate) fn find(&self, fact: FactId) -> Option<&FaultGroup> {
+        self.group_of.get(&fact).map(|index| &self.groups[*index])
+    }
+
+    /// The same for a fact that must be a fault of this run.
     pub(crate) fn group(&self, fault: FactId) -> &FaultGroup {
-        &self.groups[*self.group_of.get(&fault).expect("the recording has all faults")]
+        self.find(fault).expect("the recording has all faults")
     }
 }
 

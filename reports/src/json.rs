@@ -27,7 +27,7 @@ pub fn run_json(run: &Run<'_>) -> String {
 /// The run as a formatted JSON object. `remedies` are the changes that were tried against lost requests.
 #[must_use]
 pub fn run_json_with(run: &Run<'_>, remedies: &[Remedy]) -> String {
-    pretty(&run_json_value(run, remedies))
+    format!("{:#}\n", run_json_value(run, remedies))
 }
 
 /// The object that [`run_json_with`] formats, for callers that add keys.
@@ -52,7 +52,7 @@ pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
         "nodes": nodes(run),
         "services": services(run),
         "tasks": tasks(run),
-        "metrics": metrics(run.recording),
+        "metrics": run.recording.measurements.iter().map(|one| metric(one, run.recording)).collect::<Vec<_>>(),
         "traffic": traffic_json(run),
         "lost_requests": losses_json(run, remedies, Locale::ENGLISH),
         "avoidable_losses": remedies_json(run, remedies),
@@ -73,12 +73,6 @@ pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
 /// A hash in the format that all outputs use.
 pub(crate) fn hash(hash: u64) -> String {
     format!("{hash:016x}")
-}
-
-fn pretty(value: &Value) -> String {
-    let mut text = serde_json::to_string_pretty(value).expect("keys are texts and numbers are finite");
-    text.push('\n');
-    text
 }
 
 /// An expectation with what was seen.
@@ -238,10 +232,6 @@ fn port(port: &PortConfig) -> Value {
         "target": port.target_port,
         "protocol": port.protocol.name(),
     })
-}
-
-fn metrics(recording: &Recording) -> Vec<Value> {
-    recording.measurements.iter().map(|measurement| metric(measurement, recording)).collect()
 }
 
 pub(crate) fn metric(measurement: &Measurement, recording: &Recording) -> Value {

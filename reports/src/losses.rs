@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::setup::Traffic;
 
 use sim_core::model::{
     Fact, FactId, FactRecord, Failure, FailureDetail, HostId, ObjectId, RequestsFailed, ServiceId, TaskId,
@@ -22,13 +23,13 @@ pub use self::data::WritableMount;
 pub(crate) use self::remedy::remedies_json;
 pub use self::remedy::{LossCounts, Remedy};
 
-pub(crate) use self::scene::{has_check, is_misconfigured};
+pub(crate) use self::scene::{has_check, is_client, is_misconfigured};
 use crate::backends::{Known, StaleBackends, stale};
 use crate::causes::is_fault_cause;
 use crate::causes::{AfterKill, Kills, Shortage, StandingCause, UnmetNeeds, standing_causes};
 use crate::changes::changes_access_at;
 
-use crate::fault_groups::{FaultGroup, fault_groups};
+use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::proxy_words::{self, ProxyPart};
 use crate::table::Table;
@@ -49,20 +50,7 @@ struct Key {
 }
 
 impl Key {
-    fn of(
-        record: &FactRecord,
-        failed: &RequestsFailed,
-        standing: Option<StandingCause>,
-        updates: &[ServiceUpdate],
-        fault_groups: &[FaultGroup],
-        run: &Run<'_>,
-    ) -> Self {
-        let reason = match reason(record, failed, standing, updates, run) {
-            Reason::Origin(id) => Reason::Origin(
-                fault_group_of(id, fault_groups).map_or(id, |fault_group| fault_group.facts[0]),
-            ),
-            reason @ (Reason::Update(_) | Reason::Need(..) | Reason::Memory(..) | Reason::Start) => reason,
-        };
+    fn of(record: &FactRecord, failed: &RequestsFailed, reason: Reason, run: &Run<'_>) -> Self {
         Key {
             reason,
             traffic: failed.traffic,
@@ -75,12 +63,13 @@ impl Key {
 
     /// The service that failed to answer.
     fn target(&self, run: &Run<'_>) -> Option<ServiceId> {
-        self.at_proxy.and_then(|part| part.service).or_else(|| service_of(self.culprit(), run))
+        let behind_proxy = self.at_proxy.and_then(|part| part.service);
+        behind_proxy.or_else(|| service_of(self.via.unwrap_or(self.traffic), run))
     }
 
     /// The source whose request failed. It can be a call made to answer the lost requests.
-    fn culprit(&self) -> TrafficId {
-        self.via.unwrap_or(self.traffic)
+    fn culprit<'a>(&self, run: &Run<'a>) -> &'a Traffic {
+        &run.view.setup().traffic[self.via.unwrap_or(self.traffic).index()]
     }
 }
 
@@ -100,7 +89,7 @@ enum Reason {
 }
 
 /// Requests that were lost in the same way.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 struct LostRequests {
     count: u64,
     first_sent: SimTime,
@@ -119,7 +108,7 @@ struct Losses<'a> {
     locale: Locale,
     updates: Vec<ServiceUpdate>,
     stale: StaleBackends,
-    fault_groups: Vec<FaultGroup>,
+    faults: FaultIndex,
     by_key: Vec<(Key, LostRequests)>,
 }
 
@@ -136,8 +125,7 @@ pub(crate) fn losses_text(
     let mut text = Text::new();
     for reason in losses.reasons() {
         let words = losses.reason(reason).unwrap_or_else(|| say!(locale, "loss-no-origin"));
-        text.push(Tone::Faint, format!("  {words}"));
-        text.end_line();
+        text.line(Tone::Faint, format!("  {words}"));
         let lost: Vec<&(Key, LostRequests)> =
             losses.by_key.iter().filter(|(key, _)| key.reason == reason).collect();
         text.append(losses.table(&lost).to_text());
@@ -149,8 +137,7 @@ pub(crate) fn losses_text(
     let failed: u64 = tallies.map(|(_, tally)| tally.total().failed()).sum();
     let unlisted = failed.saturating_sub(losses.by_key.iter().map(|(_, lost)| lost.count).sum());
     if unlisted > 0 {
-        text.push(Tone::Faint, format!("  {}", say!(locale, "loss-last-second", count = unlisted)));
-        text.end_line();
+        text.line(Tone::Faint, format!("  {}", say!(locale, "loss-last-second", count = unlisted)));
     }
     (!losses.by_key.is_empty()).then_some(text)
 }
@@ -243,17 +230,19 @@ pub(crate) fn main_loss(run: &Run<'_>, of: TrafficId, locale: Locale) -> Option<
 impl<'a> Losses<'a> {
     fn collect(run: &'a Run<'a>, locale: Locale) -> Self {
         if run.recording.tallies.iter().all(|tally| tally.total().failed() == 0) {
-            let (updates, fault_groups, by_key) = (Vec::new(), Vec::new(), Vec::new());
-            return Losses { run, locale, updates, stale: StaleBackends::default(), fault_groups, by_key };
+            let (updates, stale, faults, by_key) = Default::default();
+            return Losses { run, locale, updates, stale, faults, by_key };
         }
-        let (updates, fault_groups) = (updates(run.recording), fault_groups(run.recording, locale));
+        let (updates, faults) = (updates(run.recording), FaultIndex::of(run.recording, locale));
+        let grouped = |origin| Reason::Origin(faults.find(origin).map_or(origin, |group| group.facts[0]));
         let standing = standing_causes(run.recording, Some(run.view.setup()));
         let (mut by_key, unmet) = (BTreeMap::<Key, LostRequests>::new(), UnmetNeeds::of(run.recording));
         let kills = Kills::of(run);
         for record in &run.recording.facts {
             let Fact::RequestsFailed(failed) = &record.fact else { continue };
-            let mut key =
-                Key::of(record, failed, standing.get(&record.id).copied(), &updates, &fault_groups, run);
+            let reason = reason(record, failed, standing.get(&record.id).copied(), &updates, run);
+            let reason = if let Reason::Origin(origin) = reason { grouped(origin) } else { reason };
+            let mut key = Key::of(record, failed, reason, run);
             if let (Reason::Origin(origin), Some(service)) = (key.reason, key.target(run))
                 && unmet.explains(service, (record.id, key.failure), origin)
                 && !is_misconfigured(record, run)
@@ -267,29 +256,23 @@ impl<'a> Losses<'a> {
             {
                 key.reason = match blamed {
                     AfterKill::Kill(shortage) => Reason::Memory(shortage),
-                    AfterKill::Other(id) => {
-                        Reason::Origin(fault_group_of(id, &fault_groups).map_or(id, |group| group.facts[0]))
-                    }
+                    AfterKill::Other(origin) => grouped(origin),
                 };
             }
-            let lost = by_key.entry(key).or_insert_with(|| LostRequests::new(record, failed));
+            let new = || LostRequests { first_sent: failed.first_sent, ..LostRequests::default() };
+            let lost = by_key.entry(key).or_insert_with(new);
             lost.add(record, failed);
             lost.tasks.extend(run.recording.repetitions().merged_into(record.id).into_iter().flatten());
         }
         let mut by_key: Vec<(Key, LostRequests)> = by_key.into_iter().collect();
         by_key.sort_by_key(|(key, loss)| (loss.first_sent, *key));
-        Losses { run, locale, updates, stale: StaleBackends::of(run.recording, None), fault_groups, by_key }
+        Losses { run, locale, updates, stale: StaleBackends::of(run.recording, None), faults, by_key }
     }
 
     /// What led to the losses, in order of the first lost request.
     fn reasons(&self) -> Vec<Reason> {
-        let mut reasons: Vec<Reason> = Vec::new();
-        for (key, _) in &self.by_key {
-            if !reasons.contains(&key.reason) {
-                reasons.push(key.reason);
-            }
-        }
-        reasons
+        let mut seen = BTreeSet::new();
+        self.by_key.iter().map(|(key, _)| key.reason).filter(|reason| seen.insert(*reason)).collect()
     }
 
     fn table(&self, lost: &[&(Key, LostRequests)]) -> Table {
@@ -302,17 +285,10 @@ impl<'a> Losses<'a> {
         )
         .indent(4);
         for (key, loss) in lost {
+            let (first, last) = (locale.exact_time(loss.first_sent), locale.exact_time(loss.last_sent));
             table.toned_row(vec![
                 (Tone::Plain, names.traffic(key.traffic).to_owned()),
-                (
-                    Tone::Plain,
-                    say!(
-                        locale,
-                        "list-range",
-                        first = locale.exact_time(loss.first_sent),
-                        last = locale.exact_time(loss.last_sent)
-                    ),
-                ),
+                (Tone::Plain, say!(locale, "list-range", first, last)),
                 (Tone::Bad, say!(locale, "loss-share", count = loss.count, sent = self.sent(key, loss))),
                 (Tone::Plain, cause_name(key.failure.cause(), locale)),
                 (Tone::Plain, self.description(key, loss)),
@@ -332,15 +308,7 @@ impl<'a> Losses<'a> {
     /// The name of the target service.
     fn service(&self, key: &Key) -> &str {
         let behind_proxy = key.at_proxy.and_then(|part| self.run.recording.census.service(part.service?));
-        behind_proxy
-            .map_or(&self.run.view.setup().traffic[key.culprit().index()].service, |service| &service.name)
-    }
-
-    /// When the last node stopped sending to these backends, if all have.
-    fn known_until(&self, loss: &LostRequests) -> Option<String> {
-        let locale = self.locale;
-
-        self.stale.last_end(&loss.stale).map(|end| locale.exact_time(end))
+        behind_proxy.map_or(&key.culprit(self.run).service, |service| &service.name)
     }
 
     /// `during the update of web from 30.006 s to 38.871 s`, `because of the crash of w1 at 30 s`.
@@ -366,28 +334,13 @@ impl<'a> Losses<'a> {
                     let names = recording.census.names();
                     return Some(reason_of_command(line, *command, names, record.time, locale));
                 }
-                let fault_group = fault_group_of(id, &self.fault_groups)?;
-                Some(reason_of_fault(&fault_group.words(), fault_group.time, locale))
+                self.faults.find(id).map(|group| reason_of_fault(&group.noun, group.time, locale))
             }
         }
     }
 }
 
 impl LostRequests {
-    fn new(record: &FactRecord, failed: &RequestsFailed) -> Self {
-        let RequestsFailed { first_sent, last_sent, .. } = *failed;
-        let (tasks, entries) = (BTreeSet::new(), BTreeSet::new());
-        LostRequests {
-            count: 0,
-            first_sent,
-            last_sent,
-            tasks,
-            entries,
-            stale: BTreeMap::new(),
-            last: record.id,
-        }
-    }
-
     /// When the requests were sent: `from 20.04 s to 25.96 s`.
     fn span(&self, locale: Locale) -> String {
         let (first, last) = (locale.exact_time(self.first_sent), locale.exact_time(self.last_sent));
@@ -445,16 +398,6 @@ fn reason(
         Some(index) => Reason::Update(index),
         None => origin.map_or(Reason::Start, Reason::Origin),
     }
-}
-
-/// The group of a fault, if the fact is a fault.
-fn fault_group_of(id: FactId, fault_groups: &[FaultGroup]) -> Option<&FaultGroup> {
-    fault_groups.iter().find(|fault_group| fault_group.facts.contains(&id))
-}
-
-/// True if requests are datagrams.
-fn sends_datagrams(traffic: TrafficId, run: &Run<'_>) -> bool {
-    run.view.setup().traffic[traffic.index()].sends_datagrams()
 }
 
 /// The service that a source sends to.

@@ -27,8 +27,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 use sim_core::internal::{FaultKind, Faults};
-use sim_core::kernel::SimTime;
-use sim_core::model::{BackendEvent, Fact, FailureCause, ObjectId, ServiceId, TaskId};
+use sim_core::model::{BackendEvent, Fact, FactRecord, FailureCause, HostId, ObjectId, ServiceId, TaskId};
 
 use self::facts::FactTable;
 use self::omitted::{omitted_loops, shown_tasks, with_omitted};
@@ -39,6 +38,7 @@ use crate::json::{expectation, hash};
 use crate::locale::Locale;
 use crate::losses::losses_json;
 use crate::say;
+use crate::time::micros;
 use crate::words::typed;
 use crate::{Remedy, Run};
 
@@ -103,11 +103,6 @@ pub fn page_json_value(run: &Run<'_>, view: &PageView, remedies: &[Remedy], loca
     })
 }
 
-/// Microseconds since the start.
-fn micros(time: SimTime) -> u64 {
-    time.as_nanos() / 1_000
-}
-
 /// The numbers that tasks and services have on the page.
 struct Indices {
     tasks: BTreeMap<TaskId, usize>,
@@ -144,18 +139,23 @@ fn commands(run: &Run<'_>) -> Vec<Value> {
     commands
 }
 
+/// The hosts whose load balancers lose all that they knew at a fact.
+fn emptied_balancers<'a>(record: &'a FactRecord, run: &Run<'a>) -> &'a [HostId] {
+    match run.recording.census.fault(record) {
+        Some(FaultKind::Crash { hosts } | FaultKind::LoseDisk { hosts } | FaultKind::Kill { hosts, .. }) => {
+            hosts
+        }
+        _ => &[],
+    }
+}
+
 /// What changed in the load balancers of the nodes: time, host, whether tasks were added, and the tasks; null for all.
 fn backends(run: &Run<'_>, indices: &Indices) -> Value {
     let mut changes = Vec::new();
     let mut size = 0;
     for record in &run.recording.facts {
-        if let Some(
-            FaultKind::Crash { hosts } | FaultKind::LoseDisk { hosts } | FaultKind::Kill { hosts, .. },
-        ) = run.recording.census.fault(record)
-        {
-            // What a load balancer knew is lost with it.
-            changes.extend(hosts.iter().map(|host| json!([micros(record.time), host.index(), false, null])));
-        }
+        let emptied = emptied_balancers(record, run).iter();
+        changes.extend(emptied.map(|host| json!([micros(record.time), host.index(), false, null])));
         let Fact::Backends { host, event, tasks, .. } = &record.fact else { continue };
         size += tasks.len();
         if size > BACKENDS_MAX {

@@ -10,7 +10,8 @@ use sim_core::internal::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord, HostId, ObjectId, TaskId};
 
-use crate::updates::origin_of;
+use crate::time::micros;
+use crate::updates::origin;
 use crate::words::typed;
 
 /// The process with commands and faults.
@@ -73,10 +74,6 @@ fn process(host: HostId) -> usize {
     host.index() + 1
 }
 
-fn micros(time: SimTime) -> u64 {
-    time.as_nanos() / 1_000
-}
-
 impl Trace<'_> {
     fn name(&mut self, what: &str, process: usize, thread: Option<usize>, name: &str) {
         let mut event = json!({ "ph": "M", "name": what, "pid": process, "args": { "name": name } });
@@ -125,10 +122,7 @@ impl Trace<'_> {
 
     /// An arrow from the command or fault that led to a fact.
     fn arrow(&mut self, fact: FactId, (process, thread): Track, time: SimTime) {
-        let Some(origin) = origin_of(self.recording, fact).and_then(|origin| self.recording.fact(origin))
-        else {
-            return;
-        };
+        let Some(origin) = origin(self.recording, fact) else { return };
         let arrow = |phase: &str, process: usize, thread: usize, at: u64| {
             json!({
                 "ph": phase, "bp": "e", "name": "because", "cat": "cause", "id": fact.0,

@@ -1,8 +1,10 @@
 //! Explains the placement of a task: the decisions about it as tables, or as JSON.
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::explanation::{NodeExplanation, PlacementOutcome, WonBy};
-use sim_core::model::{Explanation, NodeId, Subject, TaskId, TaskState};
+use sim_core::model::{Explanation, Subject, TaskId, TaskState};
 
 use crate::locale::Locale;
 use crate::text::{Text, Tone};
@@ -106,14 +108,11 @@ fn without_decision(task: &str, objects: &ObjectIndex) -> String {
         return format!("The scheduler did not consider {task} in this run.");
     }
     let service = task.split_once('.').map_or(task, |(service, _)| service);
-    let mut names: Vec<String> = Vec::new();
-    for (id, entry) in objects.tasks() {
-        let name = objects.task_name(id);
-        let is_of_service = entry.service.is_some_and(|id| objects.service_name(id) == service);
-        if is_of_service && !names.contains(&name) {
-            names.push(name);
-        }
-    }
+    let is_own = |id| objects.service_name(id) == service;
+    let tasks = objects.tasks().filter(|(_, entry)| entry.service.is_some_and(is_own));
+    let mut seen = BTreeSet::new();
+    let mut names: Vec<String> = tasks.map(|(id, _)| objects.task_name(id)).collect();
+    names.retain(|name| seen.insert(name.clone()));
     if names.is_empty() {
         return format!("There was never a task {task}: {service} had no tasks.");
     }
@@ -147,15 +146,12 @@ fn decision(explanation: &Explanation, objects: &ObjectIndex) -> Value {
 
 fn outcome_json(outcome: &PlacementOutcome, objects: &ObjectIndex) -> Value {
     match outcome {
-        PlacementOutcome::Placed { node, won_by } => {
-            let (reason, against) = reason(*won_by);
-            json!({
-                "kind": "placed",
-                "node": objects.node_name(*node),
-                "reason": reason,
-                "against": against.map(|node| objects.node_name(node)),
-            })
-        }
+        PlacementOutcome::Placed { node, won_by } => json!({
+            "kind": "placed",
+            "node": objects.node_name(*node),
+            "reason": reason(*won_by),
+            "against": won_by.rival().map(|node| objects.node_name(node)),
+        }),
         PlacementOutcome::Confirmed { node } => {
             json!({ "kind": "confirmed", "node": objects.node_name(*node) })
         }
@@ -163,17 +159,17 @@ fn outcome_json(outcome: &PlacementOutcome, objects: &ObjectIndex) -> Value {
     }
 }
 
-/// The reason as a word, and the next best node.
-fn reason(won_by: WonBy) -> (&'static str, Option<NodeId>) {
+/// The reason as a word.
+fn reason(won_by: WonBy) -> &'static str {
     match won_by {
-        WonBy::OnlyNode => ("only-node", None),
-        WonBy::OnlyNodeOfBranch => ("only-node-of-branch", None),
-        WonBy::FewerFailures(other) => ("fewer-failures", Some(other)),
-        WonBy::FewerTasksOfService(other) => ("fewer-tasks-of-service", Some(other)),
-        WonBy::FewerTasks(other) => ("fewer-tasks", Some(other)),
-        WonBy::Tie(other) => ("tie", Some(other)),
-        WonBy::OrderOfGroup(other) => ("order-of-group", Some(other)),
-        WonBy::ClassicStrategy => ("classic-strategy", None),
+        WonBy::OnlyNode => "only-node",
+        WonBy::OnlyNodeOfBranch => "only-node-of-branch",
+        WonBy::FewerFailures(_) => "fewer-failures",
+        WonBy::FewerTasksOfService(_) => "fewer-tasks-of-service",
+        WonBy::FewerTasks(_) => "fewer-tasks",
+        WonBy::Tie(_) => "tie",
+        WonBy::OrderOfGroup(_) => "order-of-group",
+        WonBy::ClassicStrategy => "classic-strategy",
     }
 }
 

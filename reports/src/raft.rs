@@ -11,7 +11,6 @@ use crate::time;
 /// Watches the Raft cluster during a run, and records it whenever a role, term, leader or voter set changes.
 #[derive(Debug, Default)]
 pub struct RaftView {
-    last: Vec<RaftPosition>,
     looks: Vec<Look>,
 }
 
@@ -28,23 +27,12 @@ struct Look {
     members: Vec<RaftMember>,
 }
 
-/// The values whose change is recorded.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct RaftPosition {
-    host: HostId,
-    role: RaftRole,
-    term: u64,
-    leader: Option<HostId>,
-    voters: Vec<HostId>,
-}
-
 impl RaftView {
     /// Checks the cluster at the end of an instant.
     pub fn look(&mut self, now: SimTime, view: View<'_>) {
         let members = view.raft_members();
-        let positions: Vec<RaftPosition> = members.iter().map(position).collect();
-        if positions != self.last {
-            self.last = positions;
+        let before = self.looks.last().into_iter().flat_map(|look| &look.members);
+        if !before.map(position).eq(members.iter().map(position)) {
             self.looks.push(Look { at: now, members });
         }
     }
@@ -84,9 +72,9 @@ impl RaftHistory {
     }
 }
 
-fn position(member: &RaftMember) -> RaftPosition {
-    let RaftMember { host, role, term, leader, voters, .. } = member;
-    RaftPosition { host: *host, role: *role, term: *term, leader: *leader, voters: voters.clone() }
+/// The values whose change is recorded.
+fn position(member: &RaftMember) -> (HostId, RaftRole, u64, Option<HostId>, &[HostId]) {
+    (member.host, member.role, member.term, member.leader, &member.voters)
 }
 
 fn line(member: &RaftMember, names: &Names) -> String {

@@ -10,7 +10,6 @@ mod needs;
 mod proxies;
 mod series;
 
-use crate::locale::Locale;
 use sim_core::Recording;
 use sim_core::internal::{Event, Events};
 use sim_core::kernel::SimTime;
@@ -18,6 +17,8 @@ use sim_core::model::Subject;
 
 pub use self::data::data_sentence;
 pub(crate) use self::memory::kill_clause;
+use crate::locale::Locale;
+use crate::say;
 
 /// The topics that have events of their own.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -73,6 +74,21 @@ pub(crate) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
     .concat();
     remarks.sort_by_key(|remark| remark.at);
     remarks
+}
+
+/// The latest `count` warnings among those that are wanted, each as a sentence with its time.
+pub(crate) fn latest_warnings(
+    count: usize,
+    is_wanted: impl Fn(&Remark) -> bool,
+    recording: &Recording,
+    locale: Locale,
+) -> Vec<String> {
+    let mut warnings = remarks(recording, locale);
+    warnings.retain(|remark| remark.is_warning && is_wanted(remark));
+    let latest = warnings[warnings.len().saturating_sub(count)..].iter();
+    latest
+        .map(|Remark { at, sentence, .. }| say!(locale, "why-warning", at = locale.time(*at), sentence))
+        .collect()
 }
 
 impl Remark {

@@ -12,11 +12,9 @@ mod narrator;
 mod reachability;
 mod replacements;
 
-use std::collections::BTreeMap;
-
 use sim_core::Recording;
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{CommandId, Fact, FactId};
+use sim_core::model::FactId;
 
 use self::groups::StoryGroups;
 pub(crate) use self::groups::{Group, merge_window, span};
@@ -72,31 +70,19 @@ pub(crate) struct Event {
 
 /// The lines of the story in order.
 pub(crate) fn events(narrator: &Narrator<'_>) -> Vec<Event> {
-    let groups = groups(narrator);
-    let commands: BTreeMap<CommandId, FactId> = narrator
-        .recording
-        .facts
-        .iter()
-        .filter_map(|record| {
-            if let Fact::Command { command, .. } = record.fact { Some((command, record.id)) } else { None }
-        })
-        .collect();
-    let event = |group: &Group| {
-        let facts = match &group.command {
-            Some(command) => vec![commands[&command.id]],
+    let event = |group: &Group| Event {
+        first: group.first,
+        last: group.last,
+        sentence: match &group.command {
+            Some(command) => typed(&command.line),
+            None if group.kind.is_fault() || group.kind == FactKind::Note => group.detail.clone(),
+            None => narrator.whole_line(group),
+        },
+        is_headline: group.kind.weight() == Weight::Headline,
+        facts: match &group.command {
+            Some(command) => vec![command.fact],
             None => group.members.iter().map(|member| member.fact).collect(),
-        };
-        Event {
-            first: group.first,
-            last: group.last,
-            sentence: match &group.command {
-                Some(command) => typed(&command.line),
-                None if group.kind.is_fault() || group.kind == FactKind::Note => group.detail.clone(),
-                None => narrator.whole_line(group),
-            },
-            is_headline: group.kind.weight() == Weight::Headline,
-            facts,
-        }
+        },
     };
     let remarks = remarks(narrator.recording, narrator.locale).into_iter().map(|remark| Event {
         first: remark.at,
@@ -105,20 +91,20 @@ pub(crate) fn events(narrator: &Narrator<'_>) -> Vec<Event> {
         is_headline: remark.is_warning,
         facts: Vec::new(),
     });
-    let mut events: Vec<Event> = groups.groups().iter().map(event).chain(remarks).collect();
+    let mut events: Vec<Event> = groups(narrator).iter().map(event).chain(remarks).collect();
     events.sort_by_key(|event| event.first);
     events
 }
 
 /// The groups of a run, few enough to read.
-fn groups(narrator: &Narrator<'_>) -> StoryGroups {
+fn groups(narrator: &Narrator<'_>) -> Vec<Group> {
     let loops = CrashLoops::of(narrator.recording);
-    let mut story_groups = StoryGroups::default();
+    let mut groups = Vec::new();
     for window in WINDOWS_MS {
-        story_groups = StoryGroups::collect(narrator, &loops, SimDuration::from_millis(window));
-        if story_groups.len() <= LINES_MAX {
+        groups = StoryGroups::collect(narrator, &loops, SimDuration::from_millis(window));
+        if groups.len() <= LINES_MAX {
             break;
         }
     }
-    story_groups
+    groups
 }

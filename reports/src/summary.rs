@@ -212,11 +212,8 @@ pub fn expectation_lines_in(expectations: &[ExpectationResult], locale: Locale) 
 fn violations(run: &Run<'_>, text: &mut Text) {
     for violation in run.violations {
         text.line(Tone::Bad, format!("  {violation}"));
-        text.plain(format!(
-            "  scenario {}, seed {}; the last facts before it:",
-            run.scenario.file, run.scenario.seed
-        ));
-        text.end_line();
+        let (file, seed) = (&run.scenario.file, run.scenario.seed);
+        text.line(Tone::Plain, format!("  scenario {file}, seed {seed}; the last facts before it:"));
         for line in last_facts(run.recording, violation.time) {
             text.line(Tone::Faint, line);
         }
@@ -236,11 +233,7 @@ fn last_facts(recording: &Recording, time: SimTime) -> Vec<String> {
 
 pub(crate) fn verdict(run: &Run<'_>, text: &mut Text, locale: Locale) {
     let count = |verdict| run.expectations.iter().filter(|result| result.verdict == verdict).count();
-    let (passed, failed, skipped) = (
-        count(ExpectationStatus::Passed),
-        count(ExpectationStatus::Failed),
-        count(ExpectationStatus::NotReached),
-    );
+    let (passed, skipped) = (count(ExpectationStatus::Passed), count(ExpectationStatus::NotReached));
     match (run.passed(), run.expectations.is_empty()) {
         (true, true) => text.push(Tone::Good, say!(locale, "report-done")),
         (true, false) => text.push(Tone::Good, say!(locale, "report-passed")),
@@ -248,10 +241,7 @@ pub(crate) fn verdict(run: &Run<'_>, text: &mut Text, locale: Locale) {
     }
     let mut line = format!(" {}", say!(locale, "report-ended", at = locale.time(run.recording.ended)));
     if !run.expectations.is_empty() {
-        line.push_str(&format!(
-            ": {}",
-            say!(locale, "report-holding", passed, all = passed + failed + skipped)
-        ));
+        line.push_str(&format!(": {}", say!(locale, "report-holding", passed, all = run.expectations.len())));
     }
     if skipped > 0 {
         line.push_str(&format!(", {}", say!(locale, "report-not-reached", skipped)));

@@ -10,9 +10,9 @@ pub(crate) fn seconds(time: SimTime) -> String {
     time.in_seconds()
 }
 
-/// `43.912 s`
-pub(crate) fn nanos(nanoseconds: u64) -> String {
-    SimDuration::from_nanos(nanoseconds).in_seconds()
+/// Microseconds since the start, as the page and viewers of traces have them.
+pub(crate) fn micros(time: SimTime) -> u64 {
+    time.as_nanos() / 1_000
 }
 
 /// As short as possible: `30 s`, `43.912 s`.
@@ -31,9 +31,9 @@ impl Locale {
         self.with_unit(&seconds(time))
     }
 
-    /// [`nanos`] in a sentence.
+    /// A span in a sentence: `43.912 s`.
     pub(crate) fn span(self, nanoseconds: u64) -> String {
-        self.with_unit(&nanos(nanoseconds))
+        self.with_unit(&SimDuration::from_nanos(nanoseconds).in_seconds())
     }
 
     fn with_unit(self, seconds: &str) -> String {

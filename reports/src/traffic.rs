@@ -19,11 +19,10 @@ pub(crate) fn traffic_table(recording: &Recording, locale: Locale) -> Text {
     let causes: Vec<FailureCause> = FailureCause::ALL.into_iter().filter(|cause| failed_by(*cause)).collect();
     let has_in_flight = recording.tallies.iter().any(|tally| tally.total().under_way() > 0);
     let has_late = recording.tallies.iter().any(|tally| tally.total().late() > 0);
-    let mut head: Vec<String> =
-        ["column-source", "column-sent", "column-ok", "column-failed"].map(|key| say!(locale, key)).into();
-    if has_late {
-        head.insert(3, say!(locale, "column-late"));
-    }
+    let mut head =
+        vec![say!(locale, "column-source"), say!(locale, "column-sent"), say!(locale, "column-ok")];
+    head.extend(has_late.then(|| say!(locale, "column-late")));
+    head.push(say!(locale, "column-failed"));
     head.extend(has_in_flight.then(|| say!(locale, "column-in-flight")));
     head.extend(causes.iter().map(|cause| cause_name(*cause, locale)));
     head.extend(["p50", "p90", "p99"].map(str::to_owned));
@@ -32,32 +31,17 @@ pub(crate) fn traffic_table(recording: &Recording, locale: Locale) -> Text {
     let mut table = Table::with_header(head).indent(2).align_right(1..columns);
     for (index, tally) in recording.tallies.iter().enumerate() {
         let name = recording.census.names().traffic(TrafficId::from_index(index));
-        let mut cells = row(name, tally, has_in_flight, &causes, locale);
-        if has_late {
-            cells.insert(3, tally.total().late().to_string());
-        }
-        table.row(cells);
+        let total = tally.total();
+        let mut row = vec![name.to_owned(), total.sent.to_string(), total.answered.to_string()];
+        row.extend(has_late.then(|| total.late().to_string()));
+        row.push(total.failed().to_string());
+        row.extend(has_in_flight.then(|| total.under_way().to_string()));
+        row.extend(causes.iter().map(|cause| total.failed_by(*cause).to_string()));
+        row.extend([50, 90, 99, 100].map(|percent| tally.latency(percent).map_or("-".to_owned(), latency)));
+        row.push(worst_second(tally, locale));
+        table.row(row);
     }
     table.to_text()
-}
-
-fn row(
-    name: &str,
-    tally: &Tally,
-    has_in_flight: bool,
-    causes: &[FailureCause],
-    locale: Locale,
-) -> Vec<String> {
-    let total = tally.total();
-    let mut row = vec![name.to_owned()];
-    row.extend([total.sent, total.answered, total.failed()].map(|count| count.to_string()));
-    row.extend(has_in_flight.then(|| total.under_way().to_string()));
-    row.extend(causes.iter().map(|cause| total.failed_by(*cause).to_string()));
-    row.extend(
-        [50, 90, 99, 100].map(|percent| tally.latency(percent).map_or_else(|| "-".to_owned(), latency)),
-    );
-    row.push(worst_second(tally, locale));
-    row
 }
 
 /// The second with the most failed requests: `31 s: 17 of 50 failed`.
@@ -65,16 +49,8 @@ fn worst_second(tally: &Tally, locale: Locale) -> String {
     let failing = tally.seconds().filter(|(_, counts)| counts.failed() > 0);
     // Of equal seconds, the first counts.
     let worst = failing.reduce(|best, next| if next.1.failed() > best.1.failed() { next } else { best });
-    let words = |(start, counts): (sim_core::kernel::SimTime, &Counts)| {
-        say!(
-            locale,
-            "report-worst-second",
-            at = locale.time(start),
-            failed = counts.failed(),
-            sent = counts.sent
-        )
-    };
-    worst.map_or_else(|| "-".to_owned(), words)
+    let Some((start, counts)) = worst else { return "-".to_owned() };
+    say!(locale, "report-worst-second", at = locale.time(start), failed = counts.failed(), sent = counts.sent)
 }
 
 /// `1.2 ms`: milliseconds with one decimal place, rounded down.

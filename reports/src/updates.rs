@@ -1,7 +1,7 @@
 //! Intervals in which services were updated or rolled back.
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
-use sim_core::model::{Fact, FactId, RequestsFailed, ServiceId, UpdateState};
+use sim_core::model::{Fact, FactId, FactRecord, RequestsFailed, ServiceId, UpdateState};
 
 /// An update or a rollback.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,10 +50,7 @@ pub(crate) fn updates(recording: &Recording) -> Vec<ServiceUpdate> {
         };
         let open = updates.iter_mut().rfind(|update| update.service == service && update.ended.is_none());
         let goes_on = |to| matches!(to, Some(UpdateState::Updating | UpdateState::RollbackStarted));
-        let is_command = |id: &FactId| {
-            recording.fact(*id).is_some_and(|origin| matches!(origin.fact, Fact::Command { .. }))
-        };
-        let commands = || origin_of(recording, record.id).filter(is_command).into_iter();
+        let commands = || command_behind(recording, record.id).into_iter();
         match (open, status) {
             (Some(update), Some(to)) if !goes_on(to) => update.ended = Some(record.time),
             (Some(update), _) => update.commands.extend(commands()),
@@ -67,9 +64,17 @@ pub(crate) fn updates(recording: &Recording) -> Vec<ServiceUpdate> {
     updates
 }
 
-/// The command or fault at which the chain of causes of a fact begins.
+/// The command or fault at which the chain of causes of a fact begins. A run without an end may have forgotten it.
+pub(crate) fn origin(recording: &Recording, of: FactId) -> Option<&FactRecord> {
+    recording.fact(recording.origins.nearest(recording.fact(of)?.cause)?)
+}
+
+/// The id of [`origin`].
 pub(crate) fn origin_of(recording: &Recording, of: FactId) -> Option<FactId> {
-    let origin = recording.origins.nearest(recording.fact(of)?.cause)?;
-    // A run without an end forgets old facts.
-    recording.fact(origin).map(|origin| origin.id)
+    origin(recording, of).map(|origin| origin.id)
+}
+
+/// The same, if it is a command.
+pub(crate) fn command_behind(recording: &Recording, of: FactId) -> Option<FactId> {
+    origin(recording, of).filter(|origin| matches!(origin.fact, Fact::Command { .. })).map(|origin| origin.id)
 }

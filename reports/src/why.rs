@@ -205,15 +205,12 @@ impl<'a> Answer<'a> {
         let locale = self.narrator.locale;
         let mut text = Text::new();
         let at = locale.time(self.run.recording.ended);
-        text.push(Tone::Heading, say!(locale, "why-heading", subject = self.heading(), at));
-        text.end_line();
+        text.line(Tone::Heading, say!(locale, "why-heading", subject = self.heading(), at));
         if let Some(others) = self.other_commands().or_else(|| self.other_tasks()) {
-            text.push(Tone::Faint, others);
-            text.end_line();
+            text.line(Tone::Faint, others);
         }
         if let Some(forgotten) = forgotten(self.recording(), locale) {
-            text.push(Tone::Faint, say!(locale, "why-forgotten", forgotten));
-            text.end_line();
+            text.line(Tone::Faint, say!(locale, "why-forgotten", forgotten));
         }
         paragraph(&say!(locale, "why-in-short"), self.summary.iter().map(String::as_str), &mut text);
         let hidden = self.reasons.len().saturating_sub(REASONS_MAX);
@@ -263,8 +260,7 @@ impl<'a> Answer<'a> {
         };
         if matches!(self.subject, Subject::Task(_)) && self.facts.iter().any(is_decision) {
             let name = subject_name(self.subject, &self.recording().census, locale);
-            text.push(Tone::Faint, format!("  {}", say!(locale, "why-explain", name)));
-            text.end_line();
+            text.line(Tone::Faint, format!("  {}", say!(locale, "why-explain", name)));
         }
     }
 
@@ -335,21 +331,18 @@ impl<'a> Answer<'a> {
         entries.sort_by_key(|entry| entry.group.first);
         let hidden = entries.len().saturating_sub(LINES_MAX);
         if hidden > 0 {
-            text.push(Tone::Faint, format!("{INDENT}{}", say!(locale, "why-earlier-lines", hidden)));
-            text.end_line();
+            text.line(Tone::Faint, format!("{INDENT}{}", say!(locale, "why-earlier-lines", hidden)));
         }
         for Entry { group, message } in &entries[hidden..] {
             let single = group.single().and_then(|fact| self.recording().fact(fact));
             let answer = single.and_then(|record| answer(record, self.run, &self.narrator));
             line(group.first, &answer.unwrap_or_else(|| self.narrator.whole_line(group)), text);
             if let Some(message) = message {
-                text.push(Tone::Faint, format!("{INDENT}| {message}"));
-                text.end_line();
+                text.line(Tone::Faint, format!("{INDENT}| {message}"));
             }
         }
         if facts.is_empty() {
-            text.plain(format!("{INDENT}{}", say!(locale, "why-no-events")));
-            text.end_line();
+            text.line(Tone::Plain, format!("{INDENT}{}", say!(locale, "why-no-events")));
         }
     }
 }
@@ -381,13 +374,11 @@ fn paragraph<'a>(title: &str, sentences: impl Iterator<Item = &'a str>, text: &m
     }
     text.section(title);
     for sentence in sentences {
-        text.plain(format!("  {sentence}"));
-        text.end_line();
+        text.line(Tone::Plain, format!("  {sentence}"));
     }
 }
 
 fn line(at: SimTime, words: &str, text: &mut Text) {
     text.push(Tone::Faint, format!("{:>11}", time::seconds(at)));
-    text.plain(format!("  {words}"));
-    text.end_line();
+    text.line(Tone::Plain, format!("  {words}"));
 }

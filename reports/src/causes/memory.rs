@@ -10,7 +10,7 @@ use sim_core::model::{
 };
 use sim_core::record::Existence;
 
-use super::is_fault_cause;
+use super::{ends_container, is_fault_cause};
 use crate::locale::Locale;
 use crate::updates::origin_of;
 use crate::{Run, say};
@@ -117,12 +117,7 @@ fn kill_behind<'a>(record: &FactRecord, recording: &'a Recording) -> Option<(&'a
     let end = recording.causes(record.id).find(|cause| {
         replacements += u32::from(matches!(cause.fact, Fact::TaskCreated { .. }));
         // If the first replacement did not get to run, that has another reason.
-        replacements > 1
-            || is_fault_cause(&cause.fact)
-            || matches!(
-                cause.fact,
-                Fact::Container { event: ContainerEvent::Exited { .. } | ContainerEvent::Lost, .. }
-            )
+        replacements > 1 || is_fault_cause(&cause.fact) || ends_container(&cause.fact)
     })?;
     let Event::OutOfMemory(kill) = recording.reason(end)?.fact else { return None };
     Some((end, kill))

@@ -14,7 +14,7 @@ use sim_core::model::{
 use sim_core::record::Existence;
 
 use super::{LinkFaults, NewIngress};
-use crate::updates::origin_of;
+use crate::updates::{command_behind, origin_of};
 use crate::words::{Replica, initial_tasks, replica};
 
 /// The node knew no backend that was running.
@@ -55,10 +55,7 @@ pub(crate) fn standing_causes(
         if !is_lasting && barriers.is_none() {
             continue;
         }
-        let Some(origin) = origin_of(recording, record.id).filter(|origin| is_command(*origin, recording))
-        else {
-            continue;
-        };
+        let Some(origin) = command_behind(recording, record.id) else { continue };
         if let Some(barriers) = barriers {
             let cause =
                 |fault: &AppliedFault| (record.id, StandingCause { origin: fault.id, since: fault.time });
@@ -81,10 +78,6 @@ fn failures(recording: &Recording) -> impl Iterator<Item = (&FactRecord, &Reques
     recording.facts.iter().filter_map(|record| {
         if let Fact::RequestsFailed(failed) = &record.fact { Some((record, failed)) } else { None }
     })
-}
-
-fn is_command(fact: FactId, recording: &Recording) -> bool {
-    recording.fact(fact).is_some_and(|record| matches!(record.fact, Fact::Command { .. }))
 }
 
 /// True if the source got an answer to a request from the second of `since` up to that of these requests.

@@ -89,18 +89,14 @@ impl CostChart {
         drawn(root.draw_text(&self.title, &bold(20, INK), (LEFT, 24)));
         drawn(root.draw_text(&self.subtitle, &left(13, SOFT), (LEFT, 50)));
         let width = (WIDTH - LEFT - GAP - 24) / 2;
-        let values = || self.points().map(|(_, seconds)| seconds);
-        let costs = Decades::around(values().collect::<Vec<_>>().into_iter());
+        let curves = self.panels.iter().flat_map(|panel| &panel.curves);
+        let costs = Decades::around(curves.flat_map(|curve| &curve.points).map(|(_, seconds)| *seconds));
         for (number, panel) in self.panels.iter().enumerate() {
             let plot = Plot { x: LEFT + number as i32 * (width + GAP), width, costs };
             plot.draw(&root, panel);
         }
         drop(root);
         svg
-    }
-
-    fn points(&self) -> impl Iterator<Item = (f64, f64)> {
-        self.panels.iter().flat_map(|panel| &panel.curves).flat_map(|curve| curve.points.iter().copied())
     }
 }
 

@@ -20,6 +20,8 @@ use crate::{ScenarioInfo, time};
 /// Left end of the time axis.
 pub(super) const LEFT: i32 = 76;
 pub(super) const RIGHT: i32 = 24;
+/// Columns of the time axis.
+pub(super) const COLUMNS: u64 = (WIDTH - LEFT - RIGHT) as u64;
 /// The space before the name of a vertical axis.
 const EDGE: i32 = 12;
 const PANEL: i32 = 180;
@@ -41,7 +43,8 @@ pub(super) struct Frame<'a> {
     markers: Vec<Marker>,
     /// The row of each numbered marker's symbol.
     rows: Vec<usize>,
-    end: SimTime,
+    /// The end of the time axis.
+    pub(super) end: SimTime,
 }
 
 impl<'a> Frame<'a> {
@@ -55,20 +58,10 @@ impl<'a> Frame<'a> {
         frame
     }
 
-    /// The end of the time axis.
-    pub(super) fn end(&self) -> SimTime {
-        self.end
-    }
-
-    /// Columns of the time axis.
-    pub(super) fn columns(&self) -> u64 {
-        (WIDTH - LEFT - RIGHT) as u64
-    }
-
-    /// Draws the chart: `panel` draws the panel with a given number.
+    /// Draws the chart: `panel` draws the panel with a given number. The subtitle counts the `things` without one.
     pub(super) fn draw(
         &self,
-        subtitle: &str,
+        (hidden, things): (usize, &str),
         legend: &[(Swatch, String)],
         panel: impl Fn(&Area<'_>, usize),
     ) -> String {
@@ -77,7 +70,9 @@ impl<'a> Frame<'a> {
             SVGBackend::with_string(&mut svg, (WIDTH as u32, self.height() as u32)).into_drawing_area();
         drawn(root.fill(&WHITE));
         drawn(root.draw_text(&self.scenario.name, &bold(24, INK), (LEFT, 24)));
-        drawn(root.draw_text(subtitle, &right(16, SOFT), (WIDTH - RIGHT, 24)));
+        let more = if hidden > 0 { format!("; {hidden} more {things} are not shown") } else { String::new() };
+        let subtitle = format!("seed {}{more}", self.scenario.seed);
+        drawn(root.draw_text(&subtitle, &right(16, SOFT), (WIDTH - RIGHT, 24)));
         draw_legend(&root, (LEFT, 56), legend);
         let mut top = HEADER + self.strip();
         for number in 0..self.panels {

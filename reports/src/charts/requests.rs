@@ -15,7 +15,7 @@ use super::canvas::{
     Area, HARM, HARM_PALE, INK, LINE, RUN, RUN_PALE, SOFT, Swatch, WIDTH, draw_legend, drawn, left,
     legend_width,
 };
-use super::frame::{Axes, Frame, LEFT, RIGHT};
+use super::frame::{Axes, COLUMNS, Frame, LEFT, RIGHT};
 use super::steps::seconds;
 use crate::ScenarioInfo;
 use crate::locale::Locale;
@@ -37,6 +37,9 @@ const FILLS: [RGBColor; FailureCause::ALL.len()] =
 /// The part of a panel above which the symbols stand.
 const SIGNS_Y: i32 = 46;
 
+/// A cause of failure with its colour.
+type Fill = (FailureCause, RGBColor);
+
 /// The content of a panel.
 #[derive(Clone, Copy)]
 enum Part {
@@ -46,6 +49,7 @@ enum Part {
 
 /// A source that has sent requests.
 struct Shown<'a> {
+    recording: &'a Recording,
     id: TrafficId,
     tally: &'a Tally,
     /// The service that it sends to.
@@ -71,17 +75,12 @@ fn draw(recording: &Recording, scenario: &ScenarioInfo) -> String {
         })
         .collect();
     let frame = Frame::new(recording, scenario, panels.len());
-    let seed = format!("seed {}", scenario.seed);
-    let subtitle = match all.len() - shown.len() {
-        0 => seed,
-        hidden => format!("{seed}; {hidden} more sources are not shown"),
-    };
+    let hidden = all.len() - shown.len();
     let occurs = |cause: &FailureCause| shown.iter().any(|source| source.tally.total().failed_by(*cause) > 0);
-    let fills: Vec<(FailureCause, RGBColor)> =
-        FailureCause::ALL.into_iter().filter(occurs).zip(FILLS).collect();
-    frame.draw(&subtitle, &legend(&frame, shown, recording), |area, number| match panels.get(number) {
-        Some((source, Part::All)) => draw_all(&frame, area, number, source, recording),
-        Some((source, Part::Failed)) => draw_failed(&frame, area, number, source, &fills, recording),
+    let fills: Vec<Fill> = FailureCause::ALL.into_iter().filter(occurs).zip(FILLS).collect();
+    frame.draw((hidden, "sources"), &legend(&frame, shown), |area, number| match panels.get(number) {
+        Some((source, Part::All)) => draw_all(&frame, area, number, source),
+        Some((source, Part::Failed)) => draw_failed(&frame, area, number, source, &fills),
         None => drawn(area.draw_text("No requests were sent.", &left(18, SOFT), (LEFT, 85))),
     })
 }
@@ -92,20 +91,20 @@ fn sources(recording: &Recording) -> Vec<Shown<'_>> {
         let id = TrafficId::from_index(place);
         let services =
             recording.census.services().filter(|(_, service)| service.name == names.traffic_service(id));
-        Shown { id, tally, service: services.map(|(service, _)| service).last() }
+        Shown { recording, id, tally, service: services.map(|(service, _)| service).last() }
     });
     shown.filter(|source| source.tally.total().sent > 0).collect()
 }
 
 /// The entries for what the panels show.
-fn legend(frame: &Frame<'_>, shown: &[Shown<'_>], recording: &Recording) -> Vec<(Swatch, String)> {
+fn legend(frame: &Frame<'_>, shown: &[Shown<'_>]) -> Vec<(Swatch, String)> {
     let any = |has: &dyn Fn(&Shown<'_>) -> bool| shown.iter().any(has);
     let entries = [
         (Swatch::Area(RUN_PALE), "sent", !shown.is_empty()),
         (Swatch::Area(HARM), "failed", any(&|source| source.tally.total().failed() > 0)),
-        (Swatch::Area(LINE), "update", any(&|source| update_bands(frame, source, recording, 0).count() > 0)),
-        (Swatch::Up(RUN), "task runs", any(&|source| !task_signs(frame, source, recording).0.is_empty())),
-        (Swatch::Down(SOFT), "task ends", any(&|source| !task_signs(frame, source, recording).1.is_empty())),
+        (Swatch::Area(LINE), "update", any(&|source| !update_bands(frame, source, 0).is_empty())),
+        (Swatch::Up(RUN), "task runs", any(&|source| !task_signs(frame, source).0.is_empty())),
+        (Swatch::Down(SOFT), "task ends", any(&|source| !task_signs(frame, source).1.is_empty())),
     ];
     entries
         .into_iter()
@@ -114,41 +113,34 @@ fn legend(frame: &Frame<'_>, shown: &[Shown<'_>], recording: &Recording) -> Vec<
         .collect()
 }
 
-fn draw_all(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Shown<'_>, recording: &Recording) {
-    let names = recording.census.names();
+fn draw_all(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Shown<'_>) {
+    let names = source.recording.census.names();
     let (name, service) = (names.traffic(source.id), names.traffic_service(source.id));
     let buckets = buckets(source.tally, frame);
     let most = buckets.iter().map(|bucket| bucket.rate(bucket.counts.sent)).max().unwrap_or(0);
     let title = format!("\"{name}\": requests per second to {service}");
     let top = most + (most / 4).max(1);
     let mut axes = frame.axes(area, number, (&title, "requests/s"), top);
-    drawn(axes.draw_series(update_bands(frame, source, recording, top)));
+    drawn(axes.draw_series(update_bands(frame, source, top)));
     for bucket in &buckets {
         bucket.draw(&axes, [0, bucket.counts.sent], RUN_PALE);
     }
     for bucket in buckets.iter().filter(|bucket| bucket.counts.failed() > 0) {
         bucket.draw(&axes, [0, bucket.counts.failed()], HARM);
     }
-    let (starts, ends) = task_signs(frame, source, recording);
+    let (starts, ends) = task_signs(frame, source);
     starts.into_iter().for_each(|x| Swatch::Up(RUN).draw(area, (x, SIGNS_Y)));
     ends.into_iter().for_each(|x| Swatch::Down(SOFT).draw(area, (x, SIGNS_Y + 2 * Swatch::TRIANGLE + 2)));
 }
 
-fn draw_failed(
-    frame: &Frame<'_>,
-    area: &Area<'_>,
-    number: usize,
-    source: &Shown<'_>,
-    fills: &[(FailureCause, RGBColor)],
-    recording: &Recording,
-) {
-    let name = recording.census.names().traffic(source.id);
+fn draw_failed(frame: &Frame<'_>, area: &Area<'_>, number: usize, source: &Shown<'_>, fills: &[Fill]) {
+    let name = source.recording.census.names().traffic(source.id);
     let buckets = buckets(source.tally, frame);
     let most = buckets.iter().map(|bucket| bucket.rate(bucket.counts.failed())).max().unwrap_or(0);
     let title = format!("\"{name}\": failed per second");
     let top = most + (most / 8).max(1);
     let mut axes = frame.axes(area, number, (&title, "requests/s"), top);
-    drawn(axes.draw_series(update_bands(frame, source, recording, top)));
+    drawn(axes.draw_series(update_bands(frame, source, top)));
     let total = source.tally.total();
     let causes: Vec<_> = fills.iter().copied().filter(|(cause, _)| total.failed_by(*cause) > 0).collect();
     draw_stack(&axes, &buckets, &causes);
@@ -160,21 +152,17 @@ fn draw_failed(
 }
 
 /// The intervals in which the service of a source is updated.
-fn update_bands<'a>(
-    frame: &'a Frame<'_>,
-    source: &'a Shown<'_>,
-    recording: &Recording,
-    top: u64,
-) -> impl Iterator<Item = Rectangle<(f64, u64)>> + 'a {
-    let of_service = move |update: &ServiceUpdate| Some(update.service) == source.service;
-    updates(recording).into_iter().filter(of_service).map(move |update| {
-        let until = update.ended.unwrap_or(frame.end());
+fn update_bands(frame: &Frame<'_>, source: &Shown<'_>, top: u64) -> Vec<Rectangle<(f64, u64)>> {
+    let band = |update: ServiceUpdate| {
+        let until = update.ended.unwrap_or(frame.end);
         Rectangle::new([(seconds(update.began), 0), (seconds(until), top)], LINE.mix(0.8).filled())
-    })
+    };
+    let updates = updates(source.recording).into_iter();
+    updates.filter(|update| Some(update.service) == source.service).map(band).collect()
 }
 
 /// Failures stacked by cause, in the order of the legend above the panel.
-fn draw_stack(axes: &Axes<'_, '_>, buckets: &[Bucket], causes: &[(FailureCause, RGBColor)]) {
+fn draw_stack(axes: &Axes<'_, '_>, buckets: &[Bucket], causes: &[Fill]) {
     for (place, (cause, fill)) in causes.iter().enumerate() {
         for bucket in buckets.iter().filter(|bucket| bucket.counts.failed_by(*cause) > 0) {
             let below: u64 = causes[..place].iter().map(|(lower, _)| bucket.counts.failed_by(*lower)).sum();
@@ -184,8 +172,8 @@ fn draw_stack(axes: &Axes<'_, '_>, buckets: &[Bucket], causes: &[(FailureCause, 
 }
 
 /// The columns at which tasks of the service start, and those at which they end. Symbols that would overlap are left out.
-fn task_signs(frame: &Frame<'_>, source: &Shown<'_>, recording: &Recording) -> (Vec<i32>, Vec<i32>) {
-    let (mut starts, mut ends) = (Vec::new(), Vec::new());
+fn task_signs(frame: &Frame<'_>, source: &Shown<'_>) -> (Vec<i32>, Vec<i32>) {
+    let (recording, mut starts, mut ends) = (source.recording, Vec::new(), Vec::new());
     let mut add = |time: SimTime, is_start: bool| {
         let (x, columns): (i32, &mut Vec<i32>) =
             (frame.x(time), if is_start { &mut starts } else { &mut ends });
@@ -217,7 +205,7 @@ fn task_signs(frame: &Frame<'_>, source: &Shown<'_>, recording: &Recording) -> (
 
 /// The seconds of a source, merged where a second is narrower than a column.
 fn buckets(tally: &Tally, frame: &Frame<'_>) -> Vec<Bucket> {
-    let length = (frame.end().as_nanos() / 1_000_000_000).div_ceil(frame.columns()).max(1);
+    let length = (frame.end.as_nanos() / 1_000_000_000).div_ceil(COLUMNS).max(1);
     let mut buckets: Vec<Bucket> = Vec::new();
     for (start, counts) in tally.seconds() {
         let start = start.as_nanos() / 1_000_000_000 / length * length;
@@ -225,7 +213,7 @@ fn buckets(tally: &Tally, frame: &Frame<'_>) -> Vec<Bucket> {
             Some(bucket) => bucket.counts.add(counts),
             None => {
                 let from = SimTime::from_secs(start);
-                let to = SimTime::from_secs(start + length).min(frame.end());
+                let to = SimTime::from_secs(start + length).min(frame.end);
                 buckets.push(Bucket { from: seconds(from), to: seconds(to), counts: *counts, length });
             }
         }

@@ -10,7 +10,7 @@ use sim_core::model::ServiceId;
 
 use super::ChartKind;
 use super::canvas::{Area, HARM, INK, LINE, RUN, RUN_PALE, SOFT, Swatch, drawn, left};
-use super::frame::{Frame, LEFT};
+use super::frame::{COLUMNS, Frame, LEFT};
 use super::steps::{corners, seconds, value_at};
 use crate::ScenarioInfo;
 
@@ -39,9 +39,9 @@ struct Panel<'a> {
 
 impl Panel<'_> {
     /// True if the lines go up and down so often that they would cover the areas, as in a long crash loop.
-    fn is_crowded(&self, columns: u64) -> bool {
+    fn is_crowded(&self) -> bool {
         let is_peak = |steps: &&[(SimTime, u64)]| steps[1].1 > steps[0].1.max(steps[2].1);
-        self.alive.windows(3).filter(is_peak).count() as u64 > columns / 2
+        self.alive.windows(3).filter(is_peak).count() as u64 > COLUMNS / 2
     }
 }
 
@@ -49,13 +49,8 @@ fn draw(recording: &Recording, scenario: &ScenarioInfo) -> String {
     let services = || recording.census.services().map(|(service, _)| service);
     let panels: Vec<Panel<'_>> = services().take(PANELS_MAX).map(|id| panel(id, recording)).collect();
     let hidden = services().count() - panels.len();
-    let seed = format!("seed {}", scenario.seed);
-    let subtitle = match hidden {
-        0 => seed,
-        hidden => format!("{seed}; {hidden} more services are not shown"),
-    };
     let frame = Frame::new(recording, scenario, panels.len());
-    frame.draw(&subtitle, &legend(&frame, &panels), |area, number| match panels.get(number) {
+    frame.draw((hidden, "services"), &legend(&frame, &panels), |area, number| match panels.get(number) {
         Some(panel) => draw_panel(&frame, area, number, panel),
         None => drawn(area.draw_text("No service was created.", &left(18, SOFT), (LEFT, 85))),
     })
@@ -63,8 +58,8 @@ fn draw(recording: &Recording, scenario: &ScenarioInfo) -> String {
 
 /// The entries for what the panels show.
 fn legend(frame: &Frame<'_>, panels: &[Panel<'_>]) -> Vec<(Swatch, String)> {
-    let has_losses = panels.iter().any(|panel| !outages(panel, frame.end(), frame.columns()).is_empty());
-    let crowded = panels.iter().filter(|panel| panel.is_crowded(frame.columns())).count();
+    let has_losses = panels.iter().any(|panel| !outages(panel, frame.end).is_empty());
+    let crowded = panels.iter().filter(|panel| panel.is_crowded()).count();
     let has_lines = crowded < panels.len();
     let lost = if crowded > 0 { "lost (pale: at times)" } else { "lost" };
     let entries = [
@@ -77,13 +72,12 @@ fn legend(frame: &Frame<'_>, panels: &[Panel<'_>]) -> Vec<(Swatch, String)> {
 }
 
 fn draw_panel(frame: &Frame<'_>, area: &Area<'_>, number: usize, panel: &Panel<'_>) {
-    let (end, columns) = (frame.end(), frame.columns());
     let lines = [panel.alive, panel.listed, panel.desired];
-    let outages = outages(panel, end, columns);
+    let outages = outages(panel, frame.end);
     let counts = lines.iter().copied().flatten().map(|(_, count)| *count);
     let most = counts.chain(outages.iter().map(|outage| outage.heights.1)).max().unwrap_or(0);
     let mut axes = frame.axes(area, number, (&panel.name, "tasks"), most + (most / 8).max(1));
-    let [alive, listed, desired] = lines.map(|history| corners(history, end, columns));
+    let [alive, listed, desired] = lines.map(|history| corners(history, frame.end, COLUMNS));
     drawn(axes.draw_series(AreaSeries::new(desired.iter().copied(), 0, LINE.mix(0.6))));
     drawn(axes.draw_series(AreaSeries::new(alive.iter().copied(), 0, RUN_PALE.mix(0.6))));
     let gap = |Outage { from, to, heights: (low, high), share }| {
@@ -91,7 +85,7 @@ fn draw_panel(frame: &Frame<'_>, area: &Area<'_>, number: usize, panel: &Panel<'
     };
     drawn(axes.draw_series(outages.into_iter().map(gap)));
     drawn(axes.draw_series(LineSeries::new(desired, SOFT)));
-    if !panel.is_crowded(columns) {
+    if !panel.is_crowded() {
         drawn(axes.draw_series(LineSeries::new(alive, RUN.stroke_width(2))));
         drawn(axes.draw_series(DashedLineSeries::new(listed, 8, 5, INK.stroke_width(3))));
     }
@@ -120,12 +114,12 @@ struct Outage {
 }
 
 /// The outages that are wide enough to be seen. In a crowded panel, the others are summed up for every few columns.
-fn outages(panel: &Panel<'_>, end: SimTime, columns: u64) -> Vec<Outage> {
+fn outages(panel: &Panel<'_>, end: SimTime) -> Vec<Outage> {
     let mut changes: Vec<SimTime> = panel.serving.iter().chain(panel.lost).map(|(time, _)| *time).collect();
     changes.sort_unstable();
     changes.dedup();
     changes.push(end);
-    let (column, is_crowded) = ((end.as_nanos() / columns.max(1)).max(1), panel.is_crowded(columns));
+    let (column, is_crowded) = ((end.as_nanos() / COLUMNS).max(1), panel.is_crowded());
     let (mut outages, band) = (Vec::new(), column * BAND_COLUMNS);
     let row = panel.desired.iter().map(|(_, count)| count / BAND_ROWS).max().unwrap_or(0).max(1);
     // The time for which the replica at each height was lost, by band.

@@ -1,9 +1,9 @@
 //! How lost requests failed, in words.
+use sim_core::model::Failure;
 use sim_core::model::setup::Origin;
-use sim_core::model::{Failure, ObjectId};
 
-use super::scene::LossContext;
-use super::{Key, Losses, LostRequests, Reason, sends_datagrams};
+use super::scene::{LossContext, lacks_port, without_common_network};
+use super::{Key, Losses, LostRequests, Reason};
 use crate::changes::changes_ports_at;
 use crate::failure_details::failure_detail;
 use crate::updates::ServiceUpdate;
@@ -40,39 +40,39 @@ impl Losses<'_> {
         let Enumeration { text: nodes, distinct, .. } =
             locale.enumerate(loss.entries.iter().map(|host| objects.names().host(*host).to_owned()));
         let entries = distinct.max(1);
+        let (source, context) = (key.culprit(self.run), LossContext::new(key, loss, self.run));
+        // When the last node stopped sending to these backends, if all have.
+        let known_until = || self.stale.last_end(&loss.stale).map(|end| locale.exact_time(end));
         if let Some(detail) = key.detail {
-            let overlap = LossContext::new(key, loss, self.run).client_in_overlay(detail, &nodes, locale);
+            let overlap = context.client_in_overlay(detail, &nodes, locale);
             return overlap.unwrap_or_else(|| failure_detail(detail, &nodes, &tasks, locale));
         }
         match key.failure {
-            Failure::PortClosed if LossContext::new(key, loss, self.run).lacks_port() => {
+            Failure::PortClosed if lacks_port(source, loss.first_sent, self.run) => {
                 say!(locale, "loss-not-published", service = self.service(key))
             }
-            Failure::PortClosed if LossContext::new(key, loss, self.run).lacks_ingress() => {
+            Failure::PortClosed if context.lacks_ingress() => {
                 say!(locale, "loss-no-ingress", nodes, entries)
             }
             Failure::PortClosed => {
                 say!(locale, "loss-port-closed", nodes, entries) + &self.health_check_note(key, loss)
             }
             Failure::EntryStopped => say!(locale, "loss-entry-stopped", entries, nodes),
-            Failure::NoBackend if sends_datagrams(key.culprit(), self.run) => {
+            Failure::NoBackend if source.sends_datagrams() => {
                 say!(locale, "loss-no-flow-backend", nodes, entries)
             }
             Failure::NoBackend => say!(locale, "loss-no-backend", nodes, entries),
             Failure::NotListening => say!(locale, "loss-not-listening", tasks, count),
             Failure::WrongPort => say!(locale, "loss-wrong-port", tasks, count),
-            Failure::Gone if LossContext::new(key, loss, self.run).cached_the_address() => {
+            Failure::Gone if context.cached_the_address() => {
                 say!(locale, "loss-cached", tasks, count)
             }
-            Failure::Gone => {
-                let until = self.known_until(loss);
-                say!(locale, "loss-gone", tasks, count, nodes, until)
-            }
+            Failure::Gone => say!(locale, "loss-gone", tasks, count, nodes, until = known_until()),
             Failure::NoAddress => {
                 let service = self.service(key);
                 say!(locale, "loss-no-address", service, nodes)
             }
-            Failure::Unreachable => match self.known_until(loss) {
+            Failure::Unreachable => match known_until() {
                 Some(until) => {
                     say!(locale, "loss-unreachable-until", tasks, until)
                 }
@@ -94,7 +94,7 @@ impl Losses<'_> {
             Failure::QueueFull => say!(locale, "loss-queue-full", tasks) + &self.port_change_note(key),
             Failure::EntrySilent => say!(locale, "loss-entry-silent", nodes, entries),
             Failure::NoEntry => say!(locale, "failure-no-entry"),
-            Failure::NoName => match LossContext::new(key, loss, self.run).without_common_network() {
+            Failure::NoName => match without_common_network(source, loss.first_sent, self.run) {
                 Some([client, service]) => say!(locale, "loss-no-common-network", client, service),
                 None => say!(locale, "loss-no-name") + &self.health_check_note(key, loss),
             },
@@ -103,10 +103,8 @@ impl Losses<'_> {
 
     /// Why a service with running containers has no backends, if health checks are the reason.
     fn health_check_note(&self, key: &Key, loss: &LostRequests) -> String {
-        let locale = self.locale;
-
         match LossContext::new(key, loss, self.run).awaits_health() {
-            true => format!(": {}", say!(locale, "loss-not-healthy", service = self.service(key))),
+            true => format!(": {}", say!(self.locale, "loss-not-healthy", service = self.service(key))),
             false => String::new(),
         }
     }
@@ -115,8 +113,7 @@ impl Losses<'_> {
     fn port_change_note(&self, key: &Key) -> String {
         let Reason::Update(index) = key.reason else { return String::new() };
         let ServiceUpdate { service, began, .. } = self.updates[index];
-        let origin = &self.run.view.setup().traffic[key.culprit().index()].origin;
-        let is_outside = matches!(origin, Origin::Outside { .. });
+        let is_outside = matches!(key.culprit(self.run).origin, Origin::Outside { .. });
         let changes_ports = is_outside && changes_ports_at(service, began, self.run.recording);
         if changes_ports { format!(": {}", say!(self.locale, "loss-new-ports")) } else { String::new() }
     }

@@ -9,9 +9,9 @@ use sim_core::kernel::SimTime;
 use sim_core::model::setup::Load;
 use sim_core::model::{CommandId, ContainerEvent, Fact, FailureCause, ObjectId, TaskState, TrafficId};
 
-use super::{Key, Losses, Reason, WritableMount, fault_group_of};
+use super::{Key, Losses, Reason, WritableMount};
 use crate::Run;
-use crate::causes::Shortage;
+use crate::causes::{Shortage, ends_container};
 use crate::impact::Impact;
 use crate::locale::Locale;
 use crate::say;
@@ -89,7 +89,7 @@ fn struck_services(recording: &Recording) -> BTreeSet<(SimTime, String)> {
         } else if let Fact::Container { task, host, event } = record.fact {
             if event == ContainerEvent::Started {
                 containers.insert(task, host);
-            } else if matches!(event, ContainerEvent::Exited { .. } | ContainerEvent::Lost) {
+            } else if ends_container(&record.fact) {
                 containers.remove(&task);
                 // The name of a task can also stand for an old one that is stopping anyway.
                 let is_victim = killed_at == Some(record.time) && !stopping.contains(&task);
@@ -131,10 +131,8 @@ impl LossCounts {
     pub fn of(run: &Run<'_>) -> Self {
         let losses = Losses::collect(run, Locale::ENGLISH);
         let sources = &run.view.setup().traffic;
-        let from_users = losses.by_key.iter().filter(|(key, _)| {
-            let is_call = sources[key.traffic.index()].load == Load::OnDemand;
-            !is_call
-        });
+        let is_call = |key: &Key| sources[key.traffic.index()].load == Load::OnDemand;
+        let from_users = losses.by_key.iter().filter(|(key, _)| !is_call(key));
         let counts = from_users.map(|(key, loss)| LossCount {
             occasion: losses.occasion(key.reason),
             traffic: key.traffic,
@@ -293,14 +291,12 @@ impl Losses<'_> {
                     source.filter(|_| of.is_none()).map(|id| self.run.recording.census.names().traffic(id));
                 let name = name.map_or_else(String::new, |name| format!("\"{name}\": "));
                 let line = format!("    {name}{}", say!(self.locale, "loss-avoidable", with, left, without));
-                text.push(Tone::Good, line);
-                text.end_line();
+                text.line(Tone::Good, line);
             }
         }
         if !remedies.is_empty() && advice.iter().all(|advice| advice.saving.with > 0) {
             for note in self.withheld_advice(reason) {
-                text.push(Tone::Faint, format!("    {note}"));
-                text.end_line();
+                text.line(Tone::Faint, format!("    {note}"));
             }
         }
     }
@@ -310,7 +306,7 @@ impl Losses<'_> {
     fn withheld_advice(&self, reason: Reason) -> BTreeSet<String> {
         let applies = match reason {
             Reason::Update(_) => true,
-            Reason::Origin(id) => fault_group_of(id, &self.fault_groups).is_some(),
+            Reason::Origin(id) => self.faults.find(id).is_some(),
             Reason::Need(..) | Reason::Memory(_) | Reason::Start => false,
         };
         let mut notes = BTreeSet::new();

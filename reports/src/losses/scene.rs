@@ -1,9 +1,9 @@
 //! The circumstances of lost requests: the service and its clients as configured at that time.
 use sim_core::kernel::SimTime;
-use sim_core::model::setup::{HealthBehaviour, Origin, Setup, Traffic, image_name};
+use sim_core::model::setup::{Origin, Setup, Traffic, image_name};
 use sim_core::model::{
-    ContainerEvent, EndpointMode, Fact, FactRecord, Failure, FailureDetail, HostId, NetworkId, ObjectId,
-    PortConfig, ServiceSpec, TaskSpec, TransportProtocol,
+    ContainerEvent, EndpointMode, Fact, FactRecord, Failure, FailureDetail, HostId, ObjectId, PortConfig,
+    ServiceSpec, TaskSpec,
 };
 use sim_core::record::Existence;
 
@@ -23,13 +23,7 @@ pub(super) struct LossContext<'a> {
 
 impl<'a> LossContext<'a> {
     pub(super) fn new(key: &Key, loss: &'a LostRequests, run: &'a Run<'a>) -> Self {
-        let source = &run.view.setup().traffic[key.culprit().index()];
-        LossContext { run, loss, source }
-    }
-
-    /// True if requests from outside go to a port that the service did not publish.
-    pub(super) fn lacks_port(&self) -> bool {
-        lacks_port(self.source, self.loss.first_sent, self.run)
+        LossContext { run, loss, source: key.culprit(run) }
     }
 
     /// True if the node had no address on an ingress network that was created anew.
@@ -75,7 +69,7 @@ impl<'a> LossContext<'a> {
     /// True if the service had no virtual IP at some time.
     fn was_round_robin(&self) -> bool {
         let mut specs = self.run.recording.specs.until(&self.source.service, self.loss.first_sent);
-        specs.any(|spec| mode(spec) == EndpointMode::DnsRoundRobin)
+        specs.any(|spec| spec.endpoint.as_ref().is_some_and(|own| own.mode == EndpointMode::DnsRoundRobin))
     }
 
     /// True if containers of the service ran, but none had passed its health check: until then, no request reaches
@@ -95,38 +89,25 @@ impl<'a> LossContext<'a> {
             && happened(ContainerEvent::Started)
             && !happened(ContainerEvent::Healthy)
     }
-
-    /// The service of the clients and the target service, if they share no network.
-    pub(super) fn without_common_network(&self) -> Option<[&'a str; 2]> {
-        without_common_network(self.source, self.loss.first_sent, self.run)
-    }
-}
-
-/// The health check behaviour of an image.
-fn health<'a>(spec: &TaskSpec, setup: &'a Setup) -> &'a HealthBehaviour {
-    let host = setup.hosts.iter().next().map_or(HostId(0), |(host, _)| host);
-    &setup.images.profile(&spec.container.image, host).health
 }
 
 /// True if a task has a health check, from its service or from its image.
 pub(crate) fn has_check(spec: &TaskSpec, setup: &Setup) -> bool {
-    let image = health(spec, setup).check.as_ref();
+    let host = setup.hosts.ids().next().unwrap_or(HostId(0));
+    let image = setup.images.profile(&spec.container.image, host).health.check.as_ref();
     let test = spec.container.health.as_ref().map(|health| &health.test).filter(|test| !test.is_empty());
     let test = test.or(image.map(|health| &health.test));
     test.and_then(|test| test.first()).is_some_and(|kind| kind != "NONE")
 }
 
-/// The service whose tasks send the requests of a source, as configured at a time.
-fn client<'a>(source: &Traffic, time: SimTime, run: &Run<'a>) -> Option<&'a ServiceSpec> {
-    let sends = |spec: &&ServiceSpec| match &source.origin {
+/// True if the tasks of a service send the requests of a source.
+pub(crate) fn is_client(spec: &ServiceSpec, source: &Traffic) -> bool {
+    let used = &spec.task.container.image;
+    match &source.origin {
         Origin::Outside { .. } => false,
         Origin::Tasks { service } => spec.annotations.name == *service,
-        Origin::Calls { image } => {
-            let used = &spec.task.container.image;
-            used == image || image_name(used) == image
-        }
-    };
-    run.recording.specs.present(time).find(sends)
+        Origin::Calls { image } => used == image || image_name(used) == image,
+    }
 }
 
 /// The service of the clients of a source and the target service, if they shared no network at a time.
@@ -135,10 +116,10 @@ pub(super) fn without_common_network<'a>(
     time: SimTime,
     run: &Run<'a>,
 ) -> Option<[&'a str; 2]> {
-    let client = client(source, time, run)?;
+    let client = run.recording.specs.present(time).find(|spec| is_client(spec, source))?;
     let Existence::Present(service) = run.recording.specs.at(&source.service, time) else { return None };
-    let asking = networks(client);
-    let is_shared = networks(service).iter().any(|network| asking.contains(network));
+    let (asking, asked) = (&client.task.networks, &service.task.networks);
+    let is_shared = asked.iter().any(|own| asking.iter().any(|other| other.network == own.network));
     (!is_shared).then_some([&client.annotations.name, &service.annotations.name])
 }
 
@@ -147,21 +128,9 @@ pub(super) fn lacks_port(source: &Traffic, time: SimTime, run: &Run<'_>) -> bool
     let Existence::Present(spec) = run.recording.specs.at(&source.service, time) else { return false };
     // The swarm chooses a port for zero.
     let may_be = |port: &PortConfig| port.published_port == source.port || port.published_port == 0;
-    matches!(source.origin, Origin::Outside { .. }) && !ports(spec, source.protocol).any(may_be)
-}
-
-/// The ports that a service publishes for a protocol.
-fn ports(spec: &ServiceSpec, protocol: TransportProtocol) -> impl Iterator<Item = &PortConfig> {
-    let ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
-    ports.filter(move |port| port.protocol == protocol)
-}
-
-fn mode(spec: &ServiceSpec) -> EndpointMode {
-    spec.endpoint.as_ref().map(|endpoint| endpoint.mode).unwrap_or_default()
-}
-
-fn networks(spec: &ServiceSpec) -> Vec<NetworkId> {
-    spec.task.networks.iter().map(|attachment| attachment.network).collect()
+    let mut ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+    let is_published = ports.any(|port| port.protocol == source.protocol && may_be(port));
+    matches!(source.origin, Origin::Outside { .. }) && !is_published
 }
 
 /// True if requests failed because their clients share no network with the service, or use a port that it does not

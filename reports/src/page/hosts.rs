@@ -1,10 +1,15 @@
 //! What a host is at a moment, and what the managers think of it.
+use std::collections::{BTreeMap, BTreeSet};
+
 use sim_core::client::pretty;
-use sim_core::internal::FaultKind;
+use sim_core::internal::{FaultKind, Faults};
+use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::Start;
-use sim_core::model::{Availability, HostId, NodeState, RaftRole};
+use sim_core::model::{Availability, Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, RaftRole};
 
 use super::steps::Steps;
+use super::view::Opening;
+use crate::Run;
 use crate::locale::Locale;
 use crate::say;
 use crate::words::availability;
@@ -52,16 +57,87 @@ pub(super) struct HostLine {
     pub(super) leads_term: Option<u64>,
 }
 
-impl HostTrack {
-    /// A host at the start of a run.
-    pub(super) fn new(start: Start) -> Self {
-        let engine = if start == Start::Off { Engine::NoPower } else { Engine::Runs };
-        HostTrack { engine, ..HostTrack::default() }
+/// All hosts while the run is replayed.
+pub(super) struct Hosts<'a> {
+    objects: &'a ObjectIndex,
+    pub(super) tracks: BTreeMap<HostId, HostTrack>,
+    /// The latest node of each host.
+    nodes: BTreeMap<HostId, NodeId>,
+    /// The hosts that vote in the Raft cluster.
+    pub(super) members: BTreeSet<HostId>,
+    /// The hosts that may have changed since this set was last emptied.
+    pub(super) touched: BTreeSet<HostId>,
+}
+
+impl<'a> Hosts<'a> {
+    pub(super) fn at_start(run: &Run<'a>, opening: &Opening) -> Self {
+        let setup = run.view.setup();
+        let engine = if setup.start == Start::Off { Engine::NoPower } else { Engine::Runs };
+        let track = |id| HostTrack { engine, leads: opening.leader == Some(id), ..HostTrack::default() };
+        let mut hosts = Hosts {
+            objects: &run.recording.census,
+            tracks: setup.hosts.ids().map(|id| (id, track(id))).collect(),
+            nodes: opening.nodes.iter().map(|node| (node.host, node.id)).collect(),
+            members: opening.members.iter().map(|(host, ..)| *host).collect(),
+            touched: setup.hosts.ids().collect(),
+        };
+        for node in &opening.nodes {
+            let host = hosts.touch(node.host);
+            (host.status, host.availability) = (Some(node.status.state), node.spec.availability);
+        }
+        hosts
     }
 
+    /// A host that is about to change.
+    pub(super) fn touch(&mut self, host: HostId) -> &mut HostTrack {
+        self.touched.insert(host);
+        self.tracks.get_mut(&host).expect("all hosts are known from the start")
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no host")]
+    pub(super) fn learn(&mut self, record: &FactRecord) {
+        match record.fact {
+            _ if let Some(fault) = self.objects.fault(record) => {
+                fault.hosts().iter().for_each(|host| self.touch(*host).strike(fault));
+            }
+            Fact::RaftRole { host, role, term, .. } => self.touch(host).raft = Some((role, term)),
+            Fact::Manager { host, event } if event != ManagerEvent::Started => {
+                let host = self.touch(host);
+                (host.raft, host.leads) = (None, false);
+            }
+            Fact::RaftMember { host, is_member } => {
+                if is_member {
+                    self.members.insert(host);
+                } else {
+                    self.members.remove(&host);
+                }
+                self.touched.insert(host);
+            }
+            Fact::Leadership { host, active } => self.touch(host).leads = active,
+            Fact::NodeCreated { node, host } => {
+                self.nodes.insert(host, node);
+                self.touch(host).status = Some(NodeState::Unknown);
+            }
+            Fact::NodeStatus { node, to, .. } => self.change_node(node, |host| host.status = Some(to)),
+            Fact::NodeAvailability { node, to, .. } => self.change_node(node, |host| host.availability = to),
+            Fact::NodeRemoved { node } => self.change_node(node, |host| host.status = None),
+            _ => {}
+        }
+    }
+
+    /// Changes the host of a node, if it is the latest node of this host.
+    fn change_node(&mut self, node: NodeId, change: impl FnOnce(&mut HostTrack)) {
+        let Some(host) = self.objects.node(node).map(|node| node.host) else { return };
+        if *self.nodes.entry(host).or_insert(node) == node {
+            change(self.touch(host));
+        }
+    }
+}
+
+impl HostTrack {
     /// Learns a fault that strikes the host.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other faults leave the engine as it is")]
-    pub(super) fn strike(&mut self, fault: &FaultKind) {
+    fn strike(&mut self, fault: &FaultKind) {
         let has_power = self.engine != Engine::NoPower;
         match fault {
             FaultKind::Crash { .. } | FaultKind::LoseDisk { .. } => self.engine = Engine::NoPower,

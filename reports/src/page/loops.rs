@@ -25,8 +25,7 @@ use super::rows::{Distinct, NONE, differences, id, number, time};
 use super::steps::Steps;
 use super::{Indices, PageView};
 use crate::Run;
-use crate::changes::changes;
-use crate::locale::Locale;
+use crate::changes::version_of;
 
 /// A service while the run is replayed.
 #[derive(Default)]
@@ -156,12 +155,7 @@ impl<'a> Objects<'a> {
             return;
         };
         let Existence::Present(spec) = recording.specs.at(&entry.name, now) else { return };
-        let known =
-            track.versions.iter().position(|version| changes(version, spec, Locale::ENGLISH).is_none());
-        track.version = known.unwrap_or_else(|| {
-            track.versions.push(spec);
-            track.versions.len() - 1
-        });
+        track.version = version_of(spec, &mut track.versions);
         track.specs.set(now, Some((spec, track.version, track.iteration)));
     }
 

@@ -35,7 +35,7 @@ pub(super) fn raft(run: &Run<'_>) -> Value {
         "says": says,
         "changes": changes,
         "messages": messages,
-        "gaps": detail.gaps().iter().map(|(from, to)| [micros(*from), micros(*to)]).collect::<Vec<_>>(),
+        "gaps": detail.gaps.iter().map(|(from, to)| [micros(*from), micros(*to)]).collect::<Vec<_>>(),
         "since": micros(votes_since.max(capture.managers.since()).max(capture.logs.since())),
     })
 }

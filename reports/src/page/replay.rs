@@ -8,14 +8,14 @@ use sim_core::kernel::SimTime;
 use sim_core::metrics::keys;
 use sim_core::model::setup::{Start, SwarmPart};
 use sim_core::model::{
-    Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, ObjectId, Place, RaftRole, ServiceId,
-    ServiceMode, ServiceSpec, Subject, TaskId, TaskState, UpdateState,
+    Fact, FactRecord, HostId, NodeId, ObjectId, Place, RaftRole, ServiceId, ServiceMode, ServiceSpec,
+    Subject, TaskId, TaskState, UpdateState,
 };
 use sim_core::record::Existence;
 
 use super::cuts::{Cuts, cut_off, lacks_majority};
 use super::headline::{ClusterNow, JobProgress, ServiceNow, headline_beside_loops};
-use super::hosts::{Engine, HostTrack, leader};
+use super::hosts::{Engine, HostTrack, Hosts, leader};
 use super::omitted::{edges_of_loops, shown_history, shown_tasks, with_omitted};
 use super::steps::Steps;
 use super::summary::{SERVICES_MAX, shortage, summary};
@@ -23,7 +23,7 @@ use super::swarm::SwarmTrack;
 use super::tasks::{PHASES, Phase, TaskTrack};
 use super::{Indices, PageView};
 use crate::Run;
-use crate::changes::changes;
+use crate::changes::version_of;
 use crate::locale::Locale;
 use crate::words::{forgotten, omitted};
 
@@ -32,9 +32,7 @@ pub(super) struct Replay<'a> {
     run: &'a Run<'a>,
     locale: Locale,
     swarm: SwarmTrack<'a>,
-    hosts: BTreeMap<HostId, HostTrack>,
-    /// The latest node of each host.
-    nodes: BTreeMap<HostId, NodeId>,
+    hosts: Hosts<'a>,
     services: BTreeMap<ServiceId, ServiceTrack<'a>>,
     /// The services that each instant looks at, by the time from which it does. The others have and want no task.
     active: BTreeSet<(SimTime, ServiceId)>,
@@ -45,10 +43,7 @@ pub(super) struct Replay<'a> {
     lost: BTreeSet<TaskId>,
     cuts: Cuts,
     zones: BTreeMap<Place, Steps<String>>,
-    touched: BTreeSet<HostId>,
     has_swarm: bool,
-    /// The hosts that vote in the Raft cluster.
-    members: BTreeSet<HostId>,
     headlines: Steps<String>,
     /// A sentence for each service that lacks data at the end, and since when it does.
     data_troubles: Vec<(SimTime, String)>,
@@ -115,8 +110,7 @@ impl<'a> Replay<'a> {
             run,
             locale,
             swarm: SwarmTrack::new(run.view.setup(), &view.opening, &run.recording.census),
-            hosts: BTreeMap::new(),
-            nodes: BTreeMap::new(),
+            hosts: Hosts::at_start(run, &view.opening),
             services: BTreeMap::new(),
             active: BTreeSet::new(),
             tasks: BTreeMap::new(),
@@ -124,9 +118,7 @@ impl<'a> Replay<'a> {
             lost: BTreeSet::new(),
             cuts: Cuts::default(),
             zones: BTreeMap::new(),
-            touched: BTreeSet::new(),
             has_swarm: false,
-            members: BTreeSet::new(),
             headlines: Steps::default(),
             data_troubles: super::summary::data_troubles(run.recording, locale),
         };
@@ -142,6 +134,7 @@ impl<'a> Replay<'a> {
             }
             if !is_elsewhere(record) {
                 replay.swarm.learn(&record.fact);
+                replay.hosts.learn(record);
                 replay.learn(record);
             }
         }
@@ -152,36 +145,16 @@ impl<'a> Replay<'a> {
     /// The cluster at the start.
     fn open(&mut self, view: &PageView) {
         let setup = self.run.view.setup();
-        self.hosts = setup.hosts.iter().map(|(id, _)| (id, HostTrack::new(setup.start))).collect();
-        self.touched = self.hosts.keys().copied().collect();
         self.has_swarm =
             setup.start != Start::Empty && setup.hosts.values().any(|host| host.part == SwarmPart::Manager);
-        for node in &view.opening.nodes {
-            self.nodes.insert(node.host, node.id);
-            let host = self.host(node.host);
-            (host.status, host.availability) = (Some(node.status.state), node.spec.availability);
-        }
         for (host, role, term) in &view.opening.members {
-            self.members.insert(*host);
-            self.host(*host).raft = Some((*role, *term));
+            self.hosts.touch(*host).raft = Some((*role, *term));
         }
-        if let Some(leader) = view.opening.leader {
-            self.host(leader).leads = true;
+        for (id, entry) in self.run.recording.census.services() {
+            let changes = self.history(keys::TASKS_DESIRED, id);
+            self.services.insert(id, ServiceTrack { name: &entry.name, changes, ..ServiceTrack::default() });
+            self.specify(id, SimTime::ZERO);
         }
-        let track = |(id, entry): (ServiceId, &'a sim_core::metrics::ServiceEntry)| {
-            (
-                id,
-                ServiceTrack {
-                    name: &entry.name,
-                    changes: self.history(keys::TASKS_DESIRED, id),
-                    ..ServiceTrack::default()
-                },
-            )
-        };
-        self.services = self.run.recording.census.services().map(track).collect();
-        let services: Vec<ServiceId> = self.services.keys().copied().collect();
-        self.active = services.iter().map(|service| (SimTime::ZERO, *service)).collect();
-        services.into_iter().for_each(|service| self.specify(service, SimTime::ZERO));
         let host_of =
             |node: NodeId| view.opening.nodes.iter().find(|known| known.id == node).map(|known| known.host);
         for task in &view.opening.tasks {
@@ -195,55 +168,11 @@ impl<'a> Replay<'a> {
         self.run.recording.measurement(metric, service).map_or(&[], |series| &series.history)
     }
 
-    fn host(&mut self, host: HostId) -> &mut HostTrack {
-        self.touched.insert(host);
-        self.hosts.get_mut(&host).expect("all hosts are known from the start")
-    }
-
-    /// The host of a node, if it is the latest node of this host.
-    fn host_of(&mut self, node: NodeId) -> Option<&mut HostTrack> {
-        let host = self.run.recording.census.node(node)?.host;
-        (*self.nodes.entry(host).or_insert(node) == node).then(|| self.host(host))
-    }
-
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change nothing that is shown")]
     fn learn(&mut self, record: &FactRecord) {
         match &record.fact {
             _ if let Some(fault) = self.run.recording.census.fault(record) => self.strike(record, fault),
-            Fact::RaftRole { host, role, term, .. } => self.host(*host).raft = Some((*role, *term)),
-            Fact::Manager { host, event } if *event != ManagerEvent::Started => {
-                let host = self.host(*host);
-                (host.raft, host.leads) = (None, false);
-            }
-            Fact::RaftMember { host, is_member: true } => {
-                self.members.insert(*host);
-            }
-            Fact::RaftMember { host, is_member: false } => {
-                self.members.remove(host);
-            }
-            Fact::Leadership { host, active } => {
-                self.has_swarm = true;
-                self.host(*host).leads = *active;
-            }
-            Fact::NodeCreated { node, host } => {
-                self.nodes.insert(*host, *node);
-                self.host(*host).status = Some(NodeState::Unknown);
-            }
-            Fact::NodeStatus { node, to, .. } => {
-                if let Some(host) = self.host_of(*node) {
-                    host.status = Some(*to);
-                }
-            }
-            Fact::NodeAvailability { node, to, .. } => {
-                if let Some(host) = self.host_of(*node) {
-                    host.availability = *to;
-                }
-            }
-            Fact::NodeRemoved { node } => {
-                if let Some(host) = self.host_of(*node) {
-                    host.status = None;
-                }
-            }
+            Fact::Leadership { .. } => self.has_swarm = true,
             Fact::ServiceCreated { service } => self.specify(*service, record.time),
             Fact::ServiceUpdated { service } => {
                 // Every update runs a job again.
@@ -286,9 +215,6 @@ impl<'a> Replay<'a> {
     }
 
     fn strike(&mut self, record: &FactRecord, fault: &FaultKind) {
-        for host in fault.hosts() {
-            self.host(*host).strike(fault);
-        }
         let setup = self.run.view.setup();
         if !self.cuts.learn(fault, setup) {
             return;
@@ -300,11 +226,11 @@ impl<'a> Replay<'a> {
         }
         for host in setup.hosts.ids() {
             let text = cut.get(&Place::Host(host)).map(|others| cut_off(others, names, self.locale));
-            if self.hosts[&host].cut_off != text {
+            if self.hosts.tracks[&host].cut_off != text {
                 let lacks_majority = cut
                     .get(&Place::Host(host))
-                    .is_some_and(|others| lacks_majority(others, &self.members, setup));
-                let track = self.host(host);
+                    .is_some_and(|others| lacks_majority(others, &self.hosts.members, setup));
+                let track = self.hosts.touch(host);
                 (track.lacks_majority, track.cut_off) = (lacks_majority, text);
             }
         }
@@ -321,12 +247,7 @@ impl<'a> Replay<'a> {
             service.job.get_or_insert_default();
             service.is_global_job = true;
         }
-        let known =
-            service.versions.iter().position(|version| changes(version, spec, Locale::ENGLISH).is_none());
-        let version = known.unwrap_or_else(|| {
-            service.versions.push(spec);
-            service.versions.len() - 1
-        });
+        let version = version_of(spec, &mut service.versions);
         if version != service.version {
             service.version = version;
             for task in service.tasks.clone() {
@@ -370,15 +291,15 @@ impl<'a> Replay<'a> {
 
     /// Nothing more happens at this instant.
     fn instant_over(&mut self, now: SimTime) {
-        for host in std::mem::take(&mut self.touched) {
-            let host = self.hosts.get_mut(&host).expect("all hosts are known");
+        for host in std::mem::take(&mut self.hosts.touched) {
+            let host = self.hosts.tracks.get_mut(&host).expect("all hosts are known");
             let line = host.line(self.locale);
             host.lines.set(now, line);
         }
         let mut unnoticed = BTreeSet::new();
         for task in &self.lost {
             let task = &self.tasks[task];
-            let host = task.track.host.and_then(|host| self.hosts.get(&host));
+            let host = task.track.host.and_then(|host| self.hosts.tracks.get(&host));
             if host.is_some_and(HostTrack::is_unnoticed) {
                 unnoticed.extend(task.service);
             }
@@ -433,17 +354,18 @@ impl<'a> Replay<'a> {
 
     fn cluster(&self, services: &[ServiceNow<'_>]) -> ClusterNow {
         let names = self.run.recording.census.names();
-        let is_down = |host: &HostId| matches!(self.hosts[host].engine, Engine::NoPower | Engine::Down);
-        let running = self.members.iter().filter(|host| !is_down(host)).count();
-        let down = self.hosts.keys().filter(|host| is_down(host));
+        let Hosts { tracks, members, .. } = &self.hosts;
+        let is_down = |host: &HostId| matches!(tracks[host].engine, Engine::NoPower | Engine::Down);
+        let running = members.iter().filter(|host| !is_down(host)).count();
+        let down = tracks.keys().filter(|host| is_down(host));
         let is_idle = !services.iter().any(ServiceNow::is_busy);
         ClusterNow {
             swarm: self.swarm.now(),
             idle: if is_idle { self.swarm.services() } else { Vec::new() },
             asked_for: if is_idle { self.swarm.asked_for() } else { Vec::new() },
-            lacks_majority: self.has_swarm && running * 2 <= self.members.len() && !self.members.is_empty(),
+            lacks_majority: self.has_swarm && running * 2 <= members.len() && !members.is_empty(),
             down: down.map(|host| names.host(*host).to_owned()).collect(),
-            lacks_leader: self.has_swarm && leader(self.hosts.iter().map(|(id, host)| (*id, host))).is_none(),
+            lacks_leader: self.has_swarm && leader(tracks.iter().map(|(id, host)| (*id, host))).is_none(),
             cut_off: self.cuts.worst(self.run.view.setup(), names, self.locale),
         }
     }
@@ -488,7 +410,7 @@ impl<'a> Replay<'a> {
                 "manager": is_manager,
                 "cpus": host.resources.nano_cpus,
                 "memory": host.resources.memory_bytes,
-                "lines": self.hosts[&id].lines.json(|line| json!([line.text, line.concern, line.note, line.is_off, line.is_cut_off, line.leads_term])),
+                "lines": self.hosts.tracks[&id].lines.json(|line| json!([line.text, line.concern, line.note, line.is_off, line.is_cut_off, line.leads_term])),
             })
         });
         hosts.collect()

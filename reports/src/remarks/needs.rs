@@ -12,7 +12,7 @@ use super::Remark;
 use super::series::{Merger, Series};
 use crate::causes::LinkFaults;
 use crate::deadlocks::Deadlocks;
-use crate::fault_groups::{FaultGroup, fault_groups};
+use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::say;
 
@@ -60,7 +60,8 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
             remarks.push(Remark { at, sentence, is_warning: false, about });
         }
     }
-    let faults = if merger.series.is_empty() { Vec::new() } else { fault_groups(recording, locale) };
+    let faults =
+        if merger.series.is_empty() { FaultIndex::default() } else { FaultIndex::of(recording, locale) };
     remarks.extend(merger.series.iter().map(|series| {
         let obstacle = obstacle(series, &faults, recording, locale);
         // Gossip takes a moment. That does not matter if something else was in the way afterwards.
@@ -90,15 +91,14 @@ type Misses<'a> = Series<(&'a MissingNeed, Option<FactId>)>;
 /// The fault that stood between a task and its provider, as the end of a sentence.
 fn obstacle(
     series: &Misses<'_>,
-    faults: &[FaultGroup],
+    faults: &FaultIndex,
     recording: &Recording,
     locale: Locale,
 ) -> Option<String> {
     let (missing, fault) = series.first;
-    let group = |fault: FactId| faults.iter().find(|group| group.facts.contains(&fault));
     if let Some(fault) = fault {
-        return group(fault)
-            .map(|group| format!(", {}", reason_of_fault(&group.words(), group.time, locale)));
+        let group = faults.find(fault)?;
+        return Some(format!(", {}", reason_of_fault(&group.noun, group.time, locale)));
     }
     let provider = missing.provider.filter(|_| missing.reason == Absence::NotAnnounced)?;
     let (objects, links) = (&recording.census, LinkFaults::of(recording, None));
@@ -116,12 +116,7 @@ fn obstacle(
             )
         })?;
     // Gossip can take a detour, so the fault need not be the cause.
-    group(record.id).map(|group| {
-        format!(
-            ", {}",
-            say!(locale, "story-during-fault", fault = group.words(), at = locale.time(group.time))
-        )
-    })
+    faults.find(record.id).map(|group| group.during(locale))
 }
 
 fn missing(series: &Misses<'_>, obstacle: &str, recording: &Recording, locale: Locale) -> String {

@@ -74,28 +74,19 @@ impl<'a> Told<'a> {
             if failing.is_none_or(|(known, _)| known != problem) && *count < REPEATS_MAX {
                 (*failing, *count) = (Some((problem, proxy)), *count + 1);
                 let text = sentence(problem, &self.names.name(proxy), None, "", self.locale);
-                let routes = if keeps_routes {
-                    say!(self.locale, "proxy-keeps-routes")
-                } else {
-                    say!(self.locale, "proxy-drops-routes")
+                let routes = match keeps_routes {
+                    _ if problem == ProxyProblem::NotOnManager => say!(self.locale, "proxy-gets-no-routes"),
+                    true => say!(self.locale, "proxy-keeps-routes"),
+                    false => say!(self.locale, "proxy-drops-routes"),
                 };
-                let routes = if problem == ProxyProblem::NotOnManager {
-                    say!(self.locale, "proxy-gets-no-routes")
-                } else {
-                    routes
-                };
-                self.say(at, format!("{text}: {routes}"), true, proxy, None);
+                let sentence = format!("{text}: {routes}");
+                self.remarks.push(Remark { at, sentence, is_warning: true, about: about(proxy, None) });
             }
         } else if let ProxyFact::PollSucceeds { proxy } = *fact {
             let (failing, _) = self.failing.entry(proxy_name(proxy, self.objects)).or_default();
             if failing.take_if(|(_, named)| *named == proxy).is_some() {
-                self.say(
-                    at,
-                    say!(self.locale, "proxy-lists-again", proxy = self.names.name(proxy)),
-                    false,
-                    proxy,
-                    None,
-                );
+                let sentence = say!(self.locale, "proxy-lists-again", proxy = self.names.name(proxy));
+                self.remarks.push(Remark { at, sentence, is_warning: false, about: about(proxy, None) });
             }
         } else if let ProxyFact::Notices { proxy, service, problem, name } = fact {
             service.iter().for_each(|service| self.unread_labels(at, *proxy, *service));
@@ -116,7 +107,7 @@ impl<'a> Told<'a> {
                         | ProxyProblem::Ignored
                         | ProxyProblem::NotSimulated
                 );
-                self.say(at, text, is_warning, *proxy, *service);
+                self.remarks.push(Remark { at, sentence: text, is_warning, about: about(*proxy, *service) });
             }
         }
     }
@@ -161,40 +152,18 @@ impl<'a> Told<'a> {
         if *count == 1 {
             return self.found.entry((at, name)).or_default().push(service);
         }
-        let last = match (*count).cmp(&(REPEATS_MAX + 1)) {
-            std::cmp::Ordering::Less => false,
-            std::cmp::Ordering::Equal => true,
-            std::cmp::Ordering::Greater => return,
-        };
-        let listed = match tasks {
-            [] => None,
-            _ => Some(self.names.list(tasks.iter().copied(), self.locale).text),
-        };
-        self.say(
-            at,
-            say!(
-                self.locale,
-                "proxy-lists",
-                name,
-                listed,
-                service = self.objects.service_name(service),
-                last
-            ),
-            false,
-            proxy,
-            Some(service),
-        );
+        if *count > REPEATS_MAX + 1 {
+            return;
+        }
+        let last = *count > REPEATS_MAX;
+        let listed = (!tasks.is_empty()).then(|| self.names.list(tasks.iter().copied(), self.locale).text);
+        let about = about(proxy, Some(service));
+        let service = self.objects.service_name(service);
+        let sentence = say!(self.locale, "proxy-lists", name, listed, service, last);
+        self.remarks.push(Remark { at, sentence, is_warning: false, about });
     }
+}
 
-    fn say(
-        &mut self,
-        at: SimTime,
-        sentence: String,
-        is_warning: bool,
-        proxy: TaskId,
-        service: Option<ServiceId>,
-    ) {
-        let about = [Subject::Task(proxy)].into_iter().chain(service.map(Subject::Service)).collect();
-        self.remarks.push(Remark { at, sentence, is_warning, about });
-    }
+fn about(proxy: TaskId, service: Option<ServiceId>) -> Vec<Subject> {
+    [Subject::Task(proxy)].into_iter().chain(service.map(Subject::Service)).collect()
 }

@@ -64,6 +64,7 @@ struct GroupRef {
 #[derive(Clone, Debug)]
 pub(crate) struct CommandLine {
     pub(super) id: CommandId,
+    pub(super) fact: FactId,
     pub(super) host: HostId,
     pub(super) line: Arc<str>,
     /// Exit code, duration, and output; absent while there is no answer.
@@ -96,7 +97,7 @@ pub(super) struct StoryGroups {
 
 impl StoryGroups {
     /// Groups all facts. Facts that are further apart than `window` belong to different groups.
-    pub(super) fn collect(narrator: &Narrator<'_>, loops: &CrashLoops, window: SimDuration) -> Self {
+    pub(super) fn collect(narrator: &Narrator<'_>, loops: &CrashLoops, window: SimDuration) -> Vec<Group> {
         let (recording, replacements) = (narrator.recording, &narrator.replacements);
         let mut story_groups = StoryGroups::default();
         let (merged, ever) = (merged_losses(recording), recording.ended.since(SimTime::ZERO));
@@ -140,7 +141,7 @@ impl StoryGroups {
             story_groups.explanations.push(explains.or(explanation));
         }
         story_groups.add_unallocated(recording, window);
-        story_groups
+        story_groups.groups
     }
 
     /// Adds tasks that stay NEW for long, which no fact records.
@@ -155,14 +156,6 @@ impl StoryGroups {
             let told = FactRecord { time: created.time + ALLOCATION_LONG, ..created.clone() };
             self.join(wording, &told, self.explanation_of(created, recording), &recording.census, window);
         }
-    }
-
-    pub(super) fn len(&self) -> usize {
-        self.groups.len()
-    }
-
-    pub(super) fn groups(&self) -> &[Group] {
-        &self.groups
     }
 
     fn explanation_of(&self, record: &FactRecord, recording: &Recording) -> Option<GroupRef> {
@@ -193,7 +186,11 @@ impl StoryGroups {
     ) -> Option<usize> {
         let (objects, replacements) = (&narrator.recording.census, &narrator.replacements);
         if let Fact::Command { command, host, line } = &record.fact {
-            return Some(self.add_command(record, explanation, *command, *host, line));
+            let (id, host, line) = (*command, *host, Arc::clone(line));
+            let command = Some(CommandLine { id, fact: record.id, host, line, answer: None });
+            self.commands.insert(id, self.groups.len());
+            self.groups.push(Group { command, ..Group::new(FactKind::Command, record, explanation) });
+            return Some(self.groups.len() - 1);
         }
         if let Fact::Answer { command, exit, took, stdout, stderr } = &record.fact {
             let group = self.commands.get(command)?;
@@ -217,21 +214,6 @@ impl StoryGroups {
             return None;
         }
         Some(self.join(wording, record, explanation, objects, window))
-    }
-
-    fn add_command(
-        &mut self,
-        record: &FactRecord,
-        explanation: Option<GroupRef>,
-        command: CommandId,
-        host: HostId,
-        line: &Arc<str>,
-    ) -> usize {
-        let typed = CommandLine { id: command, host, line: Arc::clone(line), answer: None };
-        let group = Group::new(FactKind::Command, Age::Current, String::new(), record, explanation);
-        self.groups.push(Group { command: Some(typed), ..group });
-        self.commands.insert(command, self.groups.len() - 1);
-        self.groups.len() - 1
     }
 
     /// Adds a fact to an open group, or opens a new one.
@@ -258,7 +240,8 @@ impl StoryGroups {
         let open = self.open.get(&key).copied();
         let open = open.filter(|group| record.time.since(self.groups[*group].latest()) <= merge_window);
         let index = open.unwrap_or_else(|| {
-            self.groups.push(Group::new(kind, age, key.detail.clone(), record, explanation));
+            let detail = key.detail.clone();
+            self.groups.push(Group { age, detail, ..Group::new(kind, record, explanation) });
             self.open.insert(key, self.groups.len() - 1);
             self.groups.len() - 1
         });
@@ -359,7 +342,8 @@ pub(crate) fn merge_window(kind: FactKind, window: SimDuration) -> SimDuration {
 impl Group {
     /// A group without a reason that begins with this fact.
     pub(crate) fn alone(wording: Wording, record: &FactRecord) -> Self {
-        let mut group = Group::new(wording.kind, wording.age, wording.detail, record, None);
+        let Wording { kind, age, detail, .. } = wording;
+        let mut group = Group { age, detail, ..Group::new(kind, record, None) };
         group.add(record);
         group
     }
@@ -385,22 +369,19 @@ impl Group {
     pub(crate) fn add(&mut self, record: &FactRecord) {
         let (first, last) = span(record);
         (self.first, self.last) = (self.first.min(first), self.last.max(last));
-        self.members.push(GroupMember::of(record));
+        let node = if let Fact::TaskAssigned { node, .. } = record.fact { Some(node) } else { None };
+        let requests = if let Fact::RequestsFailed(failed) = &record.fact { failed.count } else { 0 };
+        let subject = record.fact.subject();
+        self.members.push(GroupMember { fact: record.id, time: record.time, subject, node, requests });
     }
 
-    fn new(
-        kind: FactKind,
-        age: Age,
-        detail: String,
-        record: &FactRecord,
-        explanation: Option<GroupRef>,
-    ) -> Self {
+    fn new(kind: FactKind, record: &FactRecord, explanation: Option<GroupRef>) -> Self {
         let (first, last) = span(record);
         let reason = |found: GroupRef| Reason { group: found.group, facts: [found.fact].into() };
         Group {
             kind,
-            age,
-            detail,
+            age: Age::Current,
+            detail: String::new(),
             first,
             last,
             members: Vec::new(),
@@ -418,13 +399,5 @@ impl Group {
         let (kind, detail, reason, command) =
             (self.kind, self.detail.clone(), self.reason.clone(), self.command.clone());
         Group { kind, age: self.age, detail, first, last, members, reason, command }
-    }
-}
-
-impl GroupMember {
-    fn of(record: &FactRecord) -> Self {
-        let node = if let Fact::TaskAssigned { node, .. } = record.fact { Some(node) } else { None };
-        let requests = if let Fact::RequestsFailed(failed) = &record.fact { failed.count } else { 0 };
-        GroupMember { fact: record.id, time: record.time, subject: record.fact.subject(), node, requests }
     }
 }

@@ -9,7 +9,7 @@ use sim_core::model::details::{Action, ErrorReason};
 use sim_core::model::{CommandId, Fact};
 use sim_core::progress::{ProgressEnd, ServiceProgress};
 
-use super::groups::{CommandLine, Group, Reason, StoryGroups};
+use super::groups::{CommandLine, Group, Reason};
 use super::narrator::{Narrator, StoryName};
 use crate::causes::late_effect;
 use crate::changes::changes_nothing;
@@ -30,14 +30,10 @@ const JUST_NOW: SimDuration = SimDuration::from_secs(1);
 const TIME_WIDTH: usize = 11;
 
 /// The whole story, or an excerpt: the lines that start in an interval, without the output of commands.
-pub(super) fn print(
-    story_groups: &StoryGroups,
-    narrator: &Narrator<'_>,
-    excerpt: Option<Range<SimTime>>,
-) -> Text {
+pub(super) fn print(groups: &[Group], narrator: &Narrator<'_>, excerpt: Option<Range<SimTime>>) -> Text {
     let (recording, locale) = (narrator.recording, narrator.locale);
     let mut printer = Printer {
-        story_groups,
+        groups,
         recording,
         objects: &recording.census,
         locale,
@@ -48,24 +44,18 @@ pub(super) fn print(
         last_lines: BTreeMap::new(),
         unread: Vec::new(),
     };
-    let mut order: Vec<usize> = (0..story_groups.len()).collect();
-    order.retain(|index| {
-        excerpt.as_ref().is_none_or(|times| times.contains(&story_groups.groups()[*index].first))
-    });
+    let is_shown = |time: SimTime| excerpt.as_ref().is_none_or(|times| times.contains(&time));
+    let mut order: Vec<usize> = (0..groups.len()).filter(|index| is_shown(groups[*index].first)).collect();
     // The removal of a node and the end of its tasks are one commit, which lists the tasks first.
-    order.sort_by_key(|index| {
-        let group = &story_groups.groups()[*index];
-        (group.first, group.kind != FactKind::NodeRemoved)
-    });
-    let is_shown = |remark: &Remark| excerpt.as_ref().is_none_or(|times| times.contains(&remark.at));
+    order.sort_by_key(|index| (groups[*index].first, groups[*index].kind != FactKind::NodeRemoved));
     let asides =
         [super::reachability::lines(recording, locale), super::late::lines(recording, locale)].concat();
     let mut remarks: Vec<Remark> =
         asides.into_iter().map(Remark::aside).chain(remarks(recording, locale)).collect();
     remarks.sort_by_key(|remark| remark.at);
-    let mut remarks = remarks.into_iter().filter(is_shown).peekable();
+    let mut remarks = remarks.into_iter().filter(|remark| is_shown(remark.at)).peekable();
     for index in order {
-        while let Some(line) = remarks.next_if(|remark| remark.at < story_groups.groups()[index].first) {
+        while let Some(line) = remarks.next_if(|remark| remark.at < groups[index].first) {
             printer.remark(line);
         }
         printer.group(index);
@@ -75,7 +65,7 @@ pub(super) fn print(
 }
 
 struct Printer<'a> {
-    story_groups: &'a StoryGroups,
+    groups: &'a [Group],
     recording: &'a Recording,
     objects: &'a ObjectIndex,
     locale: Locale,
@@ -111,7 +101,7 @@ impl Printer<'_> {
     }
 
     fn group(&mut self, index: usize) {
-        let group = &self.story_groups.groups()[index];
+        let group = &self.groups[index];
         let indent = if group.kind.weight() == Weight::Headline { "" } else { "  " };
         self.text.push(Tone::Faint, format!("{:>TIME_WIDTH$}", time::seconds(group.first)));
         self.text.plain(format!("  {indent}"));
@@ -143,7 +133,7 @@ impl Printer<'_> {
     /// The last line about each name.
     fn last_lines(&mut self) -> &BTreeMap<(bool, StoryName), LastLine> {
         for index in std::mem::take(&mut self.unread) {
-            let group = &self.story_groups.groups()[index];
+            let group = &self.groups[index];
             let line = LastLine { group: index, reason: group.reason.as_ref().map(|reason| reason.group) };
             for member in &group.members {
                 let name = StoryName::of(member.subject, self.objects);
@@ -159,7 +149,7 @@ impl Printer<'_> {
     /// True if the reader knows the reason of a group: it stands just above, or the last line about the same things
     /// had the same reason or is the reason.
     fn is_clear(&mut self, group: &Group, reason: &Reason) -> bool {
-        let groups = self.story_groups.groups();
+        let groups = self.groups;
         let is_headline = group.kind.weight() == Weight::Headline;
         let cause_of = |index: &usize| groups[*index].reason.as_ref().map(|reason| reason.group);
         let is_read = std::iter::successors(self.known_reason, cause_of).any(|known| known == reason.group);
@@ -177,7 +167,7 @@ impl Printer<'_> {
 
     /// The reason of a line. What follows the end of a task is introduced by "after", unless it is a headline.
     fn reason(&self, reason: &Reason, line: &Group) -> String {
-        let cause = self.story_groups.groups()[reason.group].only(&reason.facts);
+        let cause = self.groups[reason.group].only(&reason.facts);
         let group = self.narrator.seen_from(cause, line.members[0].fact);
         let end = group.kind.end_of_task().filter(|_| line.kind.weight() != Weight::Headline);
         match (&group.command, end) {
@@ -189,7 +179,7 @@ impl Printer<'_> {
                 say!(self.locale, key, names, at = self.locale.time(group.first))
             }
             (None, None) if group.kind.is_fault() => {
-                reason_of_fault(&self.narrator.fault(group.members[0].fact).words(), group.first, self.locale)
+                reason_of_fault(&self.narrator.fault(group.members[0].fact).noun, group.first, self.locale)
             }
             (None, None) => match group.kind.update_reason() {
                 Some(key) => say!(
@@ -206,8 +196,7 @@ impl Printer<'_> {
 
     fn command(&mut self, command: &CommandLine, at: SimTime) {
         self.text.plain(format!("{}$ ", self.objects.names().host(command.host)));
-        self.text.push(Tone::Command, typed(&command.line));
-        self.text.end_line();
+        self.text.line(Tone::Command, typed(&command.line));
         if self.is_excerpt {
             return;
         }
@@ -276,8 +265,7 @@ impl Printer<'_> {
 
     fn continuation(&mut self, tone: Tone, line: &str) {
         self.text.plain(format!("{:TIME_WIDTH$}    ", ""));
-        self.text.push(tone, line.trim_end());
-        self.text.end_line();
+        self.text.line(tone, line.trim_end());
     }
 }
 

@@ -231,7 +231,7 @@ impl<'a> Narrator<'a> {
     /// A single fact as a sentence. A command or a fault is a noun phrase: `crash of w1`.
     pub(crate) fn fact(&self, record: &FactRecord) -> String {
         if self.objects().fault(record).is_some() {
-            return self.fault(record.id).words();
+            return self.fault(record.id).noun.clone();
         }
         let group = Group::alone(self.describe(record), record);
         self.sentence(&group, &self.names(&group))

@@ -115,7 +115,7 @@ fn label(
         Label::Cause(cause) => cause_name(cause, locale),
         Label::Fault(fact) => {
             let fault = faults.group(fact);
-            say!(locale, "report-fault-at", fault = fault.words(), at = locale.time(fault.time))
+            say!(locale, "report-fault-at", fault = fault.noun, at = locale.time(fault.time))
         }
     }
 }

@@ -3,12 +3,12 @@ use std::collections::BTreeMap;
 
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
-use sim_core::model::setup::Origin;
 use sim_core::model::{Fact, NetworkId, ObjectId, ServiceId, ServiceSpec, TrafficId};
 use sim_core::record::Existence;
 
 use crate::Run;
 use crate::locale::Locale;
+use crate::losses::is_client;
 use crate::say;
 
 /// The names of a service that other services have too.
@@ -32,17 +32,9 @@ pub(super) fn of_traffic(traffic: TrafficId, run: &Run<'_>, locale: Locale) -> V
     let start = recording.facts.iter().find(|record| record.fact == Fact::Traffic { traffic });
     let start = start.map_or(recording.ended, |start| start.time);
     let name = source.address.strip_prefix("tasks.").unwrap_or(&source.address);
-    let is_client = |spec: &&ServiceSpec| match &source.origin {
-        Origin::Outside { .. } => false,
-        Origin::Tasks { service } => spec.annotations.name == *service,
-        Origin::Calls { image } => {
-            let used = &spec.task.container.image;
-            used == image || sim_core::model::setup::image_name(used) == image
-        }
-    };
     let shared_at = |time: SimTime| {
-        let mut networks =
-            recording.specs.present(time).filter(is_client).flat_map(|spec| &spec.task.networks);
+        let clients = recording.specs.present(time).filter(|spec| is_client(spec, source));
+        let mut networks = clients.flat_map(|spec| &spec.task.networks);
         networks.find_map(|attachment| shared(name, attachment.network, time, recording, locale))
     };
     let last =

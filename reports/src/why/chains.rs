@@ -42,11 +42,10 @@ pub(super) fn shortened(last: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_
         if !hidden.contains(&index) {
             cause_line(cause, run, narrator, text);
         } else if index == hidden.start {
-            text.push(
+            text.line(
                 Tone::Faint,
                 format!("{INDENT}  {}", say!(narrator.locale, "why-more-causes", count = hidden.len())),
             );
-            text.end_line();
         }
     }
 }

@@ -2,8 +2,9 @@
 use std::collections::BTreeMap;
 
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{ContainerEvent, Fact, TaskId, TaskSpec, TaskState};
+use sim_core::model::{TaskId, TaskSpec, TaskState};
 
+use super::history::{Lifetime, lifetimes};
 use crate::losses::has_check;
 
 use crate::story::Narrator;
@@ -22,20 +23,13 @@ struct Kind {
 /// Which of these tasks hang at the end of the run, and which hung before their containers ended.
 pub(super) fn hangs(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
     let (objects, setup) = (&run.recording.census, run.view.setup());
-    let (mut starts, mut ends) = (BTreeMap::new(), BTreeMap::new());
-    for record in &run.recording.facts {
-        let Fact::Container { task, event, .. } = record.fact else { continue };
-        if event == ContainerEvent::Started {
-            starts.entry(task).or_insert(record.time);
-        } else if matches!(event, ContainerEvent::Exited { .. } | ContainerEvent::Lost) {
-            ends.entry(task).or_insert(record.time);
-        }
-    }
+    let lifetimes = lifetimes(run.recording);
     let hang = |task: TaskId| {
-        let (entry, end) = (objects.task(task)?, ends.get(&task).copied());
+        let Lifetime { start, end } = lifetimes.get(&task).copied().unwrap_or_default();
+        let (entry, end) = (objects.task(task)?, end.map(|end| end.time));
         // A container that the run began with has no fact for its start.
         let is_initial = entry.has_run && (entry.state == TaskState::Running || end.is_some());
-        let start = starts.get(&task).copied().or(is_initial.then_some(SimTime::ZERO))?;
+        let start = start.map(|start| start.time).or(is_initial.then_some(SimTime::ZERO))?;
         let spec: &TaskSpec = match run.view.store().and_then(|store| store.task(task)) {
             Some(stored) => &stored.spec,
             None => &narrator.spec_of(task)?.task,

@@ -2,37 +2,24 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::internal::{FaultKind, Faults};
-use sim_core::model::{ContainerEvent, Fact, FactRecord, NodeId, NodeState, Subject, TaskId};
+use sim_core::model::{Fact, FactRecord, NodeId, NodeState, Subject, TaskId};
 
+use super::history::lifetimes;
 use super::reasons::because;
 use crate::losses::WritableMount;
 use crate::story::Narrator;
-use crate::updates::origin_of;
+use crate::updates::origin;
 use crate::words::FactKind;
 use crate::{Run, say};
-
-/// The start and the end of a container.
-#[derive(Default)]
-struct Lifetime<'a> {
-    start: Option<&'a FactRecord>,
-    end: Option<&'a FactRecord>,
-}
 
 /// The last time that one of these tasks, oldest first, started beside its predecessor without `start-first`, and why.
 pub(super) fn overlap(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
     let locale = narrator.locale;
-    let mut lifetimes = BTreeMap::<TaskId, Lifetime<'_>>::new();
+    let lifetimes = lifetimes(run.recording);
     // The tasks that started after the longest wait, and the times that each node went Down.
     let (mut impatient, mut downs) = (BTreeSet::new(), BTreeMap::<NodeId, Vec<&FactRecord>>::new());
     for record in &run.recording.facts {
-        if let Fact::Container { task, event, .. } = record.fact {
-            let lifetime = lifetimes.entry(task).or_default();
-            if event == ContainerEvent::Started {
-                lifetime.start.get_or_insert(record);
-            } else if matches!(event, ContainerEvent::Exited { .. } | ContainerEvent::Lost) {
-                lifetime.end.get_or_insert(record);
-            }
-        } else if let Fact::TaskDesired { task, .. } = record.fact
+        if let Fact::TaskDesired { task, .. } = record.fact
             && narrator.describe(record).kind == FactKind::TaskStartsAnyway
         {
             impatient.insert(task);
@@ -79,9 +66,8 @@ pub(super) fn overlap(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) 
 
 /// That a container outlived the status of its node. None if its host was frozen, so that it did not run.
 fn down_reason(down: &FactRecord, old: &str, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
-    let locale = narrator.locale;
     let Subject::Node(node) = down.fact.subject() else { return None };
-    let origin = origin_of(run.recording, down.id).and_then(|origin| run.recording.fact(origin));
+    let origin = origin(run.recording, down.id);
     if origin
         .is_some_and(|origin| matches!(run.recording.census.fault(origin), Some(FaultKind::Freeze { .. })))
     {
@@ -89,5 +75,5 @@ fn down_reason(down: &FactRecord, old: &str, run: &Run<'_>, narrator: &Narrator<
     }
     let because = origin.map(|origin| because(origin, narrator));
     let node = run.recording.census.node_name(node);
-    Some(say!(locale, "why-outlived-node", node, because, old))
+    Some(say!(narrator.locale, "why-outlived-node", node, because, old))
 }

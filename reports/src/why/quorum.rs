@@ -13,7 +13,7 @@ use crate::locale::Locale;
 use crate::say;
 
 use crate::story::Narrator;
-use crate::updates::origin_of;
+use crate::updates::origin;
 
 /// Names that ask about the managers as a whole, unless something else has them.
 pub(super) const NAMES: [&str; 3] = ["leader", "quorum", "managers"];
@@ -173,20 +173,17 @@ fn absences(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<
     let mut by_reason = BTreeMap::<(Option<FactId>, bool), Vec<String>>::new();
     for host in managers.absent() {
         let lost_disk = || {
-            let faults = recording.census.faults().all().iter();
-            faults
-                .rev()
-                .find(
-                    |record| matches!(&*record.kind, FaultKind::LoseDisk { hosts } if hosts.contains(&host)),
-                )
-                .map(|record| record.id)
+            let mut faults = recording.census.faults().all().iter();
+            let loses_it =
+                |kind: &FaultKind| matches!(kind, FaultKind::LoseDisk { hosts } if hosts.contains(&host));
+            faults.rfind(|fault| loses_it(&fault.kind)).map(|fault| fault.id)
         };
         let left = || {
             let is_own = |record: &&FactRecord| {
                 matches!(record.fact, Fact::Manager { .. }) && record.fact.subject() == Subject::Host(host)
             };
             let last = recording.facts.iter().rfind(is_own)?;
-            let origin = recording.fact(origin_of(recording, last.id)?)?;
+            let origin = origin(recording, last.id)?;
             let has_ended = matches!(last.fact, Fact::Manager { event: ManagerEvent::Ended, .. });
             (has_ended
                 && (matches!(origin.fact, Fact::Command { .. })

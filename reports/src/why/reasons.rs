@@ -254,17 +254,17 @@ fn placement(task: TaskId, run: &Run<'_>, locale: Locale) -> Option<String> {
 
 /// Why a node has won. The English belongs to the scheduler.
 fn ranking(won_by: WonBy, objects: &ObjectIndex, locale: Locale) -> String {
-    let (key, other) = match won_by {
-        WonBy::OnlyNode => ("rank-only-node", None),
-        WonBy::OnlyNodeOfBranch => ("rank-only-node-of-branch", None),
-        WonBy::FewerFailures(other) => ("rank-fewer-failures", Some(other)),
-        WonBy::FewerTasksOfService(other) => ("rank-fewer-tasks-of-service", Some(other)),
-        WonBy::FewerTasks(other) => ("rank-fewer-tasks", Some(other)),
-        WonBy::Tie(other) => ("rank-tie", Some(other)),
-        WonBy::OrderOfGroup(other) => ("rank-order-of-group", Some(other)),
-        WonBy::ClassicStrategy => ("rank-classic", None),
+    let key = match won_by {
+        WonBy::OnlyNode => "rank-only-node",
+        WonBy::OnlyNodeOfBranch => "rank-only-node-of-branch",
+        WonBy::FewerFailures(_) => "rank-fewer-failures",
+        WonBy::FewerTasksOfService(_) => "rank-fewer-tasks-of-service",
+        WonBy::FewerTasks(_) => "rank-fewer-tasks",
+        WonBy::Tie(_) => "rank-tie",
+        WonBy::OrderOfGroup(_) => "rank-order-of-group",
+        WonBy::ClassicStrategy => "rank-classic",
     };
-    let other = other.map(|other| objects.node_name(other)).unwrap_or_default();
+    let other = won_by.rival().map(|other| objects.node_name(other)).unwrap_or_default();
     locale
         .find_with(key, &[("node", other.into())])
         .unwrap_or_else(|| won_by.text(|node| objects.node_name(node)))
@@ -278,17 +278,8 @@ fn answer(record: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>) -> Option
     if *exit == 0 {
         return Some(say!(locale, "why-was-answered", at, took));
     }
-    let obstacle = joins::obstacle(record, run).map_or_else(String::new, |fault| {
-        format!(
-            ", {}",
-            say!(
-                locale,
-                "story-during-fault",
-                fault = narrator.fault(fault.id).words(),
-                at = locale.time(fault.time)
-            )
-        )
-    });
+    let obstacle = joins::obstacle(record, run);
+    let obstacle = obstacle.map_or_else(String::new, |fault| narrator.fault(fault.id).during(locale));
     let errors = run.recording.command_details(*command).errors.iter();
     let errors: Vec<&str> = errors.flat_map(|error| error.printed.lines()).collect();
     Some(say!(locale, "why-failed", at, took, exit, obstacle, errors = errors.join("; ")))

@@ -5,7 +5,7 @@ use sim_core::model::{Absence, FactId, MissingNeed, ServiceId, Subject, TaskId};
 use super::{addresses, obstacles, waits};
 use crate::deadlocks::{Deadlocks, awaited};
 use crate::locale::Locale;
-use crate::remarks::remarks;
+use crate::remarks::{Remark, latest_warnings};
 use crate::story::Narrator;
 use crate::words::needed;
 use crate::{Run, say};
@@ -114,11 +114,6 @@ fn recent_warnings(service: ServiceId, recording: &Recording, locale: Locale) ->
     let is_recent = |ended: Option<FactId>| ended.is_none() || ended == last_end;
     let recent: Vec<Subject> =
         own().filter(|(_, task)| is_recent(task.ended)).map(|(task, _)| Subject::Task(task)).collect();
-    let mut warnings = remarks(recording, locale);
-    warnings.retain(|remark| remark.is_warning && remark.about.iter().any(|about| recent.contains(about)));
-    let earlier = warnings.len().saturating_sub(TROUBLES_MAX);
-    warnings[earlier..]
-        .iter()
-        .map(|remark| say!(locale, "why-warning", at = locale.time(remark.at), sentence = remark.sentence))
-        .collect()
+    let is_about_them = |remark: &Remark| remark.about.iter().any(|about| recent.contains(about));
+    latest_warnings(TROUBLES_MAX, is_about_them, recording, locale)
 }

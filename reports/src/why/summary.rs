@@ -12,9 +12,9 @@ use super::{
     addresses, aliases, commands, hangs, needs, obstacles, overlaps, quorum, roots, traffic, updates,
 };
 use crate::locale::Locale;
-use crate::remarks::remarks;
+use crate::remarks::{Remark, latest_warnings};
 use crate::story::Narrator;
-use crate::updates::origin_of;
+use crate::updates::origin;
 use crate::{Run, data, say};
 
 /// Maximum number of services of one command that get conclusions.
@@ -59,7 +59,8 @@ pub(super) fn summary(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) 
         Subject::Run => sentences.extend(needs::of_run(run.recording, locale)),
         Subject::Host(_) | Subject::Network(_) => {}
     }
-    sentences.extend(warnings(subject, run.recording, locale));
+    let concerns = |remark: &Remark| remark.concerns(subject, run.recording);
+    sentences.extend(latest_warnings(WARNINGS_MAX, concerns, run.recording, locale));
     sentences.extend(whereabouts(subject, run.recording, locale));
     sentences
 }
@@ -76,16 +77,6 @@ fn whereabouts(subject: Subject, recording: &Recording, locale: Locale) -> Vec<S
     let Some(service) = service.and_then(|service| objects.service(service)) else { return Vec::new() };
     let own = data::troubles(recording).into_iter().find(|trouble| trouble.service == service.name);
     own.map_or_else(Vec::new, |trouble| trouble.whereabouts(objects, locale))
-}
-
-/// The latest warnings of the story about a subject.
-fn warnings(subject: Subject, recording: &Recording, locale: Locale) -> impl Iterator<Item = String> {
-    let mut warnings = remarks(recording, locale);
-    warnings.retain(|remark| remark.is_warning && remark.concerns(subject, recording));
-    let earlier = warnings.len().saturating_sub(WARNINGS_MAX);
-    warnings.into_iter().skip(earlier).map(move |remark| {
-        say!(locale, "why-warning", at = locale.time(remark.at), sentence = remark.sentence)
-    })
 }
 
 fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
@@ -106,16 +97,14 @@ fn of_task(task: TaskId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> 
     let locale = narrator.locale;
     let mut sentences = obstacles::of_task(task, run, narrator);
     sentences.extend(hangs::hangs(&[task], run, narrator));
-    let service = run.recording.census.task(task).and_then(|task| task.service);
-    sentences
-        .extend(service.into_iter().flat_map(|service| needs::of_service(service, run.recording, locale)));
-    let is_past = run.recording.census.task(task).is_some_and(|task| task.ended.is_some());
-    sentences.extend(
-        service
-            .filter(|_| !is_past)
-            .into_iter()
-            .flat_map(|service| roots::of_service(service, run, narrator)),
-    );
+    let entry = run.recording.census.task(task);
+    let service = entry.and_then(|task| task.service);
+    if let Some(service) = service {
+        sentences.extend(needs::of_service(service, run.recording, locale));
+        if entry.is_some_and(|task| task.ended.is_none()) {
+            sentences.extend(roots::of_service(service, run, narrator));
+        }
+    }
     sentences.extend(addresses::of_task(task, run, locale));
     sentences.extend(service.and_then(|service| updates::failure_action(service, Some(task), run, narrator)));
     let successor =
@@ -133,10 +122,8 @@ fn last_changed_by(command: CommandId, recording: &Recording) -> Vec<ServiceId> 
             changes.insert(service, record.id);
         }
     }
-    changes.retain(|_, change| {
-        let origin = origin_of(recording, *change).and_then(|origin| recording.fact(origin));
-        origin.is_some_and(|origin| origin.fact.subject() == Subject::Command(command))
-    });
+    let is_asked = |origin: &FactRecord| origin.fact.subject() == Subject::Command(command);
+    changes.retain(|_, change| origin(recording, *change).is_some_and(is_asked));
     changes.into_keys().collect()
 }
 

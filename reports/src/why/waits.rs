@@ -16,6 +16,7 @@ use super::crash_loops::crash_loops;
 use super::slots::SlotReason;
 use super::{traffic, updates};
 use crate::Run;
+use crate::causes::ends_container;
 use crate::locale::Locale;
 use crate::losses::has_check;
 use crate::say;
@@ -88,22 +89,9 @@ impl Containers {
             }
             let Fact::Container { task, host, event } = record.fact else { continue };
             containers.steps.insert(task, (record.time, event));
-            let end = match event {
-                ContainerEvent::Lost => Some(true),
-                ContainerEvent::Exited { .. } => Some(false),
-                ContainerEvent::Pulling
-                | ContainerEvent::Pulled
-                | ContainerEvent::Created
-                | ContainerEvent::Started
-                | ContainerEvent::Healthy
-                | ContainerEvent::Unhealthy
-                | ContainerEvent::StopSignal
-                | ContainerEvent::Killed
-                | ContainerEvent::Unmanaged => None,
-            };
-            if let Some(end) = end {
+            if ends_container(&record.fact) {
                 containers.running.remove(&task);
-                containers.over.insert(task, (record.time, end));
+                containers.over.insert(task, (record.time, event == ContainerEvent::Lost));
             } else {
                 containers.over.remove(&task);
                 if event == ContainerEvent::Started {
@@ -406,9 +394,7 @@ impl FinalState<'_> {
                 sentence = say!(self.locale, "why-node-has-replaced", sentence, left);
             }
         }
-        let mut sentences = vec![sentence];
-        sentences.extend(self.awaited_role(node));
-        Some(sentences)
+        Some([sentence].into_iter().chain(self.awaited_role(node)).collect())
     }
 
     /// Why a node does not have its desired role yet.

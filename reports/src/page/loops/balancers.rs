@@ -2,15 +2,14 @@
 use std::collections::BTreeMap;
 
 use serde_json::Value;
-use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Origin;
-use sim_core::model::{BackendEvent, ContainerEvent, Fact, FactRecord, HostId, ObjectId, ServiceId, TaskId};
+use sim_core::model::{BackendEvent, Fact, FactRecord, HostId, ObjectId, ServiceId, TaskId};
 
 use crate::Run;
-use crate::causes::is_fault_cause;
-use crate::page::Indices;
+use crate::causes::{ends_container, is_fault_cause};
 use crate::page::rows::{NONE, differences, id, number, time};
+use crate::page::{Indices, emptied_balancers};
 
 /// The number of hosts whose load balancers are followed for one service.
 const HOSTS_MAX: usize = 3;
@@ -50,28 +49,17 @@ impl<'a> Balancers<'a> {
     }
 
     pub(super) fn learn(&mut self, record: &FactRecord) {
-        if let Some(
-            FaultKind::Crash { hosts } | FaultKind::LoseDisk { hosts } | FaultKind::Kill { hosts, .. },
-        ) = self.run.recording.census.fault(record)
-        {
-            // What a load balancer knew is lost with it.
-            for host in hosts {
-                for task in self.listed.remove(host).unwrap_or_default() {
-                    self.close(task, *host, record.time, None);
-                }
+        for host in emptied_balancers(record, self.run) {
+            for task in self.listed.remove(host).unwrap_or_default() {
+                self.close(task, *host, record.time, None);
             }
         }
         let Fact::Backends { host, service, event, tasks, .. } = &record.fact else { return };
         if !self.hosts.get_mut(service).is_some_and(|hosts| follow(hosts, *host)) {
             return;
         }
-        let cause = self.run.recording.fact(record.cause).filter(|cause| {
-            let has_ended = matches!(
-                cause.fact,
-                Fact::Container { event: ContainerEvent::Exited { .. } | ContainerEvent::Lost, .. }
-            );
-            has_ended || is_fault_cause(&cause.fact)
-        });
+        let cause = self.run.recording.fact(record.cause);
+        let cause = cause.filter(|cause| ends_container(&cause.fact) || is_fault_cause(&cause.fact));
         for task in tasks.iter().copied() {
             if *event != BackendEvent::Added {
                 self.close(task, *host, record.time, cause.map(|cause| cause.time));

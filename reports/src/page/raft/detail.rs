@@ -18,7 +18,7 @@ const LARGE_RUN_FACTS: usize = 20_000;
 /// The times without details.
 pub(super) struct Detail {
     /// First and last time of each gap, in order.
-    gaps: Vec<(SimTime, SimTime)>,
+    pub(super) gaps: Vec<(SimTime, SimTime)>,
     /// The number of items that the page has in detail.
     pub(super) budget: usize,
 }
@@ -39,10 +39,6 @@ impl Detail {
         times.sort_unstable();
         let lost = (since > SimTime::ZERO).then_some((SimTime::ZERO, since));
         Detail { gaps: lost.into_iter().chain(gaps(&times, &turns, budget)).collect(), budget }
-    }
-
-    pub(super) fn gaps(&self) -> &[(SimTime, SimTime)] {
-        &self.gaps
     }
 
     /// True if the page has all details of a time.
