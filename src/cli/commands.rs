@@ -24,22 +24,17 @@ pub(crate) mod sweep;
 pub(crate) mod test;
 pub(crate) mod why;
 
-use std::panic::{AssertUnwindSafe, catch_unwind};
-
 use scenarios::kubernetes::End;
 use scenarios::reporting::{describe, expectations};
 use scenarios::{Scenario, ScenarioOptions, limits};
 
 use crate::arguments::Selection;
-use crate::failure::CliError;
+use crate::failure::{CliError, catch_bug};
 use crate::source::{ScenarioSource, StackOptions};
 
 /// Runs a scenario. A failed assertion in the simulator becomes an error instead of a panic.
 fn simulate<R>(scenario: &Scenario, label: &str, run: impl FnOnce() -> R) -> Result<R, CliError> {
-    catch_unwind(AssertUnwindSafe(run)).map_err(|_| {
-        let run = format!("please report this with the scenario {label} and the seed {}", scenario.seed);
-        CliError::Bug { run }
-    })
+    catch_bug(&format!("the scenario {label} and the seed {}", scenario.seed), run)
 }
 
 /// Rejects a run that is too long for `--check`, which keeps a state hash for every virtual second.

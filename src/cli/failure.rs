@@ -1,5 +1,6 @@
 //! Errors of commands.
 use std::io;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 
 use scenarios::ScenarioErrors;
@@ -31,6 +32,12 @@ pub(crate) enum CliError {
         /// How to reproduce it.
         run: String,
     },
+}
+
+/// Does work that simulates. A failed assertion becomes an error, which asks for a report with these inputs.
+pub(crate) fn catch_bug<R>(inputs: &str, work: impl FnOnce() -> R) -> Result<R, CliError> {
+    let bug = |_| CliError::Bug { run: format!("please report this with {inputs}") };
+    catch_unwind(AssertUnwindSafe(work)).map_err(bug)
 }
 
 impl From<Exceeded> for CliError {

@@ -4,7 +4,7 @@ mod paths;
 mod read;
 mod write;
 
-pub(crate) use self::checks::{check_distinct, check_report, check_trace, is_report};
+pub(crate) use self::checks::{check_distinct, check_folder, check_report, check_trace, is_report};
 pub(crate) use self::paths::{
     STANDARD, STANDARD_LABEL, canonical, folder_of_standard_output, is_in_same_folder, is_standard_output,
     label,

@@ -4,6 +4,7 @@
 //! and files are written completely or not at all.
 mod advice;
 mod arguments;
+mod child;
 mod commands;
 mod failure;
 mod files;
@@ -38,17 +39,16 @@ enum ExitStatus {
 }
 
 fn main() -> ExitCode {
+    run().unwrap_or_else(|failure| {
+        output::print_failure(&failure);
+        ExitCode::from(failure.exit_code())
+    })
+}
+
+fn run() -> Result<ExitCode, CliError> {
     let matches = help::command().try_get_matches();
-    let arguments = match matches.and_then(|mut matches| Arguments::from_arg_matches_mut(&mut matches)) {
-        Ok(arguments) => arguments,
-        Err(error) => match better_error(&error) {
-            Some(failure) => {
-                output::print_failure(&failure);
-                return ExitCode::from(failure.exit_code());
-            }
-            None => error.exit(),
-        },
-    };
+    let arguments = matches.and_then(|mut matches| Arguments::from_arg_matches_mut(&mut matches));
+    let arguments = arguments.map_err(|error| better_error(&error).unwrap_or_else(|| error.exit()))?;
     let outcome = match arguments.command {
         CliCommand::Run(arguments) => commands::run::run(&arguments),
         CliCommand::Test(arguments) => commands::test::run(&arguments),
@@ -72,19 +72,9 @@ fn main() -> ExitCode {
         CliCommand::Completions(arguments) => commands::completions::run(&arguments),
         CliCommand::Man(arguments) => commands::man::run(&arguments),
         CliCommand::Schema => commands::schema::run(),
-        CliCommand::Conform(arguments) => match commands::conform::run(&arguments) {
-            Ok(code) => return ExitCode::from(code),
-            Err(failure) => Err(failure),
-        },
+        CliCommand::Conform(arguments) => return commands::conform::run(&arguments).map(ExitCode::from),
     };
-    match outcome {
-        Ok(ExitStatus::Passed) => ExitCode::SUCCESS,
-        Ok(ExitStatus::Failed) => ExitCode::from(1),
-        Err(failure) => {
-            output::print_failure(&failure);
-            ExitCode::from(failure.exit_code())
-        }
-    }
+    Ok(if outcome? == ExitStatus::Passed { ExitCode::SUCCESS } else { ExitCode::from(1) })
 }
 
 /// A better error than clap's for a scenario without a command, and for a command without its scenario.

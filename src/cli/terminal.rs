@@ -1,5 +1,6 @@
 //! Reads the lines of the lab shell from a terminal, with history and completion, and prints what they print.
 use reports::locale::Locale;
+use reports::{Text, Tone};
 use rustyline::completion::Completer;
 use rustyline::error::ReadlineError;
 use rustyline::highlight::Highlighter;
@@ -65,26 +66,30 @@ fn unusable(error: ReadlineError) -> CliError {
     )
 }
 
-/// Prints a line with its prompt, as if it had been typed.
-pub(crate) fn echo(lab: &Lab, exchange: &Exchange) -> Result<(), CliError> {
-    let mut text = reports::Text::new();
-    let host = lab.cluster().objects().names().host(exchange.host);
-    text.push(
-        reports::Tone::Command,
-        format!("{host}$ {}", exchange.line.replace('\n', &format!("\n{CONTINUED}"))),
-    );
-    text.end_line();
+/// Prints lines and all their output to standard output, as a terminal shows them. A single line that `is_typed` is on the
+/// screen already; others get their prompt.
+pub(crate) fn show(
+    lab: &Lab,
+    exchanges: &[Exchange],
+    is_typed: bool,
+    locale: Locale,
+) -> Result<(), CliError> {
+    let mut text = Text::new();
+    for exchange in exchanges {
+        if !is_typed || exchanges.len() > 1 {
+            let host = lab.cluster().objects().names().host(exchange.host);
+            let line = exchange.line.replace('\n', &format!("\n{CONTINUED}"));
+            text.push(Tone::Command, format!("{host}$ {line}"));
+            text.end_line();
+        }
+        text.append(reports::shell::output(exchange, locale));
+    }
     output::print(&text)
 }
 
-/// Prints all output of a line to standard output, as a terminal shows it.
-pub(crate) fn show(exchange: &Exchange, locale: Locale) -> Result<(), CliError> {
-    output::print(&reports::shell::output(exchange, locale))
-}
-
-/// Prints the standard output of a line to standard output, and the rest to standard error.
-pub(crate) fn pass_on(exchange: &Exchange, locale: Locale) -> Result<(), CliError> {
-    for piece in &exchange.output {
+/// Prints the standard output of lines to standard output, and the rest to standard error.
+pub(crate) fn pass_on(exchanges: &[Exchange], locale: Locale) -> Result<(), CliError> {
+    for piece in exchanges.iter().flat_map(|exchange| &exchange.output) {
         let text = reports::shell::printed(piece, locale);
         match matches!(piece, Printed::Out(_)) {
             true => output::print(&text)?,

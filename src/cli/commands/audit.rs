@@ -1,13 +1,12 @@
 //! `swarm-sim audit`: what will hurt a cluster as it is.
 use std::collections::BTreeMap;
 use std::fs;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 
 use plans::Level;
 use plans::audit::{Audit, AuditOptions, AuditTarget, AuditedStack, Risk};
 use rayon::iter::{IntoParallelRefIterator, ParallelIterator};
-use scenarios::dump::{Dump, DumpError, DumpFile};
+use scenarios::dump::{Dump, DumpFile};
 use scenarios::limits::{self, Budget};
 use stacks::{Client, StackFile};
 use viewer::RunSource;
@@ -15,9 +14,9 @@ use viewer::RunSource;
 use super::plan::names::{self, NamedStack};
 use super::plan::variables::EnvFiles;
 use crate::arguments::{AuditArguments, AuditFailOn, AuditFormat};
-use crate::failure::CliError;
+use crate::failure::{CliError, catch_bug};
 use crate::files::{self, label, read_input};
-use crate::source::{client, read_images, refusal};
+use crate::source::{client, parse_dump, read_images, refusal};
 use crate::{ExitStatus, output, parallel, progress};
 
 /// The most rows whose runs a page has.
@@ -32,7 +31,7 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
     options.managers = arguments.managers.unwrap_or(options.managers);
     options.workers = arguments.workers.unwrap_or(options.workers);
     options.images = arguments.images.as_deref().map(read_images).transpose()?;
-    arguments.scenarios.as_deref().map(check_folder).transpose()?;
+    arguments.scenarios.iter().try_for_each(|folder| files::check_folder(folder, "the scenarios"))?;
     let variables = EnvFiles::read(&arguments.env_file)?.variables()?;
     let dump = dump(&files, arguments)?;
     let bar = progress::bar(0, "{pos} trials, {elapsed}");
@@ -50,9 +49,8 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
         let runs = if arguments.format == AuditFormat::Html { runs(&audit) } else { Vec::new() };
         Ok((audit, runs))
     };
-    let result = parallel::run(arguments.jobs, &bar, || catch_unwind(AssertUnwindSafe(work)));
-    let bug = |_| CliError::Bug { run: "please report this with the files of the audit".to_owned() };
-    let (audit, runs) = result.map_err(bug)?.map_err(refusal)?;
+    let result = parallel::run(arguments.jobs, &bar, || catch_bug("the files of the audit", work));
+    let (audit, runs) = result?.map_err(refusal)?;
     if let Some(folder) = &arguments.scenarios {
         write_scenarios(folder, &audit)?;
     }
@@ -107,9 +105,7 @@ fn dump(files: &[Vec<StackFile>], arguments: &AuditArguments) -> Result<Option<D
     let file = |file: &&StackFile| DumpFile { name: file.name.clone(), contents: file.contents.clone() };
     let files: Vec<DumpFile> = dumps.iter().map(file).collect();
     check_one_snapshot(&files)?;
-    let dump = Dump::read(&files);
-    dump.map(Some)
-        .map_err(|DumpError { at, problem, help }| CliError::refused(format!("{at}: {problem}"), help))
+    parse_dump(&files).map(Some)
 }
 
 /// Refuses files that are not parts of one dump: two whole ones, or two with the same service.
@@ -148,16 +144,6 @@ fn runs(audit: &Audit) -> Vec<Option<String>> {
         page
     };
     pages.into_iter().map(fits).collect()
-}
-
-fn check_folder(folder: &Path) -> Result<(), CliError> {
-    if folder.exists() && !folder.is_dir() {
-        return Err(CliError::refused(
-            format!("{} is not a folder", folder.display()),
-            "choose a folder for the scenarios",
-        ));
-    }
-    Ok(())
 }
 
 /// Replaces the scenarios of an earlier audit. Other files stay as they are.

@@ -3,7 +3,6 @@
 //! Cross-origin requests and DNS rebinding are rejected, so that no other web page can use the address. It only runs
 //! scenarios; their commands see the files beside the scenario, as `run` does. What the page has from a link, it sends to
 //! a route whose commands see no files.
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
 use axum::Router;
@@ -118,16 +117,11 @@ fn router(served: Arc<Served>) -> Router {
 async fn ask(served: Option<Arc<Served>>, question: String) -> Response {
     let run = move || {
         let client = served.map_or_else(Client::without_files, |served| served.source.client());
-        let answer = || answer(&question, &client);
-        catch_unwind(AssertUnwindSafe(answer))
+        answer(&question, &client)
     };
-    match tokio::task::spawn_blocking(run).await {
-        Ok(Ok(answer)) => ([(header::CONTENT_TYPE, "application/json")], answer).into_response(),
-        Ok(Err(_)) | Err(_) => {
-            let problem = "{\"problem\":\"internal error: an assertion in the simulator failed\"}";
-            ([(header::CONTENT_TYPE, "application/json")], problem).into_response()
-        }
-    }
+    let after_panic = |_| r#"{"problem":"internal error: an assertion in the simulator failed"}"#.to_owned();
+    let answer = tokio::task::spawn_blocking(run).await.unwrap_or_else(after_panic);
+    ([(header::CONTENT_TYPE, "application/json")], answer).into_response()
 }
 
 /// Refuses requests that do not come from the page.

@@ -5,8 +5,6 @@ mod older;
 mod sarif;
 pub(crate) mod variables;
 
-use std::collections::BTreeMap;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 use std::time::SystemTime;
 
@@ -24,7 +22,7 @@ use self::variables::EnvFiles;
 use super::fix;
 use super::import::read_dump;
 use crate::arguments::{FailOn, PlanArguments, PlanFormat};
-use crate::failure::CliError;
+use crate::failure::{CliError, catch_bug};
 use crate::files::{STANDARD, label, read_input};
 use crate::source::{client, read_images, refusal};
 use crate::{ExitStatus, output, progress};
@@ -38,10 +36,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     let env_files = EnvFiles::read(&arguments.env_file)?;
     let variables = env_files.variables()?;
     let client_of = |stack: &NamedStack| Client { variables: variables.clone(), ..client(&stack.files[0]) };
-    let dump = match arguments.cluster.as_slice() {
-        [] => None,
-        files => Some(read_dump(files)?),
-    };
+    let dump = (!arguments.cluster.is_empty()).then(|| read_dump(&arguments.cluster)).transpose()?;
     let name = |path: &String| {
         Path::new(path).file_name().map_or_else(|| path.clone(), |name| name.to_string_lossy().into_owned())
     };
@@ -80,14 +75,14 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
             },
             was: &was,
             images: None,
-            load: arguments.load.iter().cloned().collect::<BTreeMap<String, u64>>(),
+            load: arguments.load.iter().cloned().collect(),
             prune: arguments.prune,
             now: Some(SystemTime::now()),
         };
         let fixed = arguments.fix.then(|| fix::apply(&question, &options)).transpose()?;
         let question = Question { files: fixed.as_deref().unwrap_or(files), ..question };
         let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
-        reports.push(simulate(&question, &options, &bar)?);
+        reports.push(guarded(&bar, || plans::plan_report(&question, &options, &|| bar.inc(1)))?);
     }
     let set = PlanSet::new(reports);
     set.check_services(&arguments.accept).map_err(refusal)?;
@@ -134,23 +129,14 @@ fn find_in_dump(stacks: &mut [NamedStack], neighbours: &mut [Option<Neighbour>],
     }
 }
 
-fn simulate(
-    question: &Question<'_>,
-    options: &PlanOptions,
-    bar: &ProgressBar,
-) -> Result<PlanReport, CliError> {
-    guarded(bar, || plans::plan_report(question, options, &|| bar.inc(1)))
-}
-
 /// Makes plans, and then removes their progress bar. A panic becomes an error.
 pub(super) fn guarded<R>(
     bar: &ProgressBar,
     plan: impl FnOnce() -> Result<R, PlanError>,
 ) -> Result<R, CliError> {
-    let result = catch_unwind(AssertUnwindSafe(plan));
+    let result = catch_bug("the files of the plan", plan);
     bar.finish_and_clear();
-    let bug = || CliError::Bug { run: "please report this with the files of the plan".to_owned() };
-    result.map_err(|_| bug())?.map_err(refusal)
+    result?.map_err(refusal)
 }
 
 fn fails(report: &PlanReport, fail_on: FailOn) -> bool {

@@ -16,7 +16,7 @@ use scenarios::{NoSuchTask, Scenario};
 use sim_core::View;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{ExplainRequest, ExtendedRecord, FactRecord};
+use sim_core::model::{ExtendedRecord, FactRecord};
 use sim_core::record::Keep;
 
 use super::{check_duration, describe, end_of_comparison, expectations, load, simulate};
@@ -41,15 +41,10 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     if arguments.check {
         check_duration(&scenario)?;
     }
-    let explain = match &arguments.explain {
-        Some(task) => Some(explain_request(&scenario, task)?),
-        None => None,
-    };
+    let explain = arguments.explain.as_deref().map(|task| scenario.explain_request(task)).transpose();
+    let explain = explain.map_err(|NoSuchTask { problem, help }| CliError::refused(problem, help))?;
     let info = describe(&scenario, &source.label);
-    let trace = match &arguments.trace {
-        Some(path) => Some(NewFile::create(path)?),
-        None => None,
-    };
+    let trace = arguments.trace.as_deref().map(NewFile::create).transpose()?;
     let raft = arguments.raft.then(RaftView::default);
     let page = arguments.report.is_some().then(PageView::default);
     let RunArguments { check, .. } = *arguments;
@@ -127,11 +122,6 @@ fn outputs(arguments: &RunArguments) -> Vec<(&'static str, PathBuf)> {
         outputs.extend(report::names().into_iter().map(|name| ("--report", folder.join(name))));
     }
     outputs
-}
-
-/// The placement to explain. A task that cannot exist in the scenario is an error.
-fn explain_request(scenario: &Scenario, task: &str) -> Result<ExplainRequest, CliError> {
-    scenario.explain_request(task).map_err(|NoSuchTask { problem, help }| CliError::refused(problem, help))
 }
 
 /// What is known about a run besides its outcome.

@@ -1,6 +1,5 @@
 //! `swarm-sim shell`: the lab shell in a terminal, or with the lines of a pipe.
 use std::io::IsTerminal;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 
 use reports::locale::Locale;
@@ -10,7 +9,7 @@ use scenarios::{ScenarioOptions, limits};
 use stacks::Client;
 
 use crate::arguments::ShellArguments;
-use crate::failure::CliError;
+use crate::failure::{CliError, catch_bug};
 use crate::files::STANDARD;
 use crate::source::ScenarioSource;
 use crate::terminal::{self, Terminal};
@@ -81,12 +80,7 @@ impl<'a> Session<'a> {
                 continue;
             }
             let exchanges = self.enter(&text)?;
-            for exchange in &exchanges {
-                if exchanges.len() > 1 {
-                    terminal::echo(&self.lab, exchange)?;
-                }
-                terminal::show(exchange, self.locale)?;
-            }
+            terminal::show(&self.lab, &exchanges, true, self.locale)?;
             if self.lab.has_ended() {
                 break;
             }
@@ -105,15 +99,13 @@ impl<'a> Session<'a> {
                 pending.extend([line, "\n"]);
                 continue;
             }
-            for exchange in self.enter(&std::mem::take(&mut pending))? {
-                if self.arguments.echo {
-                    terminal::echo(&self.lab, &exchange)?;
-                    terminal::show(&exchange, self.locale)?;
-                } else {
-                    terminal::pass_on(&exchange, self.locale)?;
-                }
-                all.push(exchange);
+            let exchanges = self.enter(&std::mem::take(&mut pending))?;
+            if self.arguments.echo {
+                terminal::show(&self.lab, &exchanges, false, self.locale)?;
+            } else {
+                terminal::pass_on(&exchanges, self.locale)?;
             }
+            all.extend(exchanges);
             if self.lab.has_ended() {
                 break;
             }
@@ -133,9 +125,7 @@ impl<'a> Session<'a> {
     }
 
     fn enter(&mut self, text: &str) -> Result<Vec<Exchange>, CliError> {
-        let entered = catch_unwind(AssertUnwindSafe(|| self.lab.enter(text, &self.client)));
-        entered
-            .map_err(|_| CliError::Bug { run: "please report this with the lines of the session".to_owned() })
+        catch_bug("the lines of the session", || self.lab.enter(text, &self.client))
     }
 
     fn check_output(&self, path: &Path) -> Result<(), CliError> {

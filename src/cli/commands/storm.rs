@@ -65,10 +65,7 @@ fn describe(failed: &Row, command: &str) -> Text {
     let finding = failed.expectations.keys().next().map_or("", String::as_str);
     let mut text = Text::new();
     text.push(Tone::Bad, "FAIL");
-    text.plain(format!(" storm-{}: {finding}", failed.seed));
-    text.end_line();
-    text.plain(format!("  {command}"));
-    text.end_line();
+    text.plain(format!(" storm-{}: {finding}\n  {command}\n", failed.seed));
     text
 }
 

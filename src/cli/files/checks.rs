@@ -62,12 +62,18 @@ pub(super) fn check_not_input(path: &Path) -> Result<(), CliError> {
     Err(CliError::refused(problem, "write the output somewhere else: not even --force replaces an input"))
 }
 
-/// Rejects a folder with files that are not part of a report, unless `force` is set. `names` are the files of a report.
-pub(crate) fn check_report(folder: &Path, names: &[&str], force: bool) -> Result<(), CliError> {
+/// Rejects a path that exists and is not a folder. `contents` is what is to be written there.
+pub(crate) fn check_folder(folder: &Path, contents: &str) -> Result<(), CliError> {
     if folder.exists() && !folder.is_dir() {
         let problem = format!("{} is not a folder", folder.display());
-        return Err(CliError::refused(problem, "choose a folder for the report"));
+        return Err(CliError::refused(problem, format!("choose a folder for {contents}")));
     }
+    Ok(())
+}
+
+/// Rejects a folder with files that are not part of a report, unless `force` is set. `names` are the files of a report.
+pub(crate) fn check_report(folder: &Path, names: &[&str], force: bool) -> Result<(), CliError> {
+    check_folder(folder, "the report")?;
     if !folder.exists() {
         return check_parent(folder);
     }

@@ -132,9 +132,7 @@ pub(crate) fn is_temporary(name: impl AsRef<OsStr>) -> bool {
 
 /// Writes a whole file.
 pub(crate) fn write(path: &Path, text: &str) -> Result<(), CliError> {
-    let mut file = NewFile::create(path)?;
-    file.write(text);
-    file.finish()
+    write_with(path, |out| out.write_all(text.as_bytes()))
 }
 
 /// The same for content that a function writes piece by piece.

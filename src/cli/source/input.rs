@@ -108,8 +108,6 @@ pub(crate) fn import(files: &[DumpFile], with_values: bool) -> Result<Imported, 
 }
 
 pub(crate) fn parse_dump(files: &[DumpFile]) -> Result<Dump, CliError> {
-    Dump::read(files).map_err(|error| {
-        let DumpError { at, problem, help } = error;
-        CliError::refused(format!("{at}: {problem}"), help)
-    })
+    Dump::read(files)
+        .map_err(|DumpError { at, problem, help }| CliError::refused(format!("{at}: {problem}"), help))
 }

@@ -1,12 +1,12 @@
 //! The user's docker client, and the only commands that it is given.
 use std::fmt;
-use std::io::{self, Read as _};
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Output, Stdio};
 
 use scenarios::limits;
 
 use crate::arguments::DumpArguments;
+use crate::child;
 use crate::failure::CliError;
 
 /// How much of docker's standard error is kept.
@@ -90,27 +90,12 @@ impl Docker {
             let help = "install the docker client and put it on the PATH, or make the dump on a manager";
             CliError::refused(format!("cannot start `docker`: {error}"), help)
         })?;
-        finish(child, read)
-            .map_err(|error| CliError::file(Path::new(&format!("the output of `{read}`")), "read", error))
+        let unreadable = |error| CliError::file(Path::new(&format!("the output of `{read}`")), "read", error);
+        let Output { status, stdout, stderr } =
+            child::output(child, &limits::DUMP_FILES, ERROR_BYTES_MAX).map_err(unreadable)?;
+        let stderr = String::from_utf8_lossy(&stderr).into_owned();
+        Ok(Answer { read, has_succeeded: status.success(), stdout, stderr })
     }
-}
-
-fn finish(mut child: Child, read: Read) -> io::Result<Answer> {
-    let (stdout, mut stderr) = child.stdout.take().zip(child.stderr.take()).expect("both are piped");
-    // Docker would block if one pipe filled up while the other one is read.
-    let errors = std::thread::Builder::new().spawn(move || {
-        let mut bytes = Vec::new();
-        let _ = stderr.by_ref().take(ERROR_BYTES_MAX).read_to_end(&mut bytes);
-        let _ = io::copy(&mut stderr, &mut io::sink());
-        String::from_utf8_lossy(&bytes).into_owned()
-    });
-    let printed = errors.and_then(|errors| Ok((limits::DUMP_FILES.read(stdout)?, errors)));
-    if printed.is_err() {
-        let _ = child.kill();
-    }
-    let has_succeeded = child.wait()?.success();
-    let (stdout, errors) = printed?;
-    Ok(Answer { read, has_succeeded, stdout, stderr: errors.join().unwrap_or_default() })
 }
 
 impl Answer {

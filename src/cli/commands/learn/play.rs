@@ -99,12 +99,7 @@ impl Game<'_> {
     /// Runs lines and prints their output. `is_typed` if the screen has the lines already. Returns when the first began.
     fn enter(&self, lab: &mut Lab, lines: &str, is_typed: bool) -> Result<Option<SimTime>, CliError> {
         let exchanges = lab.enter(lines, &Client::without_files());
-        for exchange in &exchanges {
-            if !is_typed || exchanges.len() > 1 {
-                terminal::echo(lab, exchange)?;
-            }
-            terminal::show(exchange, self.locale)?;
-        }
+        terminal::show(lab, &exchanges, is_typed, self.locale)?;
         Ok(exchanges.first().map(|first| first.at))
     }
 
@@ -320,10 +315,9 @@ impl Game<'_> {
             mission.goal.done.iter().for_each(|done| text.append(prose::paragraph("", done)));
         } else {
             text.push(Tone::Bad, format!("{}\n", say!(locale, "mission-not-reached")));
-            attempt
-                .failure
-                .iter()
-                .for_each(|_| text.append(prose::paragraph("", &say!(locale, "mission-show-word"))));
+            if attempt.failure.is_some() {
+                text.append(prose::paragraph("", &say!(locale, "mission-show-word")));
+            }
         }
         output::print(&text)?;
         Ok(report.passed())

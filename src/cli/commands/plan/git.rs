@@ -1,15 +1,19 @@
 //! Reads a commit through the user's `git`. No command changes the repository.
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{self, Read, Write};
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, Output, Stdio};
 use std::sync::OnceLock;
 
 use scenarios::limits::{self, Limit};
 use stacks::FileError;
 
+use crate::child;
 use crate::failure::CliError;
 use crate::files::canonical;
+
+/// How much of git's standard error is kept.
+const ERROR_BYTES_MAX: u64 = 1_000;
 
 /// A commit, and how the files of its work tree differ from it.
 #[derive(Debug)]
@@ -172,19 +176,8 @@ fn git(
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
     // If git has ended already, its error says why.
     let _ = child.stdin.take().expect("it is piped").write_all(input.as_bytes());
-    let (stdout, mut stderr) =
-        (child.stdout.take().expect("it is piped"), child.stderr.take().expect("it is piped"));
-    let (output, error) = std::thread::scope(|scope| {
-        let errors = scope.spawn(move || {
-            let mut start = Vec::new();
-            let _ = stderr.by_ref().take(1_000).read_to_end(&mut start);
-            let _ = io::copy(&mut stderr, &mut io::sink());
-            start
-        });
-        (limit.read(stdout), errors.join().unwrap_or_default())
-    });
-    let (status, output) = (child.wait()?, output?);
-    let error = String::from_utf8_lossy(&error);
+    let Output { status, stdout, stderr } = child::output(child, limit, ERROR_BYTES_MAX)?;
+    let error = String::from_utf8_lossy(&stderr);
     let error = error.lines().next().unwrap_or_default().trim_start_matches("fatal: ");
-    Ok(if status.success() { Ok(output) } else { Err(error.to_owned()) })
+    Ok(if status.success() { Ok(stdout) } else { Err(error.to_owned()) })
 }

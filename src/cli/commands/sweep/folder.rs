@@ -9,7 +9,7 @@ use sweeps::{Results, Runner, Summary, Sweep, SweepError, arrow, csv, distributi
 use super::{quoted, shards};
 use crate::commands::storm;
 use crate::failure::CliError;
-use crate::files::{NewFile, is_temporary, read_regular, remove, remove_chart, write};
+use crate::files::{is_temporary, read_regular, remove, remove_chart, write, write_with};
 use crate::{ExitStatus, output};
 
 pub(super) const MANIFEST: &str = "sweep.json";
@@ -137,9 +137,7 @@ impl Folder {
         let rows = &results.rows;
         write(&self.path.join(CSV), &csv(rows))?;
         for (name, table) in [(PARQUET, parquet(rows)), (ARROW, arrow(rows))] {
-            let mut file = NewFile::create(&self.path.join(name))?;
-            file.write_bytes(&table);
-            file.finish()?;
+            write_with(&self.path.join(name), |out| out.write_all(&table))?;
         }
         if let Some(minutes) = sweep.storm_minutes() {
             let status = storm::publish(rows, |seed| {

@@ -1,0 +1,24 @@
+//! Reads what another program prints.
+use std::io::{self, Read};
+use std::process::{Child, Output};
+
+use scenarios::limits::Limit;
+
+/// Waits for a program whose outputs are piped, and keeps the first `error_bytes` of its standard error. It is killed if
+/// its standard output exceeds the limit.
+pub(crate) fn output(mut child: Child, limit: &'static Limit, error_bytes: u64) -> io::Result<Output> {
+    let (stdout, mut stderr) = child.stdout.take().zip(child.stderr.take()).expect("both are piped");
+    // The program would block if one pipe filled up while the other one is read.
+    let errors = std::thread::Builder::new().spawn(move || {
+        let mut bytes = Vec::new();
+        let _ = stderr.by_ref().take(error_bytes).read_to_end(&mut bytes);
+        let _ = io::copy(&mut stderr, &mut io::sink());
+        bytes
+    });
+    let printed = errors.and_then(|errors| Ok((limit.read(stdout)?, errors)));
+    if printed.is_err() {
+        let _ = child.kill();
+    }
+    let (status, (stdout, errors)) = (child.wait()?, printed?);
+    Ok(Output { status, stdout, stderr: errors.join().unwrap_or_default() })
+}
