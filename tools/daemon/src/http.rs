@@ -207,12 +207,8 @@ impl Response {
 
     /// The output of a command in a container.
     pub(crate) fn output(output: &[u8], has_terminal: bool) -> Self {
-        Response::stream(encode_output(output, has_terminal), has_terminal)
-    }
-
-    /// Output that [`encode_output`] has encoded.
-    pub(crate) fn stream(body: Vec<u8>, has_terminal: bool) -> Self {
-        Response { status: 200, body: body.into(), kind: stream_type(has_terminal), in_chunks: false }
+        let body = encode_output(output, has_terminal).into();
+        Response { status: 200, body, kind: stream_type(has_terminal), in_chunks: false }
     }
 
     /// The body as text.

@@ -172,7 +172,7 @@ fn write(state: &mut State, host: HostId, request: &Request, path: &[&str]) -> R
         ("DELETE", ["services", service]) => objects::remove(call, "service rm", service, 200),
         ("POST", [kind @ ("secrets" | "configs"), "create"]) => {
             versions::check_file(request, file_kind(kind))?;
-            objects::create(call, file_kind(kind).name(), "ID")
+            objects::create(call, file_kind(kind).name(), "ID", &request.body)
         }
         ("POST", [kind @ ("secrets" | "configs"), file, "update"]) => {
             objects::update_file(call, file_kind(kind), file)
@@ -200,7 +200,7 @@ fn write(state: &mut State, host: HostId, request: &Request, path: &[&str]) -> R
         ("DELETE", ["images", name @ ..]) => remove_image(call, &name.join("/")),
         ("POST", ["volumes", "create"]) => volumes::create(call),
         ("POST", ["volumes", "prune"]) => volumes::prune(call),
-        ("DELETE", ["volumes", name]) => volumes::remove(call, name),
+        ("DELETE", ["volumes", name]) => objects::remove(call, &with_force("volume rm", request), name, 204),
         ("PUT", ["volumes", _]) => Err(volumes::no_cluster_volumes()),
         ("POST", _) => fixed::post(path).map(Reply::Done).ok_or_else(Response::no_such_route),
         _ => Err(Response::no_such_route()),

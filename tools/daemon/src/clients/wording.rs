@@ -43,10 +43,6 @@ impl Wording {
     fn new(rank: Rank, words: String) -> Self {
         Wording { words, rank, is_table: false, stack: None, run: None }
     }
-
-    fn table(rank: Rank, words: String) -> Self {
-        Wording { is_table: true, ..Wording::new(rank, words) }
-    }
 }
 
 /// Finds the words for requests to the engine of a host.
@@ -85,39 +81,39 @@ impl<'a> Interpreter<'a> {
     }
 
     fn read(&self, path: &[&str]) -> Option<Wording> {
-        let plain = |rank, words: &str| Wording::new(rank, words.to_owned());
-        Some(match *path {
+        let (rank, words) = match *path {
             ["_ping"] | ["distribution" | "exec", ..] => return None,
-            [words @ ("info" | "version")] => plain(Rank::Engine, words),
-            ["events"] => plain(Rank::Distinct, "events"),
-            ["system", "df"] => plain(Rank::Distinct, "system df"),
-            ["swarm"] => plain(Rank::List, "swarm join-token"),
-            ["swarm", "unlockkey"] => plain(Rank::Distinct, "swarm unlock-key"),
-            ["containers", "json"] => {
-                plain(Rank::List, if self.request.is_set("all") { "ps --all" } else { "ps" })
-            }
-            ["images", "json"] => plain(Rank::List, "images"),
+            [words @ ("info" | "version")] => (Rank::Engine, words.to_owned()),
+            ["events"] => (Rank::Distinct, "events".to_owned()),
+            ["system", "df"] => (Rank::Distinct, "system df".to_owned()),
+            ["swarm"] => (Rank::List, "swarm join-token".to_owned()),
+            ["swarm", "unlockkey"] => (Rank::Distinct, "swarm unlock-key".to_owned()),
+            ["containers", "json"] if self.request.is_set("all") => (Rank::List, "ps --all".to_owned()),
+            ["containers", "json"] => (Rank::List, "ps".to_owned()),
+            ["images", "json"] => (Rank::List, "images".to_owned()),
             ["images", ref name @ .., "json"] => {
-                Wording::new(Rank::Object, format!("image inspect {}", quote(&name.join("/"))))
+                (Rank::Object, format!("image inspect {}", quote(&name.join("/"))))
             }
-            ["containers", name, "json"] => Wording::new(Rank::Object, format!("inspect {}", quote(name))),
+            ["containers", name, "json"] | ["tasks", name] => {
+                (Rank::Object, format!("inspect {}", quote(name)))
+            }
             ["containers", name, action] => {
-                Wording::new(Rank::Distinct, format!("{} {}", quote(action), self.name("containers", name)))
+                (Rank::Distinct, format!("{} {}", quote(action), self.name("containers", name)))
             }
             [kind @ ("services" | "tasks"), name, "logs"] => {
-                Wording::new(Rank::Distinct, format!("service logs {}", self.name(kind, name)))
+                (Rank::Distinct, format!("service logs {}", self.name(kind, name)))
             }
             // `service inspect` asks for the defaults. The other commands begin alike, and end here if the service is missing.
             ["services", name] if self.is_docker && !self.request.is_set("insertDefaults") => {
-                Wording::new(Rank::Object, format!("service scale|update {}", self.name("services", name)))
+                (Rank::Object, format!("service scale|update {}", self.name("services", name)))
             }
-            ["tasks", name] => Wording::new(Rank::Object, format!("inspect {}", quote(name))),
-            [kind, name] if noun(kind).is_some() => {
-                Wording::new(Rank::Object, format!("{} inspect {}", noun(kind)?, self.name(kind, name)))
+            [kind, name] if let Some(noun) = noun(kind) => {
+                (Rank::Object, format!("{noun} inspect {}", self.name(kind, name)))
             }
-            [kind] if kind == "tasks" || noun(kind).is_some() => self.list(kind)?,
-            _ => Wording::new(Rank::Object, self.unknown()),
-        })
+            [kind] if kind == "tasks" || noun(kind).is_some() => return self.list(kind),
+            _ => (Rank::Object, self.unknown()),
+        };
+        Some(Wording::new(rank, words))
     }
 
     fn list(&self, kind: &str) -> Option<Wording> {
@@ -165,8 +161,8 @@ impl<'a> Interpreter<'a> {
             });
         let words = words + &others.collect::<String>();
         // The simulated client does not know the local networks of clients.
-        let is_same = kind != "networks" && (used == "label" || !filters.contains("label"));
-        Some(if is_same { Wording::table(rank, words) } else { Wording::new(rank, words) })
+        let is_table = kind != "networks" && (used == "label" || !filters.contains("label"));
+        Some(Wording { is_table, ..Wording::new(rank, words) })
     }
 
     fn removal(&self, path: &[&str]) -> String {

@@ -17,8 +17,6 @@ pub struct Events {
     filters: Filters,
     /// The number of the next event.
     next: u64,
-    /// The client wants no earlier events.
-    since: SimTime,
     /// The end of the stream.
     until: Option<SimTime>,
     /// True for API versions in which events of containers also have `status`, `id` and `from`.
@@ -40,16 +38,14 @@ impl Events {
             host: engine.host,
             filters: Filters::of(request)?,
             next: engine.simulated.event_numbers().end,
-            since: since.unwrap_or_default(),
             until,
             has_legacy_fields: request.predates(52),
             backlog: String::new(),
         };
         // Either parameter asks for past events. Later ones are sent whatever `since` says.
         if request.parameter("since").or(request.parameter("until")).is_some() {
-            events.backlog = events.lines(engine, 0);
+            events.backlog = events.lines(engine, 0, since.unwrap_or_default());
         }
-        events.since = SimTime::ZERO;
         Ok(events)
     }
 
@@ -61,7 +57,7 @@ impl Events {
         // It also ends instead of leaving out events that are no longer kept.
         let has_gap = self.next < kept.start;
         if !has_gap {
-            lines += &self.lines(engine, self.next);
+            lines += &self.lines(engine, self.next, SimTime::ZERO);
             // This is a lower number if the session has gone back in time.
             self.next = kept.end;
         }
@@ -69,9 +65,9 @@ impl Events {
         (!has_ended || !lines.is_empty()).then_some(lines)
     }
 
-    /// The wanted events from a number on.
-    fn lines(&self, engine: Engine<'_>, from: u64) -> String {
-        let events = engine.simulated.events(from, self.since);
+    /// The wanted events from a number and a time on.
+    fn lines(&self, engine: Engine<'_>, from: u64, since: SimTime) -> String {
+        let events = engine.simulated.events(from, since);
         let events = events.take_while(|event| self.until.is_none_or(|until| event.time <= until));
         let wanted = events.filter(|event| matches(event, &self.filters));
         wanted.map(|event| format!("{}\n", self.json(&event, engine.clock))).collect()

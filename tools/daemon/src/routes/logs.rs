@@ -70,7 +70,7 @@ pub(super) fn open(
     };
     if let Some(standalone) = engine.stubs.containers.find(engine.host, reference).filter(|_| is_container) {
         let format = format(standalone.snapshot(engine.clock.now).has_terminal);
-        let output = if format.stdout { standalone.output() } else { &[] };
+        let output = if format.stdout { &standalone.output[..] } else { &[] };
         return Ok(format.reply(encode_output(output, format.has_terminal)));
     }
     let (source, has_terminal) = Source::find(engine, kind, reference)?;
@@ -204,7 +204,7 @@ impl Source {
 
 impl Format {
     fn reply(self, body: Vec<u8>) -> Reply {
-        Reply::Done(Response { kind: self.content_type, ..Response::stream(body, self.has_terminal) })
+        Reply::Done(Response { status: 200, body: body.into(), kind: self.content_type, in_chunks: false })
     }
 
     fn encode(self, records: &[LogRecord], source: &Source, engine: Engine<'_>) -> Vec<u8> {

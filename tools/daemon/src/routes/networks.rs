@@ -67,11 +67,11 @@ pub(super) fn inspect(engine: Engine<'_>, reference: &str, request: &Request) ->
 }
 
 pub(super) fn create(call: Call<'_>) -> Result<Reply, Response> {
-    let spec: NetworkSpec = call.request.json()?;
+    let (spec, body) = (call.request.json::<NetworkSpec>()?, &call.request.body);
     // A network that only holds settings is always local.
     if !spec.config_only && (spec.driver == "overlay" || spec.scope == "swarm") {
         validation::network(&spec)?;
-        return objects::create(call, "network", "Id");
+        return objects::create(call, "network", "Id", body);
     }
     let (known, now) = (call.engine()?.simulated.networks(&[])?, call.state.cluster().now());
     call.state.extra_mut().networks.create(call.host, spec, &known, now).map(Reply::Done)

@@ -9,24 +9,23 @@ use super::pending::Success;
 use super::{Call, Reply, validation, versions};
 use crate::http::Response;
 
-/// Creates a network, secret or config. The response has its id under `id_key`.
-pub(super) fn create(call: Call<'_>, kind: &str, id_key: &'static str) -> Result<Reply, Response> {
-    let request = call.request;
-    create_from(call, kind, id_key, &request.body)
-}
-
 pub(super) fn create_service(call: Call<'_>) -> Result<Reply, Response> {
     validation::service(&call)?;
     let spec = versions::service_spec(&call)?;
-    create_from(call, "service", "ID", &spec)
+    create(call, "service", "ID", &spec)
 }
 
-fn create_from(mut call: Call<'_>, kind: &str, id_key: &'static str, spec: &str) -> Result<Reply, Response> {
+/// Creates a service, network, secret or config. The response has its id under `id_key`.
+pub(super) fn create(
+    mut call: Call<'_>,
+    kind: &str,
+    id_key: &'static str,
+    spec: &str,
+) -> Result<Reply, Response> {
     if spec.trim().is_empty() {
         return Err(Response::error(400, "invalid JSON: got EOF while reading request body"));
     }
-    let request = call.request;
-    let line = format!("api {kind} create {}", caption(&request.json::<Annotations>()?.name));
+    let line = format!("api {kind} create {}", caption(&call.request.json::<Annotations>()?.name));
     call.send(&line, Some(spec), Success::Created(id_key))
 }
 

@@ -122,15 +122,12 @@ pub(super) fn container(request: &Request, mut details: Value) -> Value {
 }
 
 /// An image or a list of images in the version of a request.
-#[expect(clippy::wildcard_enum_match_arm, reason = "anything but a list is one image")]
-pub(super) fn images(request: &Request, images: Value) -> Value {
-    match images {
-        Value::Array(list) => list.into_iter().map(|image| self::images(request, image)).collect(),
-        mut image => {
-            if request.predates(44) {
-                image["VirtualSize"] = image["Size"].clone();
-            }
-            image
-        }
+pub(super) fn images(request: &Request, mut images: Value) -> Value {
+    if let Value::Array(list) = images {
+        return list.into_iter().map(|image| self::images(request, image)).collect();
     }
+    if request.predates(44) {
+        images["VirtualSize"] = images["Size"].clone();
+    }
+    images
 }

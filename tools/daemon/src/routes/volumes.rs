@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use sim_core::model::{Labels, Volume};
 
 use super::pending::Success;
-use super::{Call, Engine, Reply, objects, with_force};
+use super::{Call, Engine, Reply, objects};
 use crate::filters::{Filters, has_label, is_true, name_matches};
 use crate::http::{Request, Response, field_mut};
 
@@ -43,11 +43,6 @@ pub(super) fn create(mut call: Call<'_>) -> Result<Reply, Response> {
     // Libraries send no body for an anonymous volume.
     let body = if matches!(request.body.trim(), "" | "null") { "{}" } else { &request.body };
     call.send(&line, Some(body), Success::VolumeCreated)
-}
-
-pub(super) fn remove(call: Call<'_>, name: &str) -> Result<Reply, Response> {
-    let command = with_force("volume rm", call.request);
-    objects::remove(call, &command, name, 204)
 }
 
 pub(super) fn prune(mut call: Call<'_>) -> Result<Reply, Response> {

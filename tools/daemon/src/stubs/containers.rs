@@ -24,7 +24,7 @@ pub(crate) struct Standalone {
     pub(super) host: HostId,
     /// Its status is not kept up to date, and its ports are listed even while it does not run.
     pub(super) container: Container,
-    output: Vec<u8>,
+    pub(crate) output: Vec<u8>,
     auto_remove: bool,
     is_removed: bool,
 }
@@ -164,10 +164,6 @@ impl Standalone {
             container.ports.clear();
         }
         container
-    }
-
-    pub(crate) fn output(&self) -> &[u8] {
-        &self.output
     }
 
     /// Starts or restarts the container. With the output of a command that the shell knows, it exits at once.
