@@ -63,6 +63,8 @@ pub(super) struct Hosts<'a> {
     pub(super) tracks: BTreeMap<HostId, HostTrack>,
     /// The latest node of each host.
     nodes: BTreeMap<HostId, NodeId>,
+    /// The availability with which each node was created.
+    joined_as: BTreeMap<NodeId, Availability>,
     /// The hosts that vote in the Raft cluster.
     pub(super) members: BTreeSet<HostId>,
     /// The hosts that may have changed since this set was last emptied.
@@ -74,7 +76,13 @@ impl<'a> Hosts<'a> {
         let setup = run.view.setup();
         let engine = if setup.start == Start::Off { Engine::NoPower } else { Engine::Runs };
         let track = |id| HostTrack { engine, leads: opening.leader == Some(id), ..HostTrack::default() };
+        let at_end = run.recording.census.nodes().map(|(id, node)| (id, node.availability));
+        let earlier = run.recording.facts.iter().rev().filter_map(|record| {
+            let Fact::NodeAvailability { node, from, .. } = record.fact else { return None };
+            Some((node, from))
+        });
         let mut hosts = Hosts {
+            joined_as: at_end.chain(earlier).collect(),
             objects: &run.recording.census,
             tracks: setup.hosts.ids().map(|id| (id, track(id))).collect(),
             nodes: opening.nodes.iter().map(|node| (node.host, node.id)).collect(),
@@ -116,7 +124,9 @@ impl<'a> Hosts<'a> {
             Fact::Leadership { host, active } => self.touch(host).leads = active,
             Fact::NodeCreated { node, host } => {
                 self.nodes.insert(host, node);
-                self.touch(host).status = Some(NodeState::Unknown);
+                let availability = self.joined_as.get(&node).copied().unwrap_or_default();
+                let host = self.touch(host);
+                (host.status, host.availability) = (Some(NodeState::Unknown), availability);
             }
             Fact::NodeStatus { node, to, .. } => self.change_node(node, |host| host.status = Some(to)),
             Fact::NodeAvailability { node, to, .. } => self.change_node(node, |host| host.availability = to),

@@ -48,9 +48,7 @@ impl<'a> Nodes<'a> {
 
     pub(super) fn learn(&mut self, record: &FactRecord) {
         self.hosts.learn(record);
-        if let Fact::NodeCreated { host, .. } = record.fact {
-            self.hosts.touch(host).availability = Availability::Active;
-        } else if let Fact::Leadership { host, active: true } = record.fact {
+        if let Fact::Leadership { host, active: true } = record.fact {
             self.hosts.members.insert(host);
         }
         if !self.hosts.touched.is_empty() {
