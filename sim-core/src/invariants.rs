@@ -60,9 +60,6 @@ crate::kernel::clone_boxed!(pub(crate) CloneInvariant for Invariant);
 
 /// One invariant, with the state that it needs to follow a run.
 pub(crate) trait Invariant: fmt::Debug + Send + CloneInvariant {
-    /// Its name in reports.
-    fn name(&self) -> &'static str;
-
     /// Checks the manager that the last event touched. Called only if its [`Seen`] has changed.
     fn after_event(&mut self, _host: HostId, _manager: &Manager) -> Result<(), String> {
         Ok(())
@@ -79,45 +76,48 @@ pub(crate) trait Invariant: fmt::Debug + Send + CloneInvariant {
     }
 }
 
+/// An invariant with its name in reports.
+type Named = (&'static str, Box<dyn Invariant>);
+
 /// Invariants that apply to each log history separately, in the order of the checks. Managers with different
 /// histories guarantee each other nothing: they belong to different swarms, or one of them continued alone.
-fn of_history() -> Vec<Box<dyn Invariant>> {
+fn of_history() -> Vec<Named> {
     vec![
-        Box::new(election_safety::ElectionSafety::default()),
-        Box::new(commit::CommitMonotone::default()),
-        Box::new(log_matching::LogMatching::default()),
-        Box::new(committed::CommittedEntries::default()),
-        Box::new(applied_state::EqualAppliedState::default()),
-        Box::new(leader_completeness::LeaderCompleteness::default()),
-        Box::new(acknowledged::AcknowledgedWrites::default()),
+        ("election safety", Box::new(election_safety::ElectionSafety::default())),
+        ("monotone term and commit", Box::new(commit::CommitMonotone::default())),
+        ("log matching", Box::new(log_matching::LogMatching::default())),
+        ("committed entries never change", Box::new(committed::CommittedEntries::default())),
+        ("equal applied state", Box::new(applied_state::EqualAppliedState::default())),
+        ("leader completeness", Box::new(leader_completeness::LeaderCompleteness::default())),
+        ("no acknowledged write is lost", Box::new(acknowledged::AcknowledgedWrites::default())),
     ]
 }
 
 /// Invariants that apply to the whole run, in the order of the checks.
-fn of_run(setup: &Setup) -> Vec<Box<dyn Invariant>> {
+fn of_run(setup: &Setup) -> Vec<Named> {
     vec![
-        Box::new(causes::CauseChains::of(setup)),
-        Box::new(full_disks::FullDisks::default()),
-        Box::new(task_states::TaskStates),
-        Box::new(addresses::Addresses::default()),
-        Box::new(attachments::IngressAttachments::default()),
-        Box::new(activated::ActivatedBackends::default()),
-        Box::new(backends::KnownBackends::default()),
-        Box::new(requests::Requests::default()),
-        Box::new(forwarding::Forwarding),
-        Box::new(programs::Programs::default()),
-        Box::new(data::OpenData::default()),
-        Box::new(store_sum::StoreSum::default()),
+        ("chains of causes have a root", Box::new(causes::CauseChains::of(setup))),
+        ("full disks take no writes", Box::new(full_disks::FullDisks::default())),
+        ("task states move forward", Box::new(task_states::TaskStates)),
+        ("addresses and ports have one holder", Box::new(addresses::Addresses::default())),
+        ("nodes are attached to the routing mesh", Box::new(attachments::IngressAttachments::default())),
+        ("backends were activated by their owners", Box::new(activated::ActivatedBackends::default())),
+        ("quiet nodes know all backends", Box::new(backends::KnownBackends::default())),
+        ("requests are conserved", Box::new(requests::Requests::default())),
+        ("proxies forward for open requests", Box::new(forwarding::Forwarding)),
+        ("programs follow their needs and their memory", Box::new(programs::Programs::default())),
+        ("only running programs have data open", Box::new(data::OpenData::default())),
+        ("store sum", Box::new(store_sum::StoreSum::default())),
     ]
 }
 
 /// Checks all invariants during a run.
 #[derive(Clone, Debug)]
 pub(crate) struct Checks {
-    histories: SortedMap<LogId, Vec<Box<dyn Invariant>>>,
+    histories: SortedMap<LogId, Vec<Named>>,
     /// State of each host's manager at the last check.
     seen: IdMap<HostId, Seen>,
-    run: Vec<Box<dyn Invariant>>,
+    run: Vec<Named>,
     violations: Vec<Violation>,
 }
 
@@ -171,14 +171,14 @@ impl Checks {
 
 /// Runs a check on all invariants. A broken one is dropped, because further violations would only be noise.
 fn each(
-    invariants: &mut Vec<Box<dyn Invariant>>,
+    invariants: &mut Vec<Named>,
     violations: &mut Vec<Violation>,
     (time, event): (SimTime, u64),
     mut check: impl FnMut(&mut dyn Invariant) -> Result<(), String>,
 ) {
-    invariants.retain_mut(|invariant| {
+    invariants.retain_mut(|(name, invariant)| {
         let Err(what) = check(invariant.as_mut()) else { return true };
-        violations.push(Violation { invariant: invariant.name(), time, event, what });
+        violations.push(Violation { invariant: name, time, event, what });
         false
     });
 }

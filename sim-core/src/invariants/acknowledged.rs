@@ -86,10 +86,6 @@ impl AcknowledgedWrites {
 }
 
 impl Invariant for AcknowledgedWrites {
-    fn name(&self) -> &'static str {
-        "no acknowledged write is lost"
-    }
-
     fn after_event(&mut self, host: HostId, manager: &Manager) -> Result<(), String> {
         if manager.raft().applied_index() > self.followed {
             self.follow(manager);

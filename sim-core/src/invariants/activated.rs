@@ -18,10 +18,6 @@ pub(super) struct ActivatedBackends {
 }
 
 impl Invariant for ActivatedBackends {
-    fn name(&self) -> &'static str {
-        "backends were activated by their owners"
-    }
-
     fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
         if let Event::Core(Fact::Container { task, host, event: ContainerEvent::Started }) = record.fact {
             self.owners.insert(*task, *host);

@@ -24,10 +24,6 @@ pub(super) struct Addresses {
 type ReleasedAddresses = SortedSet<(ServiceId, NetworkId, u32)>;
 
 impl Invariant for Addresses {
-    fn name(&self) -> &'static str {
-        "addresses and ports have one holder"
-    }
-
     fn sweep(&mut self, cluster: &SimulatedCluster) -> Result<(), String> {
         if cluster.managers().all(|(_, manager)| self.in_order.contains(&manager.store().chain())) {
             return Ok(());

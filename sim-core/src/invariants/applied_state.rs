@@ -11,10 +11,6 @@ use crate::model::HostId;
 pub(super) struct EqualAppliedState(SortedMap<u64, (u64, u64, HostId)>);
 
 impl Invariant for EqualAppliedState {
-    fn name(&self) -> &'static str {
-        "equal applied state"
-    }
-
     fn after_event(&mut self, host: HostId, manager: &Manager) -> Result<(), String> {
         let index = manager.raft().applied_index();
         let store = manager.store();

@@ -25,10 +25,6 @@ pub(super) struct IngressAttachments {
 }
 
 impl Invariant for IngressAttachments {
-    fn name(&self) -> &'static str {
-        "nodes are attached to the routing mesh"
-    }
-
     fn sweep(&mut self, cluster: &SimulatedCluster) -> Result<(), String> {
         let leader = View::new(cluster).leader();
         let host = leader.and_then(|host| cluster.hosts.get(host)).filter(|host| host.frozen.is_none());

@@ -39,10 +39,6 @@ pub(super) struct KnownBackends {
 }
 
 impl Invariant for KnownBackends {
-    fn name(&self) -> &'static str {
-        "quiet nodes know all backends"
-    }
-
     fn sweep(&mut self, cluster: &SimulatedCluster) -> Result<(), String> {
         let power = |(id, host): (HostId, &Host)| (host.power, cluster.gossip_process(id));
         let powers: Vec<_> = cluster.hosts.iter().map(power).collect();

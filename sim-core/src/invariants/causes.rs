@@ -53,10 +53,6 @@ enum CauseOrigin {
 }
 
 impl Invariant for CauseChains {
-    fn name(&self) -> &'static str {
-        "chains of causes have a root"
-    }
-
     fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
         let EventRecord { id, time, cause, fact, .. } = record;
         self.follow(*id, *time)?;

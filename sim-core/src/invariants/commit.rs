@@ -12,10 +12,6 @@ use crate::raft::{RaftId, Term};
 pub(super) struct CommitMonotone(SortedMap<RaftId, (Term, u64)>);
 
 impl Invariant for CommitMonotone {
-    fn name(&self) -> &'static str {
-        "monotone term and commit"
-    }
-
     fn after_event(&mut self, host: HostId, manager: &Manager) -> Result<(), String> {
         let raft = manager.raft();
         let (term, applied) = (raft.term(), raft.applied_index());

@@ -17,10 +17,6 @@ pub(super) struct CommittedEntries {
 }
 
 impl Invariant for CommittedEntries {
-    fn name(&self) -> &'static str {
-        "committed entries never change"
-    }
-
     fn after_event(&mut self, host: HostId, manager: &Manager) -> Result<(), String> {
         let raft = manager.raft();
         let commit = raft.commit_index();

@@ -14,10 +14,6 @@ pub(super) struct OpenData {
 }
 
 impl Invariant for OpenData {
-    fn name(&self) -> &'static str {
-        "only running programs have data open"
-    }
-
     fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
         if let Event::Data(fact) = record.fact {
             return self.after_data(fact);

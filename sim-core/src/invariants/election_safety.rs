@@ -11,10 +11,6 @@ use crate::raft::{Role, Term};
 pub(super) struct ElectionSafety(SortedMap<Term, HostId>);
 
 impl Invariant for ElectionSafety {
-    fn name(&self) -> &'static str {
-        "election safety"
-    }
-
     fn after_event(&mut self, host: HostId, manager: &Manager) -> Result<(), String> {
         if manager.raft().role() != Role::Leader {
             return Ok(());

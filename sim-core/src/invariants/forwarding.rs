@@ -7,10 +7,6 @@ use crate::cluster::SimulatedCluster;
 pub(super) struct Forwarding;
 
 impl Invariant for Forwarding {
-    fn name(&self) -> &'static str {
-        "proxies forward for open requests"
-    }
-
     fn sweep(&mut self, cluster: &SimulatedCluster) -> Result<(), String> {
         if cluster.setup.proxies().next().is_none() {
             return Ok(());

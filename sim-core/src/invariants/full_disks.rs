@@ -13,10 +13,6 @@ pub(super) struct FullDisks {
 }
 
 impl Invariant for FullDisks {
-    fn name(&self) -> &'static str {
-        "full disks take no writes"
-    }
-
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events are not about disks")]
     fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
         match record.fact {

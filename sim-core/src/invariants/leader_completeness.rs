@@ -12,10 +12,6 @@ pub(super) struct LeaderCompleteness {
 }
 
 impl Invariant for LeaderCompleteness {
-    fn name(&self) -> &'static str {
-        "leader completeness"
-    }
-
     fn after_event(&mut self, host: HostId, manager: &Manager) -> Result<(), String> {
         let raft = manager.raft();
         if raft.role() != Role::Leader {

@@ -20,10 +20,6 @@ pub(super) struct LogMatching {
 }
 
 impl Invariant for LogMatching {
-    fn name(&self) -> &'static str {
-        "log matching"
-    }
-
     fn after_event(&mut self, host: HostId, manager: &Manager) -> Result<(), String> {
         let raft = manager.raft();
         let seen = self.seen.insert(raft.id(), raft.last()).unwrap_or_default();

@@ -14,10 +14,6 @@ pub(super) struct Programs {
 }
 
 impl Invariant for Programs {
-    fn name(&self) -> &'static str {
-        "programs follow their needs and their memory"
-    }
-
     fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
         let Event::Core(fact) = record.fact else { return self.after_other(record.fact) };
         let killed = self.killed.take();

@@ -30,10 +30,6 @@ pub(super) struct Requests {
 }
 
 impl Invariant for Requests {
-    fn name(&self) -> &'static str {
-        "requests are conserved"
-    }
-
     fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
         if let Event::Core(Fact::RequestsFailed(failed)) = record.fact {
             *self.told.entry(failed.traffic).or_default() += failed.count;

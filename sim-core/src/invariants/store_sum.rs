@@ -22,10 +22,6 @@ pub(super) struct StoreSum {
 }
 
 impl Invariant for StoreSum {
-    fn name(&self) -> &'static str {
-        "store sum"
-    }
-
     fn sweep(&mut self, cluster: &SimulatedCluster) -> Result<(), String> {
         self.sweeps += 1;
         if !self.sweeps.is_multiple_of(PERIOD) {

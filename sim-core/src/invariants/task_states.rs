@@ -7,10 +7,6 @@ use crate::model::{Event, EventRecord, Fact};
 pub(super) struct TaskStates;
 
 impl Invariant for TaskStates {
-    fn name(&self) -> &'static str {
-        "task states move forward"
-    }
-
     fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
         let Event::Core(Fact::TaskState { task, from, to, .. } | Fact::TaskDesired { task, from, to }) =
             record.fact
