@@ -46,7 +46,7 @@ pub use self::flows::{Flow, Flows};
 use self::frozen_hosts::FrozenHost;
 use self::icmp::IcmpLimiter;
 use self::losses::Losses;
-use self::request::{FailedAttempt, Kind, List, Phase, RequestId, Requests};
+use self::request::{Kind, List, Phase, RequestId, Requests};
 use self::server::{AnnouncedState, End, Server, Servers};
 use self::source::RequestSource;
 pub use self::tally::{Counts, LATE_AFTER, Tally};
@@ -133,14 +133,10 @@ pub(crate) struct TrafficEngine {
 impl TrafficEngine {
     /// Creates the engine with all planned sources, none of which has begun.
     pub(crate) fn new(setup: &Arc<RunInput>, streams: &mut Streams) -> Self {
+        let source =
+            |plan| RequestSource::new(plan, setup, streams.stream(&RequestSource::stream_name(plan)));
         TrafficEngine {
-            sources: setup
-                .traffic
-                .iter()
-                .map(|plan| {
-                    RequestSource::new(plan, setup, streams.stream(&RequestSource::stream_name(plan)))
-                })
-                .collect(),
+            sources: setup.traffic.iter().map(source).collect(),
             is_open: setup.expects_traffic || setup.proxies().any(ProxySetup::forwards),
             setup: Arc::clone(setup),
             requests: Requests::default(),
@@ -213,7 +209,7 @@ impl TrafficEngine {
     /// The time from which the process of a task accepts connections, even if it has ended since. `None` if it never
     /// had one.
     pub(crate) fn listens_from(&self, task: TaskId) -> Option<SimTime> {
-        self.servers.get(task).map(Server::listens_from)
+        self.servers.get(task).map(|server| server.listens_from)
     }
 
     /// Moves that time, for a program that first needs other services.
@@ -417,10 +413,8 @@ impl TrafficEngine {
                     End::Ended(_) => Failure::Ended,
                     End::Lost(_) => request.lost_with_host(),
                 };
-                let (entry, target) = (request.entry, request.target);
                 request.phase = Phase::Hanging;
-                request.trouble =
-                    Some(FailedAttempt { failure, because: end.fact(), entry, target, via: None });
+                request.trouble = Some(request.failure(failure, end.fact()));
                 if failure == Failure::Ended {
                     self.later(now, Step::Breaks(id));
                 }

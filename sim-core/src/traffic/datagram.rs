@@ -29,7 +29,7 @@ impl TrafficEngine {
         failed_at: Option<HostId>,
     ) -> Option<HostId> {
         let source = self.source(source);
-        if source.behaviour().kept_connections == 0 {
+        if source.plan.client.kept_connections == 0 {
             return source.entries.choose(failed_at);
         }
         let entry = source.client(client).correspondent.or_else(|| source.entries.choose(failed_at));
@@ -53,7 +53,7 @@ impl TrafficEngine {
             return self.connect(id, target, true, cluster);
         }
         let because = self.servers.end_of(target.task).map_or_else(|| self.last_loss(id), End::fact);
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         request.target = Some(target);
         let (source, client) = (request.source, request.client);
         self.source(source).client(client).connection = None;
@@ -63,11 +63,11 @@ impl TrafficEngine {
     /// Lets the load balancer of the entry node remember the flow, if the client keeps its port.
     pub(super) fn remember_flow(&mut self, id: RequestId, target: Target) {
         let now = self.now;
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let (source, client, balanced) = (request.source, request.client, request.balanced);
         let entry = request.entry.expect("it has an entry");
         let source = self.source(source);
-        if balanced && source.behaviour().kept_connections > 0 {
+        if balanced && source.plan.client.kept_connections > 0 {
             let flow = Connection { entry, target, balanced, used: now };
             source.client(client).connection = Some(flow);
         }
@@ -76,10 +76,10 @@ impl TrafficEngine {
     /// Remembers that a flow began at a closed port, if its client keeps its own port.
     pub(super) fn begin_untranslated(&mut self, id: RequestId, entry: HostId) {
         let now = self.now;
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let (source, client) = (request.source, request.client);
         let source = self.source(source);
-        if source.plan.sends_datagrams() && source.behaviour().kept_connections > 0 {
+        if source.plan.sends_datagrams() && source.plan.client.kept_connections > 0 {
             source.client(client).untranslated = Some((entry, now));
         }
     }
@@ -93,7 +93,7 @@ impl TrafficEngine {
         cluster: &impl ClusterView,
     ) -> bool {
         let now = self.now;
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let (source, client) = (request.source, request.client);
         let source = self.source(source);
         let (protocol, port) = (source.plan.protocol, source.plan.port);
@@ -109,7 +109,7 @@ impl TrafficEngine {
 
     /// Sends a datagram to the machine of its backend.
     pub(super) fn fly(&mut self, id: RequestId, target: HostId, link: Link, cluster: &mut impl ClusterView) {
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let (source, entry) = (request.source, request.entry.expect("it has an entry"));
         match cluster_view::flight(link, &mut self.source(source).rng) {
             None => self.lose(id, entry, target, cluster),
@@ -121,10 +121,9 @@ impl TrafficEngine {
     /// Sends the datagram with the answer back.
     pub(super) fn fly_back(&mut self, id: RequestId, cluster: &mut impl ClusterView) {
         let now = self.now;
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let (source, sent, upstream) = (request.source, request.sent, request.upstream.as_deref().copied());
-        let entry = request.entry.expect("it has an entry");
-        let backend = request.target.expect("it has a target");
+        let (entry, backend) = request.route();
         let target = backend.host;
         let link = match cluster.link_back(backend, entry) {
             Ok(link) => link,
@@ -135,7 +134,7 @@ impl TrafficEngine {
         let Some(delay) = cluster_view::flight(link, &mut source.rng) else {
             return self.lose(id, target, entry, cluster);
         };
-        if now + delay > sent + source.behaviour().timeout {
+        if now + delay > sent + source.plan.client.timeout {
             // The client times out first.
             return;
         }

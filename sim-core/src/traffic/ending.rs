@@ -1,7 +1,6 @@
 //! The end of requests: answered, failed or abandoned.
 use super::cluster_view::{self, ClusterView};
 use super::request::{FailedAttempt, Kind, Phase, RequestId, TrafficRequest};
-use super::server::End;
 use super::tally::LATE_AFTER;
 use super::{Step, TrafficEngine};
 use crate::kernel::SimTime;
@@ -18,8 +17,7 @@ impl TrafficEngine {
         if request.hop.is_some() {
             return self.hop_answered(&request, at);
         }
-        let (entry, target) =
-            (request.entry.expect("it has an entry"), request.target.expect("it has a target"));
+        let (entry, target) = request.route();
         let tally = &mut self.source(request.source).tally;
         let took = at.since(request.first_sent);
         tally.answered(request.first_sent, took, request.answered_by(target), entry);
@@ -45,11 +43,11 @@ impl TrafficEngine {
         let now = self.now;
         let source = &mut self.sources[request.source.index()];
         let tries_again = gone.is_none()
-            && request.retries < source.behaviour().retries
+            && request.retries < source.plan.client.retries
             && request.parent.and(request.tree).is_none_or(|tree| self.requests.admits_call(tree));
         // A failure breaks a connection, but not the port that a client sends datagrams from. A retry uses a new port
         // in any case.
-        if source.behaviour().kept_connections > 0 && (tries_again || !source.plan.sends_datagrams()) {
+        if source.plan.client.kept_connections > 0 && (tries_again || !source.plan.sends_datagrams()) {
             let client = source.client(request.client);
             (client.connection, client.correspondent, client.untranslated) = (None, None, None);
         }
@@ -66,12 +64,7 @@ impl TrafficEngine {
             let is_behind = failed_attempt.via.is_some() || request.forwarding.is_some();
             let entry = if is_behind { request.entry } else { failed_attempt.entry };
             tally.failed(request.first_sent, failed_attempt.failure.cause(), entry);
-            self.losses.add(
-                request.source,
-                request.first_sent,
-                failed_attempt,
-                request.proxy_failure(failed_attempt),
-            );
+            self.losses.add(&request, failed_attempt);
         }
         self.capture(&request, Some(failed_attempt));
         self.follow_up(&request, now, Some(failed_attempt));
@@ -80,8 +73,7 @@ impl TrafficEngine {
     /// Resets the connection after the server process has ended. The client only receives that if the path is open.
     pub(super) fn breaks(&mut self, id: RequestId, cluster: &mut impl ClusterView) {
         let Some(request) = self.requests.get_mut(id) else { return };
-        let (entry, target) =
-            (request.entry.expect("it has an entry"), request.target.expect("it has a target"));
+        let (entry, target) = request.route();
         let trouble = request.trouble.expect("the end of the process was recorded");
         match cluster.link_back(target, entry) {
             Ok(_) => self.fail(id, trouble, cluster),
@@ -103,7 +95,7 @@ impl TrafficEngine {
         {
             return self.keep_overdue(id, host);
         }
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let trouble = request.trouble.expect("only failing attempts time out");
         self.fail(id, trouble, cluster);
     }
@@ -113,7 +105,7 @@ impl TrafficEngine {
         let now = self.now;
         loop {
             let source = &mut self.sources[id.index()];
-            let timeout = source.behaviour().timeout;
+            let timeout = source.plan.client.timeout;
             let Some((request, first)) = self.requests.first(&source.deadlines) else {
                 source.deadline_awaited = false;
                 return;
@@ -137,7 +129,7 @@ impl TrafficEngine {
 
     /// Why a request has no answer yet.
     pub(super) fn why_unanswered(&mut self, id: RequestId, cluster: &impl ClusterView) -> FailedAttempt {
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let (source, entry, target) = (request.source, request.entry, request.target);
         let trouble = request.trouble.or_else(|| request.stands_still(cluster));
         let trouble = trouble.or_else(|| self.delay_behind_proxy(id, cluster));
@@ -152,8 +144,7 @@ impl TrafficEngine {
                 }
             }
         };
-        let waited = FailedAttempt { failure, because, entry, target, via: None };
-        trouble.unwrap_or(waited)
+        trouble.unwrap_or(FailedAttempt::new(failure, because, entry, target))
     }
 
     /// The failure to record if the task that sent the request has ended.
@@ -163,13 +154,7 @@ impl TrafficEngine {
         let end = self.servers.end_of(task)?;
         let host = self.servers.get(task)?.host;
         let target = Target { task, host, address: std::net::Ipv4Addr::UNSPECIFIED };
-        Some(FailedAttempt {
-            failure: Failure::ClientGone,
-            because: End::fact(end),
-            entry,
-            target: Some(target),
-            via: None,
-        })
+        Some(FailedAttempt::new(Failure::ClientGone, end.fact(), entry, Some(target)))
     }
 
     /// Removes an attempt that its client no longer waits for. If a server still works on it, it is only marked as
@@ -191,7 +176,7 @@ impl TrafficEngine {
         }
         match (phase, target) {
             (Phase::Serving, _) => {
-                let request = requests.get_mut(id).expect("the request is open");
+                let request = requests.open(id);
                 let left = request.clone();
                 request.phase = Phase::Abandoned;
                 return left;

@@ -57,7 +57,7 @@ impl TrafficEngine {
     /// Lets the program of a task route a request. False if it is not a proxy, or answers itself.
     pub(super) fn forwards(&mut self, id: RequestId, task: TaskId, cluster: &mut impl ClusterView) -> bool {
         let Some(proxy) = self.proxies.get(&task) else { return false };
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let source = &self.sources[request.source.index()];
         let url = self.setup.urls.get(&source.plan.name);
         if request.forwarding.is_some()
@@ -88,8 +88,7 @@ impl TrafficEngine {
     }
 
     fn forwarding(&mut self, id: RequestId) -> &mut Forwarding {
-        let request = self.requests.get_mut(id).expect("the request is open");
-        request.forwarding.as_deref_mut().expect("a proxy has the request")
+        self.requests.open(id).forwarding.as_deref_mut().expect("a proxy has the request")
     }
 
     /// Lets a proxy answer with an error, because it has no upstream for a request.
@@ -105,8 +104,7 @@ impl TrafficEngine {
             None => proxy.hindered_by.unwrap_or(proxy.started_by),
         };
         let target = Some(Target { task: known.proxy, host, address: Ipv4Addr::UNSPECIFIED });
-        let failed =
-            FailedAttempt { failure: Failure::NoBackend, because, entry: Some(host), target, via: None };
+        let failed = FailedAttempt::new(Failure::NoBackend, because, Some(host), target);
         let report =
             ProxyFailure { status, service: owner.map(|owner| owner.id), problem: Some(problem), ..known };
         self.forwarding(id).failed = Some((failed, report));
@@ -114,7 +112,7 @@ impl TrafficEngine {
     }
 
     fn answer_with_error(&mut self, id: RequestId, failed: FailedAttempt) {
-        self.requests.get_mut(id).expect("the request is open").upstream = Some(Box::new(failed));
+        self.requests.open(id).upstream = Some(Box::new(failed));
         self.later(self.now, Step::Resumes(id));
     }
 
@@ -128,15 +126,14 @@ impl TrafficEngine {
     fn send_hop(&mut self, id: RequestId, cluster: &mut impl ClusterView) {
         let (now, tree) = (self.now, self.requests.tree_of(id));
         let may_call = self.requests.admits_call(tree);
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let forwarding = request.forwarding.as_deref_mut().expect("a proxy has the request");
         let (task, route) = (forwarding.known.proxy, forwarding.route.as_ref().expect("hops follow a route"));
         let proxy = self.proxies.get_mut(&task).expect("a proxy that works on requests runs");
         let (source, entry) = (request.source, Some(proxy.host));
         if !may_call {
-            let (failure, because) = (Failure::TooSlow, proxy.started_by);
-            return self
-                .answer_with_error(id, FailedAttempt { failure, because, entry, target: None, via: None });
+            let failed = FailedAttempt::new(Failure::TooSlow, proxy.started_by, entry, None);
+            return self.answer_with_error(id, failed);
         }
         let Some(chosen) = proxy.choose(now, route, &forwarding.tried) else {
             let owner = route.upstreams[0].owner.clone();
@@ -167,7 +164,7 @@ impl TrafficEngine {
         from: HostId,
         cluster: &mut impl ClusterView,
     ) {
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let Upstream { destination, owner, .. } = request.hop.as_ref().expect("it is a hop").upstream.clone();
         let (failure, entry) = (Failure::Unreachable, Some(from));
         match destination {
@@ -183,10 +180,7 @@ impl TrafficEngine {
                 let fault = cluster.way(from, host).err().or_else(|| cluster.gossip_outage(host, from));
                 let because =
                     fault.or_else(|| cluster.outage_since(host, from, started_by)).unwrap_or(started_by);
-                self.drop_packet(
-                    id,
-                    FailedAttempt { failure, because, entry, target: Some(listed), via: None },
-                );
+                self.drop_packet(id, FailedAttempt::new(failure, because, entry, Some(listed)));
             }
             Destination::VirtualIp { network, address } => {
                 request.virtual_ip = Some((network, address));
@@ -212,7 +206,7 @@ impl TrafficEngine {
                 let target = task.map(|(task, host)| Target { task, host, address: Ipv4Addr::UNSPECIFIED });
                 let failure = if target.is_some() { failure } else { Failure::NoAddress };
                 let because = owner.map_or(FactId::START, |owner| owner.changed_by);
-                self.hang_with(id, FailedAttempt { failure, because, entry, target, via: None });
+                self.hang_with(id, FailedAttempt::new(failure, because, entry, target));
             }
         }
     }
@@ -222,7 +216,7 @@ impl TrafficEngine {
         let id = hop.parent.expect("a hop has a request");
         let forwarding = self.forwarding(id);
         (forwarding.hop, forwarding.answered_by) = (None, hop.target.map(|target| hop.answered_by(target)));
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         request.work = request.work + hop.work;
         self.later(at, Step::Served(id));
     }
@@ -246,8 +240,7 @@ impl TrafficEngine {
             return self.answer_with_error(id, failed);
         }
         let (failed, mut report) = self.report(id, hop, failed);
-        let forwarding = self.requests.get_mut(id).and_then(|request| request.forwarding.as_deref_mut());
-        let forwarding = forwarding.expect("a proxy has the request");
+        let forwarding = self.requests.open(id).forwarding.as_deref_mut().expect("a proxy has the request");
         let proxy =
             self.proxies.get_mut(&forwarding.known.proxy).expect("a proxy that works on requests runs");
         let route = forwarding.route.as_ref().expect("hops follow a route");

@@ -51,7 +51,7 @@ impl TrafficEngine {
     /// Notes that a request has reached its timeout while its client is frozen.
     pub(super) fn keep_overdue(&mut self, id: RequestId, host: HostId) {
         let TrafficEngine { requests, sources, frozen, .. } = self;
-        let request = requests.get_mut(id).expect("the request is open");
+        let request = requests.open(id);
         request.overdue_on = Some(host);
         let source = request.source;
         requests.unlink(&mut sources[source.index()].deadlines, Kind::Deadlines, id);
@@ -112,9 +112,8 @@ impl TrafficEngine {
         if self.requests.get_mut(id).is_none() || self.loses_answer(id) {
             return;
         }
-        let request = self.requests.get_mut(id).expect("the request is open");
-        let (entry, target) =
-            (request.entry.expect("it has an entry"), request.target.expect("it has a target"));
+        let request = self.requests.open(id);
+        let (entry, target) = request.route();
         match (cluster.link_back(target, entry), request.upstream.as_deref().copied()) {
             (Err(_), _) => self.answer(id, cluster),
             (Ok(_), Some(failed_attempt)) => self.fail(id, failed_attempt, cluster),
@@ -127,7 +126,6 @@ impl TrafficRequest {
     /// The failure to record if the machine of the backend is frozen.
     pub(super) fn stands_still(&self, cluster: &impl ClusterView) -> Option<FailedAttempt> {
         let because = cluster.outage(self.target?.host)?;
-        let (failure, entry, target) = (self.lost_with_host(), self.entry, self.target);
-        Some(FailedAttempt { failure, because, entry, target, via: None })
+        Some(self.failure(self.lost_with_host(), because))
     }
 }

@@ -3,7 +3,7 @@
 //! Requests are equal if they share source, failure, task, entry node and call. The fact names the cause of the first
 //! one, as the earliest sign of the problem.
 
-use super::request::FailedAttempt;
+use super::request::{FailedAttempt, TrafficRequest};
 use crate::kernel::{SimTime, SortedMap, StateDigest};
 use crate::model::{FactId, Failure, HostId, ProxyFailure, RequestsFailed, TaskId, TrafficId};
 
@@ -37,21 +37,13 @@ impl Losses {
         self.0.is_empty()
     }
 
-    pub(super) fn add(
-        &mut self,
-        traffic: TrafficId,
-        sent: SimTime,
-        failed_attempt: FailedAttempt,
-        at_proxy: Option<ProxyFailure>,
-    ) {
+    pub(super) fn add(&mut self, request: &TrafficRequest, failed_attempt: FailedAttempt) {
+        let (traffic, sent) = (request.source, request.first_sent);
+        let at_proxy = request.proxy_failure(failed_attempt);
         let FailedAttempt { failure, entry, target, via, .. } = failed_attempt;
         let key = Key { traffic, failure, via, task: target.map(|target| target.task), entry, at_proxy };
-        let group = self.0.entry(key).or_insert(Group {
-            count: 0,
-            first_sent: sent,
-            last_sent: sent,
-            failed_attempt,
-        });
+        let empty = Group { count: 0, first_sent: sent, last_sent: sent, failed_attempt };
+        let group = self.0.entry(key).or_insert(empty);
         group.count += 1;
         group.first_sent = group.first_sent.min(sent);
         group.last_sent = group.last_sent.max(sent);

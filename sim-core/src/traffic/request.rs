@@ -97,9 +97,18 @@ impl TrafficRequest {
             forwarding: None,
         }
     }
-}
 
-impl TrafficRequest {
+    /// The entry node and the backend of a request that has been routed.
+    #[inline]
+    pub(super) fn route(&self) -> (HostId, Target) {
+        (self.entry.expect("it has an entry"), self.target.expect("it has a target"))
+    }
+
+    /// A failure at its entry node and its backend, as far as they are chosen.
+    pub(super) fn failure(&self, failure: Failure, because: FactId) -> FailedAttempt {
+        FailedAttempt::new(failure, because, self.entry, self.target)
+    }
+
     /// When its client stops trying to connect.
     pub(super) fn connect_deadline(&self, plan: &Plan) -> SimTime {
         self.sent + self.hop.as_ref().map_or(plan.client.connect_timeout, |hop| hop.connect_timeout)
@@ -151,6 +160,18 @@ pub(super) struct FailedAttempt {
     pub(super) target: Option<Target>,
     /// The failed call, if a program could not answer because of one.
     pub(super) via: Option<TrafficId>,
+}
+
+impl FailedAttempt {
+    /// A failure of the attempt itself, and not of a call.
+    pub(super) fn new(
+        failure: Failure,
+        because: FactId,
+        entry: Option<HostId>,
+        target: Option<Target>,
+    ) -> Self {
+        FailedAttempt { failure, because, entry, target, via: None }
+    }
 }
 
 /// The kinds of lists. A request is in at most one list of each kind.
@@ -209,6 +230,12 @@ impl Requests {
     pub(super) fn get_mut(&mut self, id: RequestId) -> Option<&mut TrafficRequest> {
         let place = self.places.get_mut(id.index as usize)?;
         if place.generation == id.generation { place.request.as_mut() } else { None }
+    }
+
+    /// An attempt that has not ended.
+    #[inline]
+    pub(super) fn open(&mut self, id: RequestId) -> &mut TrafficRequest {
+        self.get_mut(id).expect("the request is open")
     }
 
     /// Removes an attempt, which must not be in any list.

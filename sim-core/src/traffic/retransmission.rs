@@ -9,15 +9,14 @@ use crate::model::{FactId, Failure, HostId, ObjectId};
 impl TrafficEngine {
     /// Handles a blocked path. A datagram is lost; packets of a connection are sent again.
     pub(super) fn stop(&mut self, id: RequestId, failure: Failure, because: FactId) {
-        let request = self.requests.get_mut(id).expect("the request is open");
-        let (entry, target) = (request.entry, request.target);
-        self.drop_packet(id, FailedAttempt { failure, because, entry, target, via: None });
+        let trouble = self.requests.open(id).failure(failure, because);
+        self.drop_packet(id, trouble);
     }
 
     /// Drops a packet. The kernel sends that of a connection again, with growing delays.
     pub(super) fn drop_packet(&mut self, id: RequestId, trouble: FailedAttempt) {
         let now = self.now;
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let source = &self.sources[request.source.index()];
         if source.plan.sends_datagrams() {
             return self.hang_with(id, trouble);
@@ -60,7 +59,7 @@ impl TrafficEngine {
     /// Handles a request at a load balancer whose backends are all disabled. It refuses with an ICMP error if the rate
     /// limit allows one.
     pub(super) fn finds_no_backend(&mut self, id: RequestId, entry: HostId, cluster: &mut impl ClusterView) {
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let network = &self.sources[request.source.index()].network;
         let address = match request.client.task {
             Some(task) => Some(ClientAddress::Task(task)),
@@ -83,25 +82,24 @@ impl TrafficEngine {
         failure: Failure,
         cluster: &impl ClusterView,
     ) -> FailedAttempt {
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         if let Some(earlier) = request.trouble.filter(|earlier| earlier.failure != Failure::EntrySilent) {
             return earlier;
         }
         let (source, client, entry) = (request.source, request.client.task, request.entry);
         let because = self.why_no_backend(source, client, entry, cluster);
-        FailedAttempt { failure, because, entry, target: None, via: None }
+        FailedAttempt::new(failure, because, entry, None)
     }
 
     /// Leaves a request without an answer until its client times out.
     pub(super) fn hang(&mut self, id: RequestId, failure: Failure, because: FactId) {
-        let request = self.requests.get_mut(id).expect("the request is open");
-        let (entry, target) = (request.entry, request.target);
-        self.hang_with(id, FailedAttempt { failure, because, entry, target, via: None });
+        let trouble = self.requests.open(id).failure(failure, because);
+        self.hang_with(id, trouble);
     }
 
     /// Like `hang`, with the whole failure.
     pub(super) fn hang_with(&mut self, id: RequestId, trouble: FailedAttempt) {
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         (request.phase, request.trouble) = (Phase::Hanging, Some(trouble));
         let plan = &self.sources[request.source.index()].plan;
         if request.connected || plan.sends_datagrams() {

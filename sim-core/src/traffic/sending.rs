@@ -60,10 +60,8 @@ impl TrafficEngine {
                 Some(ClientKey { task: None, number: number as u32 })
             }
             Origin::Tasks { service } => {
-                let (before, from_turn) = {
-                    let tasks = self.servers.running(service);
-                    tasks.split_at(among(tasks.len()))
-                };
+                let tasks = self.servers.running(service);
+                let (before, from_turn) = tasks.split_at(among(tasks.len()));
                 // A task on a frozen machine does nothing, so the next one takes its turn.
                 let is_active = |task: &&TaskId| {
                     self.servers.get(**task).is_some_and(|server| cluster.outage(server.host).is_none())
@@ -97,11 +95,11 @@ impl TrafficEngine {
         let source = &mut sources[source_id.index()];
         requests.push(&mut source.deadlines, Kind::Deadlines, id);
         if !std::mem::replace(&mut source.deadline_awaited, true) {
-            let timeout = source.behaviour().timeout;
+            let timeout = source.plan.client.timeout;
             self.later(now + timeout, Step::Deadline(source_id));
         }
         let sends_datagrams = self.sends_datagrams(source_id);
-        let failed_at = self.requests.get_mut(id).expect("the request is open").entry;
+        let failed_at = self.requests.open(id).entry;
         let kept = self.open_connection(source_id, client);
         let entry = match (kept, client.task) {
             (Some(connection), _) => Some(connection.entry),
@@ -109,7 +107,7 @@ impl TrafficEngine {
             (None, None) => self.source(source_id).entries.choose(failed_at),
             (None, Some(task)) => Some(self.servers.get(task).expect("clients are in tasks that ran").host),
         };
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         (request.entry, request.kept) = (entry, kept);
         request.connected = kept.is_some() && !sends_datagrams;
         if let Some(entry) = entry {
@@ -119,16 +117,14 @@ impl TrafficEngine {
         }
         let RequestSource { entries, begun, .. } = self.source(source_id);
         let because = entries.down_because().unwrap_or(*begun);
-        let failed_attempt =
-            FailedAttempt { failure: Failure::NoEntry, because, entry: None, target: None, via: None };
-        self.fail(id, failed_attempt, cluster);
+        self.fail(id, FailedAttempt::new(Failure::NoEntry, because, None, None), cluster);
     }
 
     /// The connection that a client has kept open, unless it has been closed, or the flow that it sends in.
     #[inline(always)]
     fn open_connection(&mut self, source: TrafficId, client: ClientKey) -> Option<Connection> {
         let source = self.source(source);
-        if source.behaviour().kept_connections == 0 {
+        if source.plan.client.kept_connections == 0 {
             return None;
         }
         if source.plan.sends_datagrams() {
@@ -163,7 +159,7 @@ impl TrafficEngine {
     /// Sends a request over an existing connection.
     fn use_connection(&mut self, id: RequestId, connection: Connection, cluster: &mut impl ClusterView) {
         let Connection { entry, target, balanced, used } = connection;
-        let sent = self.requests.get_mut(id).expect("the request is open").sent;
+        let sent = self.requests.open(id).sent;
         let forgotten = if !cluster.knows_backend(entry, target.task) {
             let end = self.servers.end_of(target.task);
             Some((Failure::Expired, end.map_or_else(|| self.last_loss(id), End::fact)))
@@ -173,8 +169,7 @@ impl TrafficEngine {
         };
         match forgotten.filter(|_| balanced) {
             Some((failure, because)) => {
-                let (entry, target) = (Some(entry), Some(target));
-                self.fail(id, FailedAttempt { failure, because, entry, target, via: None }, cluster);
+                self.fail(id, FailedAttempt::new(failure, because, Some(entry), Some(target)), cluster);
             }
             None => self.connect(id, target, balanced, cluster),
         }
@@ -182,7 +177,7 @@ impl TrafficEngine {
 
     /// Connects an external client to a port of a node.
     fn enter(&mut self, id: RequestId, entry: HostId, cluster: &mut impl ClusterView) {
-        let source = self.requests.get_mut(id).expect("the request is open").source;
+        let source = self.requests.open(id).source;
         let (protocol, port) = (self.source(source).plan.protocol, self.source(source).plan.port);
         if self.sends_datagrams(source) && self.continues_untranslated(id, entry, cluster) {
             let because = self.begun(id);
@@ -190,23 +185,20 @@ impl TrafficEngine {
         }
         let handover = self.handovers.get(&(entry, (protocol, port))).filter(|(until, _)| self.now < *until);
         if let Some((_, because)) = handover {
-            let (failure, because, entry) = (Failure::NoBackend, *because, Some(entry));
             return self.fail(
                 id,
-                FailedAttempt { failure, because, entry, target: None, via: None },
+                FailedAttempt::new(Failure::NoBackend, *because, Some(entry), None),
                 cluster,
             );
         }
         let route = self.route_socket(id, entry, cluster);
         let RequestSource { network, begun, .. } = &self.sources[source.index()];
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         match route {
             Ok(target)
                 if network.address.is_some_and(|client| cluster.misroutes_answers(entry, target, client)) =>
             {
-                let (failure, because, entry, target) =
-                    (Failure::NoAddress, *begun, Some(entry), Some(target));
-                self.hang_with(id, FailedAttempt { failure, because, entry, target, via: None });
+                self.hang_with(id, FailedAttempt::new(Failure::NoAddress, *begun, Some(entry), Some(target)));
             }
             Ok(target) => {
                 // A host-mode port has no load balancer.
@@ -237,7 +229,7 @@ impl TrafficEngine {
         entry: HostId,
         cluster: &mut impl ClusterView,
     ) -> Result<Target, Failure> {
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let RequestSource { plan, network, sockets, .. } = &mut self.sources[request.source.index()];
         if network.addresses.and(network.source_ports).is_none() {
             return cluster.connect_port(entry, plan.protocol, plan.port);
@@ -261,7 +253,7 @@ impl TrafficEngine {
         host: HostId,
         cluster: &mut impl ClusterView,
     ) {
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let (source, client) = (request.source, request.client);
         let earlier = request.virtual_ip.map(|(network, address)| (network, address, None));
         let Some((network, address, endpoint)) =
@@ -270,7 +262,7 @@ impl TrafficEngine {
             return self.refuse(id, Failure::NoName, cluster);
         };
         if endpoint.is_none() {
-            self.requests.get_mut(id).expect("the request is open").virtual_ip = Some((network, address));
+            self.requests.open(id).virtual_ip = Some((network, address));
         }
         match (cluster.connect_address(host, network, address), endpoint) {
             (Ok(target), _) => self.connect(id, target, endpoint.is_none(), cluster),
@@ -333,7 +325,7 @@ impl TrafficEngine {
         balanced: bool,
         cluster: &mut impl ClusterView,
     ) {
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         (request.target, request.balanced) = (Some(target), balanced);
         let source = request.source;
         if self.sends_datagrams(source) {
@@ -345,9 +337,8 @@ impl TrafficEngine {
     /// Sends a request from the entry node to the backend.
     #[inline(always)]
     pub(super) fn travel(&mut self, id: RequestId, cluster: &mut impl ClusterView) {
-        let request = self.requests.get_mut(id).expect("the request is open");
-        let (source, entry, target) = (request.source, request.entry, request.target);
-        let (entry, target) = (entry.expect("it has an entry"), target.expect("it has a target"));
+        let request = self.requests.open(id);
+        let (source, (entry, target)) = (request.source, request.route());
         match cluster.link_to(entry, target) {
             Err(fault) => self.stop(id, cluster_view::no_way(entry, cluster), fault),
             Ok(link) if self.sends_datagrams(source) => self.fly(id, target.host, link, cluster),
@@ -364,20 +355,14 @@ impl TrafficEngine {
 
     /// Refuses a request at once.
     pub(super) fn refuse(&mut self, id: RequestId, failure: Failure, cluster: &mut impl ClusterView) {
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let (source, client, entry) = (request.source, request.client.task, request.entry);
         let closed = entry.filter(|_| failure == Failure::PortClosed);
         if let Some(because) = closed.and_then(|entry| self.closed_with_engine(source, entry, cluster)) {
-            let failure = Failure::EntryStopped;
-            return self.fail(
-                id,
-                FailedAttempt { failure, because, entry, target: None, via: None },
-                cluster,
-            );
+            return self.fail(id, FailedAttempt::new(Failure::EntryStopped, because, entry, None), cluster);
         }
         let because = self.why_no_backend(source, client, entry, cluster);
-        let failed_attempt = FailedAttempt { failure, because, entry, target: None, via: None };
-        self.fail(id, failed_attempt, cluster);
+        self.fail(id, FailedAttempt::new(failure, because, entry, None), cluster);
     }
 
     /// Why a client finds no backend at its entry node: the node does not know the existing ones, or there are none.
@@ -394,7 +379,7 @@ impl TrafficEngine {
 
     /// Why the entry node of a request has lost backends.
     pub(super) fn last_loss(&mut self, id: RequestId) -> FactId {
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let (source, entry) = (request.source, request.entry);
         self.last_loss_at(source, entry)
     }
@@ -407,7 +392,7 @@ impl TrafficEngine {
 
     /// The fact that the source of a request has begun.
     pub(super) fn begun(&mut self, id: RequestId) -> FactId {
-        let source = self.requests.get_mut(id).expect("the request is open").source;
+        let source = self.requests.open(id).source;
         self.sources[source.index()].begun
     }
 
@@ -417,7 +402,7 @@ impl TrafficEngine {
         let source = self.source(id);
         let Some(check) = source.entries.check.filter(|_| now < source.ends) else { return };
         let (protocol, port) = (source.plan.protocol, source.plan.port);
-        for (place, host) in self.source(id).entries.hosts() {
+        for (place, host) in source.entries.hosts() {
             let outcome = self.probe(id, host, protocol, port, cluster);
             self.source(id).entries.checked(place, outcome);
         }

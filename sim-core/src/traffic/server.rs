@@ -61,11 +61,6 @@ pub(super) enum End {
 }
 
 impl Server {
-    /// The time from which it accepts connections.
-    pub(super) fn listens_from(&self) -> SimTime {
-        self.listens_from
-    }
-
     /// When it ended, unless it runs or has vanished with its machine.
     pub(super) fn ended_at(&self) -> Option<SimTime> {
         let ended = || SimTime::from_nanos(self.refuses_until.as_nanos() - ADDRESS_LINGERS.as_nanos());
@@ -74,7 +69,7 @@ impl Server {
 
     /// True if it accepts connections at a given time.
     pub(super) fn listens(&self, now: SimTime) -> bool {
-        now >= self.listens_from()
+        now >= self.listens_from
     }
 
     /// True if the program listens on a port of its container, once it accepts connections at all.
@@ -91,7 +86,7 @@ impl Server {
     pub(super) fn service_time(&self, now: SimTime, rng: &mut Stream) -> SimDuration {
         let takes = self.behaviour.takes.draw(rng);
         let Some(slow) = self.behaviour.slow_start else { return takes };
-        let age = now.since(self.listens_from());
+        let age = now.since(self.listens_from);
         let left = slow.lasts.saturating_sub(age);
         let more = u128::from(takes.as_nanos()) * u128::from(slow.times.saturating_sub(1));
         let more = more * u128::from(left.as_nanos()) / u128::from(slow.lasts.as_nanos().max(1));

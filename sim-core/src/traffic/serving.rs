@@ -14,8 +14,7 @@ impl TrafficEngine {
         let Some(request) = self.requests.get_mut(id).filter(|request| request.phase == Phase::Sent) else {
             return;
         };
-        let (entry, target) =
-            (request.entry.expect("it has an entry"), request.target.expect("it has a target"));
+        let (entry, target) = request.route();
         match cluster.link_to(entry, target) {
             Err(fault) => self.stop(id, cluster_view::no_way(entry, cluster), fault),
             Ok(_) => self.arrive(id, cluster),
@@ -25,7 +24,7 @@ impl TrafficEngine {
     /// Handles a request at the machine of its backend. It reaches whichever container has the address there.
     pub(super) fn arrive(&mut self, id: RequestId, cluster: &mut impl ClusterView) {
         let now = self.now;
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let target = request.target.expect("it has a target");
         let task = match self.servers.end_of(target.task) {
             None => target.task,
@@ -36,7 +35,8 @@ impl TrafficEngine {
                 _ => return self.gone(id, target, end, cluster),
             },
         };
-        request.target = Some(Target { task, ..target });
+        let target = Target { task, ..target };
+        request.target = Some(target);
         let (source, connected, entry) = (request.source, request.connected, request.entry);
         let port = request.hop.as_ref().map(|hop| hop.upstream.port);
         let server = self.servers.get(task).expect("a container has a process");
@@ -47,15 +47,14 @@ impl TrafficEngine {
         }
         let failure = if !server.listens(now) {
             Some(Failure::NotListening)
-        } else if !self.finds_port(source, port, Target { task, ..target }, cluster) {
+        } else if !self.finds_port(source, port, target, cluster) {
             Some(Failure::WrongPort)
         } else {
             None
         };
         if let Some(failure) = failure.filter(|_| !connected) {
-            let target = Some(Target { task, ..target });
-            let because = server.started_by;
-            return self.fail(id, FailedAttempt { failure, because, entry, target, via: None }, cluster);
+            let failed_attempt = FailedAttempt::new(failure, server.started_by, entry, Some(target));
+            return self.fail(id, failed_attempt, cluster);
         }
         self.accept(id);
     }
@@ -81,7 +80,7 @@ impl TrafficEngine {
     /// Handles a request to a container that no longer exists. The same happens on an open connection whose end the
     /// client did not receive.
     fn gone(&mut self, id: RequestId, target: Target, end: End, cluster: &mut impl ClusterView) {
-        let request = self.requests.get_mut(id).expect("the request is open").clone();
+        let request = self.requests.open(id).clone();
         let lingers = self.servers.get(target.task).is_some_and(|server| self.now < server.refuses_until);
         if lingers && !self.sends_datagrams(request.source) {
             return self.reset_by_container(id, end.fact(), cluster);
@@ -105,10 +104,10 @@ impl TrafficEngine {
 
     /// Handles a request to a container whose program no longer listens: its kernel refuses or resets the connection.
     fn reset_by_container(&mut self, id: RequestId, because: FactId, cluster: &mut impl ClusterView) {
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let failure = if request.connected { Failure::Ended } else { Failure::PortClosed };
-        let (entry, target) = (request.entry, request.target);
-        self.fail(id, FailedAttempt { failure, because, entry, target, via: None }, cluster);
+        let failed_attempt = request.failure(failure, because);
+        self.fail(id, failed_attempt, cluster);
     }
 
     /// Accepts the connection. The program starts on the request at once, or queues it.
@@ -116,7 +115,7 @@ impl TrafficEngine {
     fn accept(&mut self, id: RequestId) {
         let now = self.now;
         let TrafficEngine { requests, servers, .. } = self;
-        let request = requests.get_mut(id).expect("the request is open");
+        let request = requests.open(id);
         let target = request.target.expect("it has a target");
         let server = servers.get_mut(target.task).expect("the target has a server");
         let has_time = server.has_time();
@@ -140,12 +139,11 @@ impl TrafficEngine {
     /// Keeps the connection open, if the client does that.
     fn keep_connection(&mut self, id: RequestId) {
         let now = self.now;
-        let request = self.requests.get_mut(id).expect("the request is open");
-        let (entry, target) =
-            (request.entry.expect("it has an entry"), request.target.expect("it has a target"));
+        let request = self.requests.open(id);
+        let (entry, target) = request.route();
         let (client, balanced) = (request.client, request.balanced);
         let source = &mut self.sources[request.source.index()];
-        if source.behaviour().kept_connections > 0 && request.hop.is_none() && !source.plan.sends_datagrams()
+        if source.plan.client.kept_connections > 0 && request.hop.is_none() && !source.plan.sends_datagrams()
         {
             source.client(client).connection = Some(Connection { entry, target, balanced, used: now });
         }
@@ -155,7 +153,7 @@ impl TrafficEngine {
     fn serve(&mut self, id: RequestId) {
         let now = self.now;
         let TrafficEngine { requests, servers, sources, .. } = self;
-        let request = requests.get_mut(id).expect("the request is open");
+        let request = requests.open(id);
         let target = request.target.expect("it has a target");
         let server = servers.get_mut(target.task).expect("the target has a server");
         request.phase = Phase::Serving;
@@ -190,7 +188,7 @@ impl TrafficEngine {
             return self.send(call, ClientKey { task: Some(task), number: 0 }, Some(id), cluster);
         }
         let (failure, because) = (Failure::TooSlow, self.source(call).begun);
-        self.requests.get_mut(id).expect("the request is open").upstream =
+        self.requests.open(id).upstream =
             Some(Box::new(FailedAttempt { failure, because, entry, target: None, via: Some(call) }));
         self.done(id, cluster);
     }
@@ -208,7 +206,7 @@ impl TrafficEngine {
     /// Finishes a request and starts on the next one in the queue.
     fn done(&mut self, id: RequestId, cluster: &mut impl ClusterView) {
         let TrafficEngine { requests, servers, .. } = self;
-        let request = requests.get_mut(id).expect("the request is open");
+        let request = requests.open(id);
         let (task, phase) = (request.target.expect("it has a target").task, request.phase);
         request.phase = Phase::Answered;
         let server = servers.get_mut(task).expect("the target has a server");
@@ -228,7 +226,7 @@ impl TrafficEngine {
     /// Drops an answer that has not reached its client if the server has ended: retransmissions end with the container.
     /// True if so.
     pub(super) fn loses_answer(&mut self, id: RequestId) -> bool {
-        let request = self.requests.get_mut(id).expect("the request is open");
+        let request = self.requests.open(id);
         let task = request.target.expect("it has a target").task;
         let (failure, because) = match (self.servers.end_of(task), request.trouble) {
             (None, _) => return false,
@@ -244,8 +242,7 @@ impl TrafficEngine {
     /// Sends the answer back the way that the request came.
     pub(super) fn answer(&mut self, id: RequestId, cluster: &mut impl ClusterView) {
         let Some(request) = self.requests.get_mut(id) else { return };
-        let (entry, target) =
-            (request.entry.expect("it has an entry"), request.target.expect("it has a target"));
+        let (entry, target) = request.route();
         let (source, sent, upstream) = (request.source, request.sent, request.upstream.as_deref().copied());
         if self.loses_answer(id) {
             return;
@@ -258,7 +255,7 @@ impl TrafficEngine {
                 let now = self.now;
                 let source = self.source(source);
                 let at = now + cluster_view::delay(link, &mut source.rng);
-                if at > sent + source.behaviour().timeout {
+                if at > sent + source.plan.client.timeout {
                     // The client times out first.
                     return;
                 }
@@ -269,12 +266,10 @@ impl TrafficEngine {
             }
             Err(_) if self.is_kept_for_reader(id, target.host, cluster) => {}
             Err(because) => {
-                let request = self.requests.get_mut(id).expect("the request is open");
+                let request = self.requests.open(id);
                 let pause = cluster_view::data_pause(request.tries);
                 request.tries = request.tries.saturating_add(1);
-                let (sent_to, entry, target) = (entry, request.entry, request.target);
-                let failure = cluster_view::no_way(sent_to, cluster);
-                request.trouble = Some(FailedAttempt { failure, because, entry, target, via: None });
+                request.trouble = Some(request.failure(cluster_view::no_way(entry, cluster), because));
                 self.later(self.now + pause, Step::Answers(id));
             }
         }

@@ -8,7 +8,7 @@ use super::sockets::Sockets;
 use super::tally::Tally;
 use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest, Stream};
 use crate::model::RunInput;
-use crate::model::setup::{ClientBehaviour, ClientNetwork, Load, Origin, Traffic as Plan};
+use crate::model::setup::{ClientNetwork, Load, Origin, Traffic as Plan};
 use crate::model::{FactId, HostId};
 
 /// A source and its state.
@@ -64,11 +64,6 @@ impl RequestSource {
             deadline_awaited: false,
             tally: Tally::new(),
         }
-    }
-
-    /// The behaviour of its clients.
-    pub(super) fn behaviour(&self) -> &ClientBehaviour {
-        &self.plan.client
     }
 
     /// The time until the next request, for sources whose rate does not depend on the answers.
