@@ -25,7 +25,6 @@ use std::sync::Arc;
 
 use self::container::Container;
 use self::network::{FirewallMark, MeshNetwork};
-use self::resolver::NamedNetwork;
 use crate::kernel::{Shared, SortedMap, StateDigest};
 use crate::model::{
     AttachedNetwork, BackendChange, BackendEvent, EndpointRecord, HostId, NetworkId, PortConfig,
@@ -224,18 +223,6 @@ impl Mesh {
         let network = self.networks.get_mut(&network).filter(|network| !network.ingress);
         let chosen = network.and_then(|network| network.choose_by_address(address));
         chosen.ok_or(Refusal::NoSuchAddress)?.ok_or(Refusal::NoBackend)
-    }
-
-    /// The networks that resolve names for a container, in the order in which they are tried.
-    fn named_networks<'a>(
-        &'a self,
-        container: &'a Container,
-    ) -> impl Iterator<Item = NamedNetwork<'a>> + Clone {
-        let tried = container.networks.iter().filter(|network| !network.ingress);
-        tried.filter_map(|network| {
-            let known = self.networks.get(&network.network)?;
-            Some(NamedNetwork::of(network.network, known))
-        })
     }
 
     /// The container port that a packet reaches when it arrives at the container's address on the ingress network.

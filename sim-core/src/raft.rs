@@ -48,7 +48,7 @@ pub(crate) use replication::ProposalDropped;
 pub(crate) use snapshot::Snapshot;
 pub(crate) use storage::Disk;
 
-use election::ElectionTimer;
+use election::{Campaign, ElectionTimer};
 use log::Log;
 use ready::Outbox;
 
@@ -166,7 +166,7 @@ impl<P: EntryPayload> Raft<P> {
                 self.follow(from);
                 self.handle_snapshot(from, snapshot);
             }
-            (Role::Follower, Body::TimeoutNow) => self.campaign_for_transfer(),
+            (Role::Follower, Body::TimeoutNow) => self.campaign_if_allowed(Campaign::Transfer),
 
             (Role::Candidate, Body::VoteResponse { granted }) => self.count_vote(from, granted),
 

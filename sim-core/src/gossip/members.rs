@@ -102,8 +102,7 @@ impl Members {
     /// The state of all members, as sent in a push-pull.
     pub(super) fn states(&self) -> Vec<MemberState> {
         let state = |peer: &PeerId| {
-            let member = self.known(*peer);
-            let PeerView { host, incarnation, status, .. } = *member;
+            let PeerView { host, incarnation, status, .. } = *self.known(*peer);
             MemberState { peer: *peer, host, incarnation, status }
         };
         self.order.iter().map(state).collect()

@@ -225,7 +225,7 @@ impl<V: Payload> Peer<V> {
             PeerTimer::Probe => unreachable!("`Gossip` starts probes"),
             PeerTimer::ProbeTimeout(number) => self.ask_others(number, rng, effects),
             PeerTimer::ProbeDeadline(number) => self.probe_deadline(number, rng, effects),
-            PeerTimer::RelayTimeout(number) => self.relay_timeout(number, rng, effects),
+            PeerTimer::RelayTimeout(number) => self.relay_timeout(number, effects),
             PeerTimer::Suspicion(peer) => {
                 if let Some(verdict) = self.members.verdict(effects.now, peer) {
                     self.receive_rumor(verdict, rng, effects);
@@ -236,8 +236,14 @@ impl<V: Payload> Peer<V> {
             PeerTimer::Reconnect => self.begin_reconnect(rng, effects),
             PeerTimer::Rejoin => self.begin_rejoin(effects),
             PeerTimer::Exchange(exchange) => self.exchange_timeout(exchange, rng, effects),
-            PeerTimer::Reap => self.reap(effects),
-            PeerTimer::ReapNodes => self.reap_nodes(effects),
+            PeerTimer::Reap => {
+                self.reap_armed = None;
+                self.tables.reap(effects.now, &mut effects.versions);
+            }
+            PeerTimer::ReapNodes => {
+                self.nodes.reap(effects.now);
+                self.arm_node_reaper(effects);
+            }
         }
         self.arm(effects);
     }
@@ -366,16 +372,6 @@ impl<V: Payload> Peer<V> {
                 .timers
                 .push((self.tick_after((expiry - margin).max(effects.now), REAP_INTERVAL), PeerTimer::Reap));
         }
-    }
-
-    fn reap(&mut self, effects: &mut PeerEffects<V>) {
-        self.reap_armed = None;
-        self.tables.reap(effects.now, &mut effects.versions);
-    }
-
-    fn reap_nodes(&mut self, effects: &mut PeerEffects<V>) {
-        self.nodes.reap(effects.now);
-        self.arm_node_reaper(effects);
     }
 
     fn arm_node_reaper(&self, effects: &mut PeerEffects<V>) {

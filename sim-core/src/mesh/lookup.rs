@@ -9,16 +9,15 @@ impl Mesh {
     /// addresses in no particular order.
     #[must_use]
     pub(crate) fn addresses(&self, task: TaskId, name: &str) -> Option<(NetworkId, Vec<Ipv4Addr>)> {
-        let container = self.containers.get(&task)?;
-        resolver::find(name, self.named_networks(container))
+        let tried = self.containers.get(&task)?.networks.iter().filter(|network| !network.ingress);
+        resolver::find(name, tried.filter_map(|one| Some((one.network, self.networks.get(&one.network)?))))
     }
 
     /// Resolves a name for a container that is attached to all networks of this node but ingress.
     #[must_use]
     pub(crate) fn resolve(&self, name: &str) -> Option<(NetworkId, Vec<Ipv4Addr>)> {
         let networks = self.networks.iter().filter(|(_, network)| !network.ingress);
-        let named = |(id, network): (&NetworkId, _)| resolver::NamedNetwork::of(*id, network);
-        resolver::find(name, networks.map(named))
+        resolver::find(name, networks.map(|(id, network)| (*id, network)))
     }
 
     /// The endpoint with an address on a network, as far as this node knows.

@@ -11,7 +11,7 @@ use crate::model::{EndpointRecord, PublishMode, ServiceId, ServiceRecord, TaskId
 pub(super) type FirewallMark = u32;
 
 /// A network that a node has joined.
-#[derive(Clone, Debug, StateDigest)]
+#[derive(Clone, Debug, Default, StateDigest)]
 pub(super) struct MeshNetwork {
     pub(super) name: String,
     /// True for the ingress network, which has ports instead of names.
@@ -28,15 +28,7 @@ pub(super) struct MeshNetwork {
 
 impl MeshNetwork {
     pub(super) fn new(name: String, ingress: bool) -> Self {
-        MeshNetwork {
-            name,
-            ingress,
-            balancers: SortedMap::new(),
-            of_service: SortedMap::new(),
-            by_port: SortedMap::new(),
-            by_address: SortedMap::new(),
-            names: NameTable::default(),
-        }
+        MeshNetwork { name, ingress, ..MeshNetwork::default() }
     }
 
     /// Adds an endpoint that accepts connections.

@@ -17,7 +17,7 @@ pub(crate) enum Role {
 }
 
 /// The tick counters of a member.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, StateDigest)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, StateDigest)]
 pub(super) struct ElectionTimer {
     /// Since the last message from a leader, or the last vote that was granted; for a leader, since its last quorum
     /// check.
@@ -51,20 +51,12 @@ impl ElectionTimer {
         let randomized_timeout = election_tick + random.below(election_tick);
         ElectionTimer { election_elapsed: 0, heartbeat_elapsed: 0, randomized_timeout }
     }
-
-    /// The timer of a member whose timeout has not been chosen yet.
-    pub(super) const UNSET: ElectionTimer =
-        ElectionTimer { election_elapsed: 0, heartbeat_elapsed: 0, randomized_timeout: 0 };
 }
 
 impl<P: EntryPayload> Raft<P> {
     /// Starts a campaign now, if this member may campaign.
     pub(crate) fn campaign(&mut self) {
         self.campaign_if_allowed(Campaign::Election);
-    }
-
-    pub(super) fn campaign_for_transfer(&mut self) {
-        self.campaign_if_allowed(Campaign::Transfer);
     }
 
     pub(super) fn tick_election(&mut self) {
@@ -103,7 +95,7 @@ impl<P: EntryPayload> Raft<P> {
         }
     }
 
-    fn campaign_if_allowed(&mut self, campaign: Campaign) {
+    pub(super) fn campaign_if_allowed(&mut self, campaign: Campaign) {
         // A committed but unapplied change may alter the set of voters, so that a campaign could split a majority.
         if self.role == Role::Leader || !self.is_promotable() || self.log.has_unapplied_conf_change() {
             return;
@@ -112,7 +104,7 @@ impl<P: EntryPayload> Raft<P> {
         let body = Body::Vote { last: self.log.last(), transfer: campaign == Campaign::Transfer };
         for voter in self.members.ids().collect::<Vec<_>>() {
             if voter == self.id {
-                self.record_own(OwnRecord::Vote { term: self.term });
+                self.outbox.own_records.push(OwnRecord::Vote { term: self.term });
             } else {
                 self.send(voter, body.clone());
             }

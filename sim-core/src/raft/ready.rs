@@ -165,10 +165,6 @@ impl<P: EntryPayload> Raft<P> {
         }
     }
 
-    pub(super) fn record_own(&mut self, record: OwnRecord) {
-        self.outbox.own_records.push(record);
-    }
-
     pub(super) fn send(&mut self, to: RaftId, body: Body<P>) {
         let lane =
             if body.attests_storage() { &mut self.outbox.attestations } else { &mut self.outbox.messages };

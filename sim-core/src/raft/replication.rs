@@ -68,7 +68,7 @@ impl<P: EntryPayload> Raft<P> {
     /// Appends without sending. The leader counts its own copy once it is durable.
     pub(super) fn append_own(&mut self, data: EntryData<P>) -> u64 {
         let index = self.log.append(self.term, data);
-        self.record_own(OwnRecord::Entry { id: EntryId { term: self.term, index } });
+        self.outbox.own_records.push(OwnRecord::Entry { id: EntryId { term: self.term, index } });
         index
     }
 

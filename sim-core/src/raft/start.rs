@@ -31,7 +31,7 @@ impl<P: EntryPayload> Raft<P> {
             members,
             pending_conf_index: 0,
             transferee: None,
-            timer: ElectionTimer::UNSET,
+            timer: ElectionTimer::default(),
             random,
             outbox: Outbox::new(disk.hard_state, soft_state),
             log_lost: false,

@@ -132,7 +132,7 @@ impl<V: Payload> Peer<V> {
         effects.timers.push((effects.now + PROBE_TIMEOUT, PeerTimer::RelayTimeout(number)));
     }
 
-    pub(super) fn relay_timeout(&mut self, number: u32, _: &mut PeerRng, effects: &mut PeerEffects<V>) {
+    pub(super) fn relay_timeout(&mut self, number: u32, effects: &mut PeerEffects<V>) {
         if let Some(Relay { host, number }) = self.relays.remove(&number) {
             self.send_with_rumors(host, PacketBody::Nack { number }, effects);
         }

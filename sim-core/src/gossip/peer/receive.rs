@@ -4,7 +4,6 @@ use super::super::message::{Datagram, FullState, Membership, PacketBody, Rumor, 
 use super::super::{Notice, Payload, PeerId};
 use super::{NetworkNodeStatus, Peer, PeerEffects, PeerRng, PeerTimer};
 use crate::kernel::SimTime;
-use crate::model::HostId;
 
 impl<V: Payload> Peer<V> {
     /// Handles a packet. `news` are the records in it that may be new.
@@ -110,17 +109,13 @@ impl<V: Payload> Peer<V> {
     fn node_joined(&mut self, peer: PeerId, effects: &mut PeerEffects<V>) {
         let host = self.members.get(peer).expect("it has joined").host;
         effects.notices.push(Notice::Joined { seen_by: self.id, peer, host });
-        if !self.nodes.contains(peer) {
-            self.replace_earlier(peer, host, effects);
-        }
-        self.nodes.set(effects.now, peer, host, NetworkNodeStatus::Active);
-    }
-
-    fn replace_earlier(&mut self, peer: PeerId, host: HostId, effects: &mut PeerEffects<V>) {
-        if let Some(earlier) = self.nodes.earlier_at(host, peer) {
+        if !self.nodes.contains(peer)
+            && let Some(earlier) = self.nodes.earlier_at(host, peer)
+        {
             self.nodes.set(effects.now, earlier, host, NetworkNodeStatus::Left);
             self.tables.forget(earlier, effects);
         }
+        self.nodes.set(effects.now, peer, host, NetworkNodeStatus::Active);
     }
 
     /// Handles the loss of a member that is dead or has left. Its records are dropped.
