@@ -198,7 +198,7 @@ impl SimulatedCluster {
             && has_endpoints
             && let Some(agent) = &mut node.agent
         {
-            agent.set_mesh_ports(mesh.open_ports().collect());
+            agent.executor.set_mesh_ports(mesh.open_ports().collect());
         }
         node.fire(timer, effects);
     }

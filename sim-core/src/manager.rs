@@ -55,12 +55,6 @@ pub(crate) struct DiskSpeed {
     pub(crate) longest: SimDuration,
 }
 
-impl Default for DiskSpeed {
-    fn default() -> Self {
-        DiskSpeed { shortest: SimDuration::from_micros(500), longest: SimDuration::from_micros(1_500) }
-    }
-}
-
 /// The random streams of a manager. They belong to the host, so a restarted process continues them.
 #[derive(Clone, Debug, StateDigest)]
 pub(crate) struct ManagerStreams {
@@ -165,22 +159,17 @@ pub(crate) struct Manager {
 impl Manager {
     /// Starts the process from its disk. It is a follower until it learns more (spec control-plane 3.1).
     pub(crate) fn start(disk: ManagerDisk, effects: &mut Effects) -> Self {
-        let ManagerDisk { raft_id, raft: raft_disk, election, resources } = disk;
-        let raft = Raft::start(raft_id, raft_config(&resources), &raft_disk, election);
-        let mut manager = Manager::assemble(effects.host(), raft, raft_disk, resources);
-        if let Some(snapshot) = manager.disk.snapshot().cloned() {
-            manager.load_snapshot(&snapshot.data, effects);
-        }
+        let mut manager = Manager::from_disk(effects.host(), disk, Raft::start);
+        manager.connect_members(effects);
         manager.begin(effects);
         manager
     }
 
     /// Starts as the first manager of a new swarm.
     pub(crate) fn bootstrap(disk: ManagerDisk, effects: &mut Effects) -> Self {
-        let ManagerDisk { raft_id, raft: raft_disk, election, resources } = disk;
-        let member = Member { node: resources.node, host: effects.host() };
-        let raft = Raft::bootstrap(raft_id, raft_config(&resources), member, election);
-        let mut manager = Manager::assemble(effects.host(), raft, raft_disk, resources);
+        let member = Member { node: disk.resources.node, host: effects.host() };
+        let start = |id, config, _: &_, election| Raft::bootstrap(id, config, member, election);
+        let mut manager = Manager::from_disk(effects.host(), disk, start);
         manager.record_process(ManagerEvent::Started, effects);
         manager.begin(effects);
         manager
@@ -189,12 +178,7 @@ impl Manager {
     /// Starts as a new member of a running cluster, with the list of members that the cluster returned. The
     /// disk holds replicated state only if the node has begun to join before.
     pub(crate) fn join(disk: ManagerDisk, members: &[(RaftId, Member)], effects: &mut Effects) -> Self {
-        let ManagerDisk { raft_id, raft: raft_disk, election, resources } = disk;
-        let raft = Raft::start(raft_id, raft_config(&resources), &raft_disk, election);
-        let mut manager = Manager::assemble(effects.host(), raft, raft_disk, resources);
-        if let Some(snapshot) = manager.disk.snapshot().cloned() {
-            manager.restore(&snapshot.data);
-        }
+        let mut manager = Manager::from_disk(effects.host(), disk, Raft::start);
         manager.members.extend(members.iter().copied());
         manager.connect_members(effects);
         manager.record_process(ManagerEvent::Started, effects);
@@ -223,18 +207,16 @@ impl Manager {
     /// follows `leader`. The leader is at a random point between two quorum checks, which are `check_ticks`
     /// apart.
     pub(crate) fn at_start(
-        disk: ManagerDisk,
+        mut disk: ManagerDisk,
         leader: RaftId,
         check_ticks: u64,
         effects: &mut Effects,
     ) -> Self {
-        let ManagerDisk { raft_id, raft: raft_disk, election, mut resources } = disk;
-        let elapsed = if leader == raft_id { resources.streams.tick.below(check_ticks) } else { 0 };
-        let raft = Raft::at_start(raft_id, raft_config(&resources), &raft_disk, election, leader, elapsed);
-        let mut manager = Manager::assemble(effects.host(), raft, raft_disk, resources);
-        if let Some(snapshot) = manager.disk.snapshot().cloned() {
-            manager.restore(&snapshot.data);
-        }
+        let raft_id = disk.raft_id;
+        let elapsed = if leader == raft_id { disk.resources.streams.tick.below(check_ticks) } else { 0 };
+        let start =
+            |id, config, disk: &_, election| Raft::at_start(id, config, disk, election, leader, elapsed);
+        let mut manager = Manager::from_disk(effects.host(), disk, start);
         for (id, member) in manager.members.iter().filter(|(id, _)| **id != raft_id) {
             manager.transport.at_start(*id, member.host);
         }
@@ -244,17 +226,18 @@ impl Manager {
         manager
     }
 
-    fn assemble(
+    /// A process with the state of the snapshot on its disk, if there is one.
+    fn from_disk(
         host: HostId,
-        raft: Raft<StoreEntry>,
-        disk: Disk<StoreEntry>,
-        resources: ManagerResources,
+        disk: ManagerDisk,
+        start_raft: impl FnOnce(RaftId, Config, &Disk<StoreEntry>, Stream) -> Raft<StoreEntry>,
     ) -> Self {
-        let own = resources.node;
-        Manager {
+        let ManagerDisk { raft_id, raft: disk, election, resources } = disk;
+        let (own, config) = (resources.node, Config { sabotage: resources.sabotage, ..Config::default() });
+        let mut manager = Manager {
             host,
             resources,
-            raft,
+            raft: start_raft(raft_id, config, &disk, election),
             disk,
             persisting: None,
             failed_write: None,
@@ -277,7 +260,11 @@ impl Manager {
             lost_membership: false,
             sole_member_checked: false,
             epoch: 0,
+        };
+        if let Some(snapshot) = manager.disk.snapshot().cloned() {
+            manager.restore(&snapshot.data);
         }
+        manager
     }
 
     /// Forwards to the leader a stream that was opened before the run began. Returns the call to the leader.
@@ -361,19 +348,16 @@ impl Manager {
     }
 
     /// Whether the node's member leads, and whether this manager can reach it. None if the node is not a member.
-    pub(crate) fn reachability(&self, node: NodeId) -> Option<(bool, bool)> {
+    pub(crate) fn status_of(&self, node: NodeId) -> Option<ManagerStatus> {
         let (id, _) = self.members.iter().find(|(_, member)| member.node == node)?;
         let reachable = *id == self.raft.id() || self.transport.is_active(*id);
-        Some((self.raft.leader() == Some(*id), reachable))
+        Some(ManagerStatus { leader: self.raft.leader() == Some(*id), reachable })
     }
 
     /// The members of the Raft cluster, with their status as this manager sees it.
     pub(crate) fn member_list(&self) -> MemberList {
-        let status = |member: &Member| {
-            let (leader, reachable) = self.reachability(member.node).expect("every member has a status");
-            (member.node, ManagerStatus { leader, reachable })
-        };
-        self.members.values().map(status).collect()
+        let status = |node| (node, self.status_of(node).expect("every member has a status"));
+        self.members.values().map(|member| status(member.node)).collect()
     }
 
     /// From now on, every write to the disk takes this much longer.
@@ -425,11 +409,6 @@ impl Manager {
         }
     }
 
-    fn load_snapshot(&mut self, snapshot: &ManagerSnapshot, effects: &mut Effects) {
-        self.restore(snapshot);
-        self.connect_members(effects);
-    }
-
     fn connect_members(&mut self, effects: &mut Effects) {
         for (id, member) in &self.members {
             if *id != self.raft.id() {
@@ -443,8 +422,4 @@ impl Manager {
         self.members.clone_from(&snapshot.members);
         self.removed.clone_from(&snapshot.removed);
     }
-}
-
-fn raft_config(resources: &ManagerResources) -> Config {
-    Config { sabotage: resources.sabotage, ..Config::default() }
 }

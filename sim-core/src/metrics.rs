@@ -281,7 +281,7 @@ impl Metrics {
     }
 
     pub(crate) fn names_mut(&mut self) -> &mut Names {
-        self.objects.names_mut()
+        &mut self.objects.names
     }
 
     /// All objects, after the last fact.
@@ -358,12 +358,9 @@ impl Metrics {
     pub fn instant_over(&mut self, time: SimTime) {
         self.advance(time);
         self.availability.instant_over(time, &self.objects);
-        if self.objects.touched().next().is_none() {
-            return self.objects.instant_over();
-        }
-        let context = MetricContext { objects: &self.objects, origins: &self.origins };
-        for metric in &mut self.metrics {
-            metric.instant_over(time, context);
+        if self.objects.touched().next().is_some() {
+            let context = MetricContext { objects: &self.objects, origins: &self.origins };
+            self.metrics.iter_mut().for_each(|metric| metric.instant_over(time, context));
         }
         self.objects.instant_over();
     }

@@ -181,7 +181,7 @@ impl SwarmNode {
         self.life.startup = Startup::StopsContainers { because: effects.cause() };
         self.changes_swarm = true;
         if let Some(agent) = &mut self.agent {
-            agent.stop_old_containers(effects);
+            agent.executor.stop_old_containers(effects);
         }
     }
 
@@ -190,7 +190,7 @@ impl SwarmNode {
     pub(crate) fn take_start(&mut self) -> Option<FactId> {
         match self.life.startup {
             Startup::StopsContainers { because }
-                if !self.agent.as_ref().is_some_and(Agent::has_old_containers) =>
+                if !self.agent.as_ref().is_some_and(|agent| agent.executor.has_old_containers()) =>
             {
                 self.life.startup = Startup::Done;
                 Some(because)
@@ -432,6 +432,6 @@ impl SwarmNode {
         if self.manager.is_some() && !remote {
             return Some(self.life.host);
         }
-        self.agent.as_mut()?.choose_other_manager()
+        self.agent.as_mut()?.session.choose_other_manager()
     }
 }

@@ -123,7 +123,7 @@ impl Clients {
     }
 
     fn add(&mut self, number: u64, client: Client) {
-        self.polls.insert((client.waits[0].next_look(), number));
+        self.polls.insert((client.waits[0].next_look, number));
         self.by_service.extend(client.waits.iter().map(|wait| (wait.id(), number)));
         let known = self.reaches.entry(client.host).or_default();
         known.take_if(|known| *known != client.reach);
@@ -267,7 +267,7 @@ impl Clients {
                 client.waits.front_mut().into_iter().for_each(|next| next.begin_looking(at));
             }
             match client.waits.front() {
-                Some(wait) => _ = self.polls.insert((wait.next_look(), number)),
+                Some(wait) => _ = self.polls.insert((wait.next_look, number)),
                 None => _ = self.waiting.remove(&number),
             }
         }
@@ -288,7 +288,7 @@ impl Clients {
 }
 
 fn progress(command: CommandId, wait: &Wait, end: Option<(SimTime, ProgressEnd)>) -> ServiceProgress {
-    ServiceProgress { command, service: wait.id(), began: wait.began(), end, lines: wait.lines() }
+    ServiceProgress { command, service: wait.id(), began: wait.began, end, lines: wait.lines() }
 }
 
 /// The services that a client waits for, in order: those that its command changed, unless it is detached.

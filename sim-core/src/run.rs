@@ -150,11 +150,7 @@ impl Simulation {
     /// Read access to the cluster.
     #[must_use]
     pub fn view(&self) -> View<'_> {
-        View::new(&self.cluster)
-            .with_volumes(&self.effects.volumes)
-            .with_infrastructure(&self.effects.infrastructure)
-            .with_capture(self.effects.capture.as_ref())
-            .with_journal(self.effects.explanations.journal.as_deref())
+        View::of_observer(&self.cluster, &self.effects)
     }
 
     /// The ledger of volumes, which a recording keeps.

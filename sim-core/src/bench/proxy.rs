@@ -112,30 +112,18 @@ impl ProxyBench {
             serve(&mut traffic, at, own, &mut replay);
             match happening {
                 Happening::Start(place) => {
-                    traffic.follow(
-                        at,
-                        HOST,
-                        FactId::START,
-                        &start(TaskId::from_index(place), &place.to_string()),
-                    );
+                    let order = start(TaskId::from_index(place), &place.to_string());
+                    traffic.follow(at, HOST, FactId::START, &order);
                 }
                 Happening::End(place) => {
-                    traffic.follow(
-                        at,
-                        HOST,
-                        FactId::START,
-                        &NetworkOrder::Remove { task: TaskId::from_index(place) },
-                    );
+                    let order = NetworkOrder::Remove { task: TaskId::from_index(place) };
+                    traffic.follow(at, HOST, FactId::START, &order);
                 }
                 Happening::Poll(asked) => {
                     let (services, resolve) = (&[self.listing(asked)], &|_: &str| (Vec::new(), None));
                     let seen = Surroundings { services, is_attached: &|_| true, resolve };
-                    for fact in traffic
-                        .proxies
-                        .get_mut(&own)
-                        .map(|proxy| proxy.polled(at, Ok(seen)))
-                        .unwrap_or_default()
-                    {
+                    let facts = traffic.proxies.get_mut(&own).map(|proxy| proxy.polled(at, Ok(seen)));
+                    for fact in facts.unwrap_or_default() {
                         if let ProxyFact::Lists { tasks, .. } = fact {
                             list = tasks.iter().map(|task| task.index()).collect();
                         }

@@ -27,7 +27,7 @@ use crate::protocol::{Component, Effects, Generations, ManagerSnapshot, Member, 
 use crate::raft::{Disk, EntryId, RaftId, Snapshot, Term};
 use crate::store::{Store, Transaction};
 use crate::traffic::TrafficEngine;
-use crate::worker::{AgentAtStart, describe};
+use crate::worker::{Agent, AgentAtStart, describe};
 
 /// The index of the snapshot that every manager has applied at the start.
 const INDEX_AT_START: u64 = 100;
@@ -42,9 +42,11 @@ impl SimulatedCluster {
     /// Builds the cluster at time zero.
     pub(crate) fn new(setup: Arc<RunInput>, seed: u64, effects: &mut Effects) -> Self {
         let mut streams = Streams::new(seed);
-        let net_streams =
-            setup.hosts.iter().map(|(id, host)| (id, streams.stream(&format!("net/{}", host.name))));
-        let net = Net::new(topology(&setup), collect(net_streams));
+        let mut net_streams = IdMap::new();
+        for (id, host) in setup.hosts.iter() {
+            net_streams.insert(id, streams.stream(&format!("net/{}", host.name)));
+        }
+        let net = Net::new(topology(&setup), net_streams);
         let mut cluster = SimulatedCluster {
             dialled: SortedMap::new(),
             late_answers: SortedMap::new(),
@@ -113,8 +115,7 @@ impl SimulatedCluster {
         let manager_hosts: Arc<[HostId]> = managers.iter().map(|(_, member)| member.host).collect();
         // The first manager has created the swarm, and so advertises the address that it had then.
         if let Some((_, Member { host, .. })) = managers.first() {
-            let address = setup.hosts.get(*host).expect("members are hosts").address;
-            self.hosts.get_mut(*host).expect("members have hosts").node.has_founded_at(address);
+            self.host_mut(*host).node.has_founded_at(setup.hosts[*host].address);
         }
         let cluster = store.cluster().expect("the store has a cluster object").id;
         for node in store.nodes() {
@@ -144,9 +145,8 @@ impl SimulatedCluster {
             host.node.manager = Some(Box::new(Manager::at_start(*disk, leader, ELECTION_TICKS, effects)));
             self.follow_manager(*id);
         }
-        let leading = self.hosts.get_mut(leader_host).and_then(|host| host.node.manager.as_mut());
         effects.enter(leader_host, Generations::default(), FactId::START);
-        leading.expect("the leader runs").lead_at_start(effects);
+        self.manager_at_start(leader_host).lead_at_start(effects);
         for node in store.nodes() {
             self.open_session(node, leader_host, effects);
             self.host_mut(node.host).node.ready_at_start(effects);
@@ -154,8 +154,7 @@ impl SimulatedCluster {
         for task in store.tasks().filter(|task| task.status.state == TaskState::Running) {
             let node = task.node.and_then(|id| store.node(id)).expect("initial tasks have nodes");
             effects.enter(node.host, Generations::default(), FactId::START);
-            let agent = self.host_mut(node.host).node.agent.as_mut().expect("nodes have agents");
-            agent.set_up_task(Arc::clone(task), effects);
+            self.agent_at_start(node.host).executor.set_up(Arc::clone(task), effects);
         }
     }
 
@@ -164,21 +163,13 @@ impl SimulatedCluster {
         let session = effects.ids.mint_session();
         let streams = [effects.ids.mint_call(Component::Agent), effects.ids.mint_call(Component::Agent)];
         let given = self.setup.initial.sessions.get(&node.host).copied();
-        let agent = self
-            .hosts
-            .get_mut(node.host)
-            .and_then(|host| host.node.agent.as_mut())
-            .expect("nodes have agents");
-        let via = given.unwrap_or_else(|| agent.choose_manager());
+        let via = given.unwrap_or_else(|| self.agent_at_start(node.host).choose_manager());
         let mut replies = streams.map(|call| ReplyTo { host: node.host, call });
         if via != leader {
-            let passing = self.hosts.get_mut(via).and_then(|host| host.node.manager.as_mut());
-            let passing = passing.expect("agents connect to managers");
+            let passing = self.manager_at_start(via);
             replies = replies
                 .map(|reply| ReplyTo { host: via, call: passing.stream_at_start(reply, leader, effects) });
         }
-        let leading =
-            self.hosts.get_mut(leader).and_then(|host| host.node.manager.as_mut()).expect("the leader runs");
         effects.enter(leader, Generations::default(), FactId::START);
         let given = self.setup.initial.heartbeats.get(&node.host);
         let at_start = SessionAtStart {
@@ -188,24 +179,21 @@ impl SimulatedCluster {
             session_reply: replies[0],
             assignments_reply: replies[1],
         };
-        let next_heartbeat = leading.set_up_session(at_start, effects);
+        let next_heartbeat = self.manager_at_start(leader).set_up_session(at_start, effects);
         effects.enter(node.host, Generations::default(), FactId::START);
-        let agent = self
-            .hosts
-            .get_mut(node.host)
-            .and_then(|host| host.node.agent.as_mut())
-            .expect("nodes have agents");
-        agent.set_up(
-            AgentAtStart {
-                session,
-                manager: via,
-                session_call: streams[0],
-                assignments_call: streams[1],
-                next_heartbeat,
-            },
-            effects,
-        );
-        agent.configure(&node.attachments, effects);
+        let [session_call, assignments_call] = streams;
+        let at_start = AgentAtStart { session, manager: via, session_call, assignments_call, next_heartbeat };
+        let agent = self.agent_at_start(node.host);
+        agent.set_up(at_start, effects);
+        agent.executor.configure(&node.attachments, effects);
+    }
+
+    fn agent_at_start(&mut self, host: HostId) -> &mut Agent {
+        self.host_mut(host).node.agent.as_mut().expect("nodes have agents")
+    }
+
+    fn manager_at_start(&mut self, host: HostId) -> &mut Manager {
+        self.host_mut(host).node.manager.as_mut().expect("sessions go through managers")
     }
 }
 
@@ -218,14 +206,6 @@ fn idle_host(setup: &Arc<RunInput>, id: HostId, streams: &mut Streams) -> Host {
         clients: Shared::new(DockerClients::new(streams.seed(), &setup.settings)),
         listed_as_manager: false,
     }
-}
-
-fn collect<I: ObjectId, T>(items: impl IntoIterator<Item = (I, T)>) -> IdMap<I, T> {
-    let mut map = IdMap::new();
-    for (id, item) in items {
-        map.insert(id, item);
-    }
-    map
 }
 
 fn topology(setup: &RunInput) -> Topology {
@@ -272,7 +252,7 @@ fn store_at_start(
     let ingress = Arc::new(ingress);
     for host in members {
         let id = transaction.mint_node();
-        let mut node = node_at_start(id, *host, setup.hosts.get(*host).expect("members are hosts"), ready);
+        let mut node = node_at_start(id, *host, &setup.hosts[*host], ready);
         node.attachments = vec![ingress_attachment(&ingress, id)];
         transaction.create_node(node).expect("the id is new");
     }

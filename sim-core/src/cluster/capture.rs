@@ -38,7 +38,7 @@ impl SimulatedCluster {
                 Power::On => HostCondition::Runs,
             },
             process: host.node.generations.process(),
-            address: effects.addresses.of(id, self.setup.hosts.get(id).expect("hosts come from the set-up")),
+            address: effects.addresses.of(id, &self.setup.hosts[id]),
             is_member: swarm.is_some(),
             data_port: effects.infrastructure.networking(swarm).port(),
         };

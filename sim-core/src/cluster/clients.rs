@@ -113,7 +113,7 @@ impl SimulatedCluster {
 
     /// The answer that a client on this host would get if it sent a request to a manager now.
     pub(super) fn reach(&self, id: HostId) -> LeaderAnswer {
-        let host = self.hosts.get(id).expect("clients have hosts");
+        let host = self.host(id);
         if host.is_silent() {
             return LeaderAnswer::Silent;
         }
@@ -122,7 +122,7 @@ impl SimulatedCluster {
         }
         let leader = host.node.manager.as_ref().and_then(|manager| manager.answering_host());
         let answers = leader.is_some_and(|leader| {
-            let there = self.hosts.get(leader).expect("managers have hosts");
+            let there = self.host(leader);
             let is_cut = |from, to, heading| leader != id && self.net.is_cut(from, to, heading);
             there.frozen.is_none()
                 && there.node.manager.is_some()
@@ -134,7 +134,7 @@ impl SimulatedCluster {
 
     pub(super) fn engine_state(&self, id: HostId, effects: &Effects) -> EngineState {
         let view = View::new(self);
-        let host = self.hosts.get(id).expect("clients have hosts");
+        let host = self.host(id);
         let engine = host.engine();
         let own = host.node.identity().map(|identity| identity.node);
         let swarm = view.store().and_then(Store::cluster).cloned().or_else(|| self.written_swarm());

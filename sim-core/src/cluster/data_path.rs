@@ -1,25 +1,14 @@
 //! What keeps packets of overlay networks from their containers, besides the faults of links (spec hosts-and-networks 3, 4).
 use std::net::Ipv4Addr;
 
-use super::host::Host;
-use super::host_table::HostTable;
+use super::traffic::TrafficView;
 use crate::mesh::Target;
-use crate::model::setup::Setup;
 use crate::model::{FactId, Heading, HostId, Network, Packets, Place, SwarmPort};
-use crate::net::{Link, Net};
-use crate::protocol::Infrastructure;
+use crate::net::Link;
 
-/// The path of packets between containers.
-pub(super) struct DataPath<'a> {
-    pub(super) setup: &'a Setup,
-    pub(super) hosts: &'a HostTable,
-    pub(super) net: &'a Net,
-    pub(super) infrastructure: &'a Infrastructure,
-}
-
-impl DataPath<'_> {
+impl TrafficView<'_> {
     /// The link between two hosts for packets to or from a container's address, or the fault that closes it.
-    pub(super) fn link(&self, from: HostId, to: HostId, address: Ipv4Addr) -> Result<Link, FactId> {
+    pub(super) fn overlay_link(&self, from: HostId, to: HostId, address: Ipv4Addr) -> Result<Link, FactId> {
         let link = self.net.data_link_by(from, to, self.heading(to))?;
         if from == to {
             return Ok(link);
@@ -28,7 +17,7 @@ impl DataPath<'_> {
             Packets::DataPathPort(port) => self.moved_port(to) == Some(port),
             Packets::Esp => self.network_with(to, address).is_some_and(Network::is_encrypted),
         };
-        self.infrastructure.block(self.places(from), self.places(to), &drops).map_or(Ok(link), Err)
+        self.effects.infrastructure.block(self.places(from), self.places(to), &drops).map_or(Ok(link), Err)
     }
 
     /// What the firewalls of links take packets for a host for. None of their ports matters if the swarm uses another one.
@@ -38,7 +27,7 @@ impl DataPath<'_> {
 
     /// True if the answers to a client outside the swarm go into an overlay network, because its subnet has the client's
     /// address. In ingress mode they leave through the node's load balancer, in host mode through the container.
-    pub(super) fn misroutes_answers(&self, entry: HostId, target: Target, client: Ipv4Addr) -> bool {
+    pub(super) fn leads_into_overlay(&self, entry: HostId, target: Target, client: Ipv4Addr) -> bool {
         self.network_with(entry, client).is_some_and(|network| match target.address.is_unspecified() {
             true => self.host(entry).mesh.is_attached(target.task, network.id),
             false => network.spec.ingress,
@@ -47,19 +36,14 @@ impl DataPath<'_> {
 
     fn moved_port(&self, host: HostId) -> Option<u16> {
         let swarm = self.host(host).node.identity().map(|identity| identity.cluster);
-        self.infrastructure.networking(swarm).moved_port()
+        self.effects.infrastructure.networking(swarm).moved_port()
     }
 
     fn network_with(&self, host: HostId, address: Ipv4Addr) -> Option<&Network> {
-        self.host(host).node.agent.as_ref()?.network_with(address)
+        self.host(host).node.agent.as_ref()?.executor.network_with(address)
     }
 
     fn places(&self, host: HostId) -> [Place; 2] {
-        let zone = self.setup.hosts.get(host).expect("hosts come from the set-up").zone;
-        [Place::Host(host), Place::Zone(zone)]
-    }
-
-    fn host(&self, host: HostId) -> &Host {
-        self.hosts.get(host).expect("hosts come from the set-up")
+        [Place::Host(host), Place::Zone(self.setup.hosts[host].zone)]
     }
 }

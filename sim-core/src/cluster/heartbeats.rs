@@ -26,7 +26,7 @@ impl SimulatedCluster {
     pub(super) fn elide_heartbeat(&mut self, id: HostId, effects: &mut Effects) -> Option<()> {
         let host = self.hosts.get(id)?;
         let (heartbeat, generations) =
-            (host.node.agent.as_ref()?.due_heartbeat(effects)?, host.node.generations);
+            (host.node.agent.as_ref()?.session.due_heartbeat(effects)?, host.node.generations);
         let Way { leader, takes } = self.way_of_heartbeat(id, &heartbeat, effects)?;
         let answered = effects.now() + takes.times(2);
         let next = self.awaited.first().map(|(at, _)| *at);
@@ -41,7 +41,7 @@ impl SimulatedCluster {
         effects.enter(id, generations, cause);
         let Elided { next, further_events } = elided?;
         self.skipped_events += further_events;
-        self.host_mut(id).node.agent.as_mut()?.heartbeat_elided(next, effects);
+        self.host_mut(id).node.agent.as_mut()?.session.heartbeat_elided(next, effects);
         Some(())
     }
 

@@ -1,12 +1,12 @@
 //! The hosts of a cluster by id.
 use super::SimulatedCluster;
 use super::host::Host;
-use crate::kernel::{Digest, StateDigest};
+use crate::kernel::StateDigest;
 use crate::model::{HostId, ObjectId};
 
 /// All hosts. Copies of the table share what is large in each host, so a copy of a large cluster is cheap.
-#[derive(Clone, Debug)]
-pub(crate) struct HostTable(Vec<Host>);
+#[derive(Clone, Debug, StateDigest)]
+pub(crate) struct HostTable(#[digest(list = (0..).map(HostId).zip(_0))] Vec<Host>);
 
 impl HostTable {
     /// A table of these hosts, in the order of their ids.
@@ -42,15 +42,5 @@ impl SimulatedCluster {
 
     pub(crate) fn host_mut(&mut self, host: HostId) -> &mut Host {
         self.hosts.get_mut(host).expect("hosts come from the set-up")
-    }
-}
-
-impl StateDigest for HostTable {
-    fn digest(&self, digest: &mut Digest) {
-        digest.u64(self.0.len() as u64);
-        for (id, host) in self.iter() {
-            id.digest(digest);
-            host.digest(digest);
-        }
     }
 }

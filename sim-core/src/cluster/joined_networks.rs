@@ -13,7 +13,7 @@ impl SimulatedCluster {
     /// The networks that the swarm no longer has, but that containers of a host still use.
     pub(super) fn removed_networks(&self, id: HostId) -> Vec<Arc<Network>> {
         let mut networks =
-            self.host(id).node.agent.as_ref().map_or(Vec::new(), |agent| agent.networks_in_use());
+            self.host(id).node.agent.as_ref().map_or(Vec::new(), |agent| agent.executor.networks_in_use());
         if !networks.is_empty() {
             let store = View::new(self).store();
             networks.retain(|network| store.is_some_and(|store| store.network(network.id).is_none()));
@@ -24,7 +24,7 @@ impl SimulatedCluster {
     /// Adds what the engine of a host knows about the networks of the swarm.
     pub(super) fn add_networks(&self, id: HostId, networks: &mut EngineNetworks, effects: &Effects) {
         let host = self.hosts.get(id).expect("clients have hosts");
-        let node = host.node.agent.as_ref().and_then(|agent| agent.node_object());
+        let node = host.node.agent.as_ref().and_then(|agent| agent.session.node_object());
         let store = View::new(self).store().filter(|_| host.engine() == Engine::Manager);
         let balancer = |network: NetworkId| {
             let mut attachments = node?.attachments.iter();

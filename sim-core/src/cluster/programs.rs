@@ -183,7 +183,7 @@ impl SimulatedCluster {
 
     /// Follows a program, unless a new engine process has only found it again.
     fn add_program(&mut self, id: TaskId, host: HostId, started_by: FactId, effects: &mut Effects) {
-        let task = self.host(host).node.agent.as_ref().and_then(|agent| agent.task_of_container(id));
+        let task = self.host(host).node.agent.as_ref().and_then(|agent| agent.executor.task_of_container(id));
         let Some(task) = task.filter(|_| !self.programs().running.contains_key(&id)).cloned() else { return };
         let programs = self.programs_mut();
         programs.by_host.insert((host, id));

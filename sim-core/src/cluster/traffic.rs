@@ -1,7 +1,6 @@
 //! Gives traffic its view of the cluster, and records failed requests.
 use std::net::Ipv4Addr;
 
-use super::data_path::DataPath;
 use super::host::Host;
 use super::host_table::HostTable;
 use super::{Power, SimulatedCluster};
@@ -16,11 +15,11 @@ use crate::protocol::{Effects, Event, NetworkOrder};
 use crate::traffic::{ClusterView, failure_of};
 
 /// The state of the cluster between two of its events.
-struct TrafficView<'a> {
-    setup: &'a crate::model::Setup,
+pub(super) struct TrafficView<'a> {
+    pub(super) setup: &'a crate::model::Setup,
     hosts: &'a mut HostTable,
-    net: &'a Net,
-    effects: &'a Effects,
+    pub(super) net: &'a Net,
+    pub(super) effects: &'a Effects,
     version: u64,
 }
 
@@ -139,26 +138,17 @@ impl SimulatedCluster {
 }
 
 impl TrafficView<'_> {
-    fn data_path(&self) -> DataPath<'_> {
-        DataPath {
-            setup: self.setup,
-            hosts: self.hosts,
-            net: self.net,
-            infrastructure: &self.effects.infrastructure,
-        }
-    }
-
     /// The link for packets to or from the container with this address.
     #[inline(always)]
     fn link_for(&self, from: HostId, to: HostId, address: Ipv4Addr) -> Result<Link, FactId> {
         match self.outage(from).or_else(|| self.outage(to)) {
             Some(fault) => Err(fault),
             None if self.effects.infrastructure.has_usual_data_path() => self.net.data_link(from, to),
-            None => self.data_path().link(from, to, address),
+            None => self.overlay_link(from, to, address),
         }
     }
 
-    fn host(&self, host: HostId) -> &Host {
+    pub(super) fn host(&self, host: HostId) -> &Host {
         self.hosts.get(host).expect("hosts come from the set-up")
     }
 }
@@ -184,11 +174,11 @@ impl ClusterView for TrafficView<'_> {
     }
 
     fn misroutes_answers(&self, entry: HostId, target: Target, client: Ipv4Addr) -> bool {
-        self.data_path().misroutes_answers(entry, target, client)
+        self.leads_into_overlay(entry, target, client)
     }
 
     fn hindrance(&self, from: HostId, to: HostId) -> Option<FactId> {
-        self.net.fault_between(from, to, self.data_path().heading(to))
+        self.net.fault_between(from, to, self.heading(to))
     }
 
     fn lossy(&self, from: HostId, to: HostId) -> Option<FactId> {

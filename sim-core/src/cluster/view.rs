@@ -9,7 +9,7 @@ pub use names::NamedAddress;
 pub use raft::RaftMember;
 
 use super::{LeaderAnswer, Power, SimulatedCluster};
-use crate::kernel::{Shared, SimTime, SortedMap};
+use crate::kernel::{SimTime, SortedMap};
 use crate::manager::Manager;
 use crate::manager::loops::LeaderLoops;
 use crate::manager::orchestrator::restart::{RestartRefusal, StartWaits};
@@ -17,15 +17,14 @@ use crate::manager::orchestrator::update::UpdateWaits;
 use crate::model::details::{CommandDetails, DetailsByCommand};
 use crate::model::setup::Setup;
 use crate::model::{
-    CommandId, DockerCommand, Explanation, HostId, NodeId, ServiceId, ServiceMode, Task, TaskId, TaskState,
-    TrafficId, TransportProtocol,
+    CommandId, DockerCommand, Explanation, HostId, NodeId, ServiceId, Task, TaskId, TaskState, TrafficId,
+    TransportProtocol,
 };
 use crate::policy::PolicyExplanation;
-use crate::protocol::LogId;
 use crate::protocol::capture::Capture;
+use crate::protocol::{Effects, LogId};
 use crate::store::Store;
 use crate::traffic::{Flows, Tally};
-use crate::volumes::Volumes;
 use crate::worker::expanded;
 use std::sync::Arc;
 
@@ -33,30 +32,24 @@ use std::sync::Arc;
 #[derive(Clone, Copy)]
 pub struct View<'a> {
     cluster: &'a SimulatedCluster,
-    volumes: Option<&'a Volumes>,
-    infrastructure: Option<&'a crate::protocol::Infrastructure>,
-    capture: Option<&'a Shared<Capture>>,
-    journal: Option<&'a crate::model::journal::Journal>,
+    /// Only observers get them. They have what all hosts share, such as the ledger of volumes.
+    effects: Option<&'a Effects>,
 }
 
 impl<'a> View<'a> {
     pub(crate) fn new(cluster: &'a SimulatedCluster) -> Self {
-        View { cluster, volumes: None, infrastructure: None, capture: None, journal: None }
+        View { cluster, effects: None }
     }
 
-    pub(crate) fn with_infrastructure(self, infrastructure: &'a crate::protocol::Infrastructure) -> Self {
-        View { infrastructure: Some(infrastructure), ..self }
-    }
-
-    pub(crate) fn with_capture(self, capture: Option<&'a Shared<Capture>>) -> Self {
-        View { capture, ..self }
+    pub(crate) fn of_observer(cluster: &'a SimulatedCluster, effects: &'a Effects) -> Self {
+        View { cluster, effects: Some(effects) }
     }
 
     /// What was captured beside the facts, with the ways of requests. `None` unless the run is captured.
     #[doc(hidden)]
     #[must_use]
     pub fn capture(&self) -> Option<(&'a Capture, &'a Flows)> {
-        Some((&**self.capture?, self.cluster.traffic.flows()?))
+        Some((self.effects?.capture.as_deref()?, self.cluster.traffic.flows()?))
     }
 
     /// The set-up of the run.
@@ -77,7 +70,7 @@ impl<'a> View<'a> {
     /// The data path port and the address pools of the swarm that is shown, if there is one.
     #[must_use]
     pub fn networking(&self) -> Option<&'a crate::model::setup::SwarmNetworking> {
-        Some(self.infrastructure?.networking(Some(self.store()?.cluster()?.id)))
+        Some(self.effects?.infrastructure.networking(Some(self.store()?.cluster()?.id)))
     }
 
     /// A command that was added during the run.
@@ -192,7 +185,7 @@ impl<'a> View<'a> {
     #[must_use]
     pub fn runs_task(&self, host: HostId, task: TaskId) -> bool {
         let host = self.cluster.hosts.get(host).filter(|host| host.power != Power::Off);
-        host.and_then(|host| host.node.agent.as_ref()).is_some_and(|agent| agent.runs_task(task))
+        host.and_then(|host| host.node.agent.as_ref()).is_some_and(|agent| agent.executor.has_process(task))
     }
 
     /// True while a host is frozen, with its engine and its programs.
@@ -215,14 +208,14 @@ impl<'a> View<'a> {
     /// leader, if the task or its service no longer exists, or if a placement policy decides.
     #[must_use]
     pub fn explain_now(&self, task: TaskId, now: SimTime) -> Option<Explanation> {
-        let manager = self.cluster.hosts.get(self.leader()?)?.node.manager.as_ref()?;
+        let manager = self.leading_manager()?;
         manager.scheduler()?.explain_now(manager.store().task(task)?, now, manager.store())
     }
 
     /// The same for a cluster with a placement policy; `None` without one.
     #[must_use]
     pub fn explain_policy_now(&self, task: TaskId, now: SimTime) -> Option<PolicyExplanation> {
-        let manager = self.cluster.hosts.get(self.leader()?)?.node.manager.as_ref()?;
+        let manager = self.leading_manager()?;
         manager.scheduler()?.explain_policy_now(manager.store().task(task)?, now, manager.store())
     }
 
@@ -230,11 +223,10 @@ impl<'a> View<'a> {
     /// service was newer than the task; only a change of the task makes the scheduler try again.
     #[must_use]
     pub fn has_given_up(&self, task: TaskId) -> bool {
-        let manager = self.leader().and_then(|leader| self.cluster.hosts.get(leader)?.node.manager.as_ref());
-        manager.is_some_and(|manager| {
-            let (scheduler, task) = (manager.scheduler(), manager.store().task(task));
-            scheduler.zip(task).is_some_and(|(scheduler, task)| scheduler.has_given_up(task, manager.store()))
-        })
+        let has_given_up = |manager: &Manager| {
+            Some(manager.scheduler()?.has_given_up(manager.store().task(task)?, manager.store()))
+        };
+        self.leading_manager().and_then(has_given_up).unwrap_or(false)
     }
 
     /// What the update of a service currently waits for, if the leader is working on one.
@@ -253,7 +245,7 @@ impl<'a> View<'a> {
     /// or if there is no leader.
     #[must_use]
     pub fn restart_refusal(&self, task: TaskId) -> Option<RestartRefusal> {
-        let manager = self.cluster.hosts.get(self.leader()?)?.node.manager.as_ref()?;
+        let manager = self.leading_manager()?;
         let task = manager.store().task(task)?;
         manager.loops()?.restart_refusal(manager.store().service(task.service?)?, task)
     }
@@ -263,8 +255,12 @@ impl<'a> View<'a> {
         self.cluster.reach(host)
     }
 
+    fn leading_manager(&self) -> Option<&'a Manager> {
+        self.cluster.host(self.leader()?).node.manager.as_deref()
+    }
+
     fn leading_loops(&self) -> Option<&'a LeaderLoops> {
-        self.cluster.hosts.get(self.leader()?)?.node.manager.as_ref()?.loops()
+        self.leading_manager()?.loops()
     }
 
     /// The number of running managers.
@@ -283,7 +279,7 @@ impl<'a> View<'a> {
     /// The name of a host.
     #[must_use]
     pub fn host_name(&self, host: HostId) -> &'a str {
-        &self.cluster.setup.hosts.get(host).expect("hosts come from the set-up").name
+        &self.cluster.setup.hosts[host].name
     }
 
     /// The number of tasks of a service that run as desired: observed RUNNING and desired RUNNING, or COMPLETE for
@@ -306,9 +302,7 @@ impl<'a> View<'a> {
     pub fn task_name(&self, task: TaskId) -> Option<String> {
         let task = self.store()?.task(task)?;
         let place = match (task.service.and_then(|id| self.store()?.service(id)), task.node) {
-            (Some(service), Some(node))
-                if matches!(service.spec.mode, ServiceMode::Global | ServiceMode::GlobalJob) =>
-            {
+            (Some(service), Some(node)) if service.spec.mode.is_per_node() => {
                 self.host_name(self.store()?.node(node)?.host).to_owned()
             }
             _ => task.slot.0.to_string(),

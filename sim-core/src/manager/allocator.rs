@@ -27,7 +27,7 @@ pub(crate) use self::step::{AllocatorStep, write};
 use super::loops::{Context, ControlLoop, MAIN_ROUTINE, Step, StoreEvent, WriteOutcome};
 use crate::kernel::{Digest, SimDuration, SimTime, SortedMap, SortedSet, StateDigest};
 use crate::model::setup::SwarmNetworking;
-use crate::model::{FactId, NetworkId, NodeId, Sabotage, ServiceId, Subnet, TaskId};
+use crate::model::{FactId, NetworkId, NodeId, Sabotage, ServiceId, TaskId};
 use crate::store::{ObjectChange, StoreError, Transaction};
 
 /// How long failed allocations wait for a retry if nothing is released before (spec networking 1).
@@ -82,23 +82,10 @@ impl Allocator {
     pub(crate) fn new(without_ports: bool, sabotage: Sabotage) -> Self {
         let default = SwarmNetworking::DEFAULT;
         let (pools, block_bits) = default.blocks();
-        Allocator { sabotage, ..Self::with_pool(without_ports, pools[0], block_bits) }
-    }
-
-    /// Switches to the pools of a swarm that has its own. Nothing may have been allocated yet.
-    fn use_pools(&mut self, networking: &SwarmNetworking) {
-        if !networking.pools.is_empty() {
-            let (pools, block_bits) = networking.blocks();
-            self.holdings = Holdings::new(pools, block_bits);
-        }
-    }
-
-    /// An allocator that cuts networks from the given pool.
-    fn with_pool(without_ports: bool, pool: Subnet, block_bits: u8) -> Self {
         Allocator {
             without_ports,
-            sabotage: Sabotage::default(),
-            holdings: Holdings::new(&[pool], block_bits),
+            sabotage,
+            holdings: Holdings::new(&pools[..1], block_bits),
             ingress: None,
             without_ingress: SortedSet::new(),
             pending_tasks: SortedMap::new(),
@@ -109,6 +96,14 @@ impl Allocator {
             last_retry: SimTime::ZERO,
             agenda: VecDeque::new(),
             writing: Vec::new(),
+        }
+    }
+
+    /// Switches to the pools of a swarm that has its own. Nothing may have been allocated yet.
+    fn use_pools(&mut self, networking: &SwarmNetworking) {
+        if !networking.pools.is_empty() {
+            let (pools, block_bits) = networking.blocks();
+            self.holdings = Holdings::new(pools, block_bits);
         }
     }
 

@@ -92,7 +92,7 @@ struct HeldCall {
 impl Dispatcher {
     /// The dispatcher of a leadership that is about to begin. `tie_break` decides the order of writes.
     pub(crate) fn new(periods: HeartbeatPeriods, tie_break: TieBreaker) -> Self {
-        let queue = UpdateQueue::new(SimTime::ZERO, periods.setup().settings.batch_lateness);
+        let queue = UpdateQueue::new(SimTime::ZERO, periods.setup.settings.batch_lateness);
         Dispatcher {
             periods,
             tie_break,
@@ -167,7 +167,7 @@ impl Dispatcher {
     /// Starts to serve once all nodes are marked, beginning with the calls that arrived meanwhile.
     fn begin_to_serve(&mut self, context: &mut Context<'_>) {
         self.arm_marked_nodes(context);
-        self.queue = UpdateQueue::after_pass(context.now(), self.periods.setup().settings.batch_lateness);
+        self.queue = UpdateQueue::after_pass(context.now(), self.periods.setup.settings.batch_lateness);
         let Phase::Starting(held) = std::mem::replace(&mut self.phase, Phase::Running) else {
             unreachable!("nodes are marked only at the start")
         };

@@ -64,7 +64,8 @@ impl Manager {
             });
         }
         if let Some(snapshot) = &ready.persist.snapshot {
-            self.load_snapshot(&snapshot.data, effects);
+            self.restore(&snapshot.data);
+            self.connect_members(effects);
         }
         self.record_role(ready.soft_state, effects);
         let changes_members = |entry: &&Entry<_>| matches!(entry.data, EntryData::ConfChange(_));

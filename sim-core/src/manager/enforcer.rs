@@ -45,8 +45,8 @@ impl ConstraintEnforcer {
         while let Some((node, cause)) = self.unchecked.pop_front() {
             let tasks = self.noncompliant_tasks(&node, context.store);
             if !tasks.is_empty() {
-                let steps = tasks.into_iter().map(|task| (EnforcerStep::Reject(task).into(), cause));
-                return context.batch(0, steps);
+                let reject = |task| (Step::ConstraintEnforcer(EnforcerStep::Reject(task)), cause);
+                return context.batch(0, tasks.into_iter().map(reject));
             }
         }
     }
@@ -139,18 +139,8 @@ impl ControlLoop for ConstraintEnforcer {
         transaction.update_task(task)
     }
 
-    fn write_done(&mut self, _routine: u32, outcome: WriteOutcome, context: &mut Context<'_>) {
-        match outcome {
-            // After a failure, a node is checked again when it changes again.
-            WriteOutcome::Committed | WriteOutcome::Unchanged | WriteOutcome::Failed(_) => {
-                self.check_nodes(context)
-            }
-        }
-    }
-}
-
-impl From<EnforcerStep> for Step {
-    fn from(step: EnforcerStep) -> Self {
-        Step::ConstraintEnforcer(step)
+    /// After a failure, a node is checked again when it changes again.
+    fn write_done(&mut self, _routine: u32, _outcome: WriteOutcome, context: &mut Context<'_>) {
+        self.check_nodes(context);
     }
 }

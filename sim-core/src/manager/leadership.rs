@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::Manager;
 use super::dispatcher::{Dispatcher, HeartbeatPeriods, SessionAtStart};
-use super::loops::{LeaderLoops, MembershipRequest, WriteError};
+use super::loops::{LeaderLoops, WriteError};
 use super::requests::PEER;
 use super::scheduler::Scheduler;
 use super::tie_breaker::TieBreaker;
@@ -37,9 +37,9 @@ impl Leadership {
         self.proposal.is_none() && !self.turn_due && self.loops.is_idle()
     }
 
-    /// The pending requests of the loops to change the members of the Raft cluster.
-    pub(super) fn take_membership_requests(&mut self) -> Vec<(MembershipRequest, FactId)> {
-        self.loops.take_membership_requests()
+    /// The pending requests of the loops to remove members of the Raft cluster.
+    pub(super) fn take_removals(&mut self) -> Vec<(NodeId, FactId)> {
+        self.loops.take_removals()
     }
 
     pub(super) fn dispatcher(&self) -> Option<&Dispatcher> {
@@ -67,27 +67,18 @@ impl Manager {
         }
         let fact = effects.fact(Fact::Leadership { host: self.host, active: true });
         effects.set_cause(fact);
-        self.lead(effects);
-    }
-
-    /// Starts the loops of a new leadership.
-    fn lead(&mut self, effects: &mut Effects) {
-        let (periods, tie_break) = self.take_periods();
-        self.run_loops(Dispatcher::new(periods, tie_break), effects);
+        self.run_loops(Dispatcher::new, effects);
     }
 
     /// Sets up loops that have been running for a while.
     pub(crate) fn lead_at_start(&mut self, effects: &mut Effects) {
-        let (periods, tie_break) = self.take_periods();
-        self.run_loops(Dispatcher::at_start(periods, tie_break), effects);
+        self.run_loops(Dispatcher::at_start, effects);
     }
 
-    fn take_periods(&mut self) -> (HeartbeatPeriods, TieBreaker) {
+    /// Starts the loops of a new leadership.
+    fn run_loops(&mut self, make: fn(HeartbeatPeriods, TieBreaker) -> Dispatcher, effects: &mut Effects) {
         let periods = self.resources.periods.take().expect("a manager that does not lead holds its periods");
-        (periods, self.resources.settings.tie_breaker("dispatcher"))
-    }
-
-    fn run_loops(&mut self, dispatcher: Dispatcher, effects: &mut Effects) {
+        let dispatcher = make(periods, self.resources.settings.tie_breaker("dispatcher"));
         self.epoch += 1;
         effects.set_epoch(self.epoch);
         let loops = LeaderLoops::of_kinds(&LoopKind::IN_A_CLUSTER, &self.resources.settings);
@@ -220,9 +211,7 @@ impl Manager {
             effects.set_timer(Timer::Manager(ManagerTimer::LoopsTurn), effects.now());
         }
     }
-}
 
-impl Manager {
     /// The scheduler, while this manager leads.
     pub(crate) fn scheduler(&self) -> Option<&Scheduler> {
         self.leadership.as_ref()?.loops.scheduler()

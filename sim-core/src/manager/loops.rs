@@ -14,7 +14,7 @@ mod transitions;
 mod watches;
 mod writes;
 
-pub(crate) use context::{Context, MembershipRequest};
+pub(crate) use context::Context;
 pub(crate) use control_loop::{ControlLoop, MAIN_ROUTINE, Routine, StoreEvent};
 pub use settings::LoopSettings;
 pub(crate) use watches::Interest;
@@ -30,7 +30,7 @@ use super::orchestrator::restart::{RestartRefusal, StartWaits};
 use super::orchestrator::update::UpdateWaits;
 use super::scheduler::Scheduler;
 use crate::kernel::StateDigest;
-use crate::model::{FactId, HostId, Service, ServiceId, ServiceMode, Task, TaskId};
+use crate::model::{FactId, HostId, NodeId, Service, ServiceId, ServiceMode, Task, TaskId};
 use crate::protocol::{Effects, LoopKind, LoopTimer, MemberList, ReplyTo, Request};
 use crate::store::{ChangeSet, Store};
 
@@ -119,12 +119,12 @@ impl LeaderLoops {
 
     /// True if there is nothing to handle, to write or to request.
     pub(crate) fn is_idle(&self) -> bool {
-        !self.has_events() && !self.want_to_write() && self.requests.membership.is_empty()
+        !self.has_events() && !self.want_to_write() && self.requests.removals.is_empty()
     }
 
-    /// Takes the requests of loops to change the members of the Raft cluster.
-    pub(crate) fn take_membership_requests(&mut self) -> Vec<(MembershipRequest, FactId)> {
-        std::mem::take(&mut self.requests.membership)
+    /// Takes the requests of loops to remove members of the Raft cluster.
+    pub(crate) fn take_removals(&mut self) -> Vec<(NodeId, FactId)> {
+        std::mem::take(&mut self.requests.removals)
     }
 
     /// Reports that the change requested by the role manager is done.

@@ -7,7 +7,7 @@
 use std::collections::VecDeque;
 
 use super::Manager;
-use super::loops::{MembershipRequest, WriteError};
+use super::loops::WriteError;
 use super::transport::call_manager;
 use crate::kernel::queue::TimerId;
 use crate::kernel::{Digest, SimDuration, StateDigest};
@@ -69,10 +69,7 @@ impl Manager {
     /// Queues the removals that the loops have requested.
     pub(super) fn take_requests(&mut self, effects: &mut Effects) {
         let Some(leadership) = &mut self.leadership else { return };
-        for (request, cause) in leadership.take_membership_requests() {
-            let MembershipRequest::Remove(node) = request;
-            self.membership.queue.push_back((MembershipChange::Remove { node }, cause));
-        }
+        self.membership.queue_removals(leadership.take_removals());
         self.change_members(effects);
     }
 
@@ -256,11 +253,7 @@ impl Manager {
     fn removal_done(&mut self, effects: &mut Effects) {
         self.with_loops(effects, |loops, store, effects| loops.membership_done(store, effects));
         if let Some(leadership) = &mut self.leadership {
-            let requests = leadership.take_membership_requests();
-            let changes = requests
-                .into_iter()
-                .map(|(MembershipRequest::Remove(node), cause)| (MembershipChange::Remove { node }, cause));
-            self.membership.queue.extend(changes);
+            self.membership.queue_removals(leadership.take_removals());
         }
     }
 
@@ -357,6 +350,12 @@ impl Manager {
 }
 
 impl Membership {
+    fn queue_removals(&mut self, nodes: Vec<(NodeId, FactId)>) {
+        for (node, cause) in nodes {
+            self.queue.push_back((MembershipChange::Remove { node }, cause));
+        }
+    }
+
     /// The cause of the entry with this index, if this manager proposed it.
     fn cause_of(&self, entry: u64) -> Option<FactId> {
         match self.under_way {

@@ -196,12 +196,8 @@ impl ControlLoop for Reaper {
         }
     }
 
-    fn write_done(&mut self, _routine: u32, outcome: WriteOutcome, _context: &mut Context<'_>) {
-        match outcome {
-            // If leadership is lost, the reaper of the next leader finds the same tasks.
-            WriteOutcome::Committed | WriteOutcome::Unchanged | WriteOutcome::Failed(_) => {}
-        }
-    }
+    /// If leadership is lost, the reaper of the next leader finds the same tasks.
+    fn write_done(&mut self, _routine: u32, _outcome: WriteOutcome, _context: &mut Context<'_>) {}
 
     fn fire(&mut self, timer: LoopTimer, context: &mut Context<'_>) {
         assert!(timer == LoopTimer::ReaperTick, "the reaper does not set {timer:?}");

@@ -10,7 +10,7 @@
 #[cfg(test)]
 mod tests;
 
-use super::loops::{Context, ControlLoop, MAIN_ROUTINE, MembershipRequest, Step, StoreEvent, WriteOutcome};
+use super::loops::{Context, ControlLoop, MAIN_ROUTINE, Step, StoreEvent, WriteOutcome};
 use crate::kernel::queue::TimerId;
 use crate::kernel::{SimDuration, SortedMap, SortedSet, StateDigest};
 use crate::model::{FactId, Node, NodeId, NodeRole};
@@ -104,7 +104,7 @@ impl RoleManager {
 
     fn remove(&mut self, node: NodeId, context: &mut Context<'_>) {
         self.busy = true;
-        context.request(MembershipRequest::Remove(node));
+        context.remove_member(node);
     }
 
     /// Starts the ticker when something is pending. It stops only at a tick that finds nothing, not when the

@@ -280,7 +280,7 @@ impl Scheduler {
             return self.finish(batch, context);
         }
         let causes = batch.decisions.iter().map(|decision| decision.cause).enumerate();
-        context.batch(0, causes.map(|(position, cause)| (SchedulerStep(position).into(), cause)));
+        context.batch(0, causes.map(|(position, cause)| (Step::Scheduler(SchedulerStep(position)), cause)));
         self.batch = Some(batch);
     }
 
@@ -370,11 +370,5 @@ impl ControlLoop for Scheduler {
         assert_eq!(timer, LoopTimer::SchedulerDebounce, "the scheduler has one timer");
         self.debounce.fired();
         self.schedule(context);
-    }
-}
-
-impl From<SchedulerStep> for Step {
-    fn from(step: SchedulerStep) -> Self {
-        Step::Scheduler(step)
     }
 }

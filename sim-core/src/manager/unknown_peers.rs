@@ -50,7 +50,7 @@ impl Manager {
     /// Handles the answer to such a call, or its failure. False if the call is another one.
     pub(super) fn send_finished(&mut self, call: CallId, result: &CallResult, effects: &mut Effects) -> bool {
         let Some(PendingSend { timeout, payload, .. }) =
-            self.pending_send.take_if(|pending_send| pending_send.call == call)
+            self.pending_send.take_if(|pending| pending.call == call)
         else {
             return false;
         };
@@ -64,9 +64,6 @@ impl Manager {
 
     /// The call that waits for an answer from this host, if there is one.
     pub(super) fn pending_send_to(&self, host: HostId) -> Option<CallId> {
-        self.pending_send
-            .as_ref()
-            .filter(|pending_send| pending_send.host == host)
-            .map(|pending_send| pending_send.call)
+        self.pending_send.as_ref().filter(|pending| pending.host == host).map(|pending| pending.call)
     }
 }

@@ -168,7 +168,7 @@ impl AvailabilityTracker {
     /// The time until a program with needs listens begins when they are met.
     fn needs_met(&mut self, task: TaskId, now: SimTime, objects: &ObjectIndex) {
         if let Some(TrackedTask { spec, container: Some(container), .. }) = self.tasks.get_mut(task) {
-            let profile = objects.images().profile(&spec.container.image, container.host);
+            let profile = objects.images.profile(&spec.container.image, container.host);
             container.listens_at = now + profile.server.listens_after;
             self.scheduled.insert((container.listens_at, task));
         }
@@ -231,7 +231,7 @@ impl AvailabilityTracker {
     fn track(&mut self, id: TaskId, objects: &ObjectIndex, store: Option<&Store>) {
         let Some(task) = store.and_then(|store| store.task(id)) else { return };
         let Some(service) = task.service.filter(|_| !self.tasks.contains(id)) else { return };
-        let is_global = objects.service(service).is_some_and(replicas::is_global);
+        let is_global = objects.service(service).is_some_and(|service| service.mode.is_per_node());
         let node = task.node.filter(|_| is_global).and_then(|node| objects.node(node));
         let replica = node.map_or(task.slot.0, |node| node.host.0);
         let spec = Arc::clone(&task.spec);
@@ -278,7 +278,7 @@ impl AvailabilityTracker {
     fn start_container(&mut self, record: &EventRecord<'_>, id: TaskId, host: HostId, objects: &ObjectIndex) {
         let Some(task) = self.tasks.get_mut(id) else { return };
         let (now, is_new) = (record.time, record.fact != Event::Core(&Fact::Start));
-        let profile = objects.images().profile(&task.spec.container.image, host);
+        let profile = objects.images.profile(&task.spec.container.image, host);
         let waits = by_image(&objects.programs, &task.spec.container.image)
             .is_some_and(|program| !program.needs.start.is_empty());
         let listens_at = if waits { SimTime::FAR_FUTURE } else { now + profile.server.listens_after };

@@ -8,7 +8,7 @@ use crate::model::command::created::created_services;
 use crate::model::setup::{Setup, Stimulus, Traffic};
 use crate::model::{
     CommandId, ContainerAction, FaultKind, HostId, IdMap, NoEffect, NodeId, ObjectId, Place, RegistryState,
-    ServiceId, ServiceMode, Subject, TaskId, TrafficId, ZoneId,
+    ServiceId, Subject, TaskId, TrafficId, ZoneId,
 };
 
 /// Names of hosts and zones, and the seed from which the text of ids is derived.
@@ -74,7 +74,7 @@ impl Names {
     /// The name of a host.
     #[must_use]
     pub fn host(&self, host: HostId) -> &str {
-        self.hosts.get(host).expect("hosts come from the set-up")
+        &self.hosts[host]
     }
 
     /// All hosts with their names, in id order.
@@ -118,7 +118,7 @@ impl Names {
     pub fn place(&self, place: Place) -> &str {
         match place {
             Place::Host(host) => self.host(host),
-            Place::Zone(zone) => self.zones.get(zone).expect("zones come from the set-up"),
+            Place::Zone(zone) => &self.zones[zone],
         }
     }
 
@@ -280,11 +280,9 @@ impl ObjectIndex {
         let Some(service) = entry.service.and_then(|service| self.service(service)) else {
             return task.text(self.names().seed());
         };
-        match (service.mode, entry.node) {
-            (ServiceMode::Global | ServiceMode::GlobalJob, Some(node)) => {
-                format!("{}.{}", service.name, self.node_name(node))
-            }
-            _ => format!("{}.{}", service.name, entry.slot.0),
+        match entry.node.filter(|_| service.mode.is_per_node()) {
+            Some(node) => format!("{}.{}", service.name, self.node_name(node)),
+            None => format!("{}.{}", service.name, entry.slot.0),
         }
     }
 

@@ -33,7 +33,7 @@ use crate::volumes::Volumes;
 /// All nodes, services and tasks that facts have reported.
 #[derive(Clone, Debug)]
 pub struct ObjectIndex {
-    names: Names,
+    pub(super) names: Names,
     /// The log of the shown swarm, once it is known.
     log: Option<u32>,
     nodes: IdMap<NodeId, NodeEntry>,
@@ -46,7 +46,7 @@ pub struct ObjectIndex {
     tasks: IdMap<TaskId, TaskEntry>,
     networks: IdMap<NetworkId, String>,
     containers: LiveContainers,
-    images: Arc<Images>,
+    pub(super) images: Arc<Images>,
     pub(super) programs: Arc<BTreeMap<String, ImageBehaviour>>,
     /// Number of nodes that are READY.
     ready: u64,
@@ -132,10 +132,6 @@ impl ObjectIndex {
         proxy_failure(&self.extended_facts, failed)
     }
 
-    pub(crate) fn names_mut(&mut self) -> &mut Names {
-        &mut self.names
-    }
-
     /// The node with this id, if it was ever reported.
     #[must_use]
     pub fn node(&self, node: NodeId) -> Option<&NodeEntry> {
@@ -194,10 +190,6 @@ impl ObjectIndex {
             let service = task.service.and_then(|service| self.service(service));
             service.is_some_and(|service| !service.removed && is_wanted(task, goal(service.mode)))
         })
-    }
-
-    pub(super) fn images(&self) -> &Images {
-        &self.images
     }
 
     /// The name of a network.

@@ -58,10 +58,8 @@ pub fn has_resource(available: &[GenericResource], held: &GenericResource) -> bo
 pub fn claim(available: &mut Vec<GenericResource>, reserved: &[GenericResource]) -> Vec<GenericResource> {
     let mut selected = Vec::new();
     for wanted in reserved {
-        match select(available, wanted) {
-            Some(entries) => selected.extend(entries),
-            None => return Vec::new(),
-        }
+        let Some(entries) = select(available, wanted) else { return Vec::new() };
+        selected.extend(entries);
     }
     consume(available, &selected);
     selected
@@ -126,23 +124,21 @@ pub fn give_back(available: &mut Vec<GenericResource>, held: &[GenericResource])
 pub fn sanitize(available: &mut Vec<GenericResource>, described: &[GenericResource]) {
     let mut replaced: Vec<String> = Vec::new();
     let mut replacements = Vec::new();
-    available.retain(|entry| match verdict(entry, described) {
-        EntryFate::Sane => true,
-        EntryFate::Drop | EntryFate::Replace if replaced.iter().any(|kind| kind == entry.kind()) => false,
-        EntryFate::Drop => {
+    available.retain(|entry| {
+        let fate = verdict(entry, described);
+        if fate != EntryFate::Sane && !replaced.iter().any(|kind| kind == entry.kind()) {
             replaced.push(entry.kind().to_owned());
-            false
+            if fate == EntryFate::Replace {
+                replacements.extend(entries(described, entry.kind()).cloned());
+            }
         }
-        EntryFate::Replace => {
-            replaced.push(entry.kind().to_owned());
-            replacements.extend(entries(described, entry.kind()).cloned());
-            false
-        }
+        fate == EntryFate::Sane
     });
     available.append(&mut replacements);
 }
 
 /// What happens to an available entry.
+#[derive(PartialEq)]
 enum EntryFate {
     Sane,
     Drop,

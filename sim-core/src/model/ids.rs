@@ -209,6 +209,14 @@ impl<I: ObjectId, T> IdMap<I, T> {
     }
 }
 
+impl<I: ObjectId, T> std::ops::Index<I> for IdMap<I, T> {
+    type Output = T;
+
+    fn index(&self, id: I) -> &T {
+        self.get(id).expect("the table has this id")
+    }
+}
+
 impl<I: ObjectId + StateDigest, T: StateDigest> StateDigest for IdMap<I, T> {
     fn digest(&self, digest: &mut Digest) {
         digest.u64(self.length as u64);

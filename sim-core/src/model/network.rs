@@ -178,8 +178,7 @@ impl Network {
     /// An address of this network with its prefix length: `10.0.1.5/24`.
     #[must_use]
     pub fn with_prefix(&self, address: Ipv4Addr) -> String {
-        let subnets = self.allocated.iter().flatten().map(|allocated| allocated.subnet);
-        let prefix = subnets.into_iter().find(|subnet| subnet.contains(address));
+        let prefix = self.subnets().find(|subnet| subnet.contains(address));
         prefix.map_or_else(|| address.to_string(), |subnet| format!("{address}/{}", subnet.prefix_bits))
     }
 }

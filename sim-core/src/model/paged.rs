@@ -11,7 +11,7 @@ const PAGE: usize = 64;
 type Page<T> = [Option<T>; PAGE];
 
 /// Values by id.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct PagedMap<I, T> {
     pages: Vec<Option<Arc<Page<T>>>>,
     length: usize,
@@ -21,12 +21,6 @@ pub(crate) struct PagedMap<I, T> {
 impl<I, T> Default for PagedMap<I, T> {
     fn default() -> Self {
         PagedMap { pages: Vec::new(), length: 0, id: PhantomData }
-    }
-}
-
-impl<I, T> Clone for PagedMap<I, T> {
-    fn clone(&self) -> Self {
-        PagedMap { pages: self.pages.clone(), length: self.length, id: PhantomData }
     }
 }
 

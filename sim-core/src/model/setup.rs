@@ -194,8 +194,8 @@ impl Setup {
     #[must_use]
     pub fn place_name(&self, place: super::Place) -> &str {
         match place {
-            super::Place::Host(host) => &self.hosts.get(host).expect("hosts come from the set-up").name,
-            super::Place::Zone(zone) => self.zones.get(zone).expect("zones come from the set-up"),
+            super::Place::Host(host) => &self.hosts[host].name,
+            super::Place::Zone(zone) => &self.zones[zone],
         }
     }
 

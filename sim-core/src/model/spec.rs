@@ -72,6 +72,11 @@ impl ServiceMode {
         }
     }
 
+    /// True for the two modes with one task per node.
+    pub(crate) fn is_per_node(self) -> bool {
+        matches!(self, ServiceMode::Global | ServiceMode::GlobalJob)
+    }
+
     /// True for the two modes whose tasks run to completion.
     #[must_use]
     pub fn is_job(self) -> bool {

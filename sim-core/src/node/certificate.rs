@@ -137,7 +137,7 @@ impl Renewal {
 impl SwarmNode {
     /// Requests a renewal if the agent has received a new desired role.
     pub(super) fn observe_node(&mut self, effects: &mut Effects) {
-        let Some(object) = self.agent.as_ref().and_then(|agent| agent.node_object()) else { return };
+        let Some(object) = self.agent.as_ref().and_then(|agent| agent.session.node_object()) else { return };
         let (node, desired) = (object.id, object.spec.desired_role);
         let certificate = &mut self.life.certificate;
         if certificate.expected != Some(desired) {
@@ -163,7 +163,7 @@ impl SwarmNode {
         if validity.first_renewal() > setup.until {
             return;
         }
-        let name = &setup.hosts.get(*host).expect("hosts come from the set-up").name;
+        let name = &setup.hosts[*host].name;
         let mut random = Stream::named(*seed, &format!("certificate/{name}/{}", now.as_nanos()));
         let due = if validity.has_expired(now) { now } else { validity.renewal(&mut random).max(now) };
         certificate.aged = Some(effects.set_timer(Timer::Node(NodeTimer::CertificateAged), due));

@@ -22,7 +22,7 @@ pub(super) struct ContainerWait {
 impl SwarmNode {
     /// The containers of the host.
     pub(crate) fn containers(&self, effects: &Effects) -> Vec<ContainerListing> {
-        self.agent.as_ref().map_or(Vec::new(), |agent| agent.containers(effects))
+        self.agent.as_ref().map_or(Vec::new(), |agent| agent.executor.containers(effects))
     }
 
     /// The container with this name, and its id.
@@ -78,7 +78,7 @@ impl SwarmNode {
         let agent = self.agent.as_mut().expect("an engine with containers has an agent");
         agent.act_on_container(task, action, effects);
         let name = name.to_owned();
-        if agent.is_acted_on(task) && !matches!(action, ContainerAction::Signal(_)) {
+        if agent.executor.is_acted_on(task) && !matches!(action, ContainerAction::Signal(_)) {
             self.life.clients.containers.push(ContainerWait { call, name, task });
             return None;
         }
@@ -113,7 +113,8 @@ impl SwarmNode {
             return;
         }
         let agent = self.agent.as_ref();
-        let is_done = |wait: &mut ContainerWait| !agent.is_some_and(|agent| agent.is_acted_on(wait.task));
+        let is_done =
+            |wait: &mut ContainerWait| !agent.is_some_and(|agent| agent.executor.is_acted_on(wait.task));
         let done: Vec<ContainerWait> = self.life.clients.containers.extract_if(.., is_done).collect();
         for ContainerWait { call, name, task: _ } in done {
             self.life.clients.answer(call, Ok(EngineResponse::Done(name)));

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::Engine;
 use crate::client::{ContainerLog, LogSource, ManagerState, OwnHost, Program};
-use crate::kernel::{SimDuration, SimTime};
+use crate::kernel::SimDuration;
 use crate::model::RunInput;
 use crate::model::setup::{PullRefusal, Registries, SwarmNetworking};
 use crate::model::{Cluster, HostId, Network, NodeId, Platform, Service, Task, TaskState};
@@ -96,8 +96,7 @@ impl EngineState {
                 listed.map_or_else(|| LogSource::Command(program()), LogSource::Image)
             });
             let was_there = task.status.state == TaskState::Running;
-            let at_start = ContainerTimes { started_at: Some(SimTime::ZERO), ..ContainerTimes::default() };
-            let times = effects.history.container_times(task.id).or(was_there.then_some(at_start));
+            let times = effects.history.container_times(task.id).or(was_there.then(ContainerTimes::at_start));
             ContainerLog { task, times, source }
         };
         tasks.into_iter().map(log).collect()

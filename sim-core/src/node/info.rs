@@ -2,7 +2,7 @@
 use super::join::MANAGER_PORT;
 use super::{Components, Membership, Phase, SwarmNode};
 use crate::protocol::{ContainerState, Effects, EngineInfo, LocalState};
-use crate::worker::{Agent, describe};
+use crate::worker::describe;
 
 impl SwarmNode {
     pub(crate) fn local_state(&self) -> LocalState {
@@ -23,7 +23,8 @@ impl SwarmNode {
     /// True if the host connects to the manager whose address a user has given to join, because it has not been told any
     /// other.
     pub(crate) fn uses_given_address(&self) -> bool {
-        self.identity().is_none() || self.agent.as_ref().is_some_and(Agent::knows_given_address_only)
+        self.identity().is_none()
+            || self.agent.as_ref().is_some_and(|agent| agent.session.knows_given_address_only())
     }
 
     /// What the engine knows about itself.
@@ -36,12 +37,13 @@ impl SwarmNode {
         let is_over = join.is_none() && self.has_no_components();
         let managers = match (self.agent.as_ref().filter(|_| !is_over), join) {
             (Some(agent), _) => {
-                let advertised =
-                    |host| effects.addresses.listed(host).filter(|_| !agent.knows_given_address_only());
+                let advertised = |host| {
+                    effects.addresses.listed(host).filter(|_| !agent.session.knows_given_address_only())
+                };
                 let address = |host| {
                     advertised(host).map_or(self.life.address_of(host, effects), |foreign| foreign.address)
                 };
-                let managers = agent.known_managers().into_iter();
+                let managers = agent.session.known_managers().into_iter();
                 managers.map(|host| format!("{}:{}", address(host), MANAGER_PORT)).collect()
             }
             (None, Some(join)) => vec![join.address.clone()],

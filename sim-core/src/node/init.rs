@@ -89,7 +89,7 @@ impl SwarmNode {
         disk.raft.force_new_cluster(disk.raft_id, Member { node: identity.node, host: self.life.host });
         self.life.end_process();
         if let Some(agent) = &mut self.agent {
-            agent.set_local_manager(true);
+            agent.session.set_local_manager(true);
         }
         self.manager = Some(Box::new(Manager::start(*disk, effects)));
         self.schedule_renewal(effects);

@@ -40,7 +40,7 @@ impl SwarmNode {
         self.life.certificate.cancel(effects);
         self.drop_manager(effects);
         if let Some(mut agent) = self.agent.take() {
-            agent.kill_containers(effects);
+            agent.executor.kill_containers(effects);
             let now = effects.now();
             effects.volumes.forget_containers(self.life.host, now);
             if Agent::is_running(&agent) {

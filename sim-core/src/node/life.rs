@@ -60,7 +60,7 @@ pub(super) enum Startup {
 impl Life {
     /// The life of a node that has not been in a swarm.
     pub(super) fn new(host: HostId, setup: &Arc<RunInput>, streams: &mut Streams) -> Self {
-        let name = &setup.hosts.get(host).expect("hosts come from the set-up").name;
+        let name = &setup.hosts[host].name;
         Life {
             host,
             setup: Arc::clone(setup),
@@ -157,6 +157,6 @@ impl Life {
     }
 
     pub(super) fn host_setup(&self, host: HostId) -> &HostSetup {
-        self.setup.hosts.get(host).expect("hosts come from the set-up")
+        &self.setup.hosts[host]
     }
 }

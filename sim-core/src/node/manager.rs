@@ -244,7 +244,7 @@ impl SwarmNode {
 
     pub(super) fn use_local_manager(&mut self, local: bool) {
         if let Some(agent) = &mut self.agent {
-            agent.set_local_manager(local);
+            agent.session.set_local_manager(local);
         }
     }
 }

@@ -35,7 +35,7 @@ pub(super) struct IdleManager {
 
 impl IdleManager {
     fn new(host: HostId, setup: &Arc<RunInput>, streams: &mut Streams) -> Self {
-        let name = &setup.hosts.get(host).expect("hosts come from the set-up").name;
+        let name = &setup.hosts[host].name;
         let settings = &setup.settings;
         let resources = ManagerResources {
             node: NodeId::default(),
@@ -59,7 +59,7 @@ impl IdleManager {
 
 impl Resources {
     pub(super) fn new(host: HostId, setup: &Arc<RunInput>, streams: &mut Streams) -> Self {
-        let name = &setup.hosts.get(host).expect("hosts come from the set-up").name;
+        let name = &setup.hosts[host].name;
         Resources {
             agent: Some(AgentStreams::of(streams, name)),
             manager: Some(IdleManager::new(host, setup, streams)),

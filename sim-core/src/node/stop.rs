@@ -119,7 +119,7 @@ impl SwarmNode {
     /// is not frozen.
     pub(crate) fn take_shutdown(&mut self, is_frozen: bool) -> Option<Shutdown> {
         let Activity::End(end) = self.life.activity else { return None };
-        let waits = is_frozen || self.agent.as_ref().is_some_and(Agent::runs_containers);
+        let waits = is_frozen || self.agent.as_ref().is_some_and(|agent| agent.executor.has_processes());
         if waits && !end.panics {
             return None;
         }

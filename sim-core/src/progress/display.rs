@@ -113,7 +113,7 @@ fn draw_nodes(begun: &mut bool, done: &mut bool, scene: &DisplayState<'_>, scree
         for (place, standing) in scene.table.iter() {
             let is_over = standing.desired > TaskState::Running || standing.state > TaskState::Running;
             if standing.on_active_node && (!standing.error.is_empty() || !is_over) {
-                let label = &node_text(place, scene.seed)[..SHORT_ID];
+                let label = &node_of(place).text(scene.seed)[..SHORT_ID];
                 screen.write_task(label, standing.state, &standing.error, RUNNING);
             }
         }
@@ -156,16 +156,12 @@ fn draw_active(active: u64, desired: u64, max_concurrent: u64, screen: &mut Scre
 }
 
 fn draw_job_nodes(nodes: &mut Option<Vec<NodeId>>, scene: &DisplayState<'_>, screen: &mut Screen) -> bool {
-    let place_of = |place: TaskPlace| match place {
-        TaskPlace::Node(node) => node,
-        TaskPlace::Slot(slot) => unreachable!("a task of a global job has a node, not {slot:?}"),
-    };
     if nodes.is_none() {
         if scene.table.len() == 0 {
             screen.write("job progress", "waiting for tasks");
             return false;
         }
-        let first: Vec<NodeId> = scene.table.iter().map(|(place, _)| place_of(place)).collect();
+        let first: Vec<NodeId> = scene.table.iter().map(|(place, _)| node_of(place)).collect();
         draw_job(0, first.len() as u64, screen);
         *nodes = Some(first);
     }
@@ -192,9 +188,7 @@ fn draw_job(complete: u64, total: u64, screen: &mut Screen) {
     screen.write_bar("job progress", format!("{complete:digits$} out of {total} complete"), complete, total);
 }
 
-fn node_text(place: TaskPlace, seed: u64) -> String {
-    match place {
-        TaskPlace::Node(node) => node.text(seed),
-        TaskPlace::Slot(slot) => unreachable!("a task of a global service has a node, not {slot:?}"),
-    }
+fn node_of(place: TaskPlace) -> NodeId {
+    let TaskPlace::Node(node) = place else { unreachable!("a global task has a node, not {place:?}") };
+    node
 }

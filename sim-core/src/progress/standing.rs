@@ -5,7 +5,7 @@
 
 use super::screen::number;
 use crate::manager::orchestrator::task::is_task_dirty;
-use crate::model::{Node, NodeId, NodeState, PagedMap, Service, ServiceMode, Slot, Task, TaskId, TaskState};
+use crate::model::{Node, NodeId, NodeState, PagedMap, Service, Slot, Task, TaskId, TaskState};
 use crate::store::Store;
 
 /// The replica or node that a line of the terminal shows.
@@ -68,12 +68,12 @@ impl TaskTable {
             self.places.put(task, kept);
         }
         let chosen = choose(place, service, store, seed);
-        self.counts = self.counts.with(chosen.as_ref());
+        self.counts.add(chosen.as_ref(), 1);
         let before = match place {
             TaskPlace::Slot(slot) => self.of_slot.put(slot, chosen),
             TaskPlace::Node(node) => self.of_node.put(node, chosen),
         };
-        self.counts = self.counts.without(before.as_ref());
+        self.counts.add(before.as_ref(), -1);
         true
     }
 
@@ -107,45 +107,21 @@ impl TaskTable {
 }
 
 impl TaskTotals {
-    fn with(self, standing: Option<&Standing>) -> Self {
-        let one = TaskTotals::of(standing);
-        TaskTotals {
-            running: self.running + one.running,
-            astray: self.astray + one.astray,
-            active: self.active + one.active,
-            complete: self.complete + one.complete,
-        }
-    }
-
-    fn without(self, standing: Option<&Standing>) -> Self {
-        let one = TaskTotals::of(standing);
-        TaskTotals {
-            running: self.running - one.running,
-            astray: self.astray - one.astray,
-            active: self.active - one.active,
-            complete: self.complete - one.complete,
-        }
-    }
-
-    fn of(standing: Option<&Standing>) -> Self {
-        let Some(Standing { state, desired, on_active_node, error: _ }) = standing else {
-            return TaskTotals::default();
-        };
-        let is_running = *state == TaskState::Running;
-        TaskTotals {
-            running: u64::from(is_running && *desired <= TaskState::Running && *on_active_node),
-            astray: u64::from(!is_running),
-            active: u64::from(*state < TaskState::Complete),
-            complete: u64::from(*state == TaskState::Complete),
-        }
+    /// Adds the task of a place if `sign` is 1, and removes it if it is -1.
+    fn add(&mut self, standing: Option<&Standing>, sign: i64) {
+        let Some(&Standing { state, desired, on_active_node, error: _ }) = standing else { return };
+        let add = |count: &mut u64, counts: bool| *count = count.strict_add_signed(sign * i64::from(counts));
+        let is_running = state == TaskState::Running;
+        add(&mut self.running, is_running && desired <= TaskState::Running && on_active_node);
+        add(&mut self.astray, !is_running);
+        add(&mut self.active, state < TaskState::Complete);
+        add(&mut self.complete, state == TaskState::Complete);
     }
 }
 
 fn place(service: &Service, task: &Task) -> TaskPlace {
-    match (service.spec.mode, task.node) {
-        (ServiceMode::Global | ServiceMode::GlobalJob, Some(node)) => TaskPlace::Node(node),
-        _ => TaskPlace::Slot(task.slot),
-    }
+    let node = task.node.filter(|_| service.spec.mode.is_per_node());
+    node.map_or(TaskPlace::Slot(task.slot), TaskPlace::Node)
 }
 
 /// The up-to-date task that the client shows for a place. Services: the one with the lowest desired state,

@@ -33,7 +33,7 @@ pub(super) fn only_service(fact: &Fact, store: &Store) -> Option<ServiceId> {
 }
 
 /// A service that a client waits for.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Awaited {
     pub(super) id: ServiceId,
     /// The name or id that the user typed.
@@ -45,7 +45,7 @@ pub(super) struct Awaited {
 }
 
 /// The wait of a client for a service.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Wait {
     awaited: Awaited,
     /// None once the service is removed.
@@ -53,8 +53,8 @@ pub(super) struct Wait {
     table: TaskTable,
     display: Option<Display>,
     screen: Screen,
-    began: SimTime,
-    next_look: SimTime,
+    pub(super) began: SimTime,
+    pub(super) next_look: SimTime,
     looks_since_change: u32,
     converged: bool,
     converged_at: Option<SimTime>,
@@ -67,21 +67,8 @@ pub(super) struct Wait {
 impl Wait {
     /// Starts to follow the service.
     pub(super) fn begin(awaited: Awaited, now: SimTime, store: &Store, seed: u64) -> Self {
-        let mut wait = Wait {
-            awaited,
-            service: None,
-            table: TaskTable::default(),
-            display: None,
-            screen: Screen::default(),
-            began: now,
-            next_look: now,
-            looks_since_change: 0,
-            converged: false,
-            converged_at: None,
-            monitor: DEFAULT_MONITOR,
-            rolling_back: false,
-            last_word: None,
-        };
+        let mut wait =
+            Wait { awaited, began: now, next_look: now, monitor: DEFAULT_MONITOR, ..Wait::default() };
         wait.read_service(store, seed);
         wait
     }
@@ -93,14 +80,6 @@ impl Wait {
 
     pub(super) fn id(&self) -> ServiceId {
         self.awaited.id
-    }
-
-    pub(super) fn next_look(&self) -> SimTime {
-        self.next_look
-    }
-
-    pub(super) fn began(&self) -> SimTime {
-        self.began
     }
 
     pub(super) fn lines(&self) -> Vec<String> {
@@ -182,17 +161,13 @@ impl Wait {
     }
 
     /// The end of a wait, with the error as the client prints it.
-    pub(super) fn told(&self, end: ProgressEnd) -> ProgressEnd {
-        match end {
-            ProgressEnd::Failed(text) if self.awaited.is_scaled => {
-                ProgressEnd::Failed(format!("{}: {text}", self.awaited.name))
-            }
-            ProgressEnd::Failed(_)
-            | ProgressEnd::Converged
-            | ProgressEnd::JobComplete
-            | ProgressEnd::UpdateOver
-            | ProgressEnd::Lost => end,
+    pub(super) fn told(&self, mut end: ProgressEnd) -> ProgressEnd {
+        if let ProgressEnd::Failed(text) = &mut end
+            && self.awaited.is_scaled
+        {
+            *text = format!("{}: {text}", self.awaited.name);
         }
+        end
     }
 
     /// True if further polls would see the same as the last one.

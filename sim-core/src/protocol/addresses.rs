@@ -76,13 +76,9 @@ impl AddressBook {
     /// Sets where other nodes look for the manager of a host from now on; `None`: at its own address.
     pub(crate) fn list(&mut self, host: HostId, address: Option<ForeignAddress>) {
         match address {
-            Some(address) => {
-                self.listed.insert(host, address);
-            }
-            None => {
-                self.listed.remove(&host);
-            }
-        }
+            Some(address) => self.listed.insert(host, address),
+            None => self.listed.remove(&host),
+        };
     }
 
     /// Sets whether a node tells gossip a foreign address.

@@ -15,6 +15,13 @@ pub(crate) struct ContainerTimes {
     pub oom_killed: bool,
 }
 
+impl ContainerTimes {
+    /// The times of a container that has run since before the run.
+    pub(crate) fn at_start() -> Self {
+        ContainerTimes { started_at: Some(SimTime::ZERO), ..ContainerTimes::default() }
+    }
+}
+
 /// The times of all containers of a run, by task.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ContainerIndex(IdMap<TaskId, ContainerTimes>);
@@ -23,18 +30,17 @@ impl ContainerIndex {
     /// Learns from a fact, if it is about a container.
     pub(super) fn learn(&mut self, fact: &Fact, now: SimTime) {
         let Fact::Container { task, event, .. } = fact else { return };
-        let at_start = ContainerTimes { started_at: Some(SimTime::ZERO), ..ContainerTimes::default() };
         match event {
             ContainerEvent::Created => {
                 let times = ContainerTimes { created_at: now, ..ContainerTimes::default() };
                 self.0.insert(*task, times);
             }
             ContainerEvent::Started => {
-                let times = self.0.get_or_insert_with(*task, || at_start);
+                let times = self.0.get_or_insert_with(*task, ContainerTimes::at_start);
                 (times.started_at, times.ended_at, times.oom_killed) = (Some(now), None, false);
             }
             ContainerEvent::Exited { .. } | ContainerEvent::Lost => {
-                self.0.get_or_insert_with(*task, || at_start).ended_at = Some(now);
+                self.0.get_or_insert_with(*task, ContainerTimes::at_start).ended_at = Some(now);
             }
             ContainerEvent::Pulling
             | ContainerEvent::Pulled
@@ -49,8 +55,7 @@ impl ContainerIndex {
     /// Learns from an extended fact, if it is about a container.
     pub(super) fn learn_extended(&mut self, fact: &ExtendedFact) {
         if let ExtendedFact::OutOfMemory { kill } = fact {
-            let at_start = ContainerTimes { started_at: Some(SimTime::ZERO), ..ContainerTimes::default() };
-            self.0.get_or_insert_with(kill.task, || at_start).oom_killed = true;
+            self.0.get_or_insert_with(kill.task, ContainerTimes::at_start).oom_killed = true;
         }
     }
 

@@ -23,7 +23,7 @@ use crate::volumes::Volumes;
 /// take effect at once, messages once the step has returned, all in the order in which they were made.
 ///
 /// Everything has a cause. It holds until the step ends, or the call of [`Effects::because`] that has set it.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(crate) struct Effects {
     now: SimTime,
     cause: FactId,
@@ -59,29 +59,8 @@ pub(crate) struct Effects {
 impl Effects {
     /// The effects at time zero, with the fact that the run began.
     pub(crate) fn new() -> Self {
-        let mut effects = Effects {
-            now: SimTime::ZERO,
-            cause: FactId::START,
-            // No component has acted yet. `enter` sets the right host.
-            host: HostId(0),
-            generations: Generations::default(),
-            epoch: 0,
-            queue: EventQueue::new(),
-            history: History::default(),
-            ids: IdSource::default(),
-            outages: Outages::default(),
-            infrastructure: super::Infrastructure::default(),
-            addresses: AddressBook::default(),
-            registries: Arc::default(),
-            volumes: Shared::default(),
-            explanations: Explanations::default(),
-            capture: None,
-            policy: None,
-            outbox: Vec::new(),
-            orders: Vec::new(),
-            ports: Arc::from([]),
-            statuses: SortedMap::new(),
-        };
+        // No component has acted yet. `enter` sets the right host.
+        let mut effects = Effects::default();
         effects.fact(Fact::Start);
         effects
     }

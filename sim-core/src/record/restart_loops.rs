@@ -2,7 +2,7 @@
 use super::place;
 use crate::kernel::{SimTime, SortedMap};
 use crate::metrics::ObjectIndex;
-use crate::model::{Fact, FactRecord, NodeId, ServiceId, ServiceMode, Slot, TaskId, TaskState};
+use crate::model::{Fact, FactRecord, NodeId, ServiceId, Slot, TaskId, TaskState};
 
 /// The fewest tasks that make a loop.
 pub const LOOP_LENGTH_MIN: usize = 3;
@@ -60,7 +60,7 @@ impl RestartLoop {
 pub fn replica(task: TaskId, objects: &ObjectIndex) -> Option<Replica> {
     let entry = objects.task(task)?;
     let service = entry.service?;
-    let is_global = matches!(objects.service(service)?.mode, ServiceMode::Global | ServiceMode::GlobalJob);
+    let is_global = objects.service(service)?.mode.is_per_node();
     Some((service, entry.slot, entry.node.filter(|_| is_global)))
 }
 

@@ -1,18 +1,15 @@
 //! The agent of a host. Dispatches messages and timers to the session, the reporter and the executor.
 use std::sync::Arc;
 
-use super::executor::{Executor, HealthVerdict};
+use super::executor::Executor;
 use super::reporter::{Delivery, Reporter};
 use super::session::{AgentStreams, Session};
-use crate::kernel::{Shared, SimDuration, SimTime, SortedSet, StateDigest};
+use crate::kernel::{Shared, SimTime, StateDigest};
 use crate::model::RunInput;
-use crate::model::{
-    ContainerAction, HostId, Network, NetworkAttachment, Node, NodeDescription, NodeId, Task, TaskId,
-    TransportProtocol,
-};
+use crate::model::{ContainerAction, HostId, NodeDescription, NodeId, TaskId};
 use crate::protocol::{
-    AgentTimer, Assignments, CallId, CallResult, Component, ContainerListing, DueHeartbeat, Effects,
-    Response, RpcMessage, SessionId, StreamItem, Timer,
+    AgentTimer, Assignments, CallId, CallResult, Component, DueHeartbeat, Effects, Response, RpcMessage,
+    SessionId, StreamItem, Timer,
 };
 
 /// Everything needed to create an agent.
@@ -41,13 +38,13 @@ pub(crate) struct AgentAtStart {
 }
 
 /// The agent of a host in the swarm. This object outlives the engine process, because it also holds what the disk and
-/// the host keep.
+/// the host keep. Whatever involves the reporter, or several parts, goes through its methods.
 #[derive(Clone, Debug, StateDigest)]
 pub(crate) struct Agent {
-    session: Session,
+    pub(crate) session: Session,
     reporter: Reporter,
     /// An idle host only sends heartbeats and never touches the executor.
-    executor: Shared<Executor>,
+    pub(crate) executor: Shared<Executor>,
     /// When the agent process started, or `None` while it is not running.
     started_at: Option<SimTime>,
     /// True once the node is leaving the swarm or the agent is shutting down. It accepts no more tasks then.
@@ -78,19 +75,9 @@ impl Agent {
         (node, seen ^ self.started_at.map_or(0, SimTime::as_nanos) ^ u64::from(self.leaving))
     }
 
-    /// The heartbeat that is due now, if any.
-    pub(crate) fn due_heartbeat(&self, effects: &Effects) -> Option<DueHeartbeat> {
-        self.session.due_heartbeat(effects)
-    }
-
     /// The next heartbeat of an open session, unless one is under way.
     pub(crate) fn next_heartbeat(&self) -> Option<DueHeartbeat> {
         self.session.next_heartbeat().map(|(heartbeat, _)| heartbeat)
-    }
-
-    /// Treats the due heartbeat as sent and answered, and schedules the next one.
-    pub(crate) fn heartbeat_elided(&mut self, next: SimTime, effects: &mut Effects) {
-        self.session.heartbeat_elided(next, effects);
     }
 
     /// True while the agent process is running.
@@ -103,24 +90,9 @@ impl Agent {
         self.session.route().is_some()
     }
 
-    /// The managers that the agent knows, in host order.
-    pub(crate) fn known_managers(&self) -> Vec<HostId> {
-        self.session.known_managers()
-    }
-
-    /// True if the agent knows only the manager address that a user has given to join.
-    pub(crate) fn knows_given_address_only(&self) -> bool {
-        self.session.knows_given_address_only()
-    }
-
     /// Ends the agent after its host has left the swarm. The random streams live on with the host.
     pub(crate) fn into_streams(self) -> AgentStreams {
         self.session.into_streams()
-    }
-
-    /// Chooses a manager on another host at random, weighted by experience.
-    pub(crate) fn choose_other_manager(&mut self) -> Option<HostId> {
-        self.session.choose_other_manager()
     }
 
     /// Puts the agent into its state at the start of a run: a session is open, and there are no tasks yet.
@@ -132,11 +104,6 @@ impl Agent {
         assert!(fresh && self.executor.is_empty(), "an agent has nothing to report at the start");
     }
 
-    /// Adds a task that is already running at the start of a run, and whose status the dispatcher already has.
-    pub(crate) fn set_up_task(&mut self, task: Arc<Task>, effects: &mut Effects) {
-        self.executor.set_up(task, effects);
-    }
-
     /// The engine process starts. Tasks on disk resume from their last status and are reported once there is a
     /// session (spec control-plane 7.6).
     pub(crate) fn start(&mut self, effects: &mut Effects) {
@@ -146,17 +113,12 @@ impl Agent {
         self.executor.start(&mut self.reporter, effects);
     }
 
-    /// Sets the networks on which the node has addresses.
-    pub(crate) fn configure(&mut self, attachments: &[NetworkAttachment], effects: &mut Effects) {
-        self.executor.configure(attachments, effects);
-    }
-
     /// Handles a message from a manager.
     pub(crate) fn handle(&mut self, message: RpcMessage, effects: &mut Effects) {
         match message {
             RpcMessage::Item { call, item: StreamItem::Session(message) } => {
                 if self.session.told(call, &message, effects) {
-                    self.configure(&message.node.attachments, effects);
+                    self.executor.configure(&message.node.attachments, effects);
                 }
             }
             RpcMessage::Item { call, item: StreamItem::Assignments(assignments) } => {
@@ -173,11 +135,6 @@ impl Agent {
             RpcMessage::Reset => unreachable!("a closed connection arrives through `reset`"),
         }
         self.report(effects);
-    }
-
-    /// Sets the ports on which the engine listens for the routing mesh. A container that starts cannot bind them.
-    pub(crate) fn set_mesh_ports(&mut self, ports: SortedSet<(TransportProtocol, u16)>) {
-        self.executor.set_mesh_ports(ports);
     }
 
     /// Handles an expired timer of this process.
@@ -212,17 +169,6 @@ impl Agent {
     pub(crate) fn kill(&mut self, containers_survive: bool, effects: &mut Effects) {
         self.process_ended();
         self.executor.engine_died(containers_survive, effects);
-    }
-
-    /// A new engine process stops the containers that its predecessor has left running. The agent starts when they have
-    /// ended (spec control-plane 7.7).
-    pub(crate) fn stop_old_containers(&mut self, effects: &mut Effects) {
-        self.executor.stop_old_containers(effects);
-    }
-
-    /// True while a new engine process waits for the end of such containers.
-    pub(crate) fn has_old_containers(&self) -> bool {
-        self.executor.has_old_containers()
     }
 
     /// The agent fails while the engine keeps running, with its containers and networks.
@@ -270,22 +216,6 @@ impl Agent {
         self.report(effects);
     }
 
-    /// The health checks of a task, which depend on other services, come to a verdict after this time.
-    pub(crate) fn change_health(
-        &mut self,
-        task: TaskId,
-        verdict: HealthVerdict,
-        after: SimDuration,
-        effects: &mut Effects,
-    ) {
-        self.executor.change_health(task, verdict, after, effects);
-    }
-
-    /// A task that has a container on the host.
-    pub(crate) fn task_of_container(&self, task: TaskId) -> Option<&Arc<Task>> {
-        self.executor.task_of_container(task)
-    }
-
     /// Stops, restarts or signals the container of a task, as a docker client on this host does. False if there is no
     /// process.
     pub(crate) fn act_on_container(
@@ -297,40 +227,10 @@ impl Agent {
         self.executor.act_on_container(task, action, effects)
     }
 
-    /// True while a container is stopping, whether or not it comes back.
-    pub(crate) fn is_acted_on(&self, task: TaskId) -> bool {
-        self.executor.is_acted_on(task)
-    }
-
     /// Removes the container of a task, and kills its process first if there is one.
     pub(crate) fn remove_container(&mut self, task: TaskId, effects: &mut Effects) {
         self.executor.remove_container(task, &mut self.reporter, effects);
         self.report(effects);
-    }
-
-    /// The containers of the host.
-    pub(crate) fn containers(&self, effects: &Effects) -> Vec<ContainerListing> {
-        self.executor.containers(effects)
-    }
-
-    /// The overlay networks of the containers that have a process.
-    pub(crate) fn networks_in_use(&self) -> Vec<Arc<Network>> {
-        self.executor.networks_in_use()
-    }
-
-    /// The network of the node whose subnet has an address.
-    pub(crate) fn network_with(&self, address: std::net::Ipv4Addr) -> Option<&Network> {
-        self.executor.network_with(address)
-    }
-
-    /// Sets whether a manager runs on the host. This affects the next session, not the current one.
-    pub(crate) fn set_local_manager(&mut self, local: bool) {
-        self.session.set_local_manager(local);
-    }
-
-    /// The node object that the dispatcher sent last.
-    pub(crate) fn node_object(&self) -> Option<&Arc<Node>> {
-        self.session.node_object()
     }
 
     /// Prepares the agent for its end by removing all tasks, as if none were assigned (spec control-plane 7.6).
@@ -345,25 +245,10 @@ impl Agent {
         self.leaving && !self.executor.finishes_shutdown()
     }
 
-    /// True while the container process of a task is running or starting.
-    pub(crate) fn runs_task(&self, task: TaskId) -> bool {
-        self.executor.has_process(task)
-    }
-
-    /// True while any container process is running or starting.
-    pub(crate) fn runs_containers(&self) -> bool {
-        self.executor.has_processes()
-    }
-
     /// The engine is about to end: closes the session and stops all containers without the usual delay.
     pub(crate) fn close(&mut self, effects: &mut Effects) {
         self.session.stop(effects);
         self.executor.stop_containers(&mut self.reporter, effects);
-    }
-
-    /// Kills the container processes that are still running.
-    pub(crate) fn kill_containers(&mut self, effects: &mut Effects) {
-        self.executor.kill_containers(effects);
     }
 
     fn assign(&mut self, call: CallId, assignments: &Assignments, effects: &mut Effects) {

@@ -25,6 +25,7 @@ mod transition;
 
 use std::sync::Arc;
 
+use self::container::Owner;
 pub(crate) use self::health::{CheckResult, CheckSeries, HealthVerdict, has_health_check};
 use self::images::ImageStore;
 use self::networks::LeftoverNetworks;
@@ -43,11 +44,10 @@ use crate::protocol::{AgentTimer, Assignment, Assignments, Effects, FileAssignme
 
 /// The tasks of a host, with their containers and the images that they use.
 #[derive(Clone, Debug, StateDigest)]
-pub(super) struct Executor {
+pub(crate) struct Executor {
     #[digest(skip = "never changes")]
     site: ExecutorHost,
-    /// In boxes, so that looking for one of many reads little memory.
-    tasks: SortedMap<TaskId, Box<TaskManager>>,
+    tasks: Tasks,
     images: ImageStore,
     ports: HostPorts,
     /// What the node has from the manager.
@@ -58,6 +58,9 @@ pub(super) struct Executor {
     /// disk does not keep this.
     tasks_lost_because: Option<FactId>,
 }
+
+/// The tasks of a host. They are in boxes, so that looking for one of many reads little memory.
+type Tasks = SortedMap<TaskId, Box<TaskManager>>;
 
 /// What containers need and only the manager can give to a node.
 #[derive(Clone, Debug, Default, StateDigest)]
@@ -138,18 +141,28 @@ impl Executor {
         }
     }
 
+    /// The tasks, and what they work on.
+    fn split<'a>(
+        &'a mut self,
+        reporter: &'a mut Reporter,
+        effects: &'a mut Effects,
+    ) -> (&'a mut Tasks, Context<'a>) {
+        let Executor { site, tasks, images, ports, provided, .. } = self;
+        (tasks, Context { site, images, ports, provided, reporter, effects })
+    }
+
     /// True if there are no tasks and no containers left to remove.
     pub(super) fn is_empty(&self) -> bool {
         self.tasks.is_empty()
     }
 
     /// True while the container process of a task is running or starting.
-    pub(super) fn has_process(&self, task: TaskId) -> bool {
+    pub(crate) fn has_process(&self, task: TaskId) -> bool {
         self.tasks.get(&task).is_some_and(|manager| manager.has_process())
     }
 
     /// True while any container process is running or starting.
-    pub(super) fn has_processes(&self) -> bool {
+    pub(crate) fn has_processes(&self) -> bool {
         self.tasks.values().any(|manager| manager.has_process())
     }
 
@@ -160,7 +173,7 @@ impl Executor {
 
     /// Sets the networks on which the node has addresses, as received from the manager. Tasks that wait for an
     /// address poll for it themselves.
-    pub(super) fn configure(&mut self, attachments: &[NetworkAttachment], effects: &mut Effects) {
+    pub(crate) fn configure(&mut self, attachments: &[NetworkAttachment], effects: &mut Effects) {
         let attached = attachments.iter().map(|attachment| attachment.network.id).collect();
         if self.provided.networks != attached {
             self.provided.leftovers = self.leftover_networks(attachments);
@@ -173,7 +186,7 @@ impl Executor {
     }
 
     /// Adds a task that is already running at the start of a run and needs no report.
-    pub(super) fn set_up(&mut self, task: Arc<Task>, effects: &mut Effects) {
+    pub(crate) fn set_up(&mut self, task: Arc<Task>, effects: &mut Effects) {
         let container = &task.spec.container;
         let references = FileKind::ALL.into_iter().flat_map(|kind| container.files(kind));
         self.provided.files.extend(references.filter_map(|reference| reference.file));
@@ -185,18 +198,14 @@ impl Executor {
     /// Removes all tasks, as if none were assigned any more.
     pub(super) fn empty(&mut self, reporter: &mut Reporter, effects: &mut Effects) {
         self.tasks_lost_because = Some(effects.cause());
-        self.assign(
-            &Assignments { complete: true, changes: Vec::new(), files: Vec::new() },
-            reporter,
-            effects,
-        );
+        let none = Assignments { complete: true, changes: Vec::new(), files: Vec::new() };
+        self.assign(&none, reporter, effects);
     }
 
     /// Stops all containers because the engine is about to end.
     pub(super) fn stop_containers(&mut self, reporter: &mut Reporter, effects: &mut Effects) {
         let cause = effects.cause();
-        let Executor { site, tasks, images, ports, provided, .. } = self;
-        let mut context = Context { site, images, ports, provided, reporter, effects };
+        let (tasks, mut context) = self.split(reporter, effects);
         for task in tasks.values_mut() {
             context.because(cause, |context| task.stop_with_engine(context));
         }
@@ -204,9 +213,8 @@ impl Executor {
     }
 
     /// Kills all running container processes.
-    pub(super) fn kill_containers(&mut self, effects: &mut Effects) {
-        let Executor { site, tasks, .. } = self;
-        each(tasks, effects, |task, effects| task.kill_at_once(site, effects));
+    pub(crate) fn kill_containers(&mut self, effects: &mut Effects) {
+        each(&mut self.tasks, effects, |task, effects| task.kill_at_once(&self.site, effects));
     }
 
     /// Applies assignments (spec control-plane 7.6). A complete set removes every task that it does not list.
@@ -219,9 +227,8 @@ impl Executor {
         self.provided.update_files(assignments);
         let mut listed = SortedSet::new();
         let mut fresh = Vec::new();
-        let Executor { site, tasks, images, ports, provided, tasks_lost_because, endpoints_published: _ } =
-            self;
-        let mut context = Context { site, images, ports, provided, reporter, effects };
+        let tasks_lost_because = self.tasks_lost_because;
+        let (tasks, mut context) = self.split(reporter, effects);
         for change in &assignments.changes {
             match change {
                 Assignment::Update { task, cause } => {
@@ -256,9 +263,8 @@ impl Executor {
     /// The engine process starts and resumes the tasks on disk.
     pub(super) fn start(&mut self, reporter: &mut Reporter, effects: &mut Effects) {
         let cause = effects.cause();
-        let Executor { site, tasks, images, ports, provided, endpoints_published, .. } = self;
-        let new_process = !std::mem::replace(endpoints_published, true);
-        let mut context = Context { site, images, ports, provided, reporter, effects };
+        let new_process = !std::mem::replace(&mut self.endpoints_published, true);
+        let (tasks, mut context) = self.split(reporter, effects);
         for task in tasks.values_mut() {
             context.because(cause, |context| task.resume(new_process, context));
         }
@@ -266,15 +272,14 @@ impl Executor {
         self.free_resources();
     }
 
-    /// Sets the ports on which the engine listens for the routing mesh.
-    pub(super) fn set_mesh_ports(&mut self, ports: SortedSet<(TransportProtocol, u16)>) {
+    /// Sets the ports on which the engine listens for the routing mesh. A container that starts cannot bind them.
+    pub(crate) fn set_mesh_ports(&mut self, ports: SortedSet<(TransportProtocol, u16)>) {
         self.ports.set_mesh(ports);
     }
 
     /// Handles an expired timer.
     pub(super) fn fire(&mut self, timer: AgentTimer, reporter: &mut Reporter, effects: &mut Effects) {
-        let Executor { site, tasks, images, ports, provided, .. } = self;
-        let mut context = Context { site, images, ports, provided, reporter, effects };
+        let (tasks, mut context) = self.split(reporter, effects);
         let id = match timer {
             AgentTimer::Pulled(number) => return pulled(number, tasks, &mut context),
             AgentTimer::Operation(task)
@@ -298,8 +303,7 @@ impl Executor {
         reporter: &mut Reporter,
         effects: &mut Effects,
     ) -> bool {
-        let Executor { site, tasks, images, ports, provided, .. } = self;
-        let mut context = Context { site, images, ports, provided, reporter, effects };
+        let (tasks, mut context) = self.split(reporter, effects);
         let mut is_killed = false;
         act_on(tasks, task, |task| is_killed = task.kill_container(engine_notices, &mut context));
         self.free_resources();
@@ -313,51 +317,55 @@ impl Executor {
         action: ContainerAction,
         effects: &mut Effects,
     ) -> bool {
-        let Executor { site, tasks, .. } = self;
-        tasks.get_mut(&task).is_some_and(|task| task.act_on_container(action, site, effects))
+        let found = self.tasks.get_mut(&task).and_then(|manager| manager.container_mut());
+        found
+            .is_some_and(|(task, container)| container.act(action, Owner { task, site: &self.site }, effects))
     }
 
     /// True while the container of a task is stopping, whether or not it comes back.
-    pub(super) fn is_acted_on(&self, task: TaskId) -> bool {
+    pub(crate) fn is_acted_on(&self, task: TaskId) -> bool {
         let container = self.tasks.get(&task).and_then(|manager| manager.container());
         container.is_some_and(|(_, container)| container.is_stopping())
     }
 
     /// Removes the container of a task, and kills its process first if there is one.
     pub(super) fn remove_container(&mut self, task: TaskId, reporter: &mut Reporter, effects: &mut Effects) {
-        let Executor { site, tasks, images, ports, provided, .. } = self;
-        let mut context = Context { site, images, ports, provided, reporter, effects };
+        let (tasks, mut context) = self.split(reporter, effects);
         act_on(tasks, task, |task| task.remove_container(&mut context));
         self.free_resources();
     }
 
     /// The host loses power.
     pub(super) fn lose_power(&mut self, effects: &mut Effects) {
-        self.forget_networks();
-        self.images.engine_ended();
-        let Executor { site, tasks, .. } = self;
-        each(tasks, effects, |task, effects| task.lose_power(site, effects));
+        self.engine_ended();
+        each(&mut self.tasks, effects, |task, effects| task.lose_power(&self.site, effects));
         self.free_resources();
     }
 
     /// The engine process dies.
     pub(super) fn engine_died(&mut self, containers_survive: bool, effects: &mut Effects) {
-        self.forget_networks();
-        self.images.engine_ended();
+        self.engine_ended();
         each(&mut self.tasks, effects, |task, effects| task.engine_died(containers_survive, effects));
         self.free_resources();
     }
 
-    /// A new engine process stops the containers that its predecessor has left running.
-    pub(super) fn stop_old_containers(&mut self, effects: &mut Effects) {
-        let Executor { site, tasks, .. } = self;
-        each(tasks, effects, |task, effects| task.stop_for_next_engine(site, effects));
+    /// A new engine process stops the containers that its predecessor has left running. The agent starts when they have
+    /// ended (spec control-plane 7.7).
+    pub(crate) fn stop_old_containers(&mut self, effects: &mut Effects) {
+        each(&mut self.tasks, effects, |manager, effects| {
+            if let Some((task, container)) = manager.container_mut() {
+                container.stop_for_next_engine(Owner { task, site: &self.site }, effects);
+            }
+        });
         self.free_resources();
     }
 
     /// True while a new engine process waits for the end of such containers.
-    pub(super) fn has_old_containers(&self) -> bool {
-        self.tasks.values().any(|manager| manager.is_doomed())
+    pub(crate) fn has_old_containers(&self) -> bool {
+        self.tasks
+            .values()
+            .filter_map(|manager| manager.container())
+            .any(|(_, container)| container.is_doomed())
     }
 
     /// Only the agent has ended, not the engine. Containers keep running, or exit as already scheduled.
@@ -367,17 +375,16 @@ impl Executor {
         each(&mut self.tasks, effects, TaskManager::agent_ended);
     }
 
-    fn forget_networks(&mut self) {
+    fn engine_ended(&mut self) {
         self.provided = Provided::default();
         self.endpoints_published = false;
+        self.images.engine_ended();
     }
 
     /// The engine has shut down cleanly.
     pub(super) fn engine_stopped(&mut self, effects: &mut Effects) {
-        self.forget_networks();
-        self.images.engine_ended();
-        let Executor { site, tasks, .. } = self;
-        each(tasks, effects, |task, effects| task.engine_stopped(site, effects));
+        self.engine_ended();
+        each(&mut self.tasks, effects, |task, effects| task.engine_stopped(&self.site, effects));
         self.free_resources();
     }
 
@@ -396,11 +403,7 @@ impl Executor {
 }
 
 /// Updates a known task, or accepts a new one without starting on it. True if the task is new.
-fn update_or_accept(
-    tasks: &mut SortedMap<TaskId, Box<TaskManager>>,
-    task: &Arc<Task>,
-    context: &mut Context<'_>,
-) -> bool {
+fn update_or_accept(tasks: &mut Tasks, task: &Arc<Task>, context: &mut Context<'_>) -> bool {
     match tasks.get_mut(&task.id) {
         Some(known) if known.is_assigned() => {
             known.update(task, context);
@@ -417,12 +420,12 @@ fn update_or_accept(
 }
 
 /// Handles a task that is no longer assigned. Unknown tasks are ignored.
-fn remove(tasks: &mut SortedMap<TaskId, Box<TaskManager>>, id: TaskId, context: &mut Context<'_>) {
+fn remove(tasks: &mut Tasks, id: TaskId, context: &mut Context<'_>) {
     act_on(tasks, id, |task| task.unassign(context));
 }
 
 /// Applies `act` to a task if the host has it, and drops the task if nothing of it remains.
-fn act_on(tasks: &mut SortedMap<TaskId, Box<TaskManager>>, id: TaskId, act: impl FnOnce(&mut TaskManager)) {
+fn act_on(tasks: &mut Tasks, id: TaskId, act: impl FnOnce(&mut TaskManager)) {
     let Some(task) = tasks.get_mut(&id) else { return };
     act(task);
     if task.is_gone() {
@@ -431,7 +434,7 @@ fn act_on(tasks: &mut SortedMap<TaskId, Box<TaskManager>>, id: TaskId, act: impl
 }
 
 /// Completes a pull and lets the tasks that waited for the image continue.
-fn pulled(number: u32, tasks: &mut SortedMap<TaskId, Box<TaskManager>>, context: &mut Context<'_>) {
+fn pulled(number: u32, tasks: &mut Tasks, context: &mut Context<'_>) {
     for (id, cause) in context.images.pulled(number) {
         context.effects.set_cause(cause);
         tasks.get_mut(&id).expect("a removed task has given up its pull").pulled(context);
@@ -439,11 +442,7 @@ fn pulled(number: u32, tasks: &mut SortedMap<TaskId, Box<TaskManager>>, context:
 }
 
 /// Applies `act` to every task, each with the current cause.
-fn each(
-    tasks: &mut SortedMap<TaskId, Box<TaskManager>>,
-    effects: &mut Effects,
-    mut act: impl FnMut(&mut TaskManager, &mut Effects),
-) {
+fn each(tasks: &mut Tasks, effects: &mut Effects, mut act: impl FnMut(&mut TaskManager, &mut Effects)) {
     let cause = effects.cause();
     for task in tasks.values_mut() {
         effects.because(cause, |effects| act(task, effects));

@@ -28,8 +28,7 @@ impl Remotes {
 
     /// The process restarts. Only the list of managers was on disk, not their weights.
     pub(super) fn restart(&mut self) {
-        let managers: Vec<HostId> = self.weights.iter().map(|(manager, _)| *manager).collect();
-        *self = Remotes { is_listed: self.is_listed, ..Remotes::new(&managers) };
+        *self = Remotes { is_listed: self.is_listed, ..Remotes::new(&self.known()) };
     }
 
     /// Sets all weights to the value that they converge to when managers are listed again and again.

@@ -58,7 +58,7 @@ impl AgentStreams {
 
 /// A session with a dispatcher, or the attempts to open one.
 #[derive(Clone, Debug, StateDigest)]
-pub(super) struct Session {
+pub(crate) struct Session {
     host: HostId,
     node: NodeId,
     local_manager: bool,
@@ -154,12 +154,12 @@ impl Session {
     }
 
     /// The node object that the dispatcher sent last to this process.
-    pub(super) fn node_object(&self) -> Option<&Arc<Node>> {
+    pub(crate) fn node_object(&self) -> Option<&Arc<Node>> {
         self.node_object.as_ref()
     }
 
     /// Sets whether the host has its own manager. This affects the next attempt to open a session.
-    pub(super) fn set_local_manager(&mut self, local: bool) {
+    pub(crate) fn set_local_manager(&mut self, local: bool) {
         self.local_manager = local;
     }
 
@@ -179,12 +179,12 @@ impl Session {
     }
 
     /// All known managers, in host order.
-    pub(super) fn known_managers(&self) -> Vec<HostId> {
+    pub(crate) fn known_managers(&self) -> Vec<HostId> {
         self.remotes.known()
     }
 
     /// True if the agent knows only the address that a user has given to join.
-    pub(super) fn knows_given_address_only(&self) -> bool {
+    pub(crate) fn knows_given_address_only(&self) -> bool {
         self.remotes.is_given()
     }
 
@@ -193,8 +193,8 @@ impl Session {
         self.streams.into_inner()
     }
 
-    /// Chooses a manager on another host.
-    pub(super) fn choose_other_manager(&mut self) -> Option<HostId> {
+    /// Chooses a manager on another host at random, weighted by experience.
+    pub(crate) fn choose_other_manager(&mut self) -> Option<HostId> {
         self.remotes.choose(Some(self.host), &mut self.streams.manager_choice)
     }
 
@@ -252,7 +252,7 @@ impl Session {
     }
 
     /// The heartbeat that is due now, if any.
-    pub(super) fn due_heartbeat(&self, effects: &Effects) -> Option<DueHeartbeat> {
+    pub(crate) fn due_heartbeat(&self, effects: &Effects) -> Option<DueHeartbeat> {
         self.next_heartbeat().filter(|(_, due)| due.is_due(effects)).map(|(heartbeat, _)| heartbeat)
     }
 
@@ -267,7 +267,7 @@ impl Session {
     }
 
     /// Treats the due heartbeat as sent and answered, and schedules the next one.
-    pub(super) fn heartbeat_elided(&mut self, next: SimTime, effects: &mut Effects) {
+    pub(crate) fn heartbeat_elided(&mut self, next: SimTime, effects: &mut Effects) {
         if let Phase::Open { heartbeat, .. } = &mut self.phase {
             *heartbeat = Heartbeat::Due(Alarm::set(AgentTimer::Heartbeat, next, effects));
         }

@@ -58,7 +58,7 @@ impl SimulatedCluster {
         let (takes, verdict) = checks.count(result, age);
         self.programs_mut().get_mut(task).checks = Some(checks);
         if let Some((verdict, agent)) = verdict.zip(self.host_mut(host).node.agent.as_mut()) {
-            agent.change_health(task, verdict, takes, effects);
+            agent.executor.change_health(task, verdict, takes, effects);
         }
         // Without needs of the check itself, a healthy program only changes if its image says so.
         let is_settled = checks.has_passed() && needs.is_empty() && behaviour.unhealthy_after.is_none();

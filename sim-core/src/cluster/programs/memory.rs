@@ -113,7 +113,7 @@ impl SimulatedCluster {
             return;
         }
         let host = self.program(task).host;
-        let bytes = self.setup.hosts.get(host).expect("hosts come from the set-up").resources.memory_bytes;
+        let bytes = self.setup.hosts[host].resources.memory_bytes;
         let idle = HostMemory { bytes: bytes.unsigned_abs(), usage: Usage::default(), timer: None };
         let programs = self.programs_mut();
         programs.memory.entry(host).or_insert(idle);
@@ -196,7 +196,7 @@ impl SimulatedCluster {
         effects.extended_fact(ExtendedFact::OutOfMemory { kill });
         let (now, agent) = (effects.now(), self.host(host).node.agent.as_ref());
         if let Some(log) = &mut effects.history.events
-            && let Some(task) = agent.and_then(|agent| agent.task_of_container(task))
+            && let Some(task) = agent.and_then(|agent| agent.executor.task_of_container(task))
         {
             log.container(now, host, task, ContainerChange::OutOfMemory);
         }

@@ -6,14 +6,10 @@ use crate::model::{ContainerSpec, HostId};
 use crate::worker::has_health_check;
 
 impl<'a> View<'a> {
-    pub(crate) fn with_journal(self, journal: Option<&'a Journal>) -> Self {
-        View { journal, ..self }
-    }
-
     /// The timers of the control loops and the decisions of the scheduler, if the run is captured.
     #[must_use]
     pub fn journal(&self) -> Option<&'a Journal> {
-        self.journal
+        self.effects?.explanations.journal.as_deref()
     }
 
     /// The nodes that the leader waits for now: their heartbeat is overdue, or their host is silent.

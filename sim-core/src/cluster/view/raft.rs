@@ -44,7 +44,7 @@ impl View<'_> {
 
     /// The members with their status, as the leader sees them. `None` without a leader.
     pub(crate) fn members_of_leader(&self) -> Option<MemberList> {
-        Some(self.cluster.hosts.get(self.leader()?)?.node.manager.as_ref()?.member_list())
+        Some(self.leading_manager()?.member_list())
     }
 }
 

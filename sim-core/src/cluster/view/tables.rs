@@ -7,7 +7,7 @@ use crate::kernel::SimTime;
 use crate::manager::Manager;
 use crate::manager::api::{list_service_tasks, service_status};
 use crate::model::command::Listing;
-use crate::model::{HostId, NodeId, ServiceId};
+use crate::model::{HostId, Node, NodeId, ServiceId};
 use crate::protocol::{Filters, ManagerStatus, NodeListing, ServiceListing};
 
 /// Only a template can fail.
@@ -26,16 +26,15 @@ impl View<'_> {
     #[must_use]
     pub fn node_listings(&self) -> Vec<NodeListing> {
         let Some(manager) = self.asked() else { return Vec::new() };
-        let nodes = manager.store().nodes();
-        nodes
-            .map(|node| NodeListing { node: Arc::clone(node), manager: status_of(manager, node.id) })
-            .collect()
+        let listing =
+            |node: &Arc<Node>| NodeListing { node: Arc::clone(node), manager: manager.status_of(node.id) };
+        manager.store().nodes().map(listing).collect()
     }
 
     /// The manager status of a node, according to that manager. `None` if the node is not a manager.
     #[must_use]
     pub fn manager_status(&self, node: NodeId) -> Option<ManagerStatus> {
-        status_of(self.asked()?, node)
+        self.asked()?.status_of(node)
     }
 
     /// All services, as that manager lists them.
@@ -100,9 +99,4 @@ impl View<'_> {
     fn viewpoint(&self, now: SimTime) -> DisplayContext {
         DisplayContext { seed: self.seed(), now }
     }
-}
-
-fn status_of(manager: &Manager, node: NodeId) -> Option<ManagerStatus> {
-    let (leader, reachable) = manager.reachability(node)?;
-    Some(ManagerStatus { leader, reachable })
 }

@@ -4,15 +4,10 @@ use crate::model::{HostId, Volume};
 use crate::volumes::Volumes;
 
 impl<'a> View<'a> {
-    /// The view that observers get. Engines share the ledger of volumes, so it is not a part of the cluster.
-    pub(crate) fn with_volumes(self, volumes: &'a Volumes) -> Self {
-        View { volumes: Some(volumes), ..self }
-    }
-
     /// Which copy of data each task sees, and what has become of the data of each service.
     #[must_use]
     pub fn volumes(&self) -> &'a Volumes {
-        self.volumes.expect("observers get a view with volumes")
+        &self.effects.expect("observers get a view with effects").volumes
     }
 
     /// The volumes that `docker volume ls` lists on a host, whether its engine runs or not.

@@ -82,44 +82,28 @@ impl AllocationError {
             }
             AllocationError::UnknownDriver(name) => format!("could not resolve driver {name}"),
             AllocationError::UnknownIpamDriver(name) => format!("could not resolve IPAM driver {name}"),
-            AllocationError::BitAllocated
-            | AllocationError::NoBitAvailable
-            | AllocationError::OutsideOfSet
-            | AllocationError::NoAddress
-            | AllocationError::NoVirtualAddress
-            | AllocationError::AddressOutOfRange
-            | AllocationError::AddressInUse
-            | AllocationError::PoolsExhausted
-            | AllocationError::PoolOverlap
-            | AllocationError::NoIngressNetwork => self.to_string(),
+            AllocationError::BitAllocated => "requested bit is already allocated".to_owned(),
+            AllocationError::NoBitAvailable => "no bit available".to_owned(),
+            AllocationError::OutsideOfSet => "requested id does not belong to the set".to_owned(),
+            AllocationError::NoAddress => "could not find an available IP".to_owned(),
+            AllocationError::NoVirtualAddress => {
+                "could not find an available IP while allocating VIP".to_owned()
+            }
+            AllocationError::AddressOutOfRange => "requested address is out of range".to_owned(),
+            AllocationError::AddressInUse => "Address already in use".to_owned(),
+            AllocationError::PoolsExhausted => {
+                "all predefined address pools have been fully subnetted".to_owned()
+            }
+            AllocationError::PoolOverlap => {
+                "invalid pool request: Pool overlaps with other one on this address space".to_owned()
+            }
+            AllocationError::NoIngressNetwork => "ingress network is missing".to_owned(),
         }
     }
 }
 
 impl fmt::Display for AllocationError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            AllocationError::BitAllocated => "requested bit is already allocated",
-            AllocationError::NoBitAvailable => "no bit available",
-            AllocationError::OutsideOfSet => "requested id does not belong to the set",
-            AllocationError::NoAddress => "could not find an available IP",
-            AllocationError::NoVirtualAddress => "could not find an available IP while allocating VIP",
-            AllocationError::AddressOutOfRange => "requested address is out of range",
-            AllocationError::AddressInUse => "Address already in use",
-            AllocationError::PoolsExhausted => "all predefined address pools have been fully subnetted",
-            AllocationError::PoolOverlap => {
-                "invalid pool request: Pool overlaps with other one on this address space"
-            }
-            AllocationError::NoIngressNetwork => "ingress network is missing",
-            AllocationError::VxlanTaken { .. }
-            | AllocationError::NetworkAllocated(_)
-            | AllocationError::NoNetworkState(_)
-            | AllocationError::UnknownDriver(_)
-            | AllocationError::UnknownIpamDriver(_)
-            | AllocationError::NoService { .. }
-            | AllocationError::ServicePending { .. }
-            | AllocationError::NoNetwork { .. }
-            | AllocationError::NetworkPending { .. } => return f.write_str(&self.text(0)),
-        })
+        f.write_str(&self.text(0))
     }
 }

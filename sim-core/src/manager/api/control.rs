@@ -97,29 +97,25 @@ impl ControlLoop for ControlApi {
             ApiRequest::Read(request) => {
                 return answer(Some(reply), read(&request, context.store, &self.api_context), context);
             }
-            ApiRequest::Write(request) => {
-                let added = added_variables(&request);
-                let brings_credentials = brings_credentials(&request);
-                let mut prepared =
-                    prepare(request, based_on, extended.as_deref(), context.store, &self.api_context);
-                if let Ok(Prepared::Write(
-                    PreparedWrite::CreateService(spec) | PreparedWrite::UpdateService { spec, .. },
-                )) = &mut prepared
-                    && brings_credentials
-                {
-                    let (container, now) = (&mut Arc::make_mut(&mut spec.task).container, context.now());
-                    context.effects.infrastructure.issue_token(container, now);
-                }
-                if let Ok(Prepared::Write(PreparedWrite::UpdateService { service, spec, .. })) = &mut prepared
-                    && !added.is_empty()
-                {
-                    let before = context.store.service(*service).map(|service| &service.spec);
-                    order_variables(before.map(|spec| &**spec), &added, spec, &mut self.tie_break);
-                }
-                prepared
-            }
+            ApiRequest::Write(request) => request,
         };
-        match request {
+        let (added, brings_credentials) = (added_variables(&request), brings_credentials(&request));
+        let mut prepared = prepare(request, based_on, extended.as_deref(), context.store, &self.api_context);
+        if let Ok(Prepared::Write(
+            PreparedWrite::CreateService(spec) | PreparedWrite::UpdateService { spec, .. },
+        )) = &mut prepared
+            && brings_credentials
+        {
+            let (container, now) = (&mut Arc::make_mut(&mut spec.task).container, context.now());
+            context.effects.infrastructure.issue_token(container, now);
+        }
+        if let Ok(Prepared::Write(PreparedWrite::UpdateService { service, spec, .. })) = &mut prepared
+            && !added.is_empty()
+        {
+            let before = context.store.service(*service).map(|service| &*service.spec);
+            order_variables(before, &added, spec, &mut self.tie_break);
+        }
+        match prepared {
             Ok(Prepared::Write(write)) => self.begin_write(reply, write, context),
             Ok(Prepared::Done(response)) => answer(Some(reply), Ok(response), context),
             Err(error) => answer(Some(reply), Err(error), context),

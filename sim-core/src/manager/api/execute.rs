@@ -29,37 +29,32 @@ pub(crate) fn read(
     store: &Store,
     api_context: &ApiContext,
 ) -> Result<ApiResponse, ApiError> {
-    let ApiContext { seed, members } = api_context;
-    match request {
-        ApiRead::ListServices(filters) => list_services(store, filters, *seed).map(ApiResponse::Services),
+    let (seed, members) = (api_context.seed, &api_context.members);
+    let tasks = |listing| ApiResponse::Tasks(Box::new(listing));
+    Ok(match request {
+        ApiRead::ListServices(filters) => ApiResponse::Services(list_services(store, filters, seed)?),
         ApiRead::ListServiceTasks { services, filters } => {
-            let listing = list_service_tasks(store, services, filters, *seed)?;
-            Ok(ApiResponse::Tasks(Box::new(listing)))
+            tasks(list_service_tasks(store, services, filters, seed)?)
         }
-        ApiRead::ListTasks(filters) => {
-            list_tasks(store, filters, *seed).map(|listing| ApiResponse::Tasks(Box::new(listing)))
-        }
-        ApiRead::ListNodeTasks { nodes, filters } => {
-            let listing = list_node_tasks(store, nodes, filters, *seed)?;
-            Ok(ApiResponse::Tasks(Box::new(listing)))
-        }
+        ApiRead::ListTasks(filters) => tasks(list_tasks(store, filters, seed)?),
+        ApiRead::ListNodeTasks { nodes, filters } => tasks(list_node_tasks(store, nodes, filters, seed)?),
         ApiRead::InspectServices { services } => {
-            Ok(ApiResponse::ServiceDetails(inspect_services(store, services, *seed)))
+            ApiResponse::ServiceDetails(inspect_services(store, services, seed))
         }
-        ApiRead::ListNodes(filters) => list_nodes(store, filters, members, *seed).map(ApiResponse::Nodes),
+        ApiRead::ListNodes(filters) => ApiResponse::Nodes(list_nodes(store, filters, members, seed)?),
         ApiRead::InspectNodes { nodes } => {
-            Ok(ApiResponse::NodeDetails(inspect_nodes(store, nodes, members, *seed)))
+            ApiResponse::NodeDetails(inspect_nodes(store, nodes, members, seed))
         }
-        ApiRead::ListNetworks(filters) => list_networks(store, filters, *seed).map(ApiResponse::Networks),
+        ApiRead::ListNetworks(filters) => ApiResponse::Networks(list_networks(store, filters, seed)?),
         ApiRead::InspectNetworks { networks } => {
-            Ok(ApiResponse::NetworkDetails(inspect_networks(store, networks, *seed)))
+            ApiResponse::NetworkDetails(inspect_networks(store, networks, seed))
         }
-        ApiRead::ListFiles(kind, filters) => list_files(store, *kind, filters, *seed).map(ApiResponse::Files),
+        ApiRead::ListFiles(kind, filters) => ApiResponse::Files(list_files(store, *kind, filters, seed)?),
         ApiRead::InspectFiles { kind, files } => {
-            Ok(ApiResponse::FileDetails(inspect_files(store, *kind, files, *seed)))
+            ApiResponse::FileDetails(inspect_files(store, *kind, files, seed))
         }
-        ApiRead::InspectSwarm { own } => inspect_swarm(store, *own, members).map(ApiResponse::Swarm),
-    }
+        ApiRead::InspectSwarm { own } => ApiResponse::Swarm(inspect_swarm(store, *own, members)?),
+    })
 }
 
 /// Executes a prepared write. On an error, the caller must abandon the transaction.

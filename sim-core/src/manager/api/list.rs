@@ -31,18 +31,12 @@ pub fn list_services(store: &Store, filters: &Filters, seed: u64) -> Result<Vec<
 /// COMPLETE that are not yet complete).
 #[must_use]
 pub fn service_status(store: &Store, service: &Arc<Service>) -> ServiceListing {
-    let mut listing = ServiceListing { service: Arc::clone(service), running: 0, desired: 0, completed: 0 };
-    let global = match service.spec.mode {
-        ServiceMode::Replicated { replicas } => {
-            listing.desired = replicas;
-            false
-        }
-        ServiceMode::ReplicatedJob { max_concurrent, .. } => {
-            listing.desired = max_concurrent;
-            false
-        }
-        ServiceMode::Global | ServiceMode::GlobalJob => true,
+    let desired = match service.spec.mode {
+        ServiceMode::Replicated { replicas } => replicas,
+        ServiceMode::ReplicatedJob { max_concurrent, .. } => max_concurrent,
+        ServiceMode::Global | ServiceMode::GlobalJob => 0,
     };
+    let mut listing = ServiceListing { service: Arc::clone(service), running: 0, desired, completed: 0 };
     let iteration = service.job_status.map(|status| status.iteration);
     for task in store.tasks_of_service(service.id) {
         if iteration.is_some() && task.job_iteration != iteration {
@@ -51,7 +45,7 @@ pub fn service_status(store: &Store, service: &Arc<Service>) -> ServiceListing {
         let state = task.status.state;
         listing.running += u64::from(state == TaskState::Running);
         listing.completed += u64::from(iteration.is_some() && state == TaskState::Complete);
-        listing.desired += u64::from(global && is_outstanding(task));
+        listing.desired += u64::from(service.spec.mode.is_per_node() && is_outstanding(task));
     }
     listing
 }

@@ -23,8 +23,11 @@ pub fn create_network(transaction: &mut Transaction<'_>, spec: NetworkSpec) -> R
     if spec.annotations.labels.contains_key(PREDEFINED_LABEL) {
         return Err(NetworkError::PredefinedLabel.into());
     }
-    if spec.ingress {
-        check_alone(transaction.store())?;
+    // There can be only one ingress network.
+    if spec.ingress
+        && let Some(present) = transaction.store().networks().find(|network| network.spec.ingress)
+    {
+        return Err(NetworkError::IngressPresent(present.id).into());
     }
     // The engine compares names exactly, the store without regard to case.
     if transaction.store().networks().any(|network| network.name() == spec.annotations.name) {
@@ -63,14 +66,6 @@ fn check_ingress(spec: &NetworkSpec) -> Result<(), NetworkError> {
         return Err(NetworkError::IngressDriver);
     }
     Ok(())
-}
-
-/// There can be only one ingress network.
-fn check_alone(store: &Store) -> Result<(), NetworkError> {
-    match store.networks().find(|network| network.spec.ingress) {
-        Some(present) => Err(NetworkError::IngressPresent(present.id)),
-        None => Ok(()),
-    }
 }
 
 fn check_unused(store: &Store, id: NetworkId) -> Result<(), NetworkError> {

@@ -1,10 +1,10 @@
 //! Creation, update, rollback and removal of services (spec orchestration 10.1).
+use std::mem::discriminant;
 use std::sync::Arc;
 
 use super::files::check_files;
 use super::validate::{check_port_conflicts, validate_networks, validate_service_spec};
-use crate::kernel::SimTime;
-use crate::model::{JobStatus, Service, ServiceId, ServiceMode, ServiceSpec, UpdateState, UpdateStatus};
+use crate::model::{JobStatus, Service, ServiceId, ServiceSpec, UpdateState, UpdateStatus};
 use crate::protocol::ApiError;
 use crate::store::{Store, StoreError, Transaction};
 
@@ -150,7 +150,7 @@ fn begin_update(
     let store = transaction.store();
     let service = store.service(id).ok_or(ApiError::ServiceNotFound(id))?;
     check_files(store, &spec.task.container)?;
-    if !same_kind(service.spec.mode, spec.mode) {
+    if discriminant(&service.spec.mode) != discriminant(&spec.mode) {
         return Err(ApiError::ModeChange);
     }
     if service.name() != spec.annotations.name {
@@ -158,22 +158,15 @@ fn begin_update(
     }
     let mut service = Service::clone(service);
     service.meta.version = version;
-    service.job_status = service.job_status.map(|status| next_iteration(status, transaction.now()));
+    if let Some(status) = &mut service.job_status {
+        *status = JobStatus { iteration: status.iteration + 1, last_execution: transaction.now() };
+    }
     Ok(service)
 }
 
 fn finish_update(transaction: &mut Transaction<'_>, service: Service) -> Result<(), ApiError> {
     check_ingress_network(transaction.store(), &service.spec)?;
     Ok(transaction.update_service(service)?)
-}
-
-fn next_iteration(status: JobStatus, now: SimTime) -> JobStatus {
-    JobStatus { iteration: status.iteration + 1, last_execution: now }
-}
-
-/// True if both are the same mode, regardless of their numbers.
-fn same_kind(one: ServiceMode, other: ServiceMode) -> bool {
-    std::mem::discriminant(&one) == std::mem::discriminant(&other)
 }
 
 /// Publishing a port through the routing mesh requires an ingress network.

@@ -35,13 +35,10 @@ pub(super) fn validate_service_spec(spec: &ServiceSpec) -> Result<(), ApiError> 
     validate_annotations(&spec.annotations)?;
     validate_task(&spec.task)?;
     validate_mode(spec.mode)?;
-    if spec.mode.is_job() {
-        if spec.update.is_some() {
-            return Err(SpecError::JobWithUpdateConfig.into());
-        }
-    } else {
-        spec.update.as_ref().map_or(Ok(()), validate_update)?;
+    if spec.mode.is_job() && spec.update.is_some() {
+        return Err(SpecError::JobWithUpdateConfig.into());
     }
+    spec.update.as_ref().map_or(Ok(()), validate_update)?;
     spec.endpoint.as_ref().map_or(Ok(()), validate_endpoint)?;
     Ok(check_targets(&spec.task.container)?)
 }
@@ -82,21 +79,15 @@ fn validate_task(task: &TaskSpec) -> Result<(), ApiError> {
 }
 
 fn validate_resources(requirements: &ResourceRequirements) -> Result<(), SpecError> {
-    if let Some(limits) = &requirements.limits {
-        validate_amounts(limits.nano_cpus, limits.memory_bytes)?;
-    }
-    if let Some(reservations) = &requirements.reservations {
-        validate_amounts(reservations.nano_cpus, reservations.memory_bytes)?;
-    }
-    Ok(())
-}
-
-fn validate_amounts(nano_cpus: i64, memory_bytes: i64) -> Result<(), SpecError> {
-    if nano_cpus != 0 && nano_cpus < NANO_CPUS_MIN {
-        return Err(SpecError::CpuTooSmall { nano_cpus });
-    }
-    if memory_bytes != 0 && memory_bytes < MEMORY_BYTES_MIN {
-        return Err(SpecError::MemoryTooSmall { memory_bytes });
+    let limits = requirements.limits.iter().map(|limits| (limits.nano_cpus, limits.memory_bytes));
+    let reserved = requirements.reservations.iter().map(|asked| (asked.nano_cpus, asked.memory_bytes));
+    for (nano_cpus, memory_bytes) in limits.chain(reserved) {
+        if nano_cpus != 0 && nano_cpus < NANO_CPUS_MIN {
+            return Err(SpecError::CpuTooSmall { nano_cpus });
+        }
+        if memory_bytes != 0 && memory_bytes < MEMORY_BYTES_MIN {
+            return Err(SpecError::MemoryTooSmall { memory_bytes });
+        }
     }
     Ok(())
 }

@@ -139,13 +139,7 @@ impl AssignmentStream {
         self.send(reply, false, context);
         self.modifications = 0;
         self.quiet.forget();
-        match nodes.with_session(node, self.session) {
-            Ok(_) => true,
-            Err(status) => {
-                reply.refuse(status, context.effects);
-                false
-            }
-        }
+        nodes.confirm(node, self.session, reply, context.effects)
     }
 
     fn send(&mut self, reply: ReplyTo, complete: bool, context: &mut Context<'_>) {

@@ -36,8 +36,8 @@ impl Dispatcher {
     /// Continues the batch loop at a random point of its interval.
     pub(super) fn resume_passes(&mut self, context: &mut Context<'_>) {
         let name = format!("batch/{}", self.periods.manager());
-        let phase = Stream::named(self.periods.seed(), &name).span(SimDuration::ZERO, BATCH_INTERVAL);
-        self.queue = UpdateQueue::new(context.now() + phase, self.periods.setup().settings.batch_lateness);
+        let phase = Stream::named(self.periods.seed, &name).span(SimDuration::ZERO, BATCH_INTERVAL);
+        self.queue = UpdateQueue::new(context.now() + phase, self.periods.setup.settings.batch_lateness);
     }
 
     /// Adds an existing session. Returns when its next heartbeat is due.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use super::deadline::Deadline;
 use crate::kernel::{SimDuration, SimTime, StateDigest};
 use crate::model::{FactId, HostId, IdMap, Node, NodeId};
-use crate::protocol::{SessionId, Status, StatusCode};
+use crate::protocol::{Effects, ReplyTo, SessionId, Status, StatusCode};
 
 /// The most registrations of a node within one window (spec control-plane 1.2).
 const REGISTRATIONS_MAX: u32 = 3;
@@ -115,6 +115,17 @@ impl RegisteredNodes {
             Some(found) if found.session == Some(session) => Ok(found),
             Some(_) => Err(Status::new(StatusCode::InvalidArgument, "session invalid")),
         }
+    }
+
+    /// True if this is the valid session of a node. Otherwise its stream ends with the error.
+    pub(super) fn confirm(
+        &mut self,
+        node: NodeId,
+        session: SessionId,
+        stream: ReplyTo,
+        effects: &mut Effects,
+    ) -> bool {
+        self.with_session(node, session).map_err(|status| stream.refuse(status, effects)).is_ok()
     }
 
     /// Counts a registration. False if there were too many; a node that is not registered has no count.

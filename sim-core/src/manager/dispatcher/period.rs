@@ -3,7 +3,6 @@ use std::sync::Arc;
 
 use crate::kernel::{SimDuration, StateDigest, Stream};
 use crate::model::RunInput;
-use crate::model::setup::Setup;
 use crate::model::{HostId, IdMap};
 
 /// Chooses heartbeat periods, with one random stream per host. A stream outlives leaderships and is created
@@ -11,9 +10,9 @@ use crate::model::{HostId, IdMap};
 #[derive(Clone, Debug, StateDigest)]
 pub(crate) struct HeartbeatPeriods {
     #[digest(skip = "constant during a run")]
-    setup: Arc<RunInput>,
+    pub(super) setup: Arc<RunInput>,
     #[digest(skip = "constant during a run")]
-    seed: u64,
+    pub(super) seed: u64,
     #[digest(skip = "constant during a run")]
     manager: HostId,
     period: SimDuration,
@@ -36,16 +35,6 @@ impl HeartbeatPeriods {
     pub(crate) fn new(setup: Arc<RunInput>, seed: u64, manager: HostId, epsilon: SimDuration) -> Self {
         let period = setup.settings.cluster.heartbeat_period;
         HeartbeatPeriods { setup, seed, manager, period, epsilon, streams: IdMap::new() }
-    }
-
-    /// The set-up of the run.
-    pub(super) fn setup(&self) -> &Setup {
-        &self.setup
-    }
-
-    /// The seed of the run.
-    pub(super) fn seed(&self) -> u64 {
-        self.seed
     }
 
     /// The name of the manager's host.
@@ -108,7 +97,7 @@ impl HeartbeatPeriods {
     }
 
     fn name(&self, host: HostId) -> &str {
-        &self.setup.hosts.get(host).expect("every node is on a host of the set-up").name
+        &self.setup.hosts[host].name
     }
 }
 
@@ -118,7 +107,7 @@ mod tests {
 
     use super::*;
     use crate::model::ZoneId;
-    use crate::model::setup::HostSetup;
+    use crate::model::setup::{HostSetup, Setup};
 
     fn periods(seed: u64, period_ms: u64, epsilon_ms: u64) -> HeartbeatPeriods {
         let mut setup = Setup::default();

@@ -37,7 +37,7 @@ impl Dispatcher {
         // A manager tells its own agent's address, which is the one that it advertises. Others show theirs when they
         // connect.
         let foreign = context.effects.addresses.listed(from).filter(|_| object.role == NodeRole::Manager);
-        let own = self.periods.setup().hosts.get(from).map(|host| context.effects.addresses.of(from, host));
+        let own = self.periods.setup.hosts.get(from).map(|host| context.effects.addresses.of(from, host));
         let address = foreign.map(|foreign| foreign.address).or(own);
         self.queue.mark_ready(node, address, description, cause);
         self.forget_down(node, context);
@@ -59,7 +59,7 @@ impl Dispatcher {
             return Ok((Arc::clone(&registered.object), Some(session)));
         }
         if !self.nodes.count_registration(node, context.now()) {
-            let id = node.text(self.periods.seed());
+            let id = node.text(self.periods.seed);
             let text = format!("node {id} exceeded rate limit count of registrations");
             return Err(Status::new(StatusCode::Unavailable, text));
         }
@@ -78,11 +78,8 @@ impl Dispatcher {
             Some(session) => session,
             None => self.register(&object, context),
         };
-        if hung_up {
+        if hung_up || !self.nodes.confirm(node, session, reply, context.effects) {
             return;
-        }
-        if let Err(status) = self.nodes.with_session(node, session) {
-            return reply.refuse(status, context.effects);
         }
         let object = context.store.node(node).cloned().unwrap_or(object);
         let stream = SessionStream { session, object };
@@ -155,12 +152,6 @@ impl SessionStream {
 
     /// A replaced or expired session is detected only after a message was sent.
     fn still_valid(&self, reply: ReplyTo, nodes: &mut RegisteredNodes, context: &mut Context<'_>) -> bool {
-        match nodes.with_session(self.object.id, self.session) {
-            Ok(_) => true,
-            Err(status) => {
-                reply.refuse(status, context.effects);
-                false
-            }
-        }
+        nodes.confirm(self.object.id, self.session, reply, context.effects)
     }
 }

@@ -5,7 +5,7 @@ use super::control_loop::Routine;
 use super::watches::{Interest, Watches};
 use super::writes::{Step, Write, Writes};
 use crate::kernel::queue::TimerId;
-use crate::kernel::{Digest, SimTime, StateDigest};
+use crate::kernel::{SimTime, StateDigest};
 use crate::model::journal::Wait;
 use crate::model::{FactId, NodeId};
 use crate::protocol::{Effects, LoopKind, LoopTimer, Timer};
@@ -55,10 +55,10 @@ impl Context<'_> {
         self.requests.writes.push(Write::batch(routine, steps, cause));
     }
 
-    /// Requests a change of the Raft members. The loop is notified when it is done.
-    pub(crate) fn request(&mut self, request: MembershipRequest) {
-        let cause = self.cause();
-        self.requests.membership.push((request, cause));
+    /// Requests the removal of a member of the Raft cluster. The manager carries it out, if that is possible; a leader
+    /// first transfers the leadership. The loop is notified when it is done.
+    pub(crate) fn remove_member(&mut self, node: NodeId) {
+        self.requests.removals.push((node, self.effects.cause()));
     }
 
     /// A number for an additional routine of the loop. Numbers are never reused, so that a late event cannot
@@ -125,20 +125,6 @@ pub(super) struct LoopRequests {
     pub(super) watches: Watches,
     /// The last number given to an additional routine; `MAIN_ROUTINE` is 0.
     routines: u32,
-    /// Requests for changes of the Raft members that the manager has not taken yet, each with its cause.
-    pub(super) membership: Vec<(MembershipRequest, FactId)>,
-}
-
-/// A request to change the members of the Raft cluster. The manager carries it out, if that is possible.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum MembershipRequest {
-    /// Removes this node. If it is the leader, it first transfers the leadership.
-    Remove(NodeId),
-}
-
-impl StateDigest for MembershipRequest {
-    fn digest(&self, digest: &mut Digest) {
-        let MembershipRequest::Remove(node) = self;
-        node.digest(digest);
-    }
+    /// The removals of Raft members that the manager has not taken yet, each with its cause.
+    pub(super) removals: Vec<(NodeId, FactId)>,
 }

@@ -84,7 +84,7 @@ impl Orchestrator {
             }
             None => {
                 self.services.remove(&delta.id());
-                self.supervisors.restart.clear_history(delta.id());
+                self.supervisors.restart.history.clear(delta.id());
                 remove_all(context.store, delta.id())
             }
         }

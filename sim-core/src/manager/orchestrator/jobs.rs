@@ -58,7 +58,7 @@ impl Orchestrator {
         let steps = if delta.new.is_some() {
             self.steps_for(service, context.store)
         } else {
-            self.restart.clear_history(service);
+            self.restart.history.clear(service);
             remove_all(context.store, service)
         };
         self.react(steps, context);
@@ -126,7 +126,7 @@ impl ControlLoop for Orchestrator {
 
     fn handle(&mut self, routine: u32, event: StoreEvent<'_>, context: &mut Context<'_>) {
         if routine != MAIN_ROUTINE {
-            self.restart.handle(routine, context);
+            self.restart.delays.handle(routine, context);
             return;
         }
         match event {
@@ -176,7 +176,7 @@ impl ControlLoop for Orchestrator {
     }
 
     fn fire(&mut self, timer: LoopTimer, context: &mut Context<'_>) {
-        assert!(self.restart.fire(timer, context), "the jobs orchestrator does not set {timer:?}");
+        assert!(self.restart.delays.fire(timer, context), "the jobs orchestrator does not set {timer:?}");
     }
 
     fn start_waits(&self, task: TaskId) -> Option<StartWaits> {

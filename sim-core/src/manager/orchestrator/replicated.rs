@@ -61,7 +61,7 @@ impl Orchestrator {
             Some(service) => self.note_reconciliation(service, context.cause()),
             None => {
                 let service = delta.id();
-                self.supervisors.restart.clear_history(service);
+                self.supervisors.restart.history.clear(service);
                 self.reconciliations.remove(&service);
                 self.stage = Stage::Removing;
                 submit(remove_all(context.store, service), context);

@@ -13,14 +13,15 @@ use std::sync::Arc;
 use self::delay::Delays;
 use self::history::History;
 use super::slot::{SlotTasks, newest};
+use super::step::OrchestratorStep;
 use super::task::{NewTask, released_state, restart_condition};
 use crate::kernel::{SimDuration, SortedMap, StateDigest};
-use crate::manager::loops::{Context, Step, WriteOutcome};
+use crate::manager::loops::{Context, WriteOutcome};
 use crate::model::{
-    Availability, Node, NodeState, RestartCondition, Service, ServiceId, ServiceMode, SlotTuple, Task,
-    TaskId, TaskState, UpdateState,
+    Availability, Node, NodeState, RestartCondition, Service, ServiceMode, SlotTuple, Task, TaskId,
+    TaskState, UpdateState,
 };
-use crate::protocol::{LoopKind, LoopTimer};
+use crate::protocol::LoopKind;
 use crate::store::{StoreError, Transaction};
 
 /// The rule of a restart policy that forbids to replace a task.
@@ -133,15 +134,12 @@ impl Supervisor {
         task: &Task,
         transaction: &mut Transaction<'_>,
     ) -> Result<TaskId, StoreError> {
-        let per_node = matches!(service.spec.mode, ServiceMode::Global | ServiceMode::GlobalJob);
+        let (mode, iteration) = (service.spec.mode, service.job_status.map(|status| status.iteration));
         let wanted = NewTask {
             service: Arc::clone(service),
             slot: task.slot,
-            node: task.node.filter(|_| per_node),
-            iteration: service
-                .job_status
-                .map(|status| status.iteration)
-                .filter(|_| service.spec.mode.is_job()),
+            node: task.node.filter(|_| mode.is_per_node()),
+            iteration: iteration.filter(|_| mode.is_job()),
         };
         let id = transaction.mint_task();
         let cluster = transaction.store().cluster().cloned();
@@ -151,16 +149,6 @@ impl Supervisor {
         self.history.record(slot, &replacement, transaction.now());
         transaction.create_task(replacement)?;
         Ok(id)
-    }
-
-    /// Handles an event of an additional routine. False if the routine is not this supervisor's.
-    pub(crate) fn handle(&mut self, routine: u32, context: &mut Context<'_>) -> bool {
-        self.delays.handle(routine, context)
-    }
-
-    /// Handles a timer. False if it is not this supervisor's.
-    pub(crate) fn fire(&mut self, timer: LoopTimer, context: &mut Context<'_>) -> bool {
-        self.delays.fire(timer, context)
     }
 
     /// Handles the end of a write of any routine: starts that it decided begin. If it was itself a delayed
@@ -186,11 +174,7 @@ impl Supervisor {
     pub(crate) fn restart_again(&mut self, task: TaskId, context: &mut Context<'_>) {
         let routine = context.new_routine();
         self.again.insert(routine, task);
-        context.update(routine, Step::restart_again(task));
-    }
-
-    pub(crate) fn clear_history(&mut self, service: ServiceId) {
-        self.history.clear(service);
+        context.update(routine, OrchestratorStep::RestartAgain(task).into());
     }
 }
 

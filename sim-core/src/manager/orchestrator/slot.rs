@@ -18,22 +18,17 @@ impl StateDigest for TaskIds<'_> {
     }
 }
 
-/// The tasks of a service by slot number.
-pub(crate) fn tasks_by_slot(store: &Store, service: ServiceId) -> SortedMap<Slot, SlotTasks> {
-    let mut slots: SortedMap<Slot, SlotTasks> = SortedMap::new();
+/// The tasks of a service by slot number, or by node.
+pub(crate) fn tasks_by<K: Ord>(
+    store: &Store,
+    service: ServiceId,
+    key: impl Fn(&Task) -> K,
+) -> SortedMap<K, SlotTasks> {
+    let mut slots: SortedMap<K, SlotTasks> = SortedMap::new();
     for task in store.tasks_of_service(service) {
-        slots.entry(task.slot).or_default().push(Arc::clone(task));
+        slots.entry(key(task)).or_default().push(Arc::clone(task));
     }
     slots
-}
-
-/// The tasks of a service by node. Tasks without a node have the key `None`.
-pub(crate) fn tasks_by_node(store: &Store, service: ServiceId) -> SortedMap<Option<NodeId>, SlotTasks> {
-    let mut nodes: SortedMap<Option<NodeId>, SlotTasks> = SortedMap::new();
-    for task in store.tasks_of_service(service) {
-        nodes.entry(task.node).or_default().push(Arc::clone(task));
-    }
-    nodes
 }
 
 /// The newest task of a slot. Among tasks with the same time, or without one, it is the last created.

@@ -32,14 +32,6 @@ pub(crate) enum OrchestratorStep {
 }
 
 impl Step {
-    pub(super) fn start(task: TaskId) -> Self {
-        OrchestratorStep::Start(task).into()
-    }
-
-    pub(super) fn restart_again(task: TaskId) -> Self {
-        OrchestratorStep::RestartAgain(task).into()
-    }
-
     /// The step of an orchestrator.
     pub(super) fn of_orchestrator(&self) -> &OrchestratorStep {
         let Step::Orchestrator(step) = self else { unreachable!("orchestrators only write their own steps") };

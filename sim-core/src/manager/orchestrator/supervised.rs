@@ -53,7 +53,7 @@ impl<T: Supervised> ControlLoop for T {
     }
 
     fn part_written(&mut self, _routine: u32, context: &mut Context<'_>) {
-        self.supervisors_mut().part_written(context);
+        self.supervisors_mut().restart.delays.begin_decided(context);
     }
 
     fn write_done(&mut self, routine: u32, outcome: WriteOutcome, context: &mut Context<'_>) {

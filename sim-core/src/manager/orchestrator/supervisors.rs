@@ -23,13 +23,13 @@ impl Supervisors {
 
     /// Handles an event of an additional routine.
     pub(super) fn handle(&mut self, routine: u32, event: StoreEvent<'_>, context: &mut Context<'_>) {
-        if !self.restart.handle(routine, context) {
+        if !self.restart.delays.handle(routine, context) {
             self.update.handle(routine, event, context);
         }
     }
 
     pub(super) fn fire(&mut self, timer: LoopTimer, context: &mut Context<'_>) {
-        let is_known = self.restart.fire(timer, context) || self.update.fire(timer, context);
+        let is_known = self.restart.delays.fire(timer, context) || self.update.fire(timer, context);
         assert!(is_known, "an orchestrator does not set {timer:?}");
     }
 
@@ -38,11 +38,6 @@ impl Supervisors {
         if self.restart.delays.cancel(task, context) {
             self.update.start_done(task, context);
         }
-    }
-
-    /// A part of a batch is committed.
-    pub(super) fn part_written(&mut self, context: &mut Context<'_>) {
-        self.restart.delays.begin_decided(context);
     }
 
     /// Handles the end of a write of any routine. If it was a delayed start, the updater that waits for it

@@ -40,7 +40,7 @@ pub(super) fn check_tasks(
         if !is_related(mode) {
             continue;
         }
-        let node = task.node.filter(|_| matches!(mode, ServiceMode::Global | ServiceMode::GlobalJob));
+        let node = task.node.filter(|_| mode.is_per_node());
         let tuple = SlotTuple { service: id, slot: task.slot, node };
         slots.entry(tuple).or_default().push(Arc::clone(task));
         steps.extend(fix(task));

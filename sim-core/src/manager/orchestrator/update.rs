@@ -121,7 +121,7 @@ impl Supervisor {
     pub(crate) fn fire(&mut self, timer: LoopTimer, context: &mut Context<'_>) -> bool {
         if let LoopTimer::UpdateDelay { service, worker, .. } = timer {
             self.with_updater(service, context, |updater, directory, context| {
-                updater.delay_over(worker, directory, context)
+                updater.worker_is_idle(worker, directory, context)
             });
             true
         } else if let LoopTimer::UpdateMonitor { service, .. } = timer {

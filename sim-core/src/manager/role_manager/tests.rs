@@ -1,7 +1,7 @@
 //! The role manager on a store and a member list that the test controls.
 use std::sync::Arc;
 
-use crate::manager::loops::{LeaderLoops, LoopSettings, MembershipRequest};
+use crate::manager::loops::{LeaderLoops, LoopSettings};
 use crate::model::{FactId, HostId, Node, NodeId, NodeRole, NodeSpec};
 use crate::protocol::{Effects, LogId, LoopKind, ManagerStatus, MemberList};
 use crate::store::{ChangeSet, Store, Transaction};
@@ -52,7 +52,7 @@ impl Leader {
     }
 
     /// Runs the loop until it has nothing to do. Returns its requests to change the members.
-    fn run_until_idle(&mut self) -> Vec<MembershipRequest> {
+    fn run_until_idle(&mut self) -> Vec<NodeId> {
         loop {
             while let Some(changes) =
                 self.loops.next_proposal(&mut self.store, &mut self.effects, self.version)
@@ -64,16 +64,16 @@ impl Leader {
                 break;
             }
         }
-        self.loops.take_membership_requests().into_iter().map(|(request, _)| request).collect()
+        self.loops.take_removals().into_iter().map(|(node, _)| node).collect()
     }
 
-    fn start(&mut self, raft: &[u32]) -> Vec<MembershipRequest> {
+    fn start(&mut self, raft: &[u32]) -> Vec<NodeId> {
         self.loops.start(&members(raft), &self.store, &mut self.effects);
         self.run_until_idle()
     }
 
     /// Reports that the member was removed.
-    fn removed(&mut self, raft: &[u32]) -> Vec<MembershipRequest> {
+    fn removed(&mut self, raft: &[u32]) -> Vec<NodeId> {
         self.loops.members_changed(&members(raft));
         self.loops.membership_done(&self.store, &mut self.effects);
         self.run_until_idle()
@@ -100,7 +100,7 @@ impl Leader {
     }
 }
 
-const REMOVE_LAST: [MembershipRequest; 1] = [MembershipRequest::Remove(NodeId(2))];
+const REMOVE_LAST: [NodeId; 1] = [NodeId(2)];
 
 #[test]
 fn role_003_an_unfinished_demotion_is_completed_by_the_next_leader() {

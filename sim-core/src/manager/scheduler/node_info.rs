@@ -47,17 +47,11 @@ pub(super) struct TrackedTask {
 
 impl TrackedTask {
     fn of(task: &Task) -> Self {
-        let reserved = reservations(task);
-        let holds_any = reserved
-            .is_some_and(|reserved| (reserved.memory_bytes, reserved.nano_cpus) != (0, 0))
-            || !task.assigned_generic.is_empty();
-        let held = holds_any.then(|| {
-            Box::new(Resources {
-                memory_bytes: reserved.map_or(0, |reserved| reserved.memory_bytes),
-                nano_cpus: reserved.map_or(0, |reserved| reserved.nano_cpus),
-                generic: task.assigned_generic.clone(),
-            })
-        });
+        let (memory_bytes, nano_cpus) =
+            reservations(task).map_or((0, 0), |reserved| (reserved.memory_bytes, reserved.nano_cpus));
+        let holds_any = (memory_bytes, nano_cpus) != (0, 0) || !task.assigned_generic.is_empty();
+        let held = holds_any
+            .then(|| Box::new(Resources { memory_bytes, nano_cpus, generic: task.assigned_generic.clone() }));
         let (version, service, is_active) = (task.meta.version, task.service, task.is_active());
         TrackedTask { version, service, is_active, held }
     }
@@ -96,10 +90,7 @@ impl NodeInfo {
     }
 
     pub(super) fn active_tasks_of(&self, service: Option<ServiceId>) -> u32 {
-        match self.place_of(service) {
-            Ok(place) => self.active_tasks_by_service[place].1,
-            Err(_) => 0,
-        }
+        self.place_of(service).map_or(0, |place| self.active_tasks_by_service[place].1)
     }
 
     /// The free resources; negative if the node is over-committed.

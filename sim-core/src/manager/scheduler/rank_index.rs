@@ -56,14 +56,11 @@ impl RankIndexes {
 
     fn asks_again(&mut self, service: VersionedService) -> bool {
         let before = self.asked.iter().position(|asked| *asked == service);
-        match before {
-            Some(position) => {
-                self.asked.remove(position);
-            }
-            None => {
-                self.asked.push_front(service);
-                self.asked.truncate(SERVICES);
-            }
+        if let Some(position) = before {
+            self.asked.remove(position);
+        } else {
+            self.asked.push_front(service);
+            self.asked.truncate(SERVICES);
         }
         before.is_some()
     }

@@ -172,8 +172,3 @@ impl Replica {
         self.tasks.iter().any(|task| objects.is_wanted(*task))
     }
 }
-
-/// True if the service has one replica per node.
-pub(super) fn is_global(service: &ServiceEntry) -> bool {
-    matches!(service.mode, ServiceMode::Global | ServiceMode::GlobalJob)
-}

@@ -13,8 +13,8 @@ use crate::model::spec::{
     NetworkAttachmentConfig, ResourceRequirements,
 };
 use crate::model::{
-    EndpointSpec, GenericResource, NetworkId, Placement, PortConfig, RestartCondition, RestartPolicy,
-    ServiceMode, ServiceSpec, UpdateConfig,
+    GenericResource, NetworkId, PortConfig, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec,
+    UpdateConfig,
 };
 
 /// Why a client cannot change a spec as requested. The texts are docker's.
@@ -87,7 +87,7 @@ impl SpecChange {
             SpecChange::Digest(digest) => container.digest = *digest,
             SpecChange::Platforms(platforms) => {
                 if task.placement.is_some() || !platforms.is_empty() {
-                    placement(&mut task.placement).platforms.clone_from(platforms);
+                    task.placement.get_or_insert_default().platforms.clone_from(platforms);
                 }
             }
             SpecChange::Args(args) => container.args.clone_from(args),
@@ -117,13 +117,13 @@ impl SpecChange {
             SpecChange::RestartMaxAttempts(attempts) => restart(&mut task.restart).max_attempts = *attempts,
             SpecChange::RestartWindow(window) => restart(&mut task.restart).window = Some(*window),
             SpecChange::Constraints { add, remove } => {
-                let constraints = &mut placement(&mut task.placement).constraints;
+                let constraints = &mut task.placement.get_or_insert_default().constraints;
                 constraints.extend_from_slice(add);
                 constraints.retain(|constraint| !remove.contains(constraint));
                 constraints.sort_indirect();
             }
             SpecChange::Preferences { add, remove } => {
-                let preferences = &mut placement(&mut task.placement).preferences;
+                let preferences = &mut task.placement.get_or_insert_default().preferences;
                 preferences.retain(|preference| !remove.contains(preference));
                 preferences.extend_from_slice(add);
             }
@@ -136,12 +136,12 @@ impl SpecChange {
                     return Err(ChangeError::NotReplicated);
                 }
             },
-            SpecChange::MaxReplicasPerNode(max) => placement(&mut task.placement).max_replicas = *max,
+            SpecChange::MaxReplicasPerNode(max) => task.placement.get_or_insert_default().max_replicas = *max,
             SpecChange::Update(change) => change.apply(&mut spec.update),
             SpecChange::Rollback(change) => change.apply(&mut spec.rollback),
-            SpecChange::EndpointMode(mode) => endpoint(&mut spec.endpoint).mode = *mode,
+            SpecChange::EndpointMode(mode) => spec.endpoint.get_or_insert_default().mode = *mode,
             SpecChange::Ports { add, remove } => {
-                change_ports(&mut endpoint(&mut spec.endpoint).ports, add, remove)
+                change_ports(&mut spec.endpoint.get_or_insert_default().ports, add, remove)
             }
             SpecChange::HostRemove(hosts) => remove_hosts(&mut container.hosts, hosts),
             SpecChange::HostAdd(hosts) => {
@@ -261,14 +261,6 @@ fn restart(policy: &mut Option<RestartPolicy>) -> &mut RestartPolicy {
         max_attempts: 0,
         window: None,
     })
-}
-
-fn placement(placement: &mut Option<Placement>) -> &mut Placement {
-    placement.get_or_insert_default()
-}
-
-fn endpoint(endpoint: &mut Option<EndpointSpec>) -> &mut EndpointSpec {
-    endpoint.get_or_insert_default()
 }
 
 /// The service's own check, or an empty one. Changing a disabled check enables it again, with the image's test.

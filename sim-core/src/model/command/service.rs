@@ -117,8 +117,7 @@ impl ServiceCommand {
     pub(crate) fn set_platforms(&mut self, platforms: &[Platform]) {
         if let ServiceCommand::Update { changes, .. } = self {
             changes.push(SpecChange::Platforms(platforms.to_vec()));
-        }
-        if let ServiceCommand::Create(create) = self {
+        } else if let ServiceCommand::Create(create) = self {
             create.set_platforms(platforms);
         }
     }

@@ -79,10 +79,8 @@ pub(crate) fn find_container<'a>(
     };
     let is_replica = |container: &&ContainerListing| {
         let service = &container.task.service_annotations.name;
-        container
-            .name
-            .strip_prefix(reference)
-            .is_some_and(|rest| rest.starts_with('.') && !rest[1..].contains('.'))
+        let rest = container.name.strip_prefix(reference);
+        rest.is_some_and(|rest| rest.starts_with('.') && !rest[1..].contains('.'))
             || *reference == format!("{service}.{}", container.hostname)
     };
     let newest = |of: &dyn Fn(&&ContainerListing) -> bool| {

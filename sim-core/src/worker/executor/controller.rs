@@ -15,7 +15,7 @@ use super::transition::ControllerCall;
 use super::{Context, ExecutorHost};
 use crate::kernel::{SimDuration, SimTime, StateDigest};
 use crate::model::setup::RegistryAnswer;
-use crate::model::{ContainerAction, ContainerEvent, FactId, FileKind, Task};
+use crate::model::{ContainerEvent, FactId, FileKind, Task};
 use crate::protocol::{AgentTimer, Effects};
 use crate::worker::alarm::Alarm;
 
@@ -30,7 +30,7 @@ const ATTACHMENTS_POLL: SimDuration = SimDuration::from_millis(100);
 /// The container of a task, and the operations in progress. What few tasks need is in boxes.
 #[derive(Clone, Debug, Default, StateDigest)]
 pub(super) struct Controller {
-    container: Option<Container>,
+    pub(super) container: Option<Container>,
     /// True while the operation that started the process still waits for it to become healthy.
     start_watched: bool,
     /// The delay before the stop signal, if one is running.
@@ -299,32 +299,10 @@ impl Controller {
         context: &mut Context<'_>,
     ) {
         let owner = Owner { task, site: context.site };
-        if let AgentTimer::Operation(_) = timer
-            && let Some((_, deadline)) = self
-                .attachments_awaited
-                .take_if(|awaited| awaited.0.is_due(context.effects))
-                .map(|awaited| *awaited)
-        {
-            return self.check_attachments(operation, deadline, owner, context);
-        }
-        if let AgentTimer::Operation(_) = timer
-            && let Some((_, answer)) = self
-                .registry_awaited
-                .take_if(|awaited| awaited.0.is_due(context.effects))
-                .map(|awaited| *awaited)
-        {
-            if operation == Some(ControllerCall::Prepare) {
-                self.unprepared = self.registry_answered(answer, owner, context).err().map(Box::new);
-            }
-            return;
+        if let AgentTimer::Operation(_) = timer {
+            return self.wait_over(operation == Some(ControllerCall::Prepare), owner, context);
         }
         let effects = &mut *context.effects;
-        if let AgentTimer::Operation(_) = timer {
-            if self.pause.take_if(|pause| pause.is_due(effects)).is_some() {
-                self.stop(owner, effects);
-            }
-            return;
-        }
         let Some(container) = &mut self.container else { return };
         match timer {
             AgentTimer::Engine(_)
@@ -364,17 +342,22 @@ impl Controller {
         }
     }
 
-    /// Checks again for addresses of the node, unless the preparation was interrupted. An error becomes the outcome
-    /// of the preparation.
-    fn check_attachments(
-        &mut self,
-        operation: Option<ControllerCall>,
-        deadline: SimTime,
-        owner: Owner<'_>,
-        context: &mut Context<'_>,
-    ) {
-        if operation == Some(ControllerCall::Prepare) {
-            self.unprepared = self.prepare_networks(deadline, owner, context).err().map(Box::new);
+    /// Ends the wait that is due: for addresses of the node, for the registry, or before the stop signal. A preparation
+    /// continues unless it was interrupted, and an error becomes its outcome.
+    fn wait_over(&mut self, prepares: bool, owner: Owner<'_>, context: &mut Context<'_>) {
+        let is_due = |alarm: Alarm| alarm.is_due(context.effects);
+        if let Some(awaited) = self.attachments_awaited.take_if(|awaited| is_due(awaited.0)) {
+            let (_, deadline) = *awaited;
+            if prepares {
+                self.unprepared = self.prepare_networks(deadline, owner, context).err().map(Box::new);
+            }
+        } else if let Some(awaited) = self.registry_awaited.take_if(|awaited| is_due(awaited.0)) {
+            let (_, answer) = *awaited;
+            if prepares {
+                self.unprepared = self.registry_answered(answer, owner, context).err().map(Box::new);
+            }
+        } else if self.pause.take_if(|pause| is_due(*pause)).is_some() {
+            self.stop(owner, context.effects);
         }
     }
 
@@ -393,16 +376,6 @@ impl Controller {
     /// Kills the process from outside. False if there is none.
     pub(super) fn kill(&mut self, owner: Owner<'_>, effects: &mut Effects) -> bool {
         self.container.as_mut().is_some_and(|container| container.kill(owner, effects))
-    }
-
-    /// Stops, restarts or signals the process by hand. False if there is none.
-    pub(super) fn act_on_container(
-        &mut self,
-        action: ContainerAction,
-        owner: Owner<'_>,
-        effects: &mut Effects,
-    ) -> bool {
-        self.container.as_mut().is_some_and(|container| container.act(action, owner, effects))
     }
 
     /// Removes the container, which has no process. Whoever still waits for it finds none.
@@ -427,15 +400,6 @@ impl Controller {
         owner.detach(context.effects);
     }
 
-    /// The container, if there is one.
-    pub(super) fn container(&self) -> Option<&Container> {
-        self.container.as_ref()
-    }
-
-    pub(super) fn container_mut(&mut self) -> Option<&mut Container> {
-        self.container.as_mut()
-    }
-
     /// True if a process is running or starting.
     pub(super) fn is_alive(&self) -> bool {
         self.container.as_ref().is_some_and(Container::is_alive)
@@ -453,17 +417,13 @@ impl Controller {
 
     /// The host loses power. Its disk keeps the container.
     pub(super) fn lose_power(&mut self, owner: Owner<'_>, effects: &mut Effects) {
-        if self.container.as_mut().is_some_and(|container| !container.lose_power(owner, effects)) {
-            self.container = None;
-        }
+        self.container.take_if(|container| !container.lose_power(owner, effects));
         self.engine_ended();
     }
 
     /// The engine process dies.
     pub(super) fn engine_died(&mut self, survives: bool, effects: &mut Effects) {
-        if self.container.as_mut().is_some_and(|container| !container.engine_died(survives, effects)) {
-            self.container = None;
-        }
+        self.container.take_if(|container| !container.engine_died(survives, effects));
         self.engine_ended();
     }
 
@@ -471,9 +431,7 @@ impl Controller {
     /// signal of a container, which therefore stays on disk even if it was to be removed.
     pub(super) fn engine_stopped(&mut self, owner: Owner<'_>, effects: &mut Effects) -> bool {
         let is_early = self.pause.is_some();
-        if self.container.as_mut().is_some_and(|container| !container.engine_stopped(owner, effects)) {
-            self.container = None;
-        }
+        self.container.take_if(|container| !container.engine_stopped(owner, effects));
         self.engine_ended();
         is_early && self.container.is_some()
     }
@@ -490,25 +448,6 @@ impl Controller {
         self.stop_awaiting_attachments(effects);
         self.stop_awaiting_registry(effects);
         self.unprepared = None;
-    }
-
-    /// A new engine process stops the container that its predecessor has left running.
-    pub(super) fn stop_for_next_engine(&mut self, owner: Owner<'_>, effects: &mut Effects) {
-        if let Some(container) = &mut self.container {
-            container.stop_for_next_engine(owner, effects);
-        }
-    }
-
-    /// True while a new engine process waits for the end of the container.
-    pub(super) fn is_doomed(&self) -> bool {
-        self.container.as_ref().is_some_and(Container::is_doomed)
-    }
-
-    /// A new engine process starts.
-    pub(super) fn engine_started(&mut self, owner: Owner<'_>, ports: &mut HostPorts, effects: &mut Effects) {
-        if let Some(container) = &mut self.container {
-            container.engine_started(owner, ports, effects);
-        }
     }
 }
 

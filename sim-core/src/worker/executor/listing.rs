@@ -2,12 +2,11 @@
 use super::container::Health;
 use super::task_manager::TaskManager;
 use super::{Executor, ExecutorHost};
-use crate::kernel::SimTime;
 use crate::protocol::{ContainerHealth, ContainerListing, ContainerState, ContainerTimes, Effects};
 
 impl Executor {
     /// All containers, in the order of their tasks.
-    pub(in crate::worker) fn containers(&self, effects: &Effects) -> Vec<ContainerListing> {
+    pub(crate) fn containers(&self, effects: &Effects) -> Vec<ContainerListing> {
         self.tasks.values().filter_map(|task| listed(task, &self.site, effects)).collect()
     }
 }
@@ -25,12 +24,11 @@ fn listed(manager: &TaskManager, site: &ExecutorHost, effects: &Effects) -> Opti
         Health::Healthy => Some(ContainerHealth::Healthy),
         Health::Unhealthy => Some(ContainerHealth::Unhealthy),
     };
-    let at_start = ContainerTimes { started_at: Some(SimTime::ZERO), ..ContainerTimes::default() };
     Some(ContainerListing {
         name: site.container_name(task),
         hostname: site.setup.hosts.get(site.host).map_or(String::new(), |host| host.hostname().to_owned()),
         ports: manager.bound_ports().to_vec(),
-        times: effects.history.container_times(task.id).unwrap_or(at_start),
+        times: effects.history.container_times(task.id).unwrap_or_else(ContainerTimes::at_start),
         task: task.clone(),
         state,
         health,

@@ -61,7 +61,7 @@ impl ExecutorHost {
     pub(super) fn missing_source<'a>(&self, mounts: &'a [Mount]) -> Option<&'a str> {
         let hosts = &self.setup.hosts;
         let exists = |source: &str| {
-            let here = hosts.get(self.host).expect("hosts come from the set-up");
+            let here = &hosts[self.host];
             here.folders.iter().any(|folder| Path::new(folder).starts_with(source))
                 || is_shared_folder(&self.setup.shared_folders, source)
                 || hosts.values().all(|host| host.folders.is_empty())

@@ -48,7 +48,7 @@ impl LeftoverNetworks {
 
 impl Executor {
     /// The overlay networks of the containers that have a process, in the order of their ids.
-    pub(in crate::worker) fn networks_in_use(&self) -> Vec<Arc<Network>> {
+    pub(crate) fn networks_in_use(&self) -> Vec<Arc<Network>> {
         let mut networks: SortedMap<NetworkId, &Arc<Network>> = SortedMap::new();
         for (_, network) in self.endpoints() {
             networks.insert(network.id, network);
@@ -57,7 +57,7 @@ impl Executor {
     }
 
     /// The network of the node whose subnet has an address.
-    pub(in crate::worker) fn network_with(&self, address: std::net::Ipv4Addr) -> Option<&Network> {
+    pub(crate) fn network_with(&self, address: std::net::Ipv4Addr) -> Option<&Network> {
         let mut attached = self.provided.attached.iter().map(|network| &**network);
         attached.find(|network| network.subnets().any(|subnet| subnet.contains(address)))
     }

@@ -3,7 +3,7 @@ use std::sync::Arc;
 
 use super::container::Owner;
 use super::health::HealthVerdict;
-use super::{Context, Executor, act_on};
+use super::{Executor, act_on};
 use crate::kernel::SimDuration;
 use crate::model::{Task, TaskId};
 use crate::protocol::Effects;
@@ -11,7 +11,7 @@ use crate::worker::reporter::Reporter;
 
 impl Executor {
     /// A task that has a container here.
-    pub(in crate::worker) fn task_of_container(&self, task: TaskId) -> Option<&Arc<Task>> {
+    pub(crate) fn task_of_container(&self, task: TaskId) -> Option<&Arc<Task>> {
         Some(self.tasks.get(&task)?.container()?.0)
     }
 
@@ -24,14 +24,13 @@ impl Executor {
         reporter: &mut Reporter,
         effects: &mut Effects,
     ) {
-        let Executor { site, tasks, images, ports, provided, .. } = self;
-        let mut context = Context { site, images, ports, provided, reporter, effects };
+        let (tasks, mut context) = self.split(reporter, effects);
         act_on(tasks, task, |task| task.end_process(code, agent_notices, &mut context));
         self.free_resources();
     }
 
     /// Schedules a change of the health of a task's process.
-    pub(in crate::worker) fn change_health(
+    pub(crate) fn change_health(
         &mut self,
         task: TaskId,
         verdict: HealthVerdict,

@@ -28,7 +28,7 @@ impl ExecutorHost {
         if (1..MEMORY_MIN).contains(&limits.memory_bytes) {
             return Err(OperationError::MemoryLimit);
         }
-        let host = self.setup.hosts.get(self.host).expect("hosts come from the set-up");
+        let host = &self.setup.hosts[self.host];
         // An engine counts whole CPUs, and has at least one.
         let cpus = host.resources.nano_cpus.unsigned_abs().div_ceil(NANO_CPUS_PER_CPU).max(1);
         if limits.nano_cpus.unsigned_abs().div_ceil(NANO_CPUS_PER_CPU) > cpus {

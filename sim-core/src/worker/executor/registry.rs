@@ -14,7 +14,7 @@ impl ExecutorHost {
     }
 
     fn platform(&self) -> &Platform {
-        &self.setup.hosts.get(self.host).expect("hosts come from the set-up").platform
+        &self.setup.hosts[self.host].platform
     }
 
     /// Asks the registry for the image of a task, with the credentials that its service brings.

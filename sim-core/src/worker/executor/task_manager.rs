@@ -13,7 +13,7 @@ use super::ports::HostPorts;
 use super::transition::{self, ControllerCall, Next};
 use super::{Context, ExecutorHost};
 use crate::kernel::{SimDuration, StateDigest};
-use crate::model::{ContainerAction, ContainerEvent, FactId, PortConfig, Task, TaskState, TaskStatus};
+use crate::model::{ContainerEvent, FactId, PortConfig, Task, TaskState, TaskStatus};
 use crate::protocol::{AgentTimer, Effects};
 use crate::worker::alarm::Alarm;
 use crate::worker::reporter::Reporter;
@@ -119,12 +119,12 @@ impl TaskManager {
 
     /// The task with its container, if there is one.
     pub(super) fn container(&self) -> Option<(&Arc<Task>, &Container)> {
-        Some((&self.task, self.controller.container()?))
+        Some((&self.task, self.controller.container.as_ref()?))
     }
 
     /// The task with its container, for changes that complete no operation.
     pub(super) fn container_mut(&mut self) -> Option<(&Task, &mut Container)> {
-        Some((&self.task, self.controller.container_mut()?))
+        Some((&self.task, self.controller.container.as_mut()?))
     }
 
     /// Ends the container process with an exit code.
@@ -208,8 +208,9 @@ impl TaskManager {
             return self.abandon(context);
         }
         self.activity = Activity::Removing;
-        let Self { task, controller, .. } = self;
-        controller.begin(ControllerCall::Shutdown, task, context).expect("a shutdown always begins");
+        self.controller
+            .begin(ControllerCall::Shutdown, &self.task, context)
+            .expect("a shutdown always begins");
         self.check_operation(context);
     }
 
@@ -218,8 +219,7 @@ impl TaskManager {
         if let Activity::Retrying(retry) = self.activity {
             retry.cancel(context.effects);
         }
-        let Self { task, controller, .. } = self;
-        controller.abandon(Owner { task, site: context.site }, context);
+        self.controller.abandon(Owner { task: &self.task, site: context.site }, context);
         self.activity = Activity::Gone;
     }
 
@@ -235,10 +235,8 @@ impl TaskManager {
                 }
                 Next::Operate(operation) => {
                     self.activity = Activity::Busy(operation);
-                    let Self { task, controller, .. } = self;
-                    let begun = controller.begin(operation, task, context);
-                    let outcome = match begun {
-                        Ok(()) => controller.outcome(operation, task, context.site),
+                    let outcome = match self.controller.begin(operation, &self.task, context) {
+                        Ok(()) => self.controller.outcome(operation, &self.task, context.site),
                         Err(error) => Some(Err(error)),
                     };
                     match outcome {
@@ -310,9 +308,7 @@ impl TaskManager {
             }
             return;
         }
-        let operation = self.operation();
-        let Self { task, controller, .. } = self;
-        controller.fire(timer, operation, task, context);
+        self.controller.fire(timer, self.operation(), &self.task, context);
         if self.status.state.is_terminal() && matches!(timer, AgentTimer::Engine(_)) && self.has_process() {
             let Self { task, .. } = self;
             Owner { task, site: context.site }.record_event(ContainerEvent::Unmanaged, context.effects);
@@ -323,43 +319,22 @@ impl TaskManager {
     /// Handles a completed pull of the task's image.
     pub(super) fn pulled(&mut self, context: &mut Context<'_>) {
         let wanted = self.operation() == Some(ControllerCall::Prepare);
-        let Self { task, controller, .. } = self;
-        controller.pulled(wanted, task, context);
+        self.controller.pulled(wanted, &self.task, context);
         self.check_operation(context);
     }
 
     fn operation(&self) -> Option<ControllerCall> {
-        match self.activity {
-            Activity::Busy(operation) => Some(operation),
-            Activity::Paused
-            | Activity::Retrying(_)
-            | Activity::Finishing
-            | Activity::Removing
-            | Activity::LeftBehind
-            | Activity::Gone => None,
-        }
+        if let Activity::Busy(operation) = self.activity { Some(operation) } else { None }
     }
 
     /// Kills the container process from outside. If the engine does not notice yet, the task reacts later. False if
     /// there is no process.
     pub(super) fn kill_container(&mut self, engine_notices: bool, context: &mut Context<'_>) -> bool {
-        let Self { task, controller, .. } = self;
-        let is_killed = controller.kill(Owner { task, site: context.site }, context.effects);
+        let is_killed = self.controller.kill(Owner { task: &self.task, site: context.site }, context.effects);
         if engine_notices {
             self.check_operation(context);
         }
         is_killed
-    }
-
-    /// Stops, restarts or signals the container process by hand. False if there is none.
-    pub(super) fn act_on_container(
-        &mut self,
-        action: ContainerAction,
-        site: &ExecutorHost,
-        effects: &mut Effects,
-    ) -> bool {
-        let Self { task, controller, .. } = self;
-        controller.act_on_container(action, Owner { task, site }, effects)
     }
 
     /// Removes the container by hand, and kills its process first if there is one.
@@ -373,8 +348,7 @@ impl TaskManager {
 
     /// Stops the container because the engine is about to end.
     pub(super) fn stop_with_engine(&mut self, context: &mut Context<'_>) {
-        let Self { task, controller, .. } = self;
-        controller.stop_with_engine(Owner { task, site: context.site }, context.effects);
+        self.controller.stop_with_engine(Owner { task: &self.task, site: context.site }, context.effects);
         self.check_operation(context);
     }
 
@@ -383,13 +357,12 @@ impl TaskManager {
         let Self { task, controller, .. } = self;
         let owner = Owner { task, site };
         controller.kill(owner, effects);
-        controller.container().inspect(|container| container.log_removal(owner, effects));
+        controller.container.as_ref().inspect(|container| container.log_removal(owner, effects));
     }
 
     /// The host loses power.
     pub(super) fn lose_power(&mut self, site: &ExecutorHost, effects: &mut Effects) {
-        let Self { task, controller, .. } = self;
-        controller.lose_power(Owner { task, site }, effects);
+        self.controller.lose_power(Owner { task: &self.task, site }, effects);
         self.engine_ended(effects);
     }
 
@@ -397,17 +370,6 @@ impl TaskManager {
     pub(super) fn engine_died(&mut self, containers_survive: bool, effects: &mut Effects) {
         self.controller.engine_died(containers_survive, effects);
         self.engine_ended(effects);
-    }
-
-    /// A new engine process stops the container that its predecessor has left running.
-    pub(super) fn stop_for_next_engine(&mut self, site: &ExecutorHost, effects: &mut Effects) {
-        let Self { task, controller, .. } = self;
-        controller.stop_for_next_engine(Owner { task, site }, effects);
-    }
-
-    /// True while a new engine process waits for the end of the container.
-    pub(super) fn is_doomed(&self) -> bool {
-        self.controller.is_doomed()
     }
 
     /// The agent ends while the engine keeps running.
@@ -418,8 +380,7 @@ impl TaskManager {
 
     /// The engine has shut down cleanly.
     pub(super) fn engine_stopped(&mut self, site: &ExecutorHost, effects: &mut Effects) {
-        let Self { task, controller, .. } = self;
-        let is_left = controller.engine_stopped(Owner { task, site }, effects);
+        let is_left = self.controller.engine_stopped(Owner { task: &self.task, site }, effects);
         self.engine_ended(effects);
         if is_left && matches!(self.activity, Activity::Finishing | Activity::Removing) {
             self.activity = Activity::LeftBehind;
@@ -444,9 +405,8 @@ impl TaskManager {
     /// that is no longer assigned has no record there. Docker Engine would leave its container behind; here a new
     /// engine process removes it.
     pub(super) fn resume(&mut self, new_process: bool, context: &mut Context<'_>) {
-        let Self { task, controller, .. } = self;
-        if new_process {
-            controller.engine_started(Owner { task, site: context.site }, context.ports, context.effects);
+        if new_process && let Some((task, container)) = self.container_mut() {
+            container.engine_started(Owner { task, site: context.site }, context.ports, context.effects);
         }
         if self.is_assigned() {
             self.run(context);

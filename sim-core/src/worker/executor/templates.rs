@@ -38,7 +38,7 @@ pub(crate) fn expanded<'a>(
     if !template::is_template(text) {
         return Cow::Borrowed(text);
     }
-    let host = setup.hosts.get(host).expect("hosts come from the set-up");
+    let host = &setup.hosts[host];
     let node = task.node.map_or_else(String::new, |node| node.text(seed));
     let slot = if task.slot == Slot(0) { node.clone() } else { task.slot.0.to_string() };
     let values = TemplateValues {

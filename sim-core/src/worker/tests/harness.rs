@@ -97,8 +97,8 @@ impl AgentHarness {
     /// Starts an engine process, which first waits for the containers of its predecessor, unless it is frozen.
     pub(super) fn start(&mut self) {
         self.enter();
-        self.agent.stop_old_containers(&mut self.effects);
-        while self.agent.has_old_containers() && self.frozen.is_none() {
+        self.agent.executor.stop_old_containers(&mut self.effects);
+        while self.agent.executor.has_old_containers() && self.frozen.is_none() {
             self.work();
             self.step();
         }
@@ -146,9 +146,9 @@ impl AgentHarness {
             next_heartbeat: self.effects.now() + heartbeat,
         };
         self.agent.set_up(at_start, &mut self.effects);
-        self.agent.configure(&node(true).attachments, &mut self.effects);
+        self.agent.executor.configure(&node(true).attachments, &mut self.effects);
         for task in tasks {
-            self.agent.set_up_task(task, &mut self.effects);
+            self.agent.executor.set_up(task, &mut self.effects);
         }
         self.session = Some(session_call);
         self.assignments = Some(assignments_call);

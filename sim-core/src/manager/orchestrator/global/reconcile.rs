@@ -1,7 +1,7 @@
 //! Creates the missing tasks on every node, and shuts down surplus ones (spec orchestration 8.1, 8.2).
 use std::sync::Arc;
 
-use super::super::slot::{SlotTasks, tasks_by_node};
+use super::super::slot::{SlotTasks, tasks_by};
 use super::super::step::{OrchestratorStep, submit};
 use super::super::task::{NewTask, is_task_dirty};
 use super::super::taskinit::unfinished_spec;
@@ -32,7 +32,7 @@ impl Orchestrator {
     ) -> Vec<OrchestratorStep> {
         let GlobalService { service, .. } = &self.services[&id];
         let service = Arc::clone(service);
-        let mut slots = tasks_by_node(context.store, id);
+        let mut slots = tasks_by(context.store, id, |task| task.node);
         for tasks in slots.values_mut() {
             *tasks = self.supervisors.restart.updatable_tasks_in_slot(tasks, &service);
         }

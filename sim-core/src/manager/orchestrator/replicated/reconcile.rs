@@ -3,7 +3,7 @@ use crate::kernel::SortedMap;
 use std::cmp::Ordering;
 use std::sync::Arc;
 
-use super::super::slot::{SlotTasks, sorted_by_worth, tasks_by_slot};
+use super::super::slot::{SlotTasks, sorted_by_worth, tasks_by};
 use super::super::step::OrchestratorStep;
 use super::super::task::NewTask;
 use super::Orchestrator;
@@ -54,7 +54,7 @@ impl Orchestrator {
 
     fn slots_of(&mut self, service: &Service, context: &Context<'_>) -> Slots {
         let mut slots = Slots { runnable: SortedMap::new(), dead: SortedMap::new() };
-        for (slot, tasks) in tasks_by_slot(context.store, service.id) {
+        for (slot, tasks) in tasks_by(context.store, service.id, |task| task.slot) {
             let updatable = self.supervisors.restart.updatable_tasks_in_slot(&tasks, service);
             if updatable.is_empty() {
                 slots.dead.insert(slot, tasks);

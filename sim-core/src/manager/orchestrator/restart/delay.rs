@@ -6,7 +6,8 @@
 
 use crate::kernel::queue::TimerId;
 use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest};
-use crate::manager::loops::{Context, Interest, Step};
+use crate::manager::loops::{Context, Interest};
+use crate::manager::orchestrator::OrchestratorStep;
 use crate::model::{FactId, NodeId, TaskId};
 use crate::protocol::{LoopKind, LoopTimer};
 use crate::store::Store;
@@ -204,7 +205,7 @@ impl Delays {
         }
         start.is_starting = true;
         let routine = start.routine;
-        context.update(routine, Step::start(task));
+        context.update(routine, OrchestratorStep::Start(task).into());
     }
 
     fn get_mut(&mut self, task: TaskId) -> &mut DelayedStart {

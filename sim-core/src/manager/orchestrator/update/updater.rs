@@ -52,7 +52,7 @@ pub(super) struct Updater {
     slots: u64,
     pub(super) slots_done: u64,
     pub(super) workers: Vec<Worker>,
-    idle: SortedSet<u32>,
+    pub(super) idle: SortedSet<u32>,
     pub(super) failures: Failures,
     /// Tasks that ended while the updater waited for its workers.
     #[digest(items)]
@@ -180,17 +180,6 @@ impl Updater {
         if self.phase == Phase::Draining { self.drain(directory, context) } else { UpdaterState::Continues }
     }
 
-    /// Handles a worker that has become idle.
-    pub(super) fn worker_is_idle(
-        &mut self,
-        worker: u32,
-        directory: &mut Directory,
-        context: &mut Context<'_>,
-    ) -> UpdaterState {
-        self.idle.insert(worker);
-        self.hand_out(directory, context)
-    }
-
     /// True if the task does not match the spec of the update.
     pub(super) fn is_dirty(&self, task: &Task, store: &Store, seed: u64) -> bool {
         let node = task.node.and_then(|node| store.node(node));
@@ -280,7 +269,7 @@ impl Updater {
             }
             // A rollback is never rolled back. It is paused but continues nevertheless, and finally reports
             // that it is complete.
-            FailureAction::Rollback if self.is_rollback() => {
+            FailureAction::Rollback if is_rollback(&self.service) => {
                 UpdateStep::Pause(service, failure_message("rollback paused", task, seed))
             }
             FailureAction::Rollback => {
@@ -305,10 +294,6 @@ impl Updater {
 
     fn write(&self, step: UpdateStep, context: &mut Context<'_>) {
         context.update(self.routine, OrchestratorStep::Update(step).into());
-    }
-
-    fn is_rollback(&self) -> bool {
-        is_rollback(&self.service)
     }
 }
 

@@ -148,15 +148,16 @@ impl Updater {
         self.new_task_runs(worker, task, directory, context)
     }
 
-    /// Continues a worker after the delay between two slots.
-    pub(super) fn delay_over(
+    /// Lets a worker take the next slot, once it has finished one and the delay after that is over.
+    pub(super) fn worker_is_idle(
         &mut self,
         worker: u32,
         directory: &mut Directory,
         context: &mut Context<'_>,
     ) -> UpdaterState {
         self.workers[worker as usize].state = State::Idle;
-        self.worker_is_idle(worker, directory, context)
+        self.idle.insert(worker);
+        self.hand_out(directory, context)
     }
 
     /// Handles a new task that runs or has already ended. Old tasks are only shut down if it runs.
@@ -188,7 +189,6 @@ impl Updater {
         let own = &mut self.workers[worker as usize];
         own.slot.clear();
         if self.config.delay.is_zero() {
-            own.state = State::Idle;
             return self.worker_is_idle(worker, directory, context);
         }
         let until = context.now() + self.config.delay;

@@ -74,7 +74,7 @@ impl AgentHarness {
                 let tasks = command.body.iter().map(|line| self.task(&split_words(line))).collect();
                 self.set_up(heartbeat, tasks);
             }
-            "local" => agent.set_local_manager(first == "yes"),
+            "local" => agent.session.set_local_manager(first == "yes"),
             "reset" => agent.reset(host(first), effects),
             "kill_task" => {
                 agent.kill_task(task_id(first), false, effects);
@@ -142,7 +142,8 @@ impl AgentHarness {
     }
 
     fn print_node(&mut self) {
-        let node = self.agent.node_object().map_or("none".to_owned(), |node| format!("{:?}", node.id));
+        let node =
+            self.agent.session.node_object().map_or("none".to_owned(), |node| format!("{:?}", node.id));
         writeln!(self.log, "{node}").unwrap();
     }
 }
