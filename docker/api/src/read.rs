@@ -16,7 +16,7 @@ use serde_json::Value;
 /// # Errors
 /// If it is not JSON, or a value has the wrong type.
 pub fn from_str<T: FromJson + Default>(text: &str) -> Result<T, ReadError> {
-    from_value(&parse(text)?)
+    from_value(&serde_json::from_str(text).map_err(|error| ReadError::Syntax(error.to_string()))?)
 }
 
 /// Reads a JSON value.
@@ -82,10 +82,6 @@ impl fmt::Display for ReadError {
 }
 
 impl std::error::Error for ReadError {}
-
-fn parse(text: &str) -> Result<Value, ReadError> {
-    serde_json::from_str(text).map_err(|error| ReadError::Syntax(error.to_string()))
-}
 
 fn wrong_type(expected: &'static str) -> ReadError {
     ReadError::WrongType { path: Vec::new(), expected }

@@ -46,21 +46,30 @@ pub enum CommandProblem {
 }
 
 impl CommandError {
+    /// An error about the whole line, without a hint.
+    pub(crate) fn new(problem: CommandProblem) -> Self {
+        CommandError { problem, part: String::new(), help: String::new() }
+    }
+
     /// An invalid value of a flag.
     pub(crate) fn value(flag: &str, value: &str, reason: &str) -> Self {
-        let (flag, value, reason) = (flag.to_owned(), value.to_owned(), reason.to_owned());
-        let part = value.clone();
-        CommandError { problem: CommandProblem::BadValue { flag, value, reason }, part, help: String::new() }
+        let problem = CommandProblem::BadValue {
+            flag: flag.to_owned(),
+            value: value.to_owned(),
+            reason: reason.to_owned(),
+        };
+        CommandError::new(problem).about(value)
     }
 
     /// An invalid combination of words.
     #[must_use]
     pub fn usage(message: &str) -> Self {
-        CommandError {
-            problem: CommandProblem::Usage(message.to_owned()),
-            part: String::new(),
-            help: String::new(),
-        }
+        CommandError::new(CommandProblem::Usage(message.to_owned()))
+    }
+
+    /// The same error about a part of the line.
+    pub(crate) fn about(self, part: &str) -> Self {
+        CommandError { part: part.to_owned(), ..self }
     }
 
     /// The same error with a hint on how to fix it.

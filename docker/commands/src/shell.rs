@@ -45,7 +45,9 @@ pub fn quote_for_terminal(word: &str) -> String {
 /// The words of a line.
 pub(crate) fn split(line: &str) -> Result<Vec<String>, CommandError> {
     let words = shell::internal::split(line).map_err(|wrong| match wrong {
-        SplitError::UnclosedQuote => error(CommandProblem::UnclosedQuote, "add the matching ' or \""),
+        SplitError::UnclosedQuote => {
+            CommandError::new(CommandProblem::UnclosedQuote).with_help("add the matching ' or \"")
+        }
         SplitError::Metacharacter(at, '\\') if at + 1 < line.len() => broken_line(),
         SplitError::Metacharacter(at, sign) => shell_error(&line[..at], sign, &line[at + sign.len_utf8()..]),
     })?;
@@ -64,18 +66,13 @@ pub(crate) fn without_variables(mut words: Vec<String>) -> (Vec<(String, String)
 
 /// The error for a line without a command.
 pub(crate) fn empty() -> CommandError {
-    error(CommandProblem::Empty, "write a command, such as `service ls`")
+    CommandError::new(CommandProblem::Empty).with_help("write a command, such as `service ls`")
 }
 
 /// A backslash that ended a line before YAML joined the lines.
 fn broken_line() -> CommandError {
-    let problem = CommandProblem::Usage("this backslash is not at the end of a line".to_owned());
     let help = "write the command in a `|` block (`docker: |`), or leave out the backslash";
-    CommandError { part: "\\".to_owned(), ..error(problem, help) }
-}
-
-fn error(problem: CommandProblem, help: &str) -> CommandError {
-    CommandError { problem, part: String::new(), help: help.to_owned() }
+    CommandError::usage("this backslash is not at the end of a line").about("\\").with_help(help)
 }
 
 #[cfg(test)]

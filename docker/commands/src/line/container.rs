@@ -114,7 +114,7 @@ pub(super) fn option_changes(
 pub(super) fn published(flag: &str, texts: &[String]) -> Result<Vec<PortConfig>, CommandError> {
     let mut all = Vec::new();
     for text in texts {
-        all.extend(ports::ports(text).map_err(|error| CommandError::value(flag, text, &error.0))?);
+        all.extend(ports::ports(text).map_err(|error| CommandError::value(flag, text, &error))?);
     }
     Ok(all)
 }

@@ -22,10 +22,7 @@ pub(super) enum FileArgs {
         file: Option<String>,
     },
     #[command(alias = "list")]
-    Ls {
-        #[command(flatten)]
-        flags: ListFlags,
-    },
+    Ls(ListFlags),
     #[command(alias = "remove")]
     Rm {
         #[arg(required = true, value_name = "NAME")]
@@ -60,7 +57,7 @@ impl FileArgs {
                 spec.templating = template_driver.map(driver_named);
                 FileCommand::Create(Box::new(spec))
             }
-            FileArgs::Ls { flags } => FileCommand::List(kind, flags.into_listing()?),
+            FileArgs::Ls(flags) => FileCommand::List(kind, flags.into_listing()?),
             FileArgs::Rm { files } => FileCommand::Remove { kind, files },
             FileArgs::Inspect { pretty, format, files } => {
                 FileCommand::Inspect { kind, files, format: format::of_inspect(format.as_deref(), pretty)? }
@@ -144,7 +141,7 @@ mod tests {
         let target = long.target.expect("a file");
         assert_eq!((long.name.as_str(), target.name.as_str()), ("db_2", "db"));
         assert_eq!((target.uid.as_str(), target.gid.as_str(), target.mode), ("999", "0", 0o400));
-        assert_eq!(reference("target=db").expect_err("bad").0, "source is required");
-        assert_eq!(reference("source=a,mode=rw").expect_err("bad").0, "invalid mode specified: rw");
+        assert_eq!(reference("target=db").expect_err("bad"), "source is required");
+        assert_eq!(reference("source=a,mode=rw").expect_err("bad"), "invalid mode specified: rw");
     }
 }

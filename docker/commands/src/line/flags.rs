@@ -37,13 +37,6 @@ pub(super) struct ServiceFlags {
     health: HealthFlags,
 }
 
-impl ServiceFlags {
-    /// `update` accepts this flag, but docker ignores it there.
-    pub(super) fn forget_health_start_interval(&mut self) {
-        self.health.health_start_interval = None;
-    }
-}
-
 /// Whether the client waits for the tasks.
 #[derive(Debug, Args)]
 pub(super) struct WaitFlags {
@@ -166,122 +159,80 @@ struct HealthFlags {
     health_retries: Option<u32>,
 }
 
-/// Changes in the order in which docker applies them.
-#[derive(Debug, Default)]
-struct Changes(Vec<SpecChange>);
-
-impl Changes {
-    /// Adds the change of a flag that was given.
-    fn given<T>(&mut self, value: Option<T>, change: impl FnOnce(T) -> SpecChange) {
-        self.0.extend(value.map(change));
-    }
-
-    fn other<T: ToString>(&mut self, option: &str, value: Option<T>) {
-        let change = |value: T| SpecChange::Other { option: option.to_owned(), value: value.to_string() };
-        self.given(value, change);
-    }
-}
-
 impl ServiceFlags {
-    /// The changes that the given flags request.
+    /// `update` accepts this flag, but docker ignores it there.
+    pub(super) fn forget_health_start_interval(&mut self) {
+        self.health.health_start_interval = None;
+    }
+
+    /// The changes that the given flags request, in the order in which docker applies them.
     pub(super) fn into_changes(self) -> Result<Vec<SpecChange>, CommandError> {
-        let mut changes = Changes::default();
-        self.process.add_to(&mut changes)?;
-        self.resources.add_to(&mut changes);
-        self.restart.add_to(&mut changes);
-        self.update.add_to(&mut changes);
-        self.rollback.add_to(&mut changes);
-        changes.given(self.endpoint_mode, SpecChange::EndpointMode);
+        use UpdateConfigChange::{Delay, FailureAction, MaxFailureRatioPpb, Monitor, Order, Parallelism};
+        let ServiceFlags { process, resources, restart, update, rollback, .. } = self;
+        let entrypoint = process.entrypoint.map(|text| values::shell_words("--entrypoint", &text));
         // Without a driver, docker ignores the options, which a note in the story says (`docker::ignored_flags`).
         let options = self.log_opt.into_iter().collect();
-        let driver = self.log_driver.filter(|name| !name.is_empty());
-        changes.given(driver, |name| SpecChange::LogDriver(Driver { name, options }));
-        self.health.add_to(&mut changes)?;
-        changes.given(self.with_registry_auth.then_some(()), |()| SpecChange::RegistryAuth);
-        Ok(changes.0)
+        let log_driver = self.log_driver.filter(|name| !name.is_empty()).map(|name| Driver { name, options });
+        let changes = [
+            entrypoint.transpose()?.map(SpecChange::Entrypoint),
+            process.workdir.map(SpecChange::Directory),
+            process.user.map(SpecChange::User),
+            process.hostname.map(SpecChange::Hostname),
+            process.stop_grace_period.map(SpecChange::StopGracePeriod),
+            process.stop_signal.map(SpecChange::StopSignal),
+            other("init", process.init),
+            other("read-only", process.read_only),
+            other("tty", process.tty),
+            other("isolation", process.isolation),
+            other("oom-score-adj", process.oom_score_adj),
+            resources.limit_cpu.map(SpecChange::LimitCpu),
+            resources.limit_memory.map(SpecChange::LimitMemory),
+            resources.limit_pids.map(SpecChange::LimitPids),
+            resources.reserve_cpu.map(SpecChange::ReserveCpu),
+            resources.reserve_memory.map(SpecChange::ReserveMemory),
+            restart.restart_condition.map(SpecChange::RestartCondition),
+            restart.restart_delay.map(SpecChange::RestartDelay),
+            restart.restart_max_attempts.map(SpecChange::RestartMaxAttempts),
+            restart.restart_window.map(SpecChange::RestartWindow),
+            update.update_parallelism.map(Parallelism).map(SpecChange::Update),
+            update.update_delay.map(Delay).map(SpecChange::Update),
+            update.update_monitor.map(Monitor).map(SpecChange::Update),
+            update.update_failure_action.map(FailureAction).map(SpecChange::Update),
+            update.update_max_failure_ratio.map(MaxFailureRatioPpb).map(SpecChange::Update),
+            update.update_order.map(Order).map(SpecChange::Update),
+            rollback.rollback_parallelism.map(Parallelism).map(SpecChange::Rollback),
+            rollback.rollback_delay.map(Delay).map(SpecChange::Rollback),
+            rollback.rollback_monitor.map(Monitor).map(SpecChange::Rollback),
+            rollback.rollback_failure_action.map(FailureAction).map(SpecChange::Rollback),
+            rollback.rollback_max_failure_ratio.map(MaxFailureRatioPpb).map(SpecChange::Rollback),
+            rollback.rollback_order.map(Order).map(SpecChange::Rollback),
+            self.endpoint_mode.map(SpecChange::EndpointMode),
+            log_driver.map(SpecChange::LogDriver),
+        ];
+        let registry_auth = self.with_registry_auth.then_some(SpecChange::RegistryAuth);
+        Ok(changes.into_iter().flatten().chain(self.health.into_changes()?).chain(registry_auth).collect())
     }
 }
 
-impl ProcessFlags {
-    fn add_to(self, changes: &mut Changes) -> Result<(), CommandError> {
-        if let Some(text) = self.entrypoint {
-            let words = values::shell_words(&text);
-            let words = words.map_err(|error| CommandError::value("--entrypoint", &text, &error.0))?;
-            changes.0.push(SpecChange::Entrypoint(words));
-        }
-        changes.given(self.workdir, SpecChange::Directory);
-        changes.given(self.user, SpecChange::User);
-        changes.given(self.hostname, SpecChange::Hostname);
-        changes.given(self.stop_grace_period, SpecChange::StopGracePeriod);
-        changes.given(self.stop_signal, SpecChange::StopSignal);
-        changes.other("init", self.init);
-        changes.other("read-only", self.read_only);
-        changes.other("tty", self.tty);
-        changes.other("isolation", self.isolation);
-        changes.other("oom-score-adj", self.oom_score_adj);
-        Ok(())
-    }
-}
-
-impl ResourceFlags {
-    fn add_to(self, changes: &mut Changes) {
-        changes.given(self.limit_cpu, SpecChange::LimitCpu);
-        changes.given(self.limit_memory, SpecChange::LimitMemory);
-        changes.given(self.limit_pids, SpecChange::LimitPids);
-        changes.given(self.reserve_cpu, SpecChange::ReserveCpu);
-        changes.given(self.reserve_memory, SpecChange::ReserveMemory);
-    }
-}
-
-impl RestartFlags {
-    fn add_to(self, changes: &mut Changes) {
-        changes.given(self.restart_condition, SpecChange::RestartCondition);
-        changes.given(self.restart_delay, SpecChange::RestartDelay);
-        changes.given(self.restart_max_attempts, SpecChange::RestartMaxAttempts);
-        changes.given(self.restart_window, SpecChange::RestartWindow);
-    }
-}
-
-impl UpdateFlags {
-    fn add_to(self, changes: &mut Changes) {
-        use UpdateConfigChange::{Delay, FailureAction, MaxFailureRatioPpb, Monitor, Order, Parallelism};
-        changes.given(self.update_parallelism, |slots| SpecChange::Update(Parallelism(slots)));
-        changes.given(self.update_delay, |delay| SpecChange::Update(Delay(delay)));
-        changes.given(self.update_monitor, |period| SpecChange::Update(Monitor(period)));
-        changes.given(self.update_failure_action, |action| SpecChange::Update(FailureAction(action)));
-        changes.given(self.update_max_failure_ratio, |ratio| SpecChange::Update(MaxFailureRatioPpb(ratio)));
-        changes.given(self.update_order, |order| SpecChange::Update(Order(order)));
-    }
-}
-
-impl RollbackFlags {
-    fn add_to(self, changes: &mut Changes) {
-        use UpdateConfigChange::{Delay, FailureAction, MaxFailureRatioPpb, Monitor, Order, Parallelism};
-        changes.given(self.rollback_parallelism, |slots| SpecChange::Rollback(Parallelism(slots)));
-        changes.given(self.rollback_delay, |delay| SpecChange::Rollback(Delay(delay)));
-        changes.given(self.rollback_monitor, |period| SpecChange::Rollback(Monitor(period)));
-        changes.given(self.rollback_failure_action, |action| SpecChange::Rollback(FailureAction(action)));
-        changes
-            .given(self.rollback_max_failure_ratio, |ratio| SpecChange::Rollback(MaxFailureRatioPpb(ratio)));
-        changes.given(self.rollback_order, |order| SpecChange::Rollback(Order(order)));
-    }
+/// The change of an option that does not affect the simulation.
+fn other(option: &str, value: Option<impl ToString>) -> Option<SpecChange> {
+    Some(SpecChange::Other { option: option.to_owned(), value: value?.to_string() })
 }
 
 impl HealthFlags {
-    fn add_to(self, changes: &mut Changes) -> Result<(), CommandError> {
-        let before = changes.0.len();
-        changes.given(self.health_interval, SpecChange::HealthInterval);
-        changes.given(self.health_timeout, SpecChange::HealthTimeout);
-        changes.given(self.health_start_period, SpecChange::HealthStartPeriod);
-        changes.given(self.health_start_interval, SpecChange::HealthStartInterval);
-        changes.given(self.health_retries, SpecChange::HealthRetries);
-        changes.given(self.health_cmd, SpecChange::HealthCommand);
-        if self.no_healthcheck {
-            if changes.0.len() > before {
-                return Err(CommandError::usage("--no-healthcheck conflicts with --health-* options"));
-            }
-            changes.0.push(SpecChange::NoHealthcheck);
+    fn into_changes(self) -> Result<Vec<SpecChange>, CommandError> {
+        let changes = [
+            self.health_interval.map(SpecChange::HealthInterval),
+            self.health_timeout.map(SpecChange::HealthTimeout),
+            self.health_start_period.map(SpecChange::HealthStartPeriod),
+            self.health_start_interval.map(SpecChange::HealthStartInterval),
+            self.health_retries.map(SpecChange::HealthRetries),
+            self.health_cmd.map(SpecChange::HealthCommand),
+        ];
+        if self.no_healthcheck && changes.iter().any(Option::is_some) {
+            return Err(CommandError::usage("--no-healthcheck conflicts with --health-* options"));
         }
-        Ok(())
+        let none = self.no_healthcheck.then_some(SpecChange::NoHealthcheck);
+        Ok(changes.into_iter().flatten().chain(none).collect())
     }
 }

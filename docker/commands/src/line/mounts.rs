@@ -69,9 +69,7 @@ fn checked(option: &str, value: &str) -> Result<String, Refused> {
     };
     match option {
         "volume-nocopy" => boolean(value).map(|value| value.to_string()),
-        "tmpfs-size" => {
-            values::size(value).map(|bytes| bytes.to_string()).map_err(|error| Refused(error.to_string()))
-        }
+        "tmpfs-size" => values::size(value).map(|bytes| bytes.to_string()).map_err(|error| error.to_string()),
         "tmpfs-mode" => match u32::from_str_radix(value, 8) {
             Ok(mode) => Ok(mode.to_string()),
             Err(_) => refused(format!("invalid value for {option}: {value}")),
@@ -122,12 +120,12 @@ mod tests {
         );
         assert!(bind.read_only);
         assert_eq!(mount("source=data,target=/data").expect("good").kind, MountKind::Volume);
-        assert_eq!(mount("source=data").expect_err("bad").0, "target is required");
-        assert_eq!(mount("type=bind,target=/x").expect_err("bad").0, "source is required for this type");
+        assert_eq!(mount("source=data").expect_err("bad"), "target is required");
+        assert_eq!(mount("type=bind,target=/x").expect_err("bad"), "source is required for this type");
         assert_eq!(
-            mount("target=/x,tmpfs-size=1m").expect_err("bad").0,
+            mount("target=/x,tmpfs-size=1m").expect_err("bad"),
             "cannot mix 'tmpfs-*' options with mount type 'volume'"
         );
-        assert_eq!(mount("target").expect_err("bad").0, "invalid field 'target' must be a key=value pair");
+        assert_eq!(mount("target").expect_err("bad"), "invalid field 'target' must be a key=value pair");
     }
 }

@@ -1,5 +1,5 @@
 //! `docker network ...`.
-use std::net::Ipv4Addr;
+use std::net::{IpAddr, Ipv4Addr};
 
 use clap::Subcommand;
 use sim_core::internal::escape_options;
@@ -9,6 +9,7 @@ use sim_core::model::{Annotations, NetworkSpec, Subnet, SubnetSpec};
 use super::listing::ContainerFlags;
 use super::values::{self, Refused, refused};
 use super::{CommandError, format};
+use crate::api::convert::address_range;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum NetworkArgs {
@@ -32,10 +33,7 @@ pub(super) enum NetworkArgs {
         network: String,
     },
     #[command(alias = "list")]
-    Ls {
-        #[command(flatten)]
-        flags: ContainerFlags,
-    },
+    Ls(ContainerFlags),
     #[command(alias = "remove")]
     Rm {
         #[arg(short, long)]
@@ -85,7 +83,7 @@ impl NetworkArgs {
                 };
                 Ok(NetworkCommand::Create { spec: Box::new(spec) })
             }
-            NetworkArgs::Ls { flags } => Ok(NetworkCommand::List(checked(flags.into_listing()?)?)),
+            NetworkArgs::Ls(flags) => Ok(NetworkCommand::List(checked(flags.into_listing()?)?)),
             NetworkArgs::Rm { force, networks } => Ok(NetworkCommand::Remove { networks, force }),
             NetworkArgs::Inspect { format, networks } => {
                 let format = format::of_inspect(format.as_deref(), false)?;
@@ -138,11 +136,8 @@ fn with_gateways(subnets: &[Subnet], gateways: Vec<Ipv4Addr>) -> Result<Vec<Subn
 }
 
 pub(super) fn subnet(text: &str) -> Result<Subnet, Refused> {
-    let parts = text.split_once('/').and_then(|(address, bits)| {
-        Some((address.parse::<Ipv4Addr>().ok()?, bits.parse::<u8>().ok().filter(|bits| *bits <= 32)?))
-    });
-    match parts {
-        Some((address, prefix_bits)) => Ok(Subnet { address, prefix_bits }),
-        None => refused("expected a subnet, such as 10.9.0.0/29"),
+    match address_range(text) {
+        Some((IpAddr::V4(address), prefix_bits)) => Ok(Subnet { address, prefix_bits }),
+        _ => refused("expected a subnet, such as 10.9.0.0/29"),
     }
 }

@@ -20,10 +20,7 @@ pub(super) enum NodeArgs {
         node: String,
     },
     #[command(alias = "list")]
-    Ls {
-        #[command(flatten)]
-        flags: ListFlags,
-    },
+    Ls(ListFlags),
     Ps {
         #[command(flatten)]
         flags: TaskFlags,
@@ -61,7 +58,7 @@ impl NodeArgs {
                 let labels = LabelChange { add: label_add.into_iter().collect(), remove: label_rm };
                 NodeCommand::Update { node: named(node), change: NodeChange { role, availability, labels } }
             }
-            NodeArgs::Ls { flags } => NodeCommand::List(flags.into_listing()?),
+            NodeArgs::Ls(flags) => NodeCommand::List(flags.into_listing()?),
             NodeArgs::Ps { flags, nodes } => {
                 let nodes = if nodes.is_empty() { vec!["self".to_owned()] } else { nodes };
                 NodeCommand::Tasks {

@@ -2,7 +2,6 @@
 //! typographic characters of web pages.
 use super::CommandError;
 use super::prompt::{Prompt, host_names_of_first_line};
-use crate::error::CommandProblem;
 use crate::shell::after_docker;
 
 /// Typographic dashes that replace hyphens on web pages and in word processors.
@@ -301,8 +300,8 @@ pub(super) fn placeholder(words: &[String]) -> Option<CommandError> {
     if text[1..text.len() - 1].parse::<std::net::Ipv6Addr>().is_ok() {
         return None;
     }
-    let problem = CommandProblem::Usage(format!("`{text}` is a placeholder"));
-    Some(CommandError { problem, part: text, help: "write a real value in its place".to_owned() })
+    let error = CommandError::usage(&format!("`{text}` is a placeholder"));
+    Some(error.about(&text).with_help("write a real value in its place"))
 }
 
 /// The error for a line that is a command of a shell, not of docker.
@@ -314,10 +313,8 @@ pub(super) fn of_a_shell(words: &[String]) -> Option<CommandError> {
         // Docker has such a command, too.
         "export" if !words.get(1).is_some_and(|word| word.contains('=')) => return None,
         _ if is_root && super::is_command(first) && words.get(1) != Some(&"docker") => {
-            return Some(CommandError {
-                part: "sudo".to_owned(),
-                ..CommandError::usage("`sudo` is not a docker command").with_help("leave out `sudo`")
-            });
+            let error = CommandError::usage("`sudo` is not a docker command");
+            return Some(error.about("sudo").with_help("leave out `sudo`"));
         }
         "docker-machine" => match words[1..] {
             ["use" | "env" | "ssh", host, ..] => format!("to choose the host of a command, use `on: {host}`"),
@@ -342,8 +339,7 @@ pub(super) fn of_a_shell(words: &[String]) -> Option<CommandError> {
         _ if is_root => "leave it out: only docker commands are simulated".to_owned(),
         _ => return None,
     };
-    let problem = CommandProblem::Usage(format!("`{first}` is not a docker command"));
-    Some(CommandError { problem, part: first.to_owned(), help })
+    Some(CommandError::usage(&format!("`{first}` is not a docker command")).about(first).with_help(&help))
 }
 
 #[cfg(test)]

@@ -48,10 +48,7 @@ pub(super) fn translated(error: &clap::Error, words: &[String], command: &Comman
         | ErrorKind::ArgumentConflict
         | ErrorKind::InvalidUtf8 => {
             let flag = context(ContextKind::InvalidArg);
-            CommandError {
-                part: flag_name(&flag).to_owned(),
-                ..CommandError::usage(&format!("invalid use of {flag}"))
-            }
+            CommandError::usage(&format!("invalid use of {flag}")).about(flag_name(&flag))
         }
         _ => CommandError::usage(&first_line(error)),
     }
@@ -72,10 +69,7 @@ fn unknown_flag(path: &str, leaf: &Command, flag: &str) -> CommandError {
     let name = flag_name(flag).to_owned();
     let part = name.clone();
     if !name.starts_with('-') {
-        return CommandError {
-            part,
-            ..CommandError::usage(&format!("unexpected argument `{name}` for `{path}`"))
-        };
+        return CommandError::usage(&format!("unexpected argument `{name}` for `{path}`")).about(&name);
     }
     if matches!(name.as_str(), "--help" | "-h") {
         let problem = CommandProblem::UnsupportedFlag(name);
@@ -132,12 +126,7 @@ fn bad_value(argument: &str, value: &str, error: &clap::Error) -> CommandError {
     let name = flag_name(argument);
     let reason = match error.source() {
         Some(source) => source.to_string(),
-        None if value.is_empty() => {
-            return CommandError {
-                part: name.to_owned(),
-                ..CommandError::usage(&format!("{name} needs a value"))
-            };
-        }
+        None if value.is_empty() => return CommandError::usage(&format!("{name} needs a value")).about(name),
         None => "unexpected type".to_owned(),
     };
     let help = error.source().and_then(|source| source.downcast_ref::<UnitError>());

@@ -38,10 +38,7 @@ pub(super) enum ServiceArgs {
         services: Vec<String>,
     },
     #[command(alias = "list")]
-    Ls {
-        #[command(flatten)]
-        flags: listing::ListFlags,
-    },
+    Ls(listing::ListFlags),
     Ps {
         #[command(flatten)]
         flags: listing::TaskFlags,
@@ -105,7 +102,7 @@ impl ServiceArgs {
                 ServiceCommand::Rollback { service, wait: wait.wait() }
             }
             ServiceArgs::Rm { services } => ServiceCommand::Remove { services },
-            ServiceArgs::Ls { flags } => ServiceCommand::List(flags.into_listing()?),
+            ServiceArgs::Ls(flags) => ServiceCommand::List(flags.into_listing()?),
             ServiceArgs::Ps { flags, services } => {
                 ServiceCommand::Tasks { services, listing: flags.into_listing()? }
             }

@@ -123,7 +123,7 @@ fn read<'a>(
     let mut names = Vec::new();
     for list in lists {
         let fields = csv::fields(list);
-        names.extend(fields.map_err(|refused| CommandError::value("--compose-file", list, &refused.0))?);
+        names.extend(fields.map_err(|refused| CommandError::value("--compose-file", list, &refused))?);
     }
     let Some(first) = names.first() else {
         let error = CommandError::usage("specify a Compose file (with --compose-file)");

@@ -43,10 +43,7 @@ pub(super) enum SwarmArgs {
         #[arg(short, long)]
         force: bool,
     },
-    Update {
-        #[command(flatten)]
-        settings: SwarmFlags,
-    },
+    Update(SwarmFlags),
     UnlockKey {
         #[arg(long)]
         rotate: bool,
@@ -145,7 +142,7 @@ impl SwarmArgs {
                 SwarmCommand::Join { token, remote, advertise, listen, availability }
             }
             SwarmArgs::Leave { force } => SwarmCommand::Leave { force },
-            SwarmArgs::Update { settings } => {
+            SwarmArgs::Update(settings) => {
                 let change = settings.into_change();
                 if change == SwarmChange::default() {
                     return Err(CommandError::usage("`swarm update` needs at least one flag"));

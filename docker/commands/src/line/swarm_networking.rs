@@ -24,9 +24,7 @@ pub(super) struct NetworkingFlags {
 impl NetworkingFlags {
     /// Refuses what docker's client accepts and the simulator does not.
     pub(super) fn check(self, force_new_cluster: bool) -> Result<(), CommandError> {
-        if let Err(exceeded) = limits::ADDRESS_POOLS.check(self.default_addr_pool.len() as u64) {
-            return Err(CommandError::usage(&exceeded.to_string()).with_help(exceeded.help()));
-        }
+        limits::ADDRESS_POOLS.check(self.default_addr_pool.len() as u64)?;
         if force_new_cluster && self.into_networking().is_some() {
             let error = CommandError::usage(
                 "`--force-new-cluster` with another data path port or address pool is not simulated",

@@ -150,10 +150,7 @@ impl UpdateArgs {
         labels.add_to(&mut changes);
         changes.extend(self.image.map(SpecChange::Image));
         if let Some(text) = self.args {
-            let words = values::shell_words(&text);
-            changes.push(SpecChange::Args(
-                words.map_err(|error| CommandError::value("--args", &text, &error.0))?,
-            ));
+            changes.push(SpecChange::Args(values::shell_words("--args", &text)?));
         }
         container.add_to(&mut changes)?;
         placement.add_to(&mut changes)?;
@@ -214,20 +211,17 @@ impl ContainerFlags {
         changes.extend((!servers.is_empty()).then_some(SpecChange::Nameservers(servers)));
         changes.extend((!search.is_empty()).then_some(SpecChange::DnsSearch(search)));
         changes.extend((!options.is_empty()).then_some(SpecChange::DnsOptions(options)));
-        let OptionFlags {
-            cap_add,
-            cap_drop,
-            group_add,
-            group_rm,
-            sysctl_add,
-            sysctl_rm,
-            ulimit_add,
-            ulimit_rm,
-        } = self.options;
-        let lists = [(group_add, group_rm), (sysctl_add, sysctl_rm), (ulimit_add, ulimit_rm)];
-        let lists = lists.map(|(add, remove)| ListChange { add, remove });
-        changes.extend(option_changes((&cap_add, &cap_drop), lists));
+        changes.extend(self.options.into_changes());
         Ok(())
+    }
+}
+
+impl OptionFlags {
+    fn into_changes(self) -> Vec<SpecChange> {
+        let groups = ListChange { add: self.group_add, remove: self.group_rm };
+        let sysctls = ListChange { add: self.sysctl_add, remove: self.sysctl_rm };
+        let ulimits = ListChange { add: self.ulimit_add, remove: self.ulimit_rm };
+        option_changes((&self.cap_add, &self.cap_drop), [groups, sysctls, ulimits])
     }
 }
 

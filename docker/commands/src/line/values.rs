@@ -1,29 +1,19 @@
 //! Parses flag values as docker's client does.
-use std::fmt;
-
 use sim_core::kernel::SimDuration;
 use sim_core::model::{
     Availability, EndpointMode, FailureAction, HEARTBEAT_EPSILON, NodeRole, RestartCondition, UpdateOrder,
 };
 use stacks::units::{ParseError, ParseErrorKind};
 
+use super::CommandError;
 use crate::units::{self, Quantity, UnitError, UnitFault};
 
 /// The reason why a value is rejected.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Refused(pub(super) String);
-
-impl fmt::Display for Refused {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-
-impl std::error::Error for Refused {}
+pub(super) type Refused = String;
 
 /// A rejection as the result of a parser.
 pub(super) fn refused<T>(reason: impl Into<String>) -> Result<T, Refused> {
-    Err(Refused(reason.into()))
+    Err(reason.into())
 }
 
 /// The value of a boolean flag, as Go parses booleans.
@@ -38,7 +28,7 @@ pub(super) fn boolean(text: &str) -> Result<bool, Refused> {
 /// The heartbeat period; zero is docker's default. The dispatcher shortens each period by up to half a second, so a
 /// shorter one cannot be simulated.
 pub(super) fn heartbeat(text: &str) -> Result<SimDuration, Refused> {
-    let period = duration(text).map_err(|error| Refused(error.to_string()))?;
+    let period = duration(text).map_err(|error| error.to_string())?;
     if !period.is_zero() && period <= HEARTBEAT_EPSILON {
         return refused(format!("the simulator needs a period longer than {HEARTBEAT_EPSILON}"));
     }
@@ -275,12 +265,12 @@ pub(super) fn filter(text: &str) -> Result<(String, String), Refused> {
     }
 }
 
-/// Words of a value, split as a shell does.
-pub(super) fn shell_words(text: &str) -> Result<Vec<String>, Refused> {
+/// The words in the value of a flag, split as a shell does.
+pub(super) fn shell_words(flag: &str, text: &str) -> Result<Vec<String>, CommandError> {
     if text.trim().is_empty() {
         return Ok(Vec::new());
     }
-    crate::shell::split(text).map_err(|error| Refused(error.problem.to_string()))
+    crate::shell::split(text).map_err(|error| CommandError::value(flag, text, &error.problem.to_string()))
 }
 
 /// The address of a name server.

@@ -22,10 +22,7 @@ pub(super) enum VolumeArgs {
         volume: Option<String>,
     },
     #[command(alias = "list")]
-    Ls {
-        #[command(flatten)]
-        flags: ListFlags,
-    },
+    Ls(ListFlags),
     Inspect {
         #[arg(short, long)]
         format: Option<String>,
@@ -75,7 +72,7 @@ impl VolumeArgs {
                 (spec.options, spec.labels) = (opt.iter().map(option).collect(), label.into_iter().collect());
                 Ok(VolumeCommand::Create(spec))
             }
-            VolumeArgs::Ls { flags } => {
+            VolumeArgs::Ls(flags) => {
                 let listing = flags.into_listing()?;
                 let command = VolumeCommand::List(listing.clone());
                 if let Some(list) = &listing.format {
