@@ -37,10 +37,6 @@ macro_rules! groups {
                 $(self.$field.merge_with(later.$field);)*
             }
 
-            fn is_empty(&self) -> bool {
-                $(self.$field.is_empty())&&*
-            }
-
             fn print(&self) -> Value {
                 let mut entries = Vec::new();
                 $(self.$field.print_key(key_of(stringify!($field)), &mut entries);)*
@@ -389,12 +385,6 @@ pub(crate) struct BlockVolume;
 impl Part for BlockVolume {
     fn read(_: &Node, _: &Path<'_>, _: &mut Reader<'_>) -> Self {
         BlockVolume
-    }
-
-    fn merge_with(&mut self, _: Self) {}
-
-    fn is_empty(&self) -> bool {
-        true
     }
 
     fn print(&self) -> Value {

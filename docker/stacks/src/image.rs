@@ -3,73 +3,50 @@
 const REGISTRY: &str = "docker.io";
 const PATH_MAX: usize = 255;
 
-/// A valid name.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ImageName {
-    registry: String,
-    path: String,
-    tag: Option<String>,
-    digest: Option<String>,
-}
-
 /// Checks the image of a service. The error is that of the client.
 pub(crate) fn check(name: &str) -> Result<(), String> {
-    if is_id(name) || check_digest(name).is_ok() { Ok(()) } else { ImageName::parse(name).map(drop) }
+    if is_id(name) || check_digest(name).is_ok() { Ok(()) } else { parse(name).map(drop) }
 }
 
 /// The name that the client sends: short, and with the tag `latest` if it has neither tag nor digest. An ID stays.
 pub(crate) fn with_tag(name: &str) -> String {
-    let Ok(image) = ImageName::parse(name) else { return name.to_owned() };
-    let tag = match &image.digest {
-        None => image.tag.clone().or(Some("latest".to_owned())),
-        Some(_) => image.tag.clone(),
-    };
-    ImageName { tag, ..image }.short()
+    parse(name).unwrap_or_else(|_| name.to_owned())
 }
 
-impl ImageName {
-    fn parse(name: &str) -> Result<Self, String> {
-        if is_id(name) {
-            return Err(format!(
-                "invalid repository name ({name}), cannot specify 64-byte hexadecimal strings"
-            ));
-        }
-        let (registry, rest) = split_registry(name);
-        let path = rest.split(':').next().unwrap_or_default();
-        if path.to_lowercase() != path {
-            return Err(format!("invalid reference format: repository name ({path}) must be lowercase"));
-        }
-        let (rest, digest) =
-            rest.split_once('@').map_or((&*rest, None), |(rest, digest)| (rest, Some(digest)));
-        let (path, tag) = rest.split_once(':').map_or((rest, None), |(path, tag)| (path, Some(tag)));
-        let is_valid = (is_registry(&registry) || registry.split('/').all(is_component))
-            && path.split('/').all(is_component)
-            && tag.is_none_or(is_tag)
-            && digest.is_none_or(is_digest);
-        if !is_valid {
-            return Err("invalid reference format".to_owned());
-        }
-        if path.len() > PATH_MAX {
-            return Err(format!("repository name must not be more than {PATH_MAX} characters"));
-        }
-        digest.map_or(Ok(()), check_digest)?;
-        let owned = |part: Option<&str>| part.map(str::to_owned);
-        Ok(ImageName { path: path.to_owned(), tag: owned(tag), digest: owned(digest), registry })
+/// Checks a reference, and returns the name that the client sends.
+fn parse(name: &str) -> Result<String, String> {
+    if is_id(name) {
+        return Err(format!("invalid repository name ({name}), cannot specify 64-byte hexadecimal strings"));
     }
-
-    /// The familiar name: without `docker.io` and `library`.
-    fn short(&self) -> String {
-        let mut name = match self.registry.as_str() {
-            REGISTRY => {
-                let official = self.path.strip_prefix("library/").filter(|path| !path.contains('/'));
-                official.unwrap_or(&self.path).to_owned()
-            }
-            registry => format!("{registry}/{}", self.path),
-        };
-        name.extend(self.tag.iter().flat_map(|tag| [":", tag]));
-        name.extend(self.digest.iter().flat_map(|digest| ["@", digest]));
-        name
+    let (registry, rest) = split_registry(name);
+    let path = rest.split(':').next().unwrap_or_default();
+    if path.to_lowercase() != path {
+        return Err(format!("invalid reference format: repository name ({path}) must be lowercase"));
     }
+    let (rest, digest) = rest.split_once('@').map_or((&*rest, None), |(rest, digest)| (rest, Some(digest)));
+    let (path, tag) = rest.split_once(':').map_or((rest, None), |(path, tag)| (path, Some(tag)));
+    let is_valid = (is_registry(&registry) || registry.split('/').all(is_component))
+        && path.split('/').all(is_component)
+        && tag.is_none_or(is_tag)
+        && digest.is_none_or(is_digest);
+    if !is_valid {
+        return Err("invalid reference format".to_owned());
+    }
+    if path.len() > PATH_MAX {
+        return Err(format!("repository name must not be more than {PATH_MAX} characters"));
+    }
+    digest.map_or(Ok(()), check_digest)?;
+    // The familiar name has neither `docker.io` nor `library`.
+    let mut name = match registry.as_str() {
+        REGISTRY => {
+            path.strip_prefix("library/").filter(|path| !path.contains('/')).unwrap_or(path).to_owned()
+        }
+        registry => format!("{registry}/{path}"),
+    };
+    let tag = tag.or(digest.is_none().then_some("latest"));
+    name.extend(tag.into_iter().flat_map(|tag| [":", tag]));
+    name.extend(digest.into_iter().flat_map(|digest| ["@", digest]));
+    Ok(name)
 }
 
 /// The registry, and what follows it. The first part is a registry if it cannot be a path component.

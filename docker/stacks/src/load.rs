@@ -65,8 +65,8 @@ fn parse(file: &StackFile) -> Result<(Source, Node), DetailedError> {
         return Ok((source, root));
     }
     let message = "top-level object must be a mapping".to_owned();
-    let help = "a stack file begins with a key such as `services:`".to_owned();
-    Err(source.error(Fault { kind: ErrorKind::Yaml, message, at: root.at, help, detail: None }))
+    let help = "a stack file begins with a key such as `services:`";
+    Err(source.error(Fault::new(ErrorKind::Yaml, message, root.at).with_help(help)))
 }
 
 /// The version of the format that a file asks for.
@@ -113,8 +113,7 @@ impl Loader<'_> {
     fn load(&self, file: &Node, warnings: &mut Vec<String>) -> Result<Compose, Fault> {
         let own_version = version(file);
         let version_fault = |message: String, help: &str| {
-            let at = file.get("version").map_or(file.at, |node| node.at);
-            Fault { kind: ErrorKind::Version, message, at, help: help.to_owned(), detail: None }
+            Fault::new(ErrorKind::Version, message, file.position_of("version")).with_help(help)
         };
         if own_version != self.version {
             let versions = format!("{} and {own_version}", self.version);
@@ -185,9 +184,9 @@ impl Loader<'_> {
         let mut from_files = BTreeMap::new();
         for name in &service.env_file {
             let path = go::absolute(&self.client.folder, name);
-            let variables = env_file::read(&path, self.client).map_err(|(message, detail)| {
-                let at = node.get("env_file").map_or(node.at, |node| node.at);
-                Fault { kind: ErrorKind::File, message, at, help: String::new(), detail }
+            let variables = env_file::read(&path, self.client).map_err(|(message, detail)| Fault {
+                detail,
+                ..Fault::new(ErrorKind::File, message, node.position_of("env_file"))
             })?;
             from_files.extend(variables);
         }
@@ -200,14 +199,8 @@ impl Loader<'_> {
     fn resolve_source(&self, node: &Node, mount: &mut Mount, reader: &mut Reader<'_>) -> Result<(), Fault> {
         if mount.source.is_empty() {
             let message = "invalid mount config for type \"bind\": field Source must not be empty".to_owned();
-            let at = node.get("volumes").map_or(node.at, |node| node.at);
-            return Err(Fault {
-                kind: ErrorKind::Conflict,
-                message,
-                at,
-                help: "add a `source`".to_owned(),
-                detail: None,
-            });
+            let at = node.position_of("volumes");
+            return Err(Fault::new(ErrorKind::Conflict, message, at).with_help("add a `source`"));
         }
         if mount.source.starts_with('~') {
             match self.client.variable("HOME") {
@@ -254,9 +247,9 @@ impl Loader<'_> {
                 let message = format!(
                     "conflicting parameters \"external\" and \"{setting}\" specified for volume \"{key}\""
                 );
-                let at = node.get(setting).map_or(node.at, |node| node.at);
+                let at = node.position_of(setting);
                 let help = format!("an external volume exists already: remove `{setting}`");
-                return Err(Fault { kind: ErrorKind::Conflict, message, at, help, detail: None });
+                return Err(Fault::new(ErrorKind::Conflict, message, at).with_help(help));
             }
             self.move_name("volume", key, node, (&mut volume.name, &mut volume.external), reader)?;
         }

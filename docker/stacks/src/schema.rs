@@ -135,20 +135,13 @@ pub(crate) fn check(file: &Node, minor: u8) -> Result<(), Fault> {
         (Problem::Type { expected, .. }, _) => format!("must be a {}", readable(expected)),
         (problem, _) => problem.description(&mismatch.field),
     };
-    Err(Fault {
-        kind: ErrorKind::Schema,
-        message: format!("{} {description}", mismatch.field),
-        at: mismatch.at,
-        help: mismatch.help.clone(),
-        detail: None,
-    })
+    let message = format!("{} {description}", mismatch.field);
+    Err(Fault::new(ErrorKind::Schema, message, mismatch.at).with_help(&mismatch.help))
 }
 
 /// The client converts the file to JSON, which has neither keys such as `1` nor infinite numbers.
 fn check_json(node: &Node) -> Result<(), Fault> {
-    let fault = |message: String, at, help: &str| {
-        Err(Fault { kind: ErrorKind::Schema, message, at, help: help.to_owned(), detail: None })
-    };
+    let fault = |message, at, help: &str| Err(Fault::new(ErrorKind::Schema, message, at).with_help(help));
     if let Some(key) = node.odd_key() {
         let help = format!("write the key in quotes: '{}'", key.text);
         return fault("json: unsupported type: map[interface {}]interface {}".to_owned(), key.at, &help);

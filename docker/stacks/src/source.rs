@@ -32,14 +32,14 @@ impl Fault {
     pub(crate) fn new(kind: ErrorKind, message: String, at: Position) -> Self {
         Fault { kind, message, at, help: String::new(), detail: None }
     }
+
+    pub(crate) fn with_help(self, help: impl Into<String>) -> Self {
+        Fault { help: help.into(), ..self }
+    }
+
     pub(crate) fn of_limit(kind: ErrorKind, exceeded: Exceeded, at: Position) -> Self {
-        Fault {
-            kind,
-            message: exceeded.to_string(),
-            at,
-            help: exceeded.help().to_owned(),
-            detail: Some(ErrorDetail::Limit(exceeded)),
-        }
+        let fault = Fault::new(kind, exceeded.to_string(), at).with_help(exceeded.help());
+        Fault { detail: Some(ErrorDetail::Limit(exceeded)), ..fault }
     }
 }
 

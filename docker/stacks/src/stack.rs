@@ -11,8 +11,7 @@ use crate::error::{DetailedError, ErrorKind, Location, StackError};
 use crate::load::{self, StackFile};
 use crate::placeholders::Placeholders;
 use crate::source::Position;
-use crate::value::Sources;
-use crate::value::{Node, Value};
+use crate::value::{Node, Sources, Value};
 use crate::{image, printer};
 
 /// The files of a stack, read and merged.
@@ -72,7 +71,7 @@ impl Stack {
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         let mut warnings = self.warnings.clone();
-        warnings.extend(ignored_keys(&self.sources));
+        warnings.extend(ignored_keys(self.services().map(|(_, service)| service).collect()));
         warnings
     }
 
@@ -264,9 +263,7 @@ const DEPRECATED: [(&str, &str); 2] = [
     ),
 ];
 
-fn ignored_keys(sources: &Sources) -> Vec<String> {
-    let services = sources.iter().filter_map(|(_, root)| root.get("services")).flat_map(Node::entries);
-    let services: Vec<&Node> = services.map(|(_, service)| service).collect();
+fn ignored_keys(services: Vec<&Node>) -> Vec<String> {
     let is_used = |key: &str| services.iter().any(|service| service.get(key).is_some());
     let unsupported: Vec<&str> = UNSUPPORTED.into_iter().filter(|key| is_used(key)).collect();
     let deprecated = DEPRECATED.iter().filter(|(key, _)| is_used(key));

@@ -53,6 +53,11 @@ impl Node {
         self.entries().iter().find(|(own, _)| own.text == key).map(|(_, node)| node)
     }
 
+    /// The position of the value of a key, or else that of the map.
+    pub(crate) fn position_of(&self, key: &str) -> Position {
+        self.get(key).unwrap_or(self).at
+    }
+
     pub(crate) fn is_map(&self) -> bool {
         matches!(self.value, Value::Map(_))
     }

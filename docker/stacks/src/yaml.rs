@@ -56,13 +56,7 @@ pub(crate) fn parse(text: &str) -> Result<Node, Fault> {
 }
 
 fn fault(at: Position, problem: &str, help: &str) -> Fault {
-    Fault {
-        kind: ErrorKind::Yaml,
-        message: format!("yaml: {problem}"),
-        at,
-        help: help.to_owned(),
-        detail: None,
-    }
+    Fault::new(ErrorKind::Yaml, format!("yaml: {problem}"), at).with_help(help)
 }
 
 fn too_deep(at: Position) -> Fault {

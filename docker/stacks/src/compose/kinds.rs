@@ -19,14 +19,6 @@ impl Part for Bytes {
         })
     }
 
-    fn merge_with(&mut self, later: Self) {
-        self.0.merge_with(later.0);
-    }
-
-    fn is_empty(&self) -> bool {
-        self.0 == 0
-    }
-
     fn print(&self) -> Value {
         Value::Text(self.0.to_string())
     }
@@ -41,16 +33,6 @@ impl Part for Count {
         Count(u64::read(node, path, reader))
     }
 
-    fn merge_with(&mut self, later: Self) {
-        if later.0 > 0 {
-            *self = later;
-        }
-    }
-
-    fn is_empty(&self) -> bool {
-        self.0 == 0
-    }
-
     fn print(&self) -> Value {
         self.0.print()
     }
@@ -63,10 +45,6 @@ pub(crate) struct HostAddress(pub(crate) String);
 impl Part for HostAddress {
     fn read(_: &Node, _: &Path<'_>, _: &mut Reader<'_>) -> Self {
         HostAddress::default()
-    }
-
-    fn merge_with(&mut self, later: Self) {
-        *self = later;
     }
 
     fn is_empty(&self) -> bool {
@@ -90,10 +68,6 @@ impl Part for Pairs {
 
     fn merge_with(&mut self, later: Self) {
         self.0.extend(later.0);
-    }
-
-    fn is_empty(&self) -> bool {
-        self.0.is_empty()
     }
 
     fn print(&self) -> Value {
@@ -131,10 +105,6 @@ impl Part for Environment {
         }
     }
 
-    fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
     fn print(&self) -> Value {
         self.0.print()
     }
@@ -152,10 +122,6 @@ impl Part for Extensions {
 
     fn merge_with(&mut self, later: Self) {
         merge_entries(&mut self.0, later.0);
-    }
-
-    fn is_empty(&self) -> bool {
-        self.0.is_empty()
     }
 
     fn print(&self) -> Value {
@@ -202,14 +168,6 @@ impl Part for External {
         }
     }
 
-    fn merge_with(&mut self, later: Self) {
-        *self = later;
-    }
-
-    fn is_empty(&self) -> bool {
-        !self.is_external
-    }
-
     fn print(&self) -> Value {
         Value::Bool(self.is_external)
     }
@@ -231,10 +189,6 @@ impl Part for BuildOrContext {
         self.0.merge_with(later.0);
     }
 
-    fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
     fn print(&self) -> Value {
         self.0.print()
     }
@@ -254,10 +208,6 @@ macro_rules! text_lists {
 
             fn merge_with(&mut self, later: Self) {
                 $merge(&mut self.0, later.0);
-            }
-
-            fn is_empty(&self) -> bool {
-                self.0.is_empty()
             }
 
             fn print(&self) -> Value {
@@ -352,10 +302,6 @@ impl Part for Ulimit {
         *self = later;
     }
 
-    fn is_empty(&self) -> bool {
-        false
-    }
-
     fn print(&self) -> Value {
         if self.is_single {
             return self.soft.print();
@@ -380,14 +326,6 @@ impl Part for DiscreteResource {
             kind: String::read_key(node, "kind", path, reader),
             value: i64::read_key(node, "value", path, reader),
         }
-    }
-
-    fn merge_with(&mut self, later: Self) {
-        *self = later;
-    }
-
-    fn is_empty(&self) -> bool {
-        false
     }
 
     fn print(&self) -> Value {
@@ -434,10 +372,6 @@ impl<T: Item> Part for Keyed<T> {
         let items = self.0.drain(..).chain(later.0);
         let items: BTreeMap<T::Key, T> = items.map(|item| (item.key(), item)).collect();
         self.0 = items.into_values().collect();
-    }
-
-    fn is_empty(&self) -> bool {
-        self.0.is_empty()
     }
 
     fn print(&self) -> Value {

@@ -8,15 +8,21 @@ use crate::value::{Entries, Key, Node, Path, Value};
 use crate::{Nanoseconds, units};
 
 /// A part of a stack file.
-pub(crate) trait Part: Default {
+pub(crate) trait Part: Default + PartialEq {
     /// Reads a value that is not null.
     fn read(node: &Node, path: &Path<'_>, reader: &mut Reader<'_>) -> Self;
 
-    /// Adds what a later file says.
-    fn merge_with(&mut self, later: Self);
+    /// Adds what a later file says. Most values are replaced, but not by an empty one: a later `false` changes nothing.
+    fn merge_with(&mut self, later: Self) {
+        if !later.is_empty() {
+            *self = later;
+        }
+    }
 
     /// True if `docker stack config` leaves the part out.
-    fn is_empty(&self) -> bool;
+    fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
 
     /// As `docker stack config` prints it.
     fn print(&self) -> Value;
@@ -116,16 +122,6 @@ impl Part for String {
         })
     }
 
-    fn merge_with(&mut self, later: Self) {
-        if !later.is_empty() {
-            *self = later;
-        }
-    }
-
-    fn is_empty(&self) -> bool {
-        str::is_empty(self)
-    }
-
     fn print(&self) -> Value {
         Value::Text(self.clone())
     }
@@ -138,15 +134,6 @@ impl Part for bool {
         }
         reader.mismatch(node, path, "bool");
         false
-    }
-
-    /// A later `false` changes nothing.
-    fn merge_with(&mut self, later: Self) {
-        *self |= later;
-    }
-
-    fn is_empty(&self) -> bool {
-        !self
     }
 
     fn print(&self) -> Value {
@@ -176,10 +163,6 @@ macro_rules! numbers {
                 }
             }
 
-            fn is_empty(&self) -> bool {
-                *self == 0 as $type
-            }
-
             fn print(&self) -> Value {
                 Value::$printed(self.to_string().parse().expect("a number is printed as one"))
             }
@@ -202,14 +185,6 @@ impl Part for Nanoseconds {
         })
     }
 
-    fn merge_with(&mut self, later: Self) {
-        self.0.merge_with(later.0);
-    }
-
-    fn is_empty(&self) -> bool {
-        self.0 == 0
-    }
-
     fn print(&self) -> Value {
         Value::Text(self.to_string())
     }
@@ -229,10 +204,6 @@ impl<T: Part> Part for Option<T> {
         }
     }
 
-    fn is_empty(&self) -> bool {
-        self.is_none()
-    }
-
     fn print(&self) -> Value {
         self.as_ref().map_or(Value::Null, Part::print)
     }
@@ -247,10 +218,6 @@ impl<T: Part> Part for Vec<T> {
 
     fn merge_with(&mut self, later: Self) {
         self.extend(later);
-    }
-
-    fn is_empty(&self) -> bool {
-        Vec::is_empty(self)
     }
 
     fn print(&self) -> Value {
@@ -281,10 +248,6 @@ impl<T: Part> Part for BTreeMap<String, T> {
         for (key, later) in later {
             self.entry(key).or_default().merge_with(later);
         }
-    }
-
-    fn is_empty(&self) -> bool {
-        BTreeMap::is_empty(self)
     }
 
     fn print(&self) -> Value {
