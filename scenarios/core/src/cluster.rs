@@ -44,6 +44,7 @@ pub use self::query::QueryError;
 pub use self::requests::Requests;
 pub use self::service::Service;
 pub use self::status::{NodeStatus, ServiceStatus, TaskStatus};
+use crate::scenario::commands_of;
 
 /// A span of whole seconds.
 #[must_use]
@@ -93,13 +94,13 @@ impl std::error::Error for NotReached {}
 /// Observes a run together with the cluster's own recorder.
 pub(crate) trait Watcher {
     /// A fact was recorded.
-    fn fact(&mut self, record: &FactRecord, recorder: &Recorder);
+    fn fact(&mut self, _record: &FactRecord, _recorder: &Recorder) {}
 
     /// An extended fact was recorded.
     fn extended_fact(&mut self, _record: &ExtendedRecord, _recorder: &Recorder) {}
 
     /// Nothing more happens at this instant. `client_ended` is true if a waiting docker client has finished.
-    fn instant_over(&mut self, time: SimTime, client_ended: bool, recorder: &Recorder, view: View<'_>);
+    fn instant_over(&mut self, _time: SimTime, _client_ended: bool, _recorder: &Recorder, _view: View<'_>) {}
 
     /// See [`Observer::silent_instant_over`].
     fn silent_instant_over(&mut self, _time: SimTime, _recorder: &Recorder, _view: View<'_>) {}
@@ -113,11 +114,7 @@ pub(crate) trait Watcher {
 /// Ignores everything.
 pub(crate) struct NoWatcher;
 
-impl Watcher for NoWatcher {
-    fn fact(&mut self, _record: &FactRecord, _recorder: &Recorder) {}
-
-    fn instant_over(&mut self, _time: SimTime, _client_ended: bool, _recorder: &Recorder, _view: View<'_>) {}
-}
+impl Watcher for NoWatcher {}
 
 /// Records first, because watchers read what was recorded.
 struct Watched<'a> {
@@ -161,11 +158,8 @@ impl Cluster {
 
     /// Wraps a simulation that has not started, and whose scripts have been played.
     pub(crate) fn around(simulation: Simulation, keep: Keep) -> Self {
-        let commands = simulation.view().setup().timeline.iter().map(|entry| match &entry.stimulus {
-            Stimulus::Commands { commands, .. } => commands.len(),
-            Stimulus::Fault(_) | Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => 0,
-        });
-        let commands = u32::try_from(commands.sum::<usize>()).expect("fewer than four billion commands");
+        let commands = commands_of(&simulation.view().setup().timeline).count();
+        let commands = u32::try_from(commands).expect("fewer than four billion commands");
         let recorder = Arc::new(Recorder::new(&simulation, keep));
         Cluster { simulation, recorder, commands, is_checked: false, invariants: Invariants::default() }
     }

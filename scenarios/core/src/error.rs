@@ -1,8 +1,6 @@
 //! Errors in scenario files: what is wrong, where, and how to fix it.
 //!
 //! Errors look like those of a compiler: location, problem, the line with a caret, help.
-mod width;
-
 use std::borrow::Cow;
 use std::fmt;
 
@@ -207,9 +205,20 @@ impl From<ScenarioError> for ScenarioErrors {
     }
 }
 
+/// The name of a character that looks like a plain space or like nothing.
+fn invisible(c: char) -> Option<&'static str> {
+    Some(match c {
+        '\u{a0}' | '\u{2007}' | '\u{202f}' => "a no-break space",
+        '\u{2000}'..='\u{2006}' | '\u{2008}'..='\u{200a}' => "a special space",
+        '\u{200b}' | '\u{2060}' | '\u{feff}' => "a space without width",
+        '\u{ad}' => "an invisible hyphen",
+        _ => return None,
+    })
+}
+
 /// The first invisible character of a line, with its name and code point.
 pub(crate) fn invisible_character(line: &str) -> Option<String> {
-    let (c, name) = line.chars().find_map(|c| Some((c, width::invisible(c)?)))?;
+    let (c, name) = line.chars().find_map(|c| Some((c, invisible(c)?)))?;
     Some(format!("{name} (U+{:04X})", u32::from(c)))
 }
 

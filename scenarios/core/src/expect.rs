@@ -191,6 +191,15 @@ impl ManagerCondition {
             (false, false) => ManagerCondition::Unreachable,
         }
     }
+
+    /// Docker's word for it.
+    pub(crate) fn word(self) -> &'static str {
+        match self {
+            ManagerCondition::Leader => "Leader",
+            ManagerCondition::Reachable => "Reachable",
+            ManagerCondition::Unreachable => "Unreachable",
+        }
+    }
 }
 
 /// A condition on a task.

@@ -3,9 +3,9 @@
 //! Before a run, only the services that exist from the start or that the timeline creates are known, and the largest number of their replicas.
 use sim_core::internal::created_services;
 use sim_core::model::command::{DockerCommand, ServiceCommand, ServiceCreate, SpecChange};
-use sim_core::model::setup::Stimulus;
 use sim_core::model::{ExplainRequest, ServiceMode, Slot};
 
+use crate::scenario::commands_of;
 use crate::{Scenario, suggest};
 
 /// A task that cannot exist in the scenario.
@@ -74,21 +74,18 @@ impl Scenario {
                 ServiceMode::ReplicatedJob { .. } | ServiceMode::GlobalJob => return None,
             });
         }
-        for entry in &self.setup.timeline {
-            let Stimulus::Commands { commands, .. } = &entry.stimulus else { continue };
-            for command in commands {
-                let DockerCommand::Service(command) = &*command.command else { continue };
-                if let ServiceCommand::Scale { replicas, .. } = command {
-                    let own = replicas.iter().filter(|(name, _)| may_be(name));
-                    most = own.fold(most, |most, (_, replicas)| most.max(*replicas));
-                }
-                if let ServiceCommand::Update { service: name, changes, .. } = command
-                    && may_be(name)
-                {
-                    for change in changes {
-                        let SpecChange::Replicas(replicas) = change else { continue };
-                        most = most.max(*replicas);
-                    }
+        for command in commands_of(&self.setup.timeline) {
+            let DockerCommand::Service(command) = command else { continue };
+            if let ServiceCommand::Scale { replicas, .. } = command {
+                let own = replicas.iter().filter(|(name, _)| may_be(name));
+                most = own.fold(most, |most, (_, replicas)| most.max(*replicas));
+            }
+            if let ServiceCommand::Update { service: name, changes, .. } = command
+                && may_be(name)
+            {
+                for change in changes {
+                    let SpecChange::Replicas(replicas) = change else { continue };
+                    most = most.max(*replicas);
                 }
             }
         }
@@ -111,10 +108,6 @@ impl Scenario {
     fn creations(&self) -> impl Iterator<Item = &ServiceCreate> {
         let existing = self.setup.initial.existing.services.iter();
         let existing = existing.flat_map(|service| std::iter::once(&service.create).chain(&service.previous));
-        let commands = self.setup.timeline.iter().flat_map(|entry| match &entry.stimulus {
-            Stimulus::Commands { commands, .. } => &commands[..],
-            Stimulus::Fault(_) | Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => &[],
-        });
-        existing.chain(commands.flat_map(|command| created_services(&command.command)))
+        existing.chain(commands_of(&self.setup.timeline).flat_map(created_services))
     }
 }

@@ -106,13 +106,9 @@ pub(crate) fn parse(
     check_compose(&root, source)?;
     mistakes.errors = complete(&mut root);
     let file = ScenarioFile::read(root, &mut mistakes);
-    match file {
-        Some(mut file) if mistakes.errors.is_empty() => {
-            file.cluster.value.name_platforms();
-            Ok(file)
-        }
-        _ => Err(ScenarioErrors::new(mistakes.errors)),
-    }
+    let mut file = mistakes.finish(file)?;
+    file.cluster.value.name_platforms();
+    Ok(file)
 }
 
 /// The unknown keys and the values of the wrong type in the tree of a scenario file.
@@ -130,10 +126,8 @@ pub fn tree(text: &str, source: &SourceText<'_>) -> Result<YamlNode, ScenarioErr
 /// A single fault or traffic source of a timeline.
 pub(crate) fn table<T: FromNode>(text: &str, source: &SourceText<'_>) -> Result<Spanned<T>, ScenarioErrors> {
     let mut mistakes = Mistakes::new(source);
-    match Spanned::read(tree(text, source)?, &mut mistakes) {
-        Some(table) if mistakes.errors.is_empty() => Ok(table),
-        _ => Err(ScenarioErrors::new(mistakes.errors)),
-    }
+    let table = Spanned::read(tree(text, source)?, &mut mistakes);
+    mistakes.finish(table)
 }
 
 /// The top-level keys of a file. None if it is not YAML.

@@ -35,8 +35,9 @@ use stacks::Client;
 pub(crate) use self::cluster::FIRST_ADDRESS;
 pub(crate) use self::faults::ResolvedFaults;
 use self::names::PlaceNames;
-use self::reader::{Pointer, Reader, number};
+use self::reader::{Reader, number};
 pub(crate) use self::scripts::{Script, ScriptEntry, Scripts};
+pub(crate) use self::timeline::selected;
 use self::timeline::{KnownServices, ResolvedTimeline};
 use crate::error::{NameKind, Problem, ScenarioErrors};
 use crate::file::ScenarioFile;
@@ -69,15 +70,16 @@ pub(crate) fn resolve(
         }
     };
     reader.parameters = parameters::resolve(&mut reader, &file.params, &options.sets);
-    let root = Pointer::default();
-    let name = reader.given(&file.name, &root.key("name"), Reader::plain_name).unwrap_or_default();
-    let about = reader.given(&file.about, &root.key("about"), Reader::text).unwrap_or_default();
-    let seed = reader.given(&file.seed, &root.key("seed"), number("seed", u64::MAX));
+    let name = reader.given(&file.name, "name", Reader::plain_name).unwrap_or_default();
+    let about = reader.given(&file.about, "about", Reader::text).unwrap_or_default();
+    let seed = reader.given(&file.seed, "seed", number("seed", u64::MAX));
     let settings = settings::resolve(&mut reader, file.cluster.value.settings.as_ref(), &options.sets);
     reader.extensions.annex = kubernetes::resolve(&mut reader, file.kubernetes.as_ref(), &options.sets);
-    let mut cluster = cluster::resolve(&mut reader, &file.cluster, &settings.settings);
+    let mut cluster =
+        reader.within("cluster", |reader| cluster::resolve(reader, &file.cluster, &settings.settings));
     settings.networks.keep(&mut reader, &cluster);
-    let existing = existing::resolve(&mut reader, &file.cluster.value, &cluster.names);
+    let existing =
+        reader.within("cluster", |reader| existing::resolve(reader, &file.cluster.value, &cluster.names));
     let mut calls = server::Calls::default();
     let mut images = images::resolve(&mut reader, &file.images, settings.image, &cluster.names, &mut calls);
     let calls_count = calls.traffic.len();
@@ -90,10 +92,8 @@ pub(crate) fn resolve(
     let expectations = expectations::resolve(&mut reader, expect, &cluster, &timeline);
     let last = expectations.iter().filter_map(|expectation| expectation.when.last()).max();
     let last = last.unwrap_or(SimTime::ZERO).max(timeline.last).max(end_of_scripts);
-    let until = reader
-        .given(&file.until, &root.key("until"), Reader::time)
-        .unwrap_or(last + AFTERWARDS)
-        .max(end_of_scripts);
+    let until =
+        reader.given(&file.until, "until", Reader::time).unwrap_or(last + AFTERWARDS).max(end_of_scripts);
     if matches!(scripts, Scripts::Played { .. }) {
         check_times(&mut reader, until, &timeline.times, &expectations);
     }
@@ -147,7 +147,8 @@ pub(crate) fn only_images(
     let mut reader = Reader::new(source);
     reader.parameters = parameters::resolve(&mut reader, &file.params, &[]);
     let settings = settings::resolve(&mut reader, file.cluster.value.settings.as_ref(), &[]);
-    let cluster = cluster::resolve(&mut reader, &file.cluster, &settings.settings);
+    let cluster =
+        reader.within("cluster", |reader| cluster::resolve(reader, &file.cluster, &settings.settings));
     reader.extensions = std::mem::take(extensions);
     let calls = &mut server::Calls::default();
     let images = images::resolve(&mut reader, &file.images, settings.image, &cluster.names, calls);
@@ -163,7 +164,7 @@ pub(crate) fn fault(text: &str, setup: &Setup) -> Result<ResolvedFaults, Scenari
     let mut reader = Reader::new(&source);
     reader.extensions.networking.clone_from(&setup.extensions().networking);
     reader.extensions.init_networking.clone_from(&setup.extensions().init_networking);
-    let faults = faults::resolve(&mut reader, &file, &PlaceNames::of(setup), &Pointer::default());
+    let faults = faults::resolve(&mut reader, &file, &PlaceNames::of(setup));
     infrastructure::check_data_path_ports(&mut reader);
     faults.filter(|_| reader.errors.is_empty()).ok_or_else(|| ScenarioErrors::new(reader.errors))
 }
@@ -181,7 +182,7 @@ pub(crate) fn traffic(
     let file = parse::table(&text, &source)?;
     let mut reader = Reader::new(&source);
     reader.extensions.proxies.clone_from(&setup.extensions().proxies);
-    let read = traffic::source(&mut reader, &file, &PlaceNames::of(setup), &Pointer::default());
+    let read = traffic::source(&mut reader, &file, &PlaceNames::of(setup));
     let Some((mut traffic, target)) = read else { return Err(ScenarioErrors::new(reader.errors)) };
     let services = || objects.services().map(|(_, service)| service);
     let known = services().map(|service| service.name.clone()).collect();

@@ -3,7 +3,8 @@ use std::collections::BTreeMap;
 
 use reports::ScenarioInfo;
 use sim_core::kernel::SimTime;
-use sim_core::model::{CommandId, Setup};
+use sim_core::model::setup::{Stimulus, TimelineEntry};
+use sim_core::model::{CommandId, DockerCommand, Setup};
 
 use crate::error::Location;
 use crate::expect::{ExpectationSubject, ExtendedCondition, When};
@@ -103,4 +104,13 @@ pub fn describe(scenario: &Scenario, label: &str) -> ScenarioInfo {
         params: scenario.parameters.clone().into_iter().collect(),
         command_names: names.flat_map(|(name, ids)| ids.iter().map(|id| (*id, name.clone()))).collect(),
     }
+}
+
+/// The docker commands of a timeline, in order.
+pub(crate) fn commands_of(timeline: &[TimelineEntry]) -> impl Iterator<Item = &DockerCommand> {
+    let commands = timeline.iter().flat_map(|entry| match &entry.stimulus {
+        Stimulus::Commands { commands, .. } => &commands[..],
+        Stimulus::Fault(_) | Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => &[],
+    });
+    commands.map(|client| &*client.command)
 }

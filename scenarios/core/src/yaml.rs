@@ -48,6 +48,20 @@ pub enum YamlValue {
     Table(YamlEntries),
 }
 
+impl YamlNode {
+    /// The value of a key, if this is a table that has it.
+    pub fn get(&self, key: &str) -> Option<&YamlNode> {
+        let YamlValue::Table(entries) = &self.value else { return None };
+        entries.iter().find(|(name, _)| name.value == key).map(|(_, value)| value)
+    }
+
+    /// The same, or the item at an index of a list.
+    pub fn child(&self, key: &str) -> Option<&YamlNode> {
+        let YamlValue::List(items) = &self.value else { return self.get(key) };
+        items.get(key.parse::<usize>().ok()?)
+    }
+}
+
 /// An error in a document, and its place.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct YamlError {
@@ -157,17 +171,11 @@ enum OpenKind {
     },
 }
 
-/// A value that aliases can refer to.
-#[derive(Debug)]
-struct Anchored {
-    node: YamlNode,
-    size: Size,
-}
-
 #[derive(Debug)]
 struct Builder {
     open: Vec<Open>,
-    anchors: BTreeMap<usize, Anchored>,
+    /// The values that aliases can refer to.
+    anchors: BTreeMap<usize, (YamlNode, Size)>,
     /// The values that were copied for anchors and for aliases, and the bytes of both.
     anchored: Budget,
     aliased: Budget,
@@ -215,16 +223,15 @@ impl Builder {
                 self.complete(Spanned { value, at: open.at }, open.anchor, open.size)
             }
             Event::Alias(id) => {
-                let Some(anchored) = self.anchors.get(&id) else {
+                let Some(&(ref anchored, size)) = self.anchors.get(&id) else {
                     return Err(too_complex(at, "an alias refers to a value that contains it"));
                 };
-                let size = anchored.size;
                 self.aliased.spend(size.values).map_err(|Exceeded { limit, .. }| {
                     too_complex(at, format!("aliases expand to more than {} values", limit.max))
                 })?;
                 self.copied_text.spend(size.bytes).map_err(|exceeded| too_complex(at, exceeded))?;
-                let at = YamlPosition { is_block: anchored.node.at.is_block, ..at };
-                let node = Spanned { value: anchored.node.value.clone(), at };
+                let at = YamlPosition { is_block: anchored.at.is_block, ..at };
+                let node = Spanned { value: anchored.value.clone(), at };
                 self.complete(node, 0, size)
             }
             _ => Ok(None),
@@ -249,7 +256,7 @@ impl Builder {
         if anchor > 0 {
             let spent = self.anchored.spend(size.values).and(self.copied_text.spend(size.bytes));
             spent.map_err(|exceeded| too_complex(node.at, exceeded))?;
-            self.anchors.insert(anchor, Anchored { node: node.clone(), size });
+            self.anchors.insert(anchor, (node.clone(), size));
         }
         if self.open.len() + size.depth > DEPTH_MAX {
             return Err(too_deep(node.at));

@@ -1,8 +1,8 @@
 //! Turns the text of a mission into a [`Mission`], without simulating anything.
 use scenarios_core::internal::{
-    FromNode, Mistakes, NameList, SourceText, Spanned, YamlNode, YamlPosition, YamlText, YamlValue, tree,
+    FromNode, Mistakes, NameList, SourceText, Spanned, YamlNode, YamlPosition, YamlText, tree,
 };
-use scenarios_core::{Problem, ScenarioError, ScenarioErrors, limits, suggest, text_of, units};
+use scenarios_core::{Problem, ScenarioErrors, limits, suggest, text_of, units};
 use sim_core::kernel::{SimDuration, SimTime};
 
 use super::{Check, Goal, Mission, Output, Probe, RUNS, Start, Step, VIEWS, letter};
@@ -14,18 +14,14 @@ const ANSWERS: std::ops::RangeInclusive<usize> = 2..=9;
 pub(super) fn mission(text: &str, file_name: &str) -> Result<Mission, ScenarioErrors> {
     let text = text_of(text.as_bytes(), file_name)?;
     let source = SourceText::new(file_name, &text);
-    let mut reader = Reader { source: &source, mistakes: Mistakes::new(&source) };
+    let mut reader = Reader { mistakes: Mistakes::new(&source) };
     let file = MissionFile::read(tree(&text, &source)?, &mut reader.mistakes);
     let mission = file.map(|file| reader.mission(file, (file_name.to_owned(), text.clone())));
-    match mission {
-        Some(mission) if reader.mistakes.errors.is_empty() => Ok(mission),
-        _ => Err(ScenarioErrors::new(reader.mistakes.errors)),
-    }
+    reader.mistakes.finish(mission)
 }
 
 /// Collects errors. What is wrong is replaced by a default, and the result is only used if nothing was.
 pub(super) struct Reader<'a> {
-    source: &'a SourceText<'a>,
     mistakes: Mistakes<'a>,
 }
 
@@ -39,11 +35,7 @@ fn words(text: &YamlText) -> String {
 
 impl Reader<'_> {
     pub(super) fn fail(&mut self, at: YamlPosition, problem: Problem, help: impl Into<String>) {
-        self.mistakes.errors.push(ScenarioError {
-            at: self.source.location(at, ""),
-            problem,
-            help: help.into(),
-        });
+        self.mistakes.add(at, problem, help);
     }
 
     pub(super) fn invalid(&mut self, text: &YamlText, what: &'static str, help: impl Into<String>) {
@@ -201,7 +193,7 @@ impl Reader<'_> {
             self.fail(expect.at, Problem::Contradiction("nothing is checked here"), help);
         }
         self.few(expect.at, expect.value.len() + file.kubernetes.len());
-        let is_probe = |node: &YamlNode| matches!(&node.value, YamlValue::Table(entries) if entries.iter().any(|(key, _)| key.value == "run"));
+        let is_probe = |node: &YamlNode| node.get("run").is_some();
         let (probes, expectations): (Vec<_>, _) = expect.value.into_iter().partition(is_probe);
         let probes = probes.into_iter().filter_map(|node| self.probe(node)).collect();
         Check { say: words(&file.say), expectations, probes, claims: self.claims(file.kubernetes) }

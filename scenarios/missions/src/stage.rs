@@ -214,14 +214,7 @@ impl<'a> Stage<'a> {
 fn place_of(root: &YamlNode, pointer: &str) -> YamlPosition {
     let mut node = root;
     for part in pointer.split('/').skip(1).map(|part| part.replace("~1", "/").replace("~0", "~")) {
-        let next = match &node.value {
-            YamlValue::Table(entries) => {
-                entries.iter().find(|(key, _)| key.value == part).map(|(_, value)| value)
-            }
-            YamlValue::List(items) => part.parse().ok().and_then(|index: usize| items.get(index)),
-            YamlValue::Empty | YamlValue::Text(_) => None,
-        };
-        let Some(next) = next else { break };
+        let Some(next) = node.child(&part) else { break };
         node = next;
     }
     node.at

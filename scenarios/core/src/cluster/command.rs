@@ -3,7 +3,6 @@ use std::cell::Cell;
 use std::fmt;
 use std::sync::Arc;
 
-use sim_core::View;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::details::CommandDetails;
 use sim_core::model::setup::{ClientCommand, Stimulus};
@@ -81,15 +80,21 @@ struct Awaited {
 
 impl Watcher for Awaited {
     fn fact(&mut self, record: &FactRecord, _recorder: &Recorder) {
-        if let Fact::Answer { command, exit, stdout, stderr, took } = &record.fact
-            && *command == self.command
-        {
-            let (stdout, stderr) = (stdout.to_string(), stderr.to_string());
-            self.output = Some(CommandOutput { exit: *exit, stdout, stderr, took: *took });
+        if let Some(output) = answer_in(record, self.command) {
+            self.output = Some(output);
         }
     }
+}
 
-    fn instant_over(&mut self, _time: SimTime, _client_ended: bool, _recorder: &Recorder, _view: View<'_>) {}
+/// What a command printed, if this fact is its answer.
+fn answer_in(record: &FactRecord, command: CommandId) -> Option<CommandOutput> {
+    let Fact::Answer { command: of, exit, stdout, stderr, took } = &record.fact else { return None };
+    (*of == command).then(|| CommandOutput {
+        exit: *exit,
+        stdout: stdout.to_string(),
+        stderr: stderr.to_string(),
+        took: *took,
+    })
 }
 
 impl Cluster {
@@ -240,16 +245,7 @@ impl Cluster {
     /// The answer to a command that was sent at this time, if it has come. The cluster must keep its facts.
     #[must_use]
     pub fn answer_to(&self, command: CommandId, sent: SimTime) -> Option<CommandOutput> {
-        self.facts_since(sent).iter().find_map(|record| {
-            let Fact::Answer { command: of, exit, stdout, stderr, took } = &record.fact else { return None };
-            let output = || CommandOutput {
-                exit: *exit,
-                stdout: stdout.to_string(),
-                stderr: stderr.to_string(),
-                took: *took,
-            };
-            (*of == command).then(output)
-        })
+        self.facts_since(sent).iter().find_map(|record| answer_in(record, command))
     }
 
     /// The errors, changes and log lines of a command as values. Empty until it has been answered.
@@ -277,10 +273,8 @@ impl Cluster {
         command: DockerCommand,
     ) -> Result<CommandOutput, CommandFailure> {
         let client = self.next_command(line, command);
-        let id = client.id;
-        let mut awaited = Awaited { command: id, output: None };
-        let stimulus = Stimulus::Commands { host, commands: vec![client] };
-        self.watched(&mut awaited, |simulation, observer| simulation.stimulate(stimulus, observer));
+        let mut awaited = Awaited { command: client.id, output: None };
+        self.enter(Stimulus::Commands { host, commands: vec![client] }, &mut awaited);
         let end = self.now() + ANSWER_TIMEOUT;
         while awaited.output.is_none() && self.now() < end {
             self.run_next_instant(end, &mut awaited);

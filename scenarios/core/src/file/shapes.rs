@@ -1,5 +1,5 @@
 //! Converts the values of a YAML document into the types of a scenario file, and records every value of the wrong type.
-use crate::error::{Problem, ScenarioError};
+use crate::error::{Problem, ScenarioError, ScenarioErrors};
 use crate::source::SourceText;
 use crate::suggest;
 use crate::yaml::{self, Spanned, YamlEntries, YamlNode, YamlPosition, YamlValue};
@@ -72,12 +72,17 @@ impl<'a> Mistakes<'a> {
         Mistakes { source, errors: Vec::new() }
     }
 
-    fn add(&mut self, at: YamlPosition, problem: Problem, help: String) {
-        self.errors.push(ScenarioError { at: self.source.location(at, ""), problem, help });
+    pub fn add(&mut self, at: YamlPosition, problem: Problem, help: impl Into<String>) {
+        self.errors.push(ScenarioError { at: self.source.location(at, ""), problem, help: help.into() });
+    }
+
+    /// What was read, which only counts if there were no errors.
+    pub fn finish<T>(self, read: Option<T>) -> Result<T, ScenarioErrors> {
+        read.filter(|_| self.errors.is_empty()).ok_or_else(|| ScenarioErrors::new(self.errors))
     }
 
     fn wrong_shape(&mut self, at: YamlPosition, expected: &str) {
-        let help = yaml::hints::of_text(self.source.written(at), |_| true).to_owned();
+        let help = yaml::hints::of_text(self.source.written(at), |_| true);
         self.add(at, Problem::WrongShape { expected: expected.to_owned() }, help);
     }
 

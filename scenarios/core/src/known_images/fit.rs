@@ -79,9 +79,8 @@ impl KnownImage {
         for variant in self.variants(usage).into_iter().filter_map(|variant| variant.get("image")) {
             merge(&mut keys, variant);
         }
-        let data = &keys["data"];
-        let paths: Vec<&str> = texts(data.get("paths").unwrap_or(&data["volumes"])).collect();
-        let moves_data = usage.containers().any(|container| may_move_data(container, &paths, data));
+        let paths = data_paths(&keys);
+        let moves_data = usage.containers().any(|container| may_move_data(container, &paths, &keys["data"]));
         let moves_ports = usage.containers().any(|container| may_move_ports(container, &paths));
         if moves_data && !keeps_data {
             keys["data"] = json!({ "paths": [], "volumes": keys["data"]["volumes"] });
@@ -103,34 +102,35 @@ impl KnownImage {
     /// True if the image keeps data, wherever the settings of a service move it.
     #[must_use]
     pub fn keeps_data(&self, service: &ServiceSpec) -> bool {
-        let usage =
-            Usage { tag: tag_of(&service.task.container.image), is_version: true, services: &[service] };
-        let data = &self.keys(&usage, true)["data"];
-        texts(data.get("paths").unwrap_or(&data["volumes"])).next().is_some()
+        !data_paths(&self.keys_for(service)).is_empty()
+    }
+
+    /// Its keys for one service, with all that is known about its data.
+    fn keys_for(&self, service: &ServiceSpec) -> Value {
+        self.keys(
+            &Usage { tag: tag_of(&service.task.container.image), is_version: true, services: &[service] },
+            true,
+        )
     }
 
     /// True if nothing suggests that a service listens elsewhere than the image does, so that its health check works.
     #[must_use]
     pub fn has_usual_ports(&self, service: &ServiceSpec) -> bool {
-        let container = &service.task.container;
-        let keys =
-            self.keys(&Usage { tag: tag_of(&container.image), is_version: true, services: &[service] }, true);
-        let paths: Vec<&str> = texts(keys["data"].get("paths").unwrap_or(&keys["data"]["volumes"])).collect();
+        let keys = self.keys_for(service);
         let usual: Vec<&str> = texts(&keys["server"]["ports"]).collect();
         let mut published = service.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
-        !may_move_ports(container, &paths)
+        !may_move_ports(&service.task.container, &data_paths(&keys))
             && (usual.is_empty()
                 || published.all(|port| usual.contains(&port.target_port.to_string().as_str())))
     }
 
     /// Why what is known about its data does not apply to all of its services. None if it does, or if it has no data.
     pub(super) fn why_data_is_left_out(&self, usage: &Usage<'_>) -> Option<String> {
-        let has_paths = |data: &Value| texts(data.get("paths").unwrap_or(&data["volumes"])).next().is_some();
         let keys = self.keys(usage, true);
-        if !has_paths(&keys["data"]) {
+        if data_paths(&keys).is_empty() {
             return None;
         }
-        if !has_paths(&self.keys(usage, false)["data"]) {
+        if data_paths(&self.keys(usage, false)).is_empty() {
             return Some("data not applied: its settings may move it to another mount".to_owned());
         }
         let commands: Vec<String> = texts(&keys["data"]["commands"]).map(str::to_owned).collect();
@@ -141,6 +141,11 @@ impl KnownImage {
         let first = reports::on_one_line(others.first()?);
         Some(format!("data not applied to {first}{more}: another entry point or command"))
     }
+}
+
+/// The folders in which an image with these keys keeps its data.
+fn data_paths(keys: &Value) -> Vec<&str> {
+    texts(keys["data"].get("paths").unwrap_or(&keys["data"]["volumes"])).collect()
 }
 
 /// Replaces values. Tables are merged key by key.

@@ -3,12 +3,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 use sim_core::model::command::{ServiceCommand, StackCommand};
-use sim_core::model::setup::{Stimulus, image_name};
+use sim_core::model::setup::image_name;
 use sim_core::model::{DockerCommand, ServiceSpec, Setup};
 
 use super::fit::Usage;
 use super::{KnownImage, all, of_reference, tag_of};
 use crate::error::{Problem, ScenarioError};
+use crate::scenario::commands_of;
 use crate::source::SourceText;
 use crate::suggest;
 use crate::yaml::{Spanned, YamlEntries, YamlNode, YamlPosition, YamlValue};
@@ -22,11 +23,11 @@ pub(crate) fn expand(
     services: &[ServiceSpec],
 ) -> Vec<ScenarioError> {
     let mut errors = Vec::new();
-    let parameters = field(root, "params").cloned().unwrap_or_default();
+    let parameters = root.get("params").cloned().unwrap_or_default();
     let YamlValue::Table(top) = &mut root.value else { return errors };
     let images = top.iter_mut().find(|(key, _)| key.value == "images").map(|(_, images)| &mut images.value);
     let Some(YamlValue::Table(entries)) = images else { return errors };
-    if entries.iter().all(|(_, entry)| field(entry, "like").is_none()) {
+    if entries.iter().all(|(_, entry)| entry.get("like").is_none()) {
         return errors;
     }
     let listed: BTreeSet<String> = entries.iter().map(|(key, _)| key.value.clone()).collect();
@@ -44,7 +45,7 @@ pub(crate) fn expand(
     }
     let mut copies = Vec::new();
     for (key, entry) in entries.iter_mut() {
-        let Some(Spanned { value: YamlValue::Text(like), at }) = field(entry, "like").cloned() else {
+        let Some(Spanned { value: YamlValue::Text(like), at }) = entry.get("like").cloned() else {
             continue;
         };
         let like = with_parameters(&like, &parameters, sets);
@@ -62,7 +63,7 @@ pub(crate) fn expand(
             });
             continue;
         };
-        let keeps_data = field(entry, "data").is_some();
+        let keeps_data = entry.get("data").is_some();
         let mut users = users.remove(key.value.as_str()).unwrap_or_default();
         let keys = |reference: &str, services: &[&ServiceSpec]| {
             let is_same_image = of_reference(reference).is_some_and(|own| own.name() == known.name());
@@ -103,15 +104,10 @@ pub fn services_of(setup: &Setup) -> Vec<ServiceSpec> {
     }
     let position = |(index, spec): (usize, &ServiceSpec)| (spec.annotations.name.clone(), index);
     let mut latest: BTreeMap<String, usize> = specs.iter().enumerate().map(position).collect();
-    for entry in &setup.timeline {
-        let Stimulus::Commands { commands, .. } = &entry.stimulus else { continue };
-        for command in commands {
-            for spec in
-                specs_after(&command.command, &|name| latest.get(name).map(|index| specs[*index].clone()))
-            {
-                latest.insert(spec.annotations.name.clone(), specs.len());
-                specs.push(spec);
-            }
+    for command in commands_of(&setup.timeline) {
+        for spec in specs_after(command, &|name| latest.get(name).map(|index| specs[*index].clone())) {
+            latest.insert(spec.annotations.name.clone(), specs.len());
+            specs.push(spec);
         }
     }
     specs
@@ -138,11 +134,6 @@ fn specs_after(command: &DockerCommand, before: &dyn Fn(&str) -> Option<ServiceS
     }
 }
 
-fn field<'a>(table: &'a YamlNode, name: &str) -> Option<&'a YamlNode> {
-    let YamlValue::Table(entries) = &table.value else { return None };
-    entries.iter().find(|(key, _)| key.value == name).map(|(_, value)| value)
-}
-
 /// The value of the parameter, if the text is one.
 fn with_parameters(text: &str, parameters: &YamlNode, sets: &[(String, String)]) -> String {
     let Some((before, (name, after))) =
@@ -151,7 +142,8 @@ fn with_parameters(text: &str, parameters: &YamlNode, sets: &[(String, String)])
         return text.to_owned();
     };
     let set = sets.iter().rfind(|(known, _)| known == name).map(|(_, value)| value);
-    let given = field(parameters, name)
+    let given = parameters
+        .get(name)
         .and_then(|node| if let YamlValue::Text(value) = &node.value { Some(value) } else { None });
     set.or(given).map_or_else(|| text.to_owned(), |value| format!("{before}{value}{after}"))
 }

@@ -39,16 +39,7 @@ pub fn completions(line: &str, objects: &ObjectIndex) -> Vec<String> {
 #[must_use]
 pub fn words(objects: &ObjectIndex) -> Vec<String> {
     const NAMES_MAX: usize = 500;
-    let mut words: BTreeSet<String> =
-        commands::names().chain(commands::KUBERNETES_WORDS).map(str::to_owned).collect();
-    let mut paths = vec![Vec::new()];
-    while let Some(path) = paths.pop() {
-        for word in docker::next_words(&path) {
-            if !word.starts_with('-') {
-                paths.push([&path[..], std::slice::from_ref(&word)].concat());
-            }
-            words.insert(word);
-        }
-    }
+    let mut words: BTreeSet<String> = super::grammar::grammar().into_values().flatten().collect();
+    words.extend(commands::KUBERNETES_WORDS.map(str::to_owned));
     words.into_iter().chain(names(objects).take(NAMES_MAX).collect::<BTreeSet<_>>()).collect()
 }

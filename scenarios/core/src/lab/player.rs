@@ -8,9 +8,7 @@ use reports::ScenarioInfo;
 use reports::locale::Locale;
 use sim_core::Simulation;
 use sim_core::kernel::SimTime;
-use sim_core::model::setup::{
-    Exchange, HostSetup, ScriptSource, ShellSession, Stimulus, SwarmPart, TimelineEntry,
-};
+use sim_core::model::setup::{Exchange, HostSetup, ScriptSource, ShellSession, Stimulus, SwarmPart};
 use sim_core::model::{HostId, ObjectId, Setup, ZoneId};
 use sim_core::record::Keep;
 use stacks::{Client, FileError};
@@ -18,7 +16,7 @@ use stacks::{Client, FileError};
 use super::action::{Action, Performed, Workbench};
 use super::shell::{MissingHost, Shell};
 use super::statements;
-use crate::resolve::Script;
+use crate::resolve::{Script, selected};
 use crate::{Cluster, Scenario};
 
 /// A shell with its own cluster, and everything that it has done.
@@ -216,20 +214,6 @@ fn without_scripts(setup: &Setup, source: &ScriptSource) -> Setup {
         }
     }
     base
-}
-
-/// The entries with these indices, in this order. The end of a fault must come with its beginning.
-fn selected(timeline: &[TimelineEntry], order: &[usize]) -> Vec<TimelineEntry> {
-    let places: BTreeMap<usize, usize> =
-        order.iter().enumerate().map(|(place, index)| (*index, place)).collect();
-    let moved = |index: &usize| {
-        let mut entry = timeline[*index].clone();
-        if let Stimulus::Healing { of, .. } = &mut entry.stimulus {
-            *of = places[&*of];
-        }
-        entry
-    };
-    order.iter().map(moved).collect()
 }
 
 impl Workbench for OwnBench {

@@ -4,7 +4,7 @@ use std::num::{NonZeroU16, NonZeroU32};
 use sim_core::model::TransportProtocol;
 use sim_core::model::setup::{ClientNetwork, SynRetransmission};
 
-use super::reader::{Pointer, Read, Reader, position, positive, word};
+use super::reader::{Read, Reader, position, positive, word};
 use crate::file::{CallFile, TrafficFile, YamlText};
 
 /// Maximum number of source addresses. More behave like the default.
@@ -18,33 +18,23 @@ pub(super) fn of_source(
     name: &str,
     file: &TrafficFile,
     protocol: TransportProtocol,
-    pointer: &Pointer,
 ) {
     let inside = file.from.as_ref().map(|_| "with `from`, each task has one address and fresh ports");
     let count = positive("number of addresses", ADDRESSES_MAX);
-    let addresses =
-        allowed(reader, &file.addresses, "addresses", inside, pointer, count).and_then(NonZeroU32::new);
+    let addresses = allowed(reader, &file.addresses, "addresses", inside, count).and_then(NonZeroU32::new);
     let count = positive("number of ports", u64::from(u16::MAX));
-    let ports =
-        allowed(reader, &file.source_ports, "source_ports", inside.or(only_tcp(protocol)), pointer, count);
-    let mut network = with_retransmission(reader, &file.retransmission, protocol, pointer);
+    let ports = allowed(reader, &file.source_ports, "source_ports", inside.or(only_tcp(protocol)), count);
+    let mut network = with_retransmission(reader, &file.retransmission, protocol);
     // Only clients that share an address run out of ports.
     network.addresses = addresses.or(ports.map(|_| NonZeroU32::MIN));
     network.source_ports = ports.and_then(|ports| NonZeroU16::new(u16::try_from(ports).ok()?));
-    network.address =
-        allowed(reader, &file.client_ip, "client_ip", inside, pointer, super::cluster::read_address);
+    network.address = allowed(reader, &file.client_ip, "client_ip", inside, super::cluster::read_address);
     keep(reader, name, network);
 }
 
 /// Reads the keys of a call into the extensions.
-pub(super) fn of_call(
-    reader: &mut Reader<'_>,
-    name: &str,
-    file: &CallFile,
-    protocol: TransportProtocol,
-    pointer: &Pointer,
-) {
-    let network = with_retransmission(reader, &file.retransmission, protocol, pointer);
+pub(super) fn of_call(reader: &mut Reader<'_>, name: &str, file: &CallFile, protocol: TransportProtocol) {
+    let network = with_retransmission(reader, &file.retransmission, protocol);
     keep(reader, name, network);
 }
 
@@ -52,12 +42,11 @@ fn with_retransmission(
     reader: &mut Reader<'_>,
     text: &Option<YamlText>,
     protocol: TransportProtocol,
-    pointer: &Pointer,
 ) -> ClientNetwork {
     let kernel = word("retransmission schedule", KERNELS);
     let mut network = ClientNetwork::default();
     network.retransmission =
-        allowed(reader, text, "retransmission", only_tcp(protocol), pointer, kernel).unwrap_or_default();
+        allowed(reader, text, "retransmission", only_tcp(protocol), kernel).unwrap_or_default();
     network
 }
 
@@ -71,11 +60,10 @@ fn allowed<T>(
     text: &Option<YamlText>,
     key: &str,
     objection: Option<&'static str>,
-    pointer: &Pointer,
     read: impl Read<T>,
 ) -> Option<T> {
-    let Some(reason) = objection else { return reader.given(text, &pointer.key(key), read) };
-    reader.forbid(key, position(text), pointer, reason, "");
+    let Some(reason) = objection else { return reader.given(text, key, read) };
+    reader.forbid(key, position(text), reason, "");
     None
 }
 

@@ -7,7 +7,7 @@ use sim_core::model::setup::{HostSetup, LinkSetup, Settings, Start, SwarmPart};
 use sim_core::model::{Availability, GenericResource, HostId, IdMap, Labels, ObjectId, Platform, ZoneId};
 
 use super::names::{self, ALL, PlaceNames};
-use super::reader::{Pointer, Reader, number, unit, word};
+use super::reader::{HERE, Reader, number, unit, word};
 use crate::error::{Location, NameKind, Problem};
 use crate::file::{
     ClusterFile, HostFile, LinkFile, NameList, NamedTable, PluginsFile, TextOrList, TextOrTable, YamlText,
@@ -39,28 +39,27 @@ pub(super) fn resolve(
     file: &Spanned<ClusterFile>,
     settings: &Settings,
 ) -> ResolvedCluster {
-    let pointer = Pointer::default().key("cluster");
     let ClusterFile { start, managers, workers, links, shared_folders, .. } = &file.value;
     reader.extensions.shared_folders =
-        super::data::folders(reader, shared_folders.as_ref(), &pointer.key("shared_folders"));
+        super::data::folders(reader, shared_folders.as_ref(), "shared_folders");
     let words = [("settled", Start::Settled), ("empty", Start::Empty), ("off", Start::Off)];
-    let start = reader.given(start, &pointer.key("start"), word("start state", &words));
+    let start = reader.given(start, "start", word("start state", &words));
     let mut cluster = ResolvedCluster { start: start.unwrap_or_default(), ..ResolvedCluster::default() };
     let errors = reader.errors.len();
     let groups = [(managers, "managers", SwarmPart::Manager), (workers, "workers", SwarmPart::Worker)];
     for (group, key, part) in groups {
         if let Some(group) = group {
-            cluster.add_group(reader, group, &pointer.key(key), part);
+            reader.within(key, |reader| cluster.add_group(reader, group, part));
         }
     }
     cluster.give_addresses();
-    let at = reader.place(file.at, &pointer);
+    let at = reader.place(file.at, HERE);
     cluster.check_names(reader, &at);
     if reader.errors.len() == errors {
         cluster.check_managers(reader, at);
     }
     for (index, link) in links.iter().enumerate() {
-        let link = cluster.link(reader, link, settings, &pointer.key("links").index(index));
+        let link = reader.within(format!("links/{index}"), |reader| cluster.link(reader, link, settings));
         cluster.links.extend(link);
     }
     cluster
@@ -72,13 +71,12 @@ impl ResolvedCluster {
         &mut self,
         reader: &mut Reader<'_>,
         group: &TextOrList<TextOrTable<HostFile>>,
-        pointer: &Pointer,
         part: SwarmPart,
     ) {
         match group {
             TextOrList::Text(count) => {
-                let at = reader.place(count.at, pointer);
-                let count = reader.given(count, pointer, number("number of hosts", HOSTS_MAX));
+                let at = reader.place(count.at, HERE);
+                let count = reader.given(count, HERE, number("number of hosts", HOSTS_MAX));
                 let word = if part == SwarmPart::Manager { "manager" } else { "worker" };
                 for number in 1..=count.unwrap_or(0) {
                     let host = HostSetup { part, ..self.plain_host(&format!("{word}-{number}"), ZONE) };
@@ -87,16 +85,15 @@ impl ResolvedCluster {
             }
             TextOrList::List(list) => {
                 for (index, host) in list.value.iter().enumerate() {
-                    let pointer = pointer.index(index);
-                    match host {
+                    reader.within(index, |reader| match host {
                         TextOrTable::Text(name) => {
-                            let at = reader.place(name.at, &pointer);
-                            if let Some(name) = reader.given(name, &pointer, Reader::plain_name) {
+                            let at = reader.place(name.at, HERE);
+                            if let Some(name) = reader.given(name, HERE, Reader::plain_name) {
                                 self.add_listed(reader, &name, part, &at);
                             }
                         }
-                        TextOrTable::Table(table) => self.add_table(reader, &table.value, &pointer, part),
-                    }
+                        TextOrTable::Table(table) => self.add_table(reader, &table.value, part),
+                    });
                 }
             }
         }
@@ -129,67 +126,50 @@ impl ResolvedCluster {
     }
 
     /// A host given as a table.
-    fn add_table(&mut self, reader: &mut Reader<'_>, file: &HostFile, pointer: &Pointer, part: SwarmPart) {
-        let HostFile {
-            name,
-            hostname,
-            zone,
-            labels,
-            cpus,
-            memory,
-            generic,
-            availability,
-            platform,
-            plugins,
-            engine_labels,
-            folders,
-            live_restore,
-            ip,
-            swarm,
-        } = file;
-        let at = reader.place(name.at, &pointer.key("name"));
-        let name = reader.given(name, &pointer.key("name"), Reader::plain_name);
-        let zone = reader.given(zone, &pointer.key("zone"), Reader::plain_name);
+    fn add_table(&mut self, reader: &mut Reader<'_>, file: &HostFile, part: SwarmPart) {
+        let at = reader.place(file.name.at, "name");
+        let name = reader.given(&file.name, "name", Reader::plain_name);
+        let zone = reader.given(&file.zone, "zone", Reader::plain_name);
         let mut host = self.plain_host(name.as_deref().unwrap_or_default(), zone.as_deref().unwrap_or(ZONE));
         host.part = part;
-        host.hostname = reader.given(hostname, &pointer.key("hostname"), Reader::plain_name);
-        host.labels = read_labels(reader, labels, &pointer.key("labels"));
-        host.engine_labels = read_labels(reader, engine_labels, &pointer.key("engine_labels"));
-        let read = reader.given(cpus, &pointer.key("cpus"), unit(units::cpus));
+        host.hostname = reader.given(&file.hostname, "hostname", Reader::plain_name);
+        host.labels = read_labels(reader, &file.labels, "labels");
+        host.engine_labels = read_labels(reader, &file.engine_labels, "engine_labels");
+        let read = reader.given(&file.cpus, "cpus", unit(units::cpus));
         host.resources.nano_cpus = read.unwrap_or(host.resources.nano_cpus);
-        let read = reader.given(memory, &pointer.key("memory"), unit(units::size));
+        let read = reader.given(&file.memory, "memory", unit(units::size));
         host.resources.memory_bytes = read.unwrap_or(host.resources.memory_bytes);
-        for (kind, amount) in &generic.0 {
-            let resources = generic_resources(reader, &kind.value, amount, &pointer.key("generic"));
+        for (kind, amount) in &file.generic.0 {
+            let resources = generic_resources(reader, &kind.value, amount);
             host.resources.generic.extend(resources);
         }
-        let read = reader.given(availability, &pointer.key("availability"), read_availability);
+        let read = reader.given(&file.availability, "availability", read_availability);
         host.availability = read.unwrap_or_default();
-        let read = reader.given(platform, &pointer.key("platform"), read_platform);
+        let read = reader.given(&file.platform, "platform", read_platform);
         host.platform = read.unwrap_or(host.platform);
-        if let Some(PluginsFile { volume, log }) = plugins {
+        if let Some(PluginsFile { volume, log }) = &file.plugins {
             for (kind, key, names) in [("Volume", "volume", volume), ("Log", "log", log)] {
                 let texts = names.iter().flat_map(TextOrList::texts);
-                let names = reader.each(texts, &pointer.key("plugins").key(key), Reader::text);
+                let names = reader.each(texts, &format!("plugins/{key}"), Reader::text);
                 host.plugins.extend(names.into_iter().map(|name| (kind.to_owned(), name)));
             }
         }
-        let folders = folders.iter().flat_map(TextOrList::texts);
-        host.folders.extend(reader.each(folders, &pointer.key("folders"), read_folder));
-        let addresses = self.own_addresses(reader, ip.as_ref(), &pointer.key("ip"));
+        let folders = file.folders.iter().flat_map(TextOrList::texts);
+        host.folders.extend(reader.each(folders, "folders", read_folder));
+        let addresses = self.own_addresses(reader, file.ip.as_ref());
         if let Some((first, others)) = addresses.split_first() {
             host.address = *first;
             host.other_addresses = others.to_vec();
         }
-        if reader.given(swarm, &pointer.key("swarm"), Reader::boolean) == Some(false) {
+        if reader.given(&file.swarm, "swarm", Reader::boolean) == Some(false) {
             host.part = SwarmPart::None;
         }
-        if let Some(restore) = live_restore
-            && reader.given(restore, &pointer.key("live_restore"), Reader::boolean) == Some(true)
+        if let Some(restore) = &file.live_restore
+            && reader.given(restore, "live_restore", Reader::boolean) == Some(true)
         {
             host.live_restore = true;
             if host.part != SwarmPart::None && self.start != Start::Empty {
-                let at = reader.place(restore.at, &pointer.key("live_restore"));
+                let at = reader.place(restore.at, "live_restore");
                 let problem = Problem::Contradiction("an engine with `--live-restore` cannot be in a swarm");
                 reader.fail(at, problem, "add `swarm: false`, or leave out `live_restore`");
             }
@@ -200,19 +180,14 @@ impl ResolvedCluster {
     }
 
     /// The addresses that the file gives to a host, the one that it uses first.
-    fn own_addresses(
-        &self,
-        reader: &mut Reader<'_>,
-        file: Option<&NameList>,
-        pointer: &Pointer,
-    ) -> Vec<Ipv4Addr> {
+    fn own_addresses(&self, reader: &mut Reader<'_>, file: Option<&NameList>) -> Vec<Ipv4Addr> {
         let mut addresses: Vec<Ipv4Addr> = Vec::new();
         for text in file.into_iter().flat_map(TextOrList::texts) {
-            let Some(address) = reader.given(text, pointer, read_address) else { continue };
+            let Some(address) = reader.given(text, "ip", read_address) else { continue };
             if addresses.contains(&address) || self.names.addresses.contains_key(&address.to_string()) {
                 let problem = Problem::Contradiction("two hosts have the same address");
                 let help = "leave out `ip`, or give every host its own address";
-                reader.fail(reader.place(text.at, pointer), problem, help);
+                reader.fail(reader.place(text.at, "ip"), problem, help);
             }
             addresses.push(address);
         }
@@ -303,22 +278,15 @@ impl ResolvedCluster {
         }
     }
 
-    fn link(
-        &self,
-        reader: &mut Reader<'_>,
-        file: &LinkFile,
-        settings: &Settings,
-        pointer: &Pointer,
-    ) -> Option<LinkSetup> {
+    fn link(&self, reader: &mut Reader<'_>, file: &LinkFile, settings: &Settings) -> Option<LinkSetup> {
         let LinkFile { between, latency, jitter, loss } = file;
         let help = "for the links within a zone, write it twice";
-        let ends = reader.pair(between, &pointer.key("between"), "zones", help)?.each_ref();
-        let [one, other] =
-            ends.map(|text| reader.given(text, &pointer.key("between"), names::zone(&self.names)));
+        let ends = reader.pair(between, "between", "zones", help)?.each_ref();
+        let [one, other] = ends.map(|text| reader.given(text, "between", names::zone(&self.names)));
         let usual = if one == other { settings.latency_same_zone } else { settings.latency_between_zones };
-        let latency = reader.given(latency, &pointer.key("latency"), Reader::duration).unwrap_or(usual);
-        let jitter = reader.given(jitter, &pointer.key("jitter"), Reader::duration).unwrap_or_default();
-        let loss = reader.given(loss, &pointer.key("loss"), unit(units::percentage));
+        let latency = reader.given(latency, "latency", Reader::duration).unwrap_or(usual);
+        let jitter = reader.given(jitter, "jitter", Reader::duration).unwrap_or_default();
+        let loss = reader.given(loss, "loss", unit(units::percentage));
         Some(LinkSetup { between: (one?, other?), latency, jitter, loss: loss.unwrap_or(Ppm(0)) })
     }
 }
@@ -341,9 +309,9 @@ pub(super) fn read_platform(reader: &mut Reader<'_>, text: &str, at: &Location) 
     }
 }
 
-fn read_labels(reader: &mut Reader<'_>, labels: &NamedTable<YamlText>, pointer: &Pointer) -> Labels {
+fn read_labels(reader: &mut Reader<'_>, labels: &NamedTable<YamlText>, key: &str) -> Labels {
     let read = |(name, value): &(YamlText, YamlText)| {
-        let value = reader.given(value, pointer, Reader::text);
+        let value = reader.given(value, key, Reader::text);
         (name.value.clone(), value.unwrap_or_default())
     };
     labels.0.iter().map(read).collect()
@@ -362,17 +330,12 @@ pub(super) fn read_address(reader: &mut Reader<'_>, text: &str, at: &Location) -
 }
 
 /// `gpu: 2` is an amount, `gpu: [a, b]` are two named resources.
-fn generic_resources(
-    reader: &mut Reader<'_>,
-    kind: &str,
-    amount: &NameList,
-    pointer: &Pointer,
-) -> Vec<GenericResource> {
+fn generic_resources(reader: &mut Reader<'_>, kind: &str, amount: &NameList) -> Vec<GenericResource> {
     let kind = kind.to_owned();
     if let TextOrList::Text(text) = amount {
-        let read = reader.given(text, pointer, number("amount of a resource", i64::MAX as u64));
+        let read = reader.given(text, "generic", number("amount of a resource", i64::MAX as u64));
         return Vec::from_iter(read.map(|value| GenericResource::Discrete { kind, value: value as i64 }));
     }
-    let names = reader.each(amount.texts(), pointer, Reader::text);
+    let names = reader.each(amount.texts(), "generic", Reader::text);
     names.into_iter().map(|value| GenericResource::Named { kind: kind.clone(), value }).collect()
 }

@@ -3,7 +3,7 @@ use sim_core::model::setup::{DataBehaviour, DataVersion, Reads, SecondWriter};
 
 use super::cluster::read_folder;
 use super::images::read_exit;
-use super::reader::{Pointer, Reader, word};
+use super::reader::{HERE, Reader, word};
 use crate::error::{Location, Problem};
 use crate::file::{DataFile, NameList};
 use crate::limits;
@@ -19,36 +19,28 @@ const READS: [(&str, Reads); 5] = [
     ("older", Reads::Older),
 ];
 
-pub(super) fn of_image(
-    reader: &mut Reader<'_>,
-    file: &Spanned<DataFile>,
-    pointer: &Pointer,
-) -> DataBehaviour {
+pub(super) fn of_image(reader: &mut Reader<'_>, file: &Spanned<DataFile>) -> DataBehaviour {
     let DataFile { paths, variable, per_hostname, commands, volumes, second_writer, reads, version, exit } =
         &file.value;
     let errors = reader.errors.len();
     let mut data = DataBehaviour::default();
-    data.volumes = folders(reader, volumes.as_ref(), &pointer.key("volumes"));
+    data.volumes = folders(reader, volumes.as_ref(), "volumes");
     data.paths = match paths {
-        Some(paths) => folders(reader, Some(paths), &pointer.key("paths")),
+        Some(paths) => folders(reader, Some(paths), "paths"),
         None => data.volumes.clone(),
     };
     let has_rules = variable.is_some() || second_writer.is_some() || reads.is_some();
     if data.paths.is_empty() && has_rules && reader.errors.len() == errors {
         let problem = Problem::Contradiction("`data` does not say where the data is");
-        reader.fail(reader.place(file.at, pointer), problem, "add the folder, such as `paths: [/data]`");
+        reader.fail(reader.place(file.at, HERE), problem, "add the folder, such as `paths: [/data]`");
     }
-    data.variable = reader.given(variable, &pointer.key("variable"), Reader::plain_name);
-    data.per_hostname =
-        reader.given(per_hostname, &pointer.key("per_hostname"), Reader::boolean).unwrap_or(false);
+    data.variable = reader.given(variable, "variable", Reader::plain_name);
+    data.per_hostname = reader.given(per_hostname, "per_hostname", Reader::boolean).unwrap_or(false);
     let commands = commands.iter().flat_map(NameList::texts);
-    data.commands.extend(reader.each(commands, &pointer.key("commands"), Reader::plain_name));
-    data.second_writer = reader.given(
-        second_writer,
-        &pointer.key("second_writer"),
-        word("outcome of a second writer", &SECOND_WRITERS),
-    );
-    let reads = reader.given(reads, &pointer.key("reads"), |reader, text, at| {
+    data.commands.extend(reader.each(commands, "commands", Reader::plain_name));
+    data.second_writer =
+        reader.given(second_writer, "second_writer", word("outcome of a second writer", &SECOND_WRITERS));
+    let reads = reader.given(reads, "reads", |reader, text, at| {
         let Some((oldest, newest)) = text.split_once("..") else {
             return reader.word(text, at, "rule for versions", &READS);
         };
@@ -60,22 +52,21 @@ pub(super) fn of_image(
         Some(Reads::Between(oldest, newest))
     });
     data.reads = reads.unwrap_or(data.reads);
-    data.version = reader.given(version, &pointer.key("version"), read_version);
-    data.exit =
-        exit.as_ref().and_then(|exit| read_exit(reader, exit, &pointer.key("exit"))).unwrap_or(data.exit);
+    data.version = reader.given(version, "version", read_version);
+    data.exit = exit.as_ref().and_then(|exit| read_exit(reader, exit)).unwrap_or(data.exit);
     data
 }
 
 /// A list of absolute paths, each of them once.
-pub(super) fn folders(reader: &mut Reader<'_>, list: Option<&NameList>, pointer: &Pointer) -> Vec<String> {
+pub(super) fn folders(reader: &mut Reader<'_>, list: Option<&NameList>, key: &str) -> Vec<String> {
     let Some(list) = list else { return Vec::new() };
     if let Err(exceeded) = limits::DATA_FOLDERS.check(list.texts().len() as u64) {
-        reader.exceed(reader.place(list.at(), pointer), exceeded);
+        reader.exceed(reader.place(list.at(), key), exceeded);
         return Vec::new();
     }
     let mut folders = Vec::new();
     for text in list.texts() {
-        let folder = reader.given(text, pointer, read_folder).filter(|folder| !folders.contains(folder));
+        let folder = reader.given(text, key, read_folder).filter(|folder| !folders.contains(folder));
         folders.extend(folder);
     }
     folders

@@ -11,12 +11,12 @@ pub(super) use words::task_name;
 
 use super::cluster::ResolvedCluster;
 use super::names::PlaceNames;
-use super::reader::{Pointer, Reader, number, word};
+use super::reader::{HERE, Reader, number, word};
 use super::timeline::ResolvedTimeline;
 use crate::Expectation;
 use crate::error::{Location, Problem};
 use crate::expect::{Bounds, DataCondition, ExpectationSubject, ExtendedCondition, When};
-use crate::file::{self, ExpectationFile, NumberOrBounds, TextOrTable, YamlText};
+use crate::file::{self, ExpectationFile, NumberOrBounds, TextOrTable};
 use crate::yaml::Spanned;
 
 pub(super) fn resolve(
@@ -25,21 +25,13 @@ pub(super) fn resolve(
     cluster: &ResolvedCluster,
     timeline: &ResolvedTimeline,
 ) -> Vec<Expectation> {
-    let mut expectations = Vec::new();
-    for (index, file) in files.iter().enumerate() {
-        let pointer = Pointer::default().key("expect").index(index);
-        let at = reader.place(file.at, &pointer);
-        let mut entry = ExpectationReader {
-            reader: &mut *reader,
-            file: &file.value,
-            names: &cluster.names,
-            timeline,
-            pointer,
-            at,
-        };
-        expectations.extend(entry.resolve());
-    }
-    expectations
+    let read = |(index, file): (usize, &Spanned<ExpectationFile>)| {
+        reader.within(format!("expect/{index}"), |reader| {
+            let at = reader.place(file.at, HERE);
+            ExpectationReader { reader, file: &file.value, names: &cluster.names, timeline, at }.resolve()
+        })
+    };
+    files.iter().enumerate().filter_map(read).collect()
 }
 
 /// Reads one entry of the list.
@@ -48,11 +40,10 @@ struct ExpectationReader<'a, 's> {
     file: &'a ExpectationFile,
     names: &'a PlaceNames,
     timeline: &'a ResolvedTimeline,
-    pointer: Pointer,
     at: Location,
 }
 
-impl<'s> ExpectationReader<'_, 's> {
+impl ExpectationReader<'_, '_> {
     fn resolve(&mut self) -> Option<Expectation> {
         let errors = self.reader.errors.len();
         let when = self.when();
@@ -60,8 +51,8 @@ impl<'s> ExpectationReader<'_, 's> {
         let alive = self.bounds("alive", &self.file.alive).map(ExtendedCondition::Alive);
         let late = self.bounds("late", &self.file.late).map(ExtendedCondition::Late);
         let conditions = DataCondition::ALL.map(|condition| (condition.word(), condition));
-        let data = self.given("data", &self.file.data, word("state of data", &conditions));
-        let because = self.given("because", &self.file.because, Reader::text);
+        let data = self.reader.given(&self.file.data, "data", word("state of data", &conditions));
+        let because = self.reader.given(&self.file.because, "because", Reader::text);
         if self.reader.errors.len() > errors {
             return None;
         }
@@ -74,15 +65,6 @@ impl<'s> ExpectationReader<'_, 's> {
 
     fn fail<T>(&mut self, problem: Problem, help: &str) -> Option<T> {
         self.reader.reject(&self.at, problem, help)
-    }
-
-    fn given<'t, T>(
-        &mut self,
-        key: &str,
-        text: impl Into<Option<&'t YamlText>>,
-        read: impl FnOnce(&mut Reader<'s>, &str, &Location) -> Option<T>,
-    ) -> Option<T> {
-        self.reader.given(text, &self.pointer.key(key), read)
     }
 
     fn subject(&mut self, when: Option<When>) -> Option<ExpectationSubject> {
@@ -112,18 +94,18 @@ impl<'s> ExpectationReader<'_, 's> {
     fn bounds(&mut self, key: &str, value: &Option<NumberOrBounds>) -> Option<Bounds> {
         let read = &number("number", 1_000_000_000);
         let table = match value.as_ref()? {
-            TextOrTable::Text(text) => return self.given(key, text, read).map(Bounds::exactly),
+            TextOrTable::Text(text) => return self.reader.given(text, key, read).map(Bounds::exactly),
             TextOrTable::Table(table) => table,
         };
         let file::BoundsFile { min, max } = &table.value;
-        let min_value = self.given(key, min, read).unwrap_or(0);
-        let max_value = self.given(key, max, read).unwrap_or(u64::MAX);
+        let min_value = self.reader.given(min, key, read).unwrap_or(0);
+        let max_value = self.reader.given(max, key, read).unwrap_or(u64::MAX);
         let problem = match (min, max) {
             (None, None) => "these bounds are empty",
             _ if min_value > max_value => "`min` is larger than `max`",
             _ => return Some(Bounds { min: min_value, max: max_value }),
         };
-        let at = self.reader.place(table.at, &self.pointer.key(key));
+        let at = self.reader.place(table.at, key);
         self.reader.reject(&at, Problem::Contradiction(problem), "set `min`, `max` or both")
     }
 }

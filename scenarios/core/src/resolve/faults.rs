@@ -7,7 +7,7 @@ use sim_core::model::{ContainerAction, EndSignal, Firewall, HostId, Place, Regis
 use super::cluster::read_address;
 use super::infrastructure::{ClosedPorts, closed_ports, log_on_full_disk};
 use super::names::{self, ALL, PlaceNames};
-use super::reader::{Pointer, Reader, position, unit, word};
+use super::reader::{HERE, Reader, position, unit, word};
 use crate::error::{Location, Problem};
 pub(super) use crate::file::FaultFile;
 use crate::file::{NameList, TextOrList, YamlText};
@@ -67,40 +67,39 @@ pub(super) fn resolve(
     reader: &mut Reader<'_>,
     file: &Spanned<FaultFile>,
     names: &PlaceNames,
-    pointer: &Pointer,
 ) -> Option<ResolvedFaults> {
     let errors = reader.errors.len();
-    let at = reader.place(file.at, pointer);
+    let at = reader.place(file.at, HERE);
     let file = &file.value;
     let (key, kind) = kind(reader, file, &at)?;
-    check_keys(reader, file, kind, &at, pointer);
-    check_names(reader, file, kind, key, pointer);
-    let lasts = reader.given(&file.lasts, &pointer.key("for"), Reader::positive_duration);
+    check_keys(reader, file, kind, &at);
+    check_names(reader, file, kind, key);
+    let lasts = reader.given(&file.lasts, "for", Reader::positive_duration);
     let faults = match kind {
         Kind::DiskFull(hosts) => {
-            let hosts = reader.hosts(names, hosts, &pointer.key(key));
-            vec![FaultKind::DiskFull { hosts, log: log_on_full_disk(reader, file, pointer) }]
+            let hosts = reader.hosts(names, hosts, key);
+            vec![FaultKind::DiskFull { hosts, log: log_on_full_disk(reader, file) }]
         }
         Kind::FreeDisk(hosts) => {
-            vec![FaultKind::FreeDisk { hosts: reader.hosts(names, hosts, &pointer.key(key)) }]
+            vec![FaultKind::FreeDisk { hosts: reader.hosts(names, hosts, key) }]
         }
         Kind::Hosts(kind, hosts) => {
-            let hosts = reader.hosts(names, hosts, &pointer.key(key));
+            let hosts = reader.hosts(names, hosts, key);
             let moves = kind == HostKind::Restart;
-            let moved = moves.then(|| new_address(reader, file, &hosts, pointer)).flatten();
-            moved.into_iter().chain([host_fault(reader, file, kind, hosts, pointer)]).collect()
+            let moved = moves.then(|| new_address(reader, file, &hosts)).flatten();
+            moved.into_iter().chain([host_fault(reader, file, kind, hosts)]).collect()
         }
         Kind::Task(kind, task) => {
-            let task = reader.given(task, &pointer.key(key), Reader::text)?;
-            vec![task_fault(reader, file, kind, task, pointer)]
+            let task = reader.given(task, key, Reader::text)?;
+            vec![task_fault(reader, file, kind, task)]
         }
-        Kind::Registry(name) => vec![registry_fault(reader, file, name, pointer)?],
+        Kind::Registry(name) => vec![registry_fault(reader, file, name)?],
         Kind::Push(image) => {
-            vec![FaultKind::Push { image: reader.given(image, &pointer.key(key), read_tag)? }]
+            vec![FaultKind::Push { image: reader.given(image, key, read_tag)? }]
         }
         Kind::Links(kind, sides) => {
-            let pairs = pairs(reader, sides, names, &pointer.key(key)).unwrap_or_default();
-            link_faults(reader, file, kind, pairs, pointer)
+            let pairs = pairs(reader, sides, names, key).unwrap_or_default();
+            link_faults(reader, file, kind, pairs)
         }
     };
     (reader.errors.len() == errors).then_some(ResolvedFaults { faults, lasts })
@@ -140,7 +139,7 @@ fn kind<'a>(reader: &mut Reader<'_>, file: &'a FaultFile, at: &Location) -> Opti
 }
 
 /// Checks the keys that only belong to some kinds: they must be present for these kinds, and absent for others.
-fn check_keys(reader: &mut Reader<'_>, file: &FaultFile, kind: Kind<'_>, at: &Location, pointer: &Pointer) {
+fn check_keys(reader: &mut Reader<'_>, file: &FaultFile, kind: Kind<'_>, at: &Location) {
     let state_is = |word: &str| file.is.as_ref().is_some_and(|is| is.value.eq_ignore_ascii_case(word));
     let is_registry = matches!(kind, Kind::Registry(_));
     let is_slow = matches!(kind, Kind::Hosts(HostKind::SlowDisk, _) | Kind::Links(LinkKind::Slow, _))
@@ -170,10 +169,10 @@ fn check_keys(reader: &mut Reader<'_>, file: &FaultFile, kind: Kind<'_>, at: &Lo
         ("for", &file.lasts, !ends_something, "there is nothing to repair afterwards"),
     ];
     for (key, text, belongs, reason) in keys {
-        reader.forbid(key, position(text).filter(|_| !belongs), pointer, reason, "");
+        reader.forbid(key, position(text).filter(|_| !belongs), reason, "");
     }
     let port = file.port.as_ref().filter(|_| !is_block).map(NameList::at);
-    reader.forbid("port", port, pointer, "it only applies to `block`", "");
+    reader.forbid("port", port, "it only applies to `block`", "");
     if is_block && file.port.is_none() {
         let help = "write the port to block: 2377, 7946, 4789 or a list of them";
         reader.fail(at.clone(), Problem::MissingKey("port"), help);
@@ -187,7 +186,7 @@ fn check_keys(reader: &mut Reader<'_>, file: &FaultFile, kind: Kind<'_>, at: &Lo
 }
 
 /// Reports empty lists of targets.
-fn check_names(reader: &mut Reader<'_>, file: &FaultFile, kind: Kind<'_>, key: &str, pointer: &Pointer) {
+fn check_names(reader: &mut Reader<'_>, file: &FaultFile, kind: Kind<'_>, key: &str) {
     let named: &[NameList] = match kind {
         Kind::Hosts(_, hosts) | Kind::DiskFull(hosts) | Kind::FreeDisk(hosts) => std::slice::from_ref(hosts),
         Kind::Links(_, sides) => &sides.value,
@@ -196,23 +195,17 @@ fn check_names(reader: &mut Reader<'_>, file: &FaultFile, kind: Kind<'_>, key: &
     let named = named.iter().map(|names| (key, names));
     for (key, names) in named.chain(file.port.iter().map(|port| ("port", port))) {
         if names.texts().is_empty() {
-            let at = reader.place(names.at(), &pointer.key(key));
+            let at = reader.place(names.at(), key);
             let help = "add an entry to the list, or remove the fault";
             reader.fail(at, Problem::Contradiction("this list is empty"), help);
         }
     }
 }
 
-fn host_fault(
-    reader: &mut Reader<'_>,
-    file: &FaultFile,
-    kind: HostKind,
-    hosts: Vec<HostId>,
-    pointer: &Pointer,
-) -> FaultKind {
+fn host_fault(reader: &mut Reader<'_>, file: &FaultFile, kind: HostKind, hosts: Vec<HostId>) -> FaultKind {
     let survive = word("container behaviour", &[("survive", true), ("die", false)]);
-    let containers = reader.given(&file.containers, &pointer.key("containers"), survive);
-    let by = reader.given(&file.by, &pointer.key("by"), Reader::duration);
+    let containers = reader.given(&file.containers, "containers", survive);
+    let by = reader.given(&file.by, "by", Reader::duration);
     match kind {
         HostKind::Crash => FaultKind::Crash { hosts },
         HostKind::LoseDisk => FaultKind::LoseDisk { hosts },
@@ -226,37 +219,27 @@ fn host_fault(
 }
 
 /// The address that a host has after a restart, if it gets another one.
-fn new_address(
-    reader: &mut Reader<'_>,
-    file: &FaultFile,
-    hosts: &[HostId],
-    pointer: &Pointer,
-) -> Option<FaultKind> {
+fn new_address(reader: &mut Reader<'_>, file: &FaultFile, hosts: &[HostId]) -> Option<FaultKind> {
     let text = file.ip.as_ref()?;
-    let address = reader.given(text, &pointer.key("ip"), read_address)?;
+    let address = reader.given(text, "ip", read_address)?;
     let [host] = hosts else {
-        let at = reader.place(text.at, &pointer.key("ip"));
+        let at = reader.place(text.at, "ip");
         let problem = Problem::Contradiction("several hosts cannot have one address");
         return reader.reject(&at, problem, "write one entry per host");
     };
     Some(FaultKind::Readdress { host: *host, address })
 }
 
-fn registry_fault(
-    reader: &mut Reader<'_>,
-    file: &FaultFile,
-    name: &YamlText,
-    pointer: &Pointer,
-) -> Option<FaultKind> {
-    let name = reader.given(name, &pointer.key("registry"), Reader::text)?;
-    let by = reader.given(&file.by, &pointer.key("by"), Reader::duration).unwrap_or_default();
+fn registry_fault(reader: &mut Reader<'_>, file: &FaultFile, name: &YamlText) -> Option<FaultKind> {
+    let name = reader.given(name, "registry", Reader::text)?;
+    let by = reader.given(&file.by, "by", Reader::duration).unwrap_or_default();
     let words = [
         ("away", RegistryState::Away),
         ("closed", RegistryState::Closed),
         ("slow", RegistryState::Slow(by)),
         ("well", RegistryState::Well),
     ];
-    let state = reader.given(&file.is, &pointer.key("is"), word("state of a registry", &words));
+    let state = reader.given(&file.is, "is", word("state of a registry", &words));
     // Without a state, the most common one is meant.
     let state = if file.is.is_some() { state? } else { RegistryState::Away };
     Some(FaultKind::Registry { name, state })
@@ -269,15 +252,9 @@ fn read_tag(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<String
     image.map(|_| text.to_owned()).or_else(|| reader.invalid(text, at, "image with a tag", help))
 }
 
-fn task_fault(
-    reader: &mut Reader<'_>,
-    file: &FaultFile,
-    kind: TaskKind,
-    task: String,
-    pointer: &Pointer,
-) -> FaultKind {
+fn task_fault(reader: &mut Reader<'_>, file: &FaultFile, kind: TaskKind, task: String) -> FaultKind {
     let signal = reader
-        .given(&file.signal, &pointer.key("signal"), |reader, text, at| {
+        .given(&file.signal, "signal", |reader, text, at| {
             let signals = [EndSignal::Term, EndSignal::Int, EndSignal::Quit];
             let words = signals.map(|signal| (signal.name(), Some(signal)));
             let words: Vec<_> = words.into_iter().chain([("KILL", None)]).collect();
@@ -301,17 +278,16 @@ fn link_faults(
     file: &FaultFile,
     kind: LinkKind,
     pairs: Vec<(Place, Place)>,
-    pointer: &Pointer,
 ) -> Vec<FaultKind> {
-    let one_way = reader.given(&file.one_way, &pointer.key("one_way"), Reader::boolean).unwrap_or(false);
-    let by = reader.given(&file.by, &pointer.key("by"), Reader::duration).unwrap_or_default();
-    let rate = reader.given(&file.rate, &pointer.key("rate"), unit(units::percentage));
+    let one_way = reader.given(&file.one_way, "one_way", Reader::boolean).unwrap_or(false);
+    let by = reader.given(&file.by, "by", Reader::duration).unwrap_or_default();
+    let rate = reader.given(&file.rate, "rate", unit(units::percentage));
     let rate = rate.unwrap_or_default();
-    let ClosedPorts { ports, packets } = closed_ports(reader, file, pointer);
+    let ClosedPorts { ports, packets } = closed_ports(reader, file);
     if let Some(port) = &file.port
         && let Err(exceeded) = crate::limits::FAULTS.check(pairs.len() as u64 * packets.len() as u64)
     {
-        reader.exceed(reader.place(port.at(), pointer), exceeded);
+        reader.exceed(reader.place(port.at(), HERE), exceeded);
         return Vec::new();
     }
     let rules = packets.into_iter().map(|packets| Firewall::new(pairs.clone(), one_way, packets));
@@ -333,12 +309,12 @@ fn pairs(
     reader: &mut Reader<'_>,
     sides: &Spanned<Vec<NameList>>,
     names: &PlaceNames,
-    pointer: &Pointer,
+    key: &str,
 ) -> Option<Vec<(Place, Place)>> {
-    let at = reader.place(sides.at, pointer);
+    let at = reader.place(sides.at, key);
     let help = "write two hosts or zones, such as `[az1, az2]`, or lists of them, or `all`";
-    let [one, other] = reader.pair(sides, pointer, "sides", help)?;
-    let (from, to) = (side(reader, one, names, pointer), side(reader, other, names, pointer));
+    let [one, other] = reader.pair(sides, key, "sides", help)?;
+    let (from, to) = (side(reader, one, names, key), side(reader, other, names, key));
     let rest = |others: &[Place]| -> Vec<Place> {
         let others: Vec<HostId> = others.iter().flat_map(|place| names.hosts_of(*place)).collect();
         names.all().filter(|host| !others.contains(host)).map(Place::Host).collect()
@@ -365,12 +341,7 @@ fn pairs(
 }
 
 /// The places of one side; none for `all`.
-fn side(
-    reader: &mut Reader<'_>,
-    names_of: &NameList,
-    names: &PlaceNames,
-    pointer: &Pointer,
-) -> Option<Vec<Place>> {
+fn side(reader: &mut Reader<'_>, names_of: &NameList, names: &PlaceNames, key: &str) -> Option<Vec<Place>> {
     let is_all = matches!(names_of, TextOrList::Text(text) if text.value == ALL);
-    (!is_all).then(|| reader.each(names_of.texts(), pointer, names::place(names)))
+    (!is_all).then(|| reader.each(names_of.texts(), key, names::place(names)))
 }

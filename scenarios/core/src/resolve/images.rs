@@ -11,7 +11,7 @@ use sim_core::model::spec::HealthConfig;
 
 use super::cluster::read_platform;
 use super::names::{self, PlaceNames};
-use super::reader::{Pointer, Reader, number};
+use super::reader::{HERE, Reader, number};
 use super::server::{self, Calls};
 use super::{memory, needs};
 use crate::error::Problem;
@@ -32,19 +32,21 @@ pub(super) fn resolve(
     calls: &mut Calls,
 ) -> Images {
     let mut images = Images { listed: BTreeMap::new(), unlisted };
-    for (name, file) in &table.0 {
-        let pointer = Pointer::default().key("images").key(&name.value);
-        let unlisted = &images.unlisted;
-        let image = image(reader, &name.value, &file.value, unlisted, names, calls, &pointer);
-        images.listed.insert(name.value.clone(), image);
-        let needs = needs::of_image(reader, &file.value, file.at, &pointer);
-        reader.extensions.needs.extend((!needs.is_empty()).then(|| (name.value.clone(), needs)));
-        let used =
-            file.value.memory.as_ref().map(|used| memory::of_image(reader, used, &pointer.key("memory")));
-        reader.extensions.memory.extend(used.map(|used| (name.value.clone(), used)));
-        let data =
-            file.value.data.as_ref().map(|data| super::data::of_image(reader, data, &pointer.key("data")));
-        reader.extensions.data.extend(data.map(|data| (name.value.clone(), data)));
+    for (Spanned { value: name, .. }, Spanned { value: file, at }) in &table.0 {
+        reader.within(format!("images/{name}"), |reader| {
+            let image = image(reader, name, file, &images.unlisted, names, calls);
+            images.listed.insert(name.clone(), image);
+            let needs = needs::of_image(reader, file, *at);
+            reader.extensions.needs.extend((!needs.is_empty()).then(|| (name.clone(), needs)));
+            if let Some(used) = &file.memory {
+                let used = reader.within("memory", |reader| memory::of_image(reader, used));
+                reader.extensions.memory.insert(name.clone(), used);
+            }
+            if let Some(data) = &file.data {
+                let data = reader.within("data", |reader| super::data::of_image(reader, data));
+                reader.extensions.data.insert(name.clone(), data);
+            }
+        });
     }
     complete(&mut reader.extensions.on_stop, &images);
     complete(&mut reader.extensions.needs, &images);
@@ -69,13 +71,12 @@ fn image(
     unlisted: &ImageProfile,
     names: &PlaceNames,
     calls: &mut Calls,
-    pointer: &Pointer,
 ) -> ImageSetup {
     let mut profile = unlisted.clone();
-    change(reader, &mut profile, file, Some(name), calls, pointer);
-    super::infrastructure::token_lifetime(reader, name, file, &mut profile, pointer);
-    let on_stop = server::on_stop(reader, name, file, &mut profile, pointer);
-    super::proxy::of_image(reader, name, file, pointer);
+    change(reader, &mut profile, file, Some(name), calls);
+    super::infrastructure::token_lifetime(reader, name, file, &mut profile);
+    let on_stop = server::on_stop(reader, name, file, &mut profile);
+    reader.within("proxy", |reader| super::proxy::of_image(reader, name, file));
     let mut image = ImageSetup { profile, on: BTreeMap::new() };
     match &file.cached {
         None => {
@@ -83,52 +84,51 @@ fn image(
         }
         Some(cached) => {
             image.profile.cached = false;
-            for host in cached_on(reader, cached, names, &pointer.key("cached")) {
+            for host in cached_on(reader, cached, names) {
                 image.on.insert(host, ImageProfile { cached: true, ..image.profile.clone() });
             }
         }
     }
     for (host, there) in &file.on.0 {
-        let pointer = pointer.key("on").key(&host.value);
-        let host = reader.given(host, &pointer, names::host(names));
-        let ImageFile { cached, on_stop, on, .. } = &there.value;
-        for (key, is_given) in [
-            ("like", there.value.like.is_some()),
-            ("cached", cached.is_some()),
-            ("data", there.value.data.is_some()),
-            ("on_stop", on_stop.is_some()),
-            ("token_lasts", there.value.token_lasts.is_some()),
-            ("on", !on.0.is_empty()),
-            ("proxy", there.value.proxy.is_some()),
-        ] {
-            if is_given {
-                let reason = "this entry is already for a single host";
-                let problem = Problem::KeyNotAllowed { key: key.to_owned(), reason };
-                let at = reader.place(there.at, &pointer);
-                reader.fail(at, problem, "set it one level up, for all hosts");
-            }
-        }
-        let ImageFile { needs, memory, health, .. } = &there.value;
-        let has_needs = !needs.is_empty() || health.as_ref().is_some_and(|health| !health.needs.is_empty());
-        for (key, is_given) in [("needs", has_needs), ("memory", memory.is_some())] {
-            if is_given {
-                let problem =
-                    Problem::KeyNotAllowed { key: key.to_owned(), reason: "it is the same on all hosts" };
-                reader.fail(reader.place(there.at, &pointer), problem, "set it one level up");
-            }
-        }
-        let usual = image.profile.clone();
-        let mut unused = usual.clone();
-        // Hosts with an entry by now are those that `cached` lists.
-        let is_listed = host.is_some_and(|host| image.on.contains_key(&host));
-        let profile = host.map_or(&mut unused, |host| image.on.entry(host).or_insert(usual));
-        change(reader, profile, &there.value, None, calls, &pointer);
-        profile.cached = is_listed || profile.cached && !has_to_come(&there.value, profile);
+        reader.within(format!("on/{}", host.value), |reader| {
+            let host = reader.given(host, HERE, names::host(names));
+            check_keys_of_host(reader, there);
+            let usual = image.profile.clone();
+            let mut unused = usual.clone();
+            // Hosts with an entry by now are those that `cached` lists.
+            let is_listed = host.is_some_and(|host| image.on.contains_key(&host));
+            let profile = host.map_or(&mut unused, |host| image.on.entry(host).or_insert(usual));
+            change(reader, profile, &there.value, None, calls);
+            profile.cached = is_listed || profile.cached && !has_to_come(&there.value, profile);
+        });
     }
     if on_stop == OnStop::Finish {
         image.on.values_mut().chain([&mut image.profile]).for_each(ImageProfile::outlast_requests);
     }
     image
+}
+
+/// Reports the keys that cannot differ from host to host.
+fn check_keys_of_host(reader: &mut Reader<'_>, Spanned { value: file, at }: &Spanned<ImageFile>) {
+    let of_image = ("this entry is already for a single host", "set it one level up, for all hosts");
+    let of_program = ("it is the same on all hosts", "set it one level up");
+    let check_has_needs = file.health.as_ref().is_some_and(|health| !health.needs.is_empty());
+    for (key, is_given, (reason, help)) in [
+        ("like", file.like.is_some(), of_image),
+        ("cached", file.cached.is_some(), of_image),
+        ("data", file.data.is_some(), of_image),
+        ("on_stop", file.on_stop.is_some(), of_image),
+        ("token_lasts", file.token_lasts.is_some(), of_image),
+        ("on", !file.on.0.is_empty(), of_image),
+        ("proxy", file.proxy.is_some(), of_image),
+        ("needs", !file.needs.is_empty() || check_has_needs, of_program),
+        ("memory", file.memory.is_some(), of_program),
+    ] {
+        if is_given {
+            let problem = Problem::KeyNotAllowed { key: key.to_owned(), reason };
+            reader.fail(reader.place(*at, HERE), problem, help);
+        }
+    }
 }
 
 /// True if the file describes how the image is pulled, which would never happen if it were there.
@@ -137,15 +137,10 @@ fn has_to_come(file: &ImageFile, profile: &ImageProfile) -> bool {
 }
 
 /// The hosts that have the image: a list, `all` or `none`.
-fn cached_on(
-    reader: &mut Reader<'_>,
-    cached: &NameList,
-    names: &PlaceNames,
-    pointer: &Pointer,
-) -> Vec<HostId> {
+fn cached_on(reader: &mut Reader<'_>, cached: &NameList, names: &PlaceNames) -> Vec<HostId> {
     match cached {
         TextOrList::Text(text) if text.value == NONE => Vec::new(),
-        TextOrList::Text(_) | TextOrList::List(_) => reader.hosts(names, cached, pointer),
+        TextOrList::Text(_) | TextOrList::List(_) => reader.hosts(names, cached, "cached"),
     }
 }
 
@@ -156,78 +151,51 @@ fn change(
     file: &ImageFile,
     image: Option<&str>,
     calls: &mut Calls,
-    pointer: &Pointer,
 ) {
-    let ImageFile {
-        like: _,
-        cached: _,
-        missing,
-        private,
-        token_lasts: _,
-        programs,
-        users,
-        platforms,
-        pull,
-        prepare,
-        start,
-        stop,
-        stop_code,
-        ignores_stop,
-        on_stop: _,
-        exit,
-        health,
-        server,
-        needs: _,
-        memory: _,
-        data: _,
-        proxy: _,
-        logs,
-        on: _,
-    } = file;
     let waits_for_port = profile.health.healthy_after == profile.server.listens_after;
     let flags = [
-        (missing, "missing", &mut profile.missing),
-        (private, "private", &mut profile.private),
-        (ignores_stop, "ignores_stop", &mut profile.ignores_stop),
+        (&file.missing, "missing", &mut profile.missing),
+        (&file.private, "private", &mut profile.private),
+        (&file.ignores_stop, "ignores_stop", &mut profile.ignores_stop),
     ];
     for (text, key, target) in flags {
-        *target = reader.given(text, &pointer.key(key), Reader::boolean).unwrap_or(*target);
+        *target = reader.given(text, key, Reader::boolean).unwrap_or(*target);
     }
     let durations = [
-        (pull, "pull", &mut profile.pull),
-        (prepare, "prepare", &mut profile.prepare),
-        (start, "start", &mut profile.start),
-        (stop, "stop", &mut profile.stop),
+        (&file.pull, "pull", &mut profile.pull),
+        (&file.prepare, "prepare", &mut profile.prepare),
+        (&file.start, "start", &mut profile.start),
+        (&file.stop, "stop", &mut profile.stop),
     ];
     for (text, key, target) in durations {
-        *target = reader.given(text, &pointer.key(key), Reader::duration).unwrap_or(*target);
+        *target = reader.given(text, key, Reader::duration).unwrap_or(*target);
     }
     for (names, key, target) in
-        [(programs, "programs", &mut profile.programs), (users, "users", &mut profile.users)]
+        [(&file.programs, "programs", &mut profile.programs), (&file.users, "users", &mut profile.users)]
     {
         if let Some(names) = names {
-            *target = reader.each(names.texts(), &pointer.key(key), Reader::text).into_iter().collect();
+            *target = reader.each(names.texts(), key, Reader::text).into_iter().collect();
         }
     }
-    if let Some(platforms) = platforms {
-        profile.platforms = reader.each(platforms.texts(), &pointer.key("platforms"), read_platform);
+    if let Some(platforms) = &file.platforms {
+        profile.platforms = reader.each(platforms.texts(), "platforms", read_platform);
     }
-    let code = reader.given(stop_code, &pointer.key("stop_code"), number("exit code", 255));
+    let code = reader.given(&file.stop_code, "stop_code", number("exit code", 255));
     profile.stop_code = code.map_or(profile.stop_code, |code| code as u8);
-    if let Some(exit) = exit {
-        profile.exit = read_exit(reader, exit, &pointer.key("exit"));
+    if let Some(exit) = &file.exit {
+        profile.exit = read_exit(reader, exit);
     }
-    if let Some(health) = health {
-        profile.health = read_health(reader, health, &pointer.key("health"));
+    if let Some(health) = &file.health {
+        profile.health = reader.within("health", |reader| read_health(reader, health));
     }
-    if let Some(file) = logs {
-        profile.logs = read_logs(reader, file, &pointer.key("logs"));
+    if let Some(file) = &file.logs {
+        profile.logs = reader.within("logs", |reader| read_logs(reader, file));
     }
-    if let Some(file) = server {
-        server::change(reader, &mut profile.server, file, image, calls, &pointer.key("server"));
+    if let Some(file) = &file.server {
+        reader.within("server", |reader| server::change(reader, &mut profile.server, file, image, calls));
     }
     // Most checks ask the port, so they cannot pass before the program listens.
-    let after = health.as_ref().map(|health| health.after.is_some());
+    let after = file.health.as_ref().map(|health| health.after.is_some());
     if after == Some(false) || after.is_none() && waits_for_port {
         profile.health.healthy_after = profile.server.listens_after;
     }
@@ -237,14 +205,14 @@ fn change(
 const SHORTEST_INTERVAL: SimDuration = SimDuration::from_secs(1);
 
 /// The lines of a list, or a line that comes again and again.
-fn read_logs(reader: &mut Reader<'_>, file: &LogsFile, pointer: &Pointer) -> Option<ImageLogs> {
+fn read_logs(reader: &mut Reader<'_>, file: &LogsFile) -> Option<ImageLogs> {
     match file {
         ListOrTable::List(lines) => {
-            let lines = lines.iter().map(|line| reader.given(line, pointer, Reader::text));
+            let lines = lines.iter().map(|line| reader.given(line, HERE, Reader::text));
             lines.collect::<Option<_>>().map(ImageLogs::AtStart)
         }
         ListOrTable::Table(RepeatedLineFile { every, line }) => {
-            let interval = reader.given(every, &pointer.key("every"), |reader, text, at| {
+            let interval = reader.given(every, "every", |reader, text, at| {
                 let interval = reader.duration(text, at)?;
                 if interval < SHORTEST_INTERVAL {
                     let problem = Problem::Contradiction("the time between two lines is too short");
@@ -252,45 +220,33 @@ fn read_logs(reader: &mut Reader<'_>, file: &LogsFile, pointer: &Pointer) -> Opt
                 }
                 Some(interval)
             });
-            let line = reader.given(line, &pointer.key("line"), Reader::text);
+            let line = reader.given(line, "line", Reader::text);
             Some(ImageLogs::Every { interval: interval?, line: line? })
         }
     }
 }
 
-pub(super) fn read_exit(reader: &mut Reader<'_>, file: &ExitFile, pointer: &Pointer) -> Option<Exit> {
-    let code = reader.given(&file.code, &pointer.key("code"), number("exit code", 255));
-    let after = reader.given(&file.after, &pointer.key("after"), Reader::duration);
+pub(super) fn read_exit(reader: &mut Reader<'_>, file: &ExitFile) -> Option<Exit> {
+    let code = reader.given(&file.code, "exit/code", number("exit code", 255));
+    let after = reader.given(&file.after, "exit/after", Reader::duration);
     Some(Exit { code: code? as u8, after: after? })
 }
 
 /// An image with the key `health` has a health check, with docker's defaults for what is not given.
-fn read_health(reader: &mut Reader<'_>, file: &HealthFile, pointer: &Pointer) -> HealthBehaviour {
-    let HealthFile {
-        after,
-        until,
-        hangs,
-        interval,
-        timeout,
-        retries,
-        start_period,
-        start_interval,
-        needs: _,
-    } = file;
-    let mut duration = |text: &Option<_>, key| reader.given(text, &pointer.key(key), Reader::duration);
+fn read_health(reader: &mut Reader<'_>, file: &HealthFile) -> HealthBehaviour {
+    let mut duration = |text: &Option<_>, key| reader.given(text, key, Reader::duration);
     let (healthy_after, unhealthy_after) =
-        (duration(after, "after").unwrap_or_default(), duration(until, "until"));
+        (duration(&file.after, "after").unwrap_or_default(), duration(&file.until, "until"));
     let check = HealthConfig {
         test: vec!["CMD".to_owned()],
-        interval: duration(interval, "interval"),
-        timeout: duration(timeout, "timeout"),
-        start_period: duration(start_period, "start_period"),
-        start_interval: duration(start_interval, "start_interval"),
+        interval: duration(&file.interval, "interval"),
+        timeout: duration(&file.timeout, "timeout"),
+        start_period: duration(&file.start_period, "start_period"),
+        start_interval: duration(&file.start_interval, "start_interval"),
         retries: 0,
     };
-    let retries =
-        reader.given(retries, &pointer.key("retries"), number("number of retries", u64::from(u32::MAX)));
+    let retries = reader.given(&file.retries, "retries", number("number of retries", u64::from(u32::MAX)));
     let check = HealthConfig { retries: retries.unwrap_or(0) as u32, ..check };
-    let hangs = reader.given(hangs, &pointer.key("hangs"), Reader::boolean).unwrap_or(false);
+    let hangs = reader.given(&file.hangs, "hangs", Reader::boolean).unwrap_or(false);
     HealthBehaviour { healthy_after, unhealthy_after, hangs, check: Some(check) }
 }

@@ -5,7 +5,7 @@ use sim_core::model::setup::{ImageProfile, Start, SwarmNetworking, SwarmPart};
 use sim_core::model::{LogOnFullDisk, Packets, SwarmPort};
 
 use super::cluster::ResolvedCluster;
-use super::reader::{Pointer, Reader, word};
+use super::reader::{Reader, word};
 use crate::error::{Location, Problem};
 use crate::file::{FaultFile, ImageFile, NameList, SettingsFile};
 use crate::{docker, limits};
@@ -23,10 +23,10 @@ pub(super) struct ClosedPorts {
 }
 
 /// Reads `port` of a fault. Other numbers than those of the swarm's usual ports are left to [`check_data_path_ports`].
-pub(super) fn closed_ports(reader: &mut Reader<'_>, file: &FaultFile, pointer: &Pointer) -> ClosedPorts {
+pub(super) fn closed_ports(reader: &mut Reader<'_>, file: &FaultFile) -> ClosedPorts {
     let mut closed = ClosedPorts::default();
     for text in file.port.iter().flat_map(NameList::texts) {
-        reader.given(text, &pointer.key("port"), |reader, text, at| {
+        reader.given(text, "port", |reader, text, at| {
             let number = text.parse::<u16>().ok().filter(|number| number.to_string() == text);
             if let Some(port) = SwarmPort::ALL.into_iter().find(|port| Some(port.number()) == number) {
                 closed.ports.push(port);
@@ -72,17 +72,13 @@ fn refuse_port(reader: &mut Reader<'_>, text: &str, at: Location) {
 }
 
 /// Reads `log` of a full disk.
-pub(super) fn log_on_full_disk(
-    reader: &mut Reader<'_>,
-    file: &FaultFile,
-    pointer: &Pointer,
-) -> LogOnFullDisk {
+pub(super) fn log_on_full_disk(reader: &mut Reader<'_>, file: &FaultFile) -> LogOnFullDisk {
     let words = [
         ("repairable", LogOnFullDisk::Repairable),
         ("irreparable", LogOnFullDisk::Irreparable),
         ("spared", LogOnFullDisk::Spared),
     ];
-    let log = reader.given(&file.log, &pointer.key("log"), word("state of the log", &words));
+    let log = reader.given(&file.log, "log", word("state of the log", &words));
     log.unwrap_or_default()
 }
 
@@ -92,9 +88,8 @@ pub(super) fn token_lifetime(
     image: &str,
     file: &ImageFile,
     profile: &mut ImageProfile,
-    pointer: &Pointer,
 ) {
-    let lifetime = reader.given(&file.token_lasts, &pointer.key("token_lasts"), |reader, text, at| {
+    let lifetime = reader.given(&file.token_lasts, "token_lasts", |reader, text, at| {
         if file.private.is_some() && !profile.private {
             let problem = Problem::Contradiction("an image that is not private needs no token");
             reader.fail(at.clone(), problem, "remove `private` or `token_lasts`");
@@ -117,22 +112,22 @@ pub(super) struct NetworkSettings {
 
 impl NetworkSettings {
     /// Applies those that a table has.
-    pub(super) fn read(&mut self, reader: &mut Reader<'_>, file: &SettingsFile, pointer: &Pointer) {
+    pub(super) fn read(&mut self, reader: &mut Reader<'_>, file: &SettingsFile) {
         let NetworkSettings { networking, at: last } = self;
-        reader.given(&file.data_path_port, &pointer.key("data_path_port"), |reader, text, at| {
+        reader.given(&file.data_path_port, "data_path_port", |reader, text, at| {
             networking.data_path_port = u16::try_from(reader.number(text, at, "port", u16::MAX.into())?).ok();
             last.replace(at.clone())
         });
         if let Some(pools) = &file.default_addr_pool {
-            let pointer = pointer.key("default_addr_pool");
-            let at = reader.place(pools.at(), &pointer);
+            let at = reader.place(pools.at(), "default_addr_pool");
             if let Err(exceeded) = limits::ADDRESS_POOLS.check(pools.texts().len() as u64) {
                 return reader.exceed(at, exceeded);
             }
-            (networking.pools, *last) = (reader.each(pools.texts(), &pointer, read_pool), Some(at));
+            (networking.pools, *last) =
+                (reader.each(pools.texts(), "default_addr_pool", read_pool), Some(at));
         }
         let length = file.default_addr_pool_mask_length.as_ref();
-        reader.given(length, &pointer.key("default_addr_pool_mask_length"), |reader, text, at| {
+        reader.given(length, "default_addr_pool_mask_length", |reader, text, at| {
             networking.subnet_bits = u8::try_from(reader.number(text, at, "mask length", 32)?).ok();
             last.replace(at.clone())
         });

@@ -3,12 +3,13 @@ use side_by_side::{Amount, Budget, Settings};
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::UserData;
 
-use super::reader::{Pointer, Reader};
+use super::reader::{HERE, Reader};
 use super::settings::apply_flags;
 use crate::error::{Location, Problem, ScenarioErrors};
 use crate::file::{BudgetFile, KubernetesFile};
 use crate::parse;
 use crate::source::SourceText;
+use crate::yaml::Spanned;
 
 /// What the name of a setting begins with on the command line: `--set kubernetes.toleration=30s`.
 pub(super) const PREFIX: &str = "kubernetes.";
@@ -48,7 +49,7 @@ pub(crate) fn changed(mut settings: Settings, text: &str) -> Result<Settings, Sc
         file.value,
         KubernetesFile { toleration: None, min_ready: None, budget: None, pre_stop: None }
     ) {
-        let at = reader.place(file.at, &Pointer::default());
+        let at = reader.place(file.at, HERE);
         let help = "write a setting such as `toleration: 30s`; `kubernetes reset` takes all back";
         reader.fail(at, Problem::Contradiction("the value is missing"), help);
     }
@@ -56,17 +57,15 @@ pub(crate) fn changed(mut settings: Settings, text: &str) -> Result<Settings, Sc
 }
 
 fn apply(settings: &mut Settings, reader: &mut Reader<'_>, file: &KubernetesFile) {
-    let pointer = Pointer::default().key("kubernetes");
     for (text, key, setting) in [
         (&file.toleration, "toleration", &mut settings.toleration),
         (&file.min_ready, "min_ready", &mut settings.min_ready),
         (&file.pre_stop, "pre_stop", &mut settings.pre_stop),
     ] {
-        *setting = reader.given(text, &pointer.key(key), whole_seconds).or(*setting);
+        *setting = reader.given(text, &format!("kubernetes/{key}"), whole_seconds).or(*setting);
     }
     if let Some(written) = &file.budget {
-        let pointer = pointer.key("budget");
-        settings.budget = budget(reader, &written.value, &reader.place(written.at, &pointer), &pointer);
+        settings.budget = reader.within("kubernetes/budget", |reader| budget(reader, written));
     }
 }
 
@@ -79,12 +78,12 @@ fn whole_seconds(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<S
     Some(span)
 }
 
-fn budget(reader: &mut Reader<'_>, file: &BudgetFile, at: &Location, pointer: &Pointer) -> Option<Budget> {
-    let BudgetFile { max_unavailable, min_available } = file;
+fn budget(reader: &mut Reader<'_>, file: &Spanned<BudgetFile>) -> Option<Budget> {
+    let BudgetFile { max_unavailable, min_available } = &file.value;
+    let at = reader.place(file.at, HERE);
     let keys = [("max_unavailable", max_unavailable.is_some()), ("min_available", min_available.is_some())];
-    let key = reader.exactly_one(&keys, at, "write `{ max_unavailable: 1 }` or `{ min_available: 2 }`")?;
-    let amount =
-        reader.given(max_unavailable.as_ref().or(min_available.as_ref()), &pointer.key(key), amount)?;
+    let key = reader.exactly_one(&keys, &at, "write `{ max_unavailable: 1 }` or `{ min_available: 2 }`")?;
+    let amount = reader.given(max_unavailable.as_ref().or(min_available.as_ref()), key, amount)?;
     Some(if max_unavailable.is_some() {
         Budget::MaxUnavailable(amount)
     } else {

@@ -1,29 +1,25 @@
 //! `memory` of an image.
 use sim_core::model::setup::MemoryUse;
 
-use super::reader::{Pointer, Reader};
+use super::reader::{HERE, Reader};
 use crate::error::{Location, Problem};
 use crate::file::{MemoryFile, TextOrTable};
 use crate::{limits, units};
 
 /// The memory that a program uses: a size, or a table.
-pub(super) fn of_image(
-    reader: &mut Reader<'_>,
-    file: &TextOrTable<MemoryFile>,
-    pointer: &Pointer,
-) -> MemoryUse {
+pub(super) fn of_image(reader: &mut Reader<'_>, file: &TextOrTable<MemoryFile>) -> MemoryUse {
     let table = match file {
         TextOrTable::Text(text) => {
-            return MemoryUse::fixed(reader.given(text, pointer, size).unwrap_or_default());
+            return MemoryUse::fixed(reader.given(text, HERE, size).unwrap_or_default());
         }
         TextOrTable::Table(table) => table,
     };
     let MemoryFile { start, grows, up_to, in_child } = &table.value;
     let mut memory = MemoryUse::default();
-    memory.initial = reader.given(start, &pointer.key("start"), size).unwrap_or_default();
-    memory.growth_per_hour = reader.given(grows, &pointer.key("grows"), growth).unwrap_or_default();
-    memory.ceiling = reader.given(up_to, &pointer.key("up_to"), size);
-    memory.in_child = reader.given(in_child, &pointer.key("in_child"), Reader::boolean) == Some(true);
+    memory.initial = reader.given(start, "start", size).unwrap_or_default();
+    memory.growth_per_hour = reader.given(grows, "grows", growth).unwrap_or_default();
+    memory.ceiling = reader.given(up_to, "up_to", size);
+    memory.in_child = reader.given(in_child, "in_child", Reader::boolean) == Some(true);
     let mistake = if start.is_none() && grows.is_none() {
         Some(("the table does not say how much memory is used", "add `start: 200M` or `grows: 10M/m`"))
     } else if up_to.is_some() && grows.is_none() {
@@ -34,7 +30,7 @@ pub(super) fn of_image(
         None
     };
     if let Some((problem, help)) = mistake {
-        reader.fail(reader.place(table.at, pointer), Problem::Contradiction(problem), help);
+        reader.fail(reader.place(table.at, HERE), Problem::Contradiction(problem), help);
     }
     memory
 }

@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 
 use sim_core::model::{HostId, Place, Setup, ZoneId};
 
-use super::reader::{Pointer, Read, Reader};
+use super::reader::{Read, Reader};
 use crate::error::{Location, NameKind, Problem};
 use crate::file::NameList;
 use crate::suggest;
@@ -97,8 +97,8 @@ impl Reader<'_> {
     }
 
     /// The hosts that one name or a list of names refers to, without duplicates. Names can be hosts, zones or `all`.
-    pub(super) fn hosts(&mut self, names: &PlaceNames, wanted: &NameList, pointer: &Pointer) -> Vec<HostId> {
-        let found = self.each(wanted.texts(), pointer, |reader, text, at| match text {
+    pub(super) fn hosts(&mut self, names: &PlaceNames, wanted: &NameList, key: &str) -> Vec<HostId> {
+        let found = self.each(wanted.texts(), key, |reader, text, at| match text {
             ALL => Some(names.all().collect()),
             _ => Some(names.hosts_of(place(names)(reader, text, at)?)),
         });

@@ -2,7 +2,7 @@
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::{Need, Needs, StartNeed};
 
-use super::reader::{Pointer, Reader, position, word};
+use super::reader::{HERE, Reader, position, word};
 use crate::error::{Location, Problem};
 use crate::file::{ImageFile, NeedFile, TextOrTable};
 use crate::limits;
@@ -14,44 +14,39 @@ const EVERY_DEFAULT: SimDuration = SimDuration::from_secs(1);
 const NAME_MAX: usize = 253;
 
 /// All needs of an image whose entry is at this position.
-pub(super) fn of_image(
-    reader: &mut Reader<'_>,
-    file: &ImageFile,
-    at: YamlPosition,
-    pointer: &Pointer,
-) -> Needs {
+pub(super) fn of_image(reader: &mut Reader<'_>, file: &ImageFile, at: YamlPosition) -> Needs {
     let mut needs = Needs::default();
     let of_check = file.health.as_ref().map_or(&[][..], |health| &health.needs);
     if let Err(exceeded) = limits::NEEDS.check((file.needs.len() + of_check.len()) as u64) {
-        reader.exceed(reader.place(at, pointer), exceeded);
+        reader.exceed(reader.place(at, HERE), exceeded);
         return needs;
     }
     for (index, file) in file.needs.iter().enumerate() {
-        let pointer = pointer.key("needs").index(index);
-        needs.start.extend(match file {
-            TextOrTable::Text(to) => reader.given(to, &pointer, need).map(StartNeed::or_exit),
-            TextOrTable::Table(table) => start_need(reader, &table.value, &pointer),
+        let need = reader.within(format!("needs/{index}"), |reader| match file {
+            TextOrTable::Text(to) => reader.given(to, HERE, need).map(StartNeed::or_exit),
+            TextOrTable::Table(table) => start_need(reader, &table.value),
         });
+        needs.start.extend(need);
     }
     for (index, to) in of_check.iter().enumerate() {
-        needs.health.extend(reader.given(to, &pointer.key("health").key("needs").index(index), need));
+        needs.health.extend(reader.given(to, &format!("health/needs/{index}"), need));
     }
     needs
 }
 
-fn start_need(reader: &mut Reader<'_>, file: &NeedFile, pointer: &Pointer) -> Option<StartNeed> {
+fn start_need(reader: &mut Reader<'_>, file: &NeedFile) -> Option<StartNeed> {
     let NeedFile { to, otherwise, every, lasts } = file;
-    let wanted = reader.given(to, &pointer.key("to"), need);
+    let wanted = reader.given(to, "to", need);
     let reaction = word("reaction to a missing service", &[("exit", false), ("wait", true)]);
-    let waits = reader.given(otherwise, &pointer.key("else"), reaction);
+    let waits = reader.given(otherwise, "else", reaction);
     if otherwise.is_none() || waits == Some(false) {
         for (key, text) in [("every", every), ("for", lasts)] {
             let reason = "a program that exits does not try again";
-            reader.forbid(key, position(text), pointer, reason, "write `else: wait`");
+            reader.forbid(key, position(text), reason, "write `else: wait`");
         }
         return wanted.map(StartNeed::or_exit);
     }
-    let every = reader.given(every, &pointer.key("every"), |reader, text, at| {
+    let every = reader.given(every, "every", |reader, text, at| {
         let pause = reader.duration(text, at)?;
         if pause < Need::PAUSE_MIN {
             let problem = Problem::Contradiction("the pause between two attempts is too short");
@@ -59,7 +54,7 @@ fn start_need(reader: &mut Reader<'_>, file: &NeedFile, pointer: &Pointer) -> Op
         }
         Some(pause)
     });
-    let lasts = reader.given(lasts, &pointer.key("for"), Reader::positive_duration);
+    let lasts = reader.given(lasts, "for", Reader::positive_duration);
     let mut need = StartNeed::or_wait(wanted?, every.unwrap_or(EVERY_DEFAULT));
     need.gives_up_after = lasts;
     Some(need)

@@ -1,7 +1,7 @@
 //! `params`, `--set`, and the substitution of `${name}`.
 use std::collections::BTreeMap;
 
-use super::reader::{Pointer, Reader};
+use super::reader::Reader;
 use super::settings;
 use crate::error::{Location, NameKind, Problem};
 use crate::file::{NamedTable, YamlText};
@@ -30,10 +30,9 @@ pub(super) fn resolve(
     params: &NamedTable<YamlText>,
     sets: &[(String, String)],
 ) -> BTreeMap<String, String> {
-    let pointer = Pointer::default().key("params");
     let mut parameters = BTreeMap::new();
     for (name, value) in &params.0 {
-        let at = reader.place(name.at, &pointer);
+        let at = reader.place(name.at, "params");
         if !is_name(&name.value) {
             let problem = Problem::Invalid { what: "parameter name", text: name.value.clone() };
             reader.fail(at, problem, "use only letters, digits and underscores");
@@ -61,7 +60,7 @@ pub(super) fn resolve(
     reader.sets = sets.to_vec();
     let mut filled = sets.iter().cloned().collect::<BTreeMap<_, _>>();
     for (name, value) in &params.0 {
-        let at = reader.place(value.at, &pointer.key(&name.value));
+        let at = reader.place(value.at, &format!("params/{}", name.value));
         if let Err(error) = fill_parameter(&name.value, &parameters, &mut filled, &mut reader.expansion, 0) {
             reader.fail(reader.narrowed(&at, &error.part), error.problem, error.help);
             // Whatever refers to it is not wrong as well.

@@ -4,19 +4,18 @@ use sim_core::model::TransportProtocol;
 use sim_core::model::setup::{FixedRoute, ProxyKind, ProxySetup, RequestUrl};
 use sim_core::proxy::{POLL_MIN, RETRIES_MAX};
 
-use super::reader::{Pointer, Reader, position};
+use super::reader::{HERE, Reader, position};
 use super::traffic::{self, TrafficTarget};
 use crate::error::{Location, Problem};
 use crate::file::{ImageFile, ProxyFile, RouteFile, TextOrTable, YamlText};
 use crate::yaml::Spanned;
 
 /// Reads the proxy of an image into the extensions.
-pub(super) fn of_image(reader: &mut Reader<'_>, image: &str, file: &ImageFile, pointer: &Pointer) {
-    let pointer = pointer.key("proxy");
+pub(super) fn of_image(reader: &mut Reader<'_>, image: &str, file: &ImageFile) {
     let setup = match &file.proxy {
         None => None,
-        Some(TextOrTable::Text(text)) => reader.given(text, &pointer, kind).map(ProxySetup::new),
-        Some(TextOrTable::Table(table)) => with_settings(reader, table, &pointer),
+        Some(TextOrTable::Text(text)) => reader.given(text, HERE, kind).map(ProxySetup::new),
+        Some(TextOrTable::Table(table)) => with_settings(reader, table),
     };
     reader.extensions.proxies.extend(setup.map(|setup| (image.to_owned(), setup)));
 }
@@ -26,40 +25,31 @@ fn kind(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<ProxyKind>
     reader.word(text, at, "kind of proxy", &kinds)
 }
 
-fn with_settings(
-    reader: &mut Reader<'_>,
-    table: &Spanned<ProxyFile>,
-    pointer: &Pointer,
-) -> Option<ProxySetup> {
+fn with_settings(reader: &mut Reader<'_>, table: &Spanned<ProxyFile>) -> Option<ProxySetup> {
     let file = &table.value;
-    let mut setup = ProxySetup::new(reader.given(&file.kind, &pointer.key("kind"), kind)?);
-    check_keys(reader, file, setup.kind, pointer);
-    let poll = reader.given(&file.poll, &pointer.key("poll"), interval);
-    let resolve = reader.given(&file.resolve, &pointer.key("resolve"), |reader, text, at| {
+    let mut setup = ProxySetup::new(reader.given(&file.kind, "kind", kind)?);
+    check_keys(reader, file, setup.kind);
+    let poll = reader.given(&file.poll, "poll", interval);
+    let resolve = reader.given(&file.resolve, "resolve", |reader, text, at| {
         if text == "once" { None } else { interval(reader, text, at) }
     });
     setup.poll = poll.or(resolve);
-    setup.poll_at = reader.given(&file.poll_at, &pointer.key("poll_at"), Reader::time);
+    setup.poll_at = reader.given(&file.poll_at, "poll_at", Reader::time);
     let timeout = file.connect_timeout.as_ref();
-    setup.connect_timeout = reader.given(timeout, &pointer.key("connect_timeout"), Reader::positive_duration);
-    setup.retries = reader.given(&file.retries, &pointer.key("retries"), |reader, text, at| {
+    setup.connect_timeout = reader.given(timeout, "connect_timeout", Reader::positive_duration);
+    setup.retries = reader.given(&file.retries, "retries", |reader, text, at| {
         u8::try_from(reader.number(text, at, "number of retries", RETRIES_MAX.into())?).ok()
     });
-    for (index, Spanned { value: RouteFile { host, path, to }, .. }) in file.routes.iter().enumerate() {
-        let pointer = pointer.key("routes").index(index);
-        let host = reader.given(host, &pointer.key("host"), host_name);
-        let path = reader.given(path, &pointer.key("path"), request_path);
-        setup.routes.extend(route(reader, to, &pointer).map(|mut route| {
-            (route.host, route.path) = (host, path.unwrap_or_default());
-            route
-        }));
+    for (index, file) in file.routes.iter().enumerate() {
+        let route = reader.within(format!("routes/{index}"), |reader| listed_route(reader, &file.value));
+        setup.routes.extend(route);
     }
-    setup.routes.extend(file.to.as_ref().and_then(|to| route(reader, to, pointer)));
+    setup.routes.extend(file.to.as_ref().and_then(|to| route(reader, to)));
     Some(setup)
 }
 
 /// Reports the keys that belong to other kinds of proxies.
-fn check_keys(reader: &mut Reader<'_>, file: &ProxyFile, kind: ProxyKind, pointer: &Pointer) {
+fn check_keys(reader: &mut Reader<'_>, file: &ProxyFile, kind: ProxyKind) {
     let (reason, keys) = if kind.reads_labels() {
         let routes = file.routes.first().map(|route| route.at);
         let labels = "give the service labels instead";
@@ -73,7 +63,7 @@ fn check_keys(reader: &mut Reader<'_>, file: &ProxyFile, kind: ProxyKind, pointe
         ("this proxy only looks up names", vec![("poll", position(&file.poll), "use `resolve`")])
     };
     for (key, position, help) in keys {
-        reader.forbid(key, position, pointer, reason, help);
+        reader.forbid(key, position, reason, help);
     }
 }
 
@@ -86,9 +76,18 @@ fn interval(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<SimDur
     Some(interval)
 }
 
+/// An entry of `routes`.
+fn listed_route(reader: &mut Reader<'_>, file: &RouteFile) -> Option<FixedRoute> {
+    let host = reader.given(&file.host, "host", host_name);
+    let path = reader.given(&file.path, "path", request_path);
+    let mut route = route(reader, &file.to)?;
+    (route.host, route.path) = (host, path.unwrap_or_default());
+    Some(route)
+}
+
 /// A route for all requests.
-fn route(reader: &mut Reader<'_>, to: &YamlText, pointer: &Pointer) -> Option<FixedRoute> {
-    let target = traffic::target(reader, to, None, pointer)?;
+fn route(reader: &mut Reader<'_>, to: &YamlText) -> Option<FixedRoute> {
+    let target = traffic::target(reader, to, None)?;
     require_tcp(reader, &target, &target.at);
     let mut route = FixedRoute::default();
     (route.name, route.port) = (target.address, target.port);
@@ -124,14 +123,13 @@ pub(super) fn of_source(
     name: &str,
     [host, path]: [Option<&YamlText>; 2],
     target: &mut TrafficTarget,
-    pointer: &Pointer,
 ) {
     let Some((text, key)) = host.zip(Some("host")).or(path.zip(Some("path"))) else { return };
-    let at = reader.place(text.at, &pointer.key(key));
+    let at = reader.place(text.at, key);
     require_tcp(reader, target, &at);
     target.url_at = Some(at);
-    let host = reader.given(host, &pointer.key("host"), host_name).unwrap_or_default();
-    let path = reader.given(path, &pointer.key("path"), request_path);
+    let host = reader.given(host, "host", host_name).unwrap_or_default();
+    let path = reader.given(path, "path", request_path);
     reader.extensions.urls.insert(name.to_owned(), RequestUrl::new(&host, path.as_deref().unwrap_or("/")));
 }
 

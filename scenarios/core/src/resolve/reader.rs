@@ -1,5 +1,6 @@
 //! Reads single values: substitutes parameters, checks words and units, and collects errors.
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Display;
 
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::Extensions;
@@ -13,24 +14,15 @@ use crate::suggest;
 use crate::units::{self, UnitError, UnitFault};
 use crate::yaml::{Spanned, YamlPosition};
 
-/// Path to a place in the file: `/timeline/3/docker`.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Pointer(String);
-
-impl Pointer {
-    pub(super) fn key(&self, key: &str) -> Pointer {
-        Pointer(format!("{}/{key}", self.0))
-    }
-
-    pub(super) fn index(&self, index: usize) -> Pointer {
-        self.key(&index.to_string())
-    }
-}
+/// In the place of a key: the value that is being read itself.
+pub(super) const HERE: &str = "";
 
 /// Reads values and collects errors.
 #[derive(Debug)]
 pub(super) struct Reader<'a> {
     source: &'a SourceText<'a>,
+    /// The path of the value that is being read, such as `/timeline/3`. Keys are relative to it.
+    pointer: String,
     pub(super) parameters: BTreeMap<String, String>,
     /// The bytes that parameters have expanded to.
     pub(super) expansion: Budget,
@@ -51,6 +43,7 @@ impl<'a> Reader<'a> {
     pub(super) fn new(source: &'a SourceText<'a>) -> Self {
         Reader {
             source,
+            pointer: String::new(),
             parameters: BTreeMap::new(),
             expansion: Budget::new(&limits::EXPANDED_TEXT),
             sets: Vec::new(),
@@ -94,17 +87,16 @@ impl<'a> Reader<'a> {
         self.reject(at, Problem::Invalid { what, text: text.to_owned() }, help)
     }
 
-    /// Reports a key that does not apply here, if the table at `pointer` has it.
+    /// Reports a key that does not apply here, if the table has it.
     pub(super) fn forbid(
         &mut self,
         key: &str,
         position: Option<YamlPosition>,
-        pointer: &Pointer,
         reason: &'static str,
         help: &str,
     ) {
         if let Some(position) = position {
-            let at = self.place(position, &pointer.key(key));
+            let at = self.place(position, key);
             self.fail(at, Problem::KeyNotAllowed { key: key.to_owned(), reason }, help);
         }
     }
@@ -133,9 +125,19 @@ impl<'a> Reader<'a> {
         self.undefined.contains(name)
     }
 
-    /// A place in the file.
-    pub(super) fn place(&self, position: YamlPosition, pointer: &Pointer) -> Location {
-        self.source.location(position, &pointer.0)
+    /// Reads what is below a key, an index, or a path such as `links/0`.
+    pub(super) fn within<T>(&mut self, key: impl Display, read: impl FnOnce(&mut Self) -> T) -> T {
+        let inner = format!("{}/{key}", self.pointer);
+        let outer = std::mem::replace(&mut self.pointer, inner);
+        let value = read(self);
+        self.pointer = outer;
+        value
+    }
+
+    /// The place of the value of a key.
+    pub(super) fn place(&self, position: YamlPosition, key: &str) -> Location {
+        let separator = if key == HERE { "" } else { "/" };
+        self.source.location(position, &[&self.pointer, separator, key].concat())
     }
 
     /// The part of a place that contains this text, or the whole place if it is not found.
@@ -152,11 +154,11 @@ impl<'a> Reader<'a> {
     pub(super) fn given<'t, T>(
         &mut self,
         text: impl Into<Option<&'t YamlText>>,
-        pointer: &Pointer,
+        key: &str,
         read: impl FnOnce(&mut Self, &str, &Location) -> Option<T>,
     ) -> Option<T> {
         let text = text.into()?;
-        let at = self.place(text.at, pointer);
+        let at = self.place(text.at, key);
         let value = self.filled(&text.value, &at)?;
         let errors = self.errors.len();
         let value = read(self, &value, &at);
@@ -168,37 +170,37 @@ impl<'a> Reader<'a> {
     pub(super) fn each<'t, T>(
         &mut self,
         texts: impl IntoIterator<Item = &'t YamlText>,
-        pointer: &Pointer,
+        key: &str,
         mut read: impl FnMut(&mut Self, &str, &Location) -> Option<T>,
     ) -> Vec<T> {
-        texts.into_iter().filter_map(|text| self.given(text, pointer, &mut read)).collect()
+        texts.into_iter().filter_map(|text| self.given(text, key, &mut read)).collect()
     }
 
     /// The items of a list that must have two. `of` is what they are.
     pub(super) fn pair<'t, T>(
         &mut self,
         list: &'t Spanned<Vec<T>>,
-        pointer: &Pointer,
+        key: &str,
         of: &str,
         help: &str,
     ) -> Option<&'t [T; 2]> {
         let problem = || Problem::WrongShape { expected: format!("a list of two {of}") };
-        list.value.as_array().or_else(|| self.reject(&self.place(list.at, pointer), problem(), help))
+        list.value.as_array().or_else(|| self.reject(&self.place(list.at, key), problem(), help))
     }
 
     /// The shortest and the longest time, written like `example`.
     pub(super) fn durations(
         &mut self,
         list: &Spanned<Vec<YamlText>>,
-        pointer: &Pointer,
+        key: &str,
         example: &str,
     ) -> Option<(SimDuration, SimDuration)> {
         let help = format!("write the shortest and the longest time, such as `{example}`");
-        let texts = self.pair(list, pointer, "durations", &help)?;
-        let [min, max] = texts.each_ref().map(|text| self.given(text, pointer, Reader::duration));
+        let texts = self.pair(list, key, "durations", &help)?;
+        let [min, max] = texts.each_ref().map(|text| self.given(text, key, Reader::duration));
         if min? > max? {
             return self.reject(
-                &self.place(list.at, pointer),
+                &self.place(list.at, key),
                 Problem::EmptyInterval,
                 "write the shorter time first",
             );
@@ -225,14 +227,14 @@ impl<'a> Reader<'a> {
     }
 
     /// The text with the parameters of the scenario substituted. Other variables, such as those of a stack file, stay.
-    pub(super) fn with_known_parameters(&mut self, text: &YamlText, pointer: &Pointer) -> String {
+    pub(super) fn with_known_parameters(&mut self, text: &YamlText, key: &str) -> String {
         let filled = self.parameters.iter().try_fold(text.value.clone(), |text, (name, value)| {
             let placeholder = format!("${{{name}}}");
             self.expansion.spend(text.matches(&placeholder).count().saturating_mul(value.len()))?;
             Ok(text.replace(&placeholder, value))
         });
         filled.unwrap_or_else(|exceeded| {
-            self.exceed(self.place(text.at, pointer), exceeded);
+            self.exceed(self.place(text.at, key), exceeded);
             text.value.clone()
         })
     }

@@ -2,7 +2,7 @@
 use sim_core::model::setup::{ImageProfile, OnStop, ServerBehaviour, SlowStart, Traffic};
 use sim_core::model::{ObjectId, TrafficId, TransportProtocol};
 
-use super::reader::{Pointer, Reader, number, positive};
+use super::reader::{HERE, Reader, number, positive};
 use super::traffic::{self, TrafficTarget};
 use crate::error::Problem;
 use crate::file::{ImageFile, ServerFile, SlowStartFile, YamlText};
@@ -28,39 +28,39 @@ pub(super) fn change(
     file: &Spanned<ServerFile>,
     image: Option<&str>,
     calls: &mut Calls,
-    pointer: &Pointer,
 ) {
     let ServerFile { ports, listens_after, takes, at_once, queue, hangs_after, slow_start, calls: wanted } =
         &file.value;
     if let Some(ports) = ports {
-        server.ports = Some(read_ports(reader, ports, &pointer.key("ports")));
+        server.ports = Some(read_ports(reader, ports));
     }
-    let listens = reader.given(listens_after, &pointer.key("listens_after"), Reader::duration);
+    let listens = reader.given(listens_after, "listens_after", Reader::duration);
     server.listens_after = listens.unwrap_or(server.listens_after);
     if let Some(takes) = takes {
-        server.takes = traffic::spread(reader, takes, &pointer.key("takes")).unwrap_or(server.takes);
+        server.takes =
+            reader.within("takes", |reader| traffic::spread(reader, takes)).unwrap_or(server.takes);
     }
-    let at_once =
-        reader.given(at_once, &pointer.key("at_once"), positive("number of requests", REQUESTS_MAX));
+    let at_once = reader.given(at_once, "at_once", positive("number of requests", REQUESTS_MAX));
     server.at_once = at_once.or(server.at_once);
-    let room = reader.given(queue, &pointer.key("queue"), number("number of requests", REQUESTS_MAX));
+    let room = reader.given(queue, "queue", number("number of requests", REQUESTS_MAX));
     server.queue = room.map_or(server.queue, |room| room as u32);
-    let hangs = reader.given(hangs_after, &pointer.key("hangs_after"), Reader::duration);
+    let hangs = reader.given(hangs_after, "hangs_after", Reader::duration);
     server.hangs_after = hangs.or(server.hangs_after);
     if let Some(file) = slow_start {
-        server.slow_start = read_slow_start(reader, file, &pointer.key("slow_start"));
+        server.slow_start = reader.within("slow_start", |reader| read_slow_start(reader, file));
     }
     let Some(image) = image else {
         if !wanted.is_empty() {
             let reason = "a program makes the same calls on all hosts";
             let problem = Problem::KeyNotAllowed { key: "calls".to_owned(), reason };
-            reader.fail(reader.place(file.at, pointer), problem, "set it one level up");
+            reader.fail(reader.place(file.at, HERE), problem, "set it one level up");
         }
         return;
     };
-    let pointer = pointer.key("calls");
     for (index, call) in wanted.iter().enumerate() {
-        if let Some((plan, target)) = traffic::call(reader, call, image, index + 1, &pointer.index(index)) {
+        let call =
+            reader.within(format!("calls/{index}"), |reader| traffic::call(reader, call, image, index + 1));
+        if let Some((plan, target)) = call {
             server.calls.push(TrafficId::from_index(calls.traffic.len()));
             calls.traffic.push(plan);
             calls.targets.push(target);
@@ -74,10 +74,9 @@ pub(super) fn on_stop(
     image: &str,
     file: &ImageFile,
     profile: &mut ImageProfile,
-    pointer: &Pointer,
 ) -> OnStop {
     let words = [("die", OnStop::Die), ("finish", OnStop::Finish), ("ignore", OnStop::KeepServing)];
-    let on_stop = reader.given(&file.on_stop, &pointer.key("on_stop"), |reader, text, at| {
+    let on_stop = reader.given(&file.on_stop, "on_stop", |reader, text, at| {
         if file.ignores_stop.is_some() {
             let problem =
                 Problem::Contradiction("`on_stop` and `ignores_stop` both say what the stop signal does");
@@ -92,23 +91,19 @@ pub(super) fn on_stop(
 }
 
 /// The ports that a program listens on: at least one.
-fn read_ports(
-    reader: &mut Reader<'_>,
-    file: &Spanned<Vec<YamlText>>,
-    pointer: &Pointer,
-) -> Vec<(TransportProtocol, u16)> {
+fn read_ports(reader: &mut Reader<'_>, file: &Spanned<Vec<YamlText>>) -> Vec<(TransportProtocol, u16)> {
     if file.value.is_empty() {
-        let at = reader.place(file.at, pointer);
+        let at = reader.place(file.at, "ports");
         let problem = Problem::Contradiction("the list of ports is empty");
         reader.fail(at, problem, "add ports, such as `[80, 53/udp]`, or leave out `ports` to listen on all");
     }
     let ports = file.value.iter().enumerate();
-    let read = |(index, port)| reader.given(port, &pointer.index(index), traffic::listened_port);
+    let read = |(index, port)| reader.given(port, &format!("ports/{index}"), traffic::listened_port);
     ports.filter_map(read).collect()
 }
 
-fn read_slow_start(reader: &mut Reader<'_>, file: &SlowStartFile, pointer: &Pointer) -> Option<SlowStart> {
-    let times = reader.given(&file.times, &pointer.key("times"), positive("factor", SLOWER_MAX));
-    let lasts = reader.given(&file.lasts, &pointer.key("for"), Reader::positive_duration);
+fn read_slow_start(reader: &mut Reader<'_>, file: &SlowStartFile) -> Option<SlowStart> {
+    let times = reader.given(&file.times, "times", positive("factor", SLOWER_MAX));
+    let lasts = reader.given(&file.lasts, "for", Reader::positive_duration);
     Some(SlowStart { times: times?, lasts: lasts? })
 }

@@ -3,7 +3,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::HEARTBEAT_EPSILON;
 use sim_core::model::setup::{ImageProfile, ImageStoreKind, PlacementStrategy, Settings, Ties};
 
-use super::reader::{Pointer, Reader, number, word};
+use super::reader::{Reader, number, word};
 use crate::error::{Location, Problem, ScenarioError};
 use crate::file::{FromNode, SettingsFile};
 use crate::parse;
@@ -28,10 +28,13 @@ pub(super) fn resolve(
     sets: &[(String, String)],
 ) -> ResolvedSettings {
     let mut resolved = ResolvedSettings::default();
+    let mut read = |reader: &mut Reader<'_>, file: &SettingsFile| {
+        reader.within("cluster/settings", |reader| apply(&mut resolved, reader, file));
+    };
     if let Some(file) = file {
-        apply(&mut resolved, reader, file);
+        read(reader, file);
     }
-    apply_flags(reader, sets, PREFIX, |reader, file| apply(&mut resolved, reader, file));
+    apply_flags(reader, sets, PREFIX, read);
     resolved
 }
 
@@ -72,15 +75,14 @@ pub(super) fn taken_for_parameter(name: &str) -> Option<String> {
 }
 
 fn apply(resolved: &mut ResolvedSettings, reader: &mut Reader<'_>, file: &SettingsFile) {
-    let pointer = Pointer::default().key("cluster").key("settings");
     let ResolvedSettings { settings, image, tie_seed, networks } = resolved;
-    networks.read(reader, file, &pointer);
-    let limit = reader.given(&file.call_limit, &pointer.key("call_limit"), Reader::positive_duration);
+    networks.read(reader, file);
+    let limit = reader.given(&file.call_limit, "call_limit", Reader::positive_duration);
     set(&mut settings.call_limit, limit);
-    let period = reader.given(&file.heartbeat, &pointer.key("heartbeat"), heartbeat);
+    let period = reader.given(&file.heartbeat, "heartbeat", heartbeat);
     set(&mut settings.cluster.heartbeat_period, period);
-    let mut duration = |text, key, target: &mut SimDuration| {
-        set(target, reader.given(text, &pointer.key(key), Reader::duration));
+    let mut duration = |text, key: &str, target: &mut SimDuration| {
+        set(target, reader.given(text, key, Reader::duration));
     };
     duration(file.latency.as_ref(), "latency", &mut settings.latency_same_zone);
     let between = &mut settings.latency_between_zones;
@@ -89,23 +91,23 @@ fn apply(resolved: &mut ResolvedSettings, reader: &mut Reader<'_>, file: &Settin
     duration(file.prepare.as_ref(), "prepare", &mut image.prepare);
     duration(file.start.as_ref(), "start", &mut image.start);
     duration(file.stop.as_ref(), "stop", &mut image.stop);
-    let history = reader.given(&file.history, &pointer.key("history"), history);
+    let history = reader.given(&file.history, "history", history);
     set(&mut settings.cluster.task_history_retention_limit, history);
     let entries = number("number of entries between snapshots", u64::MAX);
-    let interval = reader.given(&file.snapshot_interval, &pointer.key("snapshot_interval"), entries);
+    let interval = reader.given(&file.snapshot_interval, "snapshot_interval", entries);
     set(&mut settings.cluster.raft.snapshot_interval, interval);
     let entries = number("number of entries kept behind a snapshot", u64::MAX);
-    let kept = reader.given(&file.slow_follower_entries, &pointer.key("slow_follower_entries"), entries);
+    let kept = reader.given(&file.slow_follower_entries, "slow_follower_entries", entries);
     set(&mut settings.cluster.raft.log_entries_for_slow_followers, kept);
     let ties = word("tie rule", &[("by-id", Ties::ById), ("seeded", Ties::Seeded)]);
-    set(&mut settings.ties, reader.given(&file.ties, &pointer.key("ties"), ties));
-    set(tie_seed, reader.given(&file.tie_seed, &pointer.key("tie_seed"), number("seed", u64::MAX)));
+    set(&mut settings.ties, reader.given(&file.ties, "ties", ties));
+    set(tie_seed, reader.given(&file.tie_seed, "tie_seed", number("seed", u64::MAX)));
     let stores = [("containerd", ImageStoreKind::Containerd), ("classic", ImageStoreKind::Classic)];
-    let store = reader.given(&file.image_store, &pointer.key("image_store"), word("image store", &stores));
+    let store = reader.given(&file.image_store, "image_store", word("image store", &stores));
     set(&mut settings.image_store, store);
-    set(&mut settings.scheduler, reader.given(&file.scheduler, &pointer.key("scheduler"), scheduler));
+    set(&mut settings.scheduler, reader.given(&file.scheduler, "scheduler", scheduler));
     if let Some(list) = &file.persist
-        && let Some(range) = reader.durations(list, &pointer.key("persist"), "[0.5ms, 1.5ms]")
+        && let Some(range) = reader.durations(list, "persist", "[0.5ms, 1.5ms]")
     {
         (settings.persist_min, settings.persist_max) = range;
     }

@@ -11,12 +11,11 @@ use sim_core::model::template::{self, TemplateValues};
 use sim_core::model::{CommandId, HostId, IdMap, Labels, ObjectId, TrafficId};
 use stacks::Client;
 
-use self::commands::GivenToClient;
 use super::addresses::Addresses;
 use super::cluster::ResolvedCluster;
 use super::faults;
 use super::names::{self, PlaceNames};
-use super::reader::{Pointer, Reader, position};
+use super::reader::{HERE, Reader, position};
 use super::scripts::ScriptEntry;
 use super::server::Calls;
 use super::traffic::{self, TrafficTarget};
@@ -53,15 +52,6 @@ pub(super) struct KnownServices<'a> {
     pub(super) of_scripts: &'a [ServiceCreate],
 }
 
-/// A stimulus whose position in the timeline is not known yet.
-#[derive(Debug)]
-struct Draft {
-    at: SimTime,
-    /// The fault that it repairs, by index among the drafts.
-    heals: Option<usize>,
-    stimulus: Stimulus,
-}
-
 /// Reads the entries in order.
 struct Timeline<'a> {
     names: &'a PlaceNames,
@@ -70,9 +60,10 @@ struct Timeline<'a> {
     images: &'a Images,
     /// Has the files that commands refer to.
     client: &'a Client<'a>,
-    drafts: Vec<Draft>,
+    /// The indices of the entries that end a fault.
+    repairs: BTreeSet<usize>,
     commands: u32,
-    /// The result so far. Its `entries` are made from the drafts at the end.
+    /// The result so far. Its `entries` are sorted at the end.
     resolved: ResolvedTimeline,
     /// The image with which each service is first created.
     first_images: BTreeMap<String, String>,
@@ -107,7 +98,7 @@ pub(super) fn resolve(
         addresses: Addresses::of(cluster),
         images,
         client,
-        drafts: Vec::new(),
+        repairs: BTreeSet::new(),
         commands: 0,
         resolved: ResolvedTimeline::default(),
         first_images: BTreeMap::new(),
@@ -125,15 +116,13 @@ pub(super) fn resolve(
     };
     let at_start = existing.at_start.services.iter().map(|service| &service.create);
     at_start.chain(existing.of_scripts).for_each(|create| timeline.add_service(create));
-    let pointer = Pointer::default().key("timeline");
     let timed = entries.iter().enumerate().map(|(index, entry)| {
-        let pointer = pointer.index(index);
-        (timeline.time(reader, &entry.value.at, &pointer), entry, pointer)
+        (timeline.time(reader, &entry.value.at, &format!("timeline/{index}/at")), index, entry)
     });
     let mut timed: Vec<_> = timed.collect();
     timed.sort_by_key(|(time, ..)| *time);
-    for (time, entry, pointer) in timed {
-        timeline.add(reader, time, entry, &pointer);
+    for (time, index, entry) in timed {
+        reader.within(format!("timeline/{index}"), |reader| timeline.add(reader, time, entry));
     }
     timeline.addresses.check(reader);
     for (name, at) in std::mem::take(&mut timeline.mentioned) {
@@ -160,7 +149,11 @@ pub(super) fn resolve(
             owner.clone_into(&mut source.service);
         }
     }
-    ResolvedTimeline { entries: in_order(timeline.drafts), traffic, ..timeline.resolved }
+    // At the same time, repairs come before new faults.
+    let entries = &timeline.resolved.entries;
+    let mut order: Vec<usize> = (0..entries.len()).collect();
+    order.sort_by_key(|index| (entries[*index].at, !timeline.repairs.contains(index)));
+    ResolvedTimeline { entries: selected(entries, &order), traffic, ..timeline.resolved }
 }
 
 /// Checks that a command creates a service with this name.
@@ -171,30 +164,25 @@ pub(super) fn service(reader: &mut Reader<'_>, known: &BTreeSet<String>, name: &
     }
 }
 
-/// The stimuli in order of time. At the same time, repairs come before new faults.
-fn in_order(drafts: Vec<Draft>) -> Vec<TimelineEntry> {
-    let mut order: Vec<usize> = (0..drafts.len()).collect();
-    order.sort_by_key(|index| (drafts[*index].at, drafts[*index].heals.is_none(), *index));
-    let mut places = vec![0; drafts.len()];
-    for (place, index) in order.iter().enumerate() {
-        places[*index] = place;
-    }
-    let mut entries: Vec<(usize, TimelineEntry)> = Vec::new();
-    for (index, Draft { at, mut stimulus, .. }) in drafts.into_iter().enumerate() {
-        if let Stimulus::Healing { of, .. } = &mut stimulus {
-            *of = places[*of];
+/// The entries with these indices, in this order. The end of a fault must come with its beginning.
+pub(crate) fn selected(timeline: &[TimelineEntry], order: &[usize]) -> Vec<TimelineEntry> {
+    let places: BTreeMap<usize, usize> =
+        order.iter().enumerate().map(|(place, index)| (*index, place)).collect();
+    let moved = |index: &usize| {
+        let mut entry = timeline[*index].clone();
+        if let Stimulus::Healing { of, .. } = &mut entry.stimulus {
+            *of = places[&*of];
         }
-        entries.push((places[index], TimelineEntry { at, stimulus }));
-    }
-    entries.sort_by_key(|(place, _)| *place);
-    entries.into_iter().map(|(_, entry)| entry).collect()
+        entry
+    };
+    order.iter().map(moved).collect()
 }
 
 impl Timeline<'_> {
-    fn add(&mut self, reader: &mut Reader<'_>, time: SimTime, entry: &Spanned<EntryFile>, pointer: &Pointer) {
+    fn add(&mut self, reader: &mut Reader<'_>, time: SimTime, entry: &Spanned<EntryFile>) {
         let EntryFile { at: _, id, on, ip, input, docker, script, allow_mistakes, fault, traffic, note } =
             &entry.value;
-        let place = reader.place(entry.at, pointer);
+        let place = reader.place(entry.at, HERE);
         let things = [
             ("docker", docker.is_some()),
             ("script", script.is_some()),
@@ -221,40 +209,36 @@ impl Timeline<'_> {
             ("allow_mistakes", allow_mistakes, script.is_some(), "it requires `script`"),
         ];
         for (key, text, is_allowed, reason) in dependent {
-            reader.forbid(key, position(text).filter(|_| !is_allowed), pointer, reason, "");
+            reader.forbid(key, position(text).filter(|_| !is_allowed), reason, "");
         }
         if let Some(lines) = docker {
-            let given =
-                GivenToClient { id: id.as_ref(), on: on.as_ref(), ip: ip.as_ref(), input: input.as_ref() };
-            self.add_commands(reader, time, lines, &given, pointer);
+            self.add_commands(reader, time, lines, &entry.value);
         }
         if let Some(text) = script {
-            let host = reader.given(on, &pointer.key("on"), names::host(self.names));
+            let host = reader.given(on, "on", names::host(self.names));
             let allows_mistakes =
-                reader.given(allow_mistakes, &pointer.key("allow_mistakes"), Reader::boolean) == Some(true);
-            let pointer = pointer.key("script");
-            let script = (time, host, reader.with_known_parameters(text, &pointer));
-            let (at, is_block) = (reader.place(text.at, &pointer), text.at.is_block);
+                reader.given(allow_mistakes, "allow_mistakes", Reader::boolean) == Some(true);
+            let script = (time, host, reader.with_known_parameters(text, "script"));
+            let (at, is_block) = (reader.place(text.at, "script"), text.at.is_block);
             self.resolved.scripts.push(ScriptEntry { script, at, is_block, allows_mistakes });
         }
         if let Some(fault) = fault {
-            self.add_faults(reader, time, fault, &pointer.key("fault"));
+            reader.within("fault", |reader| self.add_faults(reader, time, fault));
         }
         if let Some(traffic) = traffic {
-            self.add_traffic(reader, time, traffic, &pointer.key("traffic"));
+            reader.within("traffic", |reader| self.add_traffic(reader, time, traffic));
         }
-        if let Some(text) = reader.given(note, &pointer.key("note"), Reader::text) {
-            self.push(time, None, note_stimulus(&text, &mut reader.extensions));
+        if let Some(text) = reader.given(note, "note", Reader::text) {
+            self.push(time, note_stimulus(&text, &mut reader.extensions));
         }
     }
 
     /// The time of an entry, which must not be earlier than the previous one. A time that depends on a parameter may be
     /// anywhere, so that a fault can come before, during or after an update.
-    fn time(&mut self, reader: &mut Reader<'_>, at: &YamlText, pointer: &Pointer) -> SimTime {
-        let pointer = pointer.key("at");
+    fn time(&mut self, reader: &mut Reader<'_>, at: &YamlText, key: &str) -> SimTime {
         let before = self.fixed;
-        let Some(time) = reader.given(at, &pointer, Reader::time) else { return before };
-        let place = reader.place(at.at, &pointer);
+        let Some(time) = reader.given(at, key, Reader::time) else { return before };
+        let place = reader.place(at.at, key);
         if at.value.contains("${") {
             self.resolved.times.push((time, place));
             return time;
@@ -269,66 +253,55 @@ impl Timeline<'_> {
         time
     }
 
-    fn push(&mut self, at: SimTime, heals: Option<usize>, stimulus: Stimulus) {
+    fn push(&mut self, at: SimTime, stimulus: Stimulus) {
         self.resolved.last = self.resolved.last.max(at);
-        self.drafts.push(Draft { at, heals, stimulus });
+        self.resolved.entries.push(TimelineEntry { at, stimulus });
     }
 
     /// Adds a fault. It can affect several pairs of places, each with its own repair.
-    fn add_faults(
-        &mut self,
-        reader: &mut Reader<'_>,
-        time: SimTime,
-        file: &Spanned<faults::FaultFile>,
-        pointer: &Pointer,
-    ) {
+    fn add_faults(&mut self, reader: &mut Reader<'_>, time: SimTime, file: &Spanned<faults::FaultFile>) {
         if self.faults.is_exceeded() {
             return;
         }
-        let Some(resolved) = faults::resolve(reader, file, self.names, pointer) else { return };
+        let Some(resolved) = faults::resolve(reader, file, self.names) else { return };
         if let Err(exceeded) =
             self.faults.spend(resolved.faults.iter().map(|fault| fault.links().len().max(1)).sum())
         {
-            return reader.exceed(reader.place(file.at, pointer), exceeded);
+            return reader.exceed(reader.place(file.at, HERE), exceeded);
         }
         for fault in resolved.faults {
             if let (FaultKind::Readdress { host, address }, Some(text)) = (&fault, &file.value.ip) {
-                self.addresses.change(time, *host, *address, reader.place(text.at, &pointer.key("ip")));
+                self.addresses.change(time, *host, *address, reader.place(text.at, "ip"));
             }
             if let FaultKind::KillTask { task } | FaultKind::ByHand { task, .. } = &fault {
-                let at = reader.place(file.at, pointer);
+                let at = reader.place(file.at, HERE);
                 let faults::FaultFile { kill_task, stop_task, restart_task, .. } = &file.value;
                 let named = kill_task.as_ref().or(stop_task.as_ref()).or(restart_task.as_ref());
-                let at = named.map_or(at, |text| reader.place(text.at, pointer));
+                let at = named.map_or(at, |text| reader.place(text.at, HERE));
                 match super::expectations::task_name(reader, task, &at, self.names) {
                     Some(name) => self.mentioned.push((name.service, at)),
                     None => return,
                 }
             }
-            let (names, place) = (self.names, self.drafts.len());
+            let (names, place) = (self.names, self.resolved.entries.len());
             let name = |place| names.name(place);
             let fault = fault_stimulus(fault, &mut reader.extensions, &name);
             let end = resolved
                 .lasts
                 .and_then(|span| Some((span, end_stimulus((place, &fault), &mut reader.extensions, &name)?)));
-            self.push(time, None, fault);
+            self.push(time, fault);
             if let Some((span, end)) = end {
-                self.push(time + span, Some(place), end);
+                self.repairs.insert(self.resolved.entries.len());
+                self.push(time + span, end);
             }
         }
     }
 
-    fn add_traffic(
-        &mut self,
-        reader: &mut Reader<'_>,
-        time: SimTime,
-        file: &Spanned<TrafficFile>,
-        pointer: &Pointer,
-    ) {
-        let at = reader.place(file.value.name.at, &pointer.key("name"));
+    fn add_traffic(&mut self, reader: &mut Reader<'_>, time: SimTime, file: &Spanned<TrafficFile>) {
+        let at = reader.place(file.value.name.at, "name");
         // One source above the limit is enough to report it.
         let has_room = self.resolved.traffic.len() as u64 <= limits::TRAFFIC_SOURCES.max;
-        let source = has_room.then(|| traffic::source(reader, file, self.names, pointer));
+        let source = has_room.then(|| traffic::source(reader, file, self.names));
         let Some((traffic, target)) = source.flatten() else {
             reader.leave_undefined(&file.value.name.value);
             return;
@@ -338,16 +311,15 @@ impl Timeline<'_> {
             reader.fail(at.clone(), problem, "every traffic source needs a unique name");
         }
         if let Origin::Tasks { service } = &traffic.origin {
-            let from =
-                file.value.from.as_ref().map_or(at, |from| reader.place(from.at, &pointer.key("from")));
+            let from = file.value.from.as_ref().map_or(at, |from| reader.place(from.at, "from"));
             self.mentioned.push((service.clone(), from));
         }
         self.targets.push(target);
         self.resolved.last = self.resolved.last.max(time + traffic.lasts);
         let id = TrafficId::from_index(self.resolved.traffic.len());
         self.resolved.traffic.push(traffic);
-        self.resolved.traffic_starts.push((time, reader.place(file.at, pointer)));
-        self.push(time, None, Stimulus::Traffic(id));
+        self.resolved.traffic_starts.push((time, reader.place(file.at, HERE)));
+        self.push(time, Stimulus::Traffic(id));
     }
 
     /// Records the names that a command gives to a service.

@@ -5,7 +5,7 @@ use sim_core::model::setup::{ClientBehaviour, EntryCheck, Load, Origin, Spread, 
 
 use super::client_network;
 use super::names::PlaceNames;
-use super::reader::{Pointer, Reader, number, position, positive, unit, word};
+use super::reader::{HERE, Reader, number, position, positive, unit, word};
 use crate::error::{Location, Problem};
 use crate::file::{self, CallFile, CheckFile, TextOrTable, TrafficFile, YamlText};
 use crate::units;
@@ -38,25 +38,24 @@ pub(super) fn source(
     reader: &mut Reader<'_>,
     file: &Spanned<TrafficFile>,
     names: &PlaceNames,
-    pointer: &Pointer,
 ) -> Option<(Traffic, TrafficTarget)> {
-    let at = reader.place(file.at, pointer);
+    let at = reader.place(file.at, HERE);
     let file = &file.value;
-    let name = reader.given(&file.name, &pointer.key("name"), Reader::plain_name);
-    let target = target(reader, &file.to, file.protocol.as_ref(), pointer);
+    let name = reader.given(&file.name, "name", Reader::plain_name);
+    let target = target(reader, &file.to, file.protocol.as_ref());
     let protocol = target.as_ref().map_or(TransportProtocol::Tcp, |target| target.protocol);
-    let origin = origin(reader, file, names, &at, pointer);
-    let load = load(reader, file, &at, pointer);
-    let lasts = reader.given(&file.lasts, &pointer.key("for"), Reader::positive_duration);
+    let origin = origin(reader, file, names, &at);
+    let load = load(reader, file, &at);
+    let lasts = reader.given(&file.lasts, "for", Reader::positive_duration);
     let TrafficFile { keep_alive, dns, timeout, connect_timeout, retries, .. } = file;
     let keys = ClientFile { keep_alive, dns, timeout, connect_timeout, retries };
-    let client = client(reader, keys, protocol, pointer);
-    check_keys(reader, file, protocol, pointer);
-    let client = ClientBehaviour { kept_connections: clients(reader, file, &client, pointer), ..client };
-    client_network::of_source(reader, name.as_deref().unwrap_or_default(), file, protocol, pointer);
+    let client = client(reader, keys, protocol);
+    check_keys(reader, file, protocol);
+    let client = ClientBehaviour { kept_connections: clients(reader, file, &client), ..client };
+    client_network::of_source(reader, name.as_deref().unwrap_or_default(), file, protocol);
     let (mut target, origin) = (target?, origin?);
     let url = [file.host.as_ref(), file.path.as_ref()];
-    super::proxy::of_source(reader, name.as_deref().unwrap_or_default(), url, &mut target, pointer);
+    super::proxy::of_source(reader, name.as_deref().unwrap_or_default(), url, &mut target);
     let TrafficTarget { address, service, port, .. } = &target;
     let (address, service, port) = (address.clone(), service.clone(), *port);
     let (name, load, lasts) = (name?, load?, lasts?);
@@ -70,20 +69,19 @@ pub(super) fn call(
     file: &TextOrTable<CallFile>,
     image: &str,
     number: usize,
-    pointer: &Pointer,
 ) -> Option<(Traffic, TrafficTarget)> {
     let (TextOrTable::Text(to) | TextOrTable::Table(Spanned { value: CallFile { to, .. }, .. })) = file;
-    let mut target = target(reader, to, None, pointer)?;
+    let mut target = target(reader, to, None)?;
     let mut behaviour = ClientBehaviour::default();
     let again = if number > 1 { format!("#{number}") } else { String::new() };
     let name = format!("{image}->{}{again}", target.service);
     if let TextOrTable::Table(call) = file {
         let CallFile { keep_alive, dns, timeout, connect_timeout, retries, .. } = &call.value;
         let keys = ClientFile { keep_alive, dns, timeout, connect_timeout, retries };
-        behaviour = client(reader, keys, target.protocol, pointer);
-        client_network::of_call(reader, &name, &call.value, target.protocol, pointer);
+        behaviour = client(reader, keys, target.protocol);
+        client_network::of_call(reader, &name, &call.value, target.protocol);
         let url = [call.value.host.as_ref(), call.value.path.as_ref()];
-        super::proxy::of_source(reader, &name, url, &mut target, pointer);
+        super::proxy::of_source(reader, &name, url, &mut target);
     }
     let TrafficTarget { address, service, port, .. } = &target;
     let traffic = Traffic {
@@ -101,29 +99,25 @@ pub(super) fn call(
 }
 
 /// A duration, or a distribution of durations.
-pub(super) fn spread(
-    reader: &mut Reader<'_>,
-    spread: &file::DurationOrSpread,
-    pointer: &Pointer,
-) -> Option<Spread> {
+pub(super) fn spread(reader: &mut Reader<'_>, spread: &file::DurationOrSpread) -> Option<Spread> {
     let table = match spread {
         TextOrTable::Text(text) => {
-            return reader.given(text, pointer, Reader::duration).map(Spread::Constant);
+            return reader.given(text, HERE, Reader::duration).map(Spread::Constant);
         }
         TextOrTable::Table(table) => table,
     };
-    let at = reader.place(table.at, pointer);
+    let at = reader.place(table.at, HERE);
     let keys =
         [("uniform", table.value.uniform.is_some()), ("exponential", table.value.exponential.is_some())];
     reader.exactly_one(&keys, &at, "for a constant time, write only the time, such as `20ms`")?;
     match &table.value.uniform {
         Some(bounds) => {
-            let (low, high) = reader.durations(bounds, &pointer.key("uniform"), "[10ms, 30ms]")?;
+            let (low, high) = reader.durations(bounds, "uniform", "[10ms, 30ms]")?;
             Some(Spread::Uniform(low, high))
         }
         None => {
             let mean = table.value.exponential.as_ref();
-            let mean = reader.given(mean, &pointer.key("exponential"), Reader::positive_duration);
+            let mean = reader.given(mean, "exponential", Reader::positive_duration);
             mean.map(Spread::Exponential)
         }
     }
@@ -135,10 +129,9 @@ pub(super) fn target(
     reader: &mut Reader<'_>,
     to: &YamlText,
     key: Option<&YamlText>,
-    pointer: &Pointer,
 ) -> Option<TrafficTarget> {
-    let key = reader.given(key, &pointer.key("protocol"), protocol);
-    reader.given(to, &pointer.key("to"), |reader, text, at| {
+    let key = reader.given(key, "protocol", protocol);
+    reader.given(to, "to", |reader, text, at| {
         if let Some((scheme, _)) = text.split_once("://") {
             let help = format!("write a service and a port without `{scheme}://`, such as `web:80`");
             return reader.invalid(text, at, "traffic target", help);
@@ -197,22 +190,16 @@ fn protocol(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<Transp
 }
 
 /// The origin of requests: outside or inside the swarm.
-fn origin(
-    reader: &mut Reader<'_>,
-    file: &TrafficFile,
-    names: &PlaceNames,
-    at: &Location,
-    pointer: &Pointer,
-) -> Option<Origin> {
+fn origin(reader: &mut Reader<'_>, file: &TrafficFile, names: &PlaceNames, at: &Location) -> Option<Origin> {
     let keys = [("through", file.through.is_some()), ("from", file.from.is_some())];
     let help = "use `through` for requests from outside the swarm, or `from` for requests from the tasks of a service";
     reader.exactly_one(&keys, at, help)?;
     let Some(through) = &file.through else {
-        let service = reader.given(&file.from, &pointer.key("from"), Reader::plain_name)?;
+        let service = reader.given(&file.from, "from", Reader::plain_name)?;
         return Some(Origin::Tasks { service });
     };
     let errors = reader.errors.len();
-    let through = reader.hosts(names, through, &pointer.key("through"));
+    let through = reader.hosts(names, through, "through");
     if through.is_empty() {
         if reader.errors.len() == errors {
             let problem = Problem::Contradiction("the list of hosts is empty");
@@ -220,16 +207,15 @@ fn origin(
         }
         return None;
     }
-    let check = file.check.as_ref().map(|check| check_of(reader, check, &pointer.key("check")));
+    let check = file.check.as_ref().map(|check| reader.within("check", |reader| check_of(reader, check)));
     Some(Origin::Outside { through, check })
 }
 
-fn check_of(reader: &mut Reader<'_>, file: &Spanned<CheckFile>, pointer: &Pointer) -> EntryCheck {
+fn check_of(reader: &mut Reader<'_>, file: &Spanned<CheckFile>) -> EntryCheck {
     let CheckFile { every, falls, rises } = &file.value;
-    let every = reader.given(every, &pointer.key("every"), Reader::positive_duration);
-    let mut count = |text: &Option<YamlText>, key| {
-        reader.given(text, &pointer.key(key), positive("number of checks", 1_000))
-    };
+    let every = reader.given(every, "every", Reader::positive_duration);
+    let mut count =
+        |text: &Option<YamlText>, key| reader.given(text, key, positive("number of checks", 1_000));
     let (falls, rises) = (count(falls, "falls"), count(rises, "rises"));
     EntryCheck {
         every: every.unwrap_or(CHECK.every),
@@ -239,35 +225,35 @@ fn check_of(reader: &mut Reader<'_>, file: &Spanned<CheckFile>, pointer: &Pointe
 }
 
 /// A rate, or users who wait for answers.
-fn load(reader: &mut Reader<'_>, file: &TrafficFile, at: &Location, pointer: &Pointer) -> Option<Load> {
+fn load(reader: &mut Reader<'_>, file: &TrafficFile, at: &Location) -> Option<Load> {
     let keys = [("rate", file.rate.is_some()), ("users", file.users.is_some())];
     let help = "use `rate` for requests at a given rate, or `users` for clients that wait for each answer";
     reader.exactly_one(&keys, at, help)?;
-    if file.rate.is_some() { rate(reader, file, pointer) } else { users(reader, file, at, pointer) }
+    if file.rate.is_some() { rate(reader, file) } else { users(reader, file, at) }
 }
 
 /// Requests that do not wait for earlier ones.
-fn rate(reader: &mut Reader<'_>, file: &TrafficFile, pointer: &Pointer) -> Option<Load> {
-    let interval = reader.given(&file.rate, &pointer.key("rate"), unit(units::rate));
+fn rate(reader: &mut Reader<'_>, file: &TrafficFile) -> Option<Load> {
+    let interval = reader.given(&file.rate, "rate", unit(units::rate));
     let pattern = word("arrival pattern", &[("constant", false), ("poisson", true)]);
-    let is_poisson = reader.given(&file.arrivals, &pointer.key("arrivals"), pattern);
+    let is_poisson = reader.given(&file.arrivals, "arrivals", pattern);
     let interval = interval?;
     Some(if is_poisson == Some(true) { Load::Poisson(interval) } else { Load::Constant(interval) })
 }
 
 /// Users who wait for each answer.
-fn users(reader: &mut Reader<'_>, file: &TrafficFile, at: &Location, pointer: &Pointer) -> Option<Load> {
-    let users = reader.given(&file.users, &pointer.key("users"), positive("number of users", CLIENTS_MAX));
+fn users(reader: &mut Reader<'_>, file: &TrafficFile, at: &Location) -> Option<Load> {
+    let users = reader.given(&file.users, "users", positive("number of users", CLIENTS_MAX));
     let Some(think) = &file.think else {
         let help = "write how long users pause between an answer and their next request, such as `think: 1s`";
         return reader.reject(at, Problem::MissingKey("think"), help);
     };
-    let think = spread(reader, think, &pointer.key("think"))?;
+    let think = reader.within("think", |reader| spread(reader, think))?;
     Some(Load::Users { users: users?, think })
 }
 
 /// Reports keys that do not apply here.
-fn check_keys(reader: &mut Reader<'_>, file: &TrafficFile, protocol: TransportProtocol, pointer: &Pointer) {
+fn check_keys(reader: &mut Reader<'_>, file: &TrafficFile, protocol: TransportProtocol) {
     let inside = file.from.is_some();
     let (check, clients) = (position(&file.check), position(&file.clients));
     let think = file.think.as_ref().map(TextOrTable::at);
@@ -282,14 +268,13 @@ fn check_keys(reader: &mut Reader<'_>, file: &TrafficFile, protocol: TransportPr
         ("clients", clients, inside, "with `from`, the tasks are the clients"),
     ];
     for (key, position, is_wrong, reason) in keys {
-        reader.forbid(key, position.filter(|_| is_wrong), pointer, reason, "");
+        reader.forbid(key, position.filter(|_| is_wrong), reason, "");
     }
 }
 
 /// The number of kept connections: one per client, if clients keep them.
-fn clients(reader: &mut Reader<'_>, file: &TrafficFile, client: &ClientBehaviour, pointer: &Pointer) -> u32 {
-    let clients =
-        reader.given(&file.clients, &pointer.key("clients"), positive("number of clients", CLIENTS_MAX));
+fn clients(reader: &mut Reader<'_>, file: &TrafficFile, client: &ClientBehaviour) -> u32 {
+    let clients = reader.given(&file.clients, "clients", positive("number of clients", CLIENTS_MAX));
     client.kept_connections * clients.unwrap_or(1)
 }
 
@@ -302,29 +287,22 @@ struct ClientFile<'a> {
     retries: &'a Option<YamlText>,
 }
 
-fn client(
-    reader: &mut Reader<'_>,
-    file: ClientFile<'_>,
-    protocol: TransportProtocol,
-    pointer: &Pointer,
-) -> ClientBehaviour {
+fn client(reader: &mut Reader<'_>, file: ClientFile<'_>, protocol: TransportProtocol) -> ClientBehaviour {
     let usual = ClientBehaviour::default();
-    let timeout = reader.given(file.timeout, &pointer.key("timeout"), Reader::positive_duration);
+    let timeout = reader.given(file.timeout, "timeout", Reader::positive_duration);
     let timeout = timeout.unwrap_or(usual.timeout);
-    let connect =
-        reader.given(file.connect_timeout, &pointer.key("connect_timeout"), Reader::positive_duration);
-    let keeps = reader.given(file.keep_alive, &pointer.key("keep_alive"), Reader::boolean).unwrap_or(false);
+    let connect = reader.given(file.connect_timeout, "connect_timeout", Reader::positive_duration);
+    let keeps = reader.given(file.keep_alive, "keep_alive", Reader::boolean).unwrap_or(false);
     let mode = word("DNS mode", &[("each", false), ("cached", true)]);
-    let keeps_addresses = reader.given(file.dns, &pointer.key("dns"), mode);
-    let retries =
-        reader.given(file.retries, &pointer.key("retries"), number("number of retries", RETRIES_MAX));
+    let keeps_addresses = reader.given(file.dns, "dns", mode);
+    let retries = reader.given(file.retries, "retries", number("number of retries", RETRIES_MAX));
     if protocol == TransportProtocol::Udp {
         let (reason, help) = ("UDP has no connections", "use `timeout` instead");
-        reader.forbid("connect_timeout", position(file.connect_timeout), pointer, reason, help);
+        reader.forbid("connect_timeout", position(file.connect_timeout), reason, help);
     } else if let (Some(text), Some(connect)) = (file.connect_timeout, connect)
         && connect > timeout
     {
-        let at = reader.place(text.at, &pointer.key("connect_timeout"));
+        let at = reader.place(text.at, "connect_timeout");
         let problem = Problem::Contradiction("`connect_timeout` is longer than `timeout`");
         reader.fail(at, problem, format!("`timeout` is {timeout} and includes the time to connect"));
     }

@@ -51,6 +51,16 @@ pub(super) struct Observation {
 }
 
 impl Observation {
+    /// A result that does not come from comparing conditions.
+    fn new(holds: bool, seen: Words) -> Self {
+        Observation { holds, seen, unmet: Vec::new(), undecided: false, first_unmet: None }
+    }
+
+    /// The same while a command has not ended.
+    fn undecided(holds: bool, seen: Words) -> Self {
+        Observation { undecided: true, ..Observation::new(holds, seen) }
+    }
+
     /// `expected no failed request, saw 131`
     pub(super) fn mismatch(&self) -> Words {
         if self.unmet.is_empty() { self.seen.clone() } else { Words::Joined("; ", self.unmet.clone()) }
@@ -85,6 +95,16 @@ impl Check {
         });
         let alone = (!holds).then(|| value.say(Locale::ENGLISH));
         Check { seen: words!("seen-property", name, value), mismatch, value: alone }
+    }
+
+    /// Compares a property that must have one value. `name` is the key of its name, and `say` puts a value into words.
+    fn equal<T: PartialEq, W: Into<Words>>(
+        name: &'static str,
+        wanted: T,
+        seen: T,
+        say: impl Fn(T) -> W,
+    ) -> Self {
+        Check::property(wanted == seen, words!(name), || say(wanted), say(seen))
     }
 
     /// Compares a count of things. `noun` is the key of their name.
@@ -176,7 +196,7 @@ pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>)
             let alive = counted(namesakes.map(|(id, _)| objects.alive_of_service(id)).sum());
             match service(name, objects) {
                 None if conditions.is_empty() && !extended.is_empty() => all(alive),
-                None => absent(words!("seen-no-service", name = &**name)),
+                None => Observation::new(false, words!("seen-no-service", name = &**name)),
                 Some((id, entry)) => {
                     let check = |condition| service_condition(condition, id, entry, context);
                     all(conditions.iter().map(check).chain(alive))
@@ -189,7 +209,7 @@ pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>)
             all(checks.chain(counted(objects.alive_on_host(*host))))
         }
         ExpectationSubject::Task { task, conditions } => match newest_task(task, context) {
-            None => absent(words!("seen-no-task")),
+            None => Observation::new(false, words!("seen-no-task")),
             Some(task) => all(conditions.iter().map(|condition| task_condition(condition, &task, context))),
         },
         ExpectationSubject::Cluster { conditions } => {
@@ -207,10 +227,6 @@ pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>)
             all(checks.chain(counted(counts.late())))
         }
     }
-}
-
-fn absent(seen: Words) -> Observation {
-    Observation { holds: false, seen, unmet: Vec::new(), undecided: false, first_unmet: None }
 }
 
 /// Combines conditions: all must hold, and the observed value of each is shown.
@@ -251,27 +267,14 @@ fn service_condition(
         ServiceCondition::Pending(bounds) => Check::count(*bounds, "count-pending", counts.pending),
         ServiceCondition::Tasks(bounds) => Check::count(*bounds, "count-tasks", counts.tasks),
         ServiceCondition::Replicas { running, desired } => {
+            let say = |(running, desired)| format!("{running}/{desired}");
             match entry.replicas().or_else(|| context.view.service_replicas(id)) {
-                Some(replicas) => {
-                    let seen = format!("{}/{}", replicas.0, replicas.1);
-                    Check::property(
-                        replicas == (*running, *desired),
-                        words!("property-replicas"),
-                        || format!("{running}/{desired}"),
-                        seen,
-                    )
-                }
+                Some(replicas) => Check::equal("property-replicas", (*running, *desired), replicas, say),
                 None => Check::missing(words!("seen-no-manager")),
             }
         }
         ServiceCondition::Update(state) => {
-            let expected = || text::update(*state);
-            Check::property(
-                entry.update == *state,
-                words!("property-update-status"),
-                expected,
-                text::update(entry.update),
-            )
+            Check::equal("property-update-status", *state, entry.update, text::update)
         }
     }
 }
@@ -295,23 +298,11 @@ fn node_condition(
 ) -> Check {
     match (condition, node) {
         (NodeCondition::Status(wanted), _) => {
-            let state = node.map(|(_, entry)| entry.state);
-            Check::property(
-                *wanted == state,
-                words!("property-status"),
-                || text::status(*wanted),
-                text::status(state),
-            )
+            Check::equal("property-status", *wanted, node.map(|(_, entry)| entry.state), text::status)
         }
         (_, None) => Check::missing(words!("seen-no-node")),
         (NodeCondition::Availability(wanted), Some((_, entry))) => {
-            let seen = pretty(entry.availability.name());
-            Check::property(
-                *wanted == entry.availability,
-                words!("property-availability"),
-                || pretty(wanted.name()),
-                seen,
-            )
+            Check::equal("property-availability", wanted.name(), entry.availability.name(), pretty)
         }
         (NodeCondition::Running(bounds), Some((_, entry))) => {
             Check::count(*bounds, RUNNING_TASKS, entry.running)
@@ -319,13 +310,7 @@ fn node_condition(
         (NodeCondition::Manager(wanted), Some((id, _))) => {
             let status = context.view.manager_status(id);
             let status = status.map(|status| ManagerCondition::of(status.leader, status.reachable));
-            let expected = || text::manager(*wanted);
-            Check::property(
-                *wanted == status,
-                words!("property-manager-status"),
-                expected,
-                text::manager(status),
-            )
+            Check::equal("property-manager-status", *wanted, status, text::manager)
         }
     }
 }
@@ -345,13 +330,11 @@ fn newest_task(name: &TaskName, context: &ConditionContext<'_>) -> Option<Arc<Ta
 }
 
 fn task_condition(condition: &TaskCondition, task: &Task, context: &ConditionContext<'_>) -> Check {
-    let state = |name, wanted: TaskState, seen: TaskState| {
-        Check::property(seen == wanted, name, || pretty(wanted.name()), pretty(seen.name()))
-    };
+    let say = |state: TaskState| pretty(state.name());
     match condition {
-        TaskCondition::State(wanted) => state(words!("property-state"), *wanted, task.status.state),
+        TaskCondition::State(wanted) => Check::equal("property-state", *wanted, task.status.state, say),
         TaskCondition::Desired(wanted) => {
-            state(words!("property-desired-state"), *wanted, task.desired_state)
+            Check::equal("property-desired-state", *wanted, task.desired_state, say)
         }
         TaskCondition::Node(hosts) => {
             let node = task.node.and_then(|node| Some((node, context.objects.node(node)?)));
@@ -426,34 +409,25 @@ fn command(commands: &[CommandId], outcome: &CommandOutcome, context: &Condition
         return waits(commands, context);
     }
     let (mut printed, mut shown) = (String::new(), String::new());
-    let undecided = |seen: Words| Observation {
-        holds: false,
-        seen,
-        unmet: Vec::new(),
-        undecided: true,
-        first_unmet: None,
-    };
+
     for command in commands {
         let Some(Answered { exit, output }) = context.answers.get(command) else {
-            return undecided(words!("seen-no-answer-yet"));
+            return Observation::undecided(false, words!("seen-no-answer-yet"));
         };
         let clients = context.clients.expect("clients are followed if an expectation needs them");
         let (exit, output) = match clients.state(*command) {
             ClientState::Done => (*exit, output.clone()),
-            ClientState::Waiting => return undecided(words!("seen-still-waiting")),
+            ClientState::Waiting => return Observation::undecided(false, words!("seen-still-waiting")),
             ClientState::Failed(error) => (1, format!("{output}{error}")),
-            ClientState::Lost => return absent(words!("seen-client-lost")),
+            ClientState::Lost => return Observation::new(false, words!("seen-client-lost")),
         };
         let holds = match outcome {
             CommandOutcome::Succeeds | CommandOutcome::Prints(_) | CommandOutcome::Waits => exit == 0,
             CommandOutcome::Fails(part) => exit != 0 && output.contains(part),
         };
         if !holds {
-            return absent(words!(
-                "seen-exit",
-                exit = u64::from(exit),
-                output = format!("{:?}", output.trim_end())
-            ));
+            let output = format!("{:?}", output.trim_end());
+            return Observation::new(false, words!("seen-exit", exit = u64::from(exit), output));
         }
         printed.push_str(&output);
         shown.push_str(&clients.shown(*command));
@@ -461,14 +435,14 @@ fn command(commands: &[CommandId], outcome: &CommandOutcome, context: &Condition
     if let CommandOutcome::Prints(parts) = outcome
         && !parts.iter().all(|part| printed.contains(part) || shown.contains(part))
     {
-        return absent(words!("seen-printed", output = format!("{:?}", printed.trim_end())));
+        return Observation::new(false, words!("seen-printed", output = format!("{:?}", printed.trim_end())));
     }
     let seen = match outcome {
         CommandOutcome::Succeeds => words!("seen-succeeded"),
         CommandOutcome::Fails(_) => words!("seen-failed"),
         CommandOutcome::Prints(_) | CommandOutcome::Waits => words!("seen-did"),
     };
-    Observation { holds: true, seen, unmet: Vec::new(), undecided: false, first_unmet: None }
+    Observation::new(true, seen)
 }
 
 /// True if one of the commands has begun and not ended.
@@ -478,28 +452,12 @@ fn waits(commands: &[CommandId], context: &ConditionContext<'_>) -> Observation 
     for command in commands.iter().filter(|command| context.begun.contains(command)) {
         let state = context.answers.get(command).map(|answer| (answer.exit, clients.state(*command)));
         seen = match state {
-            None => {
-                return Observation {
-                    holds: true,
-                    seen: words!("seen-no-answer"),
-                    unmet: Vec::new(),
-                    undecided: true,
-                    first_unmet: None,
-                };
-            }
-            Some((_, ClientState::Waiting)) => {
-                return Observation {
-                    holds: true,
-                    seen: words!("seen-waiting"),
-                    unmet: Vec::new(),
-                    undecided: true,
-                    first_unmet: None,
-                };
-            }
+            None => return Observation::undecided(true, words!("seen-no-answer")),
+            Some((_, ClientState::Waiting)) => return Observation::undecided(true, words!("seen-waiting")),
             Some((0, ClientState::Done)) => words!("seen-succeeded"),
             Some((_, ClientState::Done | ClientState::Failed(_))) => words!("seen-failed"),
             Some((_, ClientState::Lost)) => words!("seen-client-lost"),
         };
     }
-    absent(seen)
+    Observation::new(false, seen)
 }

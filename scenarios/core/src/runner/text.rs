@@ -203,10 +203,5 @@ pub(super) fn update(state: Option<UpdateState>) -> &'static str {
 
 /// Docker's word for a manager's status.
 pub(super) fn manager(status: Option<ManagerCondition>) -> &'static str {
-    match status {
-        None => "none",
-        Some(ManagerCondition::Leader) => "Leader",
-        Some(ManagerCondition::Reachable) => "Reachable",
-        Some(ManagerCondition::Unreachable) => "Unreachable",
-    }
+    status.map_or("none", ManagerCondition::word)
 }

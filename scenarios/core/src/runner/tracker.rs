@@ -107,14 +107,11 @@ impl<'a> Tracker<'a> {
             When::Between(first, _) if time == first && holds => {
                 self.fail(words!("seen-too-early", at = since))
             }
-            When::Between(_, last) if time == last => {
+            When::Between(_, last) | When::Sometimes(_, last) if time == last => {
                 self.fail(words!("seen-at", seen = self.mismatch(), at = time))
             }
             When::Always(_, last) if time == last => self.pass(words!("seen-always")),
             When::Never(_, last) if time == last => self.pass(words!("seen-never")),
-            When::Sometimes(_, last) if time == last => {
-                self.fail(words!("seen-at", seen = self.mismatch(), at = time))
-            }
             When::Between(..)
             | When::Always(..)
             | When::Never(..)

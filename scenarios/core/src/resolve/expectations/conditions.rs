@@ -18,7 +18,7 @@ impl ExpectationReader<'_, '_> {
         for (key, position, subjects) in keys {
             count += usize::from(position.is_some());
             if position.is_some() && !subjects.contains(&subject) {
-                self.reader.forbid(key, position, &self.pointer, "it does not apply to this subject", &help);
+                self.reader.forbid(key, position, "it does not apply to this subject", &help);
                 return None;
             }
         }

@@ -13,20 +13,19 @@ use crate::file::{ClusterStateFile, NameList, TextOrList};
 impl ExpectationReader<'_, '_> {
     pub(super) fn service(&mut self) -> Option<ExpectationSubject> {
         let services = &self.timeline.services;
-        let name = self.given("service", &self.file.service, |reader, name, at| {
+        let name = self.reader.given(&self.file.service, "service", |reader, name, at| {
             timeline::service(reader, services, name, at);
             Some(name.to_owned())
         })?;
-        let mut conditions = Vec::new();
-        conditions.extend(self.bounds("running", &self.file.running).map(ServiceCondition::Running));
-        let completed = self.bounds("completed", &self.file.completed);
-        conditions.extend(completed.map(ServiceCondition::Completed));
-        conditions.extend(self.bounds("pending", &self.file.pending).map(ServiceCondition::Pending));
-        conditions.extend(self.bounds("tasks", &self.file.tasks).map(ServiceCondition::Tasks));
-        conditions.extend(self.given("replicas", &self.file.replicas, replicas));
-        conditions
-            .extend(self.given("update", &self.file.update, update_state).map(ServiceCondition::Update));
-        Some(ExpectationSubject::Service { name, conditions })
+        let conditions = [
+            self.bounds("running", &self.file.running).map(ServiceCondition::Running),
+            self.bounds("completed", &self.file.completed).map(ServiceCondition::Completed),
+            self.bounds("pending", &self.file.pending).map(ServiceCondition::Pending),
+            self.bounds("tasks", &self.file.tasks).map(ServiceCondition::Tasks),
+            self.reader.given(&self.file.replicas, "replicas", replicas),
+            self.reader.given(&self.file.update, "update", update_state()).map(ServiceCondition::Update),
+        ];
+        Some(ExpectationSubject::Service { name, conditions: conditions.into_iter().flatten().collect() })
     }
 
     pub(super) fn node(&mut self) -> Option<ExpectationSubject> {
@@ -35,7 +34,7 @@ impl ExpectationReader<'_, '_> {
                 .fail(Problem::WrongShape { expected: "one node".to_owned() }, "write one entry per node");
         };
         let names = self.names;
-        let (host, number) = self.given("node", text, |reader, text, at| {
+        let (host, number) = self.reader.given(text, "node", |reader, text, at| {
             let (name, number) = match docker_commands::nth_node(text) {
                 Some(sim_core::model::command::NodeReference::Nth { hostname, number }) => {
                     (hostname, Some(number))
@@ -45,30 +44,34 @@ impl ExpectationReader<'_, '_> {
             Some((names::host(names)(reader, &name, at)?, number))
         })?;
         let mut conditions = Vec::new();
-        conditions.extend(self.given("status", &self.file.status, node_state).map(NodeCondition::Status));
-        let availability = self.given("availability", &self.file.availability, read_availability);
-        conditions.extend(availability.map(NodeCondition::Availability));
         conditions
-            .extend(self.given("manager", &self.file.manager, manager_status).map(NodeCondition::Manager));
+            .extend(self.reader.given(&self.file.status, "status", node_state()).map(NodeCondition::Status));
+        let availability = self.reader.given(&self.file.availability, "availability", read_availability);
+        conditions.extend(availability.map(NodeCondition::Availability));
+        conditions.extend(
+            self.reader.given(&self.file.manager, "manager", manager_status()).map(NodeCondition::Manager),
+        );
         conditions.extend(self.bounds("running", &self.file.running).map(NodeCondition::Running));
         Some(ExpectationSubject::Node { host, number, conditions })
     }
 
     pub(super) fn task(&mut self) -> Option<ExpectationSubject> {
         let (names, services) = (self.names, &self.timeline.services);
-        let task = self.given("task", &self.file.task, |reader, text, at| {
+        let task = self.reader.given(&self.file.task, "task", |reader, text, at| {
             let task = task_name(reader, text, at, names)?;
             timeline::service(reader, services, &task.service, at);
             Some(task)
         })?;
         let mut conditions = Vec::new();
-        conditions.extend(self.given("state", &self.file.state, task_state).map(TaskCondition::State));
-        conditions.extend(self.given("desired", &self.file.desired, task_state).map(TaskCondition::Desired));
+        conditions.extend(self.reader.given(&self.file.state, "state", task_state).map(TaskCondition::State));
+        conditions
+            .extend(self.reader.given(&self.file.desired, "desired", task_state).map(TaskCondition::Desired));
         if let Some(nodes) = &self.file.node {
-            let hosts = self.reader.each(nodes.texts(), &self.pointer.key("node"), names::host(names));
+            let hosts = self.reader.each(nodes.texts(), "node", names::host(names));
             conditions.push(TaskCondition::Node(hosts));
         }
-        conditions.extend(self.given("error", &self.file.error, Reader::text).map(TaskCondition::Error));
+        conditions
+            .extend(self.reader.given(&self.file.error, "error", Reader::text).map(TaskCondition::Error));
         Some(ExpectationSubject::Task { task, conditions })
     }
 
@@ -87,15 +90,14 @@ impl ExpectationReader<'_, '_> {
         match leader {
             TextOrList::Text(text) if text.value == NONE => Vec::new(),
             TextOrList::Text(_) | TextOrList::List(_) => {
-                let pointer = self.pointer.key("cluster").key("leader");
-                self.reader.each(leader.texts(), &pointer, names::host(self.names))
+                self.reader.each(leader.texts(), "cluster/leader", names::host(self.names))
             }
         }
     }
 
     pub(super) fn command(&mut self) -> Option<ExpectationSubject> {
         let known = &self.timeline.command_names;
-        let name = self.given("command", &self.file.command, |reader, name, at| {
+        let name = self.reader.given(&self.file.command, "command", |reader, name, at| {
             if !known.contains_key(name) {
                 reader.unknown::<()>(name, at, NameKind::Command, known.keys(), "commands with an `id`");
             }
@@ -108,11 +110,11 @@ impl ExpectationReader<'_, '_> {
 
     /// The expected result of a command.
     fn outcome(&mut self) -> Option<CommandOutcome> {
-        let succeeds = self.given("succeeds", &self.file.succeeds, Reader::boolean);
-        let fails = self.given("fails", &self.file.fails, Reader::text);
+        let succeeds = self.reader.given(&self.file.succeeds, "succeeds", Reader::boolean);
+        let fails = self.reader.given(&self.file.fails, "fails", Reader::text);
         let prints = self.file.prints.as_ref().map(TextOrList::texts);
-        let prints = prints.map(|texts| self.reader.each(texts, &self.pointer.key("prints"), Reader::text));
-        let waits = self.given("waits", &self.file.waits, Reader::boolean);
+        let prints = prints.map(|texts| self.reader.each(texts, "prints", Reader::text));
+        let waits = self.reader.given(&self.file.waits, "waits", Reader::boolean);
         match (succeeds, fails, prints, waits) {
             (Some(true), None, None, None) => Some(CommandOutcome::Succeeds),
             (Some(false), None, None, None) => Some(CommandOutcome::Fails(String::new())),

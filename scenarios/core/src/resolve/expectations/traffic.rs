@@ -11,7 +11,7 @@ use crate::file::{self, NumberOrBounds, TextOrTable};
 impl ExpectationReader<'_, '_> {
     pub(super) fn traffic(&mut self, when: Option<When>) -> Option<ExpectationSubject> {
         let known = &self.timeline.traffic;
-        let name = self.given("traffic", &self.file.traffic, Reader::text)?;
+        let name = self.reader.given(&self.file.traffic, "traffic", Reader::text)?;
         let Some(place) = known.iter().position(|traffic| traffic.name == name) else {
             let names = known.iter().map(|traffic| &traffic.name);
             return self.reader.unknown(&name, &self.at, NameKind::Traffic, names, "traffic sources");
@@ -65,12 +65,12 @@ impl ExpectationReader<'_, '_> {
     fn latency(&mut self, percent: u8, number: Option<&NumberOrBounds>) -> Option<TrafficCondition> {
         let key = latency_key(percent);
         let (min, max) = match number? {
-            TextOrTable::Text(text) => (SimDuration::ZERO, self.given(key, text, Reader::duration)?),
+            TextOrTable::Text(text) => (SimDuration::ZERO, self.reader.given(text, key, Reader::duration)?),
             TextOrTable::Table(table) => {
                 let file::BoundsFile { min, max } = &table.value;
-                let min = self.given(key, min, Reader::duration).unwrap_or_default();
+                let min = self.reader.given(min, key, Reader::duration).unwrap_or_default();
                 let longest = SimDuration::from_nanos(u64::MAX);
-                (min, self.given(key, max, Reader::duration).unwrap_or(longest))
+                (min, self.reader.given(max, key, Reader::duration).unwrap_or(longest))
             }
         };
         Some(TrafficCondition::Latency { percent, min, max })

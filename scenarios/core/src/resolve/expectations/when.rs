@@ -27,7 +27,7 @@ impl ExpectationReader<'_, '_> {
         self.reader.exactly_one(&is_given, &self.at, "an expectation needs exactly one time")?;
         for (key, time) in points {
             if time.is_some() {
-                let time = self.given(key, time, Reader::time)?;
+                let time = self.reader.given(time, key, Reader::time)?;
                 return Some(if key == "at" { When::At(time) } else { When::By(time) });
             }
         }
@@ -44,10 +44,10 @@ impl ExpectationReader<'_, '_> {
 
     /// Requests are counted per second, and only requests can be counted over an interval.
     fn over(&mut self, first: SimTime, last: SimTime, span: &Spanned<Vec<YamlText>>) -> Option<When> {
-        let at = self.reader.place(span.at, &self.pointer.key("over"));
+        let at = self.reader.place(span.at, "over");
         let is_whole = |time: SimTime| time.as_nanos().is_multiple_of(1_000_000_000);
         if self.file.traffic.is_none() {
-            self.reader.forbid("over", Some(span.at), &self.pointer, "it requires `traffic`", "");
+            self.reader.forbid("over", Some(span.at), "it requires `traffic`", "");
         } else if !is_whole(first) || !is_whole(last) || first == last {
             let problem = Problem::Contradiction("requests are counted in whole seconds");
             self.reader.fail(at, problem, "write two different whole seconds, such as `[30s, 40s]`");
@@ -59,11 +59,11 @@ impl ExpectationReader<'_, '_> {
 
     fn span(&mut self, key: &str, span: &Spanned<Vec<YamlText>>) -> Option<(SimTime, SimTime)> {
         let help = "write the first and the last time, such as `[39s, 47s]`";
-        let texts = self.reader.pair(span, &self.pointer.key(key), "times", help)?;
-        let [first, last] = texts.each_ref().map(|text| self.given(key, text, Reader::time));
+        let texts = self.reader.pair(span, key, "times", help)?;
+        let [first, last] = texts.each_ref().map(|text| self.reader.given(text, key, Reader::time));
         let (first, last) = (first?, last?);
         if first > last || (first == last && key == "between") {
-            let at = self.reader.place(span.at, &self.pointer.key(key));
+            let at = self.reader.place(span.at, key);
             return self.reader.reject(&at, Problem::EmptyInterval, "write the earlier time first");
         }
         Some((first, last))

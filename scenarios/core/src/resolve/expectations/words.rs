@@ -2,7 +2,7 @@
 use sim_core::model::{NodeState, TaskState, UpdateState};
 
 use super::super::names::PlaceNames;
-use super::super::reader::Reader;
+use super::super::reader::{Read, Reader};
 use crate::error::{Location, NameKind};
 use crate::expect::{ManagerCondition, Replica, ServiceCondition, TaskName};
 
@@ -46,32 +46,18 @@ pub(super) fn replicas(reader: &mut Reader<'_>, text: &str, at: &Location) -> Op
     Some(ServiceCondition::Replicas { running, desired })
 }
 
-pub(super) fn update_state(
-    reader: &mut Reader<'_>,
-    text: &str,
-    at: &Location,
-) -> Option<Option<UpdateState>> {
-    let words = UpdateState::ALL.map(|state| (state.name(), Some(state)));
-    reader.word(text, at, "update state", &with_none(&words))
+pub(super) fn update_state() -> impl Read<Option<UpdateState>> {
+    word_or_none("update state", &UpdateState::ALL.map(|state| (state.name(), state)))
 }
 
-pub(super) fn node_state(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<Option<NodeState>> {
+pub(super) fn node_state() -> impl Read<Option<NodeState>> {
     let states = [NodeState::Unknown, NodeState::Down, NodeState::Ready, NodeState::Disconnected];
-    let words = states.map(|state| (state.name(), Some(state)));
-    reader.word(text, at, "node status", &with_none(&words))
+    word_or_none("node status", &states.map(|state| (state.name(), state)))
 }
 
-pub(super) fn manager_status(
-    reader: &mut Reader<'_>,
-    text: &str,
-    at: &Location,
-) -> Option<Option<ManagerCondition>> {
-    let words = [
-        ("Leader", Some(ManagerCondition::Leader)),
-        ("Reachable", Some(ManagerCondition::Reachable)),
-        ("Unreachable", Some(ManagerCondition::Unreachable)),
-    ];
-    reader.word(text, at, "manager status", &with_none(&words))
+pub(super) fn manager_status() -> impl Read<Option<ManagerCondition>> {
+    let states = [ManagerCondition::Leader, ManagerCondition::Reachable, ManagerCondition::Unreachable];
+    word_or_none("manager status", &states.map(|state| (state.word(), state)))
 }
 
 pub(super) fn task_state(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<TaskState> {
@@ -79,6 +65,9 @@ pub(super) fn task_state(reader: &mut Reader<'_>, text: &str, at: &Location) -> 
     reader.word(text, at, "task state", &words)
 }
 
-fn with_none<'a, T: Copy>(words: &[(&'a str, Option<T>)]) -> Vec<(&'a str, Option<T>)> {
-    words.iter().copied().chain([(NONE, None)]).collect()
+/// Reads one of these words, or `none`.
+fn word_or_none<T: Copy>(what: &'static str, words: &[(&'static str, T)]) -> impl Read<Option<T>> + use<T> {
+    let words: Vec<_> =
+        words.iter().map(|(word, meaning)| (*word, Some(*meaning))).chain([(NONE, None)]).collect();
+    move |reader, text, at| reader.word(text, at, what, &words)
 }

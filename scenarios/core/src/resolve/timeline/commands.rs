@@ -10,24 +10,16 @@ use sim_core::model::{CommandId, DockerCommand, HostId};
 
 use super::super::cluster::read_address;
 use super::super::names;
-use super::super::reader::{Pointer, Reader};
+use super::super::reader::Reader;
 use super::Timeline;
 use crate::docker::{self, CommandError, PastedText, Surroundings};
 use crate::error::{Location, NameKind, Problem};
-use crate::file::{TextOrList, YamlText};
+use crate::file::{EntryFile, TextOrList, YamlText};
 use crate::prompt::{ClientHost, client_host};
 
 /// The remark about a join token that was copied.
 const FOREIGN_TOKEN: &str = "a copied join token fits only the swarm and the seed that printed it; in any other run, \
                              write `worker-token` or `manager-token` after `--token`";
-
-/// The keys of an entry with commands.
-pub(super) struct GivenToClient<'a> {
-    pub(super) id: Option<&'a YamlText>,
-    pub(super) on: Option<&'a YamlText>,
-    pub(super) ip: Option<&'a YamlText>,
-    pub(super) input: Option<&'a YamlText>,
-}
 
 /// What the user types, and whether a command has read it.
 struct Input {
@@ -36,24 +28,18 @@ struct Input {
 }
 
 /// Gives the commands that ask for it what the user types.
-fn type_in(
-    reader: &mut Reader<'_>,
-    commands: &mut [ClientCommand],
-    input: &YamlText,
-    pointer: &Pointer,
-    mut is_read: bool,
-) {
+fn type_in(reader: &mut Reader<'_>, commands: &mut [ClientCommand], input: &YamlText, mut is_read: bool) {
     if is_read {
         return;
     }
-    let Some(text) = reader.given(input, &pointer.key("input"), Reader::text) else { return };
+    let Some(text) = reader.given(input, "input", Reader::text) else { return };
     for command in commands {
         if let DockerCommand::Swarm(SwarmCommand::Unlock { key }) = Arc::make_mut(&mut command.command) {
             (*key, is_read) = (docker::typed_key(&text), true);
         }
     }
     if !is_read {
-        reader.forbid("input", Some(input.at), pointer, "none of these commands asks for input", "");
+        reader.forbid("input", Some(input.at), "none of these commands asks for input", "");
     }
 }
 
@@ -72,22 +58,21 @@ impl Timeline<'_> {
         reader: &mut Reader<'_>,
         time: SimTime,
         lines: &TextOrList<YamlText>,
-        given: &GivenToClient<'_>,
-        pointer: &Pointer,
+        entry: &EntryFile,
     ) {
-        let GivenToClient { id, on, ip, input } = *given;
-        let host = reader.given(on, &pointer.key("on"), names::host(self.names));
-        if let Some((text, host)) = ip.zip(host)
-            && let Some(address) = reader.given(ip, &pointer.key("ip"), read_address)
+        let EntryFile { id, on, ip, input, .. } = entry;
+        let host = reader.given(on, "on", names::host(self.names));
+        if let Some((text, host)) = ip.as_ref().zip(host)
+            && let Some(address) = reader.given(ip, "ip", read_address)
         {
-            self.addresses.change(time, host, address, reader.place(text.at, &pointer.key("ip")));
+            self.addresses.change(time, host, address, reader.place(text.at, "ip"));
             reader.extensions.adopted_addresses.insert(CommandId(self.commands), address);
         }
         let mut placed = Vec::new();
-        let typed = input.map(|text| reader.with_known_parameters(text, &pointer.key("input")));
+        let typed = input.as_ref().map(|text| reader.with_known_parameters(text, "input"));
         let typed = Input { text: typed, is_read: Cell::new(false) };
         for text in lines.texts() {
-            placed.extend(self.commands(reader, time, text, host, &typed, &pointer.key("docker")));
+            placed.extend(self.commands(reader, time, text, host, &typed));
         }
         let (hosts, mut commands): (Vec<Option<HostId>>, Vec<ClientCommand>) = placed.into_iter().unzip();
         for (pair, command) in hosts.windows(2).zip(commands.iter().skip(1)) {
@@ -99,17 +84,17 @@ impl Timeline<'_> {
         if let TextOrList::List(list) = lines
             && list.value.is_empty()
         {
-            let at = reader.place(list.at, &pointer.key("docker"));
+            let at = reader.place(list.at, "docker");
             reader.fail(at, Problem::Contradiction("this list of commands is empty"), "");
         }
         if let Some(input) = input {
-            type_in(reader, &mut commands, input, pointer, typed.is_read.get());
+            type_in(reader, &mut commands, input, typed.is_read.get());
         }
         let ids: Vec<CommandId> = commands.iter().map(|command| command.id).collect();
-        self.push(time, None, Stimulus::Commands { host, commands });
+        self.push(time, Stimulus::Commands { host, commands });
         let Some(id) = id else { return };
-        let at = reader.place(id.at, &pointer.key("id"));
-        let Some(name) = reader.given(id, &pointer.key("id"), Reader::plain_name) else { return };
+        let at = reader.place(id.at, "id");
+        let Some(name) = reader.given(id, "id", Reader::plain_name) else { return };
         if self.resolved.command_names.insert(name.clone(), ids).is_some() {
             let problem = Problem::DuplicateName { kind: NameKind::Command, name };
             reader.fail(at, problem, "every `id` must be unique");
@@ -124,12 +109,11 @@ impl Timeline<'_> {
         text: &YamlText,
         on: Option<HostId>,
         input: &Input,
-        pointer: &Pointer,
     ) -> Vec<(Option<HostId>, ClientCommand)> {
-        let place = reader.place(text.at, pointer);
+        let place = reader.place(text.at, "docker");
         let pasted = PastedText::read(&text.value, text.at.is_block);
         for remark in &pasted.remarks {
-            self.push(time, None, Stimulus::Note(remark.as_str().into()));
+            self.push(time, Stimulus::Note(remark.as_str().into()));
         }
         if pasted.commands.is_empty() {
             let error = docker::no_command();
@@ -152,17 +136,17 @@ impl Timeline<'_> {
                 Ok(None) => {}
                 Ok(Some((ClientHost { host, note }, command))) => {
                     if let Some(note) = note {
-                        self.push(time, None, Stimulus::Note(note.into()));
+                        self.push(time, Stimulus::Note(note.into()));
                     }
                     if has_foreign_token(&command.command) {
-                        self.push(time, None, Stimulus::Note(FOREIGN_TOKEN.into()));
+                        self.push(time, Stimulus::Note(FOREIGN_TOKEN.into()));
                     }
                     for image in self.without_work(&command) {
                         let note = format!(
                             "containers of {image} end at once, because their program has neither a command nor input; \
                              add a command such as `sleep 1d`, or an entry under `images` if yours run on"
                         );
-                        self.push(time, None, Stimulus::Note(note.into()));
+                        self.push(time, Stimulus::Note(note.into()));
                     }
                     commands.push((host, command));
                 }
@@ -219,7 +203,7 @@ impl Timeline<'_> {
             }
         }
         for note in docker::ignored_flags(&line) {
-            self.push(time, None, Stimulus::Note(note.into()));
+            self.push(time, Stimulus::Note(note.into()));
         }
         let id = CommandId(self.commands);
         self.commands += 1;
