@@ -7,9 +7,9 @@ use serde_json::{Value as Json, json};
 use sim_core::kernel::SimTime;
 
 use crate::sides::Side;
-use crate::story::System;
 use crate::translation::Notes;
-use crate::{Comparison, Value, metrics};
+use crate::words::System;
+use crate::{Comparison, Value};
 
 fn value(value: &Value) -> Json {
     match value {
@@ -68,8 +68,7 @@ impl Comparison {
             let (swarm, kubernetes) = (value(&metric.swarm), value(&metric.kubernetes));
             let mut object = json!({ "metric": metric.measure.names().0, "subject": metric.subject, "swarm": swarm, "kubernetes": kubernetes });
             if metric.measure == crate::Measure::PerNode {
-                let hosts = metrics::hosts_of([&self.swarm, &self.kubernetes], &metric.subject);
-                object["nodes"] = hosts.iter().map(|host| json!(self.translation.setup.nodes[*host].name)).collect();
+                object["nodes"] = json!(self.hosts(&metric.subject));
             }
             object
         });
@@ -80,17 +79,9 @@ impl Comparison {
             json!({ "change": trial.change, "effects": effects.collect::<Json>(), "text": self.trial_words(trial) })
         });
         let serving = |side: &Side| -> Json {
-            let series = side.services.iter().filter(|(_, run)| !run.is_job).map(|(name, run)| {
-                (
-                    name.clone(),
-                    run.serving
-                        .0
-                        .iter()
-                        .map(|(time, count)| json!([time.as_nanos(), count]))
-                        .collect::<Json>(),
-                )
-            });
-            Json::Object(series.collect())
+            let step = |(time, count): &(SimTime, u64)| json!([time.as_nanos(), count]);
+            let services = side.services.iter().filter(|(_, run)| !run.is_job);
+            services.map(|(name, run)| (name, run.serving.0.iter().map(step).collect::<Json>())).collect()
         };
         let (pods, nodes) = self.histories();
         json!({

@@ -100,6 +100,12 @@ impl Comparison {
         self.kubernetes.services.values().filter_map(|run| run.containers.get(&host.index())).sum()
     }
 
+    /// The names of the hosts whose containers [`Measure::PerNode`] counts.
+    fn hosts(&self, service: &str) -> Vec<&str> {
+        let hosts = metrics::hosts_of([&self.swarm, &self.kubernetes], service);
+        hosts.iter().map(|host| self.translation.setup.nodes[*host].name.as_str()).collect()
+    }
+
     /// When both runs ended.
     #[must_use]
     pub fn ended(&self) -> SimTime {

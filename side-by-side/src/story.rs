@@ -7,42 +7,19 @@ use sim_core::kernel::{SimDuration, SimTime};
 
 use crate::Comparison;
 use crate::sides::Side;
-use crate::words::{Sentence, rounded, time};
+use crate::words::{Line, Sentence, System, rounded, time};
 
 /// Events within this span happen at once.
 const AT_ONCE: SimDuration = SimDuration::from_secs(2);
 
 const APART_MAX: usize = 3;
 
-/// Whom a line is about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum System {
-    /// A command, a fault or a source of requests.
-    Both,
-    Swarm,
-    Kubernetes,
-}
-
-#[derive(Clone, Debug)]
-pub(crate) struct Line {
-    pub(crate) at: SimTime,
-    pub(crate) system: System,
-    pub(crate) tone: Tone,
-    pub(crate) text: String,
-}
-
 impl Comparison {
     /// All lines in order.
     pub(crate) fn story(&self) -> Vec<Line> {
         let inputs = &self.translation.inputs;
-        let given = inputs.iter().map(|input| Line {
-            at: input.at,
-            system: System::Both,
-            tone: input.tone,
-            text: input.text.clone(),
-        });
         let breaks: Vec<SimTime> = inputs.iter().map(|input| input.at).collect();
-        let mut lines: Vec<Line> = given.collect();
+        let mut lines = inputs.clone();
         lines.extend(lines_of(&self.swarm, System::Swarm, &breaks));
         lines.extend(lines_of(&self.kubernetes, System::Kubernetes, &breaks));
         lines.sort_by_key(|line| line.at);

@@ -3,9 +3,8 @@ use reports::phrases::wrap;
 use reports::{Table, Text, Tone, on_one_line, width};
 use sim_core::kernel::{SimDuration, SimTime};
 
-use crate::story::{Line, System};
 use crate::trials::Trial;
-use crate::words::{rounded, span, time};
+use crate::words::{Line, System, rounded, span, time};
 use crate::{Comparison, Measure, Metric, Value, metrics};
 
 /// A narrower terminal gets one column.
@@ -251,12 +250,6 @@ impl Comparison {
         text.append(table.to_text());
     }
 
-    /// The names of the hosts whose containers [`Measure::PerNode`] counts.
-    fn hosts(&self, service: &str) -> Vec<&str> {
-        let hosts = metrics::hosts_of([&self.swarm, &self.kubernetes], service);
-        hosts.iter().map(|host| self.translation.setup.nodes[*host].name.as_str()).collect()
-    }
-
     /// The label of a row, and the legend that it needs.
     fn label(&self, metric: &Metric) -> (String, Option<String>) {
         let (label, hosts) = (metric.measure.names().1.to_owned(), self.hosts(&metric.subject));
@@ -290,14 +283,9 @@ impl Comparison {
             format!("{}{subject} {} instead of {before}", metric.measure.names().1, metric.kubernetes)
         };
         let mut effects: Vec<String> = trial.effects.iter().take(EFFECTS_MAX).map(effect).collect();
-        effects.extend(
-            trial
-                .effects
-                .len()
-                .checked_sub(EFFECTS_MAX)
-                .filter(|more| *more > 0)
-                .map(|more| format!("{more} more")),
-        );
+        if trial.effects.len() > EFFECTS_MAX {
+            effects.push(format!("{} more", trial.effects.len() - EFFECTS_MAX));
+        }
         let effects = if effects.is_empty() { String::new() } else { format!(": {}", effects.join("; ")) };
         format!("{}{effects}. {}", trial.change, trial.remark).trim_end().to_owned()
     }

@@ -24,6 +24,7 @@ use sim_core::model::{Availability, CommandId, Fact, HostId, NodeId, NodeRole, S
 pub(crate) use self::notes::Notes;
 use self::workload::Service;
 use crate::Settings;
+use crate::words::{Line, System};
 
 const NETWORKS: &str = "overlay networks, because all pods share one network";
 
@@ -36,7 +37,7 @@ pub(crate) struct Translation {
     /// The name of each source of requests that is translated.
     pub(crate) sources: Vec<String>,
     /// The commands, faults and sources that the story shows, in order.
-    pub(crate) inputs: Vec<Input>,
+    pub(crate) inputs: Vec<Line>,
     /// The commands that have become steps.
     pub(crate) commands: BTreeSet<CommandId>,
     pub(crate) assumed: Notes,
@@ -45,14 +46,6 @@ pub(crate) struct Translation {
     pub(crate) writers: BTreeSet<String>,
     /// True if a fault or a repair is left out, so that the two systems do not face the same.
     pub(crate) misses_faults: bool,
-}
-
-/// Something that both systems are given.
-#[derive(Clone, Debug)]
-pub(crate) struct Input {
-    pub(crate) at: SimTime,
-    pub(crate) tone: Tone,
-    pub(crate) text: String,
 }
 
 struct Translator<'a> {
@@ -110,7 +103,7 @@ impl Translator<'_> {
     }
 
     fn input(&mut self, at: SimTime, tone: Tone, text: &str) {
-        self.done.inputs.push(Input { at, tone, text: on_one_line(text) });
+        self.done.inputs.push(Line { at, system: System::Both, tone, text: on_one_line(text) });
     }
 
     fn follow(&mut self) {

@@ -1,4 +1,5 @@
-//! Times, and sentences that can be said of one thing or of several.
+//! Times, sentences that can be said of one thing or of several, and the lines of the story.
+use reports::Tone;
 use sim_core::kernel::{SimDuration, SimTime};
 
 /// `15.9 s`, or `300 s` if the tenths are zero.
@@ -64,4 +65,22 @@ impl std::fmt::Display for Sentence {
             None => write!(f, "{} {}{}", self.subject, self.verb.0, self.rest),
         }
     }
+}
+
+/// Whom a line is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum System {
+    /// A command, a fault or a source of requests.
+    Both,
+    Swarm,
+    Kubernetes,
+}
+
+/// A line of the story.
+#[derive(Clone, Debug)]
+pub(crate) struct Line {
+    pub(crate) at: SimTime,
+    pub(crate) system: System,
+    pub(crate) tone: Tone,
+    pub(crate) text: String,
 }

@@ -53,8 +53,7 @@ pub(super) fn steps(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
     let mut generator = FaultGenerator::new(plan, random);
     let gap = SimDuration::from_secs([20, 60, 150][generator.random.below(3) as usize]);
     let (mut steps, mut at) = (Vec::new(), SimTime::from_secs(5));
-    while let Some(next) = generator.next_time(at, gap) {
-        at = next;
+    while generator.advance(&mut at, gap) {
         // Commands that meet each other are the hardest to handle correctly.
         for _ in 0..[1, 1, 2, 3][generator.random.below(4) as usize] {
             at += SimDuration::from_millis([0, 0, 40, 600][generator.random.below(4) as usize]);

@@ -16,8 +16,7 @@ pub(super) fn steps(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
     let gap = [15, 45, 120][generator.random.below(3) as usize];
     let mut steps = Vec::new();
     let mut at = CALM;
-    while let Some(next) = generator.next_time(at, SimDuration::from_secs(2 * gap)) {
-        at = next;
+    while generator.advance(&mut at, SimDuration::from_secs(2 * gap)) {
         let step = generator.step(at);
         let is_fault = step.what.starts_with("fault");
         steps.push(step);
@@ -37,8 +36,7 @@ pub(super) fn closed_ports(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
     const GAP: SimDuration = SimDuration::from_secs(150);
     let mut generator = FaultGenerator::new(plan, random);
     let (mut steps, mut at) = (Vec::new(), CALM);
-    while let Some(next) = generator.next_time(at, GAP) {
-        at = next;
+    while generator.advance(&mut at, GAP) {
         steps.push(Step { at, what: generator.closed_port(at), loses: None });
     }
     steps
@@ -50,8 +48,7 @@ pub(super) fn membership(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
     const GAP: SimDuration = SimDuration::from_secs(500);
     let mut generator = FaultGenerator::new(plan, random);
     let (mut steps, mut at) = (Vec::new(), CALM);
-    while let Some(next) = generator.next_time(at, GAP) {
-        at = next;
+    while generator.advance(&mut at, GAP) {
         if plan.falls_apart && generator.random.below(3) > 0 {
             steps.push(Step { at, what: generator.random_membership_change(), loses: None });
         } else {
@@ -81,10 +78,10 @@ impl<'a> FaultGenerator<'a> {
         }
     }
 
-    /// The time of the next step, at most `gap` later. `None` if everything is healed soon after it.
-    pub(super) fn next_time(&mut self, at: SimTime, gap: SimDuration) -> Option<SimTime> {
-        let next = at + self.random.span(SimDuration::from_millis(1), gap);
-        (next + SimDuration::from_secs(2) < self.plan.healed).then_some(next)
+    /// Moves on to the time of the next step, at most `gap` later. False if everything is healed soon after it.
+    pub(super) fn advance(&mut self, at: &mut SimTime, gap: SimDuration) -> bool {
+        *at += self.random.span(SimDuration::from_millis(1), gap);
+        *at + SimDuration::from_secs(2) < self.plan.healed
     }
 
     fn closed_port(&mut self, at: SimTime) -> String {

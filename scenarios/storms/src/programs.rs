@@ -52,8 +52,7 @@ pub(super) fn steps(plan: &StormPlan, random: &mut Stream) -> Vec<Step> {
     let mut generator = FaultGenerator::new(plan, random);
     let gap = SimDuration::from_secs([30, 90, 200][generator.random.below(3) as usize]);
     let (mut steps, mut at) = (Vec::new(), SimTime::from_secs(5));
-    while let Some(next) = generator.next_time(at, gap) {
-        at = next;
+    while generator.advance(&mut at, gap) {
         steps.push(Step { at, what: generator.program_step(at, plan.falls_apart), loses: None });
     }
     steps

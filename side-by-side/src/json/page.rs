@@ -7,7 +7,7 @@ use sim_core::kernel::SimTime;
 
 use super::{History, notes, system, value};
 use crate::sides::{Series, Side};
-use crate::{Comparison, Measure, Value, metrics};
+use crate::{Comparison, Measure, Value};
 
 /// A service with more pods at once has only their numbers.
 const LANES_MAX: u64 = 24;
@@ -83,11 +83,8 @@ impl Comparison {
             let mut row = vec![json!(key), json!(label), json!(metric.subject)];
             row.extend([shown(&metric.swarm), shown(&metric.kubernetes)]);
             if metric.measure == Measure::PerNode {
-                let hosts = metrics::hosts_of([&self.swarm, &self.kubernetes], &metric.subject);
-                let name = |host: &usize| &self.translation.setup.nodes[*host].name;
-                row.extend(
-                    hosts.first().zip(hosts.last()).map(|(first, last)| json!([name(first), name(last)])),
-                );
+                let hosts = self.hosts(&metric.subject);
+                row.extend(hosts.first().zip(hosts.last()).map(|ends| json!(ends)));
             }
             Json::Array(row)
         });

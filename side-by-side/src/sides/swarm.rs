@@ -65,22 +65,18 @@ impl Side {
                 && let Some((source, tally)) =
                     setup.traffic.get(traffic.0 as usize).zip(recording.tallies.get(traffic.0 as usize))
             {
-                let lost = tally
-                    .seconds()
-                    .map(|(time, counts)| (time.since(SimTime::ZERO).as_secs(), counts.failed()));
-                let lost = lost.filter(|(_, lost)| *lost > 0).collect();
-                let causes =
-                    tally.seconds().filter(|(_, counts)| counts.failed() > 0).flat_map(|(time, counts)| {
-                        FailureCause::ALL.map(|cause| {
-                            ((time.since(SimTime::ZERO).as_secs(), reason_of(cause)), counts.failed_by(cause))
-                        })
-                    });
-                let run = SourceRun {
+                let mut run = SourceRun {
                     sent: tally.total().sent,
-                    lost,
-                    reasons: causes.collect(),
                     ends: record.time + source.lasts,
+                    ..SourceRun::default()
                 };
+                for (time, counts) in tally.seconds().filter(|(_, counts)| counts.failed() > 0) {
+                    let second = time.since(SimTime::ZERO).as_secs();
+                    run.lost.insert(second, counts.failed());
+                    run.reasons.extend(
+                        FailureCause::ALL.map(|cause| ((second, reason_of(cause)), counts.failed_by(cause))),
+                    );
+                }
                 reader.side.sources.insert(source.name.clone(), run);
             } else if let Some(sentence) = reader.read(record) {
                 reader.side.events.push((record.time, sentence));
