@@ -25,6 +25,20 @@ fn an_import_has_no_credentials_and_asks_for_a_look() {
 }
 
 #[test]
+fn an_import_keeps_only_the_routes_of_proxies_and_no_value_in_a_name() {
+    let service = r#"{"ID": "a", "Spec": {"Name": "a", "Mode": {"Global": {}}, "Labels": {
+        "traefik.http.routers.auth.rule": "Host(`a.test`) && Header(`X-Key`, `LEAK`)", "traefik.zone": "public",
+        "traefik.http.middlewares.a.headers.customrequestheaders.X-Id": "LEAK", "caddy_1.tls.dns": "cloudflare LEAK", "a:LEAK": ""
+    }, "TaskTemplate": {"ContainerSpec": {"Image": "traefik:v3", "Env": ["A:LEAK", "B: LEAK=="],
+        "Args": ["--providers.swarm.constraints=Label(`traefik.zone`,`public`)"]}}}}"#;
+    let text = read(format!("{DUMP}{service}")).unwrap().to_scenario(Values::Remove).text;
+    assert!(!text.contains("LEAK"), "{text}");
+    for kept in ["Host(`a.test`) && Header(`(removed)`", "traefik.zone: public", "A:(removed)"] {
+        assert!(text.contains(kept), "{kept} is missing in {text}");
+    }
+}
+
+#[test]
 fn the_time_of_a_dump_has_a_zone() {
     let noon = UNIX_EPOCH + Duration::new(1_772_366_400, 123_456_789);
     for time in ["07:00:00.123456789-05:00", "13:00:00.123456789+01:00", "12:00:00.123456789Z"] {

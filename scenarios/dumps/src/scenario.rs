@@ -10,6 +10,7 @@ use stacks::api;
 use super::Dump;
 use super::objects::{DumpedNode, DumpedService, DumpedTask};
 use super::read::time;
+use super::secrets::proxies::Readers;
 use super::secrets::remove::{self, Values};
 
 /// How long a task usually needs from its creation until it runs, if its node has the image.
@@ -36,9 +37,10 @@ impl Dump {
     #[must_use]
     pub fn to_scenario(&self, values: Values) -> Imported {
         if values == Values::Keep {
-            return self.write(values);
+            return self.write(None);
         }
-        let mut imported = remove::from_all_but_specs(self).write(values);
+        let readers = Readers::of(self);
+        let mut imported = remove::from_all_but_specs(self, &readers).write(Some(&readers));
         let has_free_text = |service: &DumpedService| {
             let container = &service.spec.task_template.container_spec;
             let mut labels = service.spec.labels.keys().chain(container.labels.keys());
@@ -54,7 +56,8 @@ impl Dump {
         imported
     }
 
-    fn write(&self, values: Values) -> Imported {
+    /// With `readers`, specs lose the values that may be secret.
+    fn write(&self, readers: Option<&Readers>) -> Imported {
         let mut remarks = self.remarks.clone();
         let networks = self.networks.iter().map(|network| (network.id.as_str(), network.name.as_str()));
         let names = Names { nodes: node_names(&self.nodes), networks: networks.collect() };
@@ -95,7 +98,7 @@ impl Dump {
         services.sort_by_key(|service| &service.spec.name);
         let tables = services.iter().map(|service| {
             let tasks = tasks.remove(service.id.as_str()).unwrap_or_default();
-            service_table(service, &tasks, &names, values, &mut remarks)
+            service_table(service, &tasks, &names, readers, &mut remarks)
         });
         cluster.insert("services".to_owned(), tables.collect());
         cluster.retain(|_, value| value.as_array().is_none_or(|list| !list.is_empty()));
@@ -290,7 +293,7 @@ fn service_table(
     service: &DumpedService,
     tasks: &[&DumpedTask],
     names: &Names<'_>,
-    values: Values,
+    readers: Option<&Readers>,
     remarks: &mut Vec<String>,
 ) -> Value {
     let name = &service.spec.name;
@@ -307,8 +310,8 @@ fn service_table(
                 (*name).clone_into(&mut network.target);
             }
         }
-        if values == Values::Remove {
-            remove::from_service(&mut spec);
+        if let Some(readers) = readers {
+            remove::from_service(&mut spec, readers);
         }
         without_ids(&mut spec);
         json!(spec)

@@ -7,7 +7,7 @@ mod conceal;
 mod credentials;
 mod errors;
 mod places;
-mod proxies;
+pub(crate) mod proxies;
 mod readable;
 pub(crate) mod remove;
 
@@ -17,7 +17,7 @@ pub use self::conceal::{Addresses, CONFIG, conceal};
 pub use self::errors::{conceal_error, secret_lines};
 pub use self::places::{Kind, Place, visit_dump, visit_objects, visit_service};
 pub use self::proxies::is_readable_label;
-pub use self::readable::{may_be_shown, readable_error};
+pub use self::readable::{may_be_shown, readable_error, readable_name};
 
 /// Stands for a value, or a part of one, that may be secret.
 pub const HIDDEN: &str = "(hidden)";

@@ -16,6 +16,8 @@ services:
     command: [--providers.swarm.network=shop_front, --entrypoints.web.address, ":80", --hub.token=SECRET, --key, SECRET,
       "--providers.swarm.constraints=Label(`tier`, `public`)"]
     environment: { CF_TOKEN: SECRET, TRAEFIK_PROVIDERS_SWARM_ENDPOINT: "tcp://a:SECRET@engine" }
+    labels: ["key:SECRET", "other: SECRET=="]
+    logging: { driver: splunk, options: { "token SECRET": a } }
     ports: ["80:80"]
     volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
     networks: [front]
@@ -47,6 +49,9 @@ services:
     healthcheck: { test: [CMD, check, SECRET], interval: 1s }
     volumes: ["data:/var/lib/postgresql/data", "share:/share"]
     networks: [back]
+  job:
+    image: job:1
+    environment: ["PASSWORD:SECRET", "TOKEN: SECRET", "KEY:SECRET=="]
 networks:
   front: { labels: { own: SECRET } }
   back: { driver_opts: { key: SECRET } }
@@ -77,6 +82,8 @@ services:
   url:
     image: small:1
     command: /SECRET now
+    environment: ["PASSWORD:SECRET", "KEY: SECRET=="]
+    labels: ["key:SECRET"]
     deploy: { labels: { traefik.http.services.url.loadbalancer.server.url: "http://u:SECRET@a" } }
   db:
     volumes: ["share:/var/lib/postgresql/data", "path:/data", "login:/db"]

@@ -4,7 +4,7 @@
 //! that they were added, changed or removed.
 use std::collections::{BTreeMap, BTreeSet};
 
-use scenarios::dump::internal::Secret;
+use scenarios::dump::internal::{Secret, readable_name};
 use sim_core::model::spec::{DEFAULT_MONITOR, HealthConfig, Labels, MountKind};
 use sim_core::model::{
     FileKind, GenericResource, NetworkId, PublishMode, Resources, RestartCondition, RestartPolicy,
@@ -145,13 +145,15 @@ pub(crate) fn differences(
         };
         let shown = |value: Option<&Secret>| value.map_or(Some(NONE), |value| value.setting(path)).map(plain);
         Some(Field {
-            path: plain(path),
+            // The target of a mount has no value in it.
+            path: if path.starts_with("volumes.") { plain(path) } else { plain(&readable_name(path)) },
             change,
             values: shown(old).zip(shown(new)),
             replaces_tasks: !KEEPS_TASKS.iter().any(|start| path.starts_with(start)),
         })
     };
     let mut fields: Vec<Field> = paths.into_iter().filter_map(field).collect();
+    fields.dedup();
     fields.extend(moved);
     fields.sort_by_key(|field| (field.path != "image", field.path != "deploy.replicas"));
     fields

@@ -52,8 +52,7 @@ struct Concealer<'a> {
 
 /// Replaces the values of a dump that may be secret by digests.
 pub fn conceal(dump: &mut Dump, digest: Digest<'_>, addresses: &Addresses) {
-    let mut readers = Readers::default();
-    dump.services.iter().for_each(|service| readers.add(&service.spec.task_template.container_spec));
+    let readers = Readers::of(dump);
     let data_variables = known_images::all().iter().flat_map(|image| image.data_values("variable")).collect();
     let mut concealer = Concealer { digest, addresses, readers, data_variables, next: Next::Anything };
     visit_dump(dump, &mut |place, value| concealer.value(place, value));
@@ -89,7 +88,7 @@ impl Concealer<'_> {
             Kind::Label => pair(&|digest| self.readers.label(name, value, digest)),
             Kind::NetworkOption => pair(&|_| NETWORK_OPTIONS.contains(&name).then(|| value.to_owned())),
             Kind::VolumeOption => pair(&|digest| volume_option(name, value, digest)),
-            Kind::Sysctl | Kind::DriverOption | Kind::CredentialSpec => digest(),
+            Kind::Sysctl | Kind::DriverOption | Kind::CredentialSpec | Kind::RestOfName => digest(),
             Kind::TaskError => secret.task_error(),
             Kind::Check(0) if ["CMD-SHELL", "CMD", "NONE"].contains(&value) => {
                 self.next = if value == "CMD-SHELL" { Next::Script } else { Next::Program };

@@ -178,7 +178,7 @@ fn is_secret_name(name: &str) -> bool {
 }
 
 /// True for switches, operators of the shell, and references to a secret.
-fn is_harmless(value: &str) -> bool {
+pub(super) fn is_harmless(value: &str) -> bool {
     let value = value.trim_matches(QUOTES);
     matches!(value, "" | "true" | "false" | "yes" | "no" | "on" | "off" | "&&" | "||" | "|" | ";" | "$(cat")
         || value.strip_prefix("/run/secrets/").is_some_and(|name| name.chars().all(is_name_character))

@@ -5,6 +5,7 @@ use stacks::Objects;
 use stacks::api::{ConfigSpec, Pairs, SecretSpec, ServiceSpec, TaskSpec};
 
 use super::Secret;
+use super::readable::split_name;
 use crate::Dump;
 
 /// Where a value is.
@@ -39,6 +40,8 @@ pub enum Kind {
     Command(usize),
     Check(usize),
     TaskError,
+    /// What follows a colon or white space in the name of a variable, label or option.
+    RestOfName,
 }
 
 /// Returns what a place gets instead of its value.
@@ -121,9 +124,11 @@ fn visit_task(service: &str, task: &mut TaskSpec, visitor: &mut Visitor<'_>) {
     place.pairs(&mut container.labels, visitor);
     place.of(Kind::Sysctl, "").pairs(&mut container.sysctls, visitor);
     for entry in &mut container.env {
-        let Some((name, value)) = entry.split_once('=') else { continue };
-        *entry =
-            format!("{name}={}", visitor(Place { kind: Kind::Variable, name, ..place }, Secret::new(value)));
+        let (name, value) =
+            entry.split_once('=').map_or((entry.as_str(), None), |(name, value)| (name, Some(value)));
+        let place = Place { kind: Kind::Variable, name, ..place };
+        let value = value.map(|value| format!("={}", visitor(place, Secret::new(value))));
+        *entry = place.visit_name(visitor) + &value.unwrap_or_default();
     }
     let mut line = |key, kind: fn(usize) -> Kind, words: &mut [String], is_first: bool| {
         for (index, word) in words.iter_mut().enumerate() {
@@ -158,9 +163,18 @@ impl<'a> Place<'a> {
         *value = visitor(self, Secret(std::mem::take(value)));
     }
 
+    fn visit_name(self, visitor: &mut Visitor<'_>) -> String {
+        let Some((name, rest)) = split_name(self.name) else { return self.name.to_owned() };
+        name.to_owned() + &visitor(Place { kind: Kind::RestOfName, name, ..self }, Secret::new(rest))
+    }
+
     fn pairs(self, pairs: &mut Pairs, visitor: &mut Visitor<'_>) {
-        for (name, value) in pairs.iter_mut().filter(|(_, value)| !value.is_empty()) {
-            Place { name, ..self }.visit(value, visitor);
+        for (name, mut value) in std::mem::take(pairs) {
+            let place = Place { name: &name, ..self };
+            if !value.is_empty() {
+                place.visit(&mut value, visitor);
+            }
+            pairs.insert(place.visit_name(visitor), value);
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The flags and labels from which the routes of Traefik and Caddy follow. They stay readable in dumps and plans.
 use super::{HIDDEN, Secret};
+use crate::Dump;
 
 /// Flags of Traefik. `*` stands for one name.
 const TRAEFIK_FLAGS: [&str; 19] = [
@@ -94,7 +95,7 @@ pub(super) fn flag_of(variable: &str) -> Option<String> {
 
 /// What the proxies of a cluster read of labels.
 #[derive(Debug, Default)]
-pub(super) struct Readers {
+pub(crate) struct Readers {
     /// The constraints of Traefik's providers, which select services by any label.
     constraints: Vec<String>,
     /// What Caddy's labels begin with, besides `caddy`.
@@ -102,8 +103,14 @@ pub(super) struct Readers {
 }
 
 impl Readers {
+    pub(crate) fn of(dump: &Dump) -> Self {
+        let mut readers = Readers::default();
+        dump.services.iter().for_each(|service| readers.add(&service.spec.task_template.container_spec));
+        readers
+    }
+
     /// Learns from the arguments and variables of a container.
-    pub(super) fn add(&mut self, container: &stacks::api::ContainerSpec) {
+    fn add(&mut self, container: &stacks::api::ContainerSpec) {
         let line = container.command.iter().chain(&container.args).map(String::as_str).collect::<Vec<_>>();
         let line = line.join(" ");
         let flags = line.split("--").filter_map(|flag| flag.split_once(['=', ' ']));
@@ -140,10 +147,14 @@ impl Readers {
         is_readable.then(|| value.to_owned())
     }
 
+    /// True for the name of a label that configures a proxy.
+    pub(super) fn configures(&self, name: &str) -> bool {
+        let block = without_number(name.split('.').next().unwrap_or(name));
+        block.eq_ignore_ascii_case("traefik") || block == "caddy" || self.prefixes.contains(&block)
+    }
+
     fn is_caddy_route(&self, name: &str, value: &str) -> bool {
-        // Numbers order and separate directives: `caddy_1.0_route`.
-        let plain = |part: &'_ str| part.trim_matches(|c: char| c.is_ascii_digit() || c == '_').to_owned();
-        let parts: Vec<String> = name.split('.').map(plain).collect();
+        let parts: Vec<String> = name.split('.').map(without_number).collect();
         let Some((block, directives)) = parts.split_first() else { return false };
         // A word that begins with `@` names a matcher.
         let may_be_secret = value.split_whitespace().any(|word| has_login(word.trim_start_matches('@')));
@@ -154,6 +165,11 @@ impl Readers {
             && !may_be_secret
             && directives.last().is_none_or(is_route)
     }
+}
+
+/// Numbers order and separate the directives of Caddy: `caddy_1.0_route`.
+fn without_number(part: &str) -> String {
+    part.trim_matches(|c: char| c.is_ascii_digit() || c == '_').to_owned()
 }
 
 /// True for a label of a proxy whose value cannot be secret.

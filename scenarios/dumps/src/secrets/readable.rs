@@ -60,6 +60,22 @@ impl Secret {
     }
 }
 
+/// Splits the name of a variable, label or option that has a value in it, because it was written as `NAME:value` or
+/// `NAME value` in a list.
+pub(super) fn split_name(name: &str) -> Option<(&str, &str)> {
+    let separates = |c: char| c == ':' || c.is_whitespace();
+    let rest = name.trim_start().trim_start_matches(|c| !separates(c));
+    // A slash shows that a mount may be meant.
+    let value = rest.trim_start_matches(|c| separates(c) || c == '/');
+    (!value.is_empty()).then(|| name.split_at(name.len() - value.len()))
+}
+
+/// The name of a variable, label or option, without a value that it may have in it.
+#[must_use]
+pub fn readable_name(name: &str) -> String {
+    split_name(name).map_or_else(|| name.to_owned(), |(start, _)| format!("{start}{HIDDEN}"))
+}
+
 /// True for settings whose values cannot be secret.
 fn is_printable(path: &str) -> bool {
     const EXACT: [&str; 14] = [

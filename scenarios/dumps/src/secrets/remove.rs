@@ -3,7 +3,8 @@ use sim_core::model::command::STACK_IMAGE_LABEL;
 use stacks::api::ServiceSpec;
 
 use super::credentials::{self, Expect, REMOVED};
-use super::{Kind, Place, Secret, places};
+use super::proxies::Readers;
+use super::{HIDDEN, Kind, Place, Secret, places};
 use crate::Dump;
 
 /// If values that may be secret are copied from a dump.
@@ -17,9 +18,9 @@ pub enum Values {
 }
 
 /// A copy without values that may be secret. Specs are left to [`from_service`], since tasks are told apart by them.
-pub(crate) fn from_all_but_specs(original: &Dump) -> Dump {
+pub(crate) fn from_all_but_specs(original: &Dump, readers: &Readers) -> Dump {
     let mut dump = original.clone();
-    places::visit_all_but_specs(&mut dump, &mut remover());
+    places::visit_all_but_specs(&mut dump, &mut remover(readers));
     dump.secrets.iter_mut().for_each(|secret| secret.data.clear());
     dump.configs.iter_mut().for_each(|config| config.data.clear());
     let placements = original.services.iter().map(|service| &service.spec.task_template.placement);
@@ -36,16 +37,20 @@ pub(crate) fn from_all_but_specs(original: &Dump) -> Dump {
     dump
 }
 
-pub(crate) fn from_service(spec: &mut ServiceSpec) {
-    places::visit_service("", spec, &mut remover());
+pub(crate) fn from_service(spec: &mut ServiceSpec, readers: &Readers) {
+    places::visit_service("", spec, &mut remover(readers));
 }
 
-fn remover() -> impl FnMut(Place<'_>, Secret) -> String {
+fn remover(readers: &Readers) -> impl FnMut(Place<'_>, Secret) -> String {
     let mut expect = Expect::Anything;
     move |place, Secret(value)| match place.kind {
-        Kind::Variable => REMOVED.to_owned(),
+        Kind::Variable | Kind::RestOfName => REMOVED.to_owned(),
         // A deployment compares this label with its image, whose digest looks like a key.
         Kind::Label if place.name == STACK_IMAGE_LABEL => value,
+        Kind::Label if readers.configures(place.name) && !credentials::is_harmless(&value) => {
+            let readable = readers.label(place.name, &value, HIDDEN).unwrap_or_else(|| HIDDEN.to_owned());
+            credentials::in_text(&readable.replace(HIDDEN, REMOVED))
+        }
         Kind::Label | Kind::NetworkOption | Kind::VolumeOption | Kind::DriverOption => {
             credentials::in_pair(place.name, &value)
         }

@@ -2,7 +2,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios::dump::Dump;
-use scenarios::dump::internal::{CONFIG, Place, Secret, visit_dump, visit_objects, visit_service};
+use scenarios::dump::internal::{
+    CONFIG, Place, Secret, readable_name, visit_dump, visit_objects, visit_service,
+};
 use stacks::Objects;
 
 use super::digest::{self, Digests, KEY_VARIABLE};
@@ -98,7 +100,7 @@ pub(crate) fn take_unknown(
             let digest = digests.get(&id(place)).filter(|_| unknown.has_word(value.expose()));
             if digest.is_some() && !unknown.is_word(value.expose()) {
                 let name = if place.name.is_empty() { place.within } else { place.name };
-                subjects.insert(plain(&format!("{name} of {service}")));
+                subjects.insert(plain(&format!("{} of {service}", readable_name(name))));
             }
             digest.unwrap_or(&value).expose().to_owned()
         });
