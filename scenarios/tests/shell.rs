@@ -60,6 +60,55 @@ fn scripts_print_what_real_shells_print() {
 }
 
 #[test]
+fn a_missing_file_does_not_hide_the_others() {
+    let printed = typed(&mut lab(), "echo a > g; { cat g none g; echo $?; cut -f1 none g; } 2>/dev/null");
+    assert_eq!(printed, "a\na\n1\na\n");
+}
+
+#[test]
+fn a_container_ends_when_its_command_does() {
+    let lab = lab();
+    for (command, state) in [
+        ("sh -c 'sleep 0.5; exit 1'", "exit (1)"),
+        ("sh -c 'sleep 1m; exit 2'", "exit (2)"),
+        ("sh -c 'set -ex; echo start; sleep 2; false; sleep 1h'", "exit (1)"),
+        ("sh -c 'exec sleep 5'", "Complete"),
+        ("sh -c 'false; exit'", "exit (1)"),
+        ("sh -c '[ 1 -eq 2 ] || exit 7'", "exit (7)"),
+        ("sh -c 'for i in 1 2 3; do echo $i; sleep 1; done'", "Complete"),
+        ("sh -c sleep 1000", "exit (1)"),
+        ("/bin/false", "exit (1)"),
+        ("sh -c '[ -n \"$PATH\" ] || exit 1; sleep 1h'", "Running"),
+    ] {
+        let create = format!("docker service create -d --name it --restart-condition none alpine {command}");
+        let printed = typed(&mut lab.clone(), &format!("{create}; sleep 70; docker service ps it"));
+        assert!(printed.contains(state), "{command}: {printed}");
+    }
+}
+
+#[test]
+fn a_health_check_fails_with_its_command_or_by_its_timeout() {
+    let lab = lab();
+    // Three checks that hang take 21 s, and three that fail at once 15 s.
+    for (check, states) in [
+        ("/bin/false", ["Failed", "Failed"]),
+        ("sleep 10", ["Starting", "Failed"]),
+        ("sleep 1", ["Running", "Running"]),
+    ] {
+        let mut lab = lab.clone();
+        let health = format!("--health-cmd '{check}' --health-interval 5s --health-timeout 2s");
+        typed(
+            &mut lab,
+            &format!("docker service create -d --name it --restart-condition none {health} nginx"),
+        );
+        for state in states {
+            let printed = typed(&mut lab, "sleep 19; docker service ps --format '{{.CurrentState}}' it");
+            assert!(printed.starts_with(state), "{check}: {printed}");
+        }
+    }
+}
+
+#[test]
 fn a_shell_refuses_the_extensions_that_it_may_lack() {
     let lab = lab();
     let of_bash = ["((1))", "cat <<< a", "echo `((1))`"].map(|script| ("alpine sh", script.to_owned()));

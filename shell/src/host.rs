@@ -22,6 +22,12 @@ pub trait Host: Sized {
     /// Runs a command that is not built in.
     fn command(&mut self, name: &str, arguments: &[&str]) -> Outcome<Self>;
 
+    /// Learns the name of each simple command as it is written. True if that succeeds without being run. `is_plain` says
+    /// that expanding its words has no effect.
+    fn skips(&mut self, _name: &str, _is_plain: bool) -> bool {
+        false
+    }
+
     /// The value of a variable: that in its scope, or one of its own such as `$RANDOM`. `None` if it is not set.
     fn variable(&mut self, name: &str) -> Option<String>;
 

@@ -205,8 +205,8 @@ fn redirect<H: Host>(
             Redirection::Write { stream, file, appends } => {
                 let name = text_of(host, file)?;
                 host.execution().sinks[*stream as usize] = match name.as_str() {
-                    "/dev/stdout" => sinks[Stream::Out as usize],
-                    "/dev/stderr" => sinks[Stream::Error as usize],
+                    "/dev/stdout" | "/dev/fd/1" | "/proc/self/fd/1" => sinks[Stream::Out as usize],
+                    "/dev/stderr" | "/dev/fd/2" | "/proc/self/fd/2" => sinks[Stream::Error as usize],
                     "/proc/1/fd/1" => Sink::Host(Stream::Out),
                     "/proc/1/fd/2" => Sink::Host(Stream::Error),
                     _ => {
@@ -257,7 +257,8 @@ fn of_kind<H: Host>(host: &mut H, kind: &Kind) -> Outcome<H> {
         Kind::While { goes_on_if, condition, body, step } => {
             let mut round = |host: &mut H| -> Outcome<H, Round> {
                 let progress = |host: &mut H| {
-                    (host.execution().changes, host.execution().decisions, host.scope().status)
+                    let exported = host.scope().exported.len();
+                    (host.execution().changes, host.execution().decisions, host.scope().status, exported)
                 };
                 let before = progress(host);
                 let checked = in_loop(host, |host| tested(host, |host| list(host, condition)))?;
@@ -294,6 +295,15 @@ fn in_loop<H: Host>(host: &mut H, act: impl FnOnce(&mut H) -> Outcome<H>) -> Out
 
 fn simple<H: Host>(host: &mut H, assignments: &[(String, Word)], words: &[Word]) -> Outcome<H> {
     let name = words.first().and_then(Word::plain);
+    let mut parts = words.iter().flat_map(|word| &word.0);
+    let may_be_unset = !host.scope().exits_on_unset;
+    let is_plain = assignments.is_empty()
+        && parts.all(|(part, _)| {
+            matches!(part, Part::Text(_)) || may_be_unset && matches!(part, Part::Variable(_, None))
+        });
+    if name.is_some_and(|name| host.skips(name, is_plain)) {
+        return Ok(0);
+    }
     let expand = |host: &mut H| -> Outcome<H, Vec<String>> {
         let mut all = Vec::new();
         for word in words {

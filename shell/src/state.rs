@@ -33,7 +33,7 @@ pub struct Scope {
     /// The number of conditions in progress, whose failures do not end the shell.
     pub(crate) conditions: usize,
     /// The number of loops in progress.
-    pub(crate) loops: usize,
+    pub loops: usize,
 }
 
 impl Scope {
@@ -80,12 +80,12 @@ pub struct Execution {
     pub input: Option<String>,
     /// How often a variable has changed. The host counts its own changes here too.
     pub changes: u64,
-    /// How often the host has read its clock. If that only affects what is printed, a loop can still be [`Round::Same`].
+    /// How often the host has read its clock or the like. If that only affects what is printed, a loop can still be [`Round::Same`].
     ///
     /// [`Round::Same`]: crate::host::Round::Same
     pub readings: u64,
     /// The readings that have affected more than that.
-    pub(crate) decisions: u64,
+    pub decisions: u64,
     /// Where each [`Stream`] goes.
     pub(crate) sinks: [Sink; 2],
     /// The output for each pipe, substitution or file in progress.

@@ -3,7 +3,6 @@
 //! Everything here is a pure function of the answers, the seed and the time. Columns, wording and error messages are
 //! docker's. The progress that a waiting client displays belongs to the `progress` module.
 mod api;
-pub(crate) mod calendar;
 mod command;
 pub(crate) mod container;
 mod deploy_order;
@@ -22,7 +21,6 @@ mod network_json;
 mod node;
 mod node_json;
 mod plan;
-mod program;
 mod service;
 mod service_json;
 mod service_pretty;
@@ -43,7 +41,6 @@ pub use volume::volume_fields;
 pub use words::{human_duration, pretty, with_digest};
 
 pub(crate) use api::ApiView;
-pub(crate) use calendar::date_of_certificate;
 pub(crate) use command::{CommandRun, NodeIds};
 pub(crate) use deploy_order::in_deploy_order;
 pub(crate) use engine::MANAGERS_LIMIT;
@@ -53,13 +50,15 @@ pub(crate) use network::network_table;
 pub(crate) use network_json::{find_local_network, local_networks};
 pub(crate) use node::{node_pretty, node_table};
 pub(crate) use plan::{Ask, ManagerState, OwnHost};
-pub(crate) use program::Program;
 pub(crate) use service::service_table;
 pub(crate) use service_pretty::service_pretty;
 pub(crate) use task::{first_tasks, task_table};
 pub(crate) use volume::prune_filter;
 
 use crate::kernel::SimTime;
+use crate::model::calendar;
+pub(crate) use crate::model::calendar::date_of_certificate;
+pub(crate) use crate::model::program::Program;
 use crate::model::spec::hex_id;
 
 /// What the output depends on besides the answers.

@@ -1,5 +1,4 @@
 //! What only the other crates of swarm-sim use. Nothing here is promised to programs, and all enums are exhaustive.
-pub use crate::client::calendar::timestamp;
 pub use crate::client::container::has_label;
 pub use crate::client::json::{Json, Object};
 pub use crate::cluster::engine_api::engine_document;
@@ -8,6 +7,7 @@ pub use crate::compat::faults::plain_fault;
 pub use crate::compat::notes::{end_stimulus, fault_of, fault_stimulus, note_stimulus};
 pub use crate::compat::setup::{end_in, fault_in, secure_extensions};
 pub use crate::kernel::decimal::decimal;
+pub use crate::model::calendar::timestamp;
 pub use crate::model::command::created::created_services;
 pub use crate::model::csv::{QuoteError, csv_fields};
 pub use crate::model::event::{AppliedFault, Event, EventRecord, FaultLog};

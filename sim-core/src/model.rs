@@ -3,6 +3,7 @@
 //! Nothing here has behaviour of its own. Objects of the replicated store are immutable behind `Arc`; their rarely
 //! changed parts (specs, descriptions) have an `Arc` of their own, so that a new version of an object copies only a
 //! few words.
+pub(crate) mod calendar;
 pub mod cluster;
 pub mod command;
 pub mod constraint;
@@ -27,6 +28,7 @@ pub mod network;
 pub mod network_extras;
 pub mod node;
 pub(crate) mod paged;
+pub(crate) mod program;
 pub(crate) mod reserved;
 pub mod resources;
 mod root_certificate;

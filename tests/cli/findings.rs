@@ -40,11 +40,10 @@ const WITHOUT_RUN: [(&str, &str); 11] = [
 ];
 
 /// The kinds whose case the run contradicts, because only the rule knows what the program does.
-const CONTRADICTED: [(&str, &str); 5] = [
+const CONTRADICTED: [(&str, &str); 4] = [
     ("placeholder-check", "a simulated health check passes, whichever program it names"),
     ("check-fails", "likewise"),
     ("check-too-strict", "the check of a service passes before its known image listens"),
-    ("command-suspect", "`sh -c sleep 1000` runs on, although `sleep` gets no argument"),
     ("variable-missing", "PostgreSQL starts without a password"),
 ];
 

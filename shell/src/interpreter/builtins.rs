@@ -1,7 +1,7 @@
 //! The commands that every host has.
 use super::arithmetic::{apply, calculate, number};
 use super::expansion::numbers;
-use super::{assign, evaluate, print};
+use super::{assign, deciding, evaluate, print};
 use crate::host::{Host, MISUSE, Outcome, Problem, Stop, refuse, require};
 use crate::state::Dialect;
 use crate::syntax::{assignment, is_name};
@@ -46,7 +46,7 @@ pub(super) fn run<H: Host>(host: &mut H, name: &str, arguments: &[&str]) -> Outc
                     None if is_name(argument) => (*argument).to_owned(),
                     None => return usage(host, "export NAME=VALUE..."),
                 };
-                host.execution().decisions += u64::from(host.scope().exported.insert(variable));
+                host.scope().exported.insert(variable);
             }
             Ok(0)
         }
@@ -57,9 +57,9 @@ pub(super) fn run<H: Host>(host: &mut H, name: &str, arguments: &[&str]) -> Outc
             }
             Ok(0)
         }
-        "let" => {
+        "let" => deciding(host, |host| {
             arguments.iter().try_fold(1, |_, expression| Ok(u8::from(calculate(host, expression)? == 0)))
-        }
+        }),
         "test" | "[" | "[[" => match condition(name, arguments)
             .and_then(|words| holds(words, name, host.scope().dialect))
         {

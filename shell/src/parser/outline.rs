@@ -1,7 +1,6 @@
 //! The commands of a script that is looked at and not run, such as a health check. It may use the whole language of any shell.
 use super::words::{Mode, ends_word};
 use super::{Parsed, Parser};
-use crate::syntax::Part;
 
 /// A simple command. Keywords and parentheses are words like any other.
 #[derive(Clone, Debug)]
@@ -10,8 +9,6 @@ pub struct Call {
     pub after: &'static str,
     /// Its words without their quotes and redirections. Variables and substitutions stay as they are written.
     pub words: Vec<String>,
-    /// True if it has nothing but these words: no expansion, parenthesis or redirection.
-    pub is_plain: bool,
 }
 
 impl Call {
@@ -39,7 +36,7 @@ pub fn outline(script: &str) -> Vec<Call> {
 pub fn outline_of_check(words: &[String]) -> Vec<Call> {
     match script_at(words).or((words.len() == 1).then_some(0)) {
         Some(place) => outline(&words[place]),
-        None => vec![Call { after: ";", words: words.to_vec(), is_plain: true }],
+        None => vec![Call { after: ";", words: words.to_vec() }],
     }
 }
 
@@ -73,7 +70,7 @@ impl Parser<'_> {
             if self.peek().is_none() {
                 return Ok(calls);
             }
-            let mut call = Call { after, words: Vec::new(), is_plain: true };
+            let mut call = Call { after, words: Vec::new() };
             while self.peek().is_some_and(|c| !";|&\n".contains(c)) || self.sees("&>") {
                 self.add_to(&mut call)?;
                 self.skip_blanks();
@@ -88,15 +85,11 @@ impl Parser<'_> {
         match self.redirection(&mut Vec::new(), &mut Vec::new()) {
             Ok(false) => {
                 let word = self.word_until(|c| ends_word(c) && !"()".contains(c), false)?;
-                let is_special =
-                    |part: &Part| matches!(part, Part::Text(text) if text.contains(['$', '`', '(', ')']));
-                call.is_plain &= word.0.iter().all(|(part, is_quoted)| *is_quoted || !is_special(part));
                 call.words.push(word.literal());
             }
-            Ok(true) => call.is_plain = false,
+            Ok(true) => {}
             // One that the interpreter lacks, such as `3>&1`.
             Err(_) => {
-                call.is_plain = false;
                 self.word_until(|c| c.is_whitespace() || c == ';', false)?;
             }
         }

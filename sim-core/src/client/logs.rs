@@ -5,11 +5,11 @@ use std::fmt::Write;
 use std::sync::Arc;
 
 use super::calendar::log_timestamp;
-use super::program::{Ending, Program, Window};
 use super::{DisplayContext, short};
 use crate::kernel::{SimDuration, SimTime, SortIndirect};
 use crate::model::command::{LogOptions, LogPrefix};
 use crate::model::details::{LogRecord, LogStream};
+use crate::model::program::{Ending, Program, Window};
 use crate::model::setup::ImageLogs;
 use crate::model::{NodeId, NodeState, Task};
 use crate::protocol::{ContainerTimes, NodeListing, TaskListing};

@@ -16,7 +16,6 @@ mod networking;
 mod proxy;
 mod registry;
 mod shell;
-mod small_programs;
 mod timeline;
 mod traffic;
 mod user_data;

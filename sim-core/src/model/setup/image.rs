@@ -1,11 +1,14 @@
 //! How containers of an image behave on a host.
 use std::collections::BTreeMap;
 
-use super::{ImageLogs, ServerBehaviour, by_image, small_programs};
+use super::{ImageLogs, ServerBehaviour, by_image};
 use crate::kernel::SimDuration;
 use crate::model::image::ImageReference;
+use crate::model::program::end::{AT_ONCE, End, end};
 use crate::model::spec::{ContainerSpec, HealthConfig};
 use crate::model::{HostId, ObjectId, Platform, TrafficId};
+
+const CHECK_TIMEOUT_DEFAULT: SimDuration = SimDuration::from_secs(30);
 
 /// Official images whose program ends at once if it gets neither a command nor a terminal. Most run a shell or an
 /// interpreter, which reads the end of its input.
@@ -179,10 +182,25 @@ impl HealthConfig {
         })
     }
 
-    /// True if its command fails whatever the program of the container does, such as `exit 1`.
+    /// True if its command fails whatever the program of the container does, such as `exit 1` or too long a `sleep`.
     #[must_use]
     pub fn always_fails(&self) -> bool {
-        small_programs::end_of_check(&self.test).is_some_and(|exit| exit.code != 0)
+        self.end().is_failure()
+    }
+
+    /// The time after which a check has failed.
+    pub(crate) fn time_limit(&self) -> SimDuration {
+        self.timeout.filter(|span| !span.is_zero()).unwrap_or(CHECK_TIMEOUT_DEFAULT)
+    }
+
+    /// What becomes of its command before the timeout.
+    pub(crate) fn end(&self) -> End {
+        let words: Vec<&str> = self.test.iter().map(String::as_str).collect();
+        match words[..] {
+            ["CMD-SHELL", script] => end(&["sh", "-c", script], "", self.time_limit()),
+            ["CMD", ref command @ ..] => end(command, "", self.time_limit()),
+            _ => End::Unknown,
+        }
     }
 }
 
@@ -239,8 +257,12 @@ impl Images {
     pub fn natural_end(&self, container: &ContainerSpec) -> Option<Exit> {
         let command: Vec<&str> =
             container.command.iter().chain(&container.args).map(String::as_str).collect();
-        let idle = || self.ends_at_once(container).then(|| small_programs::end(&["true"]))?;
-        small_programs::end(&command).or_else(idle)
+        match end(&command, &container.image, SimDuration::from_nanos(u64::MAX)) {
+            End::Exits(code, after) => Some(Exit { code, after }),
+            End::Runs | End::Unknown => {
+                self.ends_at_once(container).then_some(Exit { code: 0, after: AT_ONCE })
+            }
+        }
     }
 
     /// How containers of an image behave on a host. An entry for the full reference takes precedence over one for the

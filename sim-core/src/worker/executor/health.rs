@@ -8,12 +8,12 @@ mod series;
 
 pub(crate) use self::series::{CheckResult, CheckSeries};
 use crate::kernel::SimDuration;
+use crate::model::program::end::End;
 use crate::model::setup::{HealthBehaviour, ImageProfile};
 use crate::model::spec::{ContainerSpec, HealthConfig};
 
 const INTERVAL_DEFAULT: SimDuration = SimDuration::from_secs(30);
 const START_INTERVAL_DEFAULT: SimDuration = SimDuration::from_secs(5);
-const TIMEOUT_DEFAULT: SimDuration = SimDuration::from_secs(30);
 const RETRIES_DEFAULT: u32 = 3;
 
 /// The result of the health checks of a container.
@@ -31,13 +31,13 @@ pub(super) struct HealthCheck {
     start_interval: SimDuration,
     start_period: SimDuration,
     retries: u32,
-    /// True if its command fails whatever the program of the container does, such as `exit 1`.
-    always_fails: bool,
+    /// What becomes of its command whatever the program of the container does.
+    end: End,
 }
 
 /// True if a container of this image is checked.
 pub(crate) fn has_health_check(container: &ContainerSpec, image: &ImageProfile) -> bool {
-    HealthCheck::of(container.health.as_ref(), image.health.check.as_ref()).is_some()
+    HealthConfig::merged(container.health.as_ref(), image.health.check.as_ref()).is_some()
 }
 
 impl HealthCheck {
@@ -46,11 +46,11 @@ impl HealthCheck {
         let check = HealthConfig::merged(service, image)?;
         Some(HealthCheck {
             interval: check.interval.unwrap_or(INTERVAL_DEFAULT),
-            timeout: check.timeout.unwrap_or(TIMEOUT_DEFAULT),
+            timeout: check.time_limit(),
             start_interval: check.start_interval.unwrap_or(START_INTERVAL_DEFAULT),
             start_period: check.start_period.unwrap_or_default(),
             retries: if check.retries > 0 { check.retries } else { RETRIES_DEFAULT },
-            always_fails: check.always_fails(),
+            end: check.end(),
         })
     }
 
@@ -62,7 +62,7 @@ impl HealthCheck {
         let mut failures = 0;
         loop {
             age = age + if age < self.start_period { self.start_interval } else { self.interval };
-            if !self.always_fails && passes(behaviour, age) {
+            if !self.end.is_failure() && passes(behaviour, age) {
                 return (age, HealthVerdict::Healthy);
             }
             failures += u32::from(age >= self.start_period);
@@ -84,7 +84,12 @@ impl HealthCheck {
 
     /// The duration of a failing check.
     fn failure(&self, behaviour: &HealthBehaviour) -> SimDuration {
-        if behaviour.hangs { self.timeout } else { SimDuration::ZERO }
+        if self.hangs(behaviour) { self.timeout } else { SimDuration::ZERO }
+    }
+
+    /// True if a failing check runs into its timeout.
+    fn hangs(&self, behaviour: &HealthBehaviour) -> bool {
+        behaviour.hangs || self.end == End::Runs
     }
 }
 

@@ -48,15 +48,20 @@ impl Job<'_> {
         }
         Some(all)
     }
+
+    /// Does something with each of them that can be read. The exit code is 1 if one cannot.
+    pub(super) fn read_each(&mut self, program: &str, names: &[&str], act: impl Fn(&mut Self, &str)) -> u8 {
+        let names = if names.is_empty() { &["-"] } else { names };
+        let read = |name: &&str| self.read_all(program, &[*name]).map(|text| act(self, &text));
+        u8::from(names.iter().filter_map(read).count() < names.len())
+    }
 }
 
 pub(super) fn cat(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {
     if arguments.is_empty() && job.execution.input.is_none() {
         return Ok(job.mistake("cat: nothing to read", "shell-no-input", &[]));
     }
-    let Some(text) = job.read_all(name, arguments) else { return Ok(1) };
-    job.print(&text);
-    Ok(0)
+    Ok(job.read_each(name, arguments, |job, text| job.print(text)))
 }
 
 pub(super) fn tee(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {

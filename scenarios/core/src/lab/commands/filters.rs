@@ -202,14 +202,13 @@ pub(super) fn cut(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome 
     let (Some(Ok(numbers)), separator) = (numbers, read.value("d").unwrap_or("\t")) else {
         return job.usage(USAGE);
     };
-    let Some(text) = job.read_all(name, &read.rest) else { return Ok(1) };
-    job.print_lines(text.lines().map(|line| {
+    let fields = |line: &str| {
         let kept = (1..)
             .zip(line.split(separator))
             .filter(|(number, _)| numbers.contains(number) || !line.contains(separator));
         kept.map(|(_, field)| field).collect::<Vec<_>>().join(separator)
-    }));
-    Ok(0)
+    };
+    Ok(job.read_each(name, &read.rest, |job, text| job.print_lines(text.lines().map(&fields))))
 }
 
 /// Only for characters that are listed one by one.

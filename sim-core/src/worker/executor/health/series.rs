@@ -54,9 +54,9 @@ impl CheckSeries {
     ) -> CheckResult {
         let is_ready = worked.is_some_and(|worked| self.has_passed || worked >= behaviour.healthy_after);
         let is_worn = behaviour.unhealthy_after.is_some_and(|failing| age >= failing);
-        match is_ready && !is_worn && !self.check.always_fails {
+        match is_ready && !is_worn && !self.check.end.is_failure() {
             true => CheckResult::Passes,
-            false if behaviour.hangs => CheckResult::TimesOut,
+            false if self.check.hangs(behaviour) => CheckResult::TimesOut,
             false => CheckResult::Fails,
         }
     }

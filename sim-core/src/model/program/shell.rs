@@ -30,7 +30,11 @@ pub(super) struct Shell<'a> {
     /// The number of all lines so far, also those outside the window.
     line_count: usize,
     is_cut: bool,
-    has_exit_trap: bool,
+    pub(super) has_exit_trap: bool,
+    /// True if only the end of the command is wanted, and nothing is known of its container.
+    pub(super) seeks_end: bool,
+    /// How many programs have run that take a moment before that end.
+    pub(super) brief_programs: u64,
 }
 
 impl<'a> Shell<'a> {
@@ -52,6 +56,8 @@ impl<'a> Shell<'a> {
             line_count: 0,
             is_cut: false,
             has_exit_trap: false,
+            seeks_end: false,
+            brief_programs: 0,
         }
     }
 
@@ -100,6 +106,12 @@ impl<'a> Shell<'a> {
         rounds
     }
 
+    /// True for `-e`, `-u` or both. `-x` only changes what is printed.
+    pub(super) fn knows_options(&self, flags: &str) -> bool {
+        let known = if self.seeks_end { "eux" } else { "eu" };
+        flags.len() > 1 && flags.trim_end_matches(|letter| known.contains(letter)) == "-"
+    }
+
     /// The time, for a program whose result depends on it.
     pub(super) fn clock(&mut self) -> SimTime {
         self.execution.readings += 1;
@@ -132,7 +144,7 @@ impl Host for Shell<'_> {
                 Ok(0)
             }
             ("exec", [_, ..]) => Err(Stop::Exit(self.execute(arguments)?)),
-            ("set", [flags @ ("-e" | "-eu" | "-u")]) => {
+            ("set", [flags]) if self.knows_options(flags) => {
                 self.scope.exits_on_error |= flags.contains('e');
                 self.scope.exits_on_unset |= flags.contains('u');
                 Ok(0)
@@ -141,8 +153,21 @@ impl Host for Shell<'_> {
         }
     }
 
+    fn skips(&mut self, name: &str, is_plain: bool) -> bool {
+        self.seeks_end && self.passes_over(name, is_plain)
+    }
+
     fn variable(&mut self, name: &str) -> Option<String> {
         match (name, self.scope.dialect) {
+            ("RANDOM" | "SECONDS" | "HOSTNAME", _) if self.seeks_end => {
+                self.execution.decisions += 1;
+                None
+            }
+            _ if self.seeks_end && !self.scope.variables.contains_key(name) => {
+                // The service or the image may set it.
+                self.execution.readings += 1;
+                None
+            }
             ("RANDOM", Dialect::BusyBox | Dialect::Bash) => {
                 // The numbers depend on how many were drawn, so no round may be left out.
                 self.execution.changes += 1;
@@ -168,7 +193,11 @@ impl Host for Shell<'_> {
         if file == "/dev/null" { Ok(Some(String::new())) } else { Err(unknown("reading a file")) }
     }
 
-    fn write(&mut self, _: &str, _: &str, _: bool) {}
+    fn write(&mut self, file: &str, _: &str, _: bool) {
+        // Writing to a device such as `/dev/tcp/db/5432` can fail.
+        self.execution.decisions +=
+            u64::from(self.seeks_end && file.starts_with("/dev/") && file != "/dev/null");
+    }
 
     fn spend(&mut self, work: Work) -> Flow<()> {
         let steps = match work {
@@ -200,7 +229,7 @@ impl Host for Shell<'_> {
         let round = run(self)?;
         if round == Round::Same && !self.execution.is_piped() {
             let (period, lines) = (self.now.since(began), self.line_count - before);
-            if period.is_zero() && lines == 0 && self.line.is_empty() {
+            if self.seeks_end || period.is_zero() && lines == 0 && self.line.is_empty() {
                 return Err(Stop::Interrupted(Ending::Runs));
             }
             self.skip_rounds(period, lines);

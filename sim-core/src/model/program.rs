@@ -1,6 +1,8 @@
 //! What the command of a container prints: `ping`, `echo`, and the shell loops with which tutorials show that a service works.
 //!
-//! The command is interpreted when a client asks for logs, from the start of the container on. It has no effect on the run.
+//! The command is interpreted when a client asks for logs, from the start of the container on. Only its `end` has an effect
+//! on the run.
+pub(crate) mod end;
 mod ping;
 mod shell;
 #[cfg(test)]
@@ -30,20 +32,20 @@ pub(crate) struct Program {
 
 /// Which lines are wanted, and how much work they may take.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Window {
-    pub(super) since: SimTime,
-    pub(super) until: SimTime,
+pub(crate) struct Window {
+    pub(crate) since: SimTime,
+    pub(crate) until: SimTime,
     /// Only this many, the last ones.
-    pub(super) lines: usize,
+    pub(crate) lines: usize,
     /// Each command is a step, and so are each [`BYTES_PER_STEP`] bytes of text.
-    pub(super) steps: usize,
+    pub(crate) steps: usize,
 }
 
 const BYTES_PER_STEP: usize = 32;
 
 /// Why the interpretation has ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Ending {
+pub(crate) enum Ending {
     /// The program still ran at the end of the window.
     Runs,
     /// It had nothing more to do at this time.
@@ -56,18 +58,18 @@ pub(super) enum Ending {
 
 /// The lines of a program within a window.
 #[derive(Clone, Debug)]
-pub(super) struct Printed {
-    pub(super) lines: VecDeque<(SimTime, String)>,
+pub(crate) struct Printed {
+    pub(crate) lines: VecDeque<(SimTime, String)>,
     /// True if the window had more lines than were wanted.
-    pub(super) is_cut: bool,
+    pub(crate) is_cut: bool,
     /// True if the program has printed anything, also before the window.
-    pub(super) has_printed: bool,
-    pub(super) ending: Ending,
+    pub(crate) has_printed: bool,
+    pub(crate) ending: Ending,
 }
 
 impl Program {
     /// What it prints if it starts at this time, in a container of this image.
-    pub(super) fn printed(&self, image: &str, start: SimTime, window: Window) -> Printed {
+    pub(crate) fn printed(&self, image: &str, start: SimTime, window: Window) -> Printed {
         shell::Shell::new(self, image, start, window).run()
     }
 }

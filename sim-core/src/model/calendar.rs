@@ -4,14 +4,14 @@ use crate::kernel::SimTime;
 const SECOND: u64 = 1_000_000_000;
 const DAY: u64 = 86_400;
 /// The beginning of 2026, in seconds since 1970.
-pub(super) const FIRST_UNIX_SECOND: u64 = 1_767_225_600;
+pub(crate) const FIRST_UNIX_SECOND: u64 = 1_767_225_600;
 /// From the first day on, which is a Thursday.
 const WEEKDAYS: [&str; 7] = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
 const MONTHS: [&str; 12] =
     ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
 /// Go's default format for a time: `2026-01-01 00:00:05.25 +0000 UTC`.
-pub(super) fn date_and_time(time: SimTime) -> String {
+pub(crate) fn date_and_time(time: SimTime) -> String {
     timestamp(time).replace('T', " ").replace('Z', " +0000 UTC")
 }
 
@@ -21,7 +21,7 @@ pub fn timestamp(time: SimTime) -> String {
 }
 
 /// The format of a time in logs, with all digits: `2026-01-01T00:00:05.250000000Z`.
-pub(super) fn log_timestamp(time: SimTime) -> String {
+pub(crate) fn log_timestamp(time: SimTime) -> String {
     let (seconds, nanoseconds) = (time.as_nanos() / SECOND, time.as_nanos() % SECOND);
     let (year, month, day) = date(seconds / DAY);
     let (hour, minute, second) = (seconds % DAY / 3_600, seconds / 60 % 60, seconds % 60);
@@ -34,7 +34,7 @@ pub(crate) fn date_of_certificate(time: SimTime) -> String {
 }
 
 /// A time in a format of the program `date`, such as `%F %T`. `None` if the format has a field that is not known here.
-pub(super) fn formatted(time: SimTime, format: &str) -> Option<String> {
+pub(crate) fn formatted(time: SimTime, format: &str) -> Option<String> {
     let seconds = time.as_nanos() / SECOND;
     let (year, month, day) = date(seconds / DAY);
     let (mut letters, mut text) = (format.chars(), String::new());

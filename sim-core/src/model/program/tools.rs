@@ -1,19 +1,24 @@
 //! The small programs that nearly every image has.
-use shell::internal::{Dialect, Scope, UTILITIES, apply, call, evaluate, in_subshell, print};
+use shell::internal::{
+    Dialect, Scope, UTILITIES, apply, call, evaluate, file_name, in_subshell, is_shell, print,
+};
 
 use super::shell::{Flow, Shell, unknown};
-use crate::client::calendar::formatted;
 use crate::kernel::SimDuration;
+use crate::model::calendar::formatted;
 
 impl Shell<'_> {
     /// Runs a program.
     pub(super) fn execute(&mut self, words: &[&str]) -> Flow {
         let Some((path, arguments)) = words.split_first() else { return Err(unknown("its command")) };
         let name = ["/bin/", "/usr/bin/"].iter().find_map(|folder| path.strip_prefix(folder)).unwrap_or(path);
+        let name = if is_shell(path) { file_name(path) } else { name };
         let other_use = || unknown(format!("this use of `{name}`"));
         match (name, arguments) {
             _ if UTILITIES.contains(&name) => call(self, &[&[name], arguments].concat()),
-            ("sh" | "ash" | "dash" | "bash", [flags @ ("-c" | "-ec" | "-ce"), script]) => {
+            ("sh" | "ash" | "dash" | "bash", [flags, script, rest @ ..])
+                if flags.contains('c') && (*flags == "-c" || self.knows_options(&flags.replace('c', ""))) =>
+            {
                 let dialect = match name {
                     "bash" => Dialect::Bash,
                     "ash" => Dialect::BusyBox,
@@ -23,11 +28,17 @@ impl Shell<'_> {
                 in_subshell(self, |shell| {
                     shell.scope = Scope::new(shell.scope.environment(), dialect);
                     shell.scope.exits_on_error = flags.contains('e');
+                    shell.scope.exits_on_unset = flags.contains('u');
+                    // The first word is `$0`.
+                    shell.scope.arguments = rest.iter().skip(1).map(|word| (*word).to_owned()).collect();
                     evaluate(shell, script)
                 })
             }
             ("cat", []) if let Some(text) = self.execution.input.take() => print(self, &text),
-            ("hostname", []) => print(self, &format!("{}\n", self.program.hostname)),
+            ("hostname", []) => {
+                self.execution.readings += u64::from(self.seeks_end);
+                print(self, &format!("{}\n", self.program.hostname))
+            }
             ("date", _) => {
                 let format = match arguments.strip_prefix(&["-u"]).unwrap_or(arguments) {
                     [] => Some("%a %b %e %T %Z %Y"),
@@ -42,6 +53,8 @@ impl Shell<'_> {
             ("sleep", ["infinity" | "inf"]) | ("tail", ["-f" | "-F", "/dev/null"]) => {
                 self.sleep(SimDuration::from_nanos(u64::MAX))
             }
+            // The words of its error depend on the image.
+            ("sleep", []) if self.seeks_end => Ok(1),
             ("sleep", [span]) => self.sleep(duration(span).ok_or_else(other_use)?),
             ("expr", [left, operator, right]) if operator.len() <= 2 => {
                 let operands = left.parse().ok().zip(right.parse().ok());
@@ -49,7 +62,7 @@ impl Shell<'_> {
                     operands.and_then(|(left, right)| apply(left, operator, right)).ok_or_else(other_use)?;
                 print(self, &format!("{value}\n")).map(|_| u8::from(value == 0))
             }
-            ("ping", _) => self.ping(arguments),
+            ("ping", _) if !self.seeks_end => self.ping(arguments),
             _ => Err(unknown(format!("`{name}`"))),
         }
     }
