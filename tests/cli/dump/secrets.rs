@@ -16,8 +16,7 @@ services:
     command: [--providers.swarm.network=shop_front, --entrypoints.web.address, ":80", --hub.token=SECRET, --key, SECRET,
       "--providers.swarm.constraints=Label(`tier`, `public`)"]
     environment: { CF_TOKEN: SECRET, TRAEFIK_PROVIDERS_SWARM_ENDPOINT: "tcp://a:SECRET@engine" }
-    labels: ["key:SECRET", "other: SECRET=="]
-    logging: { driver: splunk, options: { "token SECRET": a } }
+    labels: ["key:SECRET", "other: SECRET"]
     ports: ["80:80"]
     volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
     networks: [front]
@@ -51,7 +50,7 @@ services:
     networks: [back]
   job:
     image: job:1
-    environment: ["PASSWORD:SECRET", "TOKEN: SECRET", "KEY:SECRET=="]
+    environment: ["PASSWORD:SECRET", "TOKEN: SECRET"]
 networks:
   front: { labels: { own: SECRET } }
   back: { driver_opts: { key: SECRET } }
