@@ -148,3 +148,38 @@ fn an_audit_sees_a_loop_whether_or_not_a_task_runs_when_it_looks() {
     expect![" 1 PROBLEM  Broken already: s1, s2, s3, s4 and 2 more have no task."]
         .assert_eq(&broken.join("\n"));
 }
+
+#[test]
+fn tasks_that_are_stopped_as_unhealthy() {
+    for (health, policy, end) in [
+        ("after: 1m", "", "are replaced again"),
+        ("until: 20s", "", "are replaced again"),
+        ("after: 1m", "condition: on-failure", "in the end are not replaced"),
+    ] {
+        let said = answers("unhealthy", &format!("health: {{ {health}, interval: 2s }}"), policy);
+        assert!(said.contains(&format!("web fail their health check, and {end}")), "{said}");
+        assert!(said.contains("Broken already: web fails its health check."), "{said}");
+    }
+}
+
+#[test]
+fn leaks_that_fill_a_host_and_a_loop_with_a_long_delay() {
+    let folder = folder("crash-loop-late");
+    let plan = |deploy: &str, image: &str| {
+        let stack = format!("services: {{ web: {{ image: 'app:2', deploy: {{ {deploy} }} }} }}");
+        let images = format!("images: {{ 'app:2': {{ {image} }} }}");
+        for (name, text) in
+            [("old.yml", stack.replace(":2", ":1")), ("new.yml", stack), ("images.yml", images)]
+        {
+            fs::write(folder.join(name), text).expect("written");
+        }
+        let line = "plan -c new.yml --was old.yml --images images.yml --ties by-id --managers 1 --workers 0";
+        let ran = run(&folder, &line.split(' ').collect::<Vec<_>>());
+        ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ")
+    };
+    for said in [plan("", "memory: { grows: 4G/m }"), plan("replicas: 3", "memory: { grows: 700M/m }")] {
+        assert!(said.contains("in a crash loop") && said.contains("has used up its 8"), "{said}");
+    }
+    let said = plan("restart_policy: { delay: 2m }", "exit: { code: 1, after: 2s }");
+    assert!(said.contains("Its successors fail too, in a crash loop."), "{said}");
+}

@@ -185,3 +185,18 @@ fn only_services_and_volumes_lose_the_name_of_their_stack() {
     let audit = audited(&with_file("prefix", "s.yml", stack), &["s.yml", "--workers", "1"]);
     assert_has(&risk(&audit, "tied-to-node", "s_web")["cause"], "node.hostname == s_1");
 }
+
+#[test]
+fn a_middleware_that_no_stack_defines_is_a_warning() {
+    let stack = SHOP.replace(
+        "- traefik.enable=true",
+        "- traefik.enable=true\n        - traefik.http.routers.auth.middlewares=login",
+    );
+    let folder = with_file("middleware", "s.yml", &stack);
+    let audit = audited(&folder, &["s.yml", "--workers", "0"]);
+    let row = risk(&audit, "no-route", "s_web");
+    assert_eq!(row["level"], "warning");
+    assert_has(&row["text"], "unless the middleware login exists");
+    let plan = run(&folder, &["plan", "-c", "s.yml"]).stdout;
+    assert!(plan.contains("unless the middleware login exists"), "{plan}");
+}

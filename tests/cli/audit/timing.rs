@@ -77,3 +77,50 @@ fn a_long_restart_delay_ends_by_itself() {
     assert_has(&risk(&audit, "single-replica", "s_backup")["text"], "it has no task for up to 16 min");
     assert!(super::risks(&audit).iter().all(|risk| risk["code"] != "other"), "{audit}");
 }
+
+#[test]
+fn unhealthy_tasks_and_leaks_without_a_limit_are_broken_already() {
+    let stack = "services:
+  never: { image: app, healthcheck: { test: [CMD, 'false'], interval: 2s } }
+  later: { image: sick, deploy: { restart_policy: { condition: on-failure } } }
+  leak: { image: leak }";
+    let images =
+        "images: { sick: { health: { until: 20s, interval: 2s } }, leak: { memory: { grows: 8G/m } } }";
+    let folder = with_file("unhealthy", "s.yml", stack);
+    fs::write(folder.join("images.yml"), images).expect("written");
+    let audit = audited(&folder, &["s.yml", "--workers", "0", "--images", "images.yml"]);
+    assert_has(&risk(&audit, "tasks-fail", "s_never")["text"], "later and never fail their health checks");
+    assert_has(&risk(&audit, "tasks-fail", "s_leak")["text"], "leak is in a crash loop");
+}
+
+#[test]
+fn a_row_gives_the_longest_time_of_its_cases() {
+    let stack = "services:
+  a: { image: app, ports: ['80:80'], volumes: ['/srv/a:/tmp'] }
+  b: { image: app, volumes: ['/srv/b:/tmp'], deploy: { restart_policy: { delay: 10m } } }";
+    let audit = audited(&with_file("longest", "s.yml", stack), &["s.yml", "--workers", "0"]);
+    let row = risk(&audit, "single-replica", "s_b");
+    assert_eq!(row["services"], json!(["s_a", "s_b"]));
+    assert_has(&row["text"], " min.");
+}
+
+#[test]
+fn a_bad_release_lasts_as_long_as_a_task_of_it_is_wanted() {
+    let stack = "services: { web: { image: app, ports: ['80:80'], deploy: { replicas: 4 } } }";
+    let cluster = ["s.yml", "--managers", "1", "--workers", "2"];
+    let audit = audited(&with_file("rare-failures", "s.yml", stack), &cluster);
+    assert_has(&risk(&audit, "no-rollback", "s_web")["text"], "fail until someone acts (assumed");
+
+    let checked = stack.replace("deploy:", "healthcheck: { test: [CMD, check], interval: 2s }, deploy:");
+    let audit = audited(&with_file("harmless-loop", "s.yml", &checked), &cluster);
+    assert!(audit["fine"].to_string().contains("the update stays paused"), "{audit}");
+
+    let stack = "services: { web: { image: prom/prometheus, volumes: ['/srv:/prometheus'], ports: ['9090:9090'], deploy: { replicas: 2,
+        placement: { max_replicas_per_node: 1 }, update_config: { failure_action: rollback, delay: 30s },
+        rollback_config: { delay: 30s } } } }";
+    let audit = audited(
+        &with_file("pending-rollback", "s.yml", stack),
+        &["s.yml", "--managers", "1", "--workers", "0"],
+    );
+    assert_has(&risk(&audit, "slow-rollback", "s_web")["text"], "web is down for ");
+}

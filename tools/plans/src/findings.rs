@@ -2,7 +2,7 @@
 pub(crate) mod accept;
 mod advice;
 pub(crate) mod baseline;
-mod causes;
+pub(crate) mod causes;
 mod commands;
 pub(crate) mod data;
 mod deployed;

@@ -3,7 +3,8 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{
-    ContainerSpec, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, Setup, TaskSpec, UpdateOrder,
+    ContainerSpec, HostId, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, Setup, TaskSpec,
+    UpdateOrder,
 };
 
 /// The services that a cluster has from the start.
@@ -42,6 +43,19 @@ pub(crate) fn restarts_always(spec: &ServiceSpec) -> bool {
 /// How long the replacement of a task waits.
 pub(crate) fn restart_delay(spec: &ServiceSpec) -> SimDuration {
     restart_policy(&spec.task).delay.unwrap_or_default()
+}
+
+/// The memory limit of each task, in bytes.
+pub(crate) fn memory_limit(spec: &ServiceSpec) -> Option<i64> {
+    Some(spec.task.resources.as_ref()?.limits.as_ref()?.memory_bytes).filter(|limit| *limit > 0)
+}
+
+/// True if the service or its image has a health check, and the service does not disable it.
+pub(crate) fn has_check(setup: &Setup, spec: &ServiceSpec) -> bool {
+    match spec.task.container.health.as_ref().and_then(|check| check.test.first()) {
+        Some(word) => word != "NONE",
+        None => setup.images.profile(&spec.task.container.image, HostId(0)).health.check.is_some(),
+    }
 }
 
 pub(crate) fn stop_grace_period(container: &ContainerSpec) -> SimDuration {

@@ -124,8 +124,9 @@ impl Trial<'_> {
     /// from which they had them.
     fn converge(&self, cluster: &mut Cluster, deploy: &StackDeploy) -> Option<SimTime> {
         let timeout = STALL_TIMEOUT + self.slowest_task_time(deploy);
-        let lifetimes =
-            deploy.services.iter().filter_map(|create| exits::lifetime(&self.setup, &create.spec));
+        let specs = deploy.services.iter().map(|create| &create.spec);
+        let lifetimes = specs.clone().filter_map(|spec| exits::lifetime(&self.setup, spec));
+        let lifetimes = lifetimes.chain(exits::time_to_fill_host(&self.setup, specs));
         let stable = STABLE_PERIOD + lifetimes.fold(self.time_to_listen(), Ord::max);
         let mut best = 0;
         let look = || {

@@ -7,6 +7,7 @@ use serde_json::json;
 use super::dead::{Death, Symptom};
 use super::model::{Model, Site};
 use super::{Risk, RiskCase, scenario, trial};
+use crate::findings::causes::UNHEALTHY;
 use crate::findings::{Finding, Level};
 use crate::words::{Names, grouped, plain};
 
@@ -73,6 +74,7 @@ fn dead(model: &Model, death: &Death, names: &[&String]) -> Risk {
         Symptom::Fail => ("tasks-fail", "has no task", "have no task", "New tasks fail"),
         Symptom::Crash => ("tasks-fail", "is in a crash loop", "are in a crash loop", "New tasks fail"),
         Symptom::Complete => ("tasks-fail", "keeps exiting", "keep exiting", "New tasks exit with code 0"),
+        Symptom::Unhealthy => ("tasks-fail", "fails its health check", "fail their health checks", UNHEALTHY),
     };
     let text = |style: Names<'_>, names: &[&String]| {
         format!("Broken already: {} {}.", style.list(names), plural(names.len() as u64, one, several))
@@ -84,6 +86,7 @@ fn dead(model: &Model, death: &Death, names: &[&String]) -> Risk {
         all => json!({ "sometimes": [now, end], "service": names[0], "running": { "max": all - 1 } }),
     });
     let cause = match death.error.as_str() {
+        "" if death.symptom == Symptom::Unhealthy => what.to_owned(),
         "" if death.symptom == Symptom::Complete => format!("{what}, and are restarted again and again."),
         "" => format!("{what}. `docker service ps --no-trunc` shows the error."),
         error => format!("{what}: {error}."),
@@ -121,7 +124,8 @@ fn unreachable(model: &Model, findings: &[&(Finding, String)]) -> Risk {
     let texts = (format!("Broken already: {}", first.text), cause);
     let why_no_fix = format!("Not tried: {}", first.reasons.join(" "));
     let scenario = scenario::as_it_is(model, first.code, &plain(about), timeline, &expectations);
-    Risk { why_no_fix, ..risk(scenario, model, first.code, texts, cases) }
+    let level = findings.iter().map(|own| own.0.level).fold(first.level, Ord::max);
+    Risk { level, why_no_fix, ..risk(scenario, model, first.code, texts, cases) }
 }
 
 fn case(service: &str, sites: Vec<String>, text: String) -> RiskCase {

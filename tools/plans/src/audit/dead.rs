@@ -11,7 +11,7 @@ use sim_core::model::{ServiceId, Setup, TaskState};
 use sim_core::record::Keep;
 
 use crate::specs::restart_delay;
-use crate::trial::exits::{Fate, WAIT_MAX, fates, is_slow_loop, lifetime};
+use crate::trial::exits::{Fate, WAIT_MAX, fates, is_slow_loop, lifetime, time_to_fill_host};
 use crate::trial::{Obstacle, start_cluster};
 
 /// How long services with tasks that end are watched, besides the rounds of a loop.
@@ -28,6 +28,8 @@ pub(super) enum Symptom {
     Crash,
     /// They exit with code 0, and are restarted.
     Complete,
+    /// They are stopped as unhealthy, and then exit with code 0.
+    Unhealthy,
 }
 
 /// Why a service has no task that lasts.
@@ -43,9 +45,10 @@ pub(super) struct Death {
 }
 
 impl Death {
-    /// That of a service with users whose tasks keep exiting with code 0.
-    pub(super) const COMPLETION: Death =
-        Death { symptom: Symptom::Complete, error: String::new(), is_whole: true, is_simulated: true };
+    /// That of a service whose tasks exit with code 0.
+    pub(super) fn without_error(symptom: Symptom) -> Self {
+        Death { symptom, error: String::new(), is_whole: true, is_simulated: true }
+    }
 }
 
 /// The services that are dead in a dump, by name.
@@ -92,18 +95,24 @@ pub(super) struct Outlook {
 impl Outlook {
     /// None if no task has ended by itself, or is going to soon.
     pub(super) fn of(settled: &Cluster, setup: &Arc<Setup>) -> Option<Self> {
-        let ended = settled.objects().tasks().filter(|(_, task)| task.ended.is_some());
-        let ended = ended.filter_map(|(_, task)| RestartLoop::of_end(task.state).and(task.service));
-        let ended: BTreeSet<ServiceId> = ended.collect();
+        let with_ends = |cluster: &Cluster| -> BTreeSet<ServiceId> {
+            let ended = cluster.objects().tasks().filter(|(_, task)| task.ended.is_some());
+            ended.filter_map(|(_, task)| RestartLoop::of_end(task.state).and(task.service)).collect()
+        };
+        let ended = with_ends(settled);
         let rounds = settled.store()?.services().filter_map(|service| {
             let lifetime = lifetime(setup, &service.spec).filter(|time| *time <= WAIT_MAX);
             let round = lifetime.map(|time| time + restart_delay(&service.spec).min(WAIT_MAX));
             Some((service.id, round.or(ended.contains(&service.id).then_some(SimDuration::ZERO))?))
         });
         let (mut exiting, rounds): (BTreeSet<ServiceId>, Vec<SimDuration>) = rounds.unzip();
-        let end = settled.now() + PROBATION + rounds.into_iter().max()?.times(LOOP_LENGTH_MIN as u64);
+        let filled = time_to_fill_host(setup, settled.store()?.services().map(|service| &*service.spec));
+        let end =
+            settled.now() + PROBATION + rounds.into_iter().chain(filled).max()?.times(LOOP_LENGTH_MIN as u64);
         let mut cluster = start_cluster(Arc::clone(setup), 0, Keep::Facts);
         cluster.run_for(end.since(cluster.now()));
+        // The kernel may kill other programs than the one that grows.
+        exiting.extend(with_ends(&cluster));
         exiting.retain(|service| !fates(*service, &cluster).contains(&Fate::Lasts));
         Some(Outlook { cluster, exiting })
     }

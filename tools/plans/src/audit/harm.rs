@@ -174,20 +174,16 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
         let waits_for_host =
             outcome.pending.contains(name) || service.eligible.iter().all(|host| event.hosts.contains(host));
         // A program that is restarted again and again gets requests each time, unless a health check keeps them away.
-        let is_looping = event.kind == Kind::BrokenImage
-            && !outcome.rolled_back.contains(&service.id)
-            && service.spec.task.container.health.is_none();
+        let is_looping = outcome.looping.contains(name);
         // The host does not come back in this event, and the registry is not the reason.
         let is_host_missing = event.lacks_registry && event.kind == Kind::Loss && waits_for_host;
         let harm = match (matches!(observed, Harm::Down(_)), observed.length()) {
             (_, Some(Length::Forever)) if is_host_missing => continue,
-            (false, Some(Length::Seconds(seconds)))
-                if is_looping && service.retries_forever() && seconds > FINAL_WINDOW.as_secs() =>
-            {
-                Harm::Errors(Length::Forever)
-            }
             // No old task is left, and the new ones only take turns.
             (true, Some(Length::Seconds(_))) if is_looping && !has_no_gap => Harm::Down(Length::Forever),
+            (_, Some(Length::Seconds(_))) if is_looping && service.retries_forever() => {
+                Harm::Errors(Length::Forever)
+            }
             // A few requests in a row can all meet the one replica that is lost.
             (true, Some(length @ Length::Seconds(_))) if has_no_gap && !event.hosts.is_empty() => {
                 Harm::Errors(length)

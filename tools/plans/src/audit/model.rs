@@ -21,10 +21,12 @@ use super::start::{Input, Start};
 use super::trial;
 use crate::databases::Databases;
 use crate::error::PlanError;
+use crate::findings::kinds::no_route;
 use crate::findings::{Finding, Level, reach};
 use crate::inputs::users::{Users, Way, label_proxy};
 use crate::inputs::{NODES_WITH_REQUESTS, data_nodes};
 use crate::specs::{existing, restart_policy, runs_once, starts_first};
+use crate::trial::exits::has_ended_unhealthy;
 use crate::trial::{Base, eligible_nodes, start_cluster};
 use crate::words::Names;
 
@@ -233,6 +235,11 @@ impl Model {
         if !is_large {
             model.keep_answering_sites();
         }
+        // A warning only counts if requests confirm it.
+        model.unreachable.retain(|(finding, _)| {
+            let is_own = |site: &Site| finding.service.as_ref() == Some(&site.service);
+            finding.level == Level::Problem || model.silent_sites.iter().any(is_own)
+        });
         model.find_users(&whole);
         model.find_judged(&cluster, latest);
         model.find_dead(latest);
@@ -297,8 +304,15 @@ impl Model {
             let tasks = latest.tasks(name);
             let has_completed = tasks.iter().any(|task| task.state == TaskState::Complete);
             let is_restarted = has_completed && tasks.iter().any(|task| task.desired <= TaskState::Running);
+            let own = latest.objects().tasks().filter(|(_, task)| task.service == Some(service.id));
+            let ended = own.filter(|(_, task)| task.ended.is_some()).map(|(id, _)| id);
+            let is_unhealthy =
+                service.is_exiting && ended.max().is_some_and(|last| has_ended_unhealthy(last, latest));
             match (is_restarted && service.is_exiting, service.has_users) {
-                (true, true) => drop(self.dead.insert(name.clone(), Death::COMPLETION)),
+                _ if is_unhealthy => {
+                    self.dead.insert(name.clone(), Death::without_error(Symptom::Unhealthy));
+                }
+                (true, true) => drop(self.dead.insert(name.clone(), Death::without_error(Symptom::Complete))),
                 (true, false) => self.repeating.push(name.clone()),
                 _ if service.is_judged || has_completed || tasks.is_empty() => {}
                 _ => self.idle.push(name.clone()),
@@ -352,7 +366,10 @@ impl Model {
 fn unreachable(services: &[&ServiceCreate], setup: &Setup, input: &Input) -> Vec<(Finding, String)> {
     let [full, short] = ["", input.stack.as_deref().unwrap_or_default()].map(|stack| {
         let findings = reach::of_services(stack, services, !input.is_assumed, setup, &input.unknown);
-        findings.into_iter().map(|own| own.finding).filter(|finding| finding.level == Level::Problem)
+        let grave = findings
+            .into_iter()
+            .filter(|own| own.level == Level::Problem || no_route::is_about_middleware(own, services));
+        grave.map(|own| own.finding)
     });
     full.zip(short).map(|(full, short)| (Finding { service: full.service, ..short }, full.text)).collect()
 }

@@ -32,7 +32,7 @@ pub(super) struct Row {
     pub(super) remedy: Remedy,
     /// True if it depends on assumed nodes or on a number of replicas that is unknown.
     pub(super) rests_on_assumption: bool,
-    /// The worst first.
+    /// The worst class of harm first, and within it those that users notice.
     pub(super) cases: Vec<Case>,
     pub(super) fix: Option<Fix>,
     /// True if its remedy was simulated for each of its services.
@@ -42,8 +42,13 @@ pub(super) struct Row {
 }
 
 impl Row {
+    /// The first of its cases with the greatest harm.
+    pub(super) fn worst(&self) -> &Case {
+        self.cases.iter().min_by_key(|case| Reverse(case.harm)).expect("a row has a case")
+    }
+
     pub(super) fn harm(&self) -> Harm {
-        self.cases[0].harm
+        self.worst().harm
     }
 
     /// Its services, each with its worst case.

@@ -28,8 +28,11 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
     let shown = |text: &String| plain(&model.input.unknown.show(text));
     let is_first = |row: &&Row| row.harm().is_of_data() && row.level(model) == Level::Problem;
     let (first, rest) = rows.split_at(rows.iter().take_while(is_first).count());
+    let (problems, rest) = rest.split_at(rest.partition_point(|row| row.level(model) == Level::Problem));
+    let (broken, doubtful) =
+        super::broken::risks(model).into_iter().partition(|risk| risk.level == Level::Problem);
     let (mut risks, mut pins) = (Vec::new(), BTreeMap::new());
-    for (rows, broken) in [(first, super::broken::risks(model)), (rest, Vec::new())] {
+    for (rows, broken) in [(first, broken), (problems, doubtful), (rest, Vec::new())] {
         for row in rows {
             risks.push(risk(trials, row, (risks.len() + 1, &mut pins)));
         }
@@ -217,8 +220,17 @@ fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     let of_releases = cases.iter().filter(|case| events[case.event].kind.bad_tag().is_some());
     let hurt: BTreeSet<&String> = of_releases.flat_map(|case| &case.service).collect();
     let tried = of_kind(Kind::BrokenImage).filter(|(index, _)| !trials.outcomes[*index].is_refused);
-    let safe = tried.flat_map(|(_, event)| &event.services).filter(|name| !hurt.contains(name));
+    let unhurt = tried.flat_map(|(_, event)| &event.services).filter(|name| !hurt.contains(name));
+    let pauses = |name: &&String| {
+        of_kind(Kind::BrokenImage)
+            .any(|(index, _)| trials.outcomes[index].paused.contains(&model.services[*name].id))
+    };
+    let (paused, safe): (Vec<&String>, Vec<&String>) = unhurt.partition(pauses);
     fine.extend(model.names().any(safe).map(|safe| format!("a bad release of {safe}")));
+    let but = "but the update stays paused until someone acts";
+    fine.extend(
+        model.names().any(paused).map(|paused| format!("old tasks of {paused} outlast a bad release, {but}")),
+    );
     fine
 }
 

@@ -12,7 +12,8 @@ use sim_core::{DataNote, Store};
 
 use super::events::{Event, Kind, Step};
 use super::model::Model;
-use crate::specs::restart_delay;
+use crate::specs::{has_check, restart_delay};
+use crate::trial::exits::DELAY_MAX;
 use crate::trial::settle::{Look, STABLE_PERIOD, has_work, settle};
 use crate::trial::{Base, through_nodes};
 
@@ -31,8 +32,6 @@ const OBSERVATION_TIME: SimDuration = secs(20);
 const LONG_OBSERVATION_TIME: SimDuration = secs(240);
 /// The most seconds that a cluster gets to settle.
 const LOOKS_MAX: usize = 600;
-/// The longest restart delay that a trial sits out besides.
-const DELAY_MAX: SimDuration = secs(3_600);
 
 /// How many of the attempts in one second failed: requests, or one look at the tasks.
 #[derive(Clone, Copy, Debug, Default)]
@@ -78,8 +77,10 @@ pub(super) struct Outcome {
     pub(super) leaderless: u64,
     /// The services with a task that had no node then.
     pub(super) pending: BTreeSet<String>,
-    /// The services whose update was rolled back.
-    pub(super) rolled_back: BTreeSet<ServiceId>,
+    /// The services whose update is paused in the end.
+    pub(super) paused: BTreeSet<ServiceId>,
+    /// The services that still want a task of a broken image, and have no health check to keep requests from it.
+    pub(super) looping: BTreeSet<String>,
     /// The services with a task that was rejected meanwhile.
     pub(super) rejected: BTreeSet<ServiceId>,
     /// True if docker has refused a command.
@@ -109,6 +110,9 @@ pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
     trial.outcome.is_healthy = trial.settle(event, lost);
     trial.outcome.has_quorum = trial.cluster.leader().is_some();
     trial.outcome.pending = pending(&trial.cluster);
+    if event.kind == Kind::BrokenImage {
+        trial.watch_loops(event);
+    }
     let repairs = event.repairs(model);
     if !trial.outcome.is_healthy && !repairs.is_empty() {
         trial.outcome.repaired_at = Some(trial.outcome.length);
@@ -256,6 +260,36 @@ impl<'a> Trial<'a> {
         settle(STABLE_PERIOD, std::iter::repeat_with(look).take(looks)).is_some()
     }
 
+    /// Finds the crash loops that a broken image leaves. They may fail only one request in a hundred, so that is waited for.
+    fn watch_loops(&mut self, event: &Event) {
+        let (model, tag) = (self.model, format!(":{}", event.kind.bad_tag().unwrap_or_default()));
+        let is_looping = |name: &&String| {
+            let service = &model.services[*name];
+            let mut tasks =
+                self.cluster.store().into_iter().flat_map(|store| store.tasks_of_service(service.id));
+            !has_check(&model.setup, &service.spec)
+                && tasks.any(|task| {
+                    let is_broken = task.spec.container.image.split('@').any(|name| name.ends_with(&tag));
+                    let has_no_node = task.status.state == TaskState::Pending && !task.status.err.is_empty();
+                    is_broken && task.desired_state <= TaskState::Running && !has_no_node
+                })
+        };
+        self.outcome.looping = event.services.iter().filter(is_looping).cloned().collect();
+        for _ in 0..LONG_OBSERVATION_TIME.as_secs() {
+            let is_spared = |name: &String| {
+                let is_own = |own: &&Visits| {
+                    [&model.sites[own.site].service, &model.sites[own.site].entry].contains(&name)
+                };
+                let failed = |own: &Visits| self.cluster.requests(own.source).total().failed();
+                self.outcome.visits.iter().filter(is_own).map(failed).max() == Some(0)
+            };
+            if !self.outcome.looping.iter().any(is_spared) {
+                break;
+            }
+            self.watch_second();
+        }
+    }
+
     /// True if a service is down, and its next task could go to a node that has its image.
     fn may_find_image(&self, lost: &[String]) -> bool {
         self.model.services.iter().any(|(name, service)| {
@@ -312,9 +346,8 @@ impl<'a> Trial<'a> {
             visits.seconds = self.cluster.requests(visits.source).seconds().map(second).collect();
         }
         let objects = self.cluster.objects();
-        let rolled_back =
-            objects.services().filter(|(_, entry)| entry.update == Some(UpdateState::RollbackCompleted));
-        self.outcome.rolled_back = rolled_back.map(|(id, _)| id).collect();
+        let paused = objects.services().filter(|(_, entry)| entry.update == Some(UpdateState::Paused));
+        self.outcome.paused = paused.map(|(id, _)| id).collect();
         let new =
             objects.tasks().filter(|(id, task)| Some(*id) > self.newest && task.state == TaskState::Rejected);
         self.outcome.rejected = new.filter_map(|(_, task)| task.service).collect();

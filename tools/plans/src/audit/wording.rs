@@ -60,7 +60,7 @@ impl<'a> Wording<'a> {
 
     /// The event of its worst case.
     fn event(&self) -> &'a Event {
-        &self.events[self.row.cases[0].event]
+        &self.events[self.row.worst().event]
     }
 
     /// The singular or the plural, by the number of services.
@@ -154,17 +154,14 @@ impl<'a> Wording<'a> {
     fn effect(&self) -> String {
         let harm = self.row.harm();
         let is_named = self.services.len() == 1 && self.model.is_assumed && !self.hosts(None).is_empty();
-        let names =
-            if is_named && self.row.cause != Cause::NoQuorum { "it".to_owned() } else { self.subjects() };
+        let names = if is_named { "it".to_owned() } else { self.subjects() };
         match harm {
             _ if self.row.cause == Cause::NoQuorum => {
-                let is_down = matches!(harm, Harm::Down(_));
-                let stays = if is_down {
-                    format!(", and {names} {} down", self.form("is", "are"))
-                } else {
-                    String::new()
-                };
-                format!("the swarm has no quorum{stays} until it is back")
+                let down = self.services.iter().filter(|(_, case)| matches!(case.harm, Harm::Down(_)));
+                let down: Vec<&str> = down.map(|(name, _)| *name).collect();
+                let are = plural(down.len() as u64, "is", "are");
+                let stays = self.names.any(down).map(|names| format!(", and {names} {are} down"));
+                format!("the swarm has no quorum{} until it is back", stays.unwrap_or_default())
             }
             Harm::Down(until) => match self.sites_behind_proxy().filter(|_| self.services.len() == 1) {
                 Some(sites) => format!("{sites} down {}", self.length(until)),

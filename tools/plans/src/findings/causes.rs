@@ -8,6 +8,10 @@ use crate::inputs::users::{Route, Way};
 use crate::trial::{Action, Cause, End, Obstacle, Runs, ServiceOutcome, ServicePlan, WayOutcome};
 use crate::words::{key, list, plain, span};
 
+/// Why docker shows no error for tasks that fail their health check.
+pub(crate) const UNHEALTHY: &str =
+    "Swarm stops an unhealthy task. Its program then exits with code 0, so docker lists it as complete.";
+
 /// Why users get no answer.
 pub(super) fn of_outage(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutcome) -> Vec<String> {
     let mut reasons = Vec::new();

@@ -6,6 +6,7 @@ use sim_core::model::ServiceMode;
 use super::{Level, ReportedFinding, causes, how_often};
 use crate::inputs::assumed::is_assumed;
 use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan, TaskEnd};
+use crate::words::memory;
 
 /// The first run in which a service does not converge, and how often that is so. None if its data is the cause, which is a
 /// finding of its own.
@@ -31,6 +32,9 @@ pub(super) fn why_update_fails(service: &ServicePlan, seen: &ServiceOutcome) -> 
     let name = &service.name;
     let why = match &seen.task_end {
         Some(TaskEnd::Failed(error)) => format!("A new task of {name} fails. {}", causes::docker_says(error)),
+        Some(TaskEnd::Unhealthy) => {
+            format!("A new task of {name} fails its health check, so Swarm stops it.")
+        }
         Some(TaskEnd::Completed) => {
             format!(
                 "A new task of {name} ends with code 0 within update_config.monitor, which docker counts as a failure."
@@ -73,6 +77,9 @@ pub(super) fn why_program_exits(
     seen: &ServiceOutcome,
 ) -> Option<String> {
     let container = &seen.after.as_ref()?.task.container;
-    reports::why_proxy_exits(&runs.prepared.setup, &service.name, container)
-        .map(|reason| format!("{reason}."))
+    let assumed = if runs.prepared.basis.cluster.is_none() { " (assumed)" } else { "" };
+    let killed =
+        |bytes| format!("The kernel kills a task when its node has used up its {}{assumed}", memory(bytes));
+    let reason = reports::why_proxy_exits(&runs.prepared.setup, &service.name, container);
+    reason.or(seen.exhausted_memory.map(killed)).map(|reason| format!("{reason}."))
 }

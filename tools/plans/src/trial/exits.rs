@@ -3,12 +3,14 @@ use scenarios::Cluster;
 use scenarios::cluster::secs;
 use sim_core::internal::{RestartLoop, tasks_by_replica};
 use sim_core::kernel::SimDuration;
-use sim_core::model::{HostId, ServiceId, ServiceSpec, Setup, TaskId, TaskState};
+use sim_core::model::{ContainerEvent, Fact, HostId, ServiceId, ServiceSpec, Setup, TaskId, TaskState};
 
-use crate::specs::restart_delay;
+use crate::specs::{memory_limit, replicas, restart_delay};
 
 /// The longest time that a trial waits for a program to use up its memory, or to become healthy or unhealthy.
 pub(crate) const WAIT_MAX: SimDuration = secs(600);
+/// The longest restart delay that a trial sits out.
+pub(crate) const DELAY_MAX: SimDuration = secs(3_600);
 /// The time in which the managers learn that a program has exited.
 const REPORT_TIME: SimDuration = secs(2);
 
@@ -18,7 +20,7 @@ pub(crate) enum Fate {
     /// Its task runs, and is not one of a loop.
     Lasts,
     Loops(RestartLoop),
-    /// Its task has failed, and has no successor.
+    /// Its task has failed or was stopped as unhealthy, and has no successor.
     GivenUp,
     /// Its task waits, or is done.
     Idle,
@@ -28,14 +30,23 @@ pub(crate) enum Fate {
 pub(crate) fn fates(service: ServiceId, cluster: &Cluster) -> Vec<Fate> {
     let objects = cluster.objects();
     let state = |task: &TaskId| Some(objects.task(*task)?.state);
+    let has_failed =
+        |task: &TaskId| state(task) == Some(TaskState::Failed) || has_ended_unhealthy(*task, cluster);
     let fate =
         |tasks: &Vec<TaskId>| match RestartLoop::ongoing(tasks, cluster.facts(), objects, cluster.now()) {
             Some((kind, _)) => Fate::Loops(kind),
             None if tasks.iter().any(|task| state(task) == Some(TaskState::Running)) => Fate::Lasts,
-            None if tasks.last().and_then(state) == Some(TaskState::Failed) => Fate::GivenUp,
+            None if tasks.last().is_some_and(has_failed) => Fate::GivenUp,
             None => Fate::Idle,
         };
     tasks_by_replica(service, objects).iter().map(fate).collect()
+}
+
+/// True if a task is complete only because Swarm has stopped it as unhealthy. No state or error shows that, only the facts.
+pub(crate) fn has_ended_unhealthy(task: TaskId, cluster: &Cluster) -> bool {
+    let is_verdict = |fact: &Fact| matches!(fact, Fact::Container { task: own, event: ContainerEvent::Unhealthy, .. } if *own == task);
+    cluster.objects().task(task).is_some_and(|entry| entry.state == TaskState::Complete)
+        && cluster.facts().iter().rev().any(|record| is_verdict(&record.fact))
 }
 
 /// The loop that one of these replicas is in.
@@ -43,18 +54,37 @@ pub(crate) fn restart_loop(fates: &[Fate]) -> Option<RestartLoop> {
     fates.iter().find_map(|fate| if let Fate::Loops(kind) = fate { Some(*kind) } else { None })
 }
 
-/// How long a task runs until its program exits, reaches its memory limit or fails its health check. None if it lasts.
+/// How long a task runs until its program exits, runs out of memory or fails its health check. None if it lasts.
 pub(crate) fn lifetime(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {
-    let (task, image) = (&spec.task, &spec.task.container.image);
+    let image = &spec.task.container.image;
     let profile = setup.images.profile(image, HostId(0));
-    let limit =
-        task.resources.as_ref().and_then(|resources| u64::try_from(resources.limits?.memory_bytes).ok());
-    let killed = limit
-        .filter(|bytes| *bytes > 0)
-        .and_then(|limit| setup.extensions().memory_of(image).time_to_exceed(limit));
+    let room = host_memories(setup).max().into_iter().chain(memory_limit(spec)).min();
+    let killed =
+        room.and_then(|bytes| setup.extensions().memory_of(image).time_to_exceed(bytes.unsigned_abs()));
     let unhealthy = profile.health.unhealthy_after.zip(time_to_fail_check(setup, spec));
     let gradual = killed.into_iter().chain(unhealthy.map(|(after, checks)| after + checks));
     gradual.filter(|time| *time <= WAIT_MAX).chain(profile.exit.map(|exit| exit.after + REPORT_TIME)).min()
+}
+
+/// How long to watch programs that would last alone, and that grow so much that they may fill a host together.
+pub(crate) fn time_to_fill_host<'a>(
+    setup: &Setup,
+    specs: impl Iterator<Item = &'a ServiceSpec>,
+) -> Option<SimDuration> {
+    let (mut total, mut has_leak) = (0_u64, false);
+    for spec in specs {
+        let memory = setup.extensions().memory_of(&spec.task.container.image);
+        let grown = memory.initial.saturating_add(memory.growth_per_hour / 3_600 * WAIT_MAX.as_secs());
+        let bounds = memory.ceiling.into_iter().chain(memory_limit(spec).map(i64::unsigned_abs));
+        total =
+            total.saturating_add(bounds.fold(grown, Ord::min).saturating_mul(replicas(spec).unwrap_or(1)));
+        has_leak |= memory.growth_per_hour > 0 && lifetime(setup, spec).is_none();
+    }
+    (has_leak && total > host_memories(setup).min()?.unsigned_abs()).then_some(WAIT_MAX)
+}
+
+fn host_memories(setup: &Setup) -> impl Iterator<Item = i64> {
+    setup.hosts.values().map(|host| host.resources.memory_bytes)
 }
 
 /// How long the health check of a service needs to give up a task. None if it has no check.
@@ -69,5 +99,7 @@ pub(super) fn time_to_fail_check(setup: &Setup, spec: &ServiceSpec) -> Option<Si
 /// True if the tasks of a restart loop would serve for longer than they pause.
 pub(crate) fn is_slow_loop(setup: &Setup, spec: &ServiceSpec) -> bool {
     let listens_after = setup.images.profile(&spec.task.container.image, HostId(0)).server.listens_after;
-    lifetime(setup, spec) > Some(restart_delay(spec) + listens_after.times(2) + REPORT_TIME)
+    let grows = setup.extensions().memory_of(&spec.task.container.image).growth_per_hour > 0;
+    lifetime(setup, spec).or(grows.then_some(WAIT_MAX))
+        > Some(restart_delay(spec) + listens_after.times(2) + REPORT_TIME)
 }

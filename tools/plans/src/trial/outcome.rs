@@ -6,11 +6,13 @@ use scenarios::Cluster;
 use scenarios::advice::internal::data_notes;
 use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop, user_options};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{Network, NetworkId, Service, ServiceSpec, TaskId, TaskState, UpdateState};
+use sim_core::model::{
+    ExtendedFact, Network, NetworkId, OomScope, Service, ServiceSpec, TaskId, TaskState, UpdateState,
+};
 use sim_core::record::Recording;
 use sim_core::{DataNote, Store};
 
-use super::exits::{Fate, fates, is_slow_loop, restart_loop};
+use super::exits::{DELAY_MAX, Fate, fates, has_ended_unhealthy, is_slow_loop, restart_loop};
 use super::progress::{
     Progress, RunningCounts, eligible_nodes, free_memory, last_end, running_tasks, time_to_converge,
 };
@@ -84,6 +86,8 @@ pub(crate) struct ServiceOutcome {
     pub(crate) ways: Vec<WayOutcome>,
     /// How the latest of its new tasks has ended by itself.
     pub(crate) task_end: Option<TaskEnd>,
+    /// The memory of a host, in bytes, if the kernel has killed one of its tasks because that was used up.
+    pub(crate) exhausted_memory: Option<i64>,
     /// The loop that one of its replicas is in at the end.
     pub(crate) restart_loop: Option<RestartLoop>,
     /// True if its tasks serve most of the time nevertheless. One that waits for its restart then counts as running.
@@ -139,7 +143,9 @@ pub(crate) enum End {
 pub(crate) enum TaskEnd {
     /// With this error of docker.
     Failed(String),
-    /// With the exit code 0.
+    /// With the exit code 0, because Swarm has stopped it as unhealthy.
+    Unhealthy,
+    /// With the exit code 0 otherwise.
     Completed,
 }
 
@@ -261,7 +267,7 @@ impl Deployed<'_> {
         let end = if is_untouched { End::Converged } else { self.end(service, store) };
         let restart_loop = match end {
             End::Exits(kind, _) => kind,
-            End::Paused if !self.trial.is_bad_release && restart_delay(&after) <= STALL_TIMEOUT => {
+            End::Paused if !self.trial.is_bad_release && restart_delay(&after) <= DELAY_MAX => {
                 restart_loop(&self.final_fates(service))
             }
             End::Converged | End::Paused | End::RolledBack | End::Stuck(_) => None,
@@ -293,7 +299,8 @@ impl Deployed<'_> {
             nodes: tasks.into_values().collect(),
             eligible: allowed.len(),
             free_memory: eligible().filter(|_| is_stuck).map(|node| free_memory(node, store)).max(),
-            task_end: last_end(new_tasks, &self.trial.setup),
+            task_end: last_end(new_tasks, self.cluster),
+            exhausted_memory: self.exhausted_memory(service),
             restart_loop,
             has_slow_loop,
             end,
@@ -313,14 +320,19 @@ impl Deployed<'_> {
         }
         let has_converged = Progress::of(service, store, self.cluster).has_converged();
         let since = Some(self.converged.unwrap_or(self.start));
-        let recent = store
-            .tasks_of_service(service.id)
-            .filter(|task| task.status.timestamp > since && task.status.state != TaskState::Rejected);
+        // A service counts as converged from the moment at which an unhealthy task is complete and not replaced.
+        let recent = store.tasks_of_service(service.id).filter(|task| {
+            task.status.timestamp > since && task.status.state != TaskState::Rejected
+                || task.meta.created_at >= self.start && has_ended_unhealthy(task.id, self.cluster)
+        });
         // A program that exits after the monitoring period does not fail the update.
         let is_updated = update.is_none_or(|status| status.completed_at.is_some());
         let is_restarted_soon = !runs_once(&service.spec) && restart_delay(&service.spec) <= STALL_TIMEOUT;
-        let (fates, error) = match last_end(recent, &self.trial.setup).filter(|_| is_updated) {
+        let last = last_end(recent, self.cluster).filter(|_| is_updated);
+        let has_failed = last.as_ref().is_some_and(|end| *end != TaskEnd::Completed);
+        let (fates, error) = match last {
             Some(TaskEnd::Failed(error)) => (self.final_fates(service), Some(error)),
+            Some(TaskEnd::Unhealthy) => (self.final_fates(service), None),
             Some(TaskEnd::Completed) if is_restarted_soon => (self.final_fates(service), None),
             _ if has_converged => return End::Converged,
             // Its successor sits out a delay that is too long to wait for several times.
@@ -331,11 +343,21 @@ impl Deployed<'_> {
         };
         match restart_loop(&fates) {
             kind @ Some(RestartLoop::Crash) if error.is_some() => End::Exits(kind, error),
-            _ if error.is_some() && fates.contains(&Fate::GivenUp) => End::Exits(None, error),
+            _ if has_failed && fates.contains(&Fate::GivenUp) => End::Exits(None, error),
             kind @ Some(RestartLoop::Completion) => End::Exits(kind, None),
             _ if has_converged => End::Converged,
             _ => End::Stuck(Obstacle::of(service, store, self.cluster)),
         }
+    }
+
+    fn exhausted_memory(&self, service: &Service) -> Option<i64> {
+        self.recording.extended_facts().iter().find_map(|record| {
+            let ExtendedFact::OutOfMemory { kill } = &record.fact else { return None };
+            let is_own = self.cluster.objects().task(kill.task)?.service == Some(service.id);
+            let counts =
+                is_own && kill.scope == OomScope::Host && !kill.is_child && record.time >= self.start;
+            i64::try_from(kill.available_bytes).ok().filter(|_| counts)
+        })
     }
 
     /// What becomes of the replicas of a service. The run may have ended before a loop shows, or just after one that is over.

@@ -8,11 +8,12 @@ use sim_core::internal::RestartLoop;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::{Label, METRICS, keys};
 use sim_core::model::{
-    Availability, Node, NodeState, Service, ServiceId, ServiceMode, Setup, Task, TaskId, TaskState,
-    UpdateState, constraint,
+    Availability, Node, NodeState, Service, ServiceId, ServiceMode, Task, TaskId, TaskState, UpdateState,
+    constraint,
 };
 use sim_core::record::Recording;
 
+use super::exits::has_ended_unhealthy;
 use super::quotations::task_error;
 use super::settle::Activity;
 use super::{NodeMemory, TaskEnd};
@@ -136,12 +137,13 @@ pub(super) fn time_to_converge(service: &Service, store: &Store, start: SimTime)
 }
 
 /// How the latest of some tasks has ended by itself. A failure comes before a completion.
-pub(super) fn last_end<'a>(tasks: impl Iterator<Item = &'a Arc<Task>>, setup: &Setup) -> Option<TaskEnd> {
+pub(super) fn last_end<'a>(tasks: impl Iterator<Item = &'a Arc<Task>>, cluster: &Cluster) -> Option<TaskEnd> {
     let ended = tasks.filter(|task| RestartLoop::of_end(task.status.state).is_some());
     let last = ended.max_by_key(|task| (task.status.state != TaskState::Complete, task.status.timestamp))?;
     Some(match last.status.state == TaskState::Complete {
+        true if has_ended_unhealthy(last.id, cluster) => TaskEnd::Unhealthy,
         true => TaskEnd::Completed,
-        false => TaskEnd::Failed(task_error(last, setup)),
+        false => TaskEnd::Failed(task_error(last, cluster.simulation().view().setup())),
     })
 }
 

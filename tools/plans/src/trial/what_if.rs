@@ -6,7 +6,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::setup::{Exit, ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec};
 
-use crate::specs::runs_once;
+use crate::specs::{has_check, runs_once};
 use crate::trial::{Action, End, Outcome, RequestLoss, Runs, ServicePlan, Trial, full_name};
 use crate::words::span;
 
@@ -52,7 +52,8 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
         return Vec::new();
     }
     // A broken program fails its health check. Where nothing checks it, only an exit shows.
-    let exits = |name: &str| specs.iter().any(|spec| image(spec) == name && !has_check(runs, spec));
+    let exits =
+        |name: &str| specs.iter().any(|spec| image(spec) == name && !has_check(&runs.prepared.setup, spec));
     let missing = with_broken_images(runs, &specs, |_, image| (image.missing, image.cached) = (true, false));
     let failing = with_broken_images(runs, &specs, |name, image| {
         image.health.healthy_after = SimDuration::from_secs(1_000_000);
@@ -79,14 +80,6 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
 
 fn image(spec: &ServiceSpec) -> &str {
     &spec.task.container.image
-}
-
-/// True if the service or its image has a health check, and the service does not disable it.
-fn has_check(runs: &Runs<'_>, spec: &ServiceSpec) -> bool {
-    match spec.task.container.health.as_ref().and_then(|check| check.test.first()) {
-        Some(word) => word != "NONE",
-        None => runs.prepared.setup.images.profile(image(spec), HostId(0)).health.check.is_some(),
-    }
 }
 
 fn with_broken_images<'a>(

@@ -1,10 +1,9 @@
 //! A memory limit is below what the program takes.
-use sim_core::model::ServiceSpec;
-
 use crate::findings::commands;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::versions::shown;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::specs::memory_limit;
 use crate::words::memory;
 
 pub(crate) const KIND: Kind = Kind {
@@ -20,19 +19,15 @@ pub(crate) const KIND: Kind = Kind {
 const SETTING: &str = "deploy.resources.limits.memory";
 
 fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    let limit = limit_of(service.after).filter(|_| !service.is_unknown_setting(SETTING))?;
+    let limit = memory_limit(service.after).filter(|_| !service.is_unknown_setting(SETTING))?;
     let finding = below_need(service, limit).or_else(|| cut(service, limit))?;
     Some(finding.at_keys(&["deploy", "resources", "limits", "memory"]))
-}
-
-fn limit_of(spec: &ServiceSpec) -> Option<i64> {
-    Some(spec.task.resources.as_ref()?.limits.as_ref()?.memory_bytes).filter(|limit| *limit > 0)
 }
 
 fn cut(service: &Deployed<'_>, limit: i64) -> Option<ReportedFinding> {
     let mut unknown = service.prepared.unknown.old_settings.iter();
     let is_known = !unknown.any(|setting| setting.service == service.name && setting.path == SETTING);
-    let old = limit_of(service.before?).filter(|old| is_known && limit <= old / 2)?;
+    let old = memory_limit(service.before?).filter(|old| is_known && limit <= old / 2)?;
     let text =
         format!("The memory limit of {} falls from {} to {}.", service.name, memory(old), memory(limit));
     let why = "At its limit, a program is killed. Check what it takes at its start and under load (`docker stats`).";

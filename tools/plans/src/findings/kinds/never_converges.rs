@@ -4,7 +4,7 @@ use sim_core::internal::RestartLoop;
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, claim, rollout};
 use crate::specs::replicas;
-use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan};
+use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
 pub(crate) const KIND: Kind = Kind {
     code: "never-converges",
@@ -20,7 +20,10 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
     let finding = match &first.end {
         End::Converged | End::Paused | End::RolledBack => return None,
         End::Exits(restart_loop, error) => {
+            let is_unhealthy = first.task_end == Some(TaskEnd::Unhealthy);
             let (what, rest) = match restart_loop {
+                Some(_) if is_unhealthy => ("fail their health check, and are replaced again and again", "."),
+                None if is_unhealthy => ("fail their health check, and in the end are not replaced", "."),
                 Some(RestartLoop::Crash) => ("are in a crash loop", ": they exit again and again."),
                 Some(RestartLoop::Completion) => ("exit with code 0, and are restarted again and again", "."),
                 None => ("fail, and in the end the restart policy does not replace them", "."),
@@ -28,6 +31,7 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
             let too_late = "The update is complete by then, so nothing is rolled back.";
             KIND.finding(Some(name), claim(format!("The new tasks of {name} {what}"), rest))
                 .because(error.as_deref().map(causes::docker_says))
+                .because(is_unhealthy.then_some(causes::UNHEALTHY))
                 .because(is_update.then_some(too_late))
         }
         End::Stuck(obstacle) => {

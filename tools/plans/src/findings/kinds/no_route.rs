@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 use reports::proxy_sentence;
 use scenarios::dump::internal::is_readable_label;
 use scenarios::suggest::closest;
-use sim_core::internal::traefik::{ENABLE, PORT, Section, Spelling};
+use sim_core::internal::traefik::{ENABLE, PORT, Section, Spelling, TraefikLabels};
 use sim_core::model::ProxyProblem;
+use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ProxyKind;
 use sim_core::proxy::{DeclaredRoute, Notice, RouteKind};
 
@@ -43,6 +44,15 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
             .or_else(|| case.missing_resolver())
     };
     after.routed.iter().filter(|routed| routed.is_meant()).filter_map(judge).collect()
+}
+
+/// True if a finding is about a middleware that one of these services uses.
+pub(crate) fn is_about_middleware(finding: &ReportedFinding, services: &[&ServiceCreate]) -> bool {
+    let uses = |service: &&ServiceCreate| {
+        let labels = TraefikLabels::of(&service.spec.annotations.labels);
+        labels.used_middlewares().any(|name| name.eq_ignore_ascii_case(&finding.subject))
+    };
+    finding.code == KIND.code && services.iter().any(uses)
 }
 
 /// One service with labels.
@@ -347,6 +357,10 @@ impl Case<'_> {
                 }
                 _ if is_new && !used.ends_with("@internal") => {
                     format!("These files do not define it. Check that {used} exists before you deploy.")
+                }
+                // In Traefik 3, `@docker` means the labels of containers.
+                Some(_) if proxy.service.is_some() && (!used.ends_with("@docker") || proxy.settings.major == Some(2)) => {
+                    "These files have the proxy, but do not define it. Unless another stack does, requests get 404.".to_owned()
                 }
                 _ => return None,
             };
