@@ -86,6 +86,8 @@ pub struct Execution {
     pub readings: u64,
     /// The readings that have affected more than that.
     pub decisions: u64,
+    /// True once `test` has compared two texts.
+    pub has_compared: bool,
     /// Where each [`Stream`] goes.
     pub(crate) sinks: [Sink; 2],
     /// The output for each pipe, substitution or file in progress.
@@ -102,6 +104,7 @@ impl Default for Execution {
             changes: 0,
             readings: 0,
             decisions: 0,
+            has_compared: false,
             sinks,
             buffers: Vec::new(),
             pipes: 0,

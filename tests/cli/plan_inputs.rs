@@ -449,3 +449,28 @@ fn a_new_scenario_finds_its_stack_wherever_it_is_saved() {
         assert_eq!(ran.code, 0, "{name}: {}", ran.stderr);
     }
 }
+
+#[test]
+fn an_unknown_value_does_not_decide_how_a_script_ends() {
+    let stack = "services:\n  web:\n    image: web\n    command: [sh, -c, '[ \"${MODE}\" = prod ] || exit 1; serve']\n";
+    let project = Project::new("unknown-in-script", &[("stack.yml", stack)]);
+    assert!(finding(&project.json("stack.yml"), "never-converges").is_none());
+    let project = project.write(&[("stack.yml", &stack.replace("[ \"${MODE}\" = prod ]", "false"))]);
+    assert!(finding(&project.json("stack.yml"), "never-converges").is_some());
+}
+
+#[test]
+fn no_finding_prints_a_value_that_is_a_part_of_a_name() {
+    let stack = |first: &str, second: &str| {
+        format!(
+            "services:\n  web:\n    image: web:1.0\n    environment: ['KEY:hunter1={first}', 'PASWORD:hunter2={second}']\n"
+        )
+    };
+    let project =
+        Project::new("value-in-name", &[("old.yml", &stack("a", "b")), ("stack.yml", &stack("", "\"b\""))]);
+    let said = project.plan("stack.yml --was old.yml --details").stdout;
+    assert!(
+        said.contains("is empty now") && said.contains("has quotes") && !said.contains("hunter"),
+        "{said}"
+    );
+}

@@ -17,6 +17,8 @@ pub(super) fn run<H: Host>(host: &mut H, name: &str, arguments: &[&str]) -> Outc
     if matches!(name, "[[" | "let") || matches!(name, "[" | "test") && arguments.contains(&"==") {
         require(host, Dialect::BusyBox, name)?;
     }
+    host.execution().has_compared |= matches!(name, "test" | "[" | "[[")
+        && arguments.iter().any(|word| matches!(*word, "=" | "==" | "!="));
     match name {
         ":" | "true" => Ok(0),
         "false" => Ok(1),

@@ -64,6 +64,11 @@ pub(crate) fn memory(bytes: i64) -> String {
     unit.map_or_else(|| format!("{bytes}b"), |(unit, size)| format!("{}{unit}", bytes / size))
 }
 
+/// The name of a variable as it may be printed. A malformed one can have its value in it.
+pub(crate) fn variable_name(name: &str) -> String {
+    plain(&scenarios::dump::internal::readable_name(name))
+}
+
 /// `w1, w2 and w3`, with a number instead of names that would make it long.
 pub(crate) fn list<S: AsRef<str>>(names: &[S]) -> String {
     list_with(names, "and")

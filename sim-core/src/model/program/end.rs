@@ -49,7 +49,8 @@ pub(crate) fn end(command: &[&str], image: &str, limit: SimDuration) -> End {
     let least = if name == "sleep" { SimDuration::ZERO } else { AT_ONCE };
     let after = (shell.clock().since(SimTime::ZERO) + AT_ONCE.times(shell.brief_programs)).max(least);
     match outcome {
-        _ if shell.execution.decisions > 0 => End::Unknown,
+        // A text may stand for a variable of a stack file whose value a plan does not have.
+        _ if shell.execution.decisions > 0 || shell.execution.has_compared => End::Unknown,
         Ok(code) if !shell.has_exit_trap => End::Exits(code, after),
         Err(Stop::Interrupted(Ending::Runs)) => End::Runs,
         Ok(_) | Err(_) => End::Unknown,
@@ -113,6 +114,7 @@ mod tests {
             "[ -n \"$KEY\" ] || exit 1",
             "[ $(hostname) = a ]",
             "[ $HOSTNAME = a ]",
+            "[ placeholder = prod ] || exit 1",
             "[ $(date +%H) = 00 ]",
             "let n=DELAY; sleep $n",
             "echo $((n=RANDOM)); exit $((n%2))",

@@ -85,7 +85,14 @@ pub(crate) fn take_unknown(
     stack: &str,
     unknown: &Unknown,
 ) -> Option<Assumption> {
-    let id = |place: Place<'_>| (place.kind, place.within.to_owned(), place.name.to_owned());
+    let id = |place: Place<'_>| {
+        let has_value = unknown.has_word(place.name) || has_digest(place.name);
+        (
+            place.kind,
+            place.within.to_owned(),
+            if has_value { readable_name(place.name) } else { place.name.to_owned() },
+        )
+    };
     let mut subjects = BTreeSet::new();
     for spec in objects.services.iter_mut().filter(|_| !unknown.is_empty()) {
         let Some(deployed) = dump.services.iter().find(|service| service.spec.name == spec.name) else {

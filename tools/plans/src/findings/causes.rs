@@ -6,7 +6,7 @@ use sim_core::model::{Failure, HostId, ProxyProblem, PublishMode, ServiceMode, U
 use crate::inputs::assumed::proxy_name;
 use crate::inputs::users::{Route, Way};
 use crate::trial::{Action, Cause, End, Obstacle, Runs, ServiceOutcome, ServicePlan, WayOutcome};
-use crate::words::{key, list, plain, span};
+use crate::words::{key, list, plain, span, variable_name};
 
 /// Why docker shows no error for tasks that fail their health check.
 pub(crate) const UNHEALTHY: &str =
@@ -97,7 +97,7 @@ pub(super) fn of_loss(runs: &Runs<'_>, service: &ServicePlan, seen: &ServiceOutc
     let mut callers: Vec<String> = Vec::new();
     for way in failing() {
         if let Way::Call(call) = &way.source.way {
-            callers.push(plain(&format!("{} ({})", key(stack, &call.caller), call.variable)));
+            callers.push(plain(&format!("{} ({})", key(stack, &call.caller), variable_name(&call.variable))));
         }
     }
     if !callers.is_empty() {

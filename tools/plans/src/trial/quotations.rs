@@ -13,6 +13,7 @@ use sim_core::model::{
 use sim_core::record::Recording;
 
 use super::Trial;
+use crate::words::variable_name;
 
 /// The error of a task.
 pub(super) fn task_error(task: &Task, setup: &Setup) -> String {
@@ -47,7 +48,7 @@ pub(super) fn error(error: &DockerError, deploy: &StackDeploy) -> DockerError {
             }
             TemplateError::NotSimulated(_) => "only values, `index` and `join` are simulated in a template",
         };
-        Some(match variable {
+        Some(match variable.map(variable_name) {
             Some(name) => format!("expanding env failed: expanding env \"{name}={HIDDEN}\": {reason}"),
             None => format!("expanding hostname failed: {reason}"),
         })

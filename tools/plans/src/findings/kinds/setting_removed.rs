@@ -6,7 +6,7 @@ use crate::fields::Change;
 use crate::findings::commands::disables_check;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::words::{list, plain};
+use crate::words::{list, variable_name};
 
 pub(crate) const KIND: Kind = Kind {
     code: "setting-removed",
@@ -31,7 +31,7 @@ fn removed_settings(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let variables = |spec: &ServiceSpec, is_empty: bool| -> Vec<String> {
         let all = spec.task.container.env.iter().filter_map(|variable| variable.split_once('='));
         let wanted = all.filter(|(_, value)| value.is_empty() == is_empty);
-        wanted.map(|(name, _)| plain(name)).collect()
+        wanted.map(|(name, _)| variable_name(name)).collect()
     };
     let (before, after) = (service.before?, service.seen[0].after.as_ref()?);
     if disables_check(&before.task.container) {

@@ -7,7 +7,7 @@ use crate::findings::commands;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::versions::{Version, shown};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
-use crate::words::{list, plain};
+use crate::words::{list, plain, variable_name};
 
 pub(crate) const KIND: Kind = Kind {
     code: "variable-suspect",
@@ -75,7 +75,7 @@ fn quoted(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let names = |container| -> Vec<String> {
         commands::variables(container)
             .filter(|(_, value)| keeps_quotes(value))
-            .map(|(name, _)| plain(name))
+            .map(|(name, _)| variable_name(name))
             .collect()
     };
     let (all, old) = (names(service.container()), service.old_container().map(names).unwrap_or_default());
@@ -108,7 +108,10 @@ fn renamed(service: &Deployed<'_>, known: &BTreeSet<String>) -> Option<ReportedF
         // Switches and small numbers are equal by chance.
         let is_telling =
             value.len() > "false".len() && corrected(from, known).is_none() && !from.contains([' ', ':']);
-        added.iter().find(|(_, same)| is_telling && same == value).map(|(to, _)| (plain(from), plain(to)))
+        added
+            .iter()
+            .find(|(_, same)| is_telling && same == value)
+            .map(|(to, _)| (plain(from), variable_name(to)))
     })?;
     let text =
         format!("The variable {from} of {} is now called {to}, but its image stays the same.", service.name);
@@ -144,7 +147,7 @@ fn corrected(name: &str, known: &BTreeSet<String>) -> Option<String> {
             false => known.iter().find(|meant| is_slip(upper.as_bytes(), meant.as_bytes()))?,
         };
         let is_lower = word.bytes().all(|byte| byte.is_ascii_lowercase());
-        Some(plain(&name.replacen(
+        Some(variable_name(&name.replacen(
             word,
             &if is_lower { meant.to_ascii_lowercase() } else { meant.clone() },
             1,
