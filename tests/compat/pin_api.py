@@ -64,7 +64,7 @@ def documented(checkout: Path) -> dict[str, Json]:
 
 
 def exports(crates: dict[str, Json], name: str, module: Json, path: str) -> Iterator[tuple[str, str, Json | None]]:
-    """Each public path below a module of a crate, with the crate of its item, and the item unless that is pinned elsewhere."""
+    """Each public path below a module, with the crate of its item, and the item unless it is pinned elsewhere."""
     for member in (crates[name]["index"][str(key)] for key in module["inner"]["module"]["items"]):
         use = member["inner"].get("use")
         home, item = resolved(crates, name, use["id"]) if use else (name, member)
