@@ -78,6 +78,7 @@ fn a_container_ends_when_its_command_does() {
         ("sh -c 'for i in 1 2 3; do echo $i; sleep 1; done'", "Complete"),
         ("sh -c sleep 1000", "exit (1)"),
         ("/bin/false", "exit (1)"),
+        ("bash -c 'trap \"exit 3\" ERR; false; exit 0'", "Running"),
         ("sh -c '[ -n \"$PATH\" ] || exit 1; sleep 1h'", "Running"),
     ] {
         let create = format!("docker service create -d --name it --restart-condition none alpine {command}");
@@ -116,6 +117,16 @@ fn a_shell_refuses_the_extensions_that_it_may_lack() {
     for (shell, script) in others.chain(of_bash) {
         let log = logged(lab.clone(), shell, &script);
         assert!(is_refusal(&log), "in the log of {shell}: {script}: {log}");
+    }
+}
+
+#[test]
+fn sh_is_not_taken_for_bash() {
+    let lab = lab();
+    assert_eq!(logged(lab.clone(), "debian sh", "false; echo $(echo $?) $?"), "1 1\n");
+    assert_eq!(logged(lab.clone(), "alpine sh", "trap 'exit 3' SIGTERM INT; echo $?"), "0\n");
+    for script in ["x=1 :; echo $x", "a=2 eval 'echo $a'", "trap 'exit 3' SIGTERM; echo $?"] {
+        assert!(is_refusal(&logged(lab.clone(), "debian sh", script)), "{script}");
     }
 }
 

@@ -179,7 +179,7 @@ fn command<H: Host>(host: &mut H, command: &Command) -> Outcome<H> {
         command.redirections.iter().any(|one| matches!(one, Redirection::Read(_) | Redirection::Text(_)));
     let unread = reads.then(|| host.execution().input.take());
     let mut files = Vec::new();
-    let outcome = match redirect(host, &command.redirections, &mut files) {
+    let outcome = match redirect(host, command, &mut files) {
         Ok(0) => of_kind(host, &command.kind),
         failed => failed,
     };
@@ -194,12 +194,11 @@ fn command<H: Host>(host: &mut H, command: &Command) -> Outcome<H> {
 }
 
 /// Sets up the streams. Each file that is written gets a buffer, and an entry in `files`.
-fn redirect<H: Host>(
-    host: &mut H,
-    redirections: &[Redirection],
-    files: &mut Vec<(String, bool)>,
-) -> Outcome<H> {
-    for redirection in redirections {
+fn redirect<H: Host>(host: &mut H, command: &Command, files: &mut Vec<(String, bool)>) -> Outcome<H> {
+    // A shell expands the words of a command before it empties a file, as in `echo $(cat f) > f`.
+    let words = if let Kind::Simple { words, .. } = &command.kind { words.as_slice() } else { &[] };
+    let may_read = words.iter().flat_map(|word| &word.0).any(|(part, _)| matches!(part, Part::Output(_)));
+    for redirection in &command.redirections {
         let sinks = host.execution().sinks;
         match redirection {
             Redirection::Write { stream, file, appends } => {
@@ -210,6 +209,9 @@ fn redirect<H: Host>(
                     "/proc/1/fd/1" => Sink::Host(Stream::Out),
                     "/proc/1/fd/2" => Sink::Host(Stream::Error),
                     _ => {
+                        if !appends && !may_read {
+                            host.write(&name, "", false);
+                        }
                         files.push((name, *appends));
                         host.execution().capture(*stream);
                         continue;
@@ -316,6 +318,7 @@ fn simple<H: Host>(host: &mut H, assignments: &[(String, Word)], words: &[Word])
         }
         Ok(all)
     };
+    host.execution().substituted = None;
     let fields = if matches!(name, Some("echo" | "printf")) { expand(host) } else { deciding(host, expand) }?;
     let assign_all = |host: &mut H| {
         assignments.iter().try_for_each(|(name, word)| {
@@ -324,12 +327,11 @@ fn simple<H: Host>(host: &mut H, assignments: &[(String, Word)], words: &[Word])
     };
     if fields.is_empty() {
         assign_all(host)?;
-        let mut parts = assignments.iter().map(|(_, word)| word).chain(words).flat_map(|word| &word.0);
-        return Ok(if parts.any(|(part, _)| matches!(part, Part::Output(_))) {
-            host.scope().status
-        } else {
-            0
-        });
+        return Ok(host.execution().substituted.unwrap_or(0));
+    }
+    // In other shells, the variables keep their values after most of these commands.
+    if !assignments.is_empty() && builtins::BUILTINS.contains(&fields[0].as_str()) {
+        require(host, Dialect::Bash, "an assignment before a built-in command")?;
     }
     restoring(host, assignments.iter().map(|(name, _)| name), |host| {
         assign_all(host)?;

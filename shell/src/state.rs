@@ -88,6 +88,8 @@ pub struct Execution {
     pub decisions: u64,
     /// True once `test` has compared two texts.
     pub has_compared: bool,
+    /// The exit code of the last `$(...)` in the current command.
+    pub(crate) substituted: Option<u8>,
     /// Where each [`Stream`] goes.
     pub(crate) sinks: [Sink; 2],
     /// The output for each pipe, substitution or file in progress.
@@ -105,6 +107,7 @@ impl Default for Execution {
             readings: 0,
             decisions: 0,
             has_compared: false,
+            substituted: None,
             sinks,
             buffers: Vec::new(),
             pipes: 0,

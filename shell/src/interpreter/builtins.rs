@@ -88,8 +88,15 @@ pub(super) fn run<H: Host>(host: &mut H, name: &str, arguments: &[&str]) -> Outc
             };
             print(host, &numbers.map(|number| format!("{number}\n")).collect::<String>())
         }
+        "trap" if !arguments.iter().skip(1).all(|word| is_signal(host, word)) => refuse(host, "this trap"),
         _ => host.command(name, arguments),
     }
+}
+
+/// True for `EXIT` and the common signals, as this shell takes them. `ERR` and the like would run in the middle of a script.
+fn is_signal<H: Host>(host: &mut H, word: &str) -> bool {
+    let name = word.strip_prefix("SIG").filter(|_| host.scope().dialect > Dialect::Posix).unwrap_or(word);
+    "0 1 2 3 9 15 EXIT HUP INT KILL QUIT TERM USR1 USR2".split(' ').any(|known| known == name)
 }
 
 /// The words between the brackets. `None` if the last one is missing, or if `[[` may have a pattern.

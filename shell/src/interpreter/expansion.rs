@@ -103,7 +103,11 @@ fn expanded<H: Host>(host: &mut H, part: &Part) -> Outcome<H, String> {
                 scope.exits_on_error &= scope.dialect == Dialect::Posix;
                 list(host, commands)
             })?;
-            host.scope().status = status;
+            host.execution().substituted = Some(status);
+            // In other shells, `$?` stays until the command has ended.
+            if host.scope().dialect == Dialect::Bash {
+                host.scope().status = status;
+            }
             host.execution().input = input;
             text.trim_end_matches('\n').to_owned()
         }

@@ -67,15 +67,24 @@ pub(super) fn grep(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome
     Ok(u8::from(found.is_empty()))
 }
 
-/// A basic regular expression as an extended one: some characters have their meaning only after a backslash.
+/// A basic regular expression as an extended one: some characters have their meaning only after a backslash, or in some places.
 fn extended(basic: &str) -> String {
     const SWAPPED: &str = "|+?(){}";
-    let (mut text, mut rest) = (String::new(), basic.chars());
+    let (mut text, mut rest, mut before) = (String::new(), basic.chars(), None);
     while let Some(c) = rest.next() {
-        match (c == '\\').then(|| rest.next()).flatten() {
+        let is_first = matches!(before, None | Some((_, Some('(' | '|'))));
+        let is_literal = match c {
+            '^' => !is_first && before != Some(('[', None)),
+            '$' => !matches!(rest.as_str().as_bytes(), [] | [b'\\', b')' | b'|', ..]),
+            '*' => is_first || text == "^",
+            _ => SWAPPED.contains(c),
+        };
+        let escaped = (c == '\\').then(|| rest.next()).flatten();
+        before = Some((c, escaped));
+        match escaped {
             Some(escaped) if SWAPPED.contains(escaped) => text.push(escaped),
             Some(escaped) => text.extend([c, escaped]),
-            None if SWAPPED.contains(c) || c == '*' && text.is_empty() => text.extend(['\\', c]),
+            None if is_literal => text.extend(['\\', c]),
             None => text.push(c),
         }
     }
