@@ -183,3 +183,51 @@ fn leaks_that_fill_a_host_and_a_loop_with_a_long_delay() {
     let said = plan("restart_policy: { delay: 2m }", "exit: { code: 1, after: 2s }");
     assert!(said.contains("Its successors fail too, in a crash loop."), "{said}");
 }
+
+/// What a command says about `new.yml`, whose service `web` has these keys. In `old.yml` it is an image that lasts.
+fn said_of(name: &str, line: &str, keys: &str) -> String {
+    let folder = folder(&format!("crash-loop-{name}"));
+    let stack = |keys: &str| format!("services: {{ web: {{ image: app, {keys} }} }}");
+    fs::write(folder.join("old.yml"), stack("")).expect("written");
+    fs::write(folder.join("new.yml"), stack(keys)).expect("written");
+    let line = format!("{line} --managers 1 --workers 0");
+    let ran = run(&folder, &line.split(' ').collect::<Vec<_>>());
+    (ran.stdout + &ran.stderr).split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+const FIRST_PLAN: &str = "plan -c new.yml --stack s --ties by-id";
+const UPDATE_PLAN: &str = "plan -c new.yml --was old.yml --stack s --ties by-id";
+
+#[test]
+fn a_command_that_fails_after_a_while() {
+    for line in ["audit new.yml", UPDATE_PLAN] {
+        let said = said_of("command", line, "command: sh -c 'sleep 200; exit 2'");
+        assert!(said.contains("in a crash loop"), "{said}");
+    }
+}
+
+#[test]
+fn a_check_that_fails_after_a_long_start_period() {
+    let said = said_of("start-period", "audit new.yml", "healthcheck: { test: exit 1, start_period: 5m }");
+    assert!(said.contains("Broken already: web fails its health check."), "{said}");
+    assert!(said.starts_with("1 service of new"), "{said}");
+    let said = said_of("start-period", "audit new.yml", "healthcheck: { test: exit 1, start_period: 1h }");
+    assert!(said.contains("no service keeps a task running"), "{said}");
+}
+
+#[test]
+fn tasks_that_exit_with_0_and_are_not_replaced() {
+    let keys = |policy: &str| format!("command: sleep 30, deploy: {{ restart_policy: {{ {policy} }} }}");
+    let once = keys("condition: on-failure");
+    for (line, keys) in [
+        (UPDATE_PLAN, once.clone()),
+        (UPDATE_PLAN, keys("max_attempts: 2")),
+        (FIRST_PLAN, format!("{once}, ports: ['80:80']")),
+    ] {
+        let said = said_of("not-replaced", line, &keys);
+        assert!(said.contains("exit with code 0, and in the end are not replaced"), "{said}");
+        assert!(!said.contains("stops before the new one starts"), "{said}");
+    }
+    let said = said_of("not-replaced", FIRST_PLAN, &once);
+    assert!(said.contains("is new") && !said.contains("PROBLEM"), "{said}");
+}

@@ -239,12 +239,16 @@ fn proxy(create: &ServiceCreate) -> api::ServiceSpec {
     spec
 }
 
-/// The tasks of a service that have a node and have not been rejected or ended, as if they ran.
+/// The tasks of a service that have a node and have not been rejected or ended, as if they ran. Those that are still
+/// starting are left out if they may never run: an earlier one has ended, or their health check cannot pass.
 fn tasks(cluster: &Cluster, spec: &api::ServiceSpec) -> Vec<DumpedTask> {
-    let placed = cluster
-        .tasks(&spec.name)
-        .into_iter()
-        .filter(|task| task.desired == TaskState::Running && task.state <= TaskState::Running);
+    let all = cluster.tasks(&spec.name);
+    let stored = cluster.store().and_then(|store| store.service_by_name(&spec.name));
+    let check = stored.and_then(|service| service.spec.task.container.health.as_ref());
+    let will_run =
+        !all.iter().any(|task| task.state.is_terminal()) && !check.is_some_and(|own| own.always_fails());
+    let runs = |state| state == TaskState::Running || will_run && state < TaskState::Running;
+    let placed = all.into_iter().filter(|task| task.desired == TaskState::Running && runs(task.state));
     let task = |(host, slot): (String, u32)| {
         let mut task = DumpedTask {
             spec: spec.task_template.clone(),

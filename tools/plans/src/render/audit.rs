@@ -1,6 +1,8 @@
 //! An audit as a document: a ranking of its risks, what is fine, and what it rests on.
 mod json;
 
+use std::collections::BTreeSet;
+
 use reports::{Tone, counted};
 
 use super::document::{Block, Document, Entry, Language, Span};
@@ -144,7 +146,10 @@ fn headline(audit: &Audit) -> String {
         [Level::Problem, Level::Warning, Level::Note].into_iter().filter_map(count).collect();
     let found = if counts.is_empty() { "no harm found".to_owned() } else { counts.join(", ") };
     let stack = audit.stack.as_ref().map(|stack| format!(" of {}", plain(stack))).unwrap_or_default();
-    format!("{}{stack} on {nodes}: {found}.", counted(audit.services.len() as u64, "service"))
+    // Those that are broken already are not judged.
+    let reported = audit.risks.iter().flat_map(|risk| &risk.services);
+    let services: BTreeSet<&String> = audit.services.iter().chain(reported).collect();
+    format!("{}{stack} on {nodes}: {found}.", counted(services.len() as u64, "service"))
 }
 
 /// What the answer rests on, in sentences.

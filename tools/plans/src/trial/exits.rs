@@ -54,7 +54,7 @@ pub(crate) fn restart_loop(fates: &[Fate]) -> Option<RestartLoop> {
     fates.iter().find_map(|fate| if let Fate::Loops(kind) = fate { Some(*kind) } else { None })
 }
 
-/// How long a task runs until its program exits, runs out of memory or fails its health check. None if it lasts.
+/// How long a task runs until its program or command exits, runs out of memory or fails its health check. None if it lasts.
 pub(crate) fn lifetime(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {
     let image = &spec.task.container.image;
     let profile = setup.images.profile(image, HostId(0));
@@ -63,7 +63,10 @@ pub(crate) fn lifetime(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration>
         room.and_then(|bytes| setup.extensions().memory_of(image).time_to_exceed(bytes.unsigned_abs()));
     let unhealthy = profile.health.unhealthy_after.zip(time_to_fail_check(setup, spec));
     let gradual = killed.into_iter().chain(unhealthy.map(|(after, checks)| after + checks));
-    gradual.filter(|time| *time <= WAIT_MAX).chain(profile.exit.map(|exit| exit.after + REPORT_TIME)).min()
+    // A command such as `sleep 1d` only keeps a container alive.
+    let of_command = || setup.images.natural_end(&spec.task.container).filter(|exit| exit.after <= WAIT_MAX);
+    let exit = profile.exit.or_else(of_command).map(|exit| exit.after + REPORT_TIME);
+    gradual.filter(|time| *time <= WAIT_MAX).chain(exit).min()
 }
 
 /// How long to watch programs that would last alone, and that grow so much that they may fill a host together.

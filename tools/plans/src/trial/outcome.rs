@@ -19,6 +19,7 @@ use super::progress::{
 use super::{NodeMemory, Obstacle, Refusal, RequestLoss, STALL_TIMEOUT, Trial, WayOutcome};
 use crate::fields::differences;
 use crate::inputs::assumed::as_written;
+use crate::inputs::users::published_ports;
 use crate::specs::{restart_delay, restarts_always, runs_once};
 use crate::words::belongs;
 
@@ -264,7 +265,16 @@ impl Deployed<'_> {
         };
         // The deployment is not to blame for a service that was stuck before and that it leaves alone.
         let is_untouched = before.is_some_and(|before| !before.has_converged && is_same(&before.spec));
-        let end = if is_untouched { End::Converged } else { self.end(service, store) };
+        let mut end = if is_untouched { End::Converged } else { self.end(service, store) };
+        let new_tasks = store.tasks_of_service(service.id).filter(|task| task.meta.created_at >= self.start);
+        let task_end = last_end(new_tasks, self.cluster);
+        // A service without a port that did not run before may be meant to do its work and exit.
+        let must_last = !(runs_once(&after) || published_ports(&after).is_empty() && old_tasks.is_empty());
+        let is_over =
+            || running.is_empty() || self.final_fates(service).iter().all(|fate| *fate == Fate::Idle);
+        if must_last && end == End::Converged && task_end == Some(TaskEnd::Completed) && is_over() {
+            end = End::Exits(None, None);
+        }
         let restart_loop = match end {
             End::Exits(kind, _) => kind,
             End::Paused if !self.trial.is_bad_release && restart_delay(&after) <= DELAY_MAX => {
@@ -279,7 +289,6 @@ impl Deployed<'_> {
         let (gone, added) = (old_tasks.len() as u64 - kept, tasks.len() as u64 - kept);
         // A new task in the place of one that did not run replaces that one.
         let replaced = (gone + before.map_or(0, |before| before.idle)).min(added);
-        let new_tasks = store.tasks_of_service(service.id).filter(|task| task.meta.created_at >= self.start);
         let is_stuck = matches!(end, End::Stuck(_));
         let eligible = || eligible_nodes(service, store, self.trial.seed);
         let (fewest, down) = counts.since(service.id, self.start, self.cluster.now());
@@ -299,7 +308,7 @@ impl Deployed<'_> {
             nodes: tasks.into_values().collect(),
             eligible: allowed.len(),
             free_memory: eligible().filter(|_| is_stuck).map(|node| free_memory(node, store)).max(),
-            task_end: last_end(new_tasks, self.cluster),
+            task_end,
             exhausted_memory: self.exhausted_memory(service),
             restart_loop,
             has_slow_loop,

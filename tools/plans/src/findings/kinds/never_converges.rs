@@ -26,6 +26,7 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
                 None if is_unhealthy => ("fail their health check, and in the end are not replaced", "."),
                 Some(RestartLoop::Crash) => ("are in a crash loop", ": they exit again and again."),
                 Some(RestartLoop::Completion) => ("exit with code 0, and are restarted again and again", "."),
+                None if error.is_none() => ("exit with code 0, and in the end are not replaced", "."),
                 None => ("fail, and in the end the restart policy does not replace them", "."),
             };
             let too_late = "The update is complete by then, so nothing is rolled back.";
