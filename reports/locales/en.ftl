@@ -976,6 +976,45 @@ loss-entry-silent = { $entries ->
   }
 loss-no-common-network = { $client } and { $service } share no network
 loss-no-name = the name does not resolve
+loss-command = `{ $command }` at { $at }
+loss-fault = the { $fault } at { $at }
+loss-because-of = because of { $entry }
+loss-after = after { $entry }
+loss-since = { $because }, since { $entry }
+loss-exits = because the program of { $service } exits
+loss-program-hangs = because the program of { $service } hangs
+loss-unhealthy = because { $service } fails its health check
+loss-missing-image = because the image of { $service } does not exist
+loss-without = { $is_fault ->
+    [0] without this command
+   *[other] without this fault
+  }: { $result }
+loss-result-requests = { $is_same ->
+    [0] { $without } instead of { $with } failed
+   *[other] { $without } failed all the same
+  }
+loss-result-outage = { $is_same ->
+    [0] down for { $without } instead of { $with }
+   *[other] down for { $without } all the same
+  }
+loss-amount-requests = { $amount }
+loss-amount-data = { $amount ->
+    [0] the data is intact
+   *[other] the data is affected all the same
+  }
+harm-outage = { $count ->
+    [one] { $service } was down from { $first } to { $last }, { $because }
+   *[other] { $service } was down { $count } times between { $first } and { $last }, { $because }
+  }
+harm-data = { $service } has not had all its data since { $since }, { $because }
+loss-together = { $figures }; it is only harmful together with { $other }
+loss-redundant = { $other ->
+    [0] { $figures }, because the other commands and faults suffice too; without them all: { $without_both }
+   *[other] { $figures }, because { $other } suffices too; without both: { $without_both }
+  }
+loss-refuted = no single command or fault makes a difference
+loss-inherent = without any fault or later change: { $result }
+loss-unchecked = not checked, because further runs would take too long
 loss-need = because { $service } lacks what it needs
 loss-memory-limit = because the kernel kills { $service } at its memory limit of { $limit }
 loss-memory-host = because { $host } runs out of memory
@@ -986,9 +1025,12 @@ loss-during-update = { $until ->
 loss-sent-at = at { $first }
 loss-sent-between = from { $first } to { $last }
 loss-client-in-overlay = the client's address { $address } lies in the subnet { $subnet } of the network { $name }, so { $nodes } sent the answers there
-loss-avoidable = { $left ->
-    [0] avoidable with { $with }: { $left } instead of { $without } failed
-   *[other] partly avoidable with { $with }: { $left } instead of { $without } failed
+loss-avoidable = { $added ->
+    [0] { $left ->
+        [0] avoidable with { $with }: { $left } instead of { $without } failed
+       *[other] partly avoidable with { $with }: { $left } instead of { $without } failed
+      }
+   *[other] partly avoidable with { $with }: { $left } instead of { $without } failed, but { $added } more at other times
   }
 loss-keeps-data = { $service } keeps data, so running more of its tasks at once is not advised
 loss-can-write = { $service } can write to { $mount }, so running more of its tasks at once is not advised
@@ -1026,6 +1068,7 @@ report-story = Story
 report-metrics = Metrics
 report-data = Data
 report-traffic = Traffic
+report-harms = Outages and lost data
 report-losses = Requests lost
 report-placement = Placement of { $task }
 report-expectations = Expectations
@@ -1471,6 +1514,22 @@ why-earlier-lines = { $hidden ->
 why-no-events = no events so far
 why-forgotten = { $forgotten } Counts, causes and numbers such as #2 leave them out; only ids stay the same.
 why-in-short = In short
+why-requests-fail = { $because ->
+    [0] requests from "{ $source }" have failed since { $since }: { $failure }
+   *[other] requests from "{ $source }" have failed since { $since }, { $because }: { $failure }
+  }
+why-in-force = the { $fault } at { $at } has not been repaired
+why-dead-but-listed = { $count ->
+    [one] { $names } is listed as running, but its container is gone, { $because }
+   *[other] { $names } are listed as running, but their containers are gone, { $because }
+  }
+why-old-image = { $service } runs an older image than its tag, which was pushed again at { $at }
+why-service-is-well = { $count ->
+    [one] nothing is wrong with { $name } now: its replica serves
+   *[other] nothing is wrong with { $name } now: its { $count } replicas serve
+  }
+why-task-is-well = nothing is wrong with { $name } now: it runs and serves
+why-node-is-well = nothing is wrong with { $name } now: it is Ready, and no fault is in force
 why-why = Why
 why-now = Right now
 why-history = What happened

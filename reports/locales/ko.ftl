@@ -508,6 +508,45 @@ loss-queue-full = { $tasks } 태스크의 대기열이 가득 참
 loss-entry-silent = { $nodes } 노드가 응답하지 않음
 loss-no-common-network = { $client } 서비스와 { $service } 서비스가 함께 쓰는 네트워크가 없음
 loss-no-name = 이름이 조회되지 않음
+loss-command = `{ $command }` 명령({ $at })
+loss-fault = { $fault }({ $at })
+loss-because-of = 원인: { $entry }
+loss-after = { $entry } 이후
+loss-since = { $because }, { $entry }부터
+loss-exits = 원인: { $service } 서비스의 프로그램이 종료됨
+loss-program-hangs = 원인: { $service } 서비스의 프로그램이 응답하지 않음
+loss-unhealthy = 원인: { $service } 서비스가 헬스 체크에 실패함
+loss-missing-image = 원인: { $service } 서비스의 이미지가 없음
+loss-without = { $is_fault ->
+    [0] 이 명령이 없으면
+   *[other] 이 장애가 없으면
+  }: { $result }
+loss-result-requests = { $is_same ->
+    [0] 실패 { $with } → { $without }
+   *[other] 그래도 { $without }이 실패함
+  }
+loss-result-outage = { $is_same ->
+    [0] 중단 시간 { $with } → { $without }
+   *[other] 그래도 { $without } 동안 중단됨
+  }
+loss-amount-requests = { $amount }건
+loss-amount-data = { $amount ->
+    [0] 데이터가 온전함
+   *[other] 그래도 데이터에 문제가 생김
+  }
+harm-outage = { $count ->
+    [1] { $service } 서비스가 { $first }부터 { $last }까지 중단됨. { $because }
+   *[other] { $service } 서비스가 { $first }부터 { $last }까지 { $count }번 중단됨. { $because }
+  }
+harm-data = { $service } 서비스의 데이터가 { $since }부터 온전하지 않음. { $because }
+loss-together = { $figures }. 함께 일어나야만 해가 되는 것: { $other }
+loss-redundant = { $other ->
+    [0] { $figures }. 다른 명령과 장애만으로도 충분함. 모두 없으면: { $without_both }
+   *[other] { $figures }. { $other }만으로도 충분함. 둘 다 없으면: { $without_both }
+  }
+loss-refuted = 명령이나 장애 하나만 빼서는 달라지지 않음
+loss-inherent = 장애와 이후 변경이 모두 없으면: { $result }
+loss-unchecked = 추가 실행이 너무 오래 걸려 확인하지 않음
 loss-need = 원인: { $service } 서비스에 필요한 것이 없음
 loss-memory-limit = 원인: { $service } 서비스가 메모리 한도({ $limit })에 도달해 커널이 종료함
 loss-memory-host = 원인: { $host } 호스트의 메모리가 바닥남
@@ -518,9 +557,12 @@ loss-during-update = { $until ->
 loss-sent-at = { $first }에
 loss-sent-between = { $first }~{ $last }에
 loss-client-in-overlay = 클라이언트 주소({ $address })가 { $name } 네트워크의 서브넷({ $subnet })에 속해서 { $nodes } 노드가 응답을 그쪽으로 보냄
-loss-avoidable = { $left ->
-    [0] 막을 수 있음({ $with }): 실패 { $without }건 → { $left }건
-   *[other] 일부 막을 수 있음({ $with }): 실패 { $without }건 → { $left }건
+loss-avoidable = { $added ->
+    [0] { $left ->
+        [0] 막을 수 있음({ $with }): 실패 { $without }건 → { $left }건
+       *[other] 일부 막을 수 있음({ $with }): 실패 { $without }건 → { $left }건
+      }
+   *[other] 일부 막을 수 있음({ $with }): 실패 { $without }건 → { $left }건, 다른 시간에는 { $added }건 더 실패함
   }
 loss-keeps-data = { $service } 서비스는 데이터를 보관하므로 태스크를 동시에 더 많이 실행하는 것은 권하지 않음
 loss-can-write = { $service } 서비스는 { $mount }에 쓸 수 있으므로 태스크를 동시에 더 많이 실행하는 것은 권하지 않음
@@ -546,6 +588,7 @@ report-story = 경과
 report-metrics = 지표
 report-data = 데이터
 report-traffic = 트래픽
+report-harms = 서비스 중단과 데이터 손실
 report-losses = 실패한 요청
 report-placement = { $task } 태스크의 배치
 report-expectations = 기대 조건
@@ -975,6 +1018,16 @@ why-earlier-lines = 앞선 { $hidden }줄은 생략
 why-no-events = 아직 아무 일도 없음
 why-forgotten = { $forgotten } 개수와 원인, #2 같은 번호에서도 빠지며 ID만 그대로입니다.
 why-in-short = 요약
+why-requests-fail = { $because ->
+    [0] "{ $source }"의 요청이 { $since }부터 실패함. 증상: { $failure }
+   *[other] "{ $source }"의 요청이 { $since }부터 실패함. { $because }. 증상: { $failure }
+  }
+why-in-force = 아직 복구되지 않음: { $fault }({ $at })
+why-dead-but-listed = { $names } 태스크는 실행 중으로 표시되지만 컨테이너가 없음, { $because }
+why-old-image = { $service } 서비스가 태그보다 오래된 이미지를 실행 중임: { $at }에 태그가 다시 푸시됨
+why-service-is-well = 지금 { $name } 서비스에는 문제가 없음: 레플리카 { $count }개가 모두 응답함
+why-task-is-well = 지금 { $name } 태스크에는 문제가 없음: 실행 중이고 응답함
+why-node-is-well = 지금 { $name } 노드에는 문제가 없음: Ready 상태이고 남아 있는 장애가 없음
 why-why = 이유
 why-now = 현재 상태
 why-history = 일어난 일

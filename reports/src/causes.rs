@@ -2,23 +2,13 @@
 //!
 //! A chain of causes records what made an event possible: a program can only fail because a command started it. A
 //! reader who asks why it failed wants to know what made it fail, not who started it.
-mod ingress;
 mod late;
-mod links;
-mod memory;
-mod standing;
-mod unmet;
 
 use sim_core::Recording;
 use sim_core::internal::Faults;
 use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord, NodeState, Subject, TaskState};
 
-pub(crate) use self::ingress::NewIngress;
 pub(crate) use self::late::{is_silence, late_effect};
-pub(crate) use self::links::LinkFaults;
-pub(crate) use self::memory::{AfterKill, Kills, Shortage};
-pub(crate) use self::standing::{StandingCause, standing_causes};
-pub(crate) use self::unmet::UnmetNeeds;
 
 /// True if a fact that is the cause of another one is a fault. The note of an author causes nothing.
 pub(crate) fn is_fault_cause(cause: &Fact) -> bool {

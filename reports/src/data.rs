@@ -65,8 +65,13 @@ impl DataTrouble<'_> {
     }
 
     /// The time from which the verdict is true.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
     pub(crate) fn since(&self, recording: &Recording) -> SimTime {
+        self.beginning(recording).map_or(recording.ended, |note| note.time)
+    }
+
+    /// What has happened to the data at that time.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
+    pub(crate) fn beginning<'r>(&self, recording: &'r Recording) -> Option<&'r DataNote> {
         let objects = &recording.census;
         let is_cause = |note: &&DataNote| {
             let service = objects.task(note.fact.task).and_then(|task| objects.service(task.service?));
@@ -80,7 +85,7 @@ impl DataTrouble<'_> {
                     _ => event.left().is_some(),
                 }
         };
-        recording.volumes().notes().iter().find(is_cause).map_or(recording.ended, |note| note.time)
+        recording.volumes().notes().iter().find(is_cause)
     }
 
     /// Where the data of each replica is.

@@ -4,6 +4,7 @@
 //! always present, except `script` in a run without one; missing values are `null` or an empty list.
 use std::collections::BTreeMap;
 
+use crate::harms::harms_json;
 use serde_json::{Map, Value, json};
 use sim_core::Recording;
 use sim_core::internal::Faults;
@@ -55,6 +56,7 @@ pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
         "metrics": run.recording.measurements.iter().map(|one| metric(one, run.recording)).collect::<Vec<_>>(),
         "traffic": traffic_json(run),
         "lost_requests": losses_json(run, remedies, Locale::ENGLISH),
+        "harms": harms_json(run.recording),
         "avoidable_losses": remedies_json(run, remedies),
         "placement": placement_json(run.placement.as_ref(), run),
         "raft": run.raft.map(|raft| raft.json(run.recording.census.names())),

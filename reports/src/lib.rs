@@ -4,6 +4,7 @@
 //! [`Run`]. Equal runs give equal bytes. `words` has the wording of the story, `story` selects and groups the facts
 //! worth showing.
 mod backends;
+mod blame;
 mod causes;
 mod changes;
 #[cfg(feature = "charts")]
@@ -15,6 +16,7 @@ mod data;
 mod deadlocks;
 mod failure_details;
 mod fault_groups;
+mod harms;
 mod impact;
 mod json;
 pub mod locale;
@@ -83,6 +85,7 @@ pub use {
 /// What only the other crates of the workspace need. It is not a part of the stable API.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::blame::wanted_experiments;
     pub use crate::impact::Impact;
     pub use crate::text::wrapped;
 }

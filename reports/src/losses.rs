@@ -1,10 +1,10 @@
 //! Lost requests, the update or fault that caused the loss, and what prevents it.
 //!
 //! Facts record failures second by second. Here, all requests of one source that failed in the same way for the same
-//! reason are one entry. The reason is an update of the target service, if the requests were sent during the update and
-//! it is to blame. Otherwise it is a kill for lack of memory, or the command or fault at the start of their chain of causes.
+//! reason are one entry. The reason is what `blame` says, told as an update if that was under way.
 mod data;
 mod description;
+mod heading;
 mod remedy;
 mod scene;
 
@@ -12,31 +12,31 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::setup::Traffic;
-
+use sim_core::model::setup::{Load, Traffic};
 use sim_core::model::{
-    Fact, FactId, FactRecord, Failure, FailureDetail, HostId, ObjectId, RequestsFailed, ServiceId, TaskId,
-    TrafficId,
+    Fact, FactId, FactRecord, Failure, FailureDetail, HostId, ObjectId, RequestsFailed, ServiceId, Subject,
+    TaskId, TrafficId,
 };
 
 pub use self::data::WritableMount;
 pub(crate) use self::remedy::remedies_json;
 pub use self::remedy::{LossCounts, Remedy};
-
-pub(crate) use self::scene::{has_check, is_client, is_misconfigured};
 use crate::backends::{Known, StaleBackends, stale};
-use crate::causes::is_fault_cause;
-use crate::causes::{AfterKill, Kills, Shortage, StandingCause, UnmetNeeds, standing_causes};
-use crate::changes::changes_access_at;
-
+use crate::blame::{Blame, Blames, Experiments, SentIn, target};
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::proxy_words::{self, ProxyPart};
 use crate::table::Table;
 use crate::text::{Text, Tone};
-use crate::updates::{ServiceUpdate, origin_of, updates};
-use crate::words::{cause_name, reason_of_command, reason_of_fault};
+use crate::updates::{ServiceUpdate, updates};
+use crate::words::cause_name;
 use crate::{Run, say};
+
+/// How long after an update a proxy can still lose requests during it, as far as readers are concerned.
+const PROXY_LAG: SimDuration = SimDuration::from_secs(60);
+
+/// Requests still fail if they have done so this shortly before the end of a run.
+const ONGOING: SimDuration = SimDuration::from_secs(2);
 
 /// The properties that lost requests of one entry share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -61,12 +61,6 @@ impl Key {
         }
     }
 
-    /// The service that failed to answer.
-    fn target(&self, run: &Run<'_>) -> Option<ServiceId> {
-        let behind_proxy = self.at_proxy.and_then(|part| part.service);
-        behind_proxy.or_else(|| service_of(self.via.unwrap_or(self.traffic), run))
-    }
-
     /// The source whose request failed. It can be a call made to answer the lost requests.
     fn culprit<'a>(&self, run: &Run<'a>) -> &'a Traffic {
         &run.view.setup().traffic[self.via.unwrap_or(self.traffic).index()]
@@ -75,23 +69,18 @@ impl Key {
 
 /// Why requests were lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Reason {
-    /// An update, by its index among all updates.
-    Update(usize),
-    /// The command or fault that started the chain of causes.
-    Origin(FactId),
-    /// A need that a service lacks, with the command that created the service.
-    Need(FactId, ServiceId),
-    /// Kills by the kernel, whatever had started the program.
-    Memory(Shortage),
-    /// The initial state of the run.
-    Start,
+struct Reason {
+    blame: Blame,
+    /// The update that the blamed command has begun, by its index, if the requests were sent during it.
+    update: Option<usize>,
 }
 
 /// Requests that were lost in the same way.
 #[derive(Clone, Debug, Default)]
 struct LostRequests {
-    count: u64,
+    sent: SentIn,
+    /// The service that failed to answer.
+    target: Option<ServiceId>,
     first_sent: SimTime,
     last_sent: SimTime,
     tasks: BTreeSet<TaskId>,
@@ -109,6 +98,7 @@ struct Losses<'a> {
     updates: Vec<ServiceUpdate>,
     stale: StaleBackends,
     faults: FaultIndex,
+    experiments: Option<Experiments<'a>>,
     by_key: Vec<(Key, LostRequests)>,
 }
 
@@ -124,18 +114,23 @@ pub(crate) fn losses_text(
     losses.by_key.retain(|(key, _)| of.is_none_or(|traffic| key.traffic == traffic));
     let mut text = Text::new();
     for reason in losses.reasons() {
-        let words = losses.reason(reason).unwrap_or_else(|| say!(locale, "loss-no-origin"));
+        let words = losses.heading(reason).unwrap_or_else(|| say!(locale, "loss-no-origin"));
         text.line(Tone::Faint, format!("  {words}"));
         let lost: Vec<&(Key, LostRequests)> =
             losses.by_key.iter().filter(|(key, _)| key.reason == reason).collect();
         text.append(losses.table(&lost).to_text());
+        losses
+            .cause(reason)
+            .evidence_line()
+            .into_iter()
+            .for_each(|line| text.line(Tone::Faint, format!("    {line}")));
         losses.advice_lines(reason, of, remedies, &mut text);
     }
     // Failures become facts at the end of their second.
     let tallies = run.recording.tallies.iter().enumerate();
     let tallies = tallies.filter(|(index, _)| of.is_none_or(|traffic| traffic.0 as usize == *index));
     let failed: u64 = tallies.map(|(_, tally)| tally.total().failed()).sum();
-    let unlisted = failed.saturating_sub(losses.by_key.iter().map(|(_, lost)| lost.count).sum());
+    let unlisted = failed.saturating_sub(losses.by_key.iter().map(|(_, lost)| lost.sent.count).sum());
     if unlisted > 0 {
         text.line(Tone::Faint, format!("  {}", say!(locale, "loss-last-second", count = unlisted)));
     }
@@ -147,10 +142,12 @@ pub(crate) fn losses_json(run: &Run<'_>, remedies: &[Remedy], locale: Locale) ->
     let losses = Losses::collect(run, locale);
     let objects = &run.recording.census;
     let object = |(key, loss): &(Key, LostRequests)| {
-        let update = match key.reason {
-            Reason::Update(index) => Some(&losses.updates[index]),
-            Reason::Origin(_) | Reason::Need(..) | Reason::Memory(..) | Reason::Start => None,
+        let is_its_update = |update: &&ServiceUpdate| {
+            update.first_command() == key.reason.blame.entry
+                && update.ended.is_none_or(|end| loss.first_sent <= end)
         };
+        let update = key.reason.update.map(|index| &losses.updates[index]);
+        let update = update.or_else(|| losses.updates.iter().find(is_its_update));
         let mut object = json!({
             "source": objects.names().traffic(key.traffic),
             "update": update.map(|update| json!({
@@ -158,18 +155,21 @@ pub(crate) fn losses_json(run: &Run<'_>, remedies: &[Remedy], locale: Locale) ->
                 "began_ns": update.began.as_nanos(),
                 "ended_ns": update.ended.map(SimTime::as_nanos),
             })),
-            "because": losses.reason(key.reason),
+            "because": losses.heading(key.reason),
             "cause": key.failure.cause().name(),
             "failure": key.failure.name(),
             "detail": key.detail.map(FailureDetail::name),
             "via": key.via.map(|via| objects.names().traffic(via)),
-            "requests": loss.count,
+            "requests": loss.sent.count,
             "first_sent_ns": loss.first_sent.as_nanos(),
             "last_sent_ns": loss.last_sent.as_nanos(),
             "tasks": loss.tasks.iter().map(|task| objects.task_name(*task)).collect::<Vec<_>>(),
             "nodes": loss.entries.iter().map(|host| objects.names().host(*host)).collect::<Vec<_>>(),
             "saved_by": losses.best_remedy(key, remedies),
         });
+        if let Some(evidence) = losses.cause(key.reason).evidence_json() {
+            object["experiment"] = evidence;
+        }
         if let Some(at_proxy) = objects.proxy_failure(loss.last) {
             object["proxy"] = proxy_words::json(at_proxy, objects);
         }
@@ -194,10 +194,49 @@ pub(crate) fn incidents(run: &Run<'_>, of: TrafficId, locale: Locale) -> Vec<Inc
         let cause = cause_name(key.failure.cause(), locale);
         let why = format!("{cause}, {}", losses.description(key, loss));
         let sentence =
-            say!(locale, "loss-incident", count = loss.count, source, when = loss.span(locale), why);
+            say!(locale, "loss-incident", count = loss.sent.count, source, when = loss.span(locale), why);
         Incident { last: loss.last, sentence }
     };
     losses.by_key.iter().filter(|(key, _)| key.traffic == of).map(incident).collect()
+}
+
+/// A sentence for each source and reason whose requests still fail at the end of the run, if they concern a subject, or
+/// the host that it is. Calls are only named if no request of a user is.
+pub(crate) fn ongoing_losses(
+    subject: Subject,
+    host: Option<HostId>,
+    run: &Run<'_>,
+    locale: Locale,
+) -> Vec<String> {
+    let (losses, objects) = (Losses::collect(run, locale), &run.recording.census);
+    let concerns = |(key, loss): &&(Key, LostRequests)| {
+        let Some(FactRecord { time, fact: Fact::RequestsFailed(last), .. }) = run.recording.fact(loss.last)
+        else {
+            return false;
+        };
+        let is_asked = matches!(subject, Subject::Service(service) if objects.service_name(service) == objects.names().traffic_service(key.traffic));
+        let parties = [loss.target.map(Subject::Service), last.task.map(Subject::Task)];
+        let is_party = is_asked
+            || parties.contains(&Some(subject))
+            || host.is_some() && last.host.or(last.entry) == host;
+        is_party && run.recording.ended.since(*time) <= ONGOING
+    };
+    let mut ongoing: Vec<&(Key, LostRequests)> = losses.by_key.iter().filter(concerns).collect();
+    ongoing.sort_by_key(|(key, loss)| (is_call(key.traffic, run), std::cmp::Reverse(loss.sent.count)));
+    let only_calls = ongoing.first().is_some_and(|(key, _)| is_call(key.traffic, run));
+    let mut told = BTreeSet::new();
+    ongoing
+        .retain(|(key, _)| is_call(key.traffic, run) == only_calls && told.insert((key.traffic, key.reason)));
+    let sentence = |(key, loss): &(Key, LostRequests)| {
+        let own = losses
+            .by_key
+            .iter()
+            .filter(|(other, _)| (other.traffic, other.reason) == (key.traffic, key.reason));
+        let since = locale.time(own.map(|(_, loss)| loss.first_sent).min().unwrap_or(loss.first_sent));
+        let (source, because) = (objects.names().traffic(key.traffic), losses.heading(key.reason));
+        say!(locale, "why-requests-fail", source, since, because, failure = losses.description(key, loss))
+    };
+    ongoing.into_iter().map(sentence).collect()
 }
 
 /// The reason that cost a source the most requests.
@@ -208,6 +247,8 @@ pub(crate) struct MainLoss {
     /// The most common failure, `w1 does not answer`, and whether there were others.
     pub(crate) failure: (String, bool),
     pub(crate) service: Option<ServiceId>,
+    /// What a run without the blamed entry shows.
+    pub(crate) evidence: Option<String>,
 }
 
 /// None if the source has lost nothing.
@@ -215,58 +256,56 @@ pub(crate) fn main_loss(run: &Run<'_>, of: TrafficId, locale: Locale) -> Option<
     let mut losses = Losses::collect(run, locale);
     losses.by_key.retain(|(key, _)| key.traffic == of);
     let of_reason = |reason: Reason| losses.by_key.iter().filter(move |(key, _)| key.reason == reason);
-    let count = |reason: Reason| of_reason(reason).map(|(_, loss)| loss.count).sum::<u64>();
+    let count = |reason: Reason| of_reason(reason).map(|(_, loss)| loss.sent.count).sum::<u64>();
     let reason = losses.reasons().into_iter().max_by_key(|reason| count(*reason))?;
-    let (key, loss) = of_reason(reason).max_by_key(|(_, loss)| loss.count)?;
+    let (key, loss) = of_reason(reason).max_by_key(|(_, loss)| loss.sent.count)?;
 
     Some(MainLoss {
         count: count(reason),
-        service: key.target(run),
-        because: losses.reason(reason),
-        failure: (losses.description(key, loss), loss.count < count(reason)),
+        service: loss.target,
+        because: losses.heading(reason),
+        evidence: losses.cause(reason).evidence_line(),
+        failure: (losses.description(key, loss), loss.sent.count < count(reason)),
     })
 }
 
 impl<'a> Losses<'a> {
     fn collect(run: &'a Run<'a>, locale: Locale) -> Self {
         if run.recording.tallies.iter().all(|tally| tally.total().failed() == 0) {
-            let (updates, stale, faults, by_key) = Default::default();
-            return Losses { run, locale, updates, stale, faults, by_key };
+            let (updates, stale, faults, experiments, by_key) = Default::default();
+            return Losses { run, locale, updates, stale, faults, experiments, by_key };
         }
         let (updates, faults) = (updates(run.recording), FaultIndex::of(run.recording, locale));
-        let grouped = |origin| Reason::Origin(faults.find(origin).map_or(origin, |group| group.facts[0]));
-        let standing = standing_causes(run.recording, Some(run.view.setup()));
-        let (mut by_key, unmet) = (BTreeMap::<Key, LostRequests>::new(), UnmetNeeds::of(run.recording));
-        let kills = Kills::of(run);
-        for record in &run.recording.facts {
-            let Fact::RequestsFailed(failed) = &record.fact else { continue };
-            let reason = reason(record, failed, standing.get(&record.id).copied(), &updates, run);
-            let reason = if let Reason::Origin(origin) = reason { grouped(origin) } else { reason };
-            let mut key = Key::of(record, failed, reason, run);
-            if let (Reason::Origin(origin), Some(service)) = (key.reason, key.target(run))
-                && unmet.explains(service, (record.id, key.failure), origin)
-                && !is_misconfigured(record, run)
-            {
-                key.reason = Reason::Need(origin, service);
-            }
-            if matches!(key.reason, Reason::Origin(_) | Reason::Start)
-                && !standing.contains_key(&record.id)
-                && let Some(blamed) = kills.blame(record, failed)
-                && !is_misconfigured(record, run)
-            {
-                key.reason = match blamed {
-                    AfterKill::Kill(shortage) => Reason::Memory(shortage),
-                    AfterKill::Other(origin) => grouped(origin),
-                };
-            }
-            let new = || LostRequests { first_sent: failed.first_sent, ..LostRequests::default() };
+        let (blames, mut by_key) = (Blames::of(run.recording), BTreeMap::<Key, LostRequests>::new());
+        let with_reason = |record: &'a FactRecord| {
+            let Fact::RequestsFailed(failed) = &record.fact else { return None };
+            let (blame, target) = (blames.of_requests(record.id), target(record, failed, run.recording));
+            let lag = run.recording.proxy_failure(record.id).map_or(SimDuration::ZERO, |_| PROXY_LAG);
+            let is_during = |update: &ServiceUpdate| {
+                update.first_command().map(Blame::on) == Some(blame) && update.concerns(target, failed, lag)
+            };
+            Some((record, failed, target, Reason { blame, update: updates.iter().position(is_during) }))
+        };
+        let all: Vec<_> = run.recording.facts.iter().filter_map(with_reason).collect();
+        // A command whose losses outlast its update has one heading for them all.
+        let outlasting: BTreeSet<Blame> = all
+            .iter()
+            .filter(|(.., reason)| reason.update.is_none())
+            .map(|(.., reason)| reason.blame)
+            .collect();
+        for (record, failed, target, reason) in all {
+            let update = reason.update.filter(|_| !outlasting.contains(&reason.blame));
+            let key = Key::of(record, failed, Reason { update, ..reason }, run);
+            let new = || LostRequests { target, first_sent: failed.first_sent, ..LostRequests::default() };
             let lost = by_key.entry(key).or_insert_with(new);
             lost.add(record, failed);
             lost.tasks.extend(run.recording.repetitions().merged_into(record.id).into_iter().flatten());
         }
         let mut by_key: Vec<(Key, LostRequests)> = by_key.into_iter().collect();
         by_key.sort_by_key(|(key, loss)| (loss.first_sent, *key));
-        Losses { run, locale, updates, stale: StaleBackends::of(run.recording, None), faults, by_key }
+        let (stale, experiments) =
+            (StaleBackends::of(run.recording, None), blames.experiments(run.recording));
+        Losses { run, locale, updates, stale, faults, experiments, by_key }
     }
 
     /// What led to the losses, in order of the first lost request.
@@ -289,7 +328,7 @@ impl<'a> Losses<'a> {
             table.toned_row(vec![
                 (Tone::Plain, names.traffic(key.traffic).to_owned()),
                 (Tone::Plain, say!(locale, "list-range", first, last)),
-                (Tone::Bad, say!(locale, "loss-share", count = loss.count, sent = self.sent(key, loss))),
+                (Tone::Bad, say!(locale, "loss-share", count = loss.sent.count, sent = self.sent(key, loss))),
                 (Tone::Plain, cause_name(key.failure.cause(), locale)),
                 (Tone::Plain, self.description(key, loss)),
             ]);
@@ -311,32 +350,15 @@ impl<'a> Losses<'a> {
         behind_proxy.map_or(&key.culprit(self.run).service, |service| &service.name)
     }
 
-    /// `during the update of web from 30.006 s to 38.871 s`, `because of the crash of w1 at 30 s`.
-    fn reason(&self, reason: Reason) -> Option<String> {
-        let locale = self.locale;
-
-        let recording = self.run.recording;
-        match reason {
-            Reason::Start => None,
-            Reason::Memory(shortage) => Some(shortage.because(recording, locale)),
-            Reason::Need(_, service) => {
-                Some(say!(locale, "loss-need", service = recording.census.service_name(service)))
-            }
-            Reason::Update(index) => {
-                let ServiceUpdate { service, began, ended, .. } = &self.updates[index];
-                let name = recording.census.service_name(*service);
-                let until = ended.map(|ended| locale.exact_time(ended));
-                Some(say!(locale, "loss-during-update", name, began = locale.exact_time(*began), until))
-            }
-            Reason::Origin(id) => {
-                let record = recording.fact(id)?;
-                if let Fact::Command { command, line, .. } = &record.fact {
-                    let names = recording.census.names();
-                    return Some(reason_of_command(line, *command, names, record.time, locale));
-                }
-                self.faults.find(id).map(|group| reason_of_fault(&group.noun, group.time, locale))
-            }
-        }
+    /// The requests of one source that a reason has cost, or those of all. Calls are not added to the requests of users.
+    fn sent_in(&self, reason: Reason, of: Option<TrafficId>) -> SentIn {
+        let own = self
+            .by_key
+            .iter()
+            .filter(|(key, _)| key.reason == reason && of.is_none_or(|of| of == key.traffic));
+        let (calls, others): (Vec<_>, Vec<_>) = own.partition(|(key, _)| is_call(key.traffic, self.run));
+        let counted = if others.is_empty() { calls } else { others };
+        counted.into_iter().fold(SentIn::default(), |all, (_, loss)| all.join(&loss.sent))
     }
 }
 
@@ -353,7 +375,7 @@ impl LostRequests {
 
     fn add(&mut self, record: &FactRecord, failed: &RequestsFailed) {
         self.last = record.id;
-        self.count += failed.count;
+        self.sent.add(failed);
         self.first_sent = self.first_sent.min(failed.first_sent);
         self.last_sent = self.last_sent.max(failed.last_sent);
         self.tasks.extend(failed.task);
@@ -365,44 +387,7 @@ impl LostRequests {
     }
 }
 
-fn reason(
-    record: &FactRecord,
-    failed: &RequestsFailed,
-    standing: Option<StandingCause>,
-    updates: &[ServiceUpdate],
-    run: &Run<'_>,
-) -> Reason {
-    let is_fault = |id| run.recording.fact(id).is_some_and(|cause| is_fault_cause(&cause.fact));
-    let behind_proxy = run.recording.proxy_failure(record.id).and_then(|at_proxy| at_proxy.service);
-    let service = behind_proxy.or_else(|| service_of(failed.via.unwrap_or(failed.traffic), run));
-    let leaves_access_alone = |id| {
-        let mut own = updates.iter().filter(|update| update.is_of(id));
-        own.any(|update| !changes_access_at(update.service, update.began, run.recording))
-    };
-    let is_innocent = |id| is_fault(id) || leaves_access_alone(id);
-    let standing = standing.filter(|_| !is_misconfigured(record, run));
-    let origin = standing.map(|cause| cause.origin).or_else(|| origin_of(run.recording, record.id));
-    let origin = origin.filter(|id| !(is_innocent(*id) && is_misconfigured(record, run)));
-    // The remaining tasks have more to do during an update.
-    let is_overload = matches!(failed.failure, Failure::TooSlow | Failure::QueueFull);
-    let overloads =
-        |update: &ServiceUpdate| is_overload && standing.is_none_or(|cause| cause.since >= update.began);
-    let is_to_blame =
-        |update: &ServiceUpdate| overloads(update) || origin.is_some_and(|origin| update.is_of(origin));
-    let concerns = |update: &ServiceUpdate| {
-        let lingers =
-            || update.precedes(behind_proxy, failed) && origin.is_some_and(|origin| update.is_of(origin));
-        update.concerns(service, failed) && is_to_blame(update) || lingers()
-    };
-    match updates.iter().position(concerns) {
-        Some(index) => Reason::Update(index),
-        None => origin.map_or(Reason::Start, Reason::Origin),
-    }
-}
-
-/// The service that a source sends to.
-fn service_of(traffic: TrafficId, run: &Run<'_>) -> Option<ServiceId> {
-    let name = &run.view.setup().traffic[traffic.index()].service;
-    let services = run.recording.census.services();
-    services.filter(|(_, service)| service.name == *name).map(|(id, _)| id).last()
+/// True for requests that programs send to answer others.
+pub(crate) fn is_call(source: TrafficId, run: &Run<'_>) -> bool {
+    run.view.setup().traffic[source.index()].load == Load::OnDemand
 }

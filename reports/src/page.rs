@@ -27,6 +27,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 use sim_core::internal::{FaultKind, Faults};
+use sim_core::model::setup::Load;
 use sim_core::model::{BackendEvent, Fact, FactRecord, FailureCause, HostId, ObjectId, ServiceId, TaskId};
 
 use self::facts::FactTable;
@@ -200,6 +201,7 @@ fn traffic(run: &Run<'_>, locale: Locale) -> Vec<Value> {
         let source = json!({
             "name": plan.name,
             "to": plan.service,
+            "is_call": plan.load == Load::OnDemand,
             "causes": causes.iter().map(|cause| symptom(*cause, locale)).collect::<Vec<_>>(),
             "seconds": seconds.collect::<Vec<_>>(),
         });

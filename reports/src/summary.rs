@@ -7,6 +7,7 @@ use sim_core::model::FactRecord;
 use sim_core::model::setup::{Setup, SwarmPart};
 
 pub use self::metrics::metrics_table;
+use crate::harms::append_harms;
 use crate::json::hash;
 use crate::locale::Locale;
 use crate::losses::{Remedy, losses_text};
@@ -70,6 +71,7 @@ pub fn report_in(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Local
             text.line(Tone::Plain, format!("  {line}"));
         }
     }
+    append_harms(&mut text, run.recording, None, locale);
     if !run.recording.tallies.is_empty() {
         text.section(&say!(locale, "report-traffic"));
         text.append(traffic_table(run.recording, locale));

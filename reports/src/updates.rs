@@ -1,6 +1,6 @@
 //! Intervals in which services were updated or rolled back.
 use sim_core::Recording;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{Fact, FactId, FactRecord, RequestsFailed, ServiceId, UpdateState};
 
 /// An update or a rollback.
@@ -15,15 +15,15 @@ pub(crate) struct ServiceUpdate {
 }
 
 impl ServiceUpdate {
-    /// True if all of these requests for the service were sent during the update.
-    pub(crate) fn concerns(&self, service: Option<ServiceId>, failed: &RequestsFailed) -> bool {
-        let before_the_end = self.ended.is_none_or(|ended| failed.last_sent <= ended);
+    /// True if all of these requests for the service were sent during the update, or at most `lag` after it.
+    pub(crate) fn concerns(
+        &self,
+        service: Option<ServiceId>,
+        failed: &RequestsFailed,
+        lag: SimDuration,
+    ) -> bool {
+        let before_the_end = self.ended.is_none_or(|ended| failed.last_sent <= ended + lag);
         Some(self.service) == service && self.began <= failed.first_sent && before_the_end
-    }
-
-    /// True if these requests for the service were sent after the update had begun. A proxy can lose them after its end.
-    pub(crate) fn precedes(&self, service: Option<ServiceId>, failed: &RequestsFailed) -> bool {
-        Some(self.service) == service && self.began <= failed.first_sent
     }
 
     /// The command that started it.

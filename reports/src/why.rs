@@ -15,6 +15,7 @@ mod needs;
 mod no_effect;
 mod obstacles;
 mod overlaps;
+mod present;
 mod quorum;
 mod reasons;
 mod roots;
@@ -32,15 +33,19 @@ use sim_core::Recording;
 use sim_core::internal::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{CommandId, ExplainRequest, Fact, FactRecord, HostId, NodeId, Subject, TaskState};
+use sim_core::model::{
+    BackendEvent, CommandId, ExplainRequest, Fact, FactRecord, HostId, NodeId, Subject, TaskState,
+};
 
 use self::history::{Entry, history, link_faults, task_failures};
 use self::reasons::{Reason, end_of_client, explains, reasons, updates_of};
 pub use self::subject::UnknownSubject;
 use crate::Run;
 use crate::backends::StaleBackends;
+use crate::blame::is_misconfigured;
+use crate::harms::append_harms;
 use crate::locale::Locale;
-use crate::losses::{Remedy, is_misconfigured, losses_text};
+use crate::losses::{Remedy, losses_text};
 use crate::say;
 
 use crate::story::Narrator;
@@ -105,7 +110,7 @@ pub fn why_in<'a>(run: &'a Run<'a>, name: &str, locale: Locale) -> Result<Answer
         (run.recording.recorded_after_log_fork(), run.recording.census.is_present(subject));
     let facts = run.recording.facts.iter().filter(|record| !(is_shown && elsewhere(record)));
     let facts: Vec<&FactRecord> = facts.filter(concerns).collect();
-    let narrator = Narrator::numbering_tasks(run.recording, run.view.setup(), locale);
+    let narrator = Narrator::numbering_tasks(run.recording, locale);
     let summary = summary::summary(subject, run, &narrator);
     let reasons = reasons(subject, &facts, run, &narrator);
     Ok(Answer {
@@ -225,12 +230,18 @@ impl<'a> Answer<'a> {
             text.section(&say!(locale, "report-losses"));
             text.append(lost);
         }
+        if let Subject::Service(service) = self.subject {
+            let name = self.recording().census.service_name(service);
+            append_harms(&mut text, self.recording(), Some(&name), locale);
+        }
         text.section(&say!(locale, "why-history"));
         self.history(&mut text);
         let has_cause =
             |last: &FactRecord| self.recording().causes(last.id).any(|cause| cause.fact != Fact::Start);
-        if let Some(last) =
-            self.facts.last().filter(|last| has_cause(last) && !is_misconfigured(last, self.run))
+        if let Some(last) = self
+            .told_facts()
+            .next_back()
+            .filter(|last| has_cause(last) && !is_misconfigured(last, self.run.recording))
         {
             text.section(&say!(locale, "why-causes"));
             chains::shortened(last, self.run, &self.narrator, &mut text);
@@ -317,11 +328,27 @@ impl<'a> Answer<'a> {
         })
     }
 
+    /// The facts without those that only say that a service was created, or that a load balancer has learned a backend.
+    fn told_facts(&self) -> impl DoubleEndedIterator<Item = &'a FactRecord> {
+        let is_routine = |fact: &Fact| match self.subject {
+            Subject::Service(_) => matches!(fact, Fact::ServiceCreated { .. }),
+            Subject::Node(_) | Subject::Host(_) => {
+                matches!(fact, Fact::Backends { event: BackendEvent::Added, .. })
+            }
+            Subject::Run
+            | Subject::Task(_)
+            | Subject::Network(_)
+            | Subject::Command(_)
+            | Subject::Traffic(_) => false,
+        };
+        self.facts.iter().copied().filter(move |record| !is_routine(&record.fact))
+    }
+
     /// The facts about the subject. Those of a service include the failures of its tasks, and those of a host the faults of
     /// its links.
     fn history(&self, text: &mut Text) {
         let locale = self.narrator.locale;
-        let mut facts = self.facts.clone();
+        let mut facts: Vec<&FactRecord> = self.told_facts().collect();
         if let Subject::Service(service) = self.subject {
             facts.extend(task_failures(service, self.recording()));
         }

@@ -10,7 +10,7 @@ mod needs;
 mod requests;
 mod tasks;
 
-pub(crate) use because::{reason_of_command, reason_of_fault};
+pub(crate) use because::{command_words, reason_of_command, reason_of_fault};
 pub(crate) use enumerate::Enumeration;
 pub(crate) use facts::{
     Age, Wording, describe, describe_naming, docker_message, is_mere_step, kind_of, task_kind,

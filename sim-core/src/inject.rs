@@ -15,9 +15,12 @@ use crate::protocol::{Effects, FullDisk};
 /// Applies one entry of the timeline.
 pub(crate) fn stimulate(cluster: &mut SimulatedCluster, entry: usize, effects: &mut Effects) {
     let setup = Arc::clone(&cluster.setup);
+    let (time, action) = &setup.timeline[entry];
+    if matches!(action, Action::Omitted) {
+        return;
+    }
     cluster.end_quiet(effects.now());
     effects.set_cause(FactId::START);
-    let (time, action) = &setup.timeline[entry];
     cluster.awaited.remove(&(*time, entry as u32));
     match action {
         Action::Commands { host, commands } => {
@@ -39,11 +42,13 @@ pub(crate) fn stimulate(cluster: &mut SimulatedCluster, entry: usize, effects: &
                 time: *time,
                 kind: Arc::clone(kind),
                 ends,
+                entry: Some(entry),
                 released: released.clone(),
             });
             apply_fault(cluster, kind, id, ends, effects);
             cluster.capture_links(kind, effects);
         }
+        Action::Omitted => {}
         Action::Note(text) => record_note(text, effects),
         Action::Traffic(traffic) => cluster.begin_traffic(*traffic, effects),
     }

@@ -7,6 +7,8 @@ pub use crate::compat::faults::plain_fault;
 pub use crate::compat::notes::{end_stimulus, fault_of, fault_stimulus, note_stimulus};
 pub use crate::compat::setup::{end_in, fault_in, secure_extensions};
 pub use crate::kernel::decimal::decimal;
+pub use crate::metrics::conditions::Conditions;
+pub use crate::metrics::counterfactual::Counterfactual;
 pub use crate::model::calendar::timestamp;
 pub use crate::model::command::created::created_services;
 pub use crate::model::csv::{QuoteError, csv_fields};
@@ -14,6 +16,7 @@ pub use crate::model::event::{AppliedFault, Event, EventRecord, FaultLog};
 pub use crate::model::fault_kind::FaultKind;
 pub use crate::model::input::{CommandOptions, ImageBehaviour, RunInput};
 pub use crate::model::reserved::{escape_options, user_options};
+pub use crate::record::counterfactuals::Omission;
 pub use crate::record::events::{Events, Faults};
 pub use crate::record::quotations::quoting_facts;
 pub use crate::record::restart_loops::{

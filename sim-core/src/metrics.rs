@@ -7,6 +7,8 @@
 //!
 //! [`View::store`]: crate::View::store
 mod availability;
+pub(crate) mod conditions;
+pub(crate) mod counterfactual;
 mod data;
 pub mod keys;
 mod leader_changes;
@@ -184,9 +186,9 @@ impl<'a> MetricContext<'a> {
         self.objects.faults.get(self.origins.nearest_fault(fact)?)
     }
 
-    /// The fault that did the damage, if this one is a repair.
-    fn damage(&self, fault: &'a AppliedFault) -> Option<&'a AppliedFault> {
-        self.objects.faults.damage(fault)
+    /// The fault to blame for an event that leads back to this fault or repair.
+    fn blamed(&self, fault: &'a AppliedFault, event: FactId) -> Option<&'a AppliedFault> {
+        conditions::Conditions::before(event, self.objects).blamed(fault)
     }
 }
 

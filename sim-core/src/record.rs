@@ -2,6 +2,7 @@
 //!
 //! A run with ten thousand tasks has a million facts, and most tests need none of them. Reports that print
 //! facts or follow causes must request them before the run.
+pub(crate) mod counterfactuals;
 pub(crate) mod events;
 mod forgetting;
 mod networks;
@@ -194,6 +195,7 @@ impl Recorder {
         objects.allocated_networks = self.networks.allocated;
         objects.extended_facts = self.extended_facts;
         objects.repetitions = self.repetitions;
+        objects.setup = Some(std::sync::Arc::clone(&view.input().released));
         Recording {
             facts: self.facts,
             specs: self.specs,

@@ -1,10 +1,11 @@
-//! Tries the advice against failed requests, each change in a run of its own.
+//! The further runs about failed requests: without their causes, and with each piece of advice.
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
+use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
 use reports::{LossCounts, Remedy, Run, ScenarioInfo};
 use scenarios::Scenario;
 use scenarios::advice::{self, Trial};
+use scenarios::internal::Fork;
 use scenarios::runner::RunOutcome;
 
 use crate::{parallel, progress};
@@ -17,7 +18,11 @@ pub(crate) fn remedies(scenario: &Scenario, outcome: &RunOutcome) -> Vec<Remedy>
         return remedies;
     }
     advice::search(scenario, outcome, |trials| {
-        let measured = run_all(trials);
+        let measured = run_all(
+            trials.iter().collect(),
+            "{bar:40} {pos} of {len} changes tried against failed requests",
+            remedy,
+        );
         let lost = measured.iter().map(|remedy| Some(remedy.as_ref()?.losses.total())).collect();
         remedies.extend(measured.into_iter().flatten());
         lost
@@ -25,26 +30,38 @@ pub(crate) fn remedies(scenario: &Scenario, outcome: &RunOutcome) -> Vec<Remedy>
     remedies
 }
 
-/// Runs trials in parallel. Those that do not count are None.
-fn run_all(trials: &[Trial]) -> Vec<Option<Remedy>> {
-    if trials.is_empty() {
+/// Adds the runs that check the causes of failed requests, outages and lost data.
+pub(crate) fn check_causes(scenario: &Scenario, outcome: &mut RunOutcome) {
+    advice::internal::check_causes(scenario, outcome, |forks| {
+        run_all(forks, "{bar:40} {pos} of {len} runs that check causes", Fork::run)
+            .into_iter()
+            .flatten()
+            .collect()
+    });
+}
+
+fn remedy(trial: &Trial) -> Option<Remedy> {
+    Some(Remedy {
+        with: trial.with.clone(),
+        with_service: trial.with_service(),
+        service: trial.service.clone(),
+        changes: trial.changes,
+        losses: losses(&trial.run()?),
+    })
+}
+
+/// Makes further runs in parallel. One that trips an assertion of the simulator does not count.
+fn run_all<T: Send, R: Send>(all: Vec<T>, template: &str, run: fn(T) -> Option<R>) -> Vec<Option<R>> {
+    if all.is_empty() {
         return Vec::new();
     }
-    let bar =
-        progress::bar(trials.len() as u64, "{bar:40} {pos} of {len} changes tried against failed requests");
-    let run = |trial: &Trial| {
-        // If a change trips an assertion of the simulator, it is not advised.
-        let outcome = catch_unwind(AssertUnwindSafe(|| trial.run())).ok().flatten();
+    let bar = progress::bar(all.len() as u64, template);
+    let run = |one: T| {
+        let result = catch_unwind(AssertUnwindSafe(|| run(one))).ok().flatten();
         bar.inc(1);
-        Some(Remedy {
-            with: trial.with.clone(),
-            with_service: trial.with_service(),
-            service: trial.service.clone(),
-            changes: trial.changes,
-            losses: losses(&outcome?),
-        })
+        result
     };
-    parallel::run(None, &bar, || trials.par_iter().with_max_len(1).map(run).collect())
+    parallel::run(None, &bar, || all.into_par_iter().with_max_len(1).map(run).collect())
 }
 
 fn losses(outcome: &RunOutcome) -> LossCounts {

@@ -3,6 +3,7 @@
 mod action;
 mod also_kubernetes;
 mod audit;
+mod causes;
 mod common;
 mod crash_loops;
 mod data;

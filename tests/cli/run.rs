@@ -321,7 +321,7 @@ fn of_two_swarms_the_one_that_the_tables_show_counts_everywhere() {
     let ran = run(&folder, &["run", "meet.yaml"]);
     let (_, report) = ran.stdout.split_once("\nAt the end\n").expect("there are tables");
     let why = run(&folder, &["why", "meet.yaml", "web"]);
-    let (why, _) = why.stdout.split_once("\nCauses of").expect("it ends with causes");
+    let why = why.stdout;
     let (report, _hashes) = report.split_once("\ntrace ").expect("it ends with hashes");
     expect_file!["../testdata/swarms-that-meet.txt"].assert_eq(&format!("{report}\n\n{why}"));
 }

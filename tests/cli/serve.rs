@@ -83,7 +83,9 @@ fn a_client_creates_a_service_that_survives_a_crash() {
     assert_eq!(again.code, 0, "{}", again.stderr);
     assert!(again.stdout.contains("worker-2 is Down"));
     // Both say why a task got its node, which a session only learns by repeating that part of its run.
-    let reasons = |answer: String| answer.split("\n\n").nth(1).expect("it has sections").to_owned();
+    let reasons = |answer: String| {
+        answer.split("\n\n").find(|part| part.starts_with("Why\n")).expect("it has sections").to_owned()
+    };
     let live = reasons(served.ctl("why the new web.5").stdout);
     assert_eq!(live, reasons(finish(command(&served.folder, &["why", "session.yaml", "web.5"])).stdout));
     assert!(live.contains(": tied with manager-1"), "{live}");

@@ -115,6 +115,23 @@ fn other_providers_give_no_status() {
 }
 
 #[test]
+fn a_value_in_the_name_of_a_label_is_hidden() {
+    for label in [
+        "traefik.http.routers.b.rule: Header(`Key`,`SECRET`)",
+        "traefic.http.middlewares.m.basicauth.users:a:secret",
+    ] {
+        let folder = saved("value-in-name", &format!("{STACK}        - '{label}'\n"));
+        for format in ["text", "json", "markdown", "sarif"] {
+            let said = run(&folder, &["plan", "-c", "stack.yml", "--details", "--format", format]).stdout;
+            assert!(
+                said.contains("hidden") && !said.contains("SECRET") && !said.contains(":secret"),
+                "{said}"
+            );
+        }
+    }
+}
+
+#[test]
 fn broken_labels_and_a_missing_socket_are_told() {
     let using = |name: &str| format!("routers.w.middlewares={name}");
     let with = |name: &str| stack(&[], &["middlewares.c.compress=true", &using(name)]);

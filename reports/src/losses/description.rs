@@ -2,8 +2,9 @@
 use sim_core::model::Failure;
 use sim_core::model::setup::Origin;
 
-use super::scene::{LossContext, lacks_port, without_common_network};
-use super::{Key, Losses, LostRequests, Reason};
+use super::scene::LossContext;
+use super::{Key, Losses, LostRequests};
+use crate::blame::{lacks_port, without_common_network};
 use crate::changes::changes_ports_at;
 use crate::failure_details::failure_detail;
 use crate::updates::ServiceUpdate;
@@ -48,7 +49,7 @@ impl Losses<'_> {
             return overlap.unwrap_or_else(|| failure_detail(detail, &nodes, &tasks, locale));
         }
         match key.failure {
-            Failure::PortClosed if lacks_port(source, loss.first_sent, self.run) => {
+            Failure::PortClosed if lacks_port(source, loss.first_sent, self.run.recording) => {
                 say!(locale, "loss-not-published", service = self.service(key))
             }
             Failure::PortClosed if context.lacks_ingress() => {
@@ -94,7 +95,7 @@ impl Losses<'_> {
             Failure::QueueFull => say!(locale, "loss-queue-full", tasks) + &self.port_change_note(key),
             Failure::EntrySilent => say!(locale, "loss-entry-silent", nodes, entries),
             Failure::NoEntry => say!(locale, "failure-no-entry"),
-            Failure::NoName => match without_common_network(source, loss.first_sent, self.run) {
+            Failure::NoName => match without_common_network(source, loss.first_sent, self.run.recording) {
                 Some([client, service]) => say!(locale, "loss-no-common-network", client, service),
                 None => say!(locale, "loss-no-name") + &self.health_check_note(key, loss),
             },
@@ -111,7 +112,7 @@ impl Losses<'_> {
 
     /// Why few tasks got all requests, if the update changed the ports: the routing mesh then prefers the new tasks.
     fn port_change_note(&self, key: &Key) -> String {
-        let Reason::Update(index) = key.reason else { return String::new() };
+        let Some(index) = key.reason.update else { return String::new() };
         let ServiceUpdate { service, began, .. } = self.updates[index];
         let is_outside = matches!(key.culprit(self.run).origin, Origin::Outside { .. });
         let changes_ports = is_outside && changes_ports_at(service, began, self.run.recording);

@@ -1,17 +1,16 @@
 //! What would have prevented lost requests, measured in further runs of the scenario.
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::internal::{FaultKind, Faults};
+use sim_core::internal::{AppliedFault, FaultKind, Faults};
 use sim_core::kernel::SimTime;
-use sim_core::model::setup::Load;
-use sim_core::model::{CommandId, ContainerEvent, Fact, FailureCause, ObjectId, TaskState, TrafficId};
+use sim_core::model::{ContainerEvent, Fact, FailureCause, ObjectId, TaskState, TrafficId};
 
-use super::{Key, Losses, Reason, WritableMount};
+use super::{Key, Losses, Reason, WritableMount, is_call};
 use crate::Run;
-use crate::causes::{Shortage, ends_container};
+use crate::blame::{Blames, SentIn};
+use crate::causes::ends_container;
 use crate::impact::Impact;
 use crate::locale::Locale;
 use crate::say;
@@ -43,39 +42,20 @@ struct Advice<'r> {
     saving: Saving,
 }
 
-/// Numbers of lost requests by what led to them. They can be compared between runs of one scenario.
+/// Numbers of lost requests by their source and the second in which they were sent. They can be compared between runs of one scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LossCounts {
-    counts: Vec<LossCount>,
+    counts: BTreeMap<(TrafficId, u64), u64>,
+    /// The same for each command or fault that they are blamed on, by its time.
+    blamed: BTreeMap<SimTime, BTreeMap<(TrafficId, u64), u64>>,
     /// The number of faults that close a port.
     blocks: usize,
     /// The times of faults of hosts, each with the services that had a container there.
     struck: BTreeSet<(SimTime, String)>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct LossCount {
-    occasion: Occasion,
-    traffic: TrafficId,
-    count: u64,
-}
-
-/// What led to losses, in terms that are the same in each run of a scenario.
-#[derive(Clone, Debug, PartialEq, Eq)]
-enum Occasion {
-    /// An update of a service, and the command that started it.
-    Update(String, Option<CommandId>),
-    Command(CommandId),
-    /// A group of faults: their time, and the first of them.
-    Fault(SimTime, Arc<FaultKind>),
-    Memory(Shortage),
-    Start,
-}
-
-impl Occasion {
-    fn is_closed_port(&self) -> bool {
-        matches!(self, Occasion::Fault(_, fault) if matches!(**fault, FaultKind::Block { .. } | FaultKind::BlockPackets(_)))
-    }
+fn closes_port(fault: &AppliedFault) -> bool {
+    matches!(*fault.kind, FaultKind::Block { .. } | FaultKind::BlockPackets(_))
 }
 
 /// The times of faults of hosts, each with the services that had a container there; and those of killed tasks.
@@ -108,19 +88,30 @@ fn struck_services(recording: &Recording) -> BTreeSet<(SimTime, String)> {
     struck
 }
 
-/// The requests that one reason cost without and with a change.
+/// The failures among the requests that were sent in the seconds of one reason, whatever they are blamed on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Saving {
     /// The number without the change.
     without: u64,
-    /// The number with the change. It includes requests that are then lost for another reason.
+    /// The number with it.
     with: u64,
+    /// How many more requests fail with it in the other seconds.
+    added: u64,
+    /// The number that is blamed on the reason.
+    blamed: u64,
+    /// The number that is blamed on its entry with the change. Saving the requests of another reason does not lower it.
+    still_blamed: u64,
 }
 
 impl Saving {
+    /// How many of the blamed requests are not made up for.
+    fn left(self) -> u64 {
+        (self.blamed + self.with + self.added).saturating_sub(self.without).max(self.still_blamed)
+    }
+
     /// The impact with the change, and without it.
     fn impacts(self) -> (Impact, Impact) {
-        (Impact::of_requests(self.with), Impact::of_requests(self.without))
+        (Impact::of_requests(self.left()), Impact::of_requests(self.blamed))
     }
 }
 
@@ -129,20 +120,24 @@ impl LossCounts {
     /// only those that failed because of them count.
     #[must_use]
     pub fn of(run: &Run<'_>) -> Self {
-        let losses = Losses::collect(run, Locale::ENGLISH);
-        let sources = &run.view.setup().traffic;
-        let is_call = |key: &Key| sources[key.traffic.index()].load == Load::OnDemand;
-        let from_users = losses.by_key.iter().filter(|(key, _)| !is_call(key));
-        let counts = from_users.map(|(key, loss)| LossCount {
-            occasion: losses.occasion(key.reason),
-            traffic: key.traffic,
-            count: loss.count,
-        });
-        let faults = run.recording.census.faults().all().iter();
-        let blocks = faults
-            .filter(|fault| matches!(*fault.kind, FaultKind::Block { .. } | FaultKind::BlockPackets(_)))
-            .count();
-        LossCounts { counts: counts.collect(), blocks, struck: struck_services(run.recording) }
+        let mut counts = BTreeMap::new();
+        for (index, tally) in run.recording.tallies.iter().enumerate() {
+            let source = TrafficId::from_index(index);
+            let seconds = tally.seconds().filter(|(_, counts)| counts.failed() > 0 && !is_call(source, run));
+            counts
+                .extend(seconds.map(|(at, own)| ((source, at.since(SimTime::ZERO).as_secs()), own.failed())));
+        }
+        let blocks = run.recording.census.faults().all().iter().filter(|fault| closes_port(fault)).count();
+        let (blames, mut blamed) = (Blames::of(run.recording), BTreeMap::<_, BTreeMap<_, u64>>::new());
+        for record in &run.recording.facts {
+            if let Fact::RequestsFailed(failed) = &record.fact
+                && let Some(entry) = blames.of_requests(record.id).entry.and_then(|id| run.recording.fact(id))
+            {
+                let second = (failed.traffic, failed.first_sent.since(SimTime::ZERO).as_secs());
+                *blamed.entry(entry.time).or_default().entry(second).or_default() += failed.count;
+            }
+        }
+        LossCounts { counts, blamed, blocks, struck: struck_services(run.recording) }
     }
 
     /// True if nothing was lost.
@@ -154,61 +149,41 @@ impl LossCounts {
     /// The number of all lost requests.
     #[must_use]
     pub fn total(&self) -> u64 {
-        self.counts.iter().map(|entry| entry.count).sum()
+        self.counts.values().sum()
     }
 
     /// True if a change avoids the losses of a fault only because its tasks happen to be elsewhere: it leaves closed ports
     /// closed, or the hosts that fail no longer have a task of the service.
-    fn is_accidental(&self, remedy: &Remedy, occasion: &Occasion) -> bool {
-        let Occasion::Fault(time, _) = occasion else { return false };
-        let struck = (*time, remedy.service.clone());
-        occasion.is_closed_port() && remedy.losses.blocks == self.blocks
-            || !occasion.is_closed_port()
-                && self.struck.contains(&struck)
-                && !remedy.losses.struck.contains(&struck)
-    }
-
-    /// What a change saves of the losses on one occasion, of all sources or one.
-    fn saving(&self, changed: &LossCounts, occasion: &Occasion, of: Option<TrafficId>) -> Saving {
-        let (without, others_without) = self.count(occasion, of);
-        let (with, others_with) = changed.count(occasion, of);
-        Saving { without, with: with + others_with.saturating_sub(others_without) }
-    }
-
-    /// The losses on one occasion, and on all others.
-    fn count(&self, wanted: &Occasion, of: Option<TrafficId>) -> (u64, u64) {
-        let (mut here, mut elsewhere) = (0, 0);
-        for LossCount { occasion, traffic, count } in &self.counts {
-            if of.is_none_or(|of| of == *traffic) {
-                *if occasion == wanted { &mut here } else { &mut elsewhere } += count;
-            }
+    fn is_accidental(&self, remedy: &Remedy, fault: &AppliedFault) -> bool {
+        let struck = (fault.time, remedy.service.clone());
+        match closes_port(fault) {
+            true => remedy.losses.blocks == self.blocks,
+            false => self.struck.contains(&struck) && !remedy.losses.struck.contains(&struck),
         }
-        (here, elsewhere)
+    }
+
+    /// What a change saves of the requests that are blamed on the entry of a time, and what it costs their source, or all
+    /// sources, at other times.
+    fn saving(
+        &self,
+        changed: &LossCounts,
+        entry: Option<SimTime>,
+        sent: &SentIn,
+        of: Option<TrafficId>,
+    ) -> Saving {
+        let count = |losses: &LossCounts, is_then: bool| -> u64 {
+            let is_counted =
+                |second: &(TrafficId, u64)| of.is_none_or(|of| of == second.0) && sent.has(second) == is_then;
+            losses.counts.iter().filter(|(second, _)| is_counted(second)).map(|(_, count)| count).sum()
+        };
+        let (without, added) = (count(self, true), count(changed, false).saturating_sub(count(self, false)));
+        let still = entry.and_then(|entry| changed.blamed.get(&entry)).into_iter().flatten();
+        let still_blamed = still.filter(|(second, _)| sent.has(second)).map(|(_, count)| count).sum();
+        Saving { without, with: count(changed, true), added, blamed: sent.count.min(without), still_blamed }
     }
 }
 
 impl Losses<'_> {
-    fn occasion(&self, reason: Reason) -> Occasion {
-        let recording = self.run.recording;
-        let command_of = |id| {
-            let Fact::Command { command, .. } = recording.fact(id)?.fact else { return None };
-            Some(command)
-        };
-        match reason {
-            Reason::Start => Occasion::Start,
-            Reason::Update(index) => {
-                let update = &self.updates[index];
-                let name = recording.census.service_name(update.service);
-                Occasion::Update(name, update.first_command().and_then(command_of))
-            }
-            Reason::Origin(id) | Reason::Need(id, _) => match recording.census.faults().get(id) {
-                Some(fault) => Occasion::Fault(fault.time, Arc::clone(&fault.kind)),
-                None => command_of(id).map_or(Occasion::Start, Occasion::Command),
-            },
-            Reason::Memory(shortage) => Occasion::Memory(shortage),
-        }
-    }
-
     /// What prevents the losses of one reason: for all sources together, or else for each of them.
     fn advice<'r>(&self, reason: Reason, of: Option<TrafficId>, remedies: &'r [Remedy]) -> Vec<Advice<'r>> {
         if remedies.is_empty() {
@@ -218,7 +193,7 @@ impl Losses<'_> {
         let for_all = self.advice_for(reason, of, remedies, &counts);
         let lost = self.by_key.iter().filter(|(key, _)| key.reason == reason && key.via.is_none());
         let sources: BTreeSet<TrafficId> = lost.map(|(key, _)| key.traffic).collect();
-        if of.is_some() || sources.len() < 2 || for_all.first().is_some_and(|best| best.saving.with == 0) {
+        if of.is_some() || sources.len() < 2 || for_all.first().is_some_and(|best| best.saving.left() == 0) {
             return for_all;
         }
         let for_each =
@@ -234,23 +209,29 @@ impl Losses<'_> {
         remedies: &'r [Remedy],
         counts: &LossCounts,
     ) -> Vec<Advice<'r>> {
-        let occasion = self.occasion(reason);
-        let saving = |remedy: &'r Remedy| (remedy, counts.saving(&remedy.losses, &occasion, source));
-        let all: Vec<(&Remedy, Saving)> =
-            remedies.iter().filter(|remedy| !counts.is_accidental(remedy, &occasion)).map(saving).collect();
+        let fault = reason.blame.entry.and_then(|entry| self.run.recording.census.faults().get(entry));
+        let sent = self.sent_in(reason, source);
+        let entry =
+            reason.blame.entry.and_then(|entry| self.run.recording.fact(entry)).map(|entry| entry.time);
+        let saving = |remedy: &'r Remedy| (remedy, counts.saving(&remedy.losses, entry, &sent, source));
+        let all: Vec<(&Remedy, Saving)> = remedies
+            .iter()
+            .filter(|remedy| !fault.is_some_and(|fault| counts.is_accidental(remedy, fault)))
+            .map(saving)
+            .collect();
         let is_needed = |(remedy, saving): &&(&Remedy, Saving)| {
             let mut smaller = all.iter().filter(|(other, _)| other.changes < remedy.changes);
             let (after, before) = saving.impacts();
             after.helps(before) && !smaller.any(|(_, other)| other.impacts().0.can_replace(after, before))
         };
         let mut found: Vec<&(&Remedy, Saving)> = all.iter().filter(is_needed).collect();
-        found.sort_by_key(|(_, saving)| saving.with);
-        if let Some((best, Saving { with: 0, .. })) = found.first() {
+        found.sort_by_key(|(_, saving)| saving.with + saving.added);
+        if let Some((best, _)) = found.first().filter(|(_, saving)| saving.left() == 0) {
             // What saves only a part is still worth a line if it is simpler.
             let most = best.changes;
-            found.retain(|(remedy, saving)| saving.with == 0 || remedy.changes < most);
+            found.retain(|(remedy, saving)| saving.left() == 0 || remedy.changes < most);
         }
-        if occasion.is_closed_port() {
+        if fault.is_some_and(closes_port) {
             // Opening the ports comes before whatever else is then worth doing.
             found.sort_by_key(|(remedy, _)| remedy.changes);
         }
@@ -284,17 +265,18 @@ impl Losses<'_> {
     ) {
         let advice = self.advice(reason, of, remedies);
         for one_source in advice.chunk_by(|left, right| left.source == right.source) {
-            for Advice { source, with, saving: Saving { without, with: left } } in
+            for Advice { source, with, saving: Saving { without, with: left, added, .. } } in
                 one_source.iter().take(SHOWN_MAX)
             {
                 let name =
                     source.filter(|_| of.is_none()).map(|id| self.run.recording.census.names().traffic(id));
                 let name = name.map_or_else(String::new, |name| format!("\"{name}\": "));
-                let line = format!("    {name}{}", say!(self.locale, "loss-avoidable", with, left, without));
+                let line =
+                    format!("    {name}{}", say!(self.locale, "loss-avoidable", with, left, without, added));
                 text.line(Tone::Good, line);
             }
         }
-        if !remedies.is_empty() && advice.iter().all(|advice| advice.saving.with > 0) {
+        if !remedies.is_empty() && advice.iter().all(|advice| advice.saving.left() > 0) {
             for note in self.withheld_advice(reason) {
                 text.line(Tone::Faint, format!("    {note}"));
             }
@@ -304,11 +286,8 @@ impl Losses<'_> {
     /// A note for each service with data whose requests failed in an update or a fault, where another task might have
     /// answered them.
     fn withheld_advice(&self, reason: Reason) -> BTreeSet<String> {
-        let applies = match reason {
-            Reason::Update(_) => true,
-            Reason::Origin(id) => self.faults.find(id).is_some(),
-            Reason::Need(..) | Reason::Memory(_) | Reason::Start => false,
-        };
+        let applies =
+            reason.update.is_some() || reason.blame.entry.is_some_and(|id| self.faults.find(id).is_some());
         let mut notes = BTreeSet::new();
         for (key, loss) in self.by_key.iter().filter(|(key, _)| applies && key.reason == reason) {
             let service = self.service(key);
@@ -340,11 +319,12 @@ pub(crate) fn remedies_json(run: &Run<'_>, remedies: &[Remedy]) -> Vec<Value> {
     let names = run.recording.census.names();
     let object = |reason: Reason, advice: &Advice<'_>| {
         json!({
-            "because": losses.reason(reason),
+            "because": losses.heading(reason),
             "source": advice.source.map(|source| names.traffic(source)),
             "with": advice.with,
             "lost": advice.saving.with,
             "instead_of": advice.saving.without,
+            "added": advice.saving.added,
         })
     };
     let mut found = Vec::new();

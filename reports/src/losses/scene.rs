@@ -1,15 +1,11 @@
 //! The circumstances of lost requests: the service and its clients as configured at that time.
-use sim_core::kernel::SimTime;
-use sim_core::model::setup::{Origin, Setup, Traffic, image_name};
-use sim_core::model::{
-    ContainerEvent, EndpointMode, Fact, FactRecord, Failure, FailureDetail, HostId, ObjectId, PortConfig,
-    ServiceSpec, TaskSpec,
-};
+use sim_core::model::setup::Traffic;
+use sim_core::model::{ContainerEvent, EndpointMode, Fact, FailureDetail};
 use sim_core::record::Existence;
 
 use super::{Key, LostRequests};
 use crate::Run;
-use crate::causes::NewIngress;
+use crate::blame::{NewIngress, has_check};
 use crate::locale::Locale;
 use crate::say;
 
@@ -89,57 +85,4 @@ impl<'a> LossContext<'a> {
             && happened(ContainerEvent::Started)
             && !happened(ContainerEvent::Healthy)
     }
-}
-
-/// True if a task has a health check, from its service or from its image.
-pub(crate) fn has_check(spec: &TaskSpec, setup: &Setup) -> bool {
-    let host = setup.hosts.ids().next().unwrap_or(HostId(0));
-    let image = setup.images.profile(&spec.container.image, host).health.check.as_ref();
-    let test = spec.container.health.as_ref().map(|health| &health.test).filter(|test| !test.is_empty());
-    let test = test.or(image.map(|health| &health.test));
-    test.and_then(|test| test.first()).is_some_and(|kind| kind != "NONE")
-}
-
-/// True if the tasks of a service send the requests of a source.
-pub(crate) fn is_client(spec: &ServiceSpec, source: &Traffic) -> bool {
-    let used = &spec.task.container.image;
-    match &source.origin {
-        Origin::Outside { .. } => false,
-        Origin::Tasks { service } => spec.annotations.name == *service,
-        Origin::Calls { image } => used == image || image_name(used) == image,
-    }
-}
-
-/// The service of the clients of a source and the target service, if they shared no network at a time.
-pub(super) fn without_common_network<'a>(
-    source: &Traffic,
-    time: SimTime,
-    run: &Run<'a>,
-) -> Option<[&'a str; 2]> {
-    let client = run.recording.specs.present(time).find(|spec| is_client(spec, source))?;
-    let Existence::Present(service) = run.recording.specs.at(&source.service, time) else { return None };
-    let (asking, asked) = (&client.task.networks, &service.task.networks);
-    let is_shared = asked.iter().any(|own| asking.iter().any(|other| other.network == own.network));
-    (!is_shared).then_some([&client.annotations.name, &service.annotations.name])
-}
-
-/// True if a source outside the swarm sends to a port that the service did not publish at a time.
-pub(super) fn lacks_port(source: &Traffic, time: SimTime, run: &Run<'_>) -> bool {
-    let Existence::Present(spec) = run.recording.specs.at(&source.service, time) else { return false };
-    // The swarm chooses a port for zero.
-    let may_be = |port: &PortConfig| port.published_port == source.port || port.published_port == 0;
-    let mut ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
-    let is_published = ports.any(|port| port.protocol == source.protocol && may_be(port));
-    matches!(source.origin, Origin::Outside { .. }) && !is_published
-}
-
-/// True if requests failed because their clients share no network with the service, or use a port that it does not
-/// publish. No fault causes that.
-pub(crate) fn is_misconfigured(record: &FactRecord, run: &Run<'_>) -> bool {
-    let Fact::RequestsFailed(failed) = &record.fact else { return false };
-    let source = &run.view.setup().traffic[failed.via.unwrap_or(failed.traffic).index()];
-    let is_apart = || without_common_network(source, failed.first_sent, run).is_some();
-    let is_unpublished = || lacks_port(source, failed.first_sent, run);
-    failed.failure == Failure::NoName && is_apart()
-        || failed.failure == Failure::PortClosed && failed.detail().is_none() && is_unpublished()
 }

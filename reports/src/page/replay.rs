@@ -9,7 +9,7 @@ use sim_core::metrics::keys;
 use sim_core::model::setup::{Start, SwarmPart};
 use sim_core::model::{
     Fact, FactRecord, HostId, NodeId, ObjectId, Place, RaftRole, ServiceId, ServiceMode, ServiceSpec,
-    Subject, TaskId, TaskState, UpdateState,
+    Subject, TaskId, TaskState, TrafficId, UpdateState,
 };
 use sim_core::record::Existence;
 
@@ -25,6 +25,7 @@ use super::{Indices, PageView};
 use crate::Run;
 use crate::changes::version_of;
 use crate::locale::Locale;
+use crate::losses::is_call;
 use crate::words::{forgotten, omitted};
 
 /// Everything that changes over time.
@@ -374,8 +375,9 @@ impl<'a> Replay<'a> {
     pub(super) fn summary(&self) -> Vec<String> {
         let services = self.services.iter().filter(|(_, service)| service.job.is_none());
         let shortages = services.map(|(id, service)| (service.name, shortage(*id, self.run.recording)));
-        let totals =
-            self.run.recording.tallies.iter().map(|tally| (tally.total().sent, tally.total().failed()));
+        let sources = self.run.recording.tallies.iter().enumerate();
+        let users = sources.filter(|(source, _)| !is_call(TrafficId::from_index(*source), self.run));
+        let totals = users.map(|(_, tally)| (tally.total().sent, tally.total().failed()));
         let requests = totals.fold((0, 0), |(sent, failed), source| (sent + source.0, failed + source.1));
         let data = self.data_troubles.iter().take(SERVICES_MAX).map(|(_, sentence)| sentence.clone());
         let lacks = forgotten(self.run.recording, self.locale).into_iter();

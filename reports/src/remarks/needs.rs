@@ -2,6 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::Conditions;
 use sim_core::internal::{Event, EventRecord, FaultKind};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{
@@ -10,7 +11,6 @@ use sim_core::model::{
 
 use super::Remark;
 use super::series::{Merger, Series};
-use crate::causes::LinkFaults;
 use crate::deadlocks::Deadlocks;
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
@@ -101,20 +101,19 @@ fn obstacle(
         return Some(format!(", {}", reason_of_fault(&group.noun, group.time, locale)));
     }
     let provider = missing.provider.filter(|_| missing.reason == Absence::NotAnnounced)?;
-    let (objects, links) = (&recording.census, LinkFaults::of(recording, None));
+    let (objects, links) = (&recording.census, Conditions::at(series.since, &recording.census));
     let host = |task: TaskId| Some(objects.node(objects.task(task)?.node?)?.host);
     let own = host(missing.task)?;
     let providers = objects.tasks().filter(|(_, task)| task.service == Some(provider));
     let hosts: BTreeSet<_> = providers.filter_map(|(task, _)| host(task)).collect();
-    let record =
-        hosts.into_iter().flat_map(|other| links.between([own, other], series.since)).find(|fault| {
-            matches!(
-                *fault.kind,
-                FaultKind::Cut { .. }
-                    | FaultKind::GossipLoss { .. }
-                    | FaultKind::Block { port: SwarmPort::Gossip, .. }
-            )
-        })?;
+    let record = hosts.into_iter().flat_map(|other| links.between([own, other])).find(|fault| {
+        matches!(
+            *fault.kind,
+            FaultKind::Cut { .. }
+                | FaultKind::GossipLoss { .. }
+                | FaultKind::Block { port: SwarmPort::Gossip, .. }
+        )
+    })?;
     // Gossip can take a detour, so the fault need not be the cause.
     faults.find(record.id).map(|group| group.during(locale))
 }

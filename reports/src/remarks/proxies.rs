@@ -3,10 +3,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::traefik::{TraefikLabels, Version};
-use sim_core::internal::{Event, EventRecord};
+use sim_core::internal::{Event, EventRecord, Events};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ProxyFact, ProxyProblem, ServiceId, Subject, TaskId};
+use sim_core::proxy::Reviewer;
 
 use super::Remark;
 use crate::locale::Locale;
@@ -116,10 +117,19 @@ impl<'a> Told<'a> {
     fn unread_labels(&mut self, at: SimTime, proxy: TaskId, service: ServiceId) {
         let (own, name) = (proxy_name(proxy, self.objects), self.objects.service_name(service));
         let spec = |name| self.recording.specs.until(name, at).next_back();
-        let version = spec(&own).and_then(|spec| Version::of(&spec.task.container.image));
-        let Some((version, spec)) = version.zip(spec(&name)) else { return };
-        for (label, instead) in TraefikLabels::unread(&spec.annotations.labels, version) {
-            let (version, first) = (version.to_string(), Version::SWARM_LABELS.to_string());
+        let Some((container, spec)) = spec(&own).map(|own| &own.task.container).zip(spec(&name)) else {
+            return;
+        };
+        let setup = self.recording.setup().and_then(|setup| setup.extensions().proxy_of(&container.image));
+        if setup
+            .is_none_or(|setup| Reviewer::new(setup, container).settings().reads_swarm_labels != Some(false))
+        {
+            return;
+        }
+        for (label, instead) in TraefikLabels::unread(&spec.annotations.labels) {
+            // An image without a known version has the flags of Traefik 2.
+            let version = Version::of(&container.image).map_or("2".to_owned(), |version| version.to_string());
+            let first = Version::SWARM_LABELS.to_string();
             let text = say!(
                 self.locale,
                 "proxy-unread-label",

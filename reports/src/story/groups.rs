@@ -3,11 +3,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use sim_core::Recording;
+use sim_core::internal::{Event, EventRecord, Events};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
-    CommandId, Fact, FactId, FactRecord, Failure, HostId, NoEffect, NodeId, ObjectId, Place, ServiceId,
-    Subject, TaskId, TaskState, TrafficId,
+    CommandId, Fact, FactId, FactRecord, Failure, HostId, NeedFact, NeedReaction, NoEffect, NodeId, ObjectId,
+    Place, ServiceId, Subject, TaskId, TaskState, TrafficId,
 };
 
 use super::loops::{CrashLoops, is_end, latest_end};
@@ -102,18 +103,29 @@ impl StoryGroups {
         let mut story_groups = StoryGroups::default();
         let (merged, ever) = (merged_losses(recording), recording.ended.since(SimTime::ZERO));
         story_groups.explanations.reserve_exact(recording.facts.len());
+        let exits = exits_for_lack(recording);
         for record in &recording.facts {
             let mut explanation = story_groups.explanation_of(record, recording);
+            if let Fact::TaskState { task, to: TaskState::Running, .. } = record.fact
+                && exits.get(&task).is_some_and(|exit| *exit <= record.time)
+            {
+                // The managers only hear of the start after the program has given up.
+                story_groups.explanations.push(explanation);
+                continue;
+            }
             if let Fact::TaskCreated { task, .. } = record.fact
                 && let Some(named) = explanation
                 && let Some(end) = latest_end((task, record.id), named.fact, recording, replacements)
             {
                 explanation = recording.place(end).and_then(|place| story_groups.explanations[place]);
             }
-            if let Some(cause) = narrator.standing_cause(record.id) {
-                explanation = recording.place(cause.id).and_then(|place| story_groups.explanations[place]);
+            let correction = narrator.correction(record);
+            if let Some(cause) = correction {
+                explanation =
+                    cause.and_then(|cause| *story_groups.explanations.get(recording.place(cause.id)?)?);
             }
-            let own = explanation.filter(|found| !is_spontaneous(record, found.fact, recording));
+            let own = explanation
+                .filter(|found| correction.is_some() || !is_spontaneous(record, found.fact, recording));
             let task = if let Subject::Task(task) = record.fact.subject() { Some(task) } else { None };
             let group = match task.and_then(|task| loops.first(task)) {
                 Some(first) => story_groups.add_repetition(record, first, &recording.census),
@@ -308,6 +320,15 @@ fn unallocated(recording: &Recording) -> Vec<&FactRecord> {
     found.extend(fresh.into_iter().flatten().filter(|created| is_long(created, recording.ended)));
     found.sort_by_key(|created| created.id);
     found
+}
+
+/// When the program of each task has given up for lack of what it needs.
+fn exits_for_lack(recording: &Recording) -> BTreeMap<TaskId, SimTime> {
+    let exit = |record: EventRecord<'_>| {
+        let Event::Need(NeedFact::Missing(need)) = record.fact else { return None };
+        (need.reaction == NeedReaction::Exits).then_some((need.task, record.time))
+    };
+    recording.further_events().filter_map(exit).collect()
 }
 
 /// The first and the last time that a fact is about. Lost requests count when they were sent, as in the tallies, and not

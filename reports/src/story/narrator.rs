@@ -8,14 +8,14 @@ use sim_core::internal::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
-    Fact, FactId, FactRecord, Failure, FileKind, NoEffect, NodeId, ServiceId, ServiceMode, ServiceSpec,
-    Setup, Slot, Subject, TaskId,
+    Fact, FactId, FactRecord, Failure, FileKind, NoEffect, NodeId, ServiceId, ServiceMode, ServiceSpec, Slot,
+    Subject, TaskId,
 };
 use sim_core::record::Existence;
 
 use super::groups::{Group, GroupMember};
 use super::replacements::Replacements;
-use crate::causes::{StandingCause, standing_causes};
+use crate::blame::Blames;
 use crate::changes::changes_at;
 use crate::fault_groups::{FaultGroup, FaultIndex, Links};
 use crate::locale::Locale;
@@ -63,23 +63,19 @@ pub(crate) struct Narrator<'a> {
     pub(crate) tasks: TaskNames<'a>,
     /// True if tasks are called by their numbers. Otherwise they are old or new at the time of each fact.
     numbers_tasks: bool,
-    standing_causes: BTreeMap<FactId, StandingCause>,
+    blames: Blames,
     /// When each task was created.
     creations: OnceLock<BTreeMap<TaskId, SimTime>>,
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "most kinds are told by their phrase alone")]
 impl<'a> Narrator<'a> {
-    pub(crate) fn new(recording: &'a Recording, locale: Locale) -> Self {
-        Self::with_setup(recording, None, locale)
-    }
-
     /// A narrator for sentences that span several times, in which `old` and `new` would be ambiguous.
-    pub(crate) fn numbering_tasks(recording: &'a Recording, setup: &Setup, locale: Locale) -> Self {
-        Narrator { numbers_tasks: true, ..Self::with_setup(recording, Some(setup), locale) }
+    pub(crate) fn numbering_tasks(recording: &'a Recording, locale: Locale) -> Self {
+        Narrator { numbers_tasks: true, ..Self::new(recording, locale) }
     }
 
-    fn with_setup(recording: &'a Recording, setup: Option<&Setup>, locale: Locale) -> Self {
+    pub(crate) fn new(recording: &'a Recording, locale: Locale) -> Self {
         Narrator {
             recording,
             locale,
@@ -87,14 +83,14 @@ impl<'a> Narrator<'a> {
             faults: FaultIndex::of(recording, locale),
             tasks: TaskNames::new(&recording.census),
             numbers_tasks: false,
-            standing_causes: standing_causes(recording, setup),
+            blames: Blames::of(recording),
             creations: OnceLock::new(),
         }
     }
 
-    /// The command or fault to blame for failed requests instead of their chain of causes, if there is one.
-    pub(crate) fn standing_cause(&self, fact: FactId) -> Option<&'a FactRecord> {
-        self.recording.fact(self.standing_causes.get(&fact)?.origin)
+    /// What to name as the reason of a fact, if its chain of causes misleads: a command, a fault, or nothing.
+    pub(crate) fn correction(&self, record: &FactRecord) -> Option<Option<&'a FactRecord>> {
+        Some(self.blames.correction(record, self.recording)?.and_then(|entry| self.recording.fact(entry)))
     }
 
     /// The spec that the service of a task had when the task was created.

@@ -7,8 +7,8 @@ use sim_core::model::{Fact, NetworkId, ObjectId, ServiceId, ServiceSpec, Traffic
 use sim_core::record::Existence;
 
 use crate::Run;
+use crate::blame::is_client;
 use crate::locale::Locale;
-use crate::losses::is_client;
 use crate::say;
 
 /// The names of a service that other services have too.

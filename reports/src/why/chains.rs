@@ -28,8 +28,8 @@ pub(super) fn whole(last: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, t
 pub(super) fn shortened(last: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
     line(span(last).0, &sentence(last, run, narrator), text);
     reason_line(last, run, narrator, text);
-    let mut causes: Vec<&FactRecord> = match narrator.standing_cause(last.id) {
-        Some(cause) => vec![cause],
+    let mut causes: Vec<&FactRecord> = match narrator.correction(last) {
+        Some(cause) => cause.into_iter().collect(),
         None => run.recording.causes(last.id).collect(),
     };
     if causes.len() > CAUSES_MAX {

@@ -5,7 +5,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{TaskId, TaskSpec, TaskState};
 
 use super::history::{Lifetime, lifetimes};
-use crate::losses::has_check;
+use crate::blame::has_check;
 
 use crate::story::Narrator;
 use crate::{Run, say};

@@ -1,6 +1,7 @@
 //! Whether the managers can have a leader: how many are up, how many are needed, and what keeps the others away.
 use std::collections::{BTreeMap, BTreeSet};
 
+use sim_core::internal::Conditions;
 use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::Ppm;
 use sim_core::model::{Fact, FactId, FactRecord, HostId, ManagerEvent, NodeRole, Subject, SwarmPort};
@@ -8,7 +9,6 @@ use sim_core::{RaftMember, Recording};
 
 use super::reasons::because;
 use crate::Run;
-use crate::causes::LinkFaults;
 use crate::locale::Locale;
 use crate::say;
 
@@ -54,15 +54,14 @@ impl Managers {
 
     /// The managers that are up, but cannot exchange Raft messages with one of them.
     fn cut_off_from(&self, host: HostId, run: &Run<'_>) -> Vec<HostId> {
-        let links = LinkFaults::of(run.recording, Some(run.view.setup()));
+        let links = Conditions::at(run.recording.ended, &run.recording.census);
         // One direction is enough: a message and its answer each travel on a connection that the sender opens.
         let stops_raft = |fault: &FaultKind| {
             matches!(fault, FaultKind::Cut { .. } | FaultKind::Block { port: SwarmPort::Management, .. })
                 || matches!(fault, FaultKind::Loss { rate, .. } if *rate == Ppm(1_000_000))
         };
-        let is_cut_off = |other: &HostId| {
-            links.between([host, *other], run.recording.ended).iter().any(|fault| stops_raft(&fault.kind))
-        };
+        let is_cut_off =
+            |other: &HostId| links.between([host, *other]).iter().any(|fault| stops_raft(&fault.kind));
         self.up.iter().map(|member| member.host).filter(is_cut_off).collect()
     }
 
@@ -212,11 +211,11 @@ fn absences(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<
 /// The faults that hinder the messages between managers that are up.
 fn separations(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
     let locale = narrator.locale;
-    let links = LinkFaults::of(run.recording, Some(run.view.setup()));
+    let links = Conditions::at(run.recording.ended, &run.recording.census);
     let mut faults = BTreeSet::new();
     for (index, first) in managers.up.iter().enumerate() {
         for second in &managers.up[..index] {
-            for record in links.between([first.host, second.host], run.recording.ended) {
+            for record in links.between([first.host, second.host]) {
                 let fault = &*record.kind;
                 if matches!(
                     fault,

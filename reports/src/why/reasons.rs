@@ -14,10 +14,11 @@ use sim_core::progress::{ProgressEnd, ServiceProgress};
 
 use super::no_effect::Unaffected;
 use super::{joins, obstacles};
+use crate::blame::is_misconfigured;
 use crate::causes::{is_fault_cause, is_silence, is_spontaneous, late_effect};
 use crate::changes::changes_nothing;
 use crate::locale::Locale;
-use crate::losses::{Incident, incidents, is_misconfigured};
+use crate::losses::{Incident, incidents};
 use crate::say;
 
 use crate::Run;
@@ -54,6 +55,7 @@ pub(super) fn reasons<'a>(
             of != subject && !matches!(record.fact, Fact::ServiceUpdateStatus { .. })
         }
         (Subject::Node(_) | Subject::Host(_), of) => matches!(of, Subject::Task(_)),
+        (Subject::Service(_), _) => matches!(record.fact, Fact::ServiceCreated { .. }),
         _ => false,
     };
     let facts: Vec<&FactRecord> = facts.iter().copied().filter(|record| !is_consequence(record)).collect();
@@ -133,7 +135,7 @@ fn is_crash(origin: &FactRecord) -> bool {
 fn replacements<'a>(
     service: ServiceId,
     recording: &'a Recording,
-    narrator: &Narrator<'_>,
+    narrator: &Narrator<'a>,
 ) -> Vec<Reason<'a>> {
     let locale = narrator.locale;
     let objects = &recording.census;
@@ -142,7 +144,7 @@ fn replacements<'a>(
         let Fact::TaskCreated { task, service: of, .. } = fact.fact else { continue };
         // The first task of a slot, or of a node, replaces none: a job creates it when others have completed.
         let Some(old) = narrator.predecessor(task).filter(|_| of == Some(service)) else { continue };
-        let links = links(fact, recording);
+        let links = links(fact, narrator);
         let Some((first, last)) = links.first().zip(links.last()).filter(|(first, _)| is_loss(&first.fact))
         else {
             continue;
@@ -208,7 +210,7 @@ fn explain<'a>(
 ) -> Reason<'a> {
     let locale = narrator.locale;
     let recording = run.recording;
-    let links = narrator.standing_cause(fact.id).map_or_else(|| links(fact, recording), |cause| vec![cause]);
+    let links = links(fact, narrator);
     let mut sentence = told.or_else(|| answer(fact, run, narrator)).unwrap_or_else(|| clause(fact, narrator));
     if let Fact::TaskAssigned { task, .. } = fact.fact {
         sentence.extend(placement(task, run, locale).map(|reason| format!(": {reason}")));
@@ -236,7 +238,7 @@ fn explain<'a>(
         || recording.census.fault(fact).is_some()
         || links.first().is_some_and(is_asked)
         || matches!(fact.fact, Fact::Answer { .. }) && links.first().is_none_or(is_own);
-    if !is_complete && !is_misconfigured(fact, run) {
+    if !is_complete && !is_misconfigured(fact, recording) {
         append_chain(fact, &links, narrator, &mut sentence);
     }
     Reason { fact, links, sentence }
@@ -305,14 +307,17 @@ pub(super) fn end_of_client(command: CommandId, recording: &Recording, locale: L
 }
 
 /// The causes of a fact, nearest first, up to an event that a program caused itself.
-fn links<'a>(fact: &'a FactRecord, recording: &'a Recording) -> Vec<&'a FactRecord> {
-    let mut links = Vec::new();
+fn links<'a>(fact: &'a FactRecord, narrator: &Narrator<'a>) -> Vec<&'a FactRecord> {
+    let (recording, mut links) = (narrator.recording, Vec::new());
     let mut last = fact;
     if let Some(end) = end_of_predecessor(fact, recording) {
         links.push(end);
         last = end;
     }
     for cause in recording.causes(last.id).filter(|cause| explains(&cause.fact)) {
+        if narrator.correction(last).is_some() {
+            break;
+        }
         // The error of a task that could not start is its reason, unless a fault is behind it.
         let is_settled = has_not_started(last, recording) && !is_fault_cause(&cause.fact);
         if is_settled || is_spontaneous(last, cause.id, recording) {
@@ -321,6 +326,7 @@ fn links<'a>(fact: &'a FactRecord, recording: &'a Recording) -> Vec<&'a FactReco
         links.push(cause);
         last = cause;
     }
+    links.extend(narrator.correction(last).flatten());
     links
 }
 

@@ -9,7 +9,7 @@ use sim_core::model::{
 };
 
 use super::{
-    addresses, aliases, commands, hangs, needs, obstacles, overlaps, quorum, roots, traffic, updates,
+    addresses, aliases, commands, hangs, needs, obstacles, overlaps, present, quorum, roots, traffic, updates,
 };
 use crate::locale::Locale;
 use crate::remarks::{Remark, latest_warnings};
@@ -33,6 +33,9 @@ pub(super) fn summary(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) 
             if quorum::can_commit(run) { Vec::new() } else { quorum::now(run, narrator) }
         }
     };
+    if matches!(subject, Subject::Host(_) | Subject::Node(_) | Subject::Service(_) | Subject::Task(_)) {
+        sentences.extend(present::troubles(subject, run, narrator));
+    }
     match subject {
         Subject::Service(service) => {
             sentences.extend(commands::last_failure(service, run, locale));
@@ -62,6 +65,9 @@ pub(super) fn summary(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) 
     let concerns = |remark: &Remark| remark.concerns(subject, run.recording);
     sentences.extend(latest_warnings(WARNINGS_MAX, concerns, run.recording, locale));
     sentences.extend(whereabouts(subject, run.recording, locale));
+    if sentences.is_empty() {
+        sentences.extend(present::all_is_well(subject, run, narrator));
+    }
     sentences
 }
 

@@ -16,9 +16,9 @@ use super::crash_loops::crash_loops;
 use super::slots::SlotReason;
 use super::{traffic, updates};
 use crate::Run;
+use crate::blame::has_check;
 use crate::causes::ends_container;
 use crate::locale::Locale;
-use crate::losses::has_check;
 use crate::say;
 
 use crate::words::TaskNames;

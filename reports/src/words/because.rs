@@ -15,12 +15,17 @@ pub(crate) fn reason_of_command(
     at: SimTime,
     locale: Locale,
 ) -> String {
+    say!(locale, "story-because-command", command = command_words(line, command, names), at = locale.time(at))
+}
+
+/// A command without its flags: `service scale web`.
+pub(crate) fn command_words(line: &str, command: CommandId, names: &Names) -> String {
     let words = || line.split_whitespace().skip_while(|word| word.contains('=') || *word == "docker");
     let services = names.services_of(command).iter().map(String::as_str);
     // A stack can have many services. Its own name is the last word.
     let stack = words().last().filter(|_| matches!(names.command(command), Some(DockerCommand::Stack(_))));
     let words = words().take(2).chain(stack).chain(services.filter(|_| stack.is_none()));
-    say!(locale, "story-because-command", command = words.collect::<Vec<_>>().join(" "), at = locale.time(at))
+    words.collect::<Vec<_>>().join(" ")
 }
 
 /// The same for a fault: `because of the crash of w1 at 30 s`.

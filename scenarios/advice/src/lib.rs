@@ -4,6 +4,7 @@
 //! a [`Change`]. No rule applies if it could harm the data of a service ([`DataRisk`]).
 //!
 //! [`search()`] chooses from the list for `run`. Plans and audits use the same algorithm with trials of their own.
+mod causes;
 mod change;
 mod draft;
 mod rules;
@@ -17,9 +18,10 @@ pub use self::rules::{DataRisk, RULES, Rule, Symptom};
 pub use self::safety::keeps_data;
 pub use self::trial::{Trial, search};
 
-/// What only plans and audits need. It is not a part of the stable API.
+/// What only the program, plans and audits need. It is not a part of the stable API.
 #[doc(hidden)]
 pub mod internal {
+    pub use super::causes::check_causes;
     pub use super::safety::{data_notes, has_word, is_migration, must_run_once};
     pub use super::search::{Candidate, Experiment, Measurement, Subject, Verdict, confirm, search};
 }

@@ -22,6 +22,7 @@ pub static RULES: &[Rule] = &[
     network::OPEN_OWN_DATA_PORT,
     network::OPEN_ESP,
     network::OPEN_ALL_PORTS,
+    proxies::PROXY_NETWORK,
     updates::START_FIRST,
     updates::STOP_FIRST,
     updates::ROLL_BACK_START_FIRST,

@@ -14,6 +14,11 @@ const STEPS_MAX: usize = 3;
 /// Maximum number of trials that confirm a set of remedies.
 const ATTEMPTS_MAX: usize = 3;
 
+/// How many further runs can be afforded if each takes this much work.
+pub(super) fn budget(work: u64) -> usize {
+    TRIALS_MAX.min(WORK_MAX / work.max(1)) as usize
+}
+
 /// How remedies are made and tried.
 pub trait Experiment {
     /// A change that can be combined with others.
@@ -27,6 +32,11 @@ pub trait Experiment {
 
     /// The events and requests of one trial.
     fn work(&self) -> u64;
+
+    /// How many trials of the budget have gone into something else.
+    fn spent(&self) -> usize {
+        0
+    }
 
     /// None if one of the steps does not apply, or is not safe.
     fn remedy(&self, subject: usize, steps: &[Self::Step]) -> Option<Self::Remedy>;
@@ -105,7 +115,7 @@ pub fn search<E: Experiment>(
     subjects: &mut [Subject<E>],
     rounds: Vec<Vec<Candidate<E>>>,
 ) {
-    let budget = TRIALS_MAX.min(WORK_MAX / experiment.work().max(1)) as usize;
+    let budget = budget(experiment.work()).saturating_sub(experiment.spent());
     let mut search = Search { experiment, subjects, budget };
     let is_better = |new: Impact<E::Harm>, best: Impact<E::Harm>, before| {
         (!new.helps(before), new) < (!best.helps(before), best)

@@ -5,9 +5,10 @@ use std::sync::Arc;
 
 use reports::internal::Impact;
 use scenarios_core::Scenario;
-use scenarios_core::internal::{ScenarioRun, WithoutRepetitions, work};
+use scenarios_core::internal::{ScenarioRun, WORK_GROWTH, WithoutRepetitions, work};
 use scenarios_core::runner::{RunOptions, RunOutcome};
 use sim_core::Recording;
+use sim_core::internal::Counterfactual;
 use sim_core::kernel::SimTime;
 use sim_core::model::{DataEvent, Fact, Failure, ObjectId, ServiceSpec, TaskSpec, TrafficId, UpdateState};
 use sim_core::record::{Existence, Keep};
@@ -18,8 +19,6 @@ use super::rules::RULES;
 use super::safety::{data_notes, is_harm};
 use super::search::{self, Experiment, Subject};
 
-/// How many times the work of the first run a trial may take.
-const WORK_GROWTH: u64 = 2;
 /// By how many percent of their interval the polls of proxies are moved in the further runs of a trial.
 const POLL_SHIFTS: [u8; 2] = [33, 66];
 
@@ -64,6 +63,8 @@ struct Baseline {
     has_proxy: bool,
     /// Its events and requests.
     work: u64,
+    /// The number of runs that have checked its causes.
+    experiments: usize,
     /// All specs of each service to which requests failed.
     specs: BTreeMap<String, Vec<ServiceSpec>>,
 }
@@ -124,6 +125,10 @@ impl<M: FnMut(&[Trial]) -> Vec<Option<u64>>> Experiment for Reruns<'_, M> {
         self.baseline.work * (1 + self.baseline.poll_shifts().len() as u64)
     }
 
+    fn spent(&self) -> usize {
+        self.baseline.experiments / (1 + self.baseline.poll_shifts().len())
+    }
+
     fn remedy(&self, _: usize, steps: &[Step]) -> Option<Trial> {
         Trial::new(self.scenario, steps, &self.baseline)
     }
@@ -155,6 +160,7 @@ impl Baseline {
             data_harms: data_harms(recording).collect(),
             has_proxy: recording.facts.iter().any(|record| recording.proxy_failure(record.id).is_some()),
             work: work(&outcome.simulation).max(1),
+            experiments: Counterfactual::all(recording).map_or(0, <[_]>::len),
             specs: services.map(specs).collect(),
         }
     }

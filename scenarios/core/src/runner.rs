@@ -11,6 +11,7 @@ mod judge;
 pub(crate) mod progress;
 mod text;
 mod tracker;
+pub(crate) mod without;
 
 use std::sync::Arc;
 

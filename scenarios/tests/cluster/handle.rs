@@ -146,6 +146,25 @@ fn calls_give_the_same_facts_as_a_file([file]: [&Path; 1]) {
     assert_eq!(called.state_hash(), whole.state_hash());
 }
 
+#[test]
+fn hashes_do_not_depend_on_where_a_run_pauses() {
+    for name in effort::sample(scenarios::library::names()) {
+        let text = scenarios::library::text(name).expect("it is in the library");
+        let scenario = Scenario::parse(text, name, &ScenarioOptions::default()).expect("a good scenario");
+        let (end, setup) = (scenario.setup.until, Arc::new(scenario.setup));
+        let hashes = |pauses: u64| {
+            let mut simulation = Simulation::new(Arc::clone(&setup), scenario.seed);
+            for pause in 1..=pauses {
+                simulation
+                    .run_until(SimTime::from_nanos(end.as_nanos() / (pauses + 1) * pause), &mut NoObserver);
+            }
+            simulation.run_until(end, &mut NoObserver);
+            (simulation.trace_hash(), simulation.state_hash())
+        };
+        assert_eq!([hashes(6), hashes(996)], [hashes(0); 2], "{name}");
+    }
+}
+
 /// What may happen to a cluster.
 #[derive(Clone, Debug)]
 enum Call {

@@ -243,7 +243,7 @@ impl Expected {
         let mut detected = BTreeSet::new();
         for record in &trace.recording.facts {
             if let Fact::NodeStatus { node, to: NodeState::Down, .. } = record.fact
-                && let Some((fault, _)) = trace.fault_behind(record)
+                && let Some(fault) = trace.fault_blamed_for(record)
                 && detected.insert((fault.time, node))
             {
                 let key = ("time_to_detect_ns", vec![Label::Fault(fault.id), Label::Node(node)]);

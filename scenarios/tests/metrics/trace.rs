@@ -2,7 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::internal::{FaultKind, Faults};
+use sim_core::internal::{AppliedFault, Conditions, FaultKind, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Setup;
 use sim_core::model::spec::RestartCondition;
@@ -229,6 +229,12 @@ impl<'a> Trace<'a> {
             && task.had(ContainerEvent::Exited { code: 0 })
             && !task.had(ContainerEvent::StopSignal);
         task
+    }
+
+    /// The fault behind a fact, or the older one that gets its blame. The tests of causes check that rule against runs without the fault.
+    pub fn fault_blamed_for(&self, record: &FactRecord) -> Option<&'a AppliedFault> {
+        let objects = &self.recording.census;
+        Conditions::before(record.id, objects).blamed(objects.faults().get(self.fault_behind(record)?.0.id)?)
     }
 
     /// The nearest fault among the causes of a fact.

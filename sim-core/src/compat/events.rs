@@ -47,6 +47,7 @@ impl FaultLog {
                 time: record.time,
                 kind: released.kind(),
                 ends,
+                entry: None,
                 released,
             });
         }

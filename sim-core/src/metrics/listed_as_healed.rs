@@ -82,7 +82,8 @@ impl ListedAsHealed {
         if !matches!(record.fact, Event::Core(Fact::TaskState { .. } | Fact::TaskDesired { .. })) {
             return;
         }
-        let Some(fault) = context.fault_behind(record.id).and_then(|fault| context.damage(fault)) else {
+        let Some(fault) = context.fault_behind(record.id).and_then(|fault| context.blamed(fault, record.id))
+        else {
             return;
         };
         let is_of_lost_node = self.losses.contains(&record.cause);

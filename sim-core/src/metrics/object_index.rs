@@ -24,8 +24,8 @@ use crate::model::details::DetailsByCommand;
 use crate::model::setup::{Images, Setup};
 use crate::model::{
     ContainerEvent, ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, FaultLog, HostId, IdMap,
-    ImageBehaviour, NetworkId, NodeId, ProxyFact, ProxyFailure, Service, ServiceId, ServiceMode, Subject,
-    TaskId, TaskState,
+    ImageBehaviour, NetworkId, NodeId, Place, ProxyFact, ProxyFailure, Service, ServiceId, ServiceMode,
+    Subject, TaskId, TaskState,
 };
 use crate::store::Store;
 use crate::volumes::Volumes;
@@ -69,6 +69,12 @@ pub struct ObjectIndex {
     pub(crate) volumes: Shared<Volumes>,
     /// What is left out of the facts, likewise.
     pub(crate) repetitions: Repetitions,
+    /// The set-up, likewise.
+    pub(crate) setup: Option<Arc<Setup>>,
+    /// The runs that have checked the causes of this one.
+    pub(crate) counterfactuals: Option<Vec<super::counterfactual::Counterfactual>>,
+    /// The zone of each host.
+    zones: Arc<[Place]>,
     horizon: Option<SimTime>,
 }
 
@@ -100,6 +106,9 @@ impl ObjectIndex {
             extended_facts: Vec::new(),
             volumes: Shared::default(),
             repetitions: Repetitions::default(),
+            setup: None,
+            counterfactuals: None,
+            zones: setup.hosts.values().map(|host| Place::Zone(host.zone)).collect(),
             horizon: None,
         }
     }
@@ -190,6 +199,10 @@ impl ObjectIndex {
             let service = task.service.and_then(|service| self.service(service));
             service.is_some_and(|service| !service.removed && is_wanted(task, goal(service.mode)))
         })
+    }
+
+    pub(super) fn is_in(&self, host: HostId, zone: Place) -> bool {
+        self.zones.get(host.0 as usize) == Some(&zone)
     }
 
     /// The name of a network.

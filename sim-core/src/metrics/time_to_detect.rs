@@ -22,6 +22,7 @@ impl Metric for TimeToDetect {
     fn event(&mut self, record: &EventRecord<'_>, context: MetricContext<'_>) {
         let Event::Core(&Fact::NodeStatus { node, to: NodeState::Down, .. }) = record.fact else { return };
         if let Some(fault) = context.fault_behind(record.id)
+            && let Some(fault) = context.blamed(fault, record.id)
             && self.detected.insert((fault.time, node))
         {
             self.times.insert((fault.id, node), record.time.since(fault.time));

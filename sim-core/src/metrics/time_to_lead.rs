@@ -1,7 +1,8 @@
 //! Time for which the swarm had no working leader because of a fault. `None` if it has none at the end.
 
+use super::conditions::Conditions;
 use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
-use crate::kernel::{SimDuration, SortedMap};
+use crate::kernel::{SimDuration, SimTime, SortedMap};
 use crate::model::{AppliedFault, Event, EventRecord, Fact, FactId, FaultKind, HostId};
 
 pub(super) const KIND: MetricKind = MetricKind {
@@ -18,33 +19,54 @@ struct TimeToLead {
     leader: Option<(HostId, FactId)>,
     /// The fault that made this leader step down.
     ousted_by: Option<AppliedFault>,
+    /// The managers that a full disk has stopped, each with that fault.
+    stopped: SortedMap<HostId, FactId>,
+    /// The full disk that has cost the leader its quorum, and when that stepped down. No chain of causes shows it.
+    starved_by: Option<(FactId, SimTime)>,
 }
 
 impl Metric for TimeToLead {
     fn event(&mut self, record: &EventRecord<'_>, context: MetricContext<'_>) {
+        if let Event::LogTorn { host, .. } = record.fact {
+            let faults = Conditions::before(record.id, context.objects).around(host);
+            let full = faults.into_iter().find(|fault| matches!(*fault.kind, FaultKind::DiskFull { .. }));
+            full.into_iter().for_each(|fault| _ = self.stopped.insert(host, fault.id));
+        } else if let Event::LogRepaired { host } = record.fact {
+            self.stopped.remove(&host);
+        }
         let Event::Core(&Fact::Leadership { host, active }) = record.fact else { return };
         let origin = context.fault_behind(record.id);
         if !active {
             // A leader that is cut off may step down after its successor has taken over.
             if self.leader.is_none_or(|(leader, _)| leader == host) {
                 self.ousted_by = origin.cloned();
+                let latest = origin.map(|origin| origin.id).max(self.leader.map(|(_, took_over)| took_over));
+                let full = self.stopped.values().copied().max().filter(|full| Some(*full) > latest);
+                self.starved_by = full.map(|full| (full, record.time));
             }
             return;
         }
         let (previous, ousted_by) = (self.leader.replace((host, record.id)), self.ousted_by.take());
+        if let Some((full, since)) = self.starved_by.take() {
+            self.times.insert(full, (host, record.time.since(since)));
+            return;
+        }
         let Some(origin) = origin else { return };
         // An election can lead back to an old cut although its repair ended the last leadership. Any other repair
         // that leads to an election counts for the fault that it repairs.
         let mut fault = match &ousted_by {
-            Some(ousted_by) if ousted_by.id >= origin.id => ousted_by,
-            _ => context.damage(origin).unwrap_or(origin),
+            Some(ousted_by) if ousted_by.id >= origin.id && ousted_by.kind.is_repair() => ousted_by,
+            Some(ousted_by) if ousted_by.id >= origin.id => {
+                context.blamed(ousted_by, record.id).unwrap_or(ousted_by)
+            }
+            _ => context.blamed(origin, record.id).unwrap_or(origin),
         };
         let mut since = fault.time;
         if let FaultKind::DiskFull { .. } = *fault.kind {
             // A leader works on beside full disks, until a write fails or another fault ends it.
             let Some((lost, at)) = context.objects.leader_lost else { return };
             (fault, since) = (context.fault_behind(lost).unwrap_or(fault), at);
-            fault = context.damage(fault).unwrap_or(fault);
+            fault = context.blamed(fault, record.id).unwrap_or(fault);
         }
         // If a leader has taken over since the fault, the time since then was not without one.
         if previous.is_none_or(|(_, took_over)| took_over < fault.id) {
@@ -56,8 +78,10 @@ impl Metric for TimeToLead {
         let reading = |(fault, (host, time)): (&FactId, &(HostId, SimDuration))| {
             Reading::new(vec![Label::Fault(*fault), Label::Host(*host)], time.as_nanos())
         };
-        let origin = end.leaderless_since.and_then(|fact| end.context.fault_behind(fact));
-        let unfinished = origin.map(|fault| Reading::new(vec![Label::Fault(fault.id)], None));
+        let origin = end.leaderless_since.and_then(|fact| {
+            self.starved_by.map(|(full, _)| full).or_else(|| Some(end.context.fault_behind(fact)?.id))
+        });
+        let unfinished = origin.map(|fault| Reading::new(vec![Label::Fault(fault)], None));
         self.times.iter().map(reading).chain(unfinished).collect()
     }
 }

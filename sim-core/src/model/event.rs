@@ -54,6 +54,8 @@ pub struct AppliedFault {
     pub kind: Arc<FaultKind>,
     /// For the end of a fault with a duration, that fault. Other repairs end all faults of their kind and targets.
     pub ends: Option<FactId>,
+    /// Its index in the timeline, if that is known.
+    pub(crate) entry: Option<usize>,
     pub(crate) released: ReleasedFault,
 }
 
@@ -85,14 +87,5 @@ impl FaultLog {
     #[must_use]
     pub fn all(&self) -> &[AppliedFault] {
         &self.0
-    }
-
-    /// The fault that did the damage: the given one or, if that is a repair, the last one that it undoes.
-    #[must_use]
-    pub fn damage<'a>(&'a self, fault: &'a AppliedFault) -> Option<&'a AppliedFault> {
-        match fault.kind.is_repair() {
-            true => self.before(fault.id).iter().rfind(|earlier| fault.kind.undoes(&earlier.kind)),
-            false => Some(fault),
-        }
     }
 }

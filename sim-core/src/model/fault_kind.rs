@@ -119,6 +119,22 @@ impl FaultKind {
             && self.hosts().iter().any(|host| earlier.hosts().contains(host))
     }
 
+    /// True if this is a repair that ends an earlier fault of the same host or link.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other repairs end one kind of fault")]
+    pub(crate) fn ends(&self, earlier: &FaultKind) -> bool {
+        let Some(repair) = earlier.repair().filter(|_| self.is_repair()) else { return false };
+        let is_same = |(from, to, _): &(Place, Place, bool)| {
+            self.links().iter().any(|(near, far, _)| [(near, far), (far, near)].contains(&(from, to)))
+        };
+        match self {
+            // A host that starts is no longer frozen, and a heal also opens a firewall.
+            FaultKind::Restart { .. } => matches!(repair, FaultKind::Restart { .. } | FaultKind::Thaw { .. }),
+            FaultKind::Heal { .. } => earlier.links().iter().any(is_same),
+            FaultKind::UnblockPackets(_) => repair == *self,
+            other => std::mem::discriminant(other) == std::mem::discriminant(&repair),
+        }
+    }
+
     /// What ends it when its duration is over, if anything does.
     #[must_use]
     pub fn repair(&self) -> Option<FaultKind> {

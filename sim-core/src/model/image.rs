@@ -65,7 +65,9 @@ impl<'a> ImageReference<'a> {
     }
 
     /// The whole reference, with all defaults: `docker.io/library/nginx:latest`.
-    pub(crate) fn whole(self) -> String {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn whole(self) -> String {
         let mut whole = format!("{}/{}", self.registry(), self.repository());
         if let Some(tag) = self.tagged().tag {
             whole.push(':');

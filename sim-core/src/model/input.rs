@@ -47,6 +47,8 @@ pub(crate) enum Action {
     Traffic(TrafficId),
     /// A note for the reader.
     Note(Arc<str>),
+    /// A command or fault that this run lacks.
+    Omitted,
 }
 
 /// What the program of an image does, beyond the times in its [`ImageProfile`](super::setup::ImageProfile).

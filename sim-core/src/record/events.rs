@@ -3,7 +3,7 @@ use super::Recording;
 use crate::compat::events::event_of;
 use crate::metrics::ObjectIndex;
 use crate::model::{
-    AppliedFault, ContainerEvent, Event, EventRecord, Fact, FactId, FactRecord, FaultKind, FaultLog,
+    AppliedFault, ContainerEvent, Event, EventRecord, Fact, FactId, FactRecord, FaultKind, FaultLog, Setup,
 };
 
 /// What an [`ObjectIndex`] knows of faults.
@@ -40,6 +40,9 @@ impl Faults for ObjectIndex {
 
 /// The events of a [`Recording`].
 pub trait Events {
+    /// The set-up of the run, with all that was added to it. None if a program has put the recording together itself.
+    fn setup(&self) -> Option<&Setup>;
+
     /// All kept events, in order.
     fn events(&self) -> impl Iterator<Item = EventRecord<'_>>;
 
@@ -55,6 +58,10 @@ pub trait Events {
 }
 
 impl Events for Recording {
+    fn setup(&self) -> Option<&Setup> {
+        self.census.setup.as_deref()
+    }
+
     fn events(&self) -> impl Iterator<Item = EventRecord<'_>> {
         let mut facts = self.facts.iter().map(|record| self.census.faults.event(record)).peekable();
         let mut further = self.further_events().peekable();

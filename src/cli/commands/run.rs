@@ -56,13 +56,14 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let shows_all = check || arguments.report.is_some() || arguments.perfetto.is_some();
 
     let options = RunOptions { keep: Keep::Facts, check, hash_every_second: check, explain };
-    let outcome =
+    let mut outcome =
         simulate(&scenario, &source.label, || match shows_all || arguments.lang != Locale::ENGLISH {
             true => runner::run_in(&scenario, options, &mut observer, arguments.lang),
             false => runner::run_for_story(&scenario, options, &mut observer),
         })?;
-    let simulation = &outcome.simulation;
     let (raft, page) = observer.finish()?;
+    advice::check_causes(&scenario, &mut outcome);
+    let simulation = &outcome.simulation;
     let raft = raft.map(|raft| raft.finish(simulation.now(), simulation.view()));
     let comparison =
         arguments.also.has_kubernetes().then(|| compare(arguments, &scenario, &source.label, &outcome));

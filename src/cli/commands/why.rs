@@ -89,6 +89,7 @@ fn under_swarm(
     {
         outcome = run_explaining(scenario.explain_request(&task).ok())?;
     }
+    advice::check_causes(scenario, &mut outcome);
     let placement =
         PlacementExplanation { task: &arguments.subject, decisions: outcome.simulation.explanations() };
     let run = Run { placement: Some(placement), ..finished_run(&info, &outcome, &[]) };

@@ -71,8 +71,9 @@ fn health_check(draft: &mut Draft) -> Option<Change> {
         draft.set_flag(&SpecChange::HealthTimeout(interval));
         settings.push(ServiceOption::HealthTimeout.set_to(format!("{seconds}s")));
     }
-    if draft.is_plan() && draft.container()?.health.as_ref()?.start_period.is_none() {
-        // Without it, a program that starts more slowly than assumed is killed after three checks.
+    // Without a start period, a program that does not listen by the third check is killed. A plan only assumes its time to start.
+    let may_be_slow = draft.is_plan() || listens_after > interval.times(2) || draft.waits_for_others();
+    if may_be_slow && draft.container()?.health.as_ref()?.start_period.is_none() {
         let seconds = (3 * whole_seconds(listens_after)).max(START_PERIOD_MIN_SECONDS);
         draft.set_flag(&SpecChange::HealthStartPeriod(SimDuration::from_secs(seconds)));
         settings.push(ServiceOption::HealthStartPeriod.set_to(format!("{seconds}s")));

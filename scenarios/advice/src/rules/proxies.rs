@@ -4,7 +4,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::command::{SpecChange, UpdateConfigChange};
 use sim_core::model::setup::{OnStop, ProxyKind, ProxySetup};
 use sim_core::model::{Failure, Labels, UpdateOrder};
-use sim_core::proxy::poll_interval;
+use sim_core::proxy::{Reviewer, poll_interval};
 
 use super::{DataRisk, Rule, Symptom};
 use crate::change::{Change, ServiceOption, Setting};
@@ -26,6 +26,8 @@ struct InFront {
     setup: ProxySetup,
     /// The time between its polls. None if it polls only once.
     interval: Option<SimDuration>,
+    /// Whether it is a Traefik that knows the labels `traefik.swarm.*`, if that is known.
+    reads_swarm_labels: Option<bool>,
 }
 
 impl InFront {
@@ -37,7 +39,9 @@ impl InFront {
                 &draft.definitions_of(&source.service).chain(existing).next()?.spec.task.container;
             let setup = draft.setup.extensions().proxy_of(&container.image)?.clone();
             let interval = poll_interval(&setup, container);
-            Some(InFront { service: source.service.clone(), image: container.image.clone(), setup, interval })
+            let reads_swarm_labels = Reviewer::new(&setup, container).settings().reads_swarm_labels;
+            let (service, image) = (source.service.clone(), container.image.clone());
+            Some(InFront { service, image, setup, interval, reads_swarm_labels })
         })
     }
 
@@ -76,6 +80,28 @@ fn virtual_ip(draft: &mut Draft) -> Option<Change> {
         Spelling::Docker => ServiceOption::TraefikDockerVirtualIp,
     };
     Some(Change::Settings(vec![option.set_to("true")]))
+}
+
+pub(super) const PROXY_NETWORK: Rule = Rule {
+    name: "proxy network",
+    explanation: "A label tells Traefik which network of the service to use: one that the two have in common.",
+    prevents: OUTDATED,
+    ..Rule::new(DataRisk::None, proxy_network)
+};
+
+fn proxy_network(draft: &mut Draft) -> Option<Change> {
+    let proxy = InFront::of(draft).filter(|proxy| proxy.setup.kind == ProxyKind::Traefik)?;
+    let networks = |service| Some(&draft.definitions_of(service).next()?.networks);
+    let (own, of_proxy) = (networks(&draft.service).filter(|own| own.len() > 1)?, networks(&proxy.service)?);
+    let common = own.iter().find(|one| of_proxy.iter().any(|other| other.network == one.network))?;
+    let (network, labels) = (common.network.clone(), draft.specs().next()?.annotations.labels.clone());
+    let (labels, reads) = (TraefikLabels::of(&labels), proxy.reads_swarm_labels);
+    let key = labels
+        .option("network", reads)
+        .map_or_else(|| labels.spelling(reads).key("network"), |(key, _)| key.to_owned());
+    let what = format!("the label {key}={network} on {}", draft.service);
+    let is_new = draft.set_flag(&SpecChange::LabelAdd(Labels::from([(key, network)])));
+    is_new.then_some(Change::BehindProxy { settings: Vec::new(), what })
 }
 
 pub(super) const SERVE_ON: Rule = Rule {

@@ -1,7 +1,6 @@
 //! What the labels of one service ask of Traefik. Polls, findings and advice all read them here.
 use super::keys::{self, PORT, ROOT, Section, Spelling};
 use super::matcher;
-use super::version::Version;
 use crate::kernel::SortedMap;
 use crate::model::Labels;
 use crate::proxy::rule::Rule;
@@ -72,12 +71,10 @@ impl<'a> TraefikLabels<'a> {
         new.or_else(|| self.get(&Spelling::Docker.key(name)))
     }
 
-    /// The keys for which a version is too old and that nothing replaces, each with the one that it would read.
+    /// The keys for which a Traefik before 3.2.2 is too old and that nothing replaces, each with the one that it would read.
     #[must_use]
-    pub fn unread(labels: &'a Labels, version: Version) -> Vec<(&'a str, String)> {
-        let Some(own) = (!version.reads(Spelling::Swarm)).then(|| Self::of(labels)) else {
-            return Vec::new();
-        };
+    pub fn unread(labels: &'a Labels) -> Vec<(&'a str, String)> {
+        let own = Self::of(labels);
         let unread =
             ["network", "lbswarm"].into_iter().filter(|name| own.option(name, Some(false)).is_none());
         unread.filter_map(|name| Some((own.option(name, None)?.0, Spelling::Docker.key(name)))).collect()

@@ -1,6 +1,6 @@
 //! What the simulated docker quotes of specs. It is concealed here, where it leaves a run, so that no sentence of a plan is
 //! ever made of a secret.
-use scenarios::dump::internal::{HIDDEN, Secret};
+use scenarios::dump::internal::{HIDDEN, Secret, readable_name};
 use sim_core::internal::quoting_facts;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::details::DockerError;
@@ -85,11 +85,13 @@ pub(super) fn concealed(mut recording: Recording, trial: &Trial<'_>) -> Recordin
     for record in extended_facts {
         if let ExtendedFact::Data(fact) = &mut record.fact {
             conceal_addresses(fact, &addresses);
-        } else if let ExtendedFact::Proxy(ProxyFact::Notices { problem, name, .. }) = &mut record.fact
+        } else if let ExtendedFact::Proxy(ProxyFact::Notices { problem, name, .. }) = &mut record.fact {
             // Other complaints quote only names.
-            && [ProxyProblem::InvalidValue, ProxyProblem::NotSimulated].contains(problem)
-        {
-            *name = Secret::new(&**name).proxy_setting().into();
+            if [ProxyProblem::InvalidValue, ProxyProblem::NotSimulated].contains(problem) {
+                *name = Secret::new(&**name).proxy_setting().into();
+            } else if *problem == ProxyProblem::UnknownLabel {
+                *name = readable_name(name).into();
+            }
         }
     }
     notes.iter_mut().for_each(|note| conceal_addresses(&mut note.fact, &addresses));

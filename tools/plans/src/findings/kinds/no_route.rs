@@ -2,7 +2,7 @@
 use std::collections::BTreeSet;
 
 use reports::proxy_sentence;
-use scenarios::dump::internal::is_readable_label;
+use scenarios::dump::internal::{is_readable_label, readable_name};
 use scenarios::suggest::closest;
 use sim_core::internal::traefik::{ENABLE, PORT, Section, Spelling, TraefikLabels};
 use sim_core::model::ProxyProblem;
@@ -94,8 +94,9 @@ impl Case<'_> {
         let own = Some(&self.routed.service.spec.annotations.labels)
             .filter(|_| self.proxy.kind == ProxyKind::Traefik);
         let (label, meant) = labels::misspelt(own?).filter(|(label, _)| !self.layout.is_unknown(label))?;
-        let text = format!("Traefik does not know the label {label} of {}.", self.name);
-        self.finding(Level::Warning, label, label, (text, format!("Write {meant}.")))
+        let (shown, meant) = (readable_name(label), readable_name(&meant));
+        let text = format!("Traefik does not know the label {shown} of {}.", self.name);
+        self.finding(Level::Warning, &shown, label, (text, format!("Write {meant}.")))
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
@@ -160,7 +161,7 @@ impl Case<'_> {
         let if_known = if proxy.is_known { Level::Problem } else { Level::Warning };
         let route = self.routes().iter().find(|route| route.name == about || route.rule == about);
         let mut label = route.or(self.routes().first()).map_or("", |route| &route.label).to_owned();
-        let mut shown = about;
+        let (mut shown, readable) = (about, readable_name(about));
         let (level, remedy) = match problem {
             ProxyProblem::NotEnabled if routed.declared.enable.is_none() => {
                 (if_known, format!("Add {ENABLE}=true to deploy.labels."))
@@ -188,11 +189,9 @@ impl Case<'_> {
                 (if_known, format!("Remove the labels {}.", Spelling::Docker.key("*")))
             }
             ProxyProblem::UnknownLabel => {
-                about.clone_into(&mut label);
-                (
-                    Level::Problem,
-                    "Correct its spelling: one unknown field voids all labels of the service.".to_owned(),
-                )
+                (label, shown) = (about.to_owned(), &readable);
+                let how = if shown == about { "Correct its spelling" } else { "Write it as name=value" };
+                (Level::Problem, format!("{how}: one unknown field voids all labels of the service."))
             }
             ProxyProblem::InvalidValue if route.is_some() => {
                 shown = if is_readable_label(&label, about) { about } else { "" };

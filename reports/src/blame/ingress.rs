@@ -5,15 +5,18 @@ use std::collections::BTreeMap;
 
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
-use sim_core::model::{Fact, FactRecord, Failure, HostId, NetworkId, PublishMode, RequestsFailed, Subject};
+use sim_core::model::{
+    Fact, FactId, FactRecord, Failure, HostId, NetworkId, PublishMode, RequestsFailed, Subject,
+};
 use sim_core::record::Existence;
 
-use super::StandingCause;
 use crate::updates::origin_of;
 
 /// An ingress network that has replaced another one.
 struct Replacement {
-    cause: StandingCause,
+    /// The command that has created it, and when.
+    origin: FactId,
+    since: SimTime,
     /// When all nodes may have got their address, or the network was removed.
     over: Option<SimTime>,
     /// When each host may have got it.
@@ -46,24 +49,28 @@ impl<'a> NewIngress<'a> {
                     // Before it joins, a host refuses requests for another reason.
                     let is_new = matches!(record.fact, Fact::NodeCreated { .. });
                     let first = last.first_events.entry(host).or_insert(record.time);
-                    *first = if is_new { last.cause.since } else { *first };
+                    *first = if is_new { last.since } else { *first };
                 }
             }
             if was_removed
                 && change == Some(true)
                 && let Some(origin) = origin_of(recording, record.id)
             {
-                let cause = StandingCause { origin, since: record.time };
-                replacements.push(Replacement { cause, over: None, first_events: BTreeMap::new() });
+                replacements.push(Replacement {
+                    origin,
+                    since: record.time,
+                    over: None,
+                    first_events: BTreeMap::new(),
+                });
             }
         }
         NewIngress { recording, replacements }
     }
 
     /// The creation of the ingress network, if these requests were refused by a node that had no address on it.
-    pub(crate) fn cause_of(&self, failed: &RequestsFailed) -> Option<StandingCause> {
+    pub(crate) fn cause_of(&self, failed: &RequestsFailed) -> Option<FactId> {
         let (objects, sent) = (&self.recording.census, failed.first_sent);
-        let last = self.replacements.iter().rfind(|replacement| replacement.cause.since <= sent)?;
+        let last = self.replacements.iter().rfind(|replacement| replacement.since <= sent)?;
         let entry =
             failed.entry.filter(|_| failed.failure == Failure::PortClosed && failed.detail().is_none())?;
         let service = objects.names().traffic_service(failed.via.unwrap_or(failed.traffic));
@@ -73,7 +80,7 @@ impl<'a> NewIngress<'a> {
         let uses_mesh = !modes.is_empty() && !modes.contains(&PublishMode::Host);
         let is_member = objects.nodes().any(|(_, node)| node.host == entry && !node.removed);
         let lasts = last.over.iter().chain(last.first_events.get(&entry)).all(|end| sent < *end);
-        (uses_mesh && is_member && lasts).then_some(last.cause)
+        (uses_mesh && is_member && lasts).then_some(last.origin)
     }
 }
 

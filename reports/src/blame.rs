@@ -1,0 +1,147 @@
+//! What is to blame for an event, as opposed to what has triggered it.
+//!
+//! The cause of a fact is what scheduled it, so the chain of causes of a program that exits leads to whatever last
+//! started it. The blame follows that chain, except where one of four rules says otherwise:
+//!
+//! 1. A program's own end or hang belongs to the command that brought its image or limit (`tasks`).
+//! 2. A request keeps its first trouble, and takes that of a call for which it waits (`requests`).
+//! 3. A missing backend belongs to the reason why no replica serves or can be reached (`replicas`).
+//! 4. Of several faults that suffice the oldest wins, and a repair is never blamed ([`Conditions::blamed`]).
+//!
+//! No rule is right by construction. Runs without the blamed command or fault have the last word (`experiment`).
+mod access;
+mod experiment;
+mod harms;
+mod ingress;
+mod replicas;
+mod requests;
+mod tasks;
+mod wording;
+
+use std::collections::BTreeMap;
+
+use sim_core::Recording;
+use sim_core::internal::{Conditions, Events, Faults};
+use sim_core::model::{Fact, FactId, FactRecord, HostId, ServiceId, TaskState};
+
+pub(crate) use self::access::{is_client, is_misconfigured, lacks_port, without_common_network};
+pub use self::experiment::wanted_experiments;
+pub(crate) use self::experiment::{Evidence, Experiments, SentIn, checked_harms};
+pub(crate) use self::harms::{Harm, HarmKind};
+pub(crate) use self::ingress::NewIngress;
+pub(crate) use self::requests::target;
+use self::tasks::Tasks;
+pub(crate) use self::tasks::has_check;
+pub(crate) use self::wording::{Cause, Unit};
+use crate::causes::is_silence;
+use crate::fault_groups::FaultIndex;
+use crate::locale::Locale;
+use crate::updates::origin_of;
+
+/// What is to blame. The default is the initial state of the run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Blame {
+    /// A command or a fault. With a flaw, the command that brought it.
+    pub(crate) entry: Option<FactId>,
+    pub(crate) flaw: Option<Flaw>,
+}
+
+/// What goes wrong with the tasks of a service without any fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Flaw {
+    Exit(ServiceId),
+    Hang(ServiceId),
+    Unhealthy(ServiceId),
+    MissingImage(ServiceId),
+    /// Another service that it needs is missing.
+    Need(ServiceId),
+    /// It reaches its limit of this many bytes.
+    MemoryLimit(ServiceId, u64),
+    HostMemory(HostId),
+}
+
+impl Blame {
+    pub(crate) fn on(entry: FactId) -> Self {
+        Blame { entry: Some(entry), flaw: None }
+    }
+
+    /// Of faults that happened together, the first stands for all.
+    fn grouped(self, faults: &FaultIndex) -> Self {
+        Blame {
+            entry: self.entry.map(|entry| faults.find(entry).map_or(entry, |group| group.facts[0])),
+            ..self
+        }
+    }
+}
+
+/// The blame for the failed requests and the rejected tasks of a run.
+#[derive(Default)]
+pub(crate) struct Blames {
+    by_fact: BTreeMap<FactId, Blamed>,
+}
+
+#[derive(Clone, Copy)]
+struct Blamed {
+    blame: Blame,
+    /// False if the chain of causes tells another story.
+    follows_chain: bool,
+}
+
+impl Blames {
+    /// By the rules, and by the experiments that the recording has.
+    pub(crate) fn of(recording: &Recording) -> Self {
+        let mut blames = Blames::by_rules(recording);
+        if let Some(experiments) = blames.experiments(recording) {
+            experiments.correct(&mut blames);
+        }
+        blames
+    }
+
+    /// None unless the causes of this run are checked.
+    pub(crate) fn experiments<'a>(&self, recording: &'a Recording) -> Option<Experiments<'a>> {
+        let blames: Vec<Blame> = self.by_fact.values().map(|blamed| blamed.blame).collect();
+        Experiments::of(recording, &blames)
+    }
+
+    fn by_rules(recording: &Recording) -> Self {
+        let has_losses = recording.tallies.iter().any(|tally| tally.total().failed() > 0);
+        let has_rejections = || recording.census.tasks().any(|(_, task)| task.state == TaskState::Rejected);
+        let is_needed = has_losses || !recording.census.faults().all().is_empty() && has_rejections();
+        let Some(setup) = recording.setup().filter(|_| is_needed) else { return Blames::default() };
+        let (tasks, faults) = (Tasks::of(recording, setup), FaultIndex::of(recording, Locale::ENGLISH));
+        let blamed = |(record, blame): (&FactRecord, Blame)| {
+            // The chain of causes names an end that a program brings about itself, but no hang.
+            let names_flaw = blame == tasks.inherited(record) && !matches!(blame.flaw, Some(Flaw::Hang(_)));
+            let follows_chain =
+                blame.entry == origin_of(recording, record.id) || names_flaw && blame.flaw.is_some();
+            (record.id, Blamed { blame: blame.grouped(&faults), follows_chain })
+        };
+        let all = requests::blames(&tasks).into_iter().chain(tasks.failed_pulls.iter().copied());
+        Blames { by_fact: all.map(blamed).collect() }
+    }
+
+    /// The blame for failed requests. Of faults that happened together, it has the first.
+    pub(crate) fn of_requests(&self, fact: FactId) -> Blame {
+        self.by_fact.get(&fact).map(|blamed| blamed.blame).unwrap_or_default()
+    }
+
+    /// What to name as the reason of a fact, if its chain of causes misleads: a command, a fault, or nothing.
+    pub(crate) fn correction(&self, record: &FactRecord, recording: &Recording) -> Option<Option<FactId>> {
+        // These are reactions of other hosts to the silence of one.
+        let observer = if let Fact::Leadership { host, active: true }
+        | Fact::Session { host, .. }
+        | Fact::RaftRole { host, .. } = record.fact
+        {
+            Some(host)
+        } else {
+            None
+        };
+        if is_silence(record) || observer.is_some() {
+            let fault = recording.census.faults().get(origin_of(recording, record.id)?)?;
+            let blamed = Conditions::before(record.id, &recording.census).blamed(fault)?;
+            let is_hit = observer.is_some_and(|host| fault.kind.hosts().contains(&host));
+            return (blamed.id != fault.id && !fault.kind.is_repair() && !is_hit).then_some(Some(blamed.id));
+        }
+        self.by_fact.get(&record.id).filter(|blamed| !blamed.follows_chain).map(|blamed| blamed.blame.entry)
+    }
+}

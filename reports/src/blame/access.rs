@@ -1,0 +1,52 @@
+//! Clients that cannot reach a service because of its ports or networks.
+use sim_core::Recording;
+use sim_core::internal::Events;
+use sim_core::kernel::SimTime;
+use sim_core::model::setup::{Origin, Traffic, image_name};
+use sim_core::model::{Fact, FactRecord, Failure, ObjectId, PortConfig, ServiceSpec};
+use sim_core::record::Existence;
+
+/// True if the tasks of a service send the requests of a source.
+pub(crate) fn is_client(spec: &ServiceSpec, source: &Traffic) -> bool {
+    let used = &spec.task.container.image;
+    match &source.origin {
+        Origin::Outside { .. } => false,
+        Origin::Tasks { service } => spec.annotations.name == *service,
+        Origin::Calls { image } => used == image || image_name(used) == image,
+    }
+}
+
+/// The service of the clients of a source and the target service, if they shared no network at a time.
+pub(crate) fn without_common_network<'a>(
+    source: &Traffic,
+    time: SimTime,
+    recording: &'a Recording,
+) -> Option<[&'a str; 2]> {
+    let client = recording.specs.present(time).find(|spec| is_client(spec, source))?;
+    let Existence::Present(service) = recording.specs.at(&source.service, time) else { return None };
+    let (asking, asked) = (&client.task.networks, &service.task.networks);
+    let is_shared = asked.iter().any(|own| asking.iter().any(|other| other.network == own.network));
+    (!is_shared).then_some([&client.annotations.name, &service.annotations.name])
+}
+
+/// True if a source outside the swarm sends to a port that the service did not publish at a time.
+pub(crate) fn lacks_port(source: &Traffic, time: SimTime, recording: &Recording) -> bool {
+    let Existence::Present(spec) = recording.specs.at(&source.service, time) else { return false };
+    // The swarm chooses a port for zero.
+    let may_be = |port: &PortConfig| port.published_port == source.port || port.published_port == 0;
+    let mut ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+    let is_published = ports.any(|port| port.protocol == source.protocol && may_be(port));
+    matches!(source.origin, Origin::Outside { .. }) && !is_published
+}
+
+/// True if requests failed because their clients share no network with the service, or use a port that it does not
+/// publish. No fault causes that.
+pub(crate) fn is_misconfigured(record: &FactRecord, recording: &Recording) -> bool {
+    let Fact::RequestsFailed(failed) = &record.fact else { return false };
+    let Some(setup) = recording.setup() else { return false };
+    let source = &setup.traffic[failed.via.unwrap_or(failed.traffic).index()];
+    let is_apart = || without_common_network(source, failed.first_sent, recording).is_some();
+    let is_unpublished = || lacks_port(source, failed.first_sent, recording);
+    failed.failure == Failure::NoName && is_apart()
+        || failed.failure == Failure::PortClosed && failed.detail().is_none() && is_unpublished()
+}

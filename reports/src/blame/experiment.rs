@@ -1,0 +1,353 @@
+//! What runs without some commands and faults show about failed requests, outages and lost data.
+//!
+//! A run is compared with the recorded one in what happened at the same times, whatever it is blamed on.
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_core::Recording;
+use sim_core::internal::Counterfactual;
+use sim_core::kernel::SimTime;
+use sim_core::model::{Availability, Fact, FactId, Failure, ObjectId, RequestsFailed, TrafficId};
+
+use super::harms::{self, Harm};
+use super::{Blame, Blamed, Blames, Flaw};
+use crate::fault_groups::{FaultIndex, fault_groups};
+use crate::locale::Locale;
+use crate::updates::command_behind;
+
+/// An entry makes a difference if one of this many parts of what is blamed on it depends on it.
+const PARTS: u64 = 4;
+/// Fewer requests come and go with the phase of their clients.
+const REQUESTS_MIN: u64 = 3;
+/// From this size on, an effect that shrinks to a tenth without another entry does not do so by coincidence.
+const TOGETHER_MIN: u64 = 20;
+/// How many other entries are tried, the latest first.
+const OTHERS_MAX: usize = 8;
+
+/// Something that an entry is blamed for, and that can be measured in any run of the scenario.
+pub(crate) trait Effect {
+    /// How much of it is blamed on the entry.
+    fn size(&self) -> u64;
+    /// When it is over.
+    fn end(&self) -> Option<SimTime>;
+    /// How much of it a run has, whatever that is blamed on.
+    fn amount_in(&self, run: &Recording) -> Amount;
+}
+
+/// Some failed requests, and the seconds in which each source has sent them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct SentIn {
+    pub(crate) count: u64,
+    seconds: BTreeSet<(TrafficId, u64)>,
+}
+
+impl SentIn {
+    pub(crate) fn add(&mut self, failed: &RequestsFailed) {
+        let [first, last] =
+            [failed.first_sent, failed.last_sent].map(|time| time.since(SimTime::ZERO).as_secs());
+        self.count += failed.count;
+        self.seconds.extend((first..=last).map(|second| (failed.traffic, second)));
+    }
+
+    pub(crate) fn join(mut self, other: &SentIn) -> Self {
+        self.count += other.count;
+        self.seconds.extend(&other.seconds);
+        self
+    }
+
+    pub(crate) fn has(&self, second: &(TrafficId, u64)) -> bool {
+        self.seconds.contains(second)
+    }
+}
+
+impl Effect for SentIn {
+    fn size(&self) -> u64 {
+        self.count
+    }
+
+    fn end(&self) -> Option<SimTime> {
+        self.seconds.iter().map(|(_, second)| SimTime::from_secs(second + 1)).max()
+    }
+
+    fn amount_in(&self, run: &Recording) -> Amount {
+        let count = |source: TrafficId, first: u64, last: u64| {
+            let [from, to] = [first, last + 1].map(SimTime::from_secs);
+            run.tallies.get(source.index()).map_or(0, |tally| tally.between(from, to).failed())
+        };
+        let seconds: Vec<(TrafficId, u64)> = self.seconds.iter().copied().collect();
+        let sources = seconds.chunk_by(|one, next| one.0 == next.0);
+        Amount {
+            in_span: sources.map(|own| count(own[0].0, own[0].1, own[own.len() - 1].1)).sum(),
+            at_same_times: seconds.iter().map(|(source, second)| count(*source, *second, *second)).sum(),
+        }
+    }
+}
+
+/// An effect in one run. A difference between runs must show in both numbers: the first can include other
+/// incidents, and the second falls if a crash loop merely has another phase.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Amount {
+    /// From its beginning to its end in the recorded run.
+    pub(super) in_span: u64,
+    /// At the very times of the recorded run.
+    pub(super) at_same_times: u64,
+}
+
+impl Amount {
+    /// How much less another run has.
+    fn saved_in(self, other: Amount) -> u64 {
+        self.in_span.saturating_sub(other.in_span).min(self.at_same_times.saturating_sub(other.at_same_times))
+    }
+}
+
+/// What the runs show about an entry. The numbers are amounts of the effect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Evidence {
+    /// It makes the difference. So may another one, if the two are only harmful together.
+    Confirmed { without: u64, together_with: Option<FactId> },
+    /// It suffices, but so does another one, or all others together.
+    Redundant { without: u64, other: Option<FactId>, without_both: u64 },
+    /// It makes no difference, and another one may.
+    Refuted { without: u64, instead: Option<FactId> },
+    /// The effect comes from the set-up, also without any change or fault.
+    Inherent { without_any: u64 },
+    /// It sets the cluster up, and nothing else happens: no run could tell more.
+    Evident,
+    /// A run that is needed is missing.
+    Unchecked,
+}
+
+/// The runs that were made for a recording.
+pub(crate) struct Experiments<'a> {
+    recording: &'a Recording,
+    runs: &'a [Counterfactual],
+    /// The faults, and the commands that change what others have set up, each with its time and its facts.
+    entries: BTreeMap<FactId, (SimTime, Vec<FactId>)>,
+    /// The runs that were looked for and are missing.
+    wanted: RefCell<Vec<Vec<FactId>>>,
+}
+
+/// The runs that are still needed to check the causes of a run, the most important first, each as the facts of
+/// the commands and faults that it lacks. More may be needed once [`Counterfactual::add`] has added them.
+#[must_use]
+pub fn wanted_experiments(recording: &Recording) -> Vec<Vec<FactId>> {
+    [wanted_for_requests(recording), checked_harms(recording).1].concat()
+}
+
+/// Outages and lost data, each with its amount and its evidence, and the runs that are missing. Nothing unless the causes of this
+/// run are checked.
+pub(crate) fn checked_harms(recording: &Recording) -> (Vec<CheckedHarm>, Vec<Vec<FactId>>) {
+    let mut harms = Counterfactual::all(recording).map(|_| harms::by_rules(recording)).unwrap_or_default();
+    if !harms.is_empty() {
+        let faults = FaultIndex::of(recording, Locale::ENGLISH);
+        harms.iter_mut().for_each(|harm| harm.blame = harm.blame.grouped(&faults));
+    }
+    let blames: Vec<Blame> = harms.iter().map(|harm| harm.blame).collect();
+    let Some(experiments) = Experiments::of(recording, &blames) else { return Default::default() };
+    blames.iter().filter_map(|blame| blame.entry).for_each(|entry| _ = experiments.run(&[entry]));
+    let check = |mut harm: Harm| {
+        harm.blame = experiments.corrected(harm.blame, &harm).unwrap_or(harm.blame);
+        let checked = experiments.checked(harm.blame.entry, &harm);
+        (harm, checked)
+    };
+    let checked = harms.into_iter().map(check).collect();
+    (checked, experiments.wanted.into_inner())
+}
+
+fn wanted_for_requests(recording: &Recording) -> Vec<Vec<FactId>> {
+    let mut blames = Blames::by_rules(recording);
+    let Some(experiments) = blames.experiments(recording) else { return Vec::new() };
+    experiments.correct(&mut blames);
+    // Reports ask about the requests of one source, and about those of all.
+    let mut headings = BTreeMap::<(Blame, Option<TrafficId>), SentIn>::new();
+    for ((blame, source, ..), (sent, _)) in experiments.rows(&blames) {
+        for key in [(blame, None), (blame, Some(source))] {
+            let joined = headings.remove(&key).unwrap_or_default().join(&sent);
+            headings.insert(key, joined);
+        }
+    }
+    headings.iter().for_each(|((blame, _), sent)| _ = experiments.evidence(blame.entry, sent));
+    experiments.wanted.into_inner()
+}
+
+type CheckedHarm = (Harm, (u64, Evidence));
+
+/// Requests of one source with the same blame and the same failure.
+type Row = (Blame, TrafficId, Failure, Option<TrafficId>);
+
+impl<'a> Experiments<'a> {
+    /// None unless the causes of this run are checked.
+    pub(super) fn of(recording: &'a Recording, blames: &[Blame]) -> Option<Self> {
+        let runs = Counterfactual::all(recording).filter(|_| !blames.is_empty())?;
+        let (mut changes, mut creations) = (BTreeSet::new(), BTreeSet::new());
+        for record in &recording.facts {
+            let Some(command) = record.commit.and_then(|_| command_behind(recording, record.id)) else {
+                continue;
+            };
+            let is_creation = matches!(
+                record.fact,
+                Fact::ServiceCreated { .. } | Fact::NodeCreated { .. } | Fact::Network { created: true, .. }
+            );
+            let is_change = matches!(
+                record.fact,
+                Fact::ServiceUpdated { .. }
+                    | Fact::ServiceRemoved { .. }
+                    | Fact::NodeAvailability { to: Availability::Drain | Availability::Pause, .. }
+                    | Fact::NodeDesiredRole { .. }
+                    | Fact::NodeRemoved { .. }
+                    | Fact::Network { created: false, .. }
+            );
+            if is_creation {
+                creations.insert((command, Some(record.fact.subject())));
+                creations.insert((command, None));
+            } else if is_change && !creations.contains(&(command, Some(record.fact.subject()))) {
+                changes.insert(command);
+            }
+        }
+        let blamed = blames.iter().filter_map(|blame| blame.entry);
+        changes.extend(blamed.filter(|entry| !creations.contains(&(*entry, None))));
+        let commands = changes.into_iter().filter_map(|id| Some((id, (recording.fact(id)?.time, vec![id]))));
+        let faults = fault_groups(recording, Locale::ENGLISH).into_iter().filter(|group| !group.is_repair);
+        let entries =
+            commands.chain(faults.map(|group| (group.facts[0], (group.time, group.facts)))).collect();
+        Some(Experiments { recording, runs, entries, wanted: RefCell::default() })
+    }
+
+    /// Moves the blame for each row of requests whose entry makes no difference.
+    pub(super) fn correct(&self, blames: &mut Blames) {
+        let mut rows: Vec<_> =
+            self.rows(blames).into_iter().filter(|(_, (sent, _))| sent.count >= REQUESTS_MIN).collect();
+        rows.sort_by_key(|(_, (sent, _))| std::cmp::Reverse(sent.count));
+        // The blamed entries are tried before any other.
+        rows.iter().filter_map(|((blame, ..), _)| blame.entry).for_each(|entry| _ = self.run(&[entry]));
+        for ((old, ..), (sent, facts)) in rows {
+            let Some(blame) = self.corrected(old, &sent) else { continue };
+            blames
+                .by_fact
+                .extend(facts.into_iter().map(|fact| (fact, Blamed { blame, follows_chain: false })));
+        }
+    }
+
+    /// The blame for an effect, if the runs show that its entry makes no difference.
+    fn corrected(&self, old: Blame, effect: &dyn Effect) -> Option<Blame> {
+        match self.evidence(old.entry, effect) {
+            Evidence::Refuted { instead: entry @ Some(_), .. } => {
+                Some(Blame { entry, flaw: old.flaw.filter(|flaw| matches!(flaw, Flaw::HostMemory(_))) })
+            }
+            Evidence::Inherent { .. } if old.entry.is_some_and(|entry| self.entries.contains_key(&entry)) => {
+                Some(Blame { entry: None, ..old })
+            }
+            Evidence::Confirmed { .. }
+            | Evidence::Redundant { .. }
+            | Evidence::Refuted { .. }
+            | Evidence::Inherent { .. }
+            | Evidence::Evident
+            | Evidence::Unchecked => None,
+        }
+    }
+
+    fn rows(&self, blames: &Blames) -> BTreeMap<Row, (SentIn, Vec<FactId>)> {
+        let mut rows = BTreeMap::<Row, (SentIn, Vec<FactId>)>::new();
+        for (id, Blamed { blame, .. }) in &blames.by_fact {
+            if let Some(Fact::RequestsFailed(failed)) = self.recording.fact(*id).map(|record| &record.fact) {
+                let (sent, facts) =
+                    rows.entry((*blame, failed.traffic, failed.failure, failed.via)).or_default();
+                sent.add(failed);
+                facts.push(*id);
+            }
+        }
+        rows
+    }
+
+    /// The amount of an effect in the recorded run, and what the other runs show about the entry that is blamed for it.
+    pub(crate) fn checked(&self, entry: Option<FactId>, effect: &dyn Effect) -> (u64, Evidence) {
+        (effect.amount_in(self.recording).in_span, self.evidence(entry, effect))
+    }
+
+    fn evidence(&self, entry: Option<FactId>, effect: &dyn Effect) -> Evidence {
+        self.judge(entry.filter(|entry| self.entries.contains_key(entry)), effect)
+            .unwrap_or(Evidence::Unchecked)
+    }
+
+    fn judge(&self, entry: Option<FactId>, effect: &dyn Effect) -> Option<Evidence> {
+        let amount = |without: &[FactId]| Some(effect.amount_in(self.run(without)?));
+        let (with, enough) = (amount(&[])?, effect.size().div_ceil(PARTS));
+        let all: Vec<FactId> = self.entries.keys().copied().filter(|other| Some(*other) != entry).collect();
+        // A request can fail long after it was sent, so later entries count too, after the earlier ones.
+        let end = effect.end()?;
+        let (earlier, later) = all.split_at(all.partition_point(|other| self.entries[other].0 < end));
+        let others = || earlier.iter().rev().chain(later.first()).copied().take(OTHERS_MAX);
+        let each = |beside: Option<FactId>| -> Vec<Option<(Amount, FactId)>> {
+            others().map(|other| Some((amount(&[&[other], beside.as_slice()].concat())?, other))).collect()
+        };
+        let best_other = |singles: &[(Amount, FactId)]| {
+            singles
+                .iter()
+                .filter(|(without, _)| with.saved_in(*without) >= enough)
+                .min_by_key(|(without, _)| *without)
+                .map(|(_, other)| *other)
+        };
+        let Some(entry) = entry else {
+            if all.is_empty() {
+                return Some(Evidence::Evident);
+            }
+            let without_any = amount(&all)?.in_span;
+            if without_any >= enough {
+                return Some(Evidence::Inherent { without_any });
+            }
+            let singles: Vec<_> = each(None).into_iter().collect::<Option<_>>()?;
+            return Some(Evidence::Refuted { without: with.in_span, instead: best_other(&singles) });
+        };
+        let left = amount(&[entry])?;
+        let without = left.in_span;
+        if with.saved_in(left) >= enough {
+            let is_needed = |left: Amount| 10 * with.saved_in(left) >= 9 * effect.size();
+            let singles =
+                if effect.size() >= TOGETHER_MIN && is_needed(left) { each(None) } else { Vec::new() };
+            // Another entry can also save that many because it costs other requests of the same seconds. Then the savings add up.
+            let overlaps = |(single, other): &(Amount, FactId)| {
+                let sum = with.saved_in(left) + with.saved_in(*single);
+                amount(&[entry, *other])
+                    .is_some_and(|pair| 10 * sum.saturating_sub(with.saved_in(pair)) >= 9 * effect.size())
+            };
+            let together_with =
+                singles.into_iter().flatten().filter(|(left, _)| is_needed(*left)).find(overlaps);
+            return Some(Evidence::Confirmed {
+                without,
+                together_with: together_with.map(|(_, other)| other),
+            });
+        }
+        let [singles, pairs] =
+            [each(None), each(Some(entry))].map(|runs| runs.into_iter().collect::<Option<Vec<_>>>());
+        let (singles, pairs) = (singles?, pairs?);
+        let suffices =
+            singles.iter().zip(&pairs).filter(|((single, _), (pair, _))| single.saved_in(*pair) >= enough);
+        if let Some((pair, other)) = suffices.map(|(_, pair)| *pair).min() {
+            return Some(Evidence::Redundant { without, other: Some(other), without_both: pair.in_span });
+        }
+        let (alone, without_any) = (amount(&all), amount(&[&all[..], &[entry]].concat()));
+        Some(match (alone?, without_any?, best_other(&singles)) {
+            (alone, none, _) if alone.saved_in(none) >= enough => {
+                Evidence::Redundant { without, other: None, without_both: none.in_span }
+            }
+            (_, none, None) if none.in_span >= enough => Evidence::Inherent { without_any: none.in_span },
+            (.., instead) => Evidence::Refuted { without, instead },
+        })
+    }
+
+    /// The run without some entries. If it is missing, it is wanted.
+    fn run(&self, without: &[FactId]) -> Option<&'a Recording> {
+        let entries = without.iter().filter_map(|entry| self.entries.get(entry));
+        let mut facts: Vec<FactId> = entries.flat_map(|(_, facts)| facts.iter().copied()).collect();
+        facts.sort_unstable();
+        if facts.is_empty() {
+            return Some(self.recording);
+        }
+        let found = self.runs.iter().find(|run| run.without == facts);
+        let mut wanted = self.wanted.borrow_mut();
+        if found.is_none() && !wanted.contains(&facts) {
+            wanted.push(facts);
+        }
+        Some(&found?.recording)
+    }
+}

@@ -1,0 +1,152 @@
+//! Outages and lost data of services, and the blame for them. They need no traffic to show.
+use std::collections::BTreeMap;
+
+use sim_core::Recording;
+use sim_core::internal::{Conditions, Events};
+use sim_core::kernel::SimTime;
+use sim_core::metrics::{Label, keys};
+use sim_core::model::{DataEvent, Fact, ServiceId};
+
+use super::Blame;
+use super::experiment::{Amount, Effect};
+use super::tasks::Tasks;
+use crate::data::{self, DataTrouble};
+
+/// For how many services each kind of harm is explained.
+const SERVICES_MAX: usize = 12;
+
+/// What one cause has done to a service.
+pub(crate) struct Harm {
+    pub(crate) service: String,
+    pub(crate) blame: Blame,
+    pub(crate) kind: HarmKind,
+}
+
+pub(crate) enum HarmKind {
+    /// No replica served in these spans of time. Its amount is in milliseconds.
+    Outages(Vec<[SimTime; 2]>),
+    /// It has lacked data since this time. Its amount is 1.
+    Data(SimTime),
+}
+
+/// The harms of a run, blamed by the rules. Outages are left out if failed requests tell of them.
+pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
+    let Some(setup) = recording.setup() else { return Vec::new() };
+    let has_lost_requests = |service: &ServiceId| {
+        let (name, mut sources) =
+            (recording.census.service_name(*service), setup.traffic.iter().zip(&recording.tallies));
+        sources.any(|(source, tally)| source.service == name && tally.total().failed() > 0)
+    };
+    let down: Vec<ServiceId> =
+        with_downtime(recording).filter(|service| !has_lost_requests(service)).take(SERVICES_MAX).collect();
+    let troubles = data::troubles(recording);
+    if down.is_empty() && troubles.is_empty() {
+        return Vec::new();
+    }
+    let (tasks, mut harms) = (Tasks::of(recording, setup), Vec::new());
+    for service in down {
+        let mut by_blame = BTreeMap::<Blame, Vec<[SimTime; 2]>>::new();
+        for span in outages(service, recording) {
+            by_blame
+                .entry(tasks.outage(service, None, span[0], 0).unwrap_or_default())
+                .or_default()
+                .push(span);
+        }
+        let mut own: Vec<_> = by_blame.into_iter().collect();
+        own.sort_by_key(|(_, spans)| spans[0]);
+        harms.extend(own.into_iter().map(|(blame, spans)| Harm {
+            service: recording.census.service_name(service),
+            blame,
+            kind: HarmKind::Outages(spans),
+        }));
+    }
+    harms.extend(troubles.iter().take(SERVICES_MAX).map(|trouble| Harm {
+        service: trouble.service.to_owned(),
+        blame: of_data(trouble, &tasks).unwrap_or_default(),
+        kind: HarmKind::Data(trouble.since(recording)),
+    }));
+    harms
+}
+
+/// What has destroyed the data, or else what has made the task necessary that lacks or damages it.
+fn of_data(trouble: &DataTrouble<'_>, tasks: &Tasks<'_>) -> Option<Blame> {
+    let recording = tasks.recording;
+    let note = trouble.beginning(recording)?;
+    let life = tasks.lives.get(&note.fact.task)?;
+    if matches!(note.fact.event, DataEvent::DiskLost) {
+        let faults = Conditions::at(note.time, &recording.census).around(note.fact.copy.host?);
+        faults.last().map(|fault| Blame::on(fault.id))
+    } else if matches!(note.fact.event, DataEvent::Removed) {
+        let earlier = &recording.facts[..recording.facts.partition_point(|record| record.time <= note.time)];
+        let command = earlier.iter().rfind(|record| matches!(record.fact, Fact::Command { .. }));
+        let command =
+            command.filter(|command| command.time == note.time).map(|command| Blame::on(command.id));
+        command.or(life.retired.map(|(_, blame)| blame))
+    } else {
+        Some(life.created.1)
+    }
+}
+
+fn with_downtime(recording: &Recording) -> impl Iterator<Item = ServiceId> {
+    let down =
+        recording.measurements.iter().filter(|one| one.value > Some(0) && one.kind().name == keys::DOWNTIME);
+    down.filter_map(|one| if let [Label::Service(service)] = one.labels[..] { Some(service) } else { None })
+}
+
+/// The spans of time that the metric of downtime adds up.
+fn outages(service: ServiceId, recording: &Recording) -> Vec<[SimTime; 2]> {
+    let [serving, lost] = [keys::REPLICAS_SERVING, keys::REPLICAS_LOST]
+        .map(|key| recording.measurement(key, service).map_or(&[][..], |found| &found.history));
+    let has_any = |history: &[(SimTime, u64)], time: SimTime| {
+        history[..history.partition_point(|(at, _)| *at <= time)].last().is_some_and(|(_, count)| *count > 0)
+    };
+    let mut times: Vec<SimTime> = serving.iter().chain(lost).map(|(time, _)| *time).collect();
+    times.sort_unstable();
+    let is_down = |time: &SimTime| !has_any(serving, *time) && has_any(lost, *time);
+    times.dedup_by_key(|time| is_down(time));
+    let ends = times.iter().skip(1).copied().chain([recording.ended]);
+    times
+        .iter()
+        .zip(ends)
+        .filter(|(start, end)| is_down(start) && *start < end)
+        .map(|(start, end)| [*start, end])
+        .collect()
+}
+
+/// The milliseconds that two sorted lists of spans have in common.
+fn overlap(spans: &[[SimTime; 2]], others: &[[SimTime; 2]]) -> u64 {
+    let common = spans.iter().flat_map(|[start, end]| {
+        let later = &others[others.partition_point(|other| other[1] <= *start)..];
+        let met = later.iter().take_while(move |other| other[0] < *end);
+        met.map(move |other| other[1].min(*end).since(other[0].max(*start)).as_nanos())
+    });
+    common.sum::<u64>().div_ceil(1_000_000)
+}
+
+impl Effect for Harm {
+    fn size(&self) -> u64 {
+        match &self.kind {
+            HarmKind::Outages(spans) => overlap(spans, spans),
+            HarmKind::Data(_) => 1,
+        }
+    }
+
+    fn end(&self) -> Option<SimTime> {
+        match &self.kind {
+            HarmKind::Outages(spans) => spans.last().map(|span| span[1]),
+            HarmKind::Data(since) => Some(SimTime::from_nanos(since.as_nanos() + 1)),
+        }
+    }
+
+    fn amount_in(&self, run: &Recording) -> Amount {
+        let HarmKind::Outages(spans) = &self.kind else {
+            let lacks = u64::from(data::troubles(run).iter().any(|trouble| trouble.service == self.service));
+            return Amount { in_span: lacks, at_same_times: lacks };
+        };
+        // Ids can differ between runs.
+        let named = with_downtime(run).filter(|service| run.census.service_name(*service) == self.service);
+        let others: Vec<_> = named.flat_map(|service| outages(service, run)).collect();
+        let whole = [spans[0][0], spans[spans.len() - 1][1]];
+        Amount { in_span: overlap(&[whole], &others), at_same_times: overlap(spans, &others) }
+    }
+}

@@ -1,0 +1,251 @@
+//! The blame for failed requests.
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_core::Recording;
+use sim_core::internal::{Conditions, FaultKind, Faults};
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::setup::Origin;
+use sim_core::model::{
+    Fact, FactId, FactRecord, Failure, HostId, ObjectId, ProxyProblem, PublishMode, RequestsFailed,
+    ServiceId, TrafficId,
+};
+use sim_core::record::Existence;
+
+use super::replicas::DEPTH_MAX;
+use super::tasks::{Life, Tasks};
+use super::{Blame, NewIngress, is_client, is_misconfigured};
+use crate::changes::changes_access_at;
+use crate::updates::{ServiceUpdate, updates};
+
+/// Requests that have failed after this long were waiting for an answer. Failures are recorded at the end of their second.
+const WAITED: SimDuration = SimDuration::from_secs(2);
+/// How many seconds ago a proxy may have polled what it knows.
+const POLL_AGES: [u64; 4] = [0, 5, 10, 15];
+/// An overload that begins this soon after the loss of a replica is due to that loss.
+const OVERLOAD_DELAY: SimDuration = SimDuration::from_secs(30);
+/// How many failures of a call are looked at.
+const CALLS_MAX: usize = 8;
+
+type Loss<'a> = (&'a FactRecord, &'a RequestsFailed);
+
+struct Requests<'a, 't> {
+    tasks: &'t Tasks<'a>,
+    recording: &'a Recording,
+    updates: Vec<ServiceUpdate>,
+    ingress: NewIngress<'a>,
+    /// The failures of each source that it has waited for, in the order of sending.
+    waits: BTreeMap<TrafficId, Vec<Loss<'a>>>,
+    /// For each host, the faults of links that have kept it from learning of any backend.
+    gossip_faults: BTreeMap<HostId, BTreeSet<FactId>>,
+    /// For each source and lasting failure: the blame, and when the last request was sent.
+    streaks: BTreeMap<(TrafficId, Failure), (Blame, SimTime)>,
+}
+
+/// The blame for each fact about failed requests.
+pub(super) fn blames<'a>(tasks: &Tasks<'a>) -> Vec<(&'a FactRecord, Blame)> {
+    let recording = tasks.recording;
+    let losses = recording.facts.iter().filter_map(|record| {
+        if let Fact::RequestsFailed(failed) = &record.fact { Some((record, failed)) } else { None }
+    });
+    let (waits, gossip_faults, streaks) = Default::default();
+    let (updates, ingress) = (updates(recording), NewIngress::of(recording));
+    let mut requests = Requests { tasks, recording, updates, ingress, waits, gossip_faults, streaks };
+    for loss in losses.clone().filter(has_waited) {
+        requests.waits.entry(loss.1.traffic).or_default().push(loss);
+    }
+    requests.waits.values_mut().for_each(|waits| waits.sort_by_key(|(_, failed)| failed.first_sent));
+    losses.map(|loss| (loss.0, requests.learn(loss))).collect()
+}
+
+/// The service that has failed to answer some requests: the one behind a proxy, that of a call, or their own.
+pub(crate) fn target(
+    record: &FactRecord,
+    failed: &RequestsFailed,
+    recording: &Recording,
+) -> Option<ServiceId> {
+    let behind_proxy = recording.proxy_failure(record.id).and_then(|at_proxy| at_proxy.service);
+    behind_proxy.or_else(|| service_of(failed.via.unwrap_or(failed.traffic), failed.first_sent, recording))
+}
+
+/// The service to which a source sends at a time, or else the first one that gets its name.
+fn service_of(source: TrafficId, time: SimTime, recording: &Recording) -> Option<ServiceId> {
+    let name = recording.census.names().traffic_service(source);
+    let named: Vec<ServiceId> =
+        recording.census.services().filter(|(_, service)| service.name == name).map(|(id, _)| id).collect();
+    let mut present = recording.specs.present_with_ids(time).map(|(id, _)| id);
+    named.get(1).and_then(|_| present.find(|id| named.contains(id))).or(named.first().copied())
+}
+
+fn has_waited((record, failed): &Loss<'_>) -> bool {
+    record.time.since(failed.first_sent) >= WAITED
+}
+
+impl<'a> Requests<'a, '_> {
+    fn learn(&mut self, loss @ (record, failed): Loss<'a>) -> Blame {
+        if let Some(blame) = self.of_settings(loss).or_else(|| self.of_program(loss, 0)) {
+            return blame;
+        }
+        if matches!(failed.failure, Failure::WrongPort | Failure::TooSlow | Failure::QueueFull) {
+            let key = (failed.traffic, failed.failure);
+            let streak = self.streaks.get(&key).filter(|(_, last)| !self.was_answered_since(*last, failed));
+            let blame = streak.map(|(blame, _)| *blame).or_else(|| self.of_overload(loss));
+            let blame = blame.unwrap_or_else(|| self.tasks.inherited(record));
+            self.streaks.insert(key, (blame, failed.last_sent));
+            return blame;
+        }
+        let trigger =
+            self.tasks.inherited(record).entry.and_then(|entry| self.recording.census.faults().get(entry));
+        if let Some((host, fault)) = failed.entry.zip(trigger).filter(|_| self.lacks_backend(loss))
+            && matches!(*fault.kind, FaultKind::Block { .. })
+        {
+            self.gossip_faults.entry(host).or_default().insert(fault.id);
+        }
+        self.of_way(loss)
+    }
+
+    /// Ports and networks that let no request through, whatever else happens.
+    fn of_settings(&self, (record, failed): Loss<'a>) -> Option<Blame> {
+        if !is_misconfigured(record, self.recording) {
+            return self.ingress.cause_of(failed).map(Blame::on);
+        }
+        let is_to_blame = |entry: &FactId| {
+            let mut own = self.updates.iter().filter(|update| update.is_of(*entry));
+            self.recording.census.faults().get(*entry).is_none()
+                && own.all(|update| changes_access_at(update.service, update.began, self.recording))
+        };
+        Some(Blame { entry: self.tasks.inherited(record).entry.filter(is_to_blame), flaw: None })
+    }
+
+    /// A program that hangs, or waits for a call.
+    fn of_program(&self, loss @ (_, failed): Loss<'a>, depth: usize) -> Option<Blame> {
+        let life = self.tasks.lives.get(&failed.task?)?;
+        if failed.failure == Failure::ClientGone {
+            // The task is the one that has sent them.
+            let service = service_of(failed.traffic, failed.first_sent, self.recording)
+                .filter(|_| has_waited(&loss))?;
+            return self.stall(service, failed.first_sent, depth);
+        }
+        let until = if failed.failure == Failure::Hangs { loss.0.time } else { failed.first_sent };
+        let waits = matches!(failed.failure, Failure::TooSlow | Failure::Ended | Failure::QueueFull);
+        let waits = waits && (has_waited(&loss) || failed.failure != Failure::Ended);
+        self.tasks
+            .hang(life, until)
+            .or_else(|| self.of_calls(life, failed.first_sent, depth).filter(|_| waits))
+    }
+
+    /// The trouble of a call that a task makes at a time, and waits for.
+    fn of_calls(&self, life: &Life<'_>, time: SimTime, depth: usize) -> Option<Blame> {
+        let name = self.recording.census.service_name(life.service);
+        let Existence::Present(spec) = self.recording.specs.at(&name, life.created.0) else { return None };
+        let sources = self.tasks.setup.traffic.iter().enumerate().take_while(|_| depth < DEPTH_MAX);
+        let mut calls =
+            sources.filter(|(_, call)| matches!(call.origin, Origin::Calls { .. }) && is_client(spec, call));
+        calls.find_map(|(index, _)| {
+            let call = TrafficId::from_index(index);
+            let waits = self.waits.get(&call).map_or(&[][..], Vec::as_slice);
+            let earlier = &waits[..waits.partition_point(|(_, failed)| failed.first_sent <= time + WAITED)];
+            let is_then = |(_, failed): &&Loss<'_>| {
+                time <= failed.last_sent + WAITED && failed.failure != Failure::ClientGone
+            };
+            let failed = earlier.iter().rev().take(CALLS_MAX).find(is_then);
+            let of_failure =
+                |loss: &Loss<'a>| self.of_program(*loss, depth + 1).unwrap_or_else(|| self.of_way(*loss));
+            self.stall(service_of(call, time, self.recording)?, time, depth + 1)
+                .or_else(|| failed.map(of_failure))
+        })
+    }
+
+    /// Why a task of a service does not answer although it runs.
+    fn stall(&self, service: ServiceId, time: SimTime, depth: usize) -> Option<Blame> {
+        let hang = self.tasks.running(service, time).find_map(|life| self.tasks.hang(life, time));
+        hang.or_else(|| self.of_calls(self.tasks.running(service, time).next()?, time, depth))
+    }
+
+    /// The update or the loss of a replica that leaves too much to the other tasks.
+    fn of_overload(&self, (record, failed): Loss<'a>) -> Option<Blame> {
+        let service =
+            target(record, failed, self.recording).filter(|_| failed.failure != Failure::WrongPort)?;
+        let update =
+            self.updates.iter().find(|update| update.concerns(Some(service), failed, SimDuration::ZERO));
+        let absence = self.tasks.latest_absence(service, failed.first_sent);
+        let recent =
+            absence.filter(|(since, _)| failed.first_sent <= *since + OVERLOAD_DELAY).map(|(_, blame)| blame);
+        update.and_then(ServiceUpdate::first_command).map(Blame::on).or(recent)
+    }
+
+    /// Requests that have not got to a program, or whose program has ended.
+    fn of_way(&self, loss @ (record, failed): Loss<'a>) -> Blame {
+        let (trigger, sent) = (self.tasks.inherited(record), failed.first_sent);
+        let life = failed.task.and_then(|task| self.tasks.lives.get(&task));
+        let better = if self.lacks_backend(loss) {
+            self.of_outage(loss)
+        } else if matches!(failed.failure, Failure::EntrySilent | Failure::EntryStopped) {
+            let fault =
+                failed.entry.and_then(|entry| Conditions::at(sent, &self.recording.census).of_host(entry));
+            fault.map(|fault| Blame::on(fault.id))
+        } else if failed.failure == Failure::NotListening {
+            life.and_then(|life| Some(self.tasks.of_need(life, life.need?, sent, 0)))
+                .or_else(|| self.of_outage(loss))
+        } else if let Some(life) =
+            life.filter(|life| failed.failure == Failure::Unreachable && life.is_start(record.cause))
+        {
+            // The sender lacks the way to a task that nothing has happened to, as gossip can for a while after any fault.
+            let fault = Conditions::at(sent, &self.recording.census).latest(None);
+            let end = life.retired.filter(|(end, _)| *end <= record.time);
+            end.map(|(_, blame)| blame).or(fault.map(|fault| Blame::on(fault.id)))
+        } else {
+            None
+        };
+        better.unwrap_or(trigger)
+    }
+
+    /// True if a node or a proxy knew no task that it could have sent the requests to.
+    fn lacks_backend(&self, (record, failed): Loss<'a>) -> bool {
+        use Failure::{NoAddress, NoBackend, NoName, PortClosed, Unreachable};
+        let is_missing = matches!(failed.failure, PortClosed | NoBackend | NoAddress | NoName | Unreachable);
+        match self.recording.proxy_failure(record.id).and_then(|at_proxy| at_proxy.problem) {
+            Some(problem) => {
+                matches!(problem, ProxyProblem::NoTask | ProxyProblem::NoRoute | ProxyProblem::AllFailed)
+            }
+            None => is_missing && failed.task.is_none(),
+        }
+    }
+
+    fn of_outage(&self, (record, failed): Loss<'a>) -> Option<Blame> {
+        let (service, sent) = (target(record, failed, self.recording)?, failed.first_sent);
+        let has_proxy = self.recording.proxy_failure(record.id).is_some();
+        if let Existence::Present(spec) =
+            self.recording.specs.at(&self.recording.census.service_name(service), sent)
+        {
+            // A port in host mode never leads to another node.
+            let mut ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
+            let is_local = ports.any(|port| port.publish_mode == PublishMode::Host);
+            if is_local && failed.failure == Failure::PortClosed && !has_proxy {
+                return None;
+            }
+        }
+        let ages = POLL_AGES.into_iter().take(if has_proxy { POLL_AGES.len() } else { 1 });
+        let times = ages.map(|age| SimTime::from_nanos(sent.as_nanos().saturating_sub(age * 1_000_000_000)));
+        let outage = times
+            .chain([failed.last_sent])
+            .find_map(|time| self.tasks.outage(service, failed.entry, time, 0))?;
+        // Gossip can take a detour, and a node remembers what it has learned, so a closed port must have had this effect.
+        let older = failed.entry.and_then(|entry| {
+            let (proven, conditions) =
+                (self.gossip_faults.get(&entry)?, Conditions::at(sent, &self.recording.census));
+            let in_force = self.tasks.setup.hosts.ids().flat_map(|other| conditions.between([entry, other]));
+            in_force
+                .map(|fault| fault.id)
+                .filter(|fault| proven.contains(fault) && Some(*fault) < outage.entry)
+                .min()
+        });
+        Some(older.map_or(outage, Blame::on))
+    }
+
+    /// True if the source got an answer to a request from the second of `since` up to that of these requests.
+    fn was_answered_since(&self, since: SimTime, failed: &RequestsFailed) -> bool {
+        let second = SimTime::from_secs(since.since(SimTime::ZERO).as_secs());
+        let end = SimTime::from_nanos(failed.first_sent.max(since).as_nanos() + 1);
+        self.recording.tallies[failed.traffic.index()].between(second, end).answered > 0
+    }
+}

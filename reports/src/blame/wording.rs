@@ -1,0 +1,155 @@
+//! The blame in words, and what the runs without it show.
+use serde_json::{Value, json};
+use sim_core::Recording;
+use sim_core::internal::Faults;
+use sim_core::kernel::SimTime;
+use sim_core::model::{Fact, FactId, size_text};
+
+use super::{Blame, Evidence, Flaw};
+use crate::fault_groups::FaultIndex;
+use crate::locale::Locale;
+use crate::say;
+use crate::words::command_words;
+
+/// What the figures of an experiment count.
+#[derive(Clone, Copy)]
+pub(crate) enum Unit {
+    FailedRequests,
+    MillisecondsDown,
+    /// 1 if data is missing or damaged, else 0.
+    DataLost,
+}
+
+/// The blame for an effect.
+pub(crate) struct Cause<'a> {
+    pub(crate) blame: Blame,
+    /// The amount of the effect, and what other runs show. None if no run was asked for.
+    pub(crate) checked: Option<(u64, Evidence)>,
+    pub(crate) unit: Unit,
+    pub(crate) recording: &'a Recording,
+    pub(crate) faults: &'a FaultIndex,
+    pub(crate) locale: Locale,
+}
+
+impl Cause<'_> {
+    /// `because of the crash of w1 at 30 s`. None for the initial state of the run. An entry that the runs have not
+    /// confirmed is only said to come before.
+    pub(crate) fn because(&self) -> Option<String> {
+        let (locale, objects) = (self.locale, &self.recording.census);
+        let entry = self.entry_name(self.blame.entry);
+        let Some(flaw) = self.blame.flaw else {
+            return Some(match self.checked {
+                Some((_, Evidence::Unchecked | Evidence::Refuted { .. })) => {
+                    say!(locale, "loss-after", entry = entry?)
+                }
+                Some(_) | None => say!(locale, "loss-because-of", entry = entry?),
+            });
+        };
+        let name = |service| objects.service_name(service);
+        let because = match flaw {
+            Flaw::Exit(service) => say!(locale, "loss-exits", service = name(service)),
+            Flaw::Hang(service) => say!(locale, "loss-program-hangs", service = name(service)),
+            Flaw::Unhealthy(service) => say!(locale, "loss-unhealthy", service = name(service)),
+            Flaw::MissingImage(service) => say!(locale, "loss-missing-image", service = name(service)),
+            Flaw::Need(service) => say!(locale, "loss-need", service = name(service)),
+            Flaw::MemoryLimit(service, bytes) => {
+                let limit = size_text(i64::try_from(bytes).unwrap_or(i64::MAX));
+                say!(locale, "loss-memory-limit", service = name(service), limit)
+            }
+            Flaw::HostMemory(host) => say!(locale, "loss-memory-host", host = objects.names().host(host)),
+        };
+        Some(entry.map_or_else(|| because.clone(), |entry| say!(locale, "loss-since", because, entry)))
+    }
+
+    /// `the crash of w1 at 30 s`, or a command with its time.
+    fn entry_name(&self, entry: Option<FactId>) -> Option<String> {
+        let (locale, record) = (self.locale, self.recording.fact(entry?)?);
+        let at = locale.time(record.time);
+        Some(if let Fact::Command { command, line, .. } = &record.fact {
+            let command = command_words(line, *command, self.recording.census.names());
+            say!(locale, "loss-command", command, at)
+        } else {
+            say!(locale, "loss-fault", fault = self.faults.find(record.id)?.noun, at)
+        })
+    }
+
+    /// `without this fault: 615 instead of 672 failed`
+    pub(crate) fn evidence_line(&self) -> Option<String> {
+        let (locale, (with, evidence)) = (self.locale, self.checked?);
+        let is_fault =
+            self.blame.entry.is_some_and(|entry| self.recording.census.faults().get(entry).is_some());
+        let figures = |without| say!(locale, "loss-without", is_fault, result = self.result(without, with));
+        Some(match evidence {
+            Evidence::Confirmed { without, together_with: None } => figures(without),
+            Evidence::Confirmed { without, together_with } => {
+                say!(
+                    locale,
+                    "loss-together",
+                    figures = figures(without),
+                    other = self.entry_name(together_with)
+                )
+            }
+            Evidence::Redundant { without, other, without_both } => {
+                let (other, without_both) = (self.entry_name(other), self.amount(without_both));
+                say!(locale, "loss-redundant", figures = figures(without), other, without_both)
+            }
+            Evidence::Refuted { without, .. } if without != with => figures(without),
+            Evidence::Refuted { .. } => say!(locale, "loss-refuted"),
+            Evidence::Inherent { without_any } => {
+                say!(locale, "loss-inherent", result = self.result(without_any, with))
+            }
+            Evidence::Unchecked => say!(locale, "loss-unchecked"),
+            Evidence::Evident => return None,
+        })
+    }
+
+    /// `615 instead of 672 failed`
+    fn result(&self, without: u64, with: u64) -> String {
+        let (locale, is_same, without, with) =
+            (self.locale, without == with, self.amount(without), self.amount(with));
+        match self.unit {
+            Unit::FailedRequests => say!(locale, "loss-result-requests", is_same, without, with),
+            Unit::MillisecondsDown => say!(locale, "loss-result-outage", is_same, without, with),
+            Unit::DataLost => without,
+        }
+    }
+
+    fn amount(&self, amount: u64) -> String {
+        match self.unit {
+            Unit::FailedRequests => say!(self.locale, "loss-amount-requests", amount),
+            Unit::MillisecondsDown => self.locale.time(SimTime::from_millis(amount)),
+            Unit::DataLost => say!(self.locale, "loss-amount-data", amount),
+        }
+    }
+
+    /// The evidence as JSON.
+    pub(crate) fn evidence_json(&self) -> Option<Value> {
+        let (with, evidence) = self.checked?;
+        let (verdict, without, other, without_both) = match evidence {
+            Evidence::Confirmed { without, together_with } => {
+                ("confirmed", Some(without), together_with, None)
+            }
+            Evidence::Redundant { without, other, without_both } => {
+                ("redundant", Some(without), other, Some(without_both))
+            }
+            Evidence::Refuted { without, .. } => ("refuted", Some(without), None, None),
+            Evidence::Inherent { without_any } => ("inherent", Some(without_any), None, None),
+            Evidence::Unchecked => ("unchecked", None, None, None),
+            Evidence::Evident => return None,
+        };
+        let time = |entry: Option<FactId>| Some(self.recording.fact(entry?)?.time.as_nanos());
+        let name = match self.unit {
+            Unit::FailedRequests => "failed",
+            Unit::MillisecondsDown => "down_ms",
+            Unit::DataLost => "lost",
+        };
+        Some(json!({
+            "verdict": verdict,
+            "entry_ns": time(self.blame.entry),
+            name: with,
+            format!("{name}_without"): without,
+            "other_entry_ns": time(other),
+            format!("{name}_without_both"): without_both,
+        }))
+    }
+}

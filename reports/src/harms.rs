@@ -1,0 +1,63 @@
+//! Outages and lost data with their causes, as text and JSON. Only causes that runs have checked are told.
+use serde_json::{Value, json};
+use sim_core::Recording;
+
+use crate::blame::{Cause, Harm, HarmKind, Unit, checked_harms};
+use crate::fault_groups::FaultIndex;
+use crate::locale::Locale;
+use crate::say;
+use crate::text::{Text, Tone, on_one_line};
+
+/// A section with the outages and the lost data of all services, or of one. Nothing if there are none.
+pub(crate) fn append_harms(text: &mut Text, recording: &Recording, of: Option<&str>, locale: Locale) {
+    let lines = told(recording, locale, |harm, cause| {
+        of.is_none_or(|of| of == harm.service).then(|| (sentence(harm, cause), cause.evidence_line()))
+    });
+    if !lines.is_empty() {
+        text.section(&say!(locale, "report-harms"));
+    }
+    for (sentence, evidence) in lines {
+        text.line(Tone::Plain, format!("  {}", on_one_line(&sentence)));
+        evidence.into_iter().for_each(|line| text.line(Tone::Faint, format!("    {line}")));
+    }
+}
+
+/// One object for each.
+pub(crate) fn harms_json(recording: &Recording) -> Vec<Value> {
+    told(recording, Locale::ENGLISH, |harm, cause| {
+        let (kind, began, ended) = match &harm.kind {
+            HarmKind::Outages(spans) => ("outage", spans[0][0], spans.last().map(|span| span[1].as_nanos())),
+            HarmKind::Data(since) => ("data", *since, None),
+        };
+        Some(json!({
+            "service": harm.service, "kind": kind, "began_ns": began.as_nanos(), "ended_ns": ended,
+            "because": cause.because(), "experiment": cause.evidence_json(),
+        }))
+    })
+}
+
+fn told<T>(recording: &Recording, locale: Locale, tell: impl Fn(&Harm, &Cause<'_>) -> Option<T>) -> Vec<T> {
+    let harms = checked_harms(recording).0;
+    let faults = if harms.is_empty() { FaultIndex::default() } else { FaultIndex::of(recording, locale) };
+    let told = harms.iter().filter_map(|(harm, checked)| {
+        let unit = match harm.kind {
+            HarmKind::Outages(_) => Unit::MillisecondsDown,
+            HarmKind::Data(_) => Unit::DataLost,
+        };
+        let checked = Some(*checked);
+        tell(harm, &Cause { blame: harm.blame, checked, unit, recording, faults: &faults, locale })
+    });
+    told.collect()
+}
+
+fn sentence(harm: &Harm, cause: &Cause<'_>) -> String {
+    let (locale, service) = (cause.locale, harm.service.as_str());
+    let because = cause.because().unwrap_or_else(|| say!(locale, "loss-no-origin"));
+    match &harm.kind {
+        HarmKind::Outages(spans) => {
+            let [first, last] = [spans[0][0], spans[spans.len() - 1][1]].map(|time| locale.time(time));
+            say!(locale, "harm-outage", service, count = spans.len(), first, last, because)
+        }
+        HarmKind::Data(since) => say!(locale, "harm-data", service, since = locale.time(*since), because),
+    }
+}

@@ -1,0 +1,32 @@
+//! The line above a table of lost requests.
+use super::{Losses, Reason};
+use crate::blame::{Cause, Experiments, Unit};
+use crate::say;
+use crate::updates::ServiceUpdate;
+
+impl Losses<'_> {
+    /// `because of the crash of w1 at 30 s`, `during the update of web from 30.006 s to 38.871 s`. None for the initial
+    /// state of the run.
+    pub(super) fn heading(&self, reason: Reason) -> Option<String> {
+        let Some(ServiceUpdate { service, began, ended, .. }) =
+            reason.update.map(|index| &self.updates[index])
+        else {
+            return self.cause(reason).because();
+        };
+        let (locale, name) = (self.locale, self.run.recording.census.service_name(*service));
+        let until = ended.map(|ended| locale.exact_time(ended));
+        Some(say!(locale, "loss-during-update", name, began = locale.exact_time(*began), until))
+    }
+
+    pub(super) fn cause(&self, reason: Reason) -> Cause<'_> {
+        let check = |runs: &Experiments<'_>| runs.checked(reason.blame.entry, &self.sent_in(reason, None));
+        Cause {
+            blame: reason.blame,
+            checked: self.experiments.as_ref().map(check),
+            unit: Unit::FailedRequests,
+            recording: self.run.recording,
+            faults: &self.faults,
+            locale: self.locale,
+        }
+    }
+}

@@ -1,0 +1,146 @@
+//! The faults that are in force at some moment, and which of them is to blame for what follows from another one.
+use super::ObjectIndex;
+use crate::kernel::SimTime;
+use crate::model::{AppliedFault, FactId, FaultKind, HostId, NodeRole, Place};
+
+/// The faults and repairs up to some moment.
+#[derive(Clone, Copy)]
+pub struct Conditions<'a> {
+    faults: &'a [AppliedFault],
+    objects: &'a ObjectIndex,
+}
+
+impl<'a> Conditions<'a> {
+    /// Those at the end of an instant.
+    #[must_use]
+    pub fn at(time: SimTime, objects: &'a ObjectIndex) -> Self {
+        let all = objects.faults.all();
+        Conditions { faults: &all[..all.partition_point(|fault| fault.time <= time)], objects }
+    }
+
+    /// Those just before an event.
+    #[must_use]
+    pub fn before(event: FactId, objects: &'a ObjectIndex) -> Self {
+        Conditions { faults: objects.faults.before(event), objects }
+    }
+
+    /// The oldest fault that keeps the engine of a host from working.
+    #[must_use]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other faults leave the engine working")]
+    pub fn of_host(self, host: HostId) -> Option<&'a AppliedFault> {
+        let (mut frozen, mut ended) = (None, None);
+        for fault in self.faults.iter().filter(|fault| fault.kind.hosts().contains(&host)) {
+            match *fault.kind {
+                FaultKind::Freeze { .. } if ended.is_none() => frozen = frozen.or(Some(fault)),
+                FaultKind::Thaw { .. } => frozen = None,
+                FaultKind::Restart { .. } if ended.is_some() => (frozen, ended) = (None, None),
+                _ if matches!(fault.kind.repair(), Some(FaultKind::Restart { .. })) => {
+                    ended = ended.or(Some(fault));
+                }
+                _ => {}
+            }
+        }
+        frozen.or(ended)
+    }
+
+    /// The faults of the link between two hosts, in either direction, the oldest first.
+    #[must_use]
+    pub fn between(self, hosts: [HostId; 2]) -> Vec<&'a AppliedFault> {
+        let mut in_force: Vec<&AppliedFault> = Vec::new();
+        for fault in self.faults.iter().filter(|fault| self.connects(fault, hosts)) {
+            if fault.kind.is_repair() {
+                // The end of a fault with a duration leaves the others in force.
+                in_force.retain(|other| fault.ends.is_some_and(|ended| ended != other.id));
+            } else {
+                in_force.push(fault);
+            }
+        }
+        in_force
+    }
+
+    /// All faults in force on a host, its disk or its links, the oldest first.
+    #[must_use]
+    pub fn around(self, host: HostId) -> Vec<&'a AppliedFault> {
+        let has = |place: Place| place == Place::Host(host) || self.objects.is_in(host, place);
+        let concerns = |fault: &&AppliedFault| {
+            fault.kind.hosts().contains(&host)
+                || fault.kind.links().iter().any(|(from, to, _)| has(*from) || has(*to))
+        };
+        let mut in_force: Vec<&AppliedFault> = Vec::new();
+        for fault in self.faults.iter().filter(concerns) {
+            let is_ended = |older: &&AppliedFault| match fault.ends {
+                Some(ended) if fault.kind.hosts().is_empty() => older.id == ended,
+                _ => fault.kind.ends(&older.kind),
+            };
+            in_force.retain(|older| !is_ended(older));
+            in_force.extend(fault.kind.repair().filter(|_| !fault.kind.is_repair()).map(|_| fault));
+        }
+        in_force
+    }
+
+    /// The fault that has last begun or ended, of one host or else of any host or link.
+    #[must_use]
+    pub fn latest(self, host: Option<HostId>) -> Option<&'a AppliedFault> {
+        let hits = |kind: &FaultKind| match host {
+            Some(host) => kind.hosts().contains(&host),
+            None => !kind.hosts().is_empty() || !kind.links().is_empty(),
+        };
+        self.blamed(self.faults.iter().rfind(|fault| hits(&fault.kind))?)
+    }
+
+    fn connects(self, fault: &AppliedFault, [first, second]: [HostId; 2]) -> bool {
+        let has = |place: Place, host: HostId| place == Place::Host(host) || self.objects.is_in(host, place);
+        let Some((from, to, _)) = fault.kind.link().filter(|_| first != second) else { return false };
+        has(from, first) && has(to, second) || has(from, second) && has(to, first)
+    }
+
+    /// The fault to blame now for what follows from this one. A repair is never blamed, but the fault that it ends; none
+    /// if it ends nothing. Nor is a fault that strikes a host while an older one keeps it silent.
+    #[must_use]
+    pub fn blamed(self, fault: &'a AppliedFault) -> Option<&'a AppliedFault> {
+        let then = Conditions::before(fault.id, self.objects);
+        if fault.kind.is_repair() {
+            return then.blamed(then.ended_by(fault)?);
+        }
+        let end = self.faults.iter().find(|later| later.ends == Some(fault.id));
+        let last = end.map_or(self, |end| Conditions::before(end.id, self.objects));
+        let lasting = |find: fn(Self, HostId) -> Option<&'a AppliedFault>, host: HostId| {
+            find(then, host).filter(|older| find(last, host).is_some_and(|still| still.id == older.id))
+        };
+        let older = if let Some((from, to, _)) = fault.kind.link() {
+            let host = |place| if let Place::Host(host) = place { Some(host) } else { None };
+            [from, to].into_iter().find_map(|place| lasting(Self::of_host, host(place)?))
+        } else {
+            let silenced = |host: &HostId| {
+                let older = [lasting(Self::of_host, *host), lasting(Self::isolating, *host)];
+                older.into_iter().flatten().min_by_key(|older| older.id)
+            };
+            let all: Option<Vec<_>> = fault.kind.hosts().iter().map(silenced).collect();
+            all.and_then(|all| all.into_iter().max_by_key(|older| older.id))
+        };
+        Some(older.unwrap_or(fault))
+    }
+
+    /// The oldest fault that a repair at this moment would end.
+    fn ended_by(self, repair: &AppliedFault) -> Option<&'a AppliedFault> {
+        if let FaultKind::Restart { hosts } | FaultKind::Thaw { hosts } = &*repair.kind {
+            return hosts.iter().filter_map(|host| self.of_host(*host)).min_by_key(|fault| fault.id);
+        }
+        let is_ended = |fault: &&AppliedFault| match repair.ends {
+            Some(ended) => fault.id == ended,
+            None => repair.kind.undoes(&fault.kind) || fault.kind.repair().as_ref() == Some(&repair.kind),
+        };
+        self.faults.iter().rfind(is_ended)
+    }
+
+    /// The cut that has taken the last other manager away from a host.
+    fn isolating(self, host: HostId) -> Option<&'a AppliedFault> {
+        let nodes = self.objects.nodes().map(|(_, node)| node);
+        let managers =
+            nodes.filter(|node| node.role == NodeRole::Manager && !node.removed && node.host != host);
+        let is_cut = |fault: &&AppliedFault| matches!(*fault.kind, FaultKind::Cut { one_way: false, .. });
+        let cuts: Option<Vec<_>> =
+            managers.map(|manager| self.between([host, manager.host]).into_iter().find(is_cut)).collect();
+        cuts?.into_iter().max_by_key(|cut| cut.id)
+    }
+}

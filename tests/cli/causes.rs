@@ -1,0 +1,205 @@
+//! What gets the blame, and the runs without it that check that.
+use std::collections::BTreeMap;
+use std::fmt::Write;
+use std::fs;
+use std::path::Path;
+
+use expect_test::expect_file;
+use serde_json::{Value, json};
+use test_each_file::test_each_path;
+
+use crate::common::{folder, run};
+
+test_each_path! { for ["yaml", "txt"] in "./tests/testdata/causes" as case => is_explained }
+
+/// The lines of the story that give a reason, the sections of causes, and the first sentences of `why` at 100 s.
+fn is_explained([scenario, expected]: [&Path; 2]) {
+    let file = scenario.to_str().expect("the path is text");
+    let said = |arguments: &[&str]| run(Path::new("."), &[arguments, &["--no-tie-check"]].concat()).stdout;
+    let report = said(&["run", file]);
+    let is_telling = |line: &&str| {
+        line.contains("leader") && line.contains(" at ") && !line.contains("requests")
+            || line.contains("web.1 needs")
+            || line.contains("web.1 is running")
+    };
+    let mut transcript: String = report.lines().filter(is_telling).map(|line| format!("{line}\n")).collect();
+    let is_of_causes =
+        |part: &&str| part.starts_with("Requests lost\n") || part.starts_with("Outages and lost data\n");
+    report.split("\n\n").filter(is_of_causes).for_each(|part| transcript += &format!("{part}\n"));
+    for subject in ["web", "w1"] {
+        let answer: Value =
+            serde_json::from_str(&said(&["why", file, subject, "--at", "100s", "--format", "json"]))
+                .expect("JSON");
+        writeln!(transcript, "why {subject}: {}", answer["summary"][0].as_str().unwrap_or("(no conclusion)"))
+            .expect("written");
+    }
+    expect_file![expected].assert_eq(&transcript);
+}
+
+#[test]
+fn an_outage_of_the_registry_is_the_reason_for_a_rejection() {
+    let folder = folder("registry-blamed");
+    let scenario = "name: a\ncluster: { managers: 1 }\nimages: { 'web:2': { cached: none } }\ntimeline:
+  - { at: 0s, docker: service create -d --name web web:1 }
+  - { at: 10s, fault: { registry: docker.io } }
+  - { at: 15s, docker: service update -d --image web:2 web }\nuntil: 60s\n";
+    fs::write(folder.join("a.yaml"), scenario).expect("written");
+    let answer = run(&folder, &["why", "a.yaml", "web"]).stdout;
+    assert!(answer.contains("because of the outage of the registry docker.io at 10 s"), "{answer}");
+}
+
+#[test]
+fn why_begins_with_what_the_managers_do_not_know() {
+    let folder = folder("why-now");
+    let scenario = "name: a\ncluster: { managers: [m1], workers: [w1] }\ntimeline:
+  - { at: 0s, docker: service create -d --name web --constraint node.hostname==w1 web:1 }
+  - { at: 10s, fault: { push: 'web:1' } }
+  - { at: 20s, docker: service update -d --image web:1 web }
+  - { at: 40s, fault: { disk_full: w1, for: 10s } }
+  - { at: 60s, fault: { crash: w1 } }\nuntil: 70s\n";
+    fs::write(folder.join("a.yaml"), scenario).expect("written");
+    for (subject, at, first) in [
+        ("web", "5s", "nothing is wrong with web now: its replica serves"),
+        ("web", "15s", "web runs an older image than its tag, which was pushed again at 10 s"),
+        ("web", "39s", "nothing is wrong with web now: its replica serves"),
+        ("w1", "45s", "the full disk of w1 at 40 s has not been repaired"),
+        ("w1", "55s", "nothing is wrong with w1 now: it is Ready, and no fault is in force"),
+        (
+            "web.1",
+            "61s",
+            "web.1#2 is listed as running, but its container is gone, because of the crash of w1 at 60 s",
+        ),
+    ] {
+        let answer = run(&folder, &["why", "a.yaml", subject, "--at", at, "--format", "json"]).stdout;
+        assert_eq!(serde_json::from_str::<Value>(&answer).expect("JSON")["summary"][0], first);
+    }
+}
+
+/// Every kind of fault that can cost requests, and good and bad commands.
+fn disturbances() -> Vec<Value> {
+    let updates = ["v2", "exits", "hangs", "leaks", "missing"]
+        .map(|tag| format!("service update -d --image web:{tag} web"));
+    let others = [
+        "service update -d --image api:hangs api",
+        "service scale -d api=0",
+        "node update --availability drain w1",
+    ];
+    let commands = updates.into_iter().chain(others.map(str::to_owned)).map(|line| json!({ "docker": line }));
+    let faults = [
+        json!({ "crash": "w1", "for": "25s" }),
+        json!({ "crash": ["m1", "m2"] }),
+        json!({ "lose_disk": "w2" }),
+        json!({ "kill": "w2", "for": "20s" }),
+        json!({ "stop": "m1", "for": "20s" }),
+        json!({ "freeze": "w1", "for": "30s" }),
+        json!({ "slow_disk": "m1", "by": "5s", "for": "30s" }),
+        json!({ "disk_full": "w2", "for": "40s" }),
+        json!({ "cut": ["w1", "all"], "for": "30s" }),
+        json!({ "slow": ["w2", "all"], "by": "6s", "for": "20s" }),
+        json!({ "loss": ["w1", "all"], "rate": "70%", "for": "20s" }),
+        json!({ "block": ["w2", "all"], "port": 4789, "for": "20s" }),
+        json!({ "block": ["w1", "all"], "port": 7946 }),
+        json!({ "registry": "docker.io", "for": "40s" }),
+        json!({ "kill_task": "web.1" }),
+        json!({ "stop_task": "api.1" }),
+    ];
+    commands.chain(faults.map(|fault| json!({ "fault": fault }))).collect()
+}
+
+/// The result of a run with some entries, each at its second.
+fn result(folder: &Path, seed: u64, entries: &BTreeMap<u64, Value>) -> Value {
+    let create = |name: &str, flags: &str| {
+        format!(
+            "service create -d --name {name} --network net --limit-memory 256M --constraint node.role==worker {flags} {name}"
+        )
+    };
+    let commands = [
+        "network create -d overlay net".to_owned(),
+        create("api", ""),
+        create("web", &format!("-p 80:80 --replicas {}", 1 + seed % 2)),
+    ];
+    let traffic =
+        json!({ "name": "users", "to": "web:80", "rate": "4/s", "through": ["m3", "w1"], "for": "100s" });
+    let mut timeline =
+        vec![json!({ "at": "0s", "docker": commands }), json!({ "at": "10s", "traffic": traffic })];
+    for (second, entry) in entries {
+        timeline.push(entry.clone());
+        timeline.last_mut().expect("it was added")["at"] = json!(format!("{second}s"));
+    }
+    let scenario = json!({
+        "name": "generated",
+        "seed": seed,
+        "cluster": { "managers": ["m1", "m2", "m3"], "workers": ["w1", "w2"] },
+        "images": {
+            "web": { "server": { "calls": ["api:80"] } },
+            "web:exits": { "exit": { "code": 1, "after": "8s" } },
+            "web:hangs": { "server": { "hangs_after": "10s" } },
+            "web:leaks": { "memory": { "start": "100M", "grows": "10M/s" } },
+            "web:missing": { "missing": true },
+            "api:hangs": { "server": { "hangs_after": "10s" } },
+        },
+        "timeline": timeline,
+        "until": "130s",
+    });
+    fs::write(folder.join("a.json"), scenario.to_string()).expect("written");
+    let ran = run(folder, &["run", "a.json", "--format", "json", "--no-advice", "--no-tie-check"]);
+    serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}", ran.stderr))
+}
+
+/// The figure of each experiment is that of a file from which the entry was deleted, and a confirmed cause makes a difference.
+#[test]
+fn a_stated_cause_holds_in_a_run_of_the_file_without_it() {
+    let (folder, kinds, mut confirmed) = (folder("causes-hold"), disturbances(), 0);
+    let second = |time: &Value| time.as_u64().map(|nanoseconds| nanoseconds / 1_000_000_000);
+    for seed in effort::sample(0..120_u64) {
+        // The strides share no factor with the number of kinds, so all kinds and many pairs occur.
+        let pick = |index: u64| {
+            (
+                20 + index * (3 + seed % 23),
+                kinds
+                    [(seed * [1, 7, 11][index as usize] / 5 + index * (seed % 5 + 5)) as usize % kinds.len()]
+                .clone(),
+            )
+        };
+        let entries: BTreeMap<u64, Value> = (0..3).map(pick).collect();
+        let full = result(&folder, seed, &entries);
+        let mut headings = BTreeMap::<String, Vec<&Value>>::new();
+        for row in
+            full["lost_requests"].as_array().expect("a list").iter().filter(|row| row["source"] == "users")
+        {
+            headings.entry(row["because"].to_string()).or_default().push(row);
+        }
+        for (because, rows) in headings {
+            let experiment = &rows[0]["experiment"];
+            assert_ne!(experiment["verdict"], "unchecked", "seed {seed}: {because}");
+            if experiment["verdict"] != "confirmed" && experiment["verdict"] != "redundant" {
+                continue;
+            }
+            let mut others = entries.clone();
+            others
+                .remove(&second(&experiment["entry_ns"]).expect("it has a time"))
+                .expect("an entry is blamed");
+            let first = rows.iter().filter_map(|row| second(&row["first_sent_ns"])).min();
+            let last = rows.iter().filter_map(|row| second(&row["last_sent_ns"])).max();
+            let failed = |result: &Value| -> u64 {
+                let seconds = result["traffic"][0]["seconds"].as_array().expect("a list").iter();
+                seconds
+                    .filter(|own| (first..=last).contains(&second(&own["time_ns"])))
+                    .filter_map(|own| own["failed"].as_u64())
+                    .sum()
+            };
+            let (with, without) = (failed(&full), failed(&result(&folder, seed, &others)));
+            assert_eq!(
+                json!([with, without]),
+                json!([experiment["failed"], experiment["failed_without"]]),
+                "seed {seed}: {because}"
+            );
+            if experiment["verdict"] == "confirmed" {
+                let blamed: u64 = rows.iter().filter_map(|row| row["requests"].as_u64()).sum();
+                assert!(4 * without + blamed <= 4 * with, "seed {seed}: {because}");
+                confirmed += 1;
+            }
+        }
+    }
+    assert!(confirmed >= effort::share(120), "only {confirmed} causes were confirmed");
+}
