@@ -2148,6 +2148,15 @@ tie-leaves-data = { $service } moves to another node and leaves its data behind
 tie-keeps-data = { $service } stays on the node that has its data
 tie-hit = a fault hits { $service }
 tie-not-hit = no fault hits { $service }
+without-entry = Without line { $line }, at { $at }: { $text }
+without-same = no difference in failed requests, downtime, running tasks at the end, data left behind or expectations
+without-command-fails = `{ $line }` fails: { $error }
+without-command-succeeds = `{ $line }` succeeds instead of failing
+without-held = { $clause } instead of holding
+without-failed = { $clause } instead of failing
+without-not-reached = { $clause } instead of not being reached
+without-downtime = { $service } is down for { $time } instead of { $first }
+without-no-data-left = { $service } no longer leaves its data behind
 
 ## The head of the page
 
@@ -2174,6 +2183,13 @@ page-afresh = Start afresh
 page-afresh-about = Drop all lines that you typed in this scenario. Undo brings them back.
 page-seed = seed { $seed }
 page-one-run = One run
+page-without = Without line { $line }: { $text }
+page-without-title = { $count ->
+    [one] without line { $lines }
+   *[other] without lines { $lines }
+  }
+page-full-run = full run
+page-without-invalid = The rest of the scenario is not valid without it.
 page-compare = Compare
 page-compare-about = Show the report of another run beside this one
 page-not-a-report = { $file } is not a report of swarm-sim. Choose the file report.html of another run.

@@ -1438,6 +1438,15 @@ tie-leaves-data = { $service } 서비스가 데이터를 남겨 둔 채 다른 �
 tie-keeps-data = { $service } 서비스가 데이터가 있는 노드에 남음
 tie-hit = { $service } 서비스가 장애를 겪음
 tie-not-hit = { $service } 서비스가 장애를 겪지 않음
+without-entry = { $line }행({ $at }) 제외: { $text }
+without-same = 실패한 요청, 중단 시간, 종료 시점에 실행 중인 태스크, 남겨진 데이터, 기대 조건에 차이가 없음
+without-command-fails = `{ $line }` 명령이 실패함: { $error }
+without-command-succeeds = `{ $line }` 명령이 실패하지 않고 성공함
+without-held = { $clause }(전체 실행에서는 충족됨)
+without-failed = { $clause }(전체 실행에서는 충족되지 않음)
+without-not-reached = { $clause }(전체 실행에서는 판정 시점에 이르지 못함)
+without-downtime = { $service } 서비스의 중단 시간이 { $first }가 아니라 { $time }임
+without-no-data-left = { $service } 서비스가 더 이상 데이터를 남겨 두고 옮겨 가지 않음
 
 ## The head of the page
 
@@ -1464,6 +1473,10 @@ page-afresh = 새로 시작
 page-afresh-about = 이 시나리오에서 입력한 명령을 모두 지웁니다. 실행 취소로 되돌릴 수 있습니다.
 page-seed = 시드 { $seed }
 page-one-run = 비교 끝내기
+page-without = { $line }행 제외: { $text }
+page-without-title = { $lines }행 제외
+page-full-run = 전체 실행
+page-without-invalid = 이 항목을 제외하면 나머지 시나리오가 유효하지 않습니다.
 page-compare = 비교
 page-compare-about = 다른 실행의 보고서를 나란히 표시합니다
 page-not-a-report = { $file } 파일은 swarm-sim 보고서가 아닙니다. 다른 실행의 report.html 파일을 선택하세요.

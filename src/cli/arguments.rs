@@ -128,12 +128,39 @@ pub(crate) struct Selection {
     pub(crate) ties: TiesArgument,
 }
 
+/// How `--without` names an entry of the timeline.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum EntryName {
+    Line(usize),
+    Time(SimTime),
+}
+
+/// The flags of `run` that are about the report of a single run, or about stack files.
+const NOT_WITH_WITHOUT: [&str; 13] = [
+    "stack",
+    "images",
+    "also",
+    "json",
+    "trace",
+    "perfetto",
+    "report",
+    "explain",
+    "raft",
+    "check",
+    "no_advice",
+    "no_tie_check",
+    "force",
+];
+
 #[derive(Args, Debug)]
 pub(crate) struct RunArguments {
     #[command(flatten)]
     pub(crate) selection: Selection,
     #[command(flatten)]
     pub(crate) also: AlsoArgument,
+    /// Show only what differs without this entry of the timeline: a line number, or a time such as 30s; may be repeated
+    #[arg(long, value_name = "ENTRY", value_parser = entry_name, conflicts_with_all = NOT_WITH_WITHOUT)]
+    pub(crate) without: Vec<EntryName>,
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
@@ -429,6 +456,11 @@ fn job_count(text: &str) -> Result<u16, String> {
 fn time(text: &str) -> Result<SimTime, String> {
     let span = units::duration(text).map_err(|error| error.to_string())?;
     Ok(SimTime::ZERO + span)
+}
+
+fn entry_name(text: &str) -> Result<EntryName, &'static str> {
+    let name = text.parse().map(EntryName::Line).or_else(|_| time(text).map(EntryName::Time));
+    name.map_err(|_| "expected a line number such as 7, or a time such as 30s")
 }
 
 fn load(text: &str) -> Result<(String, u64), String> {

@@ -51,9 +51,16 @@ fn end_of_comparison(selection: &Selection) -> End {
 
 /// Reads and resolves a scenario.
 fn load(selection: &Selection) -> Result<(ScenarioSource, Scenario), CliError> {
-    let Selection { file, stack, images, seed, until, sets, ties } = selection;
+    let Selection { file, stack, images, .. } = selection;
     let options = StackOptions { images: images.as_deref(), ..StackOptions::from_flag(*stack) };
     let source = ScenarioSource::find_with(file, &options)?;
+    let scenario = source.parse(&scenario_options(selection)?)?;
+    Ok((source, scenario))
+}
+
+/// What the flags change in a scenario.
+fn scenario_options(selection: &Selection) -> Result<ScenarioOptions, CliError> {
+    let Selection { seed, until, sets, ties, .. } = selection;
     let mut sets = sets.clone();
     if let Some((name, rule)) = ties.setting() {
         if let Some((_, other)) =
@@ -64,7 +71,5 @@ fn load(selection: &Selection) -> Result<(ScenarioSource, Scenario), CliError> {
         }
         sets.push((name, rule));
     }
-    let options = ScenarioOptions { seed: *seed, sets, until: *until };
-    let scenario = source.parse(&options)?;
-    Ok((source, scenario))
+    Ok(ScenarioOptions { seed: *seed, sets, until: *until })
 }

@@ -52,3 +52,4 @@ mod test;
 mod ties;
 mod traefik;
 mod why;
+mod without;

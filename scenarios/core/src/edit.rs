@@ -3,6 +3,8 @@ mod document;
 mod editor;
 pub mod yaml;
 
+use std::ops::RangeInclusive;
+
 use serde_json::Value;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Ties;
@@ -76,6 +78,18 @@ fn script_block(entry: &Value) -> Option<Vec<String>> {
     let last = script.lines().last()?.trim();
     (!last.is_empty() && !last.starts_with('#'))
         .then(|| others.chain(["script: |".to_owned()]).chain(lines).collect())
+}
+
+/// The lines of each entry of the timeline, counted from 1.
+pub(crate) fn entry_lines(text: &str) -> Vec<RangeInclusive<usize>> {
+    let Some(document) = Document::of_scenario(text) else { return Vec::new() };
+    let timeline = document.get(ROOT, "timeline").map(|list| document.form(list));
+    let Some(Form::List(items)) = timeline else { return Vec::new() };
+    let lines = |item: &usize| {
+        let start = document.head(*item).start;
+        document.line_of(start) + 1..=document.line_of(document.end(*item).unwrap_or(start)) + 1
+    };
+    items.iter().map(lines).collect()
 }
 
 /// Sets the end of the run.

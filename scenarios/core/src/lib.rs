@@ -11,6 +11,7 @@ pub mod cluster;
 mod compat;
 #[doc(hidden)]
 pub mod edit;
+mod entries;
 mod error;
 mod expect;
 mod explain;
@@ -63,12 +64,15 @@ pub use stacks::limits;
 /// What only the crates of this workspace use. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::entries::WrittenEntry;
     pub use crate::expect::extended_key;
     pub use crate::file::shapes::*;
     pub use crate::file::{BoundsFile, NameList, NumberOrBounds};
+    pub use crate::load::parse_without;
     pub use crate::parse::{any_size, shape_errors, tree};
     pub use crate::runner::progress::{ScenarioRun, Unmet, WithoutRepetitions, run_for_unmet, work};
     pub use crate::runner::without::{Fork, WORK_GROWTH};
     pub use crate::source::SourceText;
+    pub use crate::ties::outcome::Difference;
     pub use crate::yaml::{Spanned, YamlNode, YamlPosition, YamlValue, to_json};
 }

@@ -34,25 +34,7 @@ impl Scenario {
         options: &ScenarioOptions,
         client: &Client<'_>,
     ) -> Result<Self, ScenarioErrors> {
-        let text = parse::with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(text));
-        let source = SourceText::new(file_name, &text);
-        let read = |services: &[ServiceSpec]| {
-            parse::parse(&text, &source, |root| known_images::expand(root, &source, &options.sets, services))
-        };
-        let load = |file| {
-            let mut scenario =
-                client.with_file_budget(|client| resolve_and_play(file, &source, options, client))?;
-            sim_core::internal::secure_extensions(&mut scenario.setup);
-            Ok(scenario)
-        };
-        let file = read(&[])?;
-        let scenario = load(&file)?;
-        if file.images.0.iter().all(|(_, image)| image.value.like.is_none()) {
-            return Ok(scenario);
-        }
-        // Known images depend on the tags and settings of their services, which only the timeline tells.
-        let fitted = read(&known_images::services_of(&scenario.setup))?;
-        load(&fitted)
+        parse_without(text, file_name, options, client, &[])
     }
 
     /// Reads a scenario from the bytes of a file.
@@ -80,6 +62,43 @@ impl Scenario {
         let text = parse::decoded(bytes, file_name)?;
         Self::parse_beside(&text, file_name, options, client)
     }
+}
+
+/// Reads a scenario as if its timeline lacked the entries with these indices. All other lines keep their numbers.
+///
+/// # Errors
+/// As for [`Scenario::parse`], such as for an expectation about what a missing entry creates.
+pub fn parse_without(
+    text: &str,
+    file_name: &str,
+    options: &ScenarioOptions,
+    client: &Client<'_>,
+    omitted: &[usize],
+) -> Result<Scenario, ScenarioErrors> {
+    let text = parse::with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(text));
+    let source = SourceText::new(file_name, &text);
+    let read = |services: &[ServiceSpec]| {
+        let mut file = parse::parse(&text, &source, |root| {
+            known_images::expand(root, &source, &options.sets, services)
+        })?;
+        let kept = file.timeline.into_iter().enumerate().filter(|(index, _)| !omitted.contains(index));
+        file.timeline = kept.map(|(_, entry)| entry).collect();
+        Ok::<_, ScenarioErrors>(file)
+    };
+    let load = |file| {
+        let mut scenario =
+            client.with_file_budget(|client| resolve_and_play(file, &source, options, client))?;
+        sim_core::internal::secure_extensions(&mut scenario.setup);
+        Ok(scenario)
+    };
+    let file = read(&[])?;
+    let scenario = load(&file)?;
+    if file.images.0.iter().all(|(_, image)| image.value.like.is_none()) {
+        return Ok(scenario);
+    }
+    // Known images depend on the tags and settings of their services, which only the timeline tells.
+    let fitted = read(&known_images::services_of(&scenario.setup))?;
+    load(&fitted)
 }
 
 impl Cluster {

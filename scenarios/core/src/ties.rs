@@ -3,7 +3,7 @@
 //! Nearly every run has ties, and most are harmless. So the run is repeated with other random choices among equals (a
 //! *draw*: `ties: seeded` with another `tie_seed`) and everything else unchanged, and the outcomes are compared. The work
 //! is limited by simulated events and requests, not by the clock, so equal runs get equal answers.
-mod outcome;
+pub(crate) mod outcome;
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,6 @@
 //! `swarm-sim run`: runs one scenario and prints its story or JSON.
 mod report;
+mod without;
 
 use std::path::PathBuf;
 
@@ -30,6 +31,9 @@ use crate::{ExitStatus, advice, output, ties};
 const COMMAND_ERRORS_MAX: usize = 5;
 
 pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
+    if !arguments.without.is_empty() {
+        return without::run(arguments);
+    }
     for path in arguments.trace.iter().chain(&arguments.perfetto).chain(&arguments.json) {
         check_trace(path, &arguments.selection.file, arguments.force)?;
     }

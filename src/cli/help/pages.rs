@@ -96,6 +96,7 @@ const RUN: Page = page(
     &[
         ("Run a scenario of the library", "swarm-sim run worker-failure"),
         ("Change a setting for one run", "swarm-sim run worker-failure --set settings.heartbeat=4s"),
+        ("See what differs without the fault at 30 s", "swarm-sim run worker-failure --without 30s"),
         ("See why a task is placed on its node", "swarm-sim run worker-failure --explain web.5"),
         ("Write a page, metrics and charts", "swarm-sim run first.yaml --report report"),
         ("Simulate the first deployment of a stack file", "swarm-sim run docker-stack.yml"),

@@ -1,11 +1,14 @@
 //! The outcome of a run, reduced to what users act on, and how another run differs from it.
 //!
-//! Runs with other ties have other task ids, so everything is matched by name.
+//! Runs with other ties or another timeline have other ids, so everything is matched by name.
 use std::collections::{BTreeMap, BTreeSet};
 
+use reports::locale::Locale;
+use serde_json::{Value, json};
 use sim_core::Recording;
 use sim_core::internal::Events;
-use sim_core::metrics::TaskEntry;
+use sim_core::kernel::SimTime;
+use sim_core::metrics::{TaskEntry, keys};
 use sim_core::model::{ContainerEvent, Fact, ObjectId, Subject, TaskId, TaskState};
 
 use super::Scope;
@@ -16,16 +19,22 @@ use crate::words::{Words, words};
 /// Two numbers of lost requests above zero differ if one is this many times the other, and larger by [`LOSS_MARGIN`].
 const LOSS_FACTOR: u64 = 2;
 const LOSS_MARGIN: u64 = 10;
+/// Stands for the sources `curl-1`, `curl-2` and so on, whose numbers depend on the timeline.
+const CURLS: &str = "curl-*";
 
 /// A part of the outcome. The more important ones sort first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Aspect {
     /// The node of a task, which is the `generation`-th with its name, from 0.
     Node { task: String, generation: usize },
+    /// How often a command with this line has failed.
+    Command(String),
     /// The verdict of the expectation with this index.
     Expectation(usize),
-    /// The failed requests of the traffic source with this index.
-    LostRequests(usize),
+    /// The failed requests of a traffic source, with its place in the order of sources, and its name.
+    LostRequests(usize, String),
+    /// The milliseconds for which a service had lost all its replicas.
+    Downtime(String),
     /// The running tasks of a service at the end.
     Running(String),
     /// Whether a replica of a service with local data has run on several nodes.
@@ -40,6 +49,7 @@ enum State {
     Node(Option<String>),
     Verdict(Verdict),
     Count(u64),
+    Millis(u64),
     Happened(bool),
 }
 
@@ -53,7 +63,9 @@ impl Aspect {
         match self {
             Aspect::Node { .. } => "node",
             Aspect::Expectation(_) => "expectation",
-            Aspect::LostRequests(_) => "lost requests",
+            Aspect::Command(_) => "failed command",
+            Aspect::LostRequests(..) => "lost requests",
+            Aspect::Downtime(_) => "downtime",
             Aspect::Running(_) => "running tasks",
             Aspect::DataLeft(_) => "volume",
             Aspect::FaultHit(_) => "fault",
@@ -75,12 +87,18 @@ impl Outcome {
                 [Aspect::Running, Aspect::DataLeft, Aspect::FaultHit]
                     .map(|aspect| aspect((*service).to_owned()))
             });
-            sources.map(|(index, _)| Aspect::LostRequests(index)).chain(aspects).collect()
+            sources
+                .map(|(index, source)| Aspect::LostRequests(index, source.name.clone()))
+                .chain(aspects)
+                .collect()
         };
         let aspects: Vec<Aspect> = match scope {
             Scope::Expectations => expectations.collect(),
             Scope::Run => expectations.chain(of_service(None)).collect(),
-            Scope::Subject(Subject::Traffic(traffic)) => vec![Aspect::LostRequests(traffic.index())],
+            Scope::Subject(Subject::Traffic(traffic)) => vec![Aspect::LostRequests(
+                traffic.index(),
+                scenario.setup.traffic[traffic.index()].name.clone(),
+            )],
             Scope::Subject(Subject::Service(service)) => of_service(Some(&census.service_name(service))),
             Scope::Subject(Subject::Task(task)) => {
                 let name = census.task_name(task);
@@ -92,7 +110,7 @@ impl Outcome {
             }
             Scope::Subject(Subject::Network(_)) => Vec::new(),
         };
-        let states = States::new(run);
+        let states = States::new(scenario, run);
         Outcome(aspects.into_iter().map(|aspect| (aspect.clone(), states.of(&aspect))).collect())
     }
 
@@ -102,24 +120,129 @@ impl Outcome {
 
     /// The aspects in which another run differs, each with a clause that says what happens there.
     pub(super) fn differences(&self, scenario: &Scenario, other: &RunOutcome) -> BTreeMap<Aspect, Words> {
-        let states = States::new(other);
+        let states = States::new(scenario, other);
         let difference = |(aspect, first): (&Aspect, &State)| {
-            let second = Some(states.of(aspect)).filter(|second| second != first)?;
-            Some((aspect.clone(), clause(aspect, first, &second, scenario, other)?))
+            let second = states.of(aspect);
+            matters(aspect, first, &second).then(|| (aspect.clone(), clause(aspect, first, &second, other)))
         };
         self.0.iter().filter_map(difference).collect()
     }
 }
 
-/// What happens in the other run, whose state is `second`. None if the difference is too small to matter.
-fn clause(
-    aspect: &Aspect,
-    first: &State,
-    second: &State,
-    scenario: &Scenario,
-    other: &RunOutcome,
-) -> Option<Words> {
-    Some(match (aspect, first, second) {
+/// One thing in which a run without some entries of the timeline differs from the full run.
+#[derive(Debug)]
+pub struct Difference {
+    kind: &'static str,
+    subject: Value,
+    /// In the full run, and in the other.
+    states: [Value; 2],
+    words: Words,
+}
+
+impl Difference {
+    /// All differences, however small. Both scenarios have the same expectations, and both runs have kept their facts.
+    #[must_use]
+    pub fn all(full: (&Scenario, &RunOutcome), without: (&Scenario, &RunOutcome)) -> Vec<Difference> {
+        let (before, after) = (States::new(full.0, full.1), States::new(without.0, without.1));
+        let mut aspects: BTreeSet<Aspect> = (0..full.1.judgements.len()).map(Aspect::Expectation).collect();
+        for states in [&before, &after] {
+            let sources = states.lost.keys().filter(|name| !is_curl(name));
+            aspects.extend(sources.map(|name| Aspect::LostRequests(0, (*name).to_owned())));
+            for (_, service) in states.run.recording.census.services() {
+                aspects.extend(
+                    [Aspect::Downtime, Aspect::Running, Aspect::DataLeft].map(|of| of(service.name.clone())),
+                );
+            }
+        }
+        // A command that was left out has not stopped failing.
+        let commands = after.answers.iter().filter(|(line, (successes, errors))| {
+            before.answers.get(*line).is_none_or(|first| first.0 < *successes || first.1.len() < errors.len())
+        });
+        aspects.extend(commands.map(|(line, _)| Aspect::Command((*line).to_owned())));
+        let difference = |aspect: Aspect| {
+            let (first, second) = (before.of(&aspect), after.of(&aspect));
+            if first == second {
+                return None;
+            }
+            let words = match (&aspect, &first, &second) {
+                (Aspect::Command(line), State::Count(first), State::Count(second)) => {
+                    match after.answers[line.as_str()].1.last() {
+                        Some(error) if second > first => {
+                            words!("without-command-fails", line = &**line, error = *error)
+                        }
+                        _ => words!("without-command-succeeds", line = &**line),
+                    }
+                }
+                (_, State::Verdict(verdict), _) => {
+                    let key = match verdict {
+                        Verdict::Passed => "without-held",
+                        Verdict::Failed => "without-failed",
+                        Verdict::NotReached => "without-not-reached",
+                    };
+                    words!(key, clause = clause(&aspect, &first, &second, without.1))
+                }
+                (Aspect::DataLeft(service), State::Happened(true), _) => {
+                    words!("without-no-data-left", service = &**service)
+                }
+                _ => clause(&aspect, &first, &second, without.1),
+            };
+            let subject = match &aspect {
+                Aspect::Expectation(index) => json!(full.1.judgements[*index].at.line),
+                Aspect::Node { task: name, .. }
+                | Aspect::Command(name)
+                | Aspect::LostRequests(_, name)
+                | Aspect::Downtime(name)
+                | Aspect::Running(name)
+                | Aspect::DataLeft(name)
+                | Aspect::FaultHit(name) => json!(name),
+            };
+            Some(Difference { kind: aspect.kind(), subject, states: [first.json(), second.json()], words })
+        };
+        aspects.into_iter().filter_map(difference).collect()
+    }
+
+    /// What happens without the entries, as a clause.
+    #[must_use]
+    pub fn say(&self, locale: Locale) -> String {
+        self.words.say(locale)
+    }
+
+    /// The same with its figures.
+    #[must_use]
+    pub fn json(&self) -> Value {
+        let Difference { kind, subject, states: [full, without], .. } = self;
+        json!({ "kind": kind, "subject": subject, "full": full, "without": without, "text": self.say(Locale::ENGLISH) })
+    }
+}
+
+impl State {
+    fn json(&self) -> Value {
+        match self {
+            State::Node(node) => json!(node),
+            State::Verdict(Verdict::Passed) => json!("passed"),
+            State::Verdict(Verdict::Failed) => json!("failed"),
+            State::Verdict(Verdict::NotReached) => json!("not reached"),
+            State::Count(count) => json!(count),
+            State::Millis(millis) => json!(millis * 1_000_000),
+            State::Happened(has_happened) => json!(has_happened),
+        }
+    }
+}
+
+/// False if two states are equal, or differ by no more than any two draws do.
+fn matters(aspect: &Aspect, first: &State, second: &State) -> bool {
+    if let (Aspect::LostRequests(..), State::Count(first), State::Count(second)) = (aspect, first, second) {
+        let (few, many) = (*first.min(second), *first.max(second));
+        if few > 0 && (many < few * LOSS_FACTOR || many < few + LOSS_MARGIN) {
+            return false;
+        }
+    }
+    first != second
+}
+
+/// What happens in the other run, whose state is `second`.
+fn clause(aspect: &Aspect, first: &State, second: &State, other: &RunOutcome) -> Words {
+    match (aspect, first, second) {
         (Aspect::Node { task, .. }, State::Node(first), State::Node(second)) => {
             let name =
                 |node: &Option<String>| node.clone().map_or_else(|| words!("tie-no-node"), Words::Plain);
@@ -133,12 +256,11 @@ fn clause(
             };
             words!(key, line = other.judgements[*index].at.line.to_string())
         }
-        (Aspect::LostRequests(index), State::Count(first), State::Count(second)) => {
-            let (few, many) = (*first.min(second), *first.max(second));
-            if few > 0 && (many < few * LOSS_FACTOR || many < few + LOSS_MARGIN) {
-                return None;
-            }
-            let source = &scenario.setup.traffic[*index].name;
+        (Aspect::Downtime(service), State::Millis(first), State::Millis(second)) => {
+            let [first, time] = [*first, *second].map(SimTime::from_millis);
+            words!("without-downtime", service = &**service, time, first)
+        }
+        (Aspect::LostRequests(_, source), State::Count(first), State::Count(second)) => {
             words!("tie-losses", source = &**source, count = *second, first = *first)
         }
         (Aspect::Running(service), State::Count(first), State::Count(second)) => {
@@ -151,23 +273,39 @@ fn clause(
         (Aspect::FaultHit(service), _, State::Happened(true)) => words!("tie-hit", service = &**service),
         (Aspect::FaultHit(service), ..) => words!("tie-not-hit", service = &**service),
         _ => unreachable!("each aspect has one kind of state"),
-    })
+    }
 }
 
 /// Looks up the states of a run.
 struct States<'a> {
     run: &'a RunOutcome,
+    /// For each command line, how often it has succeeded, and the first error of each failure.
+    answers: BTreeMap<&'a str, (u64, Vec<&'a str>)>,
+    lost: BTreeMap<&'a str, u64>,
     running: BTreeMap<&'a str, u64>,
     left_data: BTreeSet<&'a str>,
     hit: BTreeSet<&'a str>,
 }
 
 impl<'a> States<'a> {
-    fn new(run: &'a RunOutcome) -> Self {
+    fn new(scenario: &'a Scenario, run: &'a RunOutcome) -> Self {
         let recording = &run.recording;
         let present = recording.census.services().filter(|(_, service)| !service.removed);
         let running = present.map(|(_, service)| (service.name.as_str(), service.counts.running)).collect();
-        States { run, running, left_data: services_that_left_data(recording), hit: services_hit(recording) }
+        let mut lost = BTreeMap::new();
+        for (source, tally) in scenario.setup.traffic.iter().zip(&recording.tallies) {
+            for name in [source.name.as_str()].into_iter().chain(is_curl(&source.name).then_some(CURLS)) {
+                *lost.entry(name).or_default() += tally.total().failed();
+            }
+        }
+        States {
+            run,
+            answers: answers(recording),
+            lost,
+            running,
+            left_data: services_that_left_data(recording),
+            hit: services_hit(recording),
+        }
     }
 
     fn of(&self, aspect: &Aspect) -> State {
@@ -181,8 +319,16 @@ impl<'a> States<'a> {
                 )
             }
             Aspect::Expectation(index) => State::Verdict(self.run.judgements[*index].verdict),
-            Aspect::LostRequests(index) => {
-                State::Count(recording.tallies.get(*index).map_or(0, |tally| tally.total().failed()))
+            Aspect::Command(line) => {
+                State::Count(self.answers.get(line.as_str()).map_or(0, |(_, errors)| errors.len() as u64))
+            }
+            Aspect::LostRequests(_, source) => {
+                State::Count(self.lost.get(source.as_str()).copied().unwrap_or(0))
+            }
+            Aspect::Downtime(name) => {
+                let services = recording.census.services().filter(|(_, service)| service.name == *name);
+                let spans = services.filter_map(|(id, _)| recording.measurement(keys::DOWNTIME, id)?.value);
+                State::Millis(spans.sum::<u64>() / 1_000_000)
             }
             Aspect::Running(service) => {
                 State::Count(self.running.get(service.as_str()).copied().unwrap_or(0))
@@ -191,6 +337,30 @@ impl<'a> States<'a> {
             Aspect::FaultHit(service) => State::Happened(self.hit.contains(service.as_str())),
         }
     }
+}
+
+/// True for the source of a single request of `curl`.
+fn is_curl(source: &str) -> bool {
+    source.strip_prefix("curl-").is_some_and(|number| number.parse::<u32>().is_ok())
+}
+
+/// The value of [`States::answers`].
+fn answers(recording: &Recording) -> BTreeMap<&str, (u64, Vec<&str>)> {
+    let (mut lines, mut answers) = (BTreeMap::new(), BTreeMap::<&str, (u64, Vec<&str>)>::new());
+    for record in &recording.facts {
+        if let Fact::Command { command, line, .. } = &record.fact {
+            lines.insert(*command, &**line);
+        } else if let Fact::Answer { command, .. } = &record.fact
+            && let Some(line) = lines.get(command)
+        {
+            let (successes, errors) = answers.entry(*line).or_default();
+            match recording.command_details(*command).errors.first() {
+                Some(error) => errors.push(error.description.lines().next().unwrap_or_default()),
+                None => *successes += 1,
+            }
+        }
+    }
+    answers
 }
 
 /// The tasks with a name such as `web.2`, oldest first.

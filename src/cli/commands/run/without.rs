@@ -1,0 +1,101 @@
+//! `swarm-sim run --without`: how a run that lacks some entries of the timeline differs from the full one.
+use reports::{Text, Tone, say};
+use scenarios::internal::{Difference, WithoutRepetitions, WrittenEntry, parse_without};
+use scenarios::runner::{self, RunOptions};
+use scenarios::{Scenario, ScenarioOptions};
+use serde_json::json;
+use sim_core::record::Keep;
+
+use crate::arguments::{EntryName, Format, RunArguments};
+use crate::commands::{load, scenario_options, simulate};
+use crate::failure::CliError;
+use crate::{ExitStatus, output, progress};
+
+/// An error lists at most this many entries.
+const CANDIDATES_MAX: usize = 20;
+
+pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
+    let (source, full) = load(&arguments.selection)?;
+    let (text, label, locale) = (source.text()?, &source.label, arguments.lang);
+    if source.is_stack {
+        let problem = format!("{label} is a stack file, which has no timeline");
+        return Err(CliError::refused(problem, "`--without` needs a scenario"));
+    }
+    let all = WrittenEntry::all(&text, &full);
+    let named = arguments.without.iter().map(|name| find(*name, &all, label));
+    let mut entries = named.collect::<Result<Vec<_>, _>>()?;
+    entries.sort_by_key(|entry| entry.index);
+    entries.dedup_by_key(|entry| entry.index);
+    let indices: Vec<usize> = entries.iter().map(|entry| entry.index).collect();
+    let until = full.setup.until;
+    let options = ScenarioOptions { until: Some(until), ..scenario_options(&arguments.selection)? };
+    let rest = parse_without(&text, label, &options, &source.client(), &indices).inspect_err(|_| {
+        output::print_remark(&format!("the rest of {label} is not valid without{}", list(&entries)));
+    })?;
+    let run = |scenario: &Scenario| {
+        let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
+        simulate(scenario, label, || runner::run_for_story(scenario, options, &mut WithoutRepetitions))
+    };
+    let (first, second) = progress::during("running it twice", || (run(&full), run(&rest)));
+    let differences = Difference::all((&full, &first?), (&rest, &second?));
+    if arguments.format == Format::Json {
+        let entry = |entry: &&WrittenEntry| json!({ "line": entry.lines.start(), "at_ns": entry.at.as_nanos(), "text": entry.text });
+        let object = json!({
+            "scenario": full.name,
+            "seed": full.seed,
+            "ended_ns": until.as_nanos(),
+            "without": entries.iter().map(entry).collect::<Vec<_>>(),
+            "differences": differences.iter().map(Difference::json).collect::<Vec<_>>(),
+        });
+        output::print_plain(&format!("{object:#}\n"))?;
+        return Ok(ExitStatus::Passed);
+    }
+    let mut report = Text::new();
+    for WrittenEntry { lines, at, text, .. } in entries {
+        let (line, at) = (lines.start().to_string(), at.to_string());
+        report.push(Tone::Heading, say!(locale, "without-entry", line, at, text));
+        report.end_line();
+    }
+    for difference in &differences {
+        report.plain(format!("  {}\n", difference.say(locale)));
+    }
+    if differences.is_empty() {
+        report.plain(format!("  {}\n", say!(locale, "without-same")));
+    }
+    output::print(&report)?;
+    Ok(ExitStatus::Passed)
+}
+
+/// The only entry with a line or a time.
+fn find<'a>(name: EntryName, all: &'a [WrittenEntry], label: &str) -> Result<&'a WrittenEntry, CliError> {
+    let (found, place): (Vec<_>, _) = match name {
+        EntryName::Line(line) => {
+            (all.iter().filter(|entry| entry.lines.contains(&line)).collect(), format!("in line {line}"))
+        }
+        EntryName::Time(at) => (all.iter().filter(|entry| entry.at == at).collect(), format!("at {at}")),
+    };
+    let (count, candidates) = match found[..] {
+        [entry] => return Ok(entry),
+        [] => ("no entry".to_owned(), all.iter().collect()),
+        _ => (format!("{} entries", found.len()), found),
+    };
+    let help = match name {
+        _ if all.is_empty() => "its timeline is empty".to_owned(),
+        EntryName::Line(_) => {
+            format!("give the time, or a line that has only one of these:{}", list(&candidates))
+        }
+        EntryName::Time(_) => format!("give the line of one of these:{}", list(&candidates)),
+    };
+    Err(CliError::refused(format!("the timeline of {label} has {count} {place}"), help))
+}
+
+/// Each entry on a new line.
+fn list(entries: &[&WrittenEntry]) -> String {
+    let row =
+        |entry: &&WrittenEntry| format!("\n  line {}, at {}: {}", entry.lines.start(), entry.at, entry.text);
+    let mut rows: Vec<String> = entries.iter().take(CANDIDATES_MAX).map(row).collect();
+    if entries.len() > CANDIDATES_MAX {
+        rows.push(format!("\n  ... and {} more", entries.len() - CANDIDATES_MAX));
+    }
+    rows.concat()
+}
