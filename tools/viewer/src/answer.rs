@@ -3,11 +3,13 @@
 //! | question | answer |
 //! |---|---|
 //! | `{"ask": "library"}` | `{"scenarios": [{"name", "about"}], "topics", "grammar", "lessons": {"en": [...], "ko": [...]}}` |
-//! | `{"ask": "run", "name"}` | a scenario of the library: `{"text", "label", "run"}` |
+//! | `{"ask": "run", "name"}` | a scenario of the library: `{"text", "label", "entries", "run"}` |
 //! | `{"ask": "run", "text", "label", "seed", "add", "until"}` | the same for any text, after the edits |
+//! | `{"ask": "without", "text", "label", "seed", "entries"}` | `{"run"}` without the entries of the timeline that have these indices |
 //!
 //! `add` is a list of entries for the timeline, and `lang` the language of the run's sentences. If something is wrong, the answer is `{"problem"}`.
 use reports::locale::Locale;
+use scenarios::internal::parse_without;
 use scenarios::lessons::{Language, Lesson, all};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, edit, lab, library, units};
 use serde::Deserialize;
@@ -16,7 +18,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 use stacks::Client;
 
 use crate::missions::{self, Which};
-use crate::runs::{locale, page_of, with_run};
+use crate::runs::{RunSource, locale, page_of, with_run};
 
 /// How long a run goes on after a change, so that its consequences can be seen.
 const AFTERWARDS: SimDuration = SimDuration::from_secs(60);
@@ -38,6 +40,13 @@ enum Question {
         /// The end of the run, such as `90s`.
         until: Option<String>,
         /// The language of its sentences, such as `ko`.
+        lang: Option<String>,
+    },
+    Without {
+        text: String,
+        label: String,
+        seed: Option<u64>,
+        entries: Vec<usize>,
         lang: Option<String>,
     },
 }
@@ -65,6 +74,12 @@ pub fn answer(question: &str, client: &Client<'_>) -> String {
                 (None, Some(name)) => Err(format!("unknown scenario `{name}`: {}", library::help(&name))),
                 (None, None) => Err("a run needs the name or the text of a scenario".to_owned()),
             }
+        }
+        Ok(Question::Without { text, label, seed, entries, lang }) => {
+            locale(lang.as_deref()).and_then(|locale| {
+                without(RunSource { text: &text, label: &label, seed }, &entries, client, locale)
+                    .map_err(|errors| errors.to_string())
+            })
         }
         Err(error) => Err(format!("this is not a question of the page: {error}")),
     };
@@ -111,7 +126,20 @@ fn run(
         text = edit::with_end(&text, label, until)?;
     }
     lab::translate(&mut scenario, locale);
-    Ok(with_run(&text, label, &page_of(&scenario, label, locale)))
+    Ok(with_run(&scenario, &text, label, locale))
+}
+
+/// Runs a text without some entries, for as long as its full run.
+fn without(
+    source: RunSource<'_>,
+    entries: &[usize],
+    client: &Client<'_>,
+    locale: Locale,
+) -> Result<String, ScenarioErrors> {
+    let until = Some(source.parse(client)?.setup.until);
+    let options = ScenarioOptions { seed: source.seed, until, ..ScenarioOptions::default() };
+    let scenario = parse_without(source.text, source.label, &options, client, entries)?;
+    Ok(format!("{{\"run\":{}}}", page_of(&scenario, source.label, locale)))
 }
 
 fn time(text: &str) -> Option<SimTime> {

@@ -53,7 +53,8 @@ pub fn report(run: &str) -> String {
 /// If the text is not a scenario.
 #[doc(hidden)]
 pub fn report_of(source: RunSource<'_>) -> Result<String, scenarios::ScenarioErrors> {
-    Ok(report(&runs::play(source, &stacks::Client::without_files(), reports::locale::Locale::ENGLISH)?))
+    let scenario = source.parse(&stacks::Client::without_files())?;
+    Ok(report(&runs::page_of(&scenario, source.label, reports::locale::Locale::ENGLISH)))
 }
 
 /// A page that asks the address it came from to run scenarios. `first` is the answer that it begins with.

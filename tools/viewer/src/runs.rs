@@ -1,9 +1,10 @@
 //! Runs scenarios for the page.
 use reports::locale::Locale;
 use reports::{PageView, page_json_in};
+use scenarios::internal::WrittenEntry;
 use scenarios::runner::{RunObserver, RunOptions, run_in};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, reporting};
-use serde_json::Value;
+use serde_json::{Value, json};
 use sim_core::View;
 use sim_core::kernel::SimTime;
 use sim_core::record::Keep;
@@ -32,18 +33,14 @@ impl RunObserver for PageObserver {
     }
 }
 
-/// Runs a scenario. Returns the data of the page.
-pub(crate) fn play(
-    source: RunSource<'_>,
-    client: &Client<'_>,
-    locale: Locale,
-) -> Result<String, ScenarioErrors> {
-    let options = ScenarioOptions { seed: source.seed, ..ScenarioOptions::default() };
-    let scenario = Scenario::parse_beside(source.text, source.label, &options, client)?;
-    Ok(page_of(&scenario, source.label, locale))
+impl RunSource<'_> {
+    pub(crate) fn parse(self, client: &Client<'_>) -> Result<Scenario, ScenarioErrors> {
+        let options = ScenarioOptions { seed: self.seed, ..ScenarioOptions::default() };
+        Scenario::parse_beside(self.text, self.label, &options, client)
+    }
 }
 
-/// The same for a scenario that has been read.
+/// Runs a scenario. Returns the data of the page.
 pub(crate) fn page_of(scenario: &Scenario, label: &str, locale: Locale) -> String {
     let mut observer = PageObserver(PageView::default());
     let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
@@ -62,9 +59,21 @@ pub(crate) fn locale(lang: Option<&str>) -> Result<Locale, String> {
     })
 }
 
-/// The answer with a run.
-pub(crate) fn with_run(text: &str, label: &str, run: &str) -> String {
-    format!("{{\"text\":{},\"label\":{},\"run\":{run}}}", Value::from(text), Value::from(label))
+/// The answer with the run of a scenario, which was read from `text`.
+pub(crate) fn with_run(scenario: &Scenario, text: &str, label: &str, locale: Locale) -> String {
+    let run = page_of(scenario, label, locale);
+    let (entries, text, label) = (entries(scenario, text), Value::from(text), Value::from(label));
+    format!("{{\"text\":{text},\"label\":{label},\"entries\":{entries},\"run\":{run}}}")
+}
+
+/// The entries of the timeline, each with the time of its fault or the ids of its commands.
+fn entries(scenario: &Scenario, text: &str) -> Value {
+    let entry = |entry: WrittenEntry| {
+        let commands: Vec<_> = entry.commands.iter().map(|id| id.0).collect();
+        let fault = entry.is_fault.then(|| entry.at.as_nanos() / 1_000);
+        json!({ "index": entry.index, "line": entry.lines.start(), "text": entry.text, "commands": commands, "fault": fault })
+    };
+    WrittenEntry::all(text, scenario).into_iter().map(entry).collect()
 }
 
 /// The answer that a live page begins with: the run of a scenario.
@@ -84,6 +93,5 @@ pub fn first_run_in(
     client: &Client<'_>,
     locale: Locale,
 ) -> Result<String, ScenarioErrors> {
-    let run = play(source, client, locale)?;
-    Ok(with_run(source.text, source.label, &run))
+    Ok(with_run(&source.parse(client)?, source.text, source.label, locale))
 }

@@ -1,9 +1,9 @@
-/** Buttons that act on the selected host, task or service. Each types its line into the terminal. */
+/** Buttons that act on the selection. Those of a host, task or service type their line into the terminal. */
 import { useComputed } from '@preact/signals';
 import { Phase } from './data';
-import { busy, engine, type } from './engine';
-import { type Run, valueAt } from './run';
-import { now } from './state';
+import { busy, engine, timeline, toggle, type } from './engine';
+import { type Fact, type Run, valueAt } from './run';
+import { now, other, veil } from './state';
 import { promptHost } from './terminal/transcript';
 import { t } from './words';
 
@@ -49,6 +49,26 @@ function actions(run: Run, subject: string, time: number): [string, string][] {
     all.push([t('page-replace-all'), docker(`service update --detach --force ${name}`)], [t('page-remove'), docker(`service rm ${name}`)]);
   }
   return all;
+}
+
+/** Switches that leave the entry of a command or fault out of the timeline. Faults of one moment all get theirs. */
+export function Switches({ run, fact }: { run: Run; fact: Fact }) {
+  if (veil.value.about || veil.value.future) return null;
+  // A line of the story can stand for several commands or faults.
+  const facts = fact.line < 0 ? [fact] : run.facts.filter((one) => one.line === fact.line);
+  const commands = new Set(facts.filter((one) => one.symbol === 'command').map((one) => one.subject));
+  const faults = new Set<number | null>(facts.filter((one) => ['fault', 'repair'].includes(one.symbol)).map((one) => one.time));
+  const entries = timeline.value.filter((entry) => faults.has(entry.fault) || entry.commands.some((command) => commands.has(`c${command}`)));
+  if (!entries.length) return null;
+  return (
+    <p class="actions">
+      {entries.map((entry) => (
+        <button key={entry.index} aria-pressed={other.value?.without?.includes(entry) ?? false} onClick={() => void toggle(entry)}>
+          {t('page-without', { line: String(entry.line), text: entry.text })}
+        </button>
+      ))}
+    </p>
+  );
 }
 
 export function Actions({ run, subject }: { run: Run; subject: string }) {

@@ -1,7 +1,7 @@
 /** The side panel: what happened, or why something is as it is. */
 import { useComputed, useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { Actions } from './Actions';
+import { Actions, Switches } from './Actions';
 import { hueOf, LOOKS } from './Cluster';
 import { Phase } from './data';
 import { library, type, typedLines } from './engine';
@@ -357,6 +357,7 @@ function Why({ run }: { run: Run }) {
         <button onClick={() => pick('')}>{t(mission.value === null ? 'page-all-events' : 'page-close')}</button>
       </h2>
       <Actions run={run} subject={subject} />
+      {isFact && fact && <Switches run={run} fact={fact} />}
       {subject.startsWith('t') && view.value !== 'placement' && <PlacementNote run={run} task={Number(subject.slice(1))} />}
       {subject.startsWith('t') && <TaskDetails run={run} task={Number(subject.slice(1))} />}
       {host >= 0 && <HostDetails run={run} host={host} />}

@@ -110,7 +110,16 @@ export interface HostData {
 export interface Answer {
   text: string;
   label: string;
+  entries: Entry[];
   run: RunData;
+}
+/** An entry of the timeline: its place in the list, the ids of its commands, and the time of its fault. */
+export interface Entry {
+  index: number;
+  line: number;
+  text: string;
+  commands: number[];
+  fault: number | null;
 }
 /** The commands and flags that can follow each beginning of a line, such as `docker service`. */
 export type Grammar = Record<string, string[]>;

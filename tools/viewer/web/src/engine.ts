@@ -1,9 +1,9 @@
 /** Asks an engine to run scenarios: the program that serves the page, or the one inside it. */
 import { batch, signal } from '@preact/signals';
-import type { Answer, Grammar, Library, RunData } from './data';
+import type { Answer, Entry, Grammar, Library, RunData } from './data';
 import { type Left, left, ofMissions, placeOf, setLeft } from './left';
 import { Run } from './run';
-import { extend, heading, jump, now, other, picked, playing, playTo, run, show } from './state';
+import { extend, heading, jump, now, other, picked, playing, playTo, run, show, view } from './state';
 import { language, t } from './words';
 
 type Ask = (question: object) => Promise<unknown>;
@@ -42,6 +42,8 @@ export const problem = signal('');
 export const session = signal<Session | null>(null);
 /** The session as the text of one scenario, with the typed lines in its timeline. */
 export const scenario = signal<{ text: string; label: string } | null>(null);
+/** The entries of its timeline. */
+export const timeline = signal<Entry[]>([]);
 /** The sessions that Undo goes back to, and their moments. */
 const before = signal<{ session: Session; time: number }[]>([]);
 
@@ -90,6 +92,7 @@ export function accept(next: Session, answer: Answer, time?: number): void {
   batch(() => {
     session.value = next;
     scenario.value = { text: answer.text, label: answer.label };
+    timeline.value = answer.entries;
     show(new Run(answer.run), time);
   });
 }
@@ -170,6 +173,19 @@ export const resetTyped = (time?: number): Promise<boolean> => revise({ typed: [
 export async function anotherSeed(): Promise<void> {
   const last = run.value;
   if (last && (await revise({ seed: last.data.scenario.seed + 1 }))) other.value = { run: last };
+}
+
+/** Switches an entry of the timeline off or on again. The run without those that are off stands beside the full one. */
+export function toggle(entry: Entry): Promise<void> {
+  return inTurn(async () => {
+    const off = other.value?.without ?? [];
+    const without = timeline.value.filter((one) => off.includes(one) !== (one === entry));
+    if (!without.length) return void (other.value = null);
+    const entries = without.map((one) => one.index);
+    const answer = await ask<{ run: RunData }>({ ask: 'without', ...scenario.value, seed: session.value?.seed, entries, ...inLanguage() });
+    if (answer) [other.value, view.value] = [{ run: new Run(answer.run), without }, 'hosts'];
+    else if (problem.value !== t('page-server-gone')) problem.value = `${t('page-without-invalid')}\n${problem.value}`;
+  });
 }
 
 /** Runs the session again: in another language, or with the files of this machine. */

@@ -1,12 +1,14 @@
 /** What the page shows now. Components read these signals and are drawn again when one of them changes. */
 import { batch, computed, effect, signal } from '@preact/signals';
+import type { Entry } from './data';
 import { type Fact, type Line, type Run, stepAt } from './run';
 import { t } from './words';
 
-/** A run beside the one that is shown, with the name of its file. Without one, it differs by its seed. */
+/** A run beside the one that is shown, with the name of its file or the entries that it lacks. With neither, it differs by its seed. */
 export interface Other {
   run: Run;
   file?: string;
+  without?: Entry[];
 }
 
 const VIEWS = ['hosts', 'loop', 'placement', 'network', 'raft'] as const;
@@ -204,6 +206,8 @@ effect(() => {
 /** What tells a run from the one beside it. */
 export function titleOf(shown: Run): string {
   const beside = other.value;
+  const lines = beside?.without?.map((entry) => entry.line);
+  if (lines) return shown === beside?.run ? t('page-without-title', { count: lines.length, lines: lines.join(', ') }) : t('page-full-run');
   if (beside?.file === undefined) return t('page-seed', { seed: String(shown.data.scenario.seed) });
   return shown === beside.run ? beside.file : shown.data.scenario.name;
 }

@@ -152,6 +152,24 @@ test('another seed shows both runs with their titles and tracks', async () => {
   expect(errors).toEqual([]);
 });
 
+test('a fault can be switched off, and the tracks show both runs', async () => {
+  const { page, errors } = await openScenario('20&scenario=worker-failure');
+  const tracks = () => page.locator('.service .title').allInnerTexts();
+  await page.locator('.event', { hasText: 'worker-2' }).filter({ hasText: /^30\.0/ }).first().click();
+  const crash = page.getByRole('button', { name: 'Without line 7: fault: { crash: worker-2 }' });
+  await crash.click();
+  await expect.poll(tracks).toEqual([expect.stringMatching(/full run\s+5 of 6/), expect.stringMatching(/without line 7\s+6 of 6/)]);
+  expect(await crash.getAttribute('aria-pressed')).toBe('true');
+  await crash.click();
+  await expect.poll(() => page.locator('.two').count()).toBe(0);
+
+  await page.getByRole('button', { name: 'All events' }).click();
+  await page.locator('.event', { hasText: 'service create' }).first().click();
+  await page.getByRole('button', { name: 'Without line 6' }).click();
+  await expect.poll(() => page.getByRole('alert').textContent()).toContain('not valid without it');
+  expect(errors).toEqual([]);
+});
+
 test('the page of a served cluster has the terminal, and says when its server is gone', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'swarm-sim-'));
   const child = spawn(program, ['serve', '--sockets', join(folder, 'sockets')], { cwd: folder });
