@@ -85,7 +85,7 @@ pub use {
 /// What only the other crates of the workspace need. It is not a part of the stable API.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::blame::wanted_experiments;
+    pub use crate::blame::{counterfactual, wanted_experiments};
     pub use crate::impact::Impact;
     pub use crate::text::wrapped;
 }

@@ -127,7 +127,7 @@ fn commands(run: &Run<'_>) -> Vec<Value> {
         if let Fact::Command { command, host, line } = &record.fact {
             indices.insert(*command, commands.len());
             commands.push(json!({
-                "at": micros(record.time), "on": host.index(), "line": typed(line), "exit": null, "out": "",
+                "id": command.0, "at": micros(record.time), "on": host.index(), "line": typed(line), "exit": null, "out": "",
             }));
         }
         if let Fact::Answer { command, exit, stdout, stderr, took } = &record.fact {

@@ -1,11 +1,7 @@
 //! The further runs about failed requests: without their causes, and with each piece of advice.
-use std::panic::{AssertUnwindSafe, catch_unwind};
-
-use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
 use reports::{LossCounts, Remedy, Run, ScenarioInfo};
 use scenarios::Scenario;
 use scenarios::advice::{self, Trial};
-use scenarios::internal::Fork;
 use scenarios::runner::RunOutcome;
 
 use crate::{parallel, progress};
@@ -20,7 +16,8 @@ pub(crate) fn remedies(scenario: &Scenario, outcome: &RunOutcome) -> Vec<Remedy>
     advice::search(scenario, outcome, |trials| {
         let measured = run_all(
             trials.iter().collect(),
-            "{bar:40} {pos} of {len} changes tried against failed requests",
+            "changes tried against failed requests",
+            |trial| format!("with {}", trial.with),
             remedy,
         );
         let lost = measured.iter().map(|remedy| Some(remedy.as_ref()?.losses.total())).collect();
@@ -32,8 +29,8 @@ pub(crate) fn remedies(scenario: &Scenario, outcome: &RunOutcome) -> Vec<Remedy>
 
 /// Adds the runs that check the causes of failed requests, outages and lost data.
 pub(crate) fn check_causes(scenario: &Scenario, outcome: &mut RunOutcome) {
-    advice::internal::check_causes(scenario, outcome, |forks| {
-        run_all(forks, "{bar:40} {pos} of {len} runs that check causes", Fork::run)
+    advice::internal::check_causes(scenario, outcome, |forks, finish| {
+        run_all(forks, "runs that check causes", |_| "without a command or fault".to_owned(), finish)
             .into_iter()
             .flatten()
             .collect()
@@ -50,18 +47,18 @@ fn remedy(trial: &Trial) -> Option<Remedy> {
     })
 }
 
-/// Makes further runs in parallel. One that trips an assertion of the simulator does not count.
-fn run_all<T: Send, R: Send>(all: Vec<T>, template: &str, run: fn(T) -> Option<R>) -> Vec<Option<R>> {
+/// Makes further runs with one thread per CPU.
+fn run_all<T: Send, R: Send>(
+    all: Vec<T>,
+    what: &str,
+    variant: fn(&T) -> String,
+    run: fn(T) -> Option<R>,
+) -> Vec<Option<R>> {
     if all.is_empty() {
         return Vec::new();
     }
-    let bar = progress::bar(all.len() as u64, template);
-    let run = |one: T| {
-        let result = catch_unwind(AssertUnwindSafe(|| run(one))).ok().flatten();
-        bar.inc(1);
-        result
-    };
-    parallel::run(None, &bar, || all.into_par_iter().with_max_len(1).map(run).collect())
+    let bar = progress::bar(all.len() as u64, &format!("{{bar:40}} {{pos}} of {{len}} {what}"));
+    parallel::run(None, &bar, || parallel::further_runs(all, &bar, variant, run))
 }
 
 fn losses(outcome: &RunOutcome) -> LossCounts {

@@ -1,8 +1,10 @@
 //! Runs work in parallel, with a progress bar.
 use std::num::NonZero;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use indicatif::ProgressBar;
 use rayon::ThreadPoolBuilder;
+use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
 
 use crate::failure::CliError;
 use crate::output;
@@ -23,4 +25,26 @@ pub(crate) fn run<R: Send>(jobs: Option<u16>, bar: &ProgressBar, work: impl FnOn
         output::print_failure(&failure);
         std::process::exit(failure.exit_code().into())
     })
+}
+
+/// Makes further runs of a scenario in the current thread pool. One that trips an assertion of the simulator gives a
+/// warning, which begins with what `variant` says, and no result.
+pub(crate) fn further_runs<T: Send, R: Send>(
+    all: Vec<T>,
+    bar: &ProgressBar,
+    variant: impl Fn(&T) -> String + Sync,
+    run: impl Fn(T) -> Option<R> + Sync,
+) -> Vec<Option<R>> {
+    let run = |one: T| {
+        let variant = variant(&one);
+        let result = catch_unwind(AssertUnwindSafe(|| run(one))).unwrap_or_else(|_| {
+            output::print_remark(&format!(
+                "warning: {variant}, this run hits a defect of the simulator, so that outcome is not compared; please report it"
+            ));
+            None
+        });
+        bar.inc(1);
+        result
+    };
+    all.into_par_iter().with_max_len(1).map(run).collect()
 }

@@ -1,8 +1,5 @@
 //! Ties on the command line: the extra runs that show what they decided, and the setting in scenario texts.
-use std::panic::{AssertUnwindSafe, catch_unwind};
-
 use indicatif::ProgressBar;
-use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
 use scenarios::runner::RunOutcome;
 use scenarios::ties::{Scope, TieCheck, TieEffects};
 use scenarios::{Scenario, edit};
@@ -22,16 +19,10 @@ pub(crate) fn effects(scenario: &Scenario, outcome: &RunOutcome, scope: Scope) -
 
 /// Runs the draws of a check in the current thread pool.
 pub(crate) fn run_draws(check: TieCheck<'_>) -> TieEffects {
-    let draw = |tie_seed: &u64| {
-        catch_unwind(AssertUnwindSafe(|| check.draw(*tie_seed))).unwrap_or_else(|_| {
-            crate::output::print_remark(&format!(
-                "warning: with `--ties seeded --set settings.tie_seed={tie_seed}`, this run hits a defect of the simulator, \
-                 so that outcome is not compared; please report it"
-            ));
-            None
-        })
-    };
-    let draws: Vec<_> = check.tie_seeds().par_iter().with_max_len(1).map(draw).collect();
+    let variant = |tie_seed: &u64| format!("with `--ties seeded --set settings.tie_seed={tie_seed}`");
+    let draws = parallel::further_runs(check.tie_seeds().to_vec(), &ProgressBar::hidden(), variant, |seed| {
+        check.draw(seed)
+    });
     check.effects(draws.into_iter().flatten().collect())
 }
 

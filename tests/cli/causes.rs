@@ -26,7 +26,8 @@ fn is_explained([scenario, expected]: [&Path; 2]) {
     let is_of_causes =
         |part: &&str| part.starts_with("Requests lost\n") || part.starts_with("Outages and lost data\n");
     report.split("\n\n").filter(is_of_causes).for_each(|part| transcript += &format!("{part}\n"));
-    for subject in ["web", "w1"] {
+    let service = if report.contains("stack deploy") { "s_web" } else { "web" };
+    for subject in [service, "w1"] {
         let answer: Value =
             serde_json::from_str(&said(&["why", file, subject, "--at", "100s", "--format", "json"]))
                 .expect("JSON");

@@ -201,8 +201,10 @@ const UPDATE_PLAN: &str = "plan -c new.yml --was old.yml --stack s --ties by-id"
 #[test]
 fn a_command_that_fails_after_a_while() {
     for line in ["audit new.yml", UPDATE_PLAN] {
-        let said = said_of("command", line, "command: sh -c 'sleep 200; exit 2'");
-        assert!(said.contains("in a crash loop"), "{said}");
+        for script in ["sleep 200; exit 2", "echo hunter2; sleep 200; exit 2"] {
+            let said = said_of("command", line, &format!("command: sh -c '{script}'"));
+            assert!(said.contains("in a crash loop"), "{script}: {said}");
+        }
     }
 }
 
@@ -210,7 +212,7 @@ fn a_command_that_fails_after_a_while() {
 fn a_check_that_fails_after_a_long_start_period() {
     let said = said_of("start-period", "audit new.yml", "healthcheck: { test: exit 1, start_period: 5m }");
     assert!(said.contains("Broken already: web fails its health check."), "{said}");
-    assert!(said.starts_with("1 service of new"), "{said}");
+    assert!(said.starts_with("1 service of new") && !said.contains("Fine: "), "{said}");
     let said = said_of("start-period", "audit new.yml", "healthcheck: { test: exit 1, start_period: 1h }");
     assert!(said.contains("no service keeps a task running"), "{said}");
 }

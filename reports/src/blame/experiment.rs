@@ -31,7 +31,7 @@ pub(crate) trait Effect {
     /// When it is over.
     fn end(&self) -> Option<SimTime>;
     /// How much of it a run has, whatever that is blamed on.
-    fn amount_in(&self, run: &Recording) -> Amount;
+    fn amount_in(&self, run: &Counterfactual) -> Amount;
 }
 
 /// Some failed requests, and the seconds in which each source has sent them.
@@ -69,7 +69,7 @@ impl Effect for SentIn {
         self.seconds.iter().map(|(_, second)| SimTime::from_secs(second + 1)).max()
     }
 
-    fn amount_in(&self, run: &Recording) -> Amount {
+    fn amount_in(&self, run: &Counterfactual) -> Amount {
         let count = |source: TrafficId, first: u64, last: u64| {
             let [from, to] = [first, last + 1].map(SimTime::from_secs);
             run.tallies.get(source.index()).map_or(0, |tally| tally.between(from, to).failed())
@@ -120,6 +120,8 @@ pub(crate) enum Evidence {
 /// The runs that were made for a recording.
 pub(crate) struct Experiments<'a> {
     recording: &'a Recording,
+    /// The harm in that run, and in the others.
+    own: Counterfactual,
     runs: &'a [Counterfactual],
     /// The faults, and the commands that change what others have set up, each with its time and its facts.
     entries: BTreeMap<FactId, (SimTime, Vec<FactId>)>,
@@ -210,7 +212,8 @@ impl<'a> Experiments<'a> {
         let faults = fault_groups(recording, Locale::ENGLISH).into_iter().filter(|group| !group.is_repair);
         let entries =
             commands.chain(faults.map(|group| (group.facts[0], (group.time, group.facts)))).collect();
-        Some(Experiments { recording, runs, entries, wanted: RefCell::default() })
+        let own = harms::counterfactual(Vec::new(), recording);
+        Some(Experiments { recording, own, runs, entries, wanted: RefCell::default() })
     }
 
     /// Moves the blame for each row of requests whose entry makes no difference.
@@ -261,7 +264,7 @@ impl<'a> Experiments<'a> {
 
     /// The amount of an effect in the recorded run, and what the other runs show about the entry that is blamed for it.
     pub(crate) fn checked(&self, entry: Option<FactId>, effect: &dyn Effect) -> (u64, Evidence) {
-        (effect.amount_in(self.recording).in_span, self.evidence(entry, effect))
+        (effect.amount_in(&self.own).in_span, self.evidence(entry, effect))
     }
 
     fn evidence(&self, entry: Option<FactId>, effect: &dyn Effect) -> Evidence {
@@ -336,18 +339,18 @@ impl<'a> Experiments<'a> {
     }
 
     /// The run without some entries. If it is missing, it is wanted.
-    fn run(&self, without: &[FactId]) -> Option<&'a Recording> {
+    fn run(&self, without: &[FactId]) -> Option<&Counterfactual> {
         let entries = without.iter().filter_map(|entry| self.entries.get(entry));
         let mut facts: Vec<FactId> = entries.flat_map(|(_, facts)| facts.iter().copied()).collect();
         facts.sort_unstable();
         if facts.is_empty() {
-            return Some(self.recording);
+            return Some(&self.own);
         }
         let found = self.runs.iter().find(|run| run.without == facts);
         let mut wanted = self.wanted.borrow_mut();
         if found.is_none() && !wanted.contains(&facts) {
             wanted.push(facts);
         }
-        Some(&found?.recording)
+        found
     }
 }

@@ -2,10 +2,10 @@
 use std::collections::BTreeMap;
 
 use sim_core::Recording;
-use sim_core::internal::{Conditions, Events};
+use sim_core::internal::{Conditions, Counterfactual, Events};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{Label, keys};
-use sim_core::model::{DataEvent, Fact, ServiceId};
+use sim_core::model::{DataEvent, Fact, FactId, ServiceId};
 
 use super::Blame;
 use super::experiment::{Amount, Effect};
@@ -87,6 +87,17 @@ fn of_data(trouble: &DataTrouble<'_>, tasks: &Tasks<'_>) -> Option<Blame> {
     }
 }
 
+/// The harm in a run that lacks the commands and faults of some facts of the recorded one.
+#[must_use]
+pub fn counterfactual(without: Vec<FactId>, run: &Recording) -> Counterfactual {
+    let mut by_name = BTreeMap::<String, Vec<_>>::new();
+    for service in with_downtime(run) {
+        by_name.entry(run.census.service_name(service)).or_default().extend(outages(service, run));
+    }
+    let without_data = data::troubles(run).iter().map(|trouble| trouble.service.to_owned()).collect();
+    Counterfactual { without, tallies: run.tallies.clone(), outages: by_name, without_data }
+}
+
 fn with_downtime(recording: &Recording) -> impl Iterator<Item = ServiceId> {
     let down =
         recording.measurements.iter().filter(|one| one.value > Some(0) && one.kind().name == keys::DOWNTIME);
@@ -138,15 +149,13 @@ impl Effect for Harm {
         }
     }
 
-    fn amount_in(&self, run: &Recording) -> Amount {
+    fn amount_in(&self, run: &Counterfactual) -> Amount {
         let HarmKind::Outages(spans) = &self.kind else {
-            let lacks = u64::from(data::troubles(run).iter().any(|trouble| trouble.service == self.service));
+            let lacks = u64::from(run.without_data.contains(&self.service));
             return Amount { in_span: lacks, at_same_times: lacks };
         };
-        // Ids can differ between runs.
-        let named = with_downtime(run).filter(|service| run.census.service_name(*service) == self.service);
-        let others: Vec<_> = named.flat_map(|service| outages(service, run)).collect();
+        let others = run.outages.get(&self.service).map_or(&[][..], Vec::as_slice);
         let whole = [spans[0][0], spans[spans.len() - 1][1]];
-        Amount { in_span: overlap(&[whole], &others), at_same_times: overlap(spans, &others) }
+        Amount { in_span: overlap(&[whole], others), at_same_times: overlap(spans, others) }
     }
 }

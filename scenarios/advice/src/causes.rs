@@ -1,22 +1,21 @@
 //! Checks the causes of failed requests, outages and lost data by runs without them.
 use std::collections::BTreeSet;
 
-use reports::internal::wanted_experiments;
+use reports::internal::{counterfactual, wanted_experiments};
 use scenarios_core::Scenario;
-use scenarios_core::internal::{Fork, work};
+use scenarios_core::internal::{Fork, Purpose, work};
 use scenarios_core::runner::RunOutcome;
 use sim_core::internal::Counterfactual;
 
-use super::search::budget;
-
 /// Adds to a run, which must have kept its facts, the further runs that its reports need to check its causes. They take at most half
-/// of the budget, and [`search`](super::search()) gets the rest. `run` makes some, and leaves out those that do not count.
+/// of the budget, and [`search`](super::search()) gets the rest. `run` calls a function for each of
+/// some forks, and leaves out the runs that do not count.
 pub fn check_causes(
     scenario: &Scenario,
     outcome: &mut RunOutcome,
-    mut run: impl FnMut(Vec<Fork>) -> Vec<Counterfactual>,
+    mut run: impl FnMut(Vec<Fork>, fn(Fork) -> Option<Counterfactual>) -> Vec<Counterfactual>,
 ) {
-    let (budget, mut tried) = (budget(work(&outcome.simulation)).div_ceil(2), BTreeSet::new());
+    let (budget, mut tried) = (Purpose::Causes.runs(work(&outcome.simulation)), BTreeSet::new());
     let mut made = Vec::new();
     loop {
         Counterfactual::add(made, &mut outcome.recording);
@@ -25,6 +24,7 @@ pub fn check_causes(
         if wanted.is_empty() {
             return;
         }
-        made = run(Fork::all(wanted, scenario, outcome));
+        let finish = |fork: Fork| fork.run().map(|(without, run)| counterfactual(without, &run));
+        made = run(Fork::all(wanted, scenario, outcome), finish);
     }
 }

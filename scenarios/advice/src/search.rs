@@ -2,22 +2,14 @@
 //! [`Impact`] says what helps and which changes are unnecessary.
 //!
 //! [`search`] finds a small set of steps for each subject, such as a service. Remedies that are advised together then have
-//! to pass [`confirm`]. The work is limited by simulated events and requests, not by the clock, so equal inputs get equal advice.
+//! to pass [`confirm`].
 use reports::internal::Impact;
+use scenarios_core::internal::Purpose;
 
-/// Maximum number of trials in a search.
-const TRIALS_MAX: u64 = 100;
-/// Maximum work of these trials together: a few seconds on an ordinary machine.
-const WORK_MAX: u64 = 10_000_000;
 /// Maximum number of steps that a search combines by itself.
 const STEPS_MAX: usize = 3;
 /// Maximum number of trials that confirm a set of remedies.
 const ATTEMPTS_MAX: usize = 3;
-
-/// How many further runs can be afforded if each takes this much work.
-pub(super) fn budget(work: u64) -> usize {
-    TRIALS_MAX.min(WORK_MAX / work.max(1)) as usize
-}
 
 /// How remedies are made and tried.
 pub trait Experiment {
@@ -115,7 +107,7 @@ pub fn search<E: Experiment>(
     subjects: &mut [Subject<E>],
     rounds: Vec<Vec<Candidate<E>>>,
 ) {
-    let budget = budget(experiment.work()).saturating_sub(experiment.spent());
+    let budget = Purpose::Advice.runs(experiment.work()).saturating_sub(experiment.spent());
     let mut search = Search { experiment, subjects, budget };
     let is_better = |new: Impact<E::Harm>, best: Impact<E::Harm>, before| {
         (!new.helps(before), new) < (!best.helps(before), best)
@@ -301,7 +293,7 @@ mod tests {
 
     #[test]
     fn the_budget_ends_a_search() {
-        assert_eq!(transcript(&["a b c"], &[("a", 60), ("c", 0)], WORK_MAX / 2), "a b => nothing");
+        assert_eq!(transcript(&["a b c"], &[("a", 60), ("c", 0)], 4_000_000), "a b => nothing");
     }
 
     #[test]

@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use reports::internal::Impact;
 use scenarios_core::Scenario;
-use scenarios_core::internal::{ScenarioRun, WORK_GROWTH, WithoutRepetitions, work};
-use scenarios_core::runner::{RunOptions, RunOutcome};
+use scenarios_core::internal::{Purpose, WithoutRepetitions, work};
+use scenarios_core::runner::RunOutcome;
 use sim_core::Recording;
 use sim_core::internal::Counterfactual;
 use sim_core::kernel::SimTime;
 use sim_core::model::{DataEvent, Fact, Failure, ObjectId, ServiceSpec, TaskSpec, TrafficId, UpdateState};
-use sim_core::record::{Existence, Keep};
+use sim_core::record::Existence;
 
 use super::change::{Change, Syntax};
 use super::draft::Draft;
@@ -297,15 +297,7 @@ impl Trial {
     }
 
     fn run_once(&self, scenario: &Scenario) -> Option<RunOutcome> {
-        let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-        let mut observer = WithoutRepetitions;
-        let mut run = ScenarioRun::new(scenario, options, &mut observer).for_story();
-        while run.next_slice() {
-            if work(run.simulation()) > self.baseline.work * WORK_GROWTH {
-                return None;
-            }
-        }
-        let outcome = run.finish();
+        let outcome = Purpose::Advice.run(scenario, self.baseline.work, &mut WithoutRepetitions)?;
         let saved = self.baseline.failed.saturating_sub(failed(&outcome.recording));
         let harms_data = data_harms(&outcome.recording).any(|harm| !self.baseline.data_harms.contains(&harm));
         if harms_data || overdue(&outcome.recording) > self.baseline.overdue + saved / 10 {

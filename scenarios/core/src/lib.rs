@@ -70,8 +70,9 @@ pub mod internal {
     pub use crate::file::{BoundsFile, NameList, NumberOrBounds};
     pub use crate::load::parse_without;
     pub use crate::parse::{any_size, shape_errors, tree};
+    pub use crate::runner::further::Purpose;
     pub use crate::runner::progress::{ScenarioRun, Unmet, WithoutRepetitions, run_for_unmet, work};
-    pub use crate::runner::without::{Fork, WORK_GROWTH};
+    pub use crate::runner::without::Fork;
     pub use crate::source::SourceText;
     pub use crate::ties::outcome::Difference;
     pub use crate::yaml::{Spanned, YamlNode, YamlPosition, YamlValue, to_json};

@@ -7,6 +7,7 @@
 mod alike;
 mod condition;
 mod data;
+pub(crate) mod further;
 mod judge;
 pub(crate) mod progress;
 mod text;

@@ -1,8 +1,7 @@
 //! Finds out whether a tie decided the outcome of a run.
 //!
 //! Nearly every run has ties, and most are harmless. So the run is repeated with other random choices among equals (a
-//! *draw*: `ties: seeded` with another `tie_seed`) and everything else unchanged, and the outcomes are compared. The work
-//! is limited by simulated events and requests, not by the clock, so equal runs get equal answers.
+//! *draw*: `ties: seeded` with another `tie_seed`) and everything else unchanged, and the outcomes are compared.
 pub(crate) mod outcome;
 
 use std::collections::BTreeMap;
@@ -13,22 +12,16 @@ use serde_json::{Value, json};
 use sim_core::model::explanation::{PlacementOutcome, WonBy};
 use sim_core::model::setup::Ties;
 use sim_core::model::{Subject, TaskId};
-use sim_core::record::Keep;
 
 use self::outcome::{Aspect, Outcome};
 use crate::Scenario;
-use crate::runner::progress::{ScenarioRun, work};
-use crate::runner::{NoRunObserver, RunOptions, RunOutcome};
+use crate::runner::further::Purpose;
+use crate::runner::progress::work;
+use crate::runner::{NoRunObserver, RunOutcome};
 use crate::words::{Words, words};
 
-/// Maximum number of draws. They miss an outcome that has a probability of 20 % in one of 200 cases.
-const DRAWS_MAX: u64 = 24;
 /// Fewer draws would miss too much to be worth their time.
-const DRAWS_MIN: u64 = 3;
-/// Maximum work of all draws together, if each takes as much as the first run.
-const WORK_MAX: u64 = 150_000;
-/// A draw is abandoned if it takes more work than this.
-const DRAW_WORK_MAX: u64 = WORK_MAX;
+const DRAWS_MIN: usize = 3;
 
 /// The part of the outcome that is compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,6 +39,7 @@ pub enum Scope {
 #[derive(Debug)]
 pub struct TieCheck<'a> {
     scenario: &'a Scenario,
+    work: u64,
     first: Outcome,
     tie_seeds: Vec<u64>,
     /// What the scheduler has recorded about a tie, for runs that are too large to repeat.
@@ -81,7 +75,8 @@ impl<'a> TieCheck<'a> {
     /// Plans the draws for a finished run, which must have kept its facts. There are none if it had no tasks or was large.
     #[must_use]
     pub fn new(scenario: &'a Scenario, run: &RunOutcome, scope: Scope) -> Self {
-        let affordable = DRAWS_MAX.min(WORK_MAX / work(&run.simulation).max(1));
+        let work = work(&run.simulation);
+        let affordable = Purpose::Ties.runs(work);
         let has_tasks = run.recording.census.tasks().next().is_some();
         let first = match has_tasks && affordable >= DRAWS_MIN {
             true => Outcome::within(scope, scenario, run),
@@ -89,10 +84,10 @@ impl<'a> TieCheck<'a> {
         };
         let count = if first.is_empty() { 0 } else { affordable };
         let own = scenario.setup.extensions().tie_seed;
-        let tie_seeds = (1..).filter(|tie_seed| *tie_seed != own).take(count as usize).collect();
+        let tie_seeds = (1..).filter(|tie_seed| *tie_seed != own).take(count).collect();
         let recorded =
             if let Scope::Subject(Subject::Task(task)) = scope { recorded_tie(run, task) } else { None };
-        TieCheck { scenario, first, tie_seeds, recorded }
+        TieCheck { scenario, work, first, tie_seeds, recorded }
     }
 
     /// The values of `tie_seed` to call [`draw`](Self::draw) with.
@@ -107,15 +102,8 @@ impl<'a> TieCheck<'a> {
         let mut scenario = self.scenario.clone();
         scenario.setup.settings.ties = Ties::Seeded;
         scenario.setup.extensions_mut().tie_seed = tie_seed;
-        let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
-        let mut observer = NoRunObserver;
-        let mut run = ScenarioRun::new(&scenario, options, &mut observer).for_story();
-        while run.next_slice() {
-            if work(run.simulation()) > DRAW_WORK_MAX {
-                return None;
-            }
-        }
-        Some(Draw { tie_seed, differences: self.first.differences(&scenario, &run.finish()) })
+        let run = Purpose::Ties.run(&scenario, self.work, &mut NoRunObserver)?;
+        Some(Draw { tie_seed, differences: self.first.differences(&scenario, &run) })
     }
 
     /// Sums up the draws.

@@ -317,7 +317,10 @@ impl AvailabilityTracker {
             runs_once && !container.is_signalled && event == ContainerEvent::Exited { code: 0 };
         // The chain of causes also leads to the fault that made this container necessary, which did not end it.
         let origin = context.fault_behind(record.id).filter(|fault| fault.id > container.started);
-        let fault = origin.and_then(|origin| context.blamed(origin, record.id));
+        // Even on a host that was cut off before, it has served until this fault.
+        let fault = origin.and_then(|origin| {
+            if origin.kind.is_repair() { context.blamed(origin, record.id) } else { Some(origin) }
+        });
         let retirement = task.retirement.filter(|_| container.is_signalled && event != ContainerEvent::Lost);
         let cause =
             retirement.or(fault.map(|fault| OutageCause::Fault(fault.id))).unwrap_or(OutageCause::Other);

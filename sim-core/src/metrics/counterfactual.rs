@@ -1,12 +1,19 @@
 //! The result of a run that lacks some commands or faults of a recorded one.
-use crate::model::FactId;
-use crate::record::Recording;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// What has happened in a run without some commands and faults.
+use crate::kernel::SimTime;
+use crate::model::FactId;
+use crate::traffic::Tally;
+
+/// The harm in a run without some commands and faults. Services are given by name, since ids can differ between runs.
 #[derive(Clone, Debug)]
 pub struct Counterfactual {
     /// Their facts in the recorded run, in order.
     pub without: Vec<FactId>,
-    /// Its metrics, requests and data. It has no facts.
-    pub recording: Recording,
+    /// The requests of each source.
+    pub tallies: Vec<Tally>,
+    /// The spans of time in which no replica of a service has served, in order.
+    pub outages: BTreeMap<String, Vec<[SimTime; 2]>>,
+    /// The services that lack data at the end.
+    pub without_data: BTreeSet<String>,
 }

@@ -15,7 +15,7 @@ timeline:
           volumes: ["/var/run/docker.sock:/var/run/docker.sock"]
           networks: [edge]
           deploy: { placement: { constraints: [node.role==manager] } }
-        site:
+        web:
           image: site:1
           networks: [edge, default]
           deploy:

@@ -1,18 +1,18 @@
 //! Runs of a scenario without some of its commands and faults. Each is forked from just before the first of them.
 use std::sync::Arc;
 
-use sim_core::internal::{Counterfactual, Omission};
+use sim_core::Recording;
+use sim_core::internal::Omission;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::FactId;
 use sim_core::record::Keep;
 
 use super::RunOutcome;
+use super::further::Purpose;
 use super::progress::work;
 use crate::Scenario;
 use crate::cluster::{Cluster, NoWatcher};
 
-/// How many times the work of the first run a further one may take.
-pub const WORK_GROWTH: u64 = 2;
 /// After each of this many parts of a run, its work is checked.
 const SLICES: u64 = 20;
 
@@ -30,7 +30,7 @@ impl Fork {
     #[must_use]
     pub fn all(sets: Vec<Vec<FactId>>, scenario: &Scenario, first: &RunOutcome) -> Vec<Fork> {
         let mut past = Cluster::new(Arc::new(scenario.setup.clone()), scenario.seed, Keep::Nothing);
-        let (until, work_max) = (scenario.setup.until, work(&first.simulation).max(1) * WORK_GROWTH);
+        let (until, work_max) = (scenario.setup.until, Purpose::Causes.work_max(work(&first.simulation)));
         let plan = |without: Vec<FactId>| {
             let omission = Omission::of(&without, &first.recording);
             Some((omission.begins(past.simulation())?, omission, without))
@@ -46,9 +46,9 @@ impl Fork {
         plans.into_iter().map(fork).collect()
     }
 
-    /// Runs it to the end. None if that takes much more work than the first run.
+    /// Runs it to the end. Returns what it lacks, and its recording without facts. None if that takes much more work than the first run.
     #[must_use]
-    pub fn run(self) -> Option<Counterfactual> {
+    pub fn run(self) -> Option<(Vec<FactId>, Recording)> {
         let (mut cluster, slice) =
             (self.cluster, SimDuration::from_nanos(self.until.as_nanos() / SLICES + 1));
         loop {
@@ -58,10 +58,7 @@ impl Fork {
                 return None;
             } else if pause == self.until {
                 let (simulation, recorder) = cluster.into_parts();
-                return Some(Counterfactual {
-                    without: self.without,
-                    recording: recorder.finish(&simulation),
-                });
+                return Some((self.without, recorder.finish(&simulation)));
             }
         }
     }

@@ -7,7 +7,7 @@ use scenarios::edit::{self, yaml};
 use scenarios::known_images::{self, ImagesFile};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
-use sim_core::model::setup::image_name;
+use sim_core::model::setup::{Exit, image_name};
 use sim_core::model::{ServiceSpec, Setup, TaskState};
 use stacks::api;
 
@@ -94,6 +94,7 @@ impl Start {
         let tasks: Vec<DumpedTask> =
             dump.tasks.extract_if(.., |task| input.is_assumed_proxy(&task.service_id)).collect();
         let mut dump = without_secrets(dump);
+        keep_ends(&mut dump, &whole);
         dump.services.extend(proxies);
         dump.tasks.extend(tasks);
         let mut file =
@@ -157,6 +158,24 @@ impl Start {
     pub(super) fn setup(&self) -> Result<Setup, PlanError> {
         let timeline = yaml::entry("timeline", &json!(self.timeline));
         parse(&format!("name: audit\n{}{timeline}", self.text(&|_| true)))
+    }
+}
+
+/// A command that ends by itself must still do so once words of it are concealed. `whole` has those words.
+fn keep_ends(dump: &mut Dump, whole: &Setup) {
+    let specs = whole.initial.existing.services.iter().map(|service| &service.create.spec);
+    let originals: BTreeMap<&str, _> =
+        specs.map(|spec| (&*spec.annotations.name, &spec.task.container)).collect();
+    for service in &mut dump.services {
+        let concealed = &mut service.spec.task_template.container_spec;
+        if let Some(original) = originals.get(&*service.spec.name)
+            && (&concealed.command, &concealed.args) != (&original.command, &original.args)
+            && let Some(Exit { code, after }) = whole.images.natural_end(original)
+        {
+            let script = format!("sleep {}.{:03}; exit {code}", after.as_secs(), after.as_millis() % 1_000);
+            (concealed.command, concealed.args) =
+                (Vec::new(), vec!["sh".to_owned(), "-c".to_owned(), script]);
+        }
     }
 }
 

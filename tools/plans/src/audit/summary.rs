@@ -168,6 +168,10 @@ fn case(trials: &Trials<'_>, case: &Case, text: String) -> RiskCase {
 /// The events without a case.
 fn fine(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
     let (model, events) = (trials.model, &trials.events);
+    // Nothing can harm services that are all broken already.
+    if model.services.values().all(|service| !service.is_judged) {
+        return Vec::new();
+    }
     let refused =
         trials.outcomes.iter().enumerate().filter(|(_, outcome)| outcome.is_refused).map(|(index, _)| index);
     let harmful: BTreeSet<usize> = cases.iter().map(|case| case.event).chain(refused).collect();

@@ -3,7 +3,7 @@ import { useComputed, useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Actions, Switches } from './Actions';
 import { hueOf, LOOKS } from './Cluster';
-import { Phase } from './data';
+import { commandOf, Phase } from './data';
 import { library, type, typedLines } from './engine';
 import { SYSTEMS } from './kubernetes/data';
 import { roaming } from './roam';
@@ -226,7 +226,7 @@ function Chain({ run, fact }: { run: Run; fact: Fact }) {
 
 /** A command or fault has no cause: what followed from it. */
 function Consequences({ run, fact }: { run: Run; fact: Fact }) {
-  const command = fact.subject.startsWith('c') ? run.data.commands[Number(fact.subject.slice(1))] : undefined;
+  const command = fact.subject.startsWith('c') ? commandOf(run.data.commands, Number(fact.subject.slice(1))) : undefined;
   const lines = run.followed(fact).filter((line) => isSeen(line.time));
   const saved = new Set(
     run.data.losses.flatMap((loss) => (loss.saved_by && loss.first_sent_ns / 1e3 >= fact.time - 1e6 ? [loss.saved_by] : [])),

@@ -53,14 +53,14 @@ export interface RunData {
   story: [number, number, string, string][];
   /** The number of the fact, and the hosts that it strikes. */
   faults: [number, number[]][];
-  commands: { at: number; on: number; line: string; exit: number | null; out: string; took?: number }[];
+  commands: { id?: number; at: number; on: number; line: string; exit: number | null; out: string; took?: number }[];
   /** For each sample: host, last entry, commit index. */
   logs: [number, [number, number, number][]][];
   /** Time, host, whether tasks were added, and the tasks; null means all. */
   backends: [number, number, boolean, number[] | null][] | null;
   loops: LoopData;
   placements: PlacementData | null;
-  traffic: { name: string; to: string; causes: string[]; seconds: number[][]; omitted?: Omitted }[];
+  traffic: { name: string; to: string; is_call?: boolean; causes: string[]; seconds: number[][]; omitted?: Omitted }[];
   losses: { source: string; first_sent_ns: number; last_sent_ns: number; because: string | null; saved_by: string | null }[];
 }
 
@@ -140,3 +140,8 @@ export type PageData =
 
 /** The spans of a long crash loop that a track lacks: start and end. */
 export type Omitted = [number, number][];
+
+/** The command with an id. The list is in the order of time, and that of an older report has no ids. */
+export function commandOf(commands: RunData['commands'], id: number): RunData['commands'][number] | undefined {
+  return (commands[id]?.id ?? id) === id && commands[id] ? commands[id] : commands.find((command) => command.id === id);
+}

@@ -1,5 +1,5 @@
 /** A run, prepared for questions about any moment. */
-import { type Exchange, type Phase, Phase as P, type Role, type RunData, type Steps } from './data';
+import { commandOf, type Exchange, type Phase, Phase as P, type Role, type RunData, type Steps } from './data';
 import { t } from './words';
 
 /** A fact with its words. `cause` is the number of another fact, or its own. */
@@ -215,7 +215,7 @@ export class Run {
       case 'r':
         return this.data.traffic[number]?.name ?? '';
       case 'c':
-        return this.data.commands[number]?.line ?? '';
+        return commandOf(this.data.commands, number)?.line ?? '';
       default:
         return '';
     }

@@ -216,7 +216,7 @@ export function titleOf(shown: Run): string {
 export function headline(shown: Run, time: number): string {
   const said = shown.data.headlines[stepAt(shown.data.headlines, time)]?.[1] ?? '';
   let [sent, lost] = [0, 0];
-  for (const source of shown.data.traffic) {
+  for (const source of shown.data.traffic.filter((one) => !one.is_call)) {
     const second = source.seconds[stepAt(source.seconds as [number][], Math.floor(time / 1_000_000))];
     if (second?.[0] !== Math.floor(time / 1_000_000)) continue;
     sent += second[1] ?? 0;

@@ -1,0 +1,68 @@
+//! Further runs of a scenario, which check its ties, the causes of its losses, and advice. They share one budget.
+//!
+//! It counts simulated events and requests, not seconds, so equal runs get equal answers.
+use sim_core::record::Keep;
+
+use super::progress::{ScenarioRun, work};
+use super::{RunObserver, RunOptions, RunOutcome};
+use crate::Scenario;
+
+/// Maximum work of all further runs together: a few seconds on an ordinary machine.
+const WORK_MAX: u64 = 10_000_000;
+/// The part of it for ties. It is small, because they are checked in every run, and not only after a loss.
+const TIES_WORK_MAX: u64 = 150_000;
+/// Maximum number of runs for ties. They miss an outcome that has a probability of 20 % in one of 200 cases.
+const TIE_RUNS_MAX: u64 = 24;
+/// Maximum number of the others.
+const RUNS_MAX: u64 = 100;
+/// How many times the work of the first run one of the others may take.
+const WORK_GROWTH: u64 = 2;
+
+/// What further runs are for.
+#[derive(Clone, Copy, Debug)]
+pub enum Purpose {
+    /// They resolve ties in other ways.
+    Ties,
+    /// They lack some commands and faults.
+    Causes,
+    /// They try changes. The runs for causes count as theirs too.
+    Advice,
+}
+
+impl Purpose {
+    /// How many runs can be afforded if each takes as much work as the first one.
+    #[must_use]
+    pub fn runs(self, first_work: u64) -> usize {
+        let others = RUNS_MAX.min((WORK_MAX - TIES_WORK_MAX) / first_work.max(1));
+        (match self {
+            Purpose::Ties => TIE_RUNS_MAX.min(TIES_WORK_MAX / first_work.max(1)),
+            Purpose::Causes => others.div_ceil(2),
+            Purpose::Advice => others,
+        }) as usize
+    }
+
+    /// The work beyond which a run is abandoned.
+    pub(super) fn work_max(self, first_work: u64) -> u64 {
+        match self {
+            Purpose::Ties => TIES_WORK_MAX,
+            Purpose::Causes | Purpose::Advice => first_work.max(1) * WORK_GROWTH,
+        }
+    }
+
+    /// Runs a variant of a scenario, and keeps the facts of its story. None if that takes too much work.
+    pub fn run(
+        self,
+        variant: &Scenario,
+        first_work: u64,
+        observer: &mut impl RunObserver,
+    ) -> Option<RunOutcome> {
+        let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
+        let mut run = ScenarioRun::new(variant, options, observer).for_story();
+        while run.next_slice() {
+            if work(run.simulation()) > self.work_max(first_work) {
+                return None;
+            }
+        }
+        Some(run.finish())
+    }
+}
