@@ -1002,6 +1002,10 @@ loss-amount-data = { $amount ->
     [0] the data is intact
    *[other] the data is affected all the same
   }
+loss-amount-destroyed = { $amount ->
+    [0] no data is destroyed or damaged
+   *[other] data is destroyed or damaged all the same
+  }
 harm-outage = { $count ->
     [one] { $service } was down from { $first } to { $last }, { $because }
    *[other] { $service } was down { $count } times between { $first } and { $last }, { $because }
@@ -1012,7 +1016,7 @@ loss-redundant = { $other ->
     [0] { $figures }, because the other commands and faults suffice too; without them all: { $without_both }
    *[other] { $figures }, because { $other } suffices too; without both: { $without_both }
   }
-loss-refuted = no single command or fault makes a difference
+loss-refuted = none of the commands and faults that were tried makes a difference alone
 loss-inherent = without any fault or later change: { $result }
 loss-unchecked = not checked, because further runs would take too long
 loss-need = because { $service } lacks what it needs
@@ -1512,24 +1516,27 @@ why-earlier-lines = { $hidden ->
    *[other] { $hidden } earlier lines not shown
   }
 why-no-events = no events so far
+why-only-routine = nothing since it was set up
 why-forgotten = { $forgotten } Counts, causes and numbers such as #2 leave them out; only ids stay the same.
 why-in-short = In short
 why-requests-fail = { $because ->
-    [0] requests from "{ $source }" have failed since { $since }: { $failure }
-   *[other] requests from "{ $source }" have failed since { $since }, { $because }: { $failure }
+    [0] requests from "{ $source }" are failing: { $failure } ({ $count } since { $since })
+   *[other] requests from "{ $source }" are failing { $because } ({ $count } since { $since }): { $failure }
   }
-why-in-force = the { $fault } at { $at } has not been repaired
+why-in-force = not yet repaired: the { $fault } at { $at }
 why-dead-but-listed = { $count ->
     [one] { $names } is listed as running, but its container is gone, { $because }
    *[other] { $names } are listed as running, but their containers are gone, { $because }
   }
 why-old-image = { $service } runs an older image than its tag, which was pushed again at { $at }
+why-is-well = nothing is wrong with { $name } now: { $state }
+why-has-recovered = { $name } works now: { $state }
 why-service-is-well = { $count ->
-    [one] nothing is wrong with { $name } now: its replica serves
-   *[other] nothing is wrong with { $name } now: its { $count } replicas serve
+    [one] its replica serves
+   *[other] its { $count } replicas serve
   }
-why-task-is-well = nothing is wrong with { $name } now: it runs and serves
-why-node-is-well = nothing is wrong with { $name } now: it is Ready, and no fault is in force
+why-task-is-well = it runs and serves
+why-node-is-well = it is Ready, and has no fault
 why-why = Why
 why-now = Right now
 why-history = What happened
@@ -1589,6 +1596,10 @@ why-update-waits-for-delayed = { $condition ->
 why-starts-when = { $condition ->
     [0] { $name } is about to start
    *[other] { $name } starts when { $condition }
+  }
+why-replaced-when = { $condition ->
+    [0] { $name } could not start, and is about to be replaced
+   *[other] { $name } could not start, and is replaced when { $condition }
   }
 why-node-has-old = { $old ->
     [one] { $sentence }, besides { $old } old one that should stop
@@ -1748,6 +1759,13 @@ why-crash-loop = { $count ->
     [one] { $names } is in a crash loop: { $failed } of its tasks have failed since { $since } ({ $detail }), and the restart policy replaces each after { $delay }, { $limit }{ $total }
    *[other] { $names } are in a crash loop: { $failed } of their tasks have failed since { $since } ({ $detail }), and the restart policy replaces each after { $delay }, { $limit }{ $total }
   }
+why-restart-loop = { $count ->
+    [one] { $names } is in a restart loop: { $ended } of its
+   *[other] { $names } are in a restart loop: { $ended } of their
+  } tasks { $unhealthy ->
+    [0] have exited with code 0
+   *[other] were stopped as unhealthy
+  } since { $since }, and the restart policy replaces each after { $delay }, { $limit }
 
 ## `why`: the managers
 
@@ -2149,14 +2167,22 @@ tie-keeps-data = { $service } stays on the node that has its data
 tie-hit = a fault hits { $service }
 tie-not-hit = no fault hits { $service }
 without-entry = Without line { $line }, at { $at }: { $text }
-without-same = no difference in failed requests, downtime, running tasks at the end, data left behind or expectations
+without-same = no difference in failed requests, downtime, running tasks at the end, data or expectations
 without-command-fails = `{ $line }` fails: { $error }
 without-command-succeeds = `{ $line }` succeeds instead of failing
 without-held = { $clause } instead of holding
 without-failed = { $clause } instead of failing
 without-not-reached = { $clause } instead of not being reached
 without-downtime = { $service } is down for { $time } instead of { $first }
-without-no-data-left = { $service } no longer leaves its data behind
+without-data = the data of { $service } is { $second } instead of { $first }
+without-data-state = { $state ->
+    [kept] intact
+    [destroyed] destroyed
+    [damaged] damaged
+    [older] replaced by an older copy
+    [foreign] replaced by that of another replica
+   *[empty] left behind
+  }
 
 ## The head of the page
 

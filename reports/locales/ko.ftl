@@ -534,6 +534,10 @@ loss-amount-data = { $amount ->
     [0] 데이터가 온전함
    *[other] 그래도 데이터에 문제가 생김
   }
+loss-amount-destroyed = { $amount ->
+    [0] 파괴되거나 손상된 데이터가 없음
+   *[other] 그래도 데이터가 파괴되거나 손상됨
+  }
 harm-outage = { $count ->
     [1] { $service } 서비스가 { $first }부터 { $last }까지 중단됨. { $because }
    *[other] { $service } 서비스가 { $first }부터 { $last }까지 { $count }번 중단됨. { $because }
@@ -544,7 +548,7 @@ loss-redundant = { $other ->
     [0] { $figures }. 다른 명령과 장애만으로도 충분함. 모두 없으면: { $without_both }
    *[other] { $figures }. { $other }만으로도 충분함. 둘 다 없으면: { $without_both }
   }
-loss-refuted = 명령이나 장애 하나만 빼서는 달라지지 않음
+loss-refuted = 시험한 명령이나 장애를 하나만 빼서는 달라지지 않음
 loss-inherent = 장애와 이후 변경이 모두 없으면: { $result }
 loss-unchecked = 추가 실행이 너무 오래 걸려 확인하지 않음
 loss-need = 원인: { $service } 서비스에 필요한 것이 없음
@@ -1016,18 +1020,21 @@ why-earlier-reasons = 앞선 이유 { $hidden }개는 생략
 why-explain = `swarm-sim run` 명령에 `--explain { $name }` 옵션을 주면 스케줄러가 각 노드를 어떻게 평가했는지 볼 수 있음
 why-earlier-lines = 앞선 { $hidden }줄은 생략
 why-no-events = 아직 아무 일도 없음
+why-only-routine = 설정된 뒤로 아무 일도 없음
 why-forgotten = { $forgotten } 개수와 원인, #2 같은 번호에서도 빠지며 ID만 그대로입니다.
 why-in-short = 요약
 why-requests-fail = { $because ->
-    [0] "{ $source }"의 요청이 { $since }부터 실패함. 증상: { $failure }
-   *[other] "{ $source }"의 요청이 { $since }부터 실패함. { $because }. 증상: { $failure }
+    [0] "{ $source }"의 요청이 실패하고 있음({ $since }부터 { $count }건). 증상: { $failure }
+   *[other] "{ $source }"의 요청이 실패하고 있음. { $because }({ $since }부터 { $count }건). 증상: { $failure }
   }
 why-in-force = 아직 복구되지 않음: { $fault }({ $at })
 why-dead-but-listed = { $names } 태스크는 실행 중으로 표시되지만 컨테이너가 없음, { $because }
 why-old-image = { $service } 서비스가 태그보다 오래된 이미지를 실행 중임: { $at }에 태그가 다시 푸시됨
-why-service-is-well = 지금 { $name } 서비스에는 문제가 없음: 레플리카 { $count }개가 모두 응답함
-why-task-is-well = 지금 { $name } 태스크에는 문제가 없음: 실행 중이고 응답함
-why-node-is-well = 지금 { $name } 노드에는 문제가 없음: Ready 상태이고 남아 있는 장애가 없음
+why-is-well = 지금 { $name }에는 문제가 없음: { $state }
+why-has-recovered = 지금은 { $name }의 상태가 정상임: { $state }
+why-service-is-well = 레플리카 { $count }개가 모두 응답함
+why-task-is-well = 실행 중이고 응답함
+why-node-is-well = Ready 상태이고 노드에 남아 있는 장애가 없음
 why-why = 이유
 why-now = 현재 상태
 why-history = 일어난 일
@@ -1075,6 +1082,10 @@ why-update-waits-for-delayed = { $condition ->
 why-starts-when = { $condition ->
     [0] { $name } 태스크가 곧 시작됨
    *[other] { $name } 태스크의 시작 조건: { $condition }
+  }
+why-replaced-when = { $condition ->
+    [0] { $name } 태스크는 시작하지 못했고 곧 교체됨
+   *[other] { $name } 태스크는 시작하지 못했고 다음 조건이 되면 교체됨: { $condition }
   }
 why-node-has-old = { $sentence }. 그 밖에 중지되어야 할 이전 태스크가 { $old }개 있음
 why-node-has-gone = { $sentence }. 컨테이너 { $gone }개가 사라졌지만 매니저는 아직 모름
@@ -1177,6 +1188,10 @@ why-attempt-limit = { $window ->
    *[other] { $window } 동안 최대 { $attempts }회
   }
 why-crash-loop = { $names } 태스크가 실패를 반복하고 있음: { $since }부터 { $failed }번 실패했고({ $detail }), 재시작 정책이 매번 { $delay } 뒤에 교체함({ $limit }){ $total }
+why-restart-loop = { $names } 태스크가 재시작을 반복하고 있음: { $since }부터 { $ended }번 { $unhealthy ->
+    [0] 종료 코드 0으로 끝났고
+   *[other] 헬스 체크에 실패해 중지되었고
+  }, 재시작 정책이 매번 { $delay } 뒤에 교체함({ $limit })
 
 ## `why`: the managers
 
@@ -1439,14 +1454,22 @@ tie-keeps-data = { $service } 서비스가 데이터가 있는 노드에 남음
 tie-hit = { $service } 서비스가 장애를 겪음
 tie-not-hit = { $service } 서비스가 장애를 겪지 않음
 without-entry = { $line }행({ $at }) 제외: { $text }
-without-same = 실패한 요청, 중단 시간, 종료 시점에 실행 중인 태스크, 남겨진 데이터, 기대 조건에 차이가 없음
+without-same = 실패한 요청, 중단 시간, 종료 시점에 실행 중인 태스크, 데이터, 기대 조건에 차이가 없음
 without-command-fails = `{ $line }` 명령이 실패함: { $error }
 without-command-succeeds = `{ $line }` 명령이 실패하지 않고 성공함
 without-held = { $clause }(전체 실행에서는 충족됨)
 without-failed = { $clause }(전체 실행에서는 충족되지 않음)
 without-not-reached = { $clause }(전체 실행에서는 판정 시점에 이르지 못함)
 without-downtime = { $service } 서비스의 중단 시간이 { $first }가 아니라 { $time }임
-without-no-data-left = { $service } 서비스가 더 이상 데이터를 남겨 두고 옮겨 가지 않음
+without-data = { $service } 서비스의 데이터: { $second }(전체 실행에서는 { $first })
+without-data-state = { $state ->
+    [kept] 온전함
+    [destroyed] 파괴됨
+    [damaged] 손상됨
+    [older] 오래된 사본으로 바뀜
+    [foreign] 다른 레플리카의 데이터로 바뀜
+   *[empty] 이전 위치에 남겨짐
+  }
 
 ## The head of the page
 

@@ -10,6 +10,7 @@
 //!
 //! No rule is right by construction. Runs without the blamed command or fault have the last word (`experiment`).
 mod access;
+mod entries;
 mod experiment;
 mod harms;
 mod ingress;

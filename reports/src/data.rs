@@ -81,11 +81,22 @@ impl DataTrouble<'_> {
                     DataState::Damaged => {
                         matches!(event, DataEvent::SecondWriter { outcome: Some(SecondWriter::Damages), .. })
                     }
-                    DataState::Destroyed => matches!(event, DataEvent::DiskLost | DataEvent::Removed),
+                    DataState::Destroyed => is_destruction(note),
                     _ => event.left().is_some(),
                 }
         };
-        recording.volumes().notes().iter().find(is_cause)
+        let notes = recording.volumes().notes();
+        let first = notes.iter().position(|note| is_cause(&note))?;
+        // A task that starts without a copy only shows its loss.
+        let missed = notes[first].fact.event.left().map(|left| &left.copy);
+        let is_loss = |note: &&DataNote| is_destruction(note) && Some(&note.fact.copy) == missed;
+        notes[..first].iter().rfind(is_loss).or(notes.get(first))
+    }
+
+    /// Its state, unless a task has started anew after its data was destroyed.
+    pub(crate) fn fate(&self, recording: &Recording) -> DataState {
+        let was_destroyed = self.beginning(recording).is_some_and(is_destruction);
+        if was_destroyed { self.state.max(DataState::Destroyed) } else { self.state }
     }
 
     /// Where the data of each replica is.
@@ -102,6 +113,16 @@ impl DataTrouble<'_> {
         }
         lines
     }
+}
+
+/// What has become of the data of the services that lack some at the end of a run, by their names.
+#[must_use]
+pub fn fates_of_data(recording: &Recording) -> BTreeMap<String, DataState> {
+    troubles(recording).iter().map(|trouble| (trouble.service.to_owned(), trouble.fate(recording))).collect()
+}
+
+fn is_destruction(note: &DataNote) -> bool {
+    matches!(note.fact.event, DataEvent::DiskLost | DataEvent::Removed)
 }
 
 /// The verdicts on all services in one clause. `None` if all have their data.

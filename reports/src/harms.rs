@@ -27,7 +27,7 @@ pub(crate) fn harms_json(recording: &Recording) -> Vec<Value> {
     told(recording, Locale::ENGLISH, |harm, cause| {
         let (kind, began, ended) = match &harm.kind {
             HarmKind::Outages(spans) => ("outage", spans[0][0], spans.last().map(|span| span[1].as_nanos())),
-            HarmKind::Data(since) => ("data", *since, None),
+            HarmKind::Data { since, .. } => ("data", *since, None),
         };
         Some(json!({
             "service": harm.service, "kind": kind, "began_ns": began.as_nanos(), "ended_ns": ended,
@@ -42,7 +42,7 @@ fn told<T>(recording: &Recording, locale: Locale, tell: impl Fn(&Harm, &Cause<'_
     let told = harms.iter().filter_map(|(harm, checked)| {
         let unit = match harm.kind {
             HarmKind::Outages(_) => Unit::MillisecondsDown,
-            HarmKind::Data(_) => Unit::DataLost,
+            HarmKind::Data { is_for_good, .. } => Unit::DataLost { is_for_good },
         };
         let checked = Some(*checked);
         tell(harm, &Cause { blame: harm.blame, checked, unit, recording, faults: &faults, locale })
@@ -58,6 +58,8 @@ fn sentence(harm: &Harm, cause: &Cause<'_>) -> String {
             let [first, last] = [spans[0][0], spans[spans.len() - 1][1]].map(|time| locale.time(time));
             say!(locale, "harm-outage", service, count = spans.len(), first, last, because)
         }
-        HarmKind::Data(since) => say!(locale, "harm-data", service, since = locale.time(*since), because),
+        HarmKind::Data { since, .. } => {
+            say!(locale, "harm-data", service, since = locale.time(*since), because)
+        }
     }
 }

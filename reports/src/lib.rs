@@ -86,6 +86,7 @@ pub use {
 #[doc(hidden)]
 pub mod internal {
     pub use crate::blame::{counterfactual, wanted_experiments};
+    pub use crate::data::fates_of_data;
     pub use crate::impact::Impact;
     pub use crate::text::wrapped;
 }

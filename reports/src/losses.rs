@@ -232,9 +232,12 @@ pub(crate) fn ongoing_losses(
             .by_key
             .iter()
             .filter(|(other, _)| (other.traffic, other.reason) == (key.traffic, key.reason));
-        let since = locale.time(own.map(|(_, loss)| loss.first_sent).min().unwrap_or(loss.first_sent));
+        let (count, first_sent) = own.fold((0, loss.first_sent), |(count, first), (_, loss)| {
+            (count + loss.sent.count, first.min(loss.first_sent))
+        });
         let (source, because) = (objects.names().traffic(key.traffic), losses.heading(key.reason));
-        say!(locale, "why-requests-fail", source, since, because, failure = losses.description(key, loss))
+        let (since, failure) = (locale.time(first_sent), losses.description(key, loss));
+        say!(locale, "why-requests-fail", source, count, since, because, failure)
     };
     ongoing.into_iter().map(sentence).collect()
 }

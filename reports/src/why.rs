@@ -6,7 +6,6 @@ mod addresses;
 mod aliases;
 mod chains;
 mod commands;
-mod crash_loops;
 mod hangs;
 mod history;
 mod joins;
@@ -18,6 +17,7 @@ mod overlaps;
 mod present;
 mod quorum;
 mod reasons;
+mod restart_loops;
 mod roots;
 mod slots;
 mod subject;
@@ -37,7 +37,7 @@ use sim_core::model::{
     BackendEvent, CommandId, ExplainRequest, Fact, FactRecord, HostId, NodeId, Subject, TaskState,
 };
 
-use self::history::{Entry, history, link_faults, task_failures};
+use self::history::{Entry, history, link_faults, own_ends};
 use self::reasons::{Reason, end_of_client, explains, reasons, updates_of};
 pub use self::subject::UnknownSubject;
 use crate::Run;
@@ -111,18 +111,10 @@ pub fn why_in<'a>(run: &'a Run<'a>, name: &str, locale: Locale) -> Result<Answer
     let facts = run.recording.facts.iter().filter(|record| !(is_shown && elsewhere(record)));
     let facts: Vec<&FactRecord> = facts.filter(concerns).collect();
     let narrator = Narrator::numbering_tasks(run.recording, locale);
-    let summary = summary::summary(subject, run, &narrator);
+    let now = waits::now(subject, run, locale);
+    let summary = summary::summary(subject, &now, run, &narrator);
     let reasons = reasons(subject, &facts, run, &narrator);
-    Ok(Answer {
-        run,
-        subject,
-        narrator,
-        summary,
-        reasons,
-        now: waits::now(subject, run, locale),
-        facts,
-        remedies: &[],
-    })
+    Ok(Answer { run, subject, narrator, summary, reasons, now, facts, remedies: &[] })
 }
 
 /// The name of the task that [`why`] would explain: `web.2` for the start of its id. None for other subjects.
@@ -223,7 +215,8 @@ impl<'a> Answer<'a> {
         let reasons = self.reasons[hidden..].iter().map(|reason| reason.sentence.as_str());
         paragraph(&say!(locale, "why-why"), left_out.as_deref().into_iter().chain(reasons), &mut text);
         self.explain_hint(&mut text);
-        paragraph(&say!(locale, "why-now"), self.now.iter().map(String::as_str), &mut text);
+        let untold = self.now.iter().filter(|sentence| !self.summary.contains(sentence));
+        paragraph(&say!(locale, "why-now"), untold.map(String::as_str), &mut text);
         if let Subject::Traffic(traffic) = self.subject
             && let Some(lost) = losses_text(self.run, Some(traffic), self.remedies, locale)
         {
@@ -234,7 +227,6 @@ impl<'a> Answer<'a> {
             let name = self.recording().census.service_name(service);
             append_harms(&mut text, self.recording(), Some(&name), locale);
         }
-        text.section(&say!(locale, "why-history"));
         self.history(&mut text);
         let has_cause =
             |last: &FactRecord| self.recording().causes(last.id).any(|cause| cause.fact != Fact::Start);
@@ -344,16 +336,17 @@ impl<'a> Answer<'a> {
         self.facts.iter().copied().filter(move |record| !is_routine(&record.fact))
     }
 
-    /// The facts about the subject. Those of a service include the failures of its tasks, and those of a host the faults of
+    /// The facts about the subject. Those of a service include the ends of its tasks, and those of a host the faults of
     /// its links.
     fn history(&self, text: &mut Text) {
         let locale = self.narrator.locale;
         let mut facts: Vec<&FactRecord> = self.told_facts().collect();
         if let Subject::Service(service) = self.subject {
-            facts.extend(task_failures(service, self.recording()));
+            facts.extend(own_ends(service, self.recording()));
         }
         facts.extend(link_faults(self.subject, self.run).into_iter().flatten());
         facts.sort_by_key(|record| record.id);
+        text.section(&say!(locale, "why-history"));
         let mut entries = history(&facts, &self.narrator);
         entries.sort_by_key(|entry| entry.group.first);
         let hidden = entries.len().saturating_sub(LINES_MAX);
@@ -369,7 +362,13 @@ impl<'a> Answer<'a> {
             }
         }
         if facts.is_empty() {
-            text.line(Tone::Plain, format!("{INDENT}{}", say!(locale, "why-no-events")));
+            text.line(
+                Tone::Plain,
+                format!(
+                    "{INDENT}{}",
+                    say!(locale, if self.facts.is_empty() { "why-no-events" } else { "why-only-routine" })
+                ),
+            );
         }
     }
 }

@@ -63,8 +63,8 @@ fn why_begins_with_what_the_managers_do_not_know() {
         ("web", "5s", "nothing is wrong with web now: its replica serves"),
         ("web", "15s", "web runs an older image than its tag, which was pushed again at 10 s"),
         ("web", "39s", "nothing is wrong with web now: its replica serves"),
-        ("w1", "45s", "the full disk of w1 at 40 s has not been repaired"),
-        ("w1", "55s", "nothing is wrong with w1 now: it is Ready, and no fault is in force"),
+        ("w1", "45s", "not yet repaired: the full disk of w1 at 40 s"),
+        ("w1", "55s", "nothing is wrong with w1 now: it is Ready, and has no fault"),
         (
             "web.1",
             "61s",

@@ -188,6 +188,10 @@ fn a_run_and_a_plan_agree_on_the_labels_that_a_version_reads() {
         let plan = run(&folder, &["plan", "-c", "stack.yml", "--format", "json"]).stdout;
         let is_found = ["\"proxy-network\"", "\"no-route\""].iter().any(|code| plan.contains(code));
         assert_eq!((ran.contains(ALL_OK), !is_found), (works, works), "{version}{labels}\n{ran}\n{plan}");
+        if version == "v3.2.1" {
+            let audit = words(&run(&folder, &["audit", "stack.yml", "--details"]));
+            assert_eq!(audit.contains("Broken already"), !works, "{labels}\n{audit}");
+        }
         let why = words(&run(&folder, &["why", "stack.yml", "users-of-a.test"]));
         let is_named =
             |text: &str| text.contains("is Traefik 3.2.1 and ignores the label traefik.swarm.network of");

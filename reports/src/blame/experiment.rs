@@ -7,17 +7,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::Recording;
 use sim_core::internal::Counterfactual;
 use sim_core::kernel::SimTime;
-use sim_core::model::{Availability, Fact, FactId, Failure, ObjectId, RequestsFailed, TrafficId};
+use sim_core::model::{Fact, FactId, Failure, ObjectId, RequestsFailed, TrafficId};
 
+use super::entries::{Entries, entries};
 use super::harms::{self, Harm};
 use super::{Blame, Blamed, Blames, Flaw};
-use crate::fault_groups::{FaultIndex, fault_groups};
+use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
-use crate::updates::command_behind;
 
 /// An entry makes a difference if one of this many parts of what is blamed on it depends on it.
 const PARTS: u64 = 4;
-/// Fewer requests come and go with the phase of their clients.
+/// Fewer requests come and go with the phase of their clients. Their blame only moves to an entry that has cost more.
 const REQUESTS_MIN: u64 = 3;
 /// From this size on, an effect that shrinks to a tenth without another entry does not do so by coincidence.
 const TOGETHER_MIN: u64 = 20;
@@ -123,8 +123,7 @@ pub(crate) struct Experiments<'a> {
     /// The harm in that run, and in the others.
     own: Counterfactual,
     runs: &'a [Counterfactual],
-    /// The faults, and the commands that change what others have set up, each with its time and its facts.
-    entries: BTreeMap<FactId, (SimTime, Vec<FactId>)>,
+    entries: Entries,
     /// The runs that were looked for and are missing.
     wanted: RefCell<Vec<Vec<FactId>>>,
 }
@@ -181,50 +180,23 @@ impl<'a> Experiments<'a> {
     /// None unless the causes of this run are checked.
     pub(super) fn of(recording: &'a Recording, blames: &[Blame]) -> Option<Self> {
         let runs = Counterfactual::all(recording).filter(|_| !blames.is_empty())?;
-        let (mut changes, mut creations) = (BTreeSet::new(), BTreeSet::new());
-        for record in &recording.facts {
-            let Some(command) = record.commit.and_then(|_| command_behind(recording, record.id)) else {
-                continue;
-            };
-            let is_creation = matches!(
-                record.fact,
-                Fact::ServiceCreated { .. } | Fact::NodeCreated { .. } | Fact::Network { created: true, .. }
-            );
-            let is_change = matches!(
-                record.fact,
-                Fact::ServiceUpdated { .. }
-                    | Fact::ServiceRemoved { .. }
-                    | Fact::NodeAvailability { to: Availability::Drain | Availability::Pause, .. }
-                    | Fact::NodeDesiredRole { .. }
-                    | Fact::NodeRemoved { .. }
-                    | Fact::Network { created: false, .. }
-            );
-            if is_creation {
-                creations.insert((command, Some(record.fact.subject())));
-                creations.insert((command, None));
-            } else if is_change && !creations.contains(&(command, Some(record.fact.subject()))) {
-                changes.insert(command);
-            }
-        }
-        let blamed = blames.iter().filter_map(|blame| blame.entry);
-        changes.extend(blamed.filter(|entry| !creations.contains(&(*entry, None))));
-        let commands = changes.into_iter().filter_map(|id| Some((id, (recording.fact(id)?.time, vec![id]))));
-        let faults = fault_groups(recording, Locale::ENGLISH).into_iter().filter(|group| !group.is_repair);
-        let entries =
-            commands.chain(faults.map(|group| (group.facts[0], (group.time, group.facts)))).collect();
+        let entries = entries(recording, blames);
         let own = harms::counterfactual(Vec::new(), recording);
         Some(Experiments { recording, own, runs, entries, wanted: RefCell::default() })
     }
 
     /// Moves the blame for each row of requests whose entry makes no difference.
     pub(super) fn correct(&self, blames: &mut Blames) {
-        let mut rows: Vec<_> =
-            self.rows(blames).into_iter().filter(|(_, (sent, _))| sent.count >= REQUESTS_MIN).collect();
+        let mut rows: Vec<_> = self.rows(blames).into_iter().collect();
         rows.sort_by_key(|(_, (sent, _))| std::cmp::Reverse(sent.count));
         // The blamed entries are tried before any other.
         rows.iter().filter_map(|((blame, ..), _)| blame.entry).for_each(|entry| _ = self.run(&[entry]));
+        let mut known = BTreeSet::new();
         for ((old, ..), (sent, facts)) in rows {
-            let Some(blame) = self.corrected(old, &sent) else { continue };
+            let is_large = sent.count >= REQUESTS_MIN;
+            let blame = self.corrected(old, &sent).filter(|new| is_large || known.contains(&new.entry));
+            known.extend(is_large.then_some(blame.unwrap_or(old).entry));
+            let Some(blame) = blame else { continue };
             blames
                 .by_fact
                 .extend(facts.into_iter().map(|fact| (fact, Blamed { blame, follows_chain: false })));

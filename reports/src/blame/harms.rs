@@ -5,7 +5,7 @@ use sim_core::Recording;
 use sim_core::internal::{Conditions, Counterfactual, Events};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{Label, keys};
-use sim_core::model::{DataEvent, Fact, FactId, ServiceId};
+use sim_core::model::{DataEvent, DataState, Fact, FactId, ServiceId};
 
 use super::Blame;
 use super::experiment::{Amount, Effect};
@@ -25,8 +25,8 @@ pub(crate) struct Harm {
 pub(crate) enum HarmKind {
     /// No replica served in these spans of time. Its amount is in milliseconds.
     Outages(Vec<[SimTime; 2]>),
-    /// It has lacked data since this time. Its amount is 1.
-    Data(SimTime),
+    /// It has lacked data since this time, which may be destroyed or damaged. Its amount is 1.
+    Data { since: SimTime, is_for_good: bool },
 }
 
 /// The harms of a run, blamed by the rules. Outages are left out if failed requests tell of them.
@@ -63,7 +63,10 @@ pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
     harms.extend(troubles.iter().take(SERVICES_MAX).map(|trouble| Harm {
         service: trouble.service.to_owned(),
         blame: of_data(trouble, &tasks).unwrap_or_default(),
-        kind: HarmKind::Data(trouble.since(recording)),
+        kind: HarmKind::Data {
+            since: trouble.since(recording),
+            is_for_good: trouble.fate(recording) >= DataState::Destroyed,
+        },
     }));
     harms
 }
@@ -94,8 +97,7 @@ pub fn counterfactual(without: Vec<FactId>, run: &Recording) -> Counterfactual {
     for service in with_downtime(run) {
         by_name.entry(run.census.service_name(service)).or_default().extend(outages(service, run));
     }
-    let without_data = data::troubles(run).iter().map(|trouble| trouble.service.to_owned()).collect();
-    Counterfactual { without, tallies: run.tallies.clone(), outages: by_name, without_data }
+    Counterfactual { without, tallies: run.tallies.clone(), outages: by_name, data: data::fates_of_data(run) }
 }
 
 fn with_downtime(recording: &Recording) -> impl Iterator<Item = ServiceId> {
@@ -131,28 +133,34 @@ fn overlap(spans: &[[SimTime; 2]], others: &[[SimTime; 2]]) -> u64 {
         let met = later.iter().take_while(move |other| other[0] < *end);
         met.map(move |other| other[1].min(*end).since(other[0].max(*start)).as_nanos())
     });
-    common.sum::<u64>().div_ceil(1_000_000)
+    // Like the metric, but no outage is rounded away.
+    let nanos = common.sum::<u64>();
+    (nanos / 1_000_000).max(nanos.min(1))
 }
 
 impl Effect for Harm {
     fn size(&self) -> u64 {
         match &self.kind {
             HarmKind::Outages(spans) => overlap(spans, spans),
-            HarmKind::Data(_) => 1,
+            HarmKind::Data { .. } => 1,
         }
     }
 
     fn end(&self) -> Option<SimTime> {
         match &self.kind {
             HarmKind::Outages(spans) => spans.last().map(|span| span[1]),
-            HarmKind::Data(since) => Some(SimTime::from_nanos(since.as_nanos() + 1)),
+            HarmKind::Data { since, .. } => Some(SimTime::from_nanos(since.as_nanos() + 1)),
         }
     }
 
     fn amount_in(&self, run: &Counterfactual) -> Amount {
-        let HarmKind::Outages(spans) = &self.kind else {
-            let lacks = u64::from(run.without_data.contains(&self.service));
-            return Amount { in_span: lacks, at_same_times: lacks };
+        let spans = match &self.kind {
+            HarmKind::Outages(spans) => spans,
+            HarmKind::Data { is_for_good, .. } => {
+                let is_as_bad = |fate: &DataState| !is_for_good || *fate >= DataState::Destroyed;
+                let lacks = u64::from(run.data.get(&self.service).is_some_and(is_as_bad));
+                return Amount { in_span: lacks, at_same_times: lacks };
+            }
         };
         let others = run.outages.get(&self.service).map_or(&[][..], Vec::as_slice);
         let whole = [spans[0][0], spans[spans.len() - 1][1]];

@@ -87,7 +87,7 @@ impl<'a> Tasks<'a> {
     /// The fault that has struck the host of a task which is yet to serve.
     fn delay(&self, life: &Life<'_>, time: SimTime) -> Option<Absence> {
         let fault = Conditions::at(time, &self.recording.census).latest(Some(life.host?))?;
-        (fault.time > life.created.0).then_some((fault.time, Blame::on(fault.id)))
+        (fault.time > life.assigned).then_some((fault.time, Blame::on(fault.id)))
     }
 
     /// The oldest fault that keeps the requests of one host from the containers of another.

@@ -45,6 +45,8 @@ pub(super) struct Life<'a> {
     version: usize,
     pub(super) created: (SimTime, Blame),
     pub(super) host: Option<HostId>,
+    /// When it got that host.
+    pub(super) assigned: SimTime,
     /// The start of its container.
     started: Option<(FactId, SimTime)>,
     /// From when it listens and is healthy.
@@ -104,6 +106,9 @@ impl<'a> Tasks<'a> {
             }
             Fact::TaskState { task, to, .. } if to.is_terminal() => return self.end(record, task, to, blame),
             Fact::TaskCreated { task, .. } => self.create(task, record.time, blame),
+            Fact::TaskAssigned { task, .. } => {
+                _ = self.lives.entry(task).and_modify(|life| life.assigned = record.time)
+            }
             Fact::TaskDesired { task, to: to @ (TaskState::Shutdown | TaskState::Remove), .. } => {
                 self.retire(task, record.time, blame, to == TaskState::Remove);
             }
@@ -191,6 +196,7 @@ impl<'a> Tasks<'a> {
             version: versions.len() - 1,
             created: (time, blame),
             host: objects.task(task).and_then(|task| Some(objects.node(task.node?)?.host)),
+            assigned: time,
             started: None,
             serves_from: None,
             retired: None,

@@ -16,8 +16,10 @@ use crate::words::command_words;
 pub(crate) enum Unit {
     FailedRequests,
     MillisecondsDown,
-    /// 1 if data is missing or damaged, else 0.
-    DataLost,
+    /// 1 if data is missing or damaged, else 0. For data that cannot be recovered, only such data counts.
+    DataLost {
+        is_for_good: bool,
+    },
 }
 
 /// The blame for an effect.
@@ -93,7 +95,9 @@ impl Cause<'_> {
                 let (other, without_both) = (self.entry_name(other), self.amount(without_both));
                 say!(locale, "loss-redundant", figures = figures(without), other, without_both)
             }
-            Evidence::Refuted { without, .. } if without != with => figures(without),
+            Evidence::Refuted { without, instead } if without != with || instead.is_some() => {
+                self.blame.entry.map(|_| figures(without))?
+            }
             Evidence::Refuted { .. } => say!(locale, "loss-refuted"),
             Evidence::Inherent { without_any } => {
                 say!(locale, "loss-inherent", result = self.result(without_any, with))
@@ -110,7 +114,7 @@ impl Cause<'_> {
         match self.unit {
             Unit::FailedRequests => say!(locale, "loss-result-requests", is_same, without, with),
             Unit::MillisecondsDown => say!(locale, "loss-result-outage", is_same, without, with),
-            Unit::DataLost => without,
+            Unit::DataLost { .. } => without,
         }
     }
 
@@ -118,7 +122,8 @@ impl Cause<'_> {
         match self.unit {
             Unit::FailedRequests => say!(self.locale, "loss-amount-requests", amount),
             Unit::MillisecondsDown => self.locale.time(SimTime::from_millis(amount)),
-            Unit::DataLost => say!(self.locale, "loss-amount-data", amount),
+            Unit::DataLost { is_for_good: false } => say!(self.locale, "loss-amount-data", amount),
+            Unit::DataLost { is_for_good: true } => say!(self.locale, "loss-amount-destroyed", amount),
         }
     }
 
@@ -141,7 +146,7 @@ impl Cause<'_> {
         let name = match self.unit {
             Unit::FailedRequests => "failed",
             Unit::MillisecondsDown => "down_ms",
-            Unit::DataLost => "lost",
+            Unit::DataLost { .. } => "lost",
         };
         Some(json!({
             "verdict": verdict,

@@ -41,7 +41,7 @@ pub(super) fn is_end(fact: &Fact) -> bool {
     own_end(fact).is_some()
 }
 
-/// The end of the task that a new one replaces, if it was not the end that the chain of causes names: a task can end
+/// The end of the task that a new one replaces, if the chain of causes names what has ended an earlier one: a task can end
 /// while its own start is still delayed. A task that ends only after the creation of the new one is not the reason for it.
 pub(super) fn latest_end(
     (task, created): (TaskId, FactId),
@@ -53,5 +53,7 @@ pub(super) fn latest_end(
     let ended = recording.census.task(before)?.ended?;
     let is_between =
         named < ended && ended < created && recording.fact(ended).is_some_and(|record| is_end(&record.fact));
-    (is_between && recording.fact(named).is_some_and(|record| is_end(&record.fact))).then_some(ended)
+    let has_run = recording.census.task(before)?.has_run;
+    (is_between && (!has_run || recording.fact(named).is_some_and(|record| is_end(&record.fact))))
+        .then_some(ended)
 }

@@ -131,6 +131,15 @@ impl<'a> Narrator<'a> {
         &self.recording.census
     }
 
+    /// The end of the task that a new one replaces, if its chain of causes skips that and leads to `named`.
+    pub(crate) fn end_of_predecessor(
+        &self,
+        created: (TaskId, FactId),
+        named: FactId,
+    ) -> Option<&'a FactRecord> {
+        self.recording.fact(super::loops::latest_end(created, named, self.recording, &self.replacements)?)
+    }
+
     /// The task that this one replaced.
     pub(crate) fn predecessor(&self, task: TaskId) -> Option<TaskId> {
         self.replacements.predecessor(task)

@@ -2,7 +2,7 @@
 use std::collections::BTreeMap;
 
 use sim_core::Recording;
-use sim_core::internal::Faults;
+use sim_core::internal::{Faults, RestartLoop};
 use sim_core::kernel::SimDuration;
 use sim_core::model::{ContainerEvent, Fact, FactRecord, Place, ServiceId, Subject, TaskId, TaskState};
 
@@ -15,7 +15,7 @@ use crate::words::{FactKind, Weight, docker_message};
 const WINDOW: SimDuration = SimDuration::from_secs(1);
 /// The same for failed requests, which are recorded per second.
 const REQUESTS_WINDOW: SimDuration = SimDuration::from_secs(2);
-/// The same for tasks that fail in the same way, as in a crash loop.
+/// The same for tasks that end in the same way, as in a restart loop.
 const FAILURES_WINDOW: SimDuration = SimDuration::from_secs(60);
 
 /// A line of the history.
@@ -30,10 +30,10 @@ pub(super) fn history<'a>(facts: &[&'a FactRecord], narrator: &Narrator<'_>) -> 
     let mut entries: Vec<Entry<'_>> = Vec::new();
     for record in facts {
         let (wording, message) = (narrator.describe(record), docker_message(&record.fact));
-        let (kind, is_failure) = (wording.kind, is_failure(&record.fact));
+        let (kind, is_end) = (wording.kind, kind_of_end(&record.fact).is_some());
         let window = match kind == FactKind::RequestsFailed {
             true => REQUESTS_WINDOW,
-            false if is_failure => FAILURES_WINDOW,
+            false if is_end => FAILURES_WINDOW,
             false => WINDOW,
         };
         let window = merge_window(kind, window);
@@ -84,8 +84,7 @@ pub(super) fn lifetimes(recording: &Recording) -> BTreeMap<TaskId, Lifetime<'_>>
 
 /// The facts with which tasks of a service failed or were rejected.
 pub(super) fn task_failures(service: ServiceId, recording: &Recording) -> impl Iterator<Item = &FactRecord> {
-    let tasks = recording.census.tasks().filter(move |(_, task)| task.service == Some(service));
-    tasks.filter_map(|(_, task)| recording.fact(task.ended?)).filter(|record| is_failure(&record.fact))
+    own_ends(service, recording).filter(|record| is_failure(&record.fact))
 }
 
 /// The faults and repairs of the links of a host or node, and of its zone. None for other subjects.
@@ -103,4 +102,17 @@ pub(super) fn link_faults<'a>(subject: Subject, run: &Run<'a>) -> Option<Vec<&'a
 
 pub(super) fn is_failure(fact: &Fact) -> bool {
     matches!(fact, Fact::TaskState { to: TaskState::Failed | TaskState::Rejected, .. })
+}
+
+/// The facts with which tasks of a service have ended by themselves.
+pub(super) fn own_ends(service: ServiceId, recording: &Recording) -> impl Iterator<Item = &FactRecord> {
+    let tasks = recording.census.tasks().filter(move |(_, task)| task.service == Some(service));
+    tasks
+        .filter_map(|(_, task)| recording.fact(task.ended?))
+        .filter(|record| kind_of_end(&record.fact).is_some())
+}
+
+/// The kind of loop of which a fact can be a part.
+pub(super) fn kind_of_end(fact: &Fact) -> Option<RestartLoop> {
+    if let Fact::TaskState { to, .. } = fact { RestartLoop::of_end(*to) } else { None }
 }

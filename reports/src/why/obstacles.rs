@@ -58,7 +58,12 @@ pub(super) fn of_task(task: TaskId, run: &Run<'_>, narrator: &Narrator<'_>) -> V
         spec.map_or_else(Vec::new, |spec| missing_files(&narrator.tasks.name(task), &spec.task, run, locale));
     if sentences.is_empty() {
         // Why its predecessor did not start also tells why this one is where it is.
-        failed_starts(narrator.predecessor(task).into_iter().chain([task]), run, narrator)
+        let mut both = [task].into_iter().chain(narrator.predecessor(task));
+        failed_starts(
+            both.find(|task| failed_start(*task, run.recording).is_some()).into_iter(),
+            run,
+            narrator,
+        )
     } else {
         sentences
     }
@@ -126,6 +131,8 @@ pub(super) fn rejections(
         let (first, detail) = &nodes[0];
         let is_common = nodes.iter().all(|(_, other)| other == detail);
         let example = if is_common { String::new() } else { format!("{first}: ") };
+        let other = nodes.iter().find(|(_, other)| other != detail);
+        let detail = other.map_or((*detail).to_owned(), |(name, other)| format!("{detail}; {name}: {other}"));
         let Enumeration { text, distinct, .. } = locale.enumerate(nodes.iter().map(|(name, _)| name.clone()));
 
         say!(

@@ -11,6 +11,7 @@ use sim_core::record::Existence;
 
 use super::history::lifetimes;
 use super::reasons::because;
+use super::restart_loops::restart_loops;
 use crate::locale::Locale;
 use crate::losses::ongoing_losses;
 use crate::story::Narrator;
@@ -20,8 +21,16 @@ use crate::{Run, say};
 /// Maximum number of sentences of one kind.
 const SENTENCES_MAX: usize = 3;
 
-/// Failing requests, dead containers that are still listed, faults in force, and an image that is older than its tag.
-pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
+/// What is wrong, in sentences.
+#[derive(Default)]
+pub(super) struct Troubles {
+    /// The faults of a host, failing requests, and dead containers that are still listed.
+    pub(super) acute: Vec<String>,
+    /// What need not do a service any harm: the faults of its hosts, and an image that is older than its tag.
+    pub(super) latent: Vec<String>,
+}
+
+pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Troubles {
     let (locale, objects) = (narrator.locale, &run.recording.census);
     let own_host = host_of(subject, run);
     let host = |task: &Task| host_of(Subject::Node(task.node?), run);
@@ -44,37 +53,42 @@ pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>)
     });
     let mut sentences = ongoing_losses(subject, own_host, run, locale);
     sentences.truncate(SENTENCES_MAX);
-    // What a host suffers explains its containers, and what the containers of a service suffer explains that.
-    match own_host {
-        Some(_) => sentences.splice(..0, faults).for_each(drop),
-        None => sentences.extend(dead_containers(&tasks, run, narrator).into_iter().chain(faults)),
+    if own_host.is_some() {
+        return Troubles { acute: faults.chain(sentences).collect(), latent: Vec::new() };
     }
-    sentences
-        .extend(tasks.iter().filter(|_| own_host.is_none()).find_map(|task| old_image(task, run, narrator)));
-    sentences
+    sentences.extend(dead_containers(&tasks, run, narrator));
+    let image = tasks.iter().find_map(|task| old_image(task, run, narrator));
+    Troubles { acute: sentences, latent: faults.chain(image).collect() }
 }
 
-/// The sentence that says so, if a subject without troubles is also as the managers want it.
-pub(super) fn all_is_well(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
+/// The sentence that says so, if a subject without troubles is also as the managers want it. If it `had_trouble`, that may
+/// come back, so the sentence only gives its state.
+pub(super) fn all_is_well(
+    subject: Subject,
+    had_trouble: bool,
+    run: &Run<'_>,
+    narrator: &Narrator<'_>,
+) -> Option<String> {
     let (locale, objects, name) = (narrator.locale, &run.recording.census, narrator.name(subject));
-    match subject {
+    let state = match subject {
         Subject::Service(service) => {
-            is_complete(service, run).map(|count| say!(locale, "why-service-is-well", name, count))
+            is_complete(service, run).map(|count| say!(locale, "why-service-is-well", count))
         }
         Subject::Task(task) => {
             let entry =
                 objects.task(task).filter(|entry| [entry.state, entry.desired] == [TaskState::Running; 2])?;
-            is_complete(entry.service?, run).map(|_| say!(locale, "why-task-is-well", name))
+            is_complete(entry.service?, run).map(|_| say!(locale, "why-task-is-well"))
         }
         Subject::Node(node) => {
             let entry = objects.node(node).filter(|entry| !entry.removed)?;
             let is_well = entry.state == NodeState::Ready && entry.availability == Availability::Active;
-            is_well.then(|| say!(locale, "why-node-is-well", name))
+            is_well.then(|| say!(locale, "why-node-is-well"))
         }
         Subject::Run | Subject::Host(_) | Subject::Network(_) | Subject::Command(_) | Subject::Traffic(_) => {
             None
         }
-    }
+    }?;
+    Some(say!(locale, if had_trouble { "why-has-recovered" } else { "why-is-well" }, name, state))
 }
 
 /// The number of replicas of a service, if they all serve, are listed as running, and are not in a loop or an update.
@@ -82,15 +96,9 @@ fn is_complete(service: ServiceId, run: &Run<'_>) -> Option<u64> {
     let entry =
         run.recording.census.service(service).filter(|entry| !entry.removed && !entry.mode.is_job())?;
     let serving = run.recording.measurement(keys::REPLICAS_SERVING, service)?.value?;
-    let is_settled = matches!(entry.update, None | Some(UpdateState::Completed))
-        && super::crash_loops::crash_loops(
-            run.view.store()?.service(service)?,
-            run.recording,
-            Locale::ENGLISH,
-        )
-        .into_iter()
-        .next()
-        .is_none();
+    let is_settled =
+        matches!(entry.update, None | Some(UpdateState::Completed | UpdateState::RollbackCompleted))
+            && restart_loops(run.view.store()?.service(service)?, run.recording, Locale::ENGLISH).is_none();
     (is_settled && serving > 0 && [serving, entry.counts.running] == [entry.desired(); 2]).then_some(serving)
 }
 

@@ -310,7 +310,10 @@ pub(super) fn end_of_client(command: CommandId, recording: &Recording, locale: L
 fn links<'a>(fact: &'a FactRecord, narrator: &Narrator<'a>) -> Vec<&'a FactRecord> {
     let (recording, mut links) = (narrator.recording, Vec::new());
     let mut last = fact;
-    if let Some(end) = end_of_predecessor(fact, recording) {
+    if let Fact::TaskCreated { task, .. } = fact.fact
+        && let Some(named) = recording.causes(fact.id).find(|cause| explains(&cause.fact))
+        && let Some(end) = narrator.end_of_predecessor((task, fact.id), named.id)
+    {
         links.push(end);
         last = end;
     }
@@ -334,22 +337,6 @@ fn links<'a>(fact: &'a FactRecord, narrator: &Narrator<'a>) -> Vec<&'a FactRecor
 fn has_not_started(record: &FactRecord, recording: &Recording) -> bool {
     let Subject::Task(task) = record.fact.subject() else { return false };
     super::history::is_failure(&record.fact) && recording.census.task(task).is_some_and(|task| !task.has_run)
-}
-
-/// The end of the task that a new one replaces, if the chain of causes names the end of an earlier task instead: a task
-/// can end while its own start is still delayed.
-fn end_of_predecessor<'a>(fact: &FactRecord, recording: &'a Recording) -> Option<&'a FactRecord> {
-    let Fact::TaskCreated { task, .. } = fact.fact else { return None };
-    let is_end = |record: &&FactRecord| matches!(record.fact, Fact::TaskState { to, .. } if to.is_terminal());
-    let named = recording.causes(fact.id).find(|cause| explains(&cause.fact)).filter(is_end)?;
-    let (own, name) = (recording.census.task(task)?, recording.census.task_name(task));
-    let mut earlier =
-        (0..task.0).rev().map(TaskId).filter_map(|other| Some((other, recording.census.task(other)?)));
-    let (_, predecessor) = earlier.find(|(other, entry)| {
-        entry.service == own.service && entry.slot == own.slot && recording.census.task_name(*other) == name
-    })?;
-    let end = recording.fact(predecessor.ended?).filter(is_end)?;
-    (named.id < end.id && end.id < fact.id).then_some(end)
 }
 
 fn append_chain(fact: &FactRecord, links: &[&FactRecord], narrator: &Narrator<'_>, sentence: &mut String) {

@@ -4,10 +4,15 @@
 use std::collections::BTreeMap;
 
 use sim_core::Recording;
+use sim_core::kernel::SimDuration;
+use sim_core::metrics::TaskEntry;
 use sim_core::model::{
     Availability, CommandId, Fact, FactRecord, NodeId, NodeState, ServiceId, ServiceMode, Subject, TaskId,
 };
 
+use super::history::kind_of_end;
+use super::present::Troubles;
+use super::restart_loops::restart_loops;
 use super::{
     addresses, aliases, commands, hangs, needs, obstacles, overlaps, present, quorum, roots, traffic, updates,
 };
@@ -19,33 +24,42 @@ use crate::{Run, data, say};
 
 /// Maximum number of services of one command that get conclusions.
 const SERVICES_MAX: usize = 3;
+/// For how long after the end of a task its trouble is not taken to be over.
+const RECENT: SimDuration = SimDuration::from_secs(60);
 /// Maximum number of the story's warnings among the conclusions.
 const WARNINGS_MAX: usize = 4;
 
-/// The conclusions about a subject, the most fundamental first.
-pub(super) fn summary(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
+/// The conclusions about a subject: what is wrong now, and then what has happened. `waits` is what it waits for.
+pub(super) fn summary(
+    subject: Subject,
+    waits: &[String],
+    run: &Run<'_>,
+    narrator: &Narrator<'_>,
+) -> Vec<String> {
     let locale = narrator.locale;
     let objects = &run.recording.census;
-    let mut sentences = match subject {
-        Subject::Run => quorum::now(run, narrator),
-        Subject::Command(_) | Subject::Traffic(_) | Subject::Network(_) => Vec::new(),
-        Subject::Host(_) | Subject::Node(_) | Subject::Service(_) | Subject::Task(_) => {
-            if quorum::can_commit(run) { Vec::new() } else { quorum::now(run, narrator) }
-        }
-    };
-    if matches!(subject, Subject::Host(_) | Subject::Node(_) | Subject::Service(_) | Subject::Task(_)) {
-        sentences.extend(present::troubles(subject, run, narrator));
+    let has_state =
+        matches!(subject, Subject::Host(_) | Subject::Node(_) | Subject::Service(_) | Subject::Task(_));
+    let Troubles { acute: mut sentences, latent } =
+        if has_state { present::troubles(subject, run, narrator) } else { Troubles::default() };
+    if subject == Subject::Run || has_state && !quorum::can_commit(run) {
+        sentences.extend(quorum::now(run, narrator));
     }
+    sentences.extend(whereabouts(subject, run.recording, locale));
+    let mut history = Vec::new();
     match subject {
         Subject::Service(service) => {
             sentences.extend(commands::last_failure(service, run, locale));
             sentences.extend(of_service(service, run, narrator));
             sentences.extend(aliases::of_service(service, run.recording, locale));
+            let stored = run.view.store().and_then(|store| store.service(service));
+            // A warning says what ends the tasks of a loop, if the run shows that.
+            history.extend(stored.and_then(|stored| restart_loops(stored, run.recording, locale)));
         }
         Subject::Task(task) => sentences.extend(of_task(task, run, narrator)),
         Subject::Node(node) => {
             let tasks = objects.tasks().filter(|(_, task)| task.node == Some(node)).map(|(task, _)| task);
-            sentences.extend(obstacles::failed_starts(tasks, run, narrator));
+            history = obstacles::failed_starts(tasks, run, narrator);
             sentences.extend(without_tasks(node, run, locale));
         }
         Subject::Command(command) => {
@@ -63,12 +77,40 @@ pub(super) fn summary(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) 
         Subject::Host(_) | Subject::Network(_) => {}
     }
     let concerns = |remark: &Remark| remark.concerns(subject, run.recording);
-    sentences.extend(latest_warnings(WARNINGS_MAX, concerns, run.recording, locale));
-    sentences.extend(whereabouts(subject, run.recording, locale));
-    if sentences.is_empty() {
-        sentences.extend(present::all_is_well(subject, run, narrator));
+    history.splice(..0, latest_warnings(WARNINGS_MAX, concerns, run.recording, locale));
+    let is_lasting = |about: &Subject| match about {
+        Subject::Task(task) => objects.task(*task).is_some_and(|task| task.ended.is_none()),
+        Subject::Host(_) | Subject::Node(_) | Subject::Run => false,
+        Subject::Service(_) | Subject::Network(_) | Subject::Command(_) | Subject::Traffic(_) => true,
+    };
+    let still_holds = |remark: &Remark| concerns(remark) && remark.about.iter().any(is_lasting);
+    if sentences.is_empty() && latest_warnings(1, still_holds, run.recording, locale).is_empty() {
+        match present::all_is_well(subject, !history.is_empty(), run, narrator) {
+            Some(all_is_well) => {
+                let is_over = history.is_empty() || !has_lost_task_lately(subject, run.recording);
+                sentences.extend((latent.is_empty() && is_over).then_some(all_is_well));
+            }
+            // The first sentence about a service counts its tasks, and the next one says why some are missing.
+            None if matches!(subject, Subject::Service(_)) && history.is_empty() => {
+                sentences.extend(waits.get(..2).map(|both| both.join("; ")));
+            }
+            None => {}
+        }
     }
-    sentences
+    [sentences, latent, history].concat()
+}
+
+/// True if a task of a service or on a node has recently ended by itself.
+fn has_lost_task_lately(subject: Subject, recording: &Recording) -> bool {
+    let mut recent =
+        recording.facts.iter().rev().take_while(|record| recording.ended.since(record.time) <= RECENT);
+    recent.any(|record| {
+        let Subject::Task(task) = record.fact.subject() else { return false };
+        let is_own = |task: &TaskEntry| {
+            [task.service.map(Subject::Service), task.node.map(Subject::Node)].contains(&Some(subject))
+        };
+        kind_of_end(&record.fact).is_some() && recording.census.task(task).is_some_and(is_own)
+    })
 }
 
 /// Where the data of a service or of a task's service is now, if it does not have all of it.

@@ -49,6 +49,11 @@ pub(super) fn failure_action(
     if asked.is_some_and(|asked| objects.task_name(asked) != objects.task_name(failed.task)) {
         return None;
     }
+    // A user has rolled the paused update back.
+    let was_paused = end.is_some_and(|(_, to)| to == Some(UpdateState::Paused));
+    if asked.is_none() && was_paused && objects.service(service)?.update != Some(UpdateState::Paused) {
+        return None;
+    }
     let name = objects.service_name(service);
     let Existence::Present(spec) = recording.specs.at(&name, facts[0].time) else { return None };
     let config = spec.update.unwrap_or_default();

@@ -12,7 +12,7 @@ use sim_core::model::{
 use sim_core::progress::ServiceProgress;
 use sim_core::{AddressUse, Recording, SlotWaits, StartWaits, Store, UpdatePhase, UpdateWaits, View};
 
-use super::crash_loops::crash_loops;
+use super::restart_loops::restart_loops;
 use super::slots::SlotReason;
 use super::{traffic, updates};
 use crate::Run;
@@ -128,7 +128,7 @@ impl FinalState<'_> {
 
     fn service(&self, service: &Service, recording: &Recording) -> Vec<String> {
         let (mut sentences, mut told) = (Vec::from_iter(self.progress(service)), Vec::new());
-        sentences.extend(crash_loops(service, recording, self.locale));
+        sentences.extend(restart_loops(service, recording, self.locale));
         let state = service.update_status.as_ref().map(|status| status.state);
         match (self.view.update_waits(service.id), state) {
             (Some(waits), _) => {
@@ -248,7 +248,9 @@ impl FinalState<'_> {
         let name = self.name(task.id);
         let state = task.status.state;
         if let Some(waits) = self.view.start_waits(task.id) {
-            return say!(self.locale, "why-starts-when", name, condition = self.start(&waits));
+            // A task can be rejected while its start is delayed.
+            let key = if state.is_terminal() { "why-replaced-when" } else { "why-starts-when" };
+            return say!(self.locale, key, name, condition = self.start(&waits));
         }
         if state.is_terminal() {
             let ended = || say!(self.locale, "why-in-history", name);

@@ -29,6 +29,8 @@ pub struct Draft {
     pub(super) free_memory: Option<i64>,
     /// The image of the proxy in front of the service of a plan, if it is known.
     pub(super) proxy_image: Option<String>,
+    /// True if a change had to overrule what a later command sets.
+    pub(super) overrules_commands: bool,
 }
 
 impl Draft {
@@ -42,6 +44,7 @@ impl Draft {
             sources: Vec::new(),
             free_memory: None,
             proxy_image: None,
+            overrules_commands: false,
         }
     }
 
@@ -227,22 +230,27 @@ impl Draft {
                 has_changed = true;
             }
         });
+        let mut overrules = false;
         self.edit_updates(|change| {
             if is_same_flag(change, flag) && change != flag {
                 *change = flag.clone();
-                has_changed = true;
+                overrules = true;
             }
         });
-        has_changed
+        self.overrules_commands |= overrules;
+        has_changed || overrules
     }
 
     /// Gives the service at least this number of replicas whenever it has any.
     pub(super) fn raise_replicas(&mut self, minimum: u64) {
         let raise = |replicas: &mut u64| {
-            if *replicas > 0 {
-                *replicas = minimum.max(*replicas);
+            let is_too_few = (1..minimum).contains(replicas);
+            if is_too_few {
+                *replicas = minimum;
             }
+            is_too_few
         };
+        let mut overrules = false;
         self.edit_specs(|spec| {
             if let ServiceMode::Replicated { replicas } = &mut spec.mode {
                 raise(replicas);
@@ -250,15 +258,16 @@ impl Draft {
         });
         self.edit_updates(|change| {
             if let SpecChange::Replicas(replicas) = change {
-                raise(replicas);
+                overrules |= raise(replicas);
             }
         });
         for command in commands_mut(&mut self.setup) {
             if let DockerCommand::Service(ServiceCommand::Scale { replicas, .. }) = command {
                 let own = replicas.iter_mut().filter(|(name, _)| *name == self.service);
-                own.for_each(|(_, replicas)| raise(replicas));
+                own.for_each(|(_, replicas)| overrules |= raise(replicas));
             }
         }
+        self.overrules_commands |= overrules;
     }
 
     /// What the program of the service's first image does after the stop signal.

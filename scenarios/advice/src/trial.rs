@@ -258,9 +258,11 @@ impl Trial {
             let change = RULES[step.rule].apply(&mut draft)?;
             changes.push((draft.syntax_of(change.named_service().unwrap_or(&service)), change));
         }
+        let later =
+            if draft.overrules_commands { ", also where later commands set another value" } else { "" };
         Some(Trial {
-            with: describe(&changes, &service, false),
-            with_service: describe(&changes, &service, true),
+            with: describe(&changes, &service, false) + later,
+            with_service: describe(&changes, &service, true) + later,
             service,
             changes: steps.iter().map(|step| RULES[step.rule].weight).sum(),
             scenario: Scenario { setup: draft.setup, expectations: Vec::new(), ..scenario.clone() },

@@ -1,8 +1,8 @@
 //! The result of a run that lacks some commands or faults of a recorded one.
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::kernel::SimTime;
-use crate::model::FactId;
+use crate::model::{DataState, FactId};
 use crate::traffic::Tally;
 
 /// The harm in a run without some commands and faults. Services are given by name, since ids can differ between runs.
@@ -14,6 +14,6 @@ pub struct Counterfactual {
     pub tallies: Vec<Tally>,
     /// The spans of time in which no replica of a service has served, in order.
     pub outages: BTreeMap<String, Vec<[SimTime; 2]>>,
-    /// The services that lack data at the end.
-    pub without_data: BTreeSet<String>,
+    /// What has become of the data of the services that lack some at the end.
+    pub data: BTreeMap<String, DataState>,
 }

@@ -61,6 +61,11 @@ impl Metric for TimeToLead {
             }
             _ => context.blamed(origin, record.id).unwrap_or(origin),
         };
+        // A fault that strikes a swarm without a leader only prolongs that.
+        let lost = context.objects.leader_lost.filter(|(_, at)| *at < fault.time);
+        let older = lost.and_then(|(lost, _)| context.blamed(context.fault_behind(lost)?, lost));
+        fault =
+            older.filter(|older| previous.is_none_or(|(_, took_over)| took_over < older.id)).unwrap_or(fault);
         let mut since = fault.time;
         if let FaultKind::DiskFull { .. } = *fault.kind {
             // A leader works on beside full disks, until a write fails or another fault ends it.

@@ -9,7 +9,7 @@ use sim_core::Recording;
 use sim_core::internal::Events;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{TaskEntry, keys};
-use sim_core::model::{ContainerEvent, Fact, ObjectId, Subject, TaskId, TaskState};
+use sim_core::model::{ContainerEvent, DataState, Fact, ObjectId, Subject, TaskId, TaskState};
 
 use super::Scope;
 use crate::Scenario;
@@ -39,6 +39,8 @@ pub(super) enum Aspect {
     Running(String),
     /// Whether a replica of a service with local data has run on several nodes.
     DataLeft(String),
+    /// What has become of the data of a service.
+    Data(String),
     /// Whether a fault has ended a task of a service.
     FaultHit(String),
 }
@@ -51,6 +53,7 @@ enum State {
     Count(u64),
     Millis(u64),
     Happened(bool),
+    Data(DataState),
 }
 
 /// The aspects that are compared, with their states in the first run.
@@ -68,6 +71,7 @@ impl Aspect {
             Aspect::Downtime(_) => "downtime",
             Aspect::Running(_) => "running tasks",
             Aspect::DataLeft(_) => "volume",
+            Aspect::Data(_) => "data",
             Aspect::FaultHit(_) => "fault",
         }
     }
@@ -150,7 +154,7 @@ impl Difference {
             aspects.extend(sources.map(|name| Aspect::LostRequests(0, (*name).to_owned())));
             for (_, service) in states.run.recording.census.services() {
                 aspects.extend(
-                    [Aspect::Downtime, Aspect::Running, Aspect::DataLeft].map(|of| of(service.name.clone())),
+                    [Aspect::Downtime, Aspect::Running, Aspect::Data].map(|of| of(service.name.clone())),
                 );
             }
         }
@@ -181,8 +185,10 @@ impl Difference {
                     };
                     words!(key, clause = clause(&aspect, &first, &second, without.1))
                 }
-                (Aspect::DataLeft(service), State::Happened(true), _) => {
-                    words!("without-no-data-left", service = &**service)
+                (Aspect::Data(service), State::Data(first), State::Data(second)) => {
+                    let [first, second] =
+                        [first, second].map(|state| words!("without-data-state", state = state.name()));
+                    words!("without-data", service = &**service, first, second)
                 }
                 _ => clause(&aspect, &first, &second, without.1),
             };
@@ -194,6 +200,7 @@ impl Difference {
                 | Aspect::Downtime(name)
                 | Aspect::Running(name)
                 | Aspect::DataLeft(name)
+                | Aspect::Data(name)
                 | Aspect::FaultHit(name) => json!(name),
             };
             Some(Difference { kind: aspect.kind(), subject, states: [first.json(), second.json()], words })
@@ -225,6 +232,7 @@ impl State {
             State::Count(count) => json!(count),
             State::Millis(millis) => json!(millis * 1_000_000),
             State::Happened(has_happened) => json!(has_happened),
+            State::Data(state) => json!(state.name()),
         }
     }
 }
@@ -284,6 +292,7 @@ struct States<'a> {
     lost: BTreeMap<&'a str, u64>,
     running: BTreeMap<&'a str, u64>,
     left_data: BTreeSet<&'a str>,
+    data: BTreeMap<String, DataState>,
     hit: BTreeSet<&'a str>,
 }
 
@@ -304,6 +313,7 @@ impl<'a> States<'a> {
             lost,
             running,
             left_data: services_that_left_data(recording),
+            data: reports::internal::fates_of_data(recording),
             hit: services_hit(recording),
         }
     }
@@ -334,6 +344,7 @@ impl<'a> States<'a> {
                 State::Count(self.running.get(service.as_str()).copied().unwrap_or(0))
             }
             Aspect::DataLeft(service) => State::Happened(self.left_data.contains(service.as_str())),
+            Aspect::Data(service) => State::Data(self.data.get(service).copied().unwrap_or(DataState::Kept)),
             Aspect::FaultHit(service) => State::Happened(self.hit.contains(service.as_str())),
         }
     }

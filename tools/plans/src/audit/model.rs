@@ -21,8 +21,8 @@ use super::start::{Input, Start};
 use super::trial;
 use crate::databases::Databases;
 use crate::error::PlanError;
-use crate::findings::kinds::no_route;
-use crate::findings::{Finding, Level, reach};
+use crate::findings::kinds::{no_route, proxy_network};
+use crate::findings::{Finding, Level, ReportedFinding, reach};
 use crate::inputs::users::{Users, Way, label_proxy};
 use crate::inputs::{NODES_WITH_REQUESTS, data_nodes};
 use crate::specs::{existing, restart_policy, runs_once, starts_first};
@@ -364,11 +364,16 @@ impl Model {
 }
 
 fn unreachable(services: &[&ServiceCreate], setup: &Setup, input: &Input) -> Vec<(Finding, String)> {
+    let is_of_known_proxy = |own: &ReportedFinding| {
+        own.finding.code == proxy_network::KIND.code && own.level == Level::Warning && input.images.is_empty()
+    };
     let [full, short] = ["", input.stack.as_deref().unwrap_or_default()].map(|stack| {
         let findings = reach::of_services(stack, services, !input.is_assumed, setup, &input.unknown);
-        let grave = findings
-            .into_iter()
-            .filter(|own| own.level == Level::Problem || no_route::is_about_middleware(own, services));
+        let grave = findings.into_iter().filter(|own| {
+            own.level == Level::Problem
+                || no_route::is_about_middleware(own, services)
+                || is_of_known_proxy(own)
+        });
         grave.map(|own| own.finding)
     });
     full.zip(short).map(|(full, short)| (Finding { service: full.service, ..short }, full.text)).collect()

@@ -29,7 +29,7 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
                 None if error.is_none() => ("exit with code 0, and in the end are not replaced", "."),
                 None => ("fail, and in the end the restart policy does not replace them", "."),
             };
-            let too_late = "The update is complete by then, so nothing is rolled back.";
+            let too_late = "Nothing is rolled back: an update only reacts to tasks that fail within its `monitor` period, and as its `failure_action` says.";
             KIND.finding(Some(name), claim(format!("The new tasks of {name} {what}"), rest))
                 .because(error.as_deref().map(causes::docker_says))
                 .because(is_unhealthy.then_some(causes::UNHEALTHY))

@@ -1,23 +1,31 @@
-//! Explains replicas whose tasks keep failing at the end of the run.
+//! Explains replicas whose tasks keep ending at the end of the run.
 use std::collections::BTreeMap;
 
 use sim_core::Recording;
 use sim_core::internal::{RestartLoop, tasks_by_replica};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
-use sim_core::model::{FactRecord, Service};
+use sim_core::model::{ContainerEvent, Fact, FactRecord, Service};
 
-use super::history::{is_failure, task_failures};
+use super::history::{kind_of_end, task_failures};
 use crate::locale::Locale;
 use crate::say;
 use crate::words::describe;
 
-/// A sentence about the replicas of a service that are in a crash loop, if there are any.
-pub(super) fn crash_loops(service: &Service, recording: &Recording, locale: Locale) -> Option<String> {
+/// A sentence about the replicas of a service that are in a restart loop, if there are any. Crash loops come first.
+pub(super) fn restart_loops(service: &Service, recording: &Recording, locale: Locale) -> Option<String> {
+    // The tasks of a job are meant to complete.
+    let completions = || {
+        of_kind(RestartLoop::Completion, service, recording, locale).filter(|_| !service.spec.mode.is_job())
+    };
+    of_kind(RestartLoop::Crash, service, recording, locale).or_else(completions)
+}
+
+fn of_kind(kind: RestartLoop, service: &Service, recording: &Recording, locale: Locale) -> Option<String> {
     let objects = &recording.census;
     let mut loops = BTreeMap::new();
     for tasks in tasks_by_replica(service.id, objects) {
-        if let Some((RestartLoop::Crash, first)) =
-            RestartLoop::ongoing(&tasks, &recording.facts, objects, recording.ended)
+        if let Some((own, first)) = RestartLoop::ongoing(&tasks, &recording.facts, objects, recording.ended)
+            && own == kind
         {
             loops.insert(objects.task_name(tasks[0]), (first, tasks));
         }
@@ -29,12 +37,12 @@ pub(super) fn crash_loops(service: &Service, recording: &Recording, locale: Loca
         .flat_map(|(_, tasks)| tasks)
         .filter_map(|task| recording.fact(objects.task(*task)?.ended?));
     let failures: Vec<&FactRecord> =
-        ends_in_loops.filter(|end| end.id >= first.id && is_failure(&end.fact)).collect();
+        ends_in_loops.filter(|end| end.id >= first.id && kind_of_end(&end.fact) == Some(kind)).collect();
     let detail = describe(failures.iter().max_by_key(|end| end.id)?, objects, locale).detail;
     let is_uniform = failures.iter().all(|end| describe(end, objects, locale).detail == detail);
     let detail = if is_uniform { detail } else { say!(locale, "why-last-error", detail) };
     let total = match task_failures(service.id, recording).count() {
-        total if total == failures.len() => String::new(),
+        total if total == failures.len() || kind == RestartLoop::Completion => String::new(),
         total => {
             format!("; {}", say!(locale, "why-failures-in-all", total, name = service.spec.annotations.name))
         }
@@ -49,15 +57,26 @@ pub(super) fn crash_loops(service: &Service, recording: &Recording, locale: Loca
             say!(locale, "why-attempt-limit", attempts, window)
         }
     };
+    let (since, delay) = (locale.time(first.time), policy.delay.unwrap_or(DEFAULT_RESTART_DELAY).to_string());
+    if kind == RestartLoop::Completion {
+        let last = failures.iter().max_by_key(|end| end.id)?.fact.subject();
+        let is_verdict = |record: &FactRecord| {
+            matches!(record.fact, Fact::Container { event: ContainerEvent::Unhealthy, .. })
+                && record.fact.subject() == last
+        };
+        let (names, count, ended) = (replicas.text, replicas.distinct, failures.len());
+        let unhealthy = recording.facts.iter().rev().any(is_verdict);
+        return Some(say!(locale, "why-restart-loop", names, count, ended, since, unhealthy, delay, limit));
+    }
     Some(say!(
         locale,
         "why-crash-loop",
         names = replicas.text,
         count = replicas.distinct,
         failed = failures.len(),
-        since = locale.time(first.time),
+        since,
         detail,
-        delay = policy.delay.unwrap_or(DEFAULT_RESTART_DELAY).to_string(),
+        delay,
         limit,
         total
     ))

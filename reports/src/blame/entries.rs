@@ -1,0 +1,83 @@
+//! The commands and faults that an experiment can leave out. The others set the cluster up.
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim_core::Recording;
+use sim_core::internal::Events;
+use sim_core::kernel::SimTime;
+use sim_core::model::{Availability, Fact, FactId, FactRecord, Subject};
+
+use super::{Blame, target};
+use crate::fault_groups::fault_groups;
+use crate::locale::Locale;
+use crate::updates::command_behind;
+
+/// Each with its time and its facts, by the first of those.
+pub(super) type Entries = BTreeMap<FactId, (SimTime, Vec<FactId>)>;
+
+/// The faults, the commands that change what others have set up or are blamed, and those that add a neighbour to a cluster
+/// that is in use.
+pub(super) fn entries(recording: &Recording, blames: &[Blame]) -> Entries {
+    let (mut changes, mut creations) = (BTreeSet::new(), BTreeMap::<FactId, BTreeSet<Subject>>::new());
+    for record in &recording.facts {
+        let Some(command) = record.commit.and_then(|_| command_behind(recording, record.id)) else {
+            continue;
+        };
+        let is_creation = matches!(
+            record.fact,
+            Fact::ServiceCreated { .. } | Fact::NodeCreated { .. } | Fact::Network { created: true, .. }
+        );
+        let is_change = matches!(
+            record.fact,
+            Fact::ServiceUpdated { .. }
+                | Fact::ServiceRemoved { .. }
+                | Fact::NodeAvailability { to: Availability::Drain | Availability::Pause, .. }
+                | Fact::NodeDesiredRole { .. }
+                | Fact::NodeRemoved { .. }
+                | Fact::Network { created: false, .. }
+        );
+        let subject = record.fact.subject();
+        if is_creation {
+            creations.entry(command).or_default().insert(subject);
+        } else if is_change && creations.get(&command).is_none_or(|created| !created.contains(&subject)) {
+            changes.insert(command);
+        }
+    }
+    changes
+        .extend(blames.iter().filter_map(|blame| blame.entry).filter(|entry| !creations.contains_key(entry)));
+    let with_time = |id: FactId| Some((id, (recording.fact(id)?.time, vec![id])));
+    let faults = fault_groups(recording, Locale::ENGLISH).into_iter().filter(|group| !group.is_repair);
+    let faults = faults.map(|group| (group.facts[0], (group.time, group.facts)));
+    let mut entries: Entries = changes.into_iter().filter_map(with_time).chain(faults).collect();
+
+    let first_traffic =
+        recording.facts.iter().find(|record| matches!(record.fact.subject(), Subject::Traffic(_)));
+    let in_use = entries.values().map(|(time, _)| *time).chain(first_traffic.map(|record| record.time)).min();
+    let asked = asked_services(recording);
+    let is_neighbour = |created: &BTreeSet<Subject>| {
+        let mut services = created.iter().filter_map(|subject| {
+            if let Subject::Service(service) = subject {
+                Some(recording.census.service_name(*service))
+            } else {
+                None
+            }
+        });
+        services.clone().next().is_some() && services.all(|name| !asked.contains(&name))
+    };
+    let neighbours = creations.iter().filter(|(_, created)| is_neighbour(created));
+    let neighbours = neighbours.filter_map(|(command, _)| with_time(*command));
+    entries.extend(neighbours.filter(|(_, (time, _))| in_use.is_some_and(|since| since < *time)));
+    entries
+}
+
+/// The services without which requests would fail anyway.
+fn asked_services(recording: &Recording) -> BTreeSet<String> {
+    let behind_proxy = |record: &FactRecord| {
+        let Fact::RequestsFailed(failed) = &record.fact else { return None };
+        Some(recording.census.service_name(target(record, failed, recording)?))
+    };
+    let sources = recording.setup().into_iter().flat_map(|setup| &setup.traffic);
+    sources
+        .map(|source| source.service.clone())
+        .chain(recording.facts.iter().filter_map(behind_proxy))
+        .collect()
+}
