@@ -1011,7 +1011,10 @@ harm-outage = { $count ->
    *[other] { $service } was down { $count } times between { $first } and { $last }, { $because }
   }
 harm-data = { $service } has not had all its data since { $since }, { $because }
-loss-together = { $figures }; it is only harmful together with { $other }
+loss-together = { $only ->
+    [0] { $figures }; most of that also depends on { $other }
+   *[other] { $figures }; it is only harmful together with { $other }
+  }
 loss-redundant = { $other ->
     [0] { $figures }, because the other commands and faults suffice too; without them all: { $without_both }
    *[other] { $figures }, because { $other } suffices too; without both: { $without_both }
@@ -1516,7 +1519,7 @@ why-earlier-lines = { $hidden ->
    *[other] { $hidden } earlier lines not shown
   }
 why-no-events = no events so far
-why-only-routine = nothing since it was set up
+why-only-routine = its spec has not changed since it was created
 why-forgotten = { $forgotten } Counts, causes and numbers such as #2 leave them out; only ids stay the same.
 why-in-short = In short
 why-requests-fail = { $because ->
@@ -1698,7 +1701,7 @@ why-demoting = { $name } is being demoted: every 5 s, the leader tries to remove
 why-node-paused = { $name } has no task on { $on }: { $on } is paused
 why-long-history = { $name } keeps up to { $count } tasks per replica instead of { $usual }: one more than its restart policy allows attempts
 why-old-listed = the old { $name } is still listed as running
-why-old-on-down-node = the old { $name } on { $on } is still listed as running: { $on } is Down and cannot report that it has ended
+why-old-on-down-node = the old { $name } on { $on } is still listed as running: { $on } is Down and cannot report its state
 why-old-stopping = the old { $name } on { $on } was told to stop and has not ended yet
 why-task-with-image = { $on ->
     [0] { $name } with { $image }

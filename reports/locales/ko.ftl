@@ -543,7 +543,10 @@ harm-outage = { $count ->
    *[other] { $service } 서비스가 { $first }부터 { $last }까지 { $count }번 중단됨. { $because }
   }
 harm-data = { $service } 서비스의 데이터가 { $since }부터 온전하지 않음. { $because }
-loss-together = { $figures }. 함께 일어나야만 해가 되는 것: { $other }
+loss-together = { $only ->
+    [0] { $figures }. 피해의 대부분에 함께 필요한 것: { $other }
+   *[other] { $figures }. 함께 일어나야만 해가 되는 것: { $other }
+  }
 loss-redundant = { $other ->
     [0] { $figures }. 다른 명령과 장애만으로도 충분함. 모두 없으면: { $without_both }
    *[other] { $figures }. { $other }만으로도 충분함. 둘 다 없으면: { $without_both }
@@ -1020,7 +1023,7 @@ why-earlier-reasons = 앞선 이유 { $hidden }개는 생략
 why-explain = `swarm-sim run` 명령에 `--explain { $name }` 옵션을 주면 스케줄러가 각 노드를 어떻게 평가했는지 볼 수 있음
 why-earlier-lines = 앞선 { $hidden }줄은 생략
 why-no-events = 아직 아무 일도 없음
-why-only-routine = 설정된 뒤로 아무 일도 없음
+why-only-routine = 생성된 뒤로 스펙이 바뀌지 않음
 why-forgotten = { $forgotten } 개수와 원인, #2 같은 번호에서도 빠지며 ID만 그대로입니다.
 why-in-short = 요약
 why-requests-fail = { $because ->
@@ -1157,7 +1160,7 @@ why-demoting = { $name } 노드가 강등되는 중임: 리더가 5초마다 Raf
 why-node-paused = { $on } 노드가 Pause 상태여서 { $name } 서비스의 태스크가 없음
 why-long-history = { $name } 서비스는 레플리카마다 태스크를 { $usual }개가 아니라 { $count }개까지 보관함: 재시작 정책의 시도 횟수보다 하나 많음
 why-old-listed = 이전 { $name } 태스크가 아직 실행 중으로 표시됨
-why-old-on-down-node = { $on }의 이전 { $name } 태스크가 아직 실행 중으로 표시됨: { $on } 노드가 Down 상태여서 종료를 보고하지 못함
+why-old-on-down-node = { $on }의 이전 { $name } 태스크가 아직 실행 중으로 표시됨: { $on } 노드가 Down 상태여서 태스크의 상태를 보고하지 못함
 why-old-stopping = { $on }의 이전 { $name } 태스크가 중지 지시를 받았지만 아직 종료되지 않음
 why-task-with-image = { $on ->
     [0] { $name }({ $image })

@@ -21,13 +21,20 @@ pub(crate) fn ends_container(fact: &Fact) -> bool {
 }
 
 /// True if a program ended or became unhealthy by itself, or if requests were lost because of that: nothing since its
-/// start explains it. Also true if a node became Ready although the explanation is a fault. `explanation` is the nearest
+/// start explains it. Also true if a node became Ready although the explanation is a fault, or a task runs on the
+/// node whose loss that is. `explanation` is the nearest
 /// cause that a reader would accept as a reason.
 pub(crate) fn is_spontaneous(record: &FactRecord, explanation: FactId, recording: &Recording) -> bool {
     if matches!(record.fact, Fact::NodeStatus { to: NodeState::Ready, .. }) {
         // After a fault, the next leader or the node itself brings it back.
         let explains = |cause| recording.census.fault(cause).is_some_and(|fault| !fault.is_repair());
         return recording.fact(explanation).is_some_and(explains);
+    }
+    if let Fact::TaskState { task, to: TaskState::Running, .. } = record.fact
+        && let Some(Fact::NodeStatus { node, to: NodeState::Down, .. }) =
+            recording.fact(explanation).map(|cause| &cause.fact)
+    {
+        return recording.census.task(task).is_some_and(|task| task.node == Some(*node));
     }
     let mut since = recording.causes(record.id).take_while(|cause| cause.id != explanation);
     let end = if let Fact::RequestsFailed(_) = record.fact { since.next() } else { Some(record) };

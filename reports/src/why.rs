@@ -112,8 +112,16 @@ pub fn why_in<'a>(run: &'a Run<'a>, name: &str, locale: Locale) -> Result<Answer
     let facts: Vec<&FactRecord> = facts.filter(concerns).collect();
     let narrator = Narrator::numbering_tasks(run.recording, locale);
     let now = waits::now(subject, run, locale);
-    let summary = summary::summary(subject, &now, run, &narrator);
     let reasons = reasons(subject, &facts, run, &narrator);
+    // What there is to say about a task that has ended is why it has.
+    let end = if let Subject::Task(task) = subject {
+        run.recording.census.task(task).and_then(|task| task.ended)
+    } else {
+        None
+    };
+    let of_end = reasons.iter().find(|reason| Some(reason.fact.id) == end);
+    let state = of_end.map_or(&now[..], |reason| std::slice::from_ref(&reason.sentence));
+    let summary = summary::summary(subject, state, run, &narrator);
     Ok(Answer { run, subject, narrator, summary, reasons, now, facts, remedies: &[] })
 }
 
@@ -215,7 +223,8 @@ impl<'a> Answer<'a> {
         let reasons = self.reasons[hidden..].iter().map(|reason| reason.sentence.as_str());
         paragraph(&say!(locale, "why-why"), left_out.as_deref().into_iter().chain(reasons), &mut text);
         self.explain_hint(&mut text);
-        let untold = self.now.iter().filter(|sentence| !self.summary.contains(sentence));
+        let untold =
+            self.now.iter().filter(|sentence| self.now.len() == 1 || !self.summary.contains(sentence));
         paragraph(&say!(locale, "why-now"), untold.map(String::as_str), &mut text);
         if let Subject::Traffic(traffic) = self.subject
             && let Some(lost) = losses_text(self.run, Some(traffic), self.remedies, locale)
@@ -366,7 +375,14 @@ impl<'a> Answer<'a> {
                 Tone::Plain,
                 format!(
                     "{INDENT}{}",
-                    say!(locale, if self.facts.is_empty() { "why-no-events" } else { "why-only-routine" })
+                    say!(
+                        locale,
+                        if matches!(self.subject, Subject::Service(_)) {
+                            "why-only-routine"
+                        } else {
+                            "why-no-events"
+                        }
+                    )
                 ),
             );
         }

@@ -47,7 +47,7 @@ fn a_loop() {
 fn a_single_failure() {
     expect![[r#"
         run: -
-        why: 0 of 1 task is listed as running; shop_web.1 failed at 2.678 s and is not replaced: its restart condition is `none`
+        why: shop_web.1 failed at 2.678 s and is not replaced: its restart condition is `none`
         plan: PROBLEM  The new tasks of web fail, and in the end the restart policy does not replace them.
         audit: -
     "#]]
@@ -80,7 +80,7 @@ fn a_loop_that_ends_when_the_database_is_there() {
 fn a_loop_that_the_restart_policy_ends() {
     expect![[r#"
         run: 2.678 s    shop_web.1 has failed (exit 1) (5 times, about every 7 s, the last at 32.299 s)
-        why: 0 of 1 task is listed as running; shop_web.1#5 failed at 32.299 s and is not replaced: its restart policy allows 4 attempts, and 4 were used
+        why: shop_web.1#5 failed at 32.299 s and is not replaced: its restart policy allows 4 attempts, and 4 were used
         plan: PROBLEM  The new tasks of web fail, and in the end the restart policy does not replace them.
         audit: 1 PROBLEM  Broken already: web has no task.
     "#]].assert_eq(&answers("given-up", "exit: { code: 1, after: 2s }", "max_attempts: 4"));
@@ -206,6 +206,28 @@ fn a_command_that_fails_after_a_while() {
             assert!(said.contains("in a crash loop"), "{script}: {said}");
         }
     }
+}
+
+#[test]
+fn a_loop_that_the_restart_policy_will_end() {
+    let service = "command: sh -c 'sleep 100; exit 1', deploy: { restart_policy: { max_attempts: 5 } }";
+    for line in ["audit new.yml", FIRST_PLAN] {
+        let said = said_of("will-end", line, service);
+        assert!(
+            said.contains("crash loop") && said.contains("After 5 attempts, the restart policy gives up"),
+            "{said}"
+        );
+    }
+}
+
+#[test]
+fn a_job_that_keeps_failing_fails_its_run() {
+    let folder = folder("crash-loop-job");
+    let stack =
+        "services: { a: { image: a, command: sh -c 'sleep 2; exit 1', deploy: { mode: replicated-job } } }";
+    fs::write(folder.join("job.yml"), stack).expect("written");
+    let ran = run(&folder, &["run", "job.yml"]);
+    assert!(ran.code == 1 && ran.stdout.contains("completed at least 1"), "{}", ran.stdout);
 }
 
 #[test]

@@ -36,6 +36,9 @@ fn a_task_that_never_ran_did_not_stop() {
         web.1#1, task sjqxz67w88j6vswvhzl594u88 at 60 s
         one of 2 tasks named web.1; see also web.1#2
 
+        In short
+          web.1#1 ended without ever running at 30.053 s, because of the command `docker service update --detach --force web` on manager-1 at 30 s
+
         Why
           web.1#1 was created at 0.001 s, because of the command `docker service create --detach --name web --constraint node.labels.x==1 app` on manager-1 at 0 s
           web.1#1 was told to stop at 30.002 s, because of the command `docker service update --detach --force web` on manager-1 at 30 s

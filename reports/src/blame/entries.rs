@@ -11,8 +11,16 @@ use crate::fault_groups::fault_groups;
 use crate::locale::Locale;
 use crate::updates::command_behind;
 
-/// Each with its time and its facts, by the first of those.
-pub(super) type Entries = BTreeMap<FactId, (SimTime, Vec<FactId>)>;
+/// A command, or faults that have happened together.
+pub(super) struct Entry {
+    pub(super) time: SimTime,
+    pub(super) facts: Vec<FactId>,
+    /// True if it only creates services.
+    pub(super) is_creation: bool,
+}
+
+/// By their first facts.
+pub(super) type Entries = BTreeMap<FactId, Entry>;
 
 /// The faults, the commands that change what others have set up or are blamed, and those that add a neighbour to a cluster
 /// that is in use.
@@ -44,14 +52,18 @@ pub(super) fn entries(recording: &Recording, blames: &[Blame]) -> Entries {
     }
     changes
         .extend(blames.iter().filter_map(|blame| blame.entry).filter(|entry| !creations.contains_key(entry)));
-    let with_time = |id: FactId| Some((id, (recording.fact(id)?.time, vec![id])));
+    let command = |id: FactId, is_creation| {
+        Some((id, Entry { time: recording.fact(id)?.time, facts: vec![id], is_creation }))
+    };
     let faults = fault_groups(recording, Locale::ENGLISH).into_iter().filter(|group| !group.is_repair);
-    let faults = faults.map(|group| (group.facts[0], (group.time, group.facts)));
-    let mut entries: Entries = changes.into_iter().filter_map(with_time).chain(faults).collect();
+    let faults = faults
+        .map(|group| (group.facts[0], Entry { time: group.time, facts: group.facts, is_creation: false }));
+    let mut entries: Entries = changes.iter().filter_map(|id| command(*id, false)).chain(faults).collect();
 
     let first_traffic =
         recording.facts.iter().find(|record| matches!(record.fact.subject(), Subject::Traffic(_)));
-    let in_use = entries.values().map(|(time, _)| *time).chain(first_traffic.map(|record| record.time)).min();
+    let in_use =
+        entries.values().map(|entry| entry.time).chain(first_traffic.map(|record| record.time)).min();
     let asked = asked_services(recording);
     let is_neighbour = |created: &BTreeSet<Subject>| {
         let mut services = created.iter().filter_map(|subject| {
@@ -63,9 +75,9 @@ pub(super) fn entries(recording: &Recording, blames: &[Blame]) -> Entries {
         });
         services.clone().next().is_some() && services.all(|name| !asked.contains(&name))
     };
-    let neighbours = creations.iter().filter(|(_, created)| is_neighbour(created));
-    let neighbours = neighbours.filter_map(|(command, _)| with_time(*command));
-    entries.extend(neighbours.filter(|(_, (time, _))| in_use.is_some_and(|since| since < *time)));
+    let neighbours = creations.iter().filter(|(id, created)| !changes.contains(id) && is_neighbour(created));
+    let neighbours = neighbours.filter_map(|(id, _)| command(*id, true));
+    entries.extend(neighbours.filter(|(_, entry)| in_use.is_some_and(|since| since < entry.time)));
     entries
 }
 

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::Counterfactual;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{Fact, FactId, Failure, ObjectId, RequestsFailed, TrafficId};
 
 use super::entries::{Entries, entries};
@@ -21,6 +21,8 @@ const PARTS: u64 = 4;
 const REQUESTS_MIN: u64 = 3;
 /// From this size on, an effect that shrinks to a tenth without another entry does not do so by coincidence.
 const TOGETHER_MIN: u64 = 20;
+/// By this much a change can shift an incident without preventing it.
+pub(super) const SHIFT_MAX: SimDuration = SimDuration::from_secs(15);
 /// How many other entries are tried, the latest first.
 const OTHERS_MAX: usize = 8;
 
@@ -58,6 +60,12 @@ impl SentIn {
     pub(crate) fn has(&self, second: &(TrafficId, u64)) -> bool {
         self.seconds.contains(second)
     }
+
+    /// True if some of these requests could be shifted into a second of their source.
+    pub(crate) fn is_near(&self, (source, second): (TrafficId, u64)) -> bool {
+        let shift = SHIFT_MAX.as_secs();
+        self.seconds.range((source, second.saturating_sub(shift))..=(source, second + shift)).next().is_some()
+    }
 }
 
 impl Effect for SentIn {
@@ -75,9 +83,15 @@ impl Effect for SentIn {
             run.tallies.get(source.index()).map_or(0, |tally| tally.between(from, to).failed())
         };
         let seconds: Vec<(TrafficId, u64)> = self.seconds.iter().copied().collect();
-        let sources = seconds.chunk_by(|one, next| one.0 == next.0);
+        let within = |margin: u64| {
+            let sources = seconds.chunk_by(|one, next| one.0 == next.0);
+            sources
+                .map(|own| count(own[0].0, own[0].1.saturating_sub(margin), own[own.len() - 1].1 + margin))
+                .sum()
+        };
         Amount {
-            in_span: sources.map(|own| count(own[0].0, own[0].1, own[own.len() - 1].1)).sum(),
+            in_span: within(0),
+            around: within(SHIFT_MAX.as_secs()),
             at_same_times: seconds.iter().map(|(source, second)| count(*source, *second, *second)).sum(),
         }
     }
@@ -91,6 +105,8 @@ pub(crate) struct Amount {
     pub(super) in_span: u64,
     /// At the very times of the recorded run.
     pub(super) at_same_times: u64,
+    /// In that span, and for [`SHIFT_MAX`] before and after it.
+    pub(super) around: u64,
 }
 
 impl Amount {
@@ -103,8 +119,8 @@ impl Amount {
 /// What the runs show about an entry. The numbers are amounts of the effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Evidence {
-    /// It makes the difference. So may another one, if the two are only harmful together.
-    Confirmed { without: u64, together_with: Option<FactId> },
+    /// It makes the difference. So may another one; with true if each of the two alone does no harm at all.
+    Confirmed { without: u64, together_with: Option<(FactId, bool)> },
     /// It suffices, but so does another one, or all others together.
     Redundant { without: u64, other: Option<FactId>, without_both: u64 },
     /// It makes no difference, and another one may.
@@ -250,7 +266,7 @@ impl<'a> Experiments<'a> {
         let all: Vec<FactId> = self.entries.keys().copied().filter(|other| Some(*other) != entry).collect();
         // A request can fail long after it was sent, so later entries count too, after the earlier ones.
         let end = effect.end()?;
-        let (earlier, later) = all.split_at(all.partition_point(|other| self.entries[other].0 < end));
+        let (earlier, later) = all.split_at(all.partition_point(|other| self.entries[other].time < end));
         let others = || earlier.iter().rev().chain(later.first()).copied().take(OTHERS_MAX);
         let each = |beside: Option<FactId>| -> Vec<Option<(Amount, FactId)>> {
             others().map(|other| Some((amount(&[&[other], beside.as_slice()].concat())?, other))).collect()
@@ -276,7 +292,9 @@ impl<'a> Experiments<'a> {
         let left = amount(&[entry])?;
         let without = left.in_span;
         if with.saved_in(left) >= enough {
-            let is_needed = |left: Amount| 10 * with.saved_in(left) >= 9 * effect.size();
+            let is_needed = |left: Amount| {
+                10 * with.saved_in(left).min(with.around.saturating_sub(left.around)) >= 9 * effect.size()
+            };
             let singles =
                 if effect.size() >= TOGETHER_MIN && is_needed(left) { each(None) } else { Vec::new() };
             // Another entry can also save that many because it costs other requests of the same seconds. Then the savings add up.
@@ -285,11 +303,12 @@ impl<'a> Experiments<'a> {
                 amount(&[entry, *other])
                     .is_some_and(|pair| 10 * sum.saturating_sub(with.saved_in(pair)) >= 9 * effect.size())
             };
-            let together_with =
-                singles.into_iter().flatten().filter(|(left, _)| is_needed(*left)).find(overlaps);
+            let is_partner =
+                |(single, other): &(Amount, FactId)| is_needed(*single) && !self.entries[other].is_creation;
+            let together_with = singles.into_iter().flatten().filter(is_partner).find(overlaps);
             return Some(Evidence::Confirmed {
                 without,
-                together_with: together_with.map(|(_, other)| other),
+                together_with: together_with.map(|(single, other)| (other, without + single.in_span == 0)),
             });
         }
         let [singles, pairs] =
@@ -313,7 +332,7 @@ impl<'a> Experiments<'a> {
     /// The run without some entries. If it is missing, it is wanted.
     fn run(&self, without: &[FactId]) -> Option<&Counterfactual> {
         let entries = without.iter().filter_map(|entry| self.entries.get(entry));
-        let mut facts: Vec<FactId> = entries.flat_map(|(_, facts)| facts.iter().copied()).collect();
+        let mut facts: Vec<FactId> = entries.flat_map(|entry| entry.facts.iter().copied()).collect();
         facts.sort_unstable();
         if facts.is_empty() {
             return Some(&self.own);

@@ -8,7 +8,7 @@ use sim_core::metrics::{Label, keys};
 use sim_core::model::{DataEvent, DataState, Fact, FactId, ServiceId};
 
 use super::Blame;
-use super::experiment::{Amount, Effect};
+use super::experiment::{Amount, Effect, SHIFT_MAX};
 use super::tasks::Tasks;
 use crate::data::{self, DataTrouble};
 
@@ -159,11 +159,19 @@ impl Effect for Harm {
             HarmKind::Data { is_for_good, .. } => {
                 let is_as_bad = |fate: &DataState| !is_for_good || *fate >= DataState::Destroyed;
                 let lacks = u64::from(run.data.get(&self.service).is_some_and(is_as_bad));
-                return Amount { in_span: lacks, at_same_times: lacks };
+                return Amount { in_span: lacks, at_same_times: lacks, around: lacks };
             }
         };
         let others = run.outages.get(&self.service).map_or(&[][..], Vec::as_slice);
         let whole = [spans[0][0], spans[spans.len() - 1][1]];
-        Amount { in_span: overlap(&[whole], others), at_same_times: overlap(spans, others) }
+        let around = [
+            SimTime::from_nanos(whole[0].as_nanos().saturating_sub(SHIFT_MAX.as_nanos())),
+            whole[1] + SHIFT_MAX,
+        ];
+        Amount {
+            around: overlap(&[around], others),
+            in_span: overlap(&[whole], others),
+            at_same_times: overlap(spans, others),
+        }
     }
 }

@@ -196,7 +196,11 @@ impl<'a> Requests<'a, '_> {
         } else {
             None
         };
-        better.unwrap_or(trigger)
+        // The way may have been closed before anything else happened.
+        let unreached = life.filter(|_| failed.failure == Failure::Unreachable);
+        let barrier = unreached.and_then(|life| self.tasks.barrier(failed.entry, life.host?, sent));
+        let blame = better.unwrap_or(trigger);
+        barrier.map(|(_, older)| older).filter(|older| older.entry < blame.entry).unwrap_or(blame)
     }
 
     /// True if a node or a proxy knew no task that it could have sent the requests to.

@@ -83,12 +83,13 @@ impl Cause<'_> {
         let figures = |without| say!(locale, "loss-without", is_fault, result = self.result(without, with));
         Some(match evidence {
             Evidence::Confirmed { without, together_with: None } => figures(without),
-            Evidence::Confirmed { without, together_with } => {
+            Evidence::Confirmed { without, together_with: Some((other, only)) } => {
                 say!(
                     locale,
                     "loss-together",
                     figures = figures(without),
-                    other = self.entry_name(together_with)
+                    other = self.entry_name(Some(other)),
+                    only
                 )
             }
             Evidence::Redundant { without, other, without_both } => {
@@ -132,7 +133,7 @@ impl Cause<'_> {
         let (with, evidence) = self.checked?;
         let (verdict, without, other, without_both) = match evidence {
             Evidence::Confirmed { without, together_with } => {
-                ("confirmed", Some(without), together_with, None)
+                ("confirmed", Some(without), together_with.map(|(other, _)| other), None)
             }
             Evidence::Redundant { without, other, without_both } => {
                 ("redundant", Some(without), other, Some(without_both))

@@ -176,7 +176,13 @@ impl LossCounts {
                 |second: &(TrafficId, u64)| of.is_none_or(|of| of == second.0) && sent.has(second) == is_then;
             losses.counts.iter().filter(|(second, _)| is_counted(second)).map(|(_, count)| count).sum()
         };
-        let (without, added) = (count(self, true), count(changed, false).saturating_sub(count(self, false)));
+        // What the change saves of other incidents does not make up for this one, if that has merely moved.
+        let near = changed.counts.iter().filter(|(second, _)| !sent.has(second) && sent.is_near(**second));
+        let moved = near
+            .map(|(second, count)| count.saturating_sub(self.counts.get(second).copied().unwrap_or(0)))
+            .sum();
+        let (without, added) =
+            (count(self, true), count(changed, false).saturating_sub(count(self, false)).max(moved));
         let still = entry.and_then(|entry| changed.blamed.get(&entry)).into_iter().flatten();
         let still_blamed = still.filter(|(second, _)| sent.has(second)).map(|(_, count)| count).sum();
         Saving { without, with: count(changed, true), added, blamed: sent.count.min(without), still_blamed }

@@ -229,7 +229,10 @@ impl<'a> Narrator<'a> {
     /// The group as seen from a later fact, by which its tasks may have become old.
     pub(super) fn seen_from(&self, group: Group, later: FactId) -> Group {
         let ages = group.tasks().map(|task| self.replacements.age(task, later, self.objects()));
-        let age = only(ages).filter(|age| matches!(age, Age::Old | Age::Older)).unwrap_or(group.age);
+        // Readers take an old task for one that has served.
+        let has_run = group.tasks().any(|task| self.objects().task(task).is_some_and(|task| task.has_run));
+        let age =
+            only(ages).filter(|age| has_run && matches!(age, Age::Old | Age::Older)).unwrap_or(group.age);
         Group { age, ..group }
     }
 

@@ -5,7 +5,7 @@ use sim_core::internal::{Conditions, FaultKind, Faults};
 use sim_core::metrics::keys;
 use sim_core::model::image::ImageReference;
 use sim_core::model::{
-    Availability, FactId, HostId, NodeState, ServiceId, Subject, Task, TaskState, UpdateState,
+    Availability, FactId, HostId, NodeState, Place, ServiceId, Subject, Task, TaskState, UpdateState,
 };
 use sim_core::record::Existence;
 
@@ -47,6 +47,15 @@ pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>)
     let hosts: BTreeSet<HostId> = tasks.iter().filter_map(|task| host(task)).chain(own_host).collect();
     let in_force = hosts.iter().flat_map(|host| conditions.around(*host));
     let in_force: BTreeSet<FactId> = in_force.map(|fault| narrator.fault(fault.id).facts[0]).collect();
+    let mut in_force = Vec::from_iter(in_force);
+    // A fault of all links of another host touches this one too.
+    in_force.sort_by_key(|first| {
+        let mut all = narrator.fault(*first).facts.iter().filter_map(|id| objects.faults().get(*id));
+        let is_elsewhere = |(from, to, _): (Place, Place, bool)| {
+            own_host.is_some_and(|host| ![from, to].contains(&Place::Host(host)))
+        };
+        all.any(|fault| fault.kind.links().iter().copied().any(is_elsewhere))
+    });
     let faults = in_force.into_iter().take(SENTENCES_MAX).map(|fault| {
         let group = narrator.fault(fault);
         say!(locale, "why-in-force", fault = group.noun, at = locale.time(group.time))

@@ -108,7 +108,7 @@ fn troubles(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<S
 }
 
 /// The latest warnings of the story about the present tasks of a service, and about the one that ended last.
-fn recent_warnings(service: ServiceId, recording: &Recording, locale: Locale) -> Vec<String> {
+pub(super) fn recent_warnings(service: ServiceId, recording: &Recording, locale: Locale) -> Vec<String> {
     let own = || recording.census.tasks().filter(|(_, task)| task.service == Some(service));
     let last_end = own().filter_map(|(_, task)| task.ended).max();
     let is_recent = |ended: Option<FactId>| ended.is_none() || ended == last_end;

@@ -14,7 +14,8 @@ use super::history::kind_of_end;
 use super::present::Troubles;
 use super::restart_loops::restart_loops;
 use super::{
-    addresses, aliases, commands, hangs, needs, obstacles, overlaps, present, quorum, roots, traffic, updates,
+    addresses, aliases, commands, hangs, needs, obstacles, overlaps, present, quorum, roots, traffic,
+    updates, waits,
 };
 use crate::locale::Locale;
 use crate::remarks::{Remark, latest_warnings};
@@ -29,10 +30,10 @@ const RECENT: SimDuration = SimDuration::from_secs(60);
 /// Maximum number of the story's warnings among the conclusions.
 const WARNINGS_MAX: usize = 4;
 
-/// The conclusions about a subject: what is wrong now, and then what has happened. `waits` is what it waits for.
+/// The conclusions about a subject: what is wrong now, and then what has happened. `state` is said if there is nothing else.
 pub(super) fn summary(
     subject: Subject,
-    waits: &[String],
+    state: &[String],
     run: &Run<'_>,
     narrator: &Narrator<'_>,
 ) -> Vec<String> {
@@ -42,6 +43,10 @@ pub(super) fn summary(
         matches!(subject, Subject::Host(_) | Subject::Node(_) | Subject::Service(_) | Subject::Task(_));
     let Troubles { acute: mut sentences, latent } =
         if has_state { present::troubles(subject, run, narrator) } else { Troubles::default() };
+    if let Subject::Service(service) = subject {
+        // No repair of a fault helps these.
+        sentences.splice(..0, waits::given_up(service, run, locale).unwrap_or_default());
+    }
     if subject == Subject::Run || has_state && !quorum::can_commit(run) {
         sentences.extend(quorum::now(run, narrator));
     }
@@ -52,9 +57,8 @@ pub(super) fn summary(
             sentences.extend(commands::last_failure(service, run, locale));
             sentences.extend(of_service(service, run, narrator));
             sentences.extend(aliases::of_service(service, run.recording, locale));
-            let stored = run.view.store().and_then(|store| store.service(service));
             // A warning says what ends the tasks of a loop, if the run shows that.
-            history.extend(stored.and_then(|stored| restart_loops(stored, run.recording, locale)));
+            history.extend(restart_loop(service, run, locale));
         }
         Subject::Task(task) => sentences.extend(of_task(task, run, narrator)),
         Subject::Node(node) => {
@@ -92,12 +96,20 @@ pub(super) fn summary(
             }
             // The first sentence about a service counts its tasks, and the next one says why some are missing.
             None if matches!(subject, Subject::Service(_)) && history.is_empty() => {
-                sentences.extend(waits.get(..2).map(|both| both.join("; ")));
+                sentences.extend(state.get(..2).map(|both| both.join("; ")));
+            }
+            None if has_state && history.is_empty() && latent.is_empty() => {
+                sentences.extend(state.first().cloned())
             }
             None => {}
         }
     }
+    history.retain(|sentence| !sentences.contains(sentence));
     [sentences, latent, history].concat()
+}
+
+fn restart_loop(service: ServiceId, run: &Run<'_>, locale: Locale) -> Option<String> {
+    restart_loops(run.view.store()?.service(service)?, run.recording, locale)
 }
 
 /// True if a task of a service or on a node has recently ended by itself.
@@ -136,7 +148,15 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec
     sentences.extend(addresses::of_service(service, run, locale));
     sentences.extend(obstacles::of_service(service, &tasks, run, narrator));
     sentences.extend(hangs::hangs(&tasks, run, narrator));
-    sentences.extend(updates::failure_action(service, None, run, narrator));
+    if let Some(reaction) = updates::failure_action(service, None, run, narrator) {
+        // What ends its tasks comes before what the update has done about that.
+        let lacks_tasks =
+            run.recording.census.service(service).is_some_and(|entry| entry.counts.running < entry.desired());
+        if lacks_tasks || restart_loop(service, run, locale).is_some() {
+            sentences.extend(roots::recent_warnings(service, run.recording, locale));
+        }
+        sentences.push(reaction);
+    }
     sentences.extend(overlaps::overlap(&tasks, run, narrator));
     sentences
 }

@@ -7,7 +7,7 @@ use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
     CommandId, ContainerEvent, Fact, FactRecord, HostId, Network, NetworkId, NodeId, NodeRole, NodeState,
-    Service, Subject, Subnet, Task, TaskId, TaskState, UpdateConfig, UpdateState,
+    Service, ServiceId, Subject, Subnet, Task, TaskId, TaskState, UpdateConfig, UpdateState,
 };
 use sim_core::progress::ServiceProgress;
 use sim_core::{AddressUse, Recording, SlotWaits, StartWaits, Store, UpdatePhase, UpdateWaits, View};
@@ -31,10 +31,7 @@ pub(crate) fn now(subject: Subject, run: &Run<'_>, locale: Locale) -> Vec<String
     if let Subject::Traffic(source) = subject {
         return traffic::result(source, run, locale);
     }
-    let Some(store) = run.view.store() else { return Vec::new() };
-    let (objects, containers) = (&run.recording.census, Containers::of(run.recording));
-    let state =
-        FinalState { view: run.view, store, objects, names: TaskNames::new(objects), containers, locale };
+    let Some(state @ FinalState { store, .. }) = &FinalState::of(run, locale) else { return Vec::new() };
     let mut sentences = match subject {
         Subject::Service(service) => {
             store.service(service).map(|service| state.service(service, run.recording))
@@ -50,6 +47,13 @@ pub(crate) fn now(subject: Subject, run: &Run<'_>, locale: Locale) -> Vec<String
         sentences.push(say!(locale, "why-view-is-stale"));
     }
     sentences.unwrap_or_default()
+}
+
+/// The replicas of a service that nothing but a change of the service brings back.
+pub(super) fn given_up(service: ServiceId, run: &Run<'_>, locale: Locale) -> Option<Vec<String>> {
+    let state = FinalState::of(run, locale)?;
+    let service = state.store.service(service).filter(|service| !service.spec.mode.is_job())?;
+    Some(shortened(state.slots(service, &[]).into_iter().filter(|slot| slot.is_final).collect(), locale))
 }
 
 /// The cluster at the end of the run.
@@ -103,7 +107,20 @@ impl Containers {
     }
 }
 
-impl FinalState<'_> {
+impl<'a> FinalState<'a> {
+    fn of(run: &Run<'a>, locale: Locale) -> Option<Self> {
+        let (store, objects) = (run.view.store()?, &run.recording.census);
+        let containers = Containers::of(run.recording);
+        Some(FinalState {
+            view: run.view,
+            store,
+            objects,
+            names: TaskNames::new(objects),
+            containers,
+            locale,
+        })
+    }
+
     /// What the client of a command is waiting for, and whether that can still happen.
     fn client(&self, command: CommandId, recording: &Recording) -> Vec<String> {
         let is_answer =

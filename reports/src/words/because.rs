@@ -24,7 +24,9 @@ pub(crate) fn command_words(line: &str, command: CommandId, names: &Names) -> St
     let services = names.services_of(command).iter().map(String::as_str);
     // A stack can have many services. Its own name is the last word.
     let stack = words().last().filter(|_| matches!(names.command(command), Some(DockerCommand::Stack(_))));
-    let words = words().take(2).chain(stack).chain(services.filter(|_| stack.is_none()));
+    let is_of_nodes = matches!(names.command(command), Some(DockerCommand::Node(_)));
+    let nodes = words().skip(2).filter(|word| is_of_nodes && names.hosts().any(|(_, host)| host == *word));
+    let words = words().take(2).chain(stack).chain(nodes).chain(services.filter(|_| stack.is_none()));
     words.collect::<Vec<_>>().join(" ")
 }
 

@@ -219,7 +219,11 @@ impl<'a> Trace<'a> {
         let age = time.since(started);
         let works_from = self.works_from(id, &spec.task.container.image, started);
         task.is_alive = !task.container.iter().any(is_end);
+        let starts = self
+            .about(Subject::Task(id), time)
+            .filter(|record| event(record) == Some(ContainerEvent::Started));
         task.is_serving = task.is_alive
+            && starts.count() == 1
             && works_from.is_some_and(|from| time >= from + profile.server.listens_after)
             && profile.server.hangs_after.is_none_or(|hangs_after| age < hangs_after)
             && (test.is_none_or(|kind| kind == "NONE") || task.had(ContainerEvent::Healthy))

@@ -42,6 +42,7 @@ struct TrackedTask {
     /// Why the managers stop it, if they do so on purpose.
     retirement: Option<OutageCause>,
     container: Option<Container>,
+    has_started: bool,
 }
 
 /// A container whose process runs.
@@ -235,7 +236,10 @@ impl AvailabilityTracker {
         let node = task.node.filter(|_| is_global).and_then(|node| objects.node(node));
         let replica = node.map_or(task.slot.0, |node| node.host.0);
         let spec = Arc::clone(&task.spec);
-        self.tasks.insert(id, TrackedTask { service, replica, spec, retirement: None, container: None });
+        self.tasks.insert(
+            id,
+            TrackedTask { service, replica, spec, retirement: None, container: None, has_started: false },
+        );
         self.service(service).add_task(replica, id, objects);
     }
 
@@ -281,12 +285,18 @@ impl AvailabilityTracker {
         let profile = objects.images.profile(&task.spec.container.image, host);
         let waits = by_image(&objects.programs, &task.spec.container.image)
             .is_some_and(|program| !program.needs.start.is_empty());
+        // A container that is started again is unmanaged, and no load balancer sends it requests.
+        let is_unmanaged = std::mem::replace(&mut task.has_started, true);
         let listens_at = if waits { SimTime::FAR_FUTURE } else { now + profile.server.listens_after };
         let container = Container {
             host,
             started: record.id,
             listens_at: if is_new { listens_at } else { now },
-            hangs_at: profile.server.hangs_after.map_or(SimTime::FAR_FUTURE, |age| now + age),
+            hangs_at: if is_unmanaged {
+                now
+            } else {
+                profile.server.hangs_after.map_or(SimTime::FAR_FUTURE, |age| now + age)
+            },
             awaits_health_check: is_new && has_health_check(&task.spec.container, profile),
             is_signalled: false,
             is_serving: false,

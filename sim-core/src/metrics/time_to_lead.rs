@@ -61,11 +61,15 @@ impl Metric for TimeToLead {
             }
             _ => context.blamed(origin, record.id).unwrap_or(origin),
         };
-        // A fault that strikes a swarm without a leader only prolongs that.
-        let lost = context.objects.leader_lost.filter(|(_, at)| *at < fault.time);
-        let older = lost.and_then(|(lost, _)| context.blamed(context.fault_behind(lost)?, lost));
-        fault =
-            older.filter(|older| previous.is_none_or(|(_, took_over)| took_over < older.id)).unwrap_or(fault);
+        // The election can lead back to a fault that the leader has survived, or to one that only prolongs its absence.
+        let is_new = |fact: FactId| previous.is_none_or(|(_, took_over)| took_over < fact);
+        if let Some((lost, at)) = context.objects.leader_lost
+            && let Some(fatal) = context.fault_behind(lost).and_then(|fatal| context.blamed(fatal, lost))
+            && is_new(fatal.id)
+            && (at < fault.time || fault.id < fatal.id)
+        {
+            fault = fatal;
+        }
         let mut since = fault.time;
         if let FaultKind::DiskFull { .. } = *fault.kind {
             // A leader works on beside full disks, until a write fails or another fault ends it.
@@ -74,7 +78,7 @@ impl Metric for TimeToLead {
             fault = context.blamed(fault, record.id).unwrap_or(fault);
         }
         // If a leader has taken over since the fault, the time since then was not without one.
-        if previous.is_none_or(|(_, took_over)| took_over < fault.id) {
+        if is_new(fault.id) {
             self.times.insert(fault.id, (host, record.time.since(since)));
         }
     }

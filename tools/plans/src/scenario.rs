@@ -114,6 +114,12 @@ pub fn first_scenario_with(
     let _ = write!(text, "until: {end}s\nexpect:\n");
     for (name, service) in &outcome.services {
         // A service that does not converge must fail its expectation.
+        if matches!(service.end, End::Exits(..))
+            && service.after.as_ref().is_some_and(|spec| spec.mode.is_job())
+        {
+            let _ = writeln!(text, "  - {{by: {end}s, service: {}, completed: {{min: 1}}}}", scalar(name));
+            continue;
+        }
         let wanted = match (&service.end, service.after.as_ref().map(|spec| spec.mode)) {
             (End::Converged, _) => service.new,
             (_, Some(ServiceMode::Replicated { replicas })) => replicas,

@@ -45,6 +45,14 @@ pub(crate) fn restart_delay(spec: &ServiceSpec) -> SimDuration {
     restart_policy(&spec.task).delay.unwrap_or_default()
 }
 
+/// The sentence that says when the restart policy ends a loop, if it does.
+pub(crate) fn end_of_loop(spec: &ServiceSpec) -> Option<String> {
+    let policy = restart_policy(&spec.task);
+    let attempts = reports::counted(policy.max_attempts, "attempt");
+    (policy.max_attempts > 0 && policy.window.is_none_or(|window| window.is_zero()))
+        .then(|| format!("After {attempts}, the restart policy gives up for good."))
+}
+
 /// The memory limit of each task, in bytes.
 pub(crate) fn memory_limit(spec: &ServiceSpec) -> Option<i64> {
     Some(spec.task.resources.as_ref()?.limits.as_ref()?.memory_bytes).filter(|limit| *limit > 0)

@@ -45,7 +45,9 @@ impl Purpose {
     pub(super) fn work_max(self, first_work: u64) -> u64 {
         match self {
             Purpose::Ties => TIES_WORK_MAX,
-            Purpose::Causes | Purpose::Advice => first_work.max(1) * WORK_GROWTH,
+            // Much more can happen in a small swarm that keeps its quorum, say.
+            Purpose::Causes => (first_work * WORK_GROWTH).max(WORK_MAX / RUNS_MAX),
+            Purpose::Advice => first_work.max(1) * WORK_GROWTH,
         }
     }
 

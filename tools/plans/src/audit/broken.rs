@@ -72,6 +72,7 @@ fn dead(model: &Model, death: &Death, names: &[&String]) -> Risk {
     let (code, one, several, what) = match death.symptom {
         Symptom::Wait => ("no-node", "has no task", "have no task", "The task is pending"),
         Symptom::Fail => ("tasks-fail", "has no task", "have no task", "New tasks fail"),
+        Symptom::Loop => ("tasks-fail", "has no task", "have no task", "New tasks fail, in a crash loop"),
         Symptom::Crash => ("tasks-fail", "is in a crash loop", "are in a crash loop", "New tasks fail"),
         Symptom::Complete => ("tasks-fail", "keeps exiting", "keep exiting", "New tasks exit with code 0"),
         Symptom::Unhealthy => ("tasks-fail", "fails its health check", "fail their health checks", UNHEALTHY),
@@ -91,6 +92,7 @@ fn dead(model: &Model, death: &Death, names: &[&String]) -> Risk {
         "" => format!("{what}. `docker service ps --no-trunc` shows the error."),
         error => format!("{what}: {error}."),
     };
+    let cause = death.end.iter().fold(cause, |cause, end| format!("{cause} {end}"));
     let about = plain(&text(Names(None), &names[..1]));
     let scenario = scenario::as_it_is(model, code, &about, Vec::new(), expectation.as_slice());
     risk(scenario, model, code, (text(model.names(), names), cause), cases)

@@ -10,7 +10,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::{ServiceId, Setup, TaskState};
 use sim_core::record::Keep;
 
-use crate::specs::restart_delay;
+use crate::specs::{end_of_loop, restart_delay};
 use crate::trial::exits::{Fate, WAIT_MAX, fates, is_slow_loop, lifetime, time_to_fill_host};
 use crate::trial::{Obstacle, start_cluster};
 
@@ -22,6 +22,8 @@ const PROBATION: SimDuration = SimDuration::from_secs(60);
 pub(super) enum Symptom {
     /// They are rejected, or fail soon or for good.
     Fail,
+    /// They fail soon, in a crash loop.
+    Loop,
     /// They find no node.
     Wait,
     /// They run for a while, in a crash loop.
@@ -38,6 +40,8 @@ pub(super) struct Death {
     pub(super) symptom: Symptom,
     /// The error of its latest task, as far as it cannot be secret. Empty if nothing of it is readable.
     pub(super) error: String,
+    /// The sentence about the end of its loop, if it has one.
+    pub(super) end: Option<String>,
     /// True if the error is whole.
     is_whole: bool,
     /// True if the simulation has no task of it either.
@@ -47,7 +51,7 @@ pub(super) struct Death {
 impl Death {
     /// That of a service whose tasks exit with code 0.
     pub(super) fn without_error(symptom: Symptom) -> Self {
-        Death { symptom, error: String::new(), is_whole: true, is_simulated: true }
+        Death { symptom, error: String::new(), end: None, is_whole: true, is_simulated: true }
     }
 }
 
@@ -77,7 +81,7 @@ pub(super) fn in_dump(dump: &Dump) -> BTreeMap<String, Death> {
             && (is_given_up || RestartLoop::of(history.filter_map(state)).is_some());
         let (error, is_whole) = readable_error(&latest.status.err);
         let symptom = if waits(latest) { Symptom::Wait } else { Symptom::Fail };
-        let death = Death { symptom, error: error.to_owned(), is_whole, is_simulated: false };
+        let death = Death { symptom, error: error.to_owned(), end: None, is_whole, is_simulated: false };
         ((keeps_failing || waits(latest)) && !tasks.iter().any(|task| task.is_running())).then_some(death)
     };
     let dead =
@@ -128,17 +132,18 @@ pub(super) fn in_simulation(cluster: &Cluster, service: ServiceId, dumped: Optio
         if let (true, Some(Obstacle::Unschedulable(reasons))) = (is_pending, obstacle) {
             error.extend(reasons.first().map(|reason| format!("; {}: {}", reason.names[0], reason.detail)));
         }
-        let is_slow = store.service(service).is_some_and(|stored| {
-            let setup = cluster.simulation().view().setup();
-            is_slow_loop(setup, &stored.spec)
-                && fates(service, cluster).contains(&Fate::Loops(RestartLoop::Crash))
-        });
-        let symptom = match (is_pending, is_slow) {
-            (true, _) => Symptom::Wait,
-            (false, true) => Symptom::Crash,
-            (false, false) => Symptom::Fail,
+        let setup = cluster.simulation().view().setup();
+        let looping = store
+            .service(service)
+            .filter(|_| fates(service, cluster).contains(&Fate::Loops(RestartLoop::Crash)));
+        let symptom = match looping {
+            _ if is_pending => Symptom::Wait,
+            Some(stored) if is_slow_loop(setup, &stored.spec) => Symptom::Crash,
+            Some(_) => Symptom::Loop,
+            None => Symptom::Fail,
         };
-        Death { symptom, error, is_whole: true, is_simulated: true }
+        let end = looping.and_then(|stored| end_of_loop(&stored.spec));
+        Death { symptom, error, end, is_whole: true, is_simulated: true }
     });
     // The simulation only supplies what the dump conceals.
     let adds = |own: &Death| {

@@ -3,7 +3,7 @@ use reports::{counted, plural};
 use sim_core::internal::RestartLoop;
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, claim, rollout};
-use crate::specs::replicas;
+use crate::specs::{end_of_loop, replicas};
 use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
 pub(crate) const KIND: Kind = Kind {
@@ -33,6 +33,7 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
             KIND.finding(Some(name), claim(format!("The new tasks of {name} {what}"), rest))
                 .because(error.as_deref().map(causes::docker_says))
                 .because(is_unhealthy.then_some(causes::UNHEALTHY))
+                .because(restart_loop.and(first.after.as_deref()).and_then(end_of_loop))
                 .because(is_update.then_some(too_late))
         }
         End::Stuck(obstacle) => {
