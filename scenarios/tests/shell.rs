@@ -170,3 +170,17 @@ fn what_is_not_understood_is_refused_in_both() {
     let long = format!("cat <<END\n{}\nEND", "a".repeat(4 << 20));
     assert!(typed(&mut lab.clone(), &long).contains("one statement or script of the lab shell is 4 MiB"));
 }
+
+#[test]
+fn appending_keeps_what_a_file_beside_the_scenario_has() {
+    let files = |_: &str| Ok(b"old".to_vec());
+    let client = Client { folder: "/lab".to_owned(), files: &files, ..Client::without_files() };
+    for line in [
+        "printf a >> f; printf b >> f; test $(cat f) = oldab",
+        "printf a | tee -a f; test $(cat f) = olda",
+        "printf a > f; test $(cat f) = a",
+        "printf a >> ../f; test $(cat ../f) = a",
+    ] {
+        assert_eq!(lab().enter(line, &client).last().map(|last| last.exit), Some(0), "{line}");
+    }
+}

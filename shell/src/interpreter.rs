@@ -178,13 +178,15 @@ fn command<H: Host>(host: &mut H, command: &Command) -> Outcome<H> {
     let reads =
         command.redirections.iter().any(|one| matches!(one, Redirection::Read(_) | Redirection::Text(_)));
     let unread = reads.then(|| host.execution().input.take());
-    let mut files = Vec::new();
+    let mut files = Files::default();
     let outcome = match redirect(host, command, &mut files) {
-        Ok(0) => of_kind(host, &command.kind),
+        Ok(0) => of_kind(host, &command.kind, &files),
         failed => failed,
     };
     host.execution().sinks = sinks;
-    for ((name, appends), text) in files.into_iter().zip(host.execution().buffers.split_off(first_buffer)) {
+    for ((name, appends), text) in
+        files.written.into_iter().zip(host.execution().buffers.split_off(first_buffer))
+    {
         host.write(&name, &text, appends);
     }
     if let Some(unread) = unread {
@@ -193,11 +195,29 @@ fn command<H: Host>(host: &mut H, command: &Command) -> Outcome<H> {
     outcome
 }
 
+/// The files that the redirections of a command name.
+#[derive(Default)]
+struct Files {
+    /// That of standard input.
+    read: Option<String>,
+    /// Each with true if the command appends to it.
+    written: Vec<(String, bool)>,
+}
+
+impl Files {
+    /// Empties the files after `>`. That comes after the words of a command are expanded, as in `echo $(cat f) > f`, and
+    /// before it reads, as in `sort < f > f`.
+    fn truncate<H: Host>(&self, host: &mut H) -> Outcome<H, ()> {
+        self.written.iter().filter(|(_, appends)| !appends).for_each(|(name, _)| host.write(name, "", false));
+        if let Some(name) = self.read.as_ref().filter(|_| !self.written.is_empty()) {
+            host.execution().input = host.read(name)?;
+        }
+        Ok(())
+    }
+}
+
 /// Sets up the streams. Each file that is written gets a buffer, and an entry in `files`.
-fn redirect<H: Host>(host: &mut H, command: &Command, files: &mut Vec<(String, bool)>) -> Outcome<H> {
-    // A shell expands the words of a command before it empties a file, as in `echo $(cat f) > f`.
-    let words = if let Kind::Simple { words, .. } = &command.kind { words.as_slice() } else { &[] };
-    let may_read = words.iter().flat_map(|word| &word.0).any(|(part, _)| matches!(part, Part::Output(_)));
+fn redirect<H: Host>(host: &mut H, command: &Command, files: &mut Files) -> Outcome<H> {
     for redirection in &command.redirections {
         let sinks = host.execution().sinks;
         match redirection {
@@ -209,10 +229,7 @@ fn redirect<H: Host>(host: &mut H, command: &Command, files: &mut Vec<(String, b
                     "/proc/1/fd/1" => Sink::Host(Stream::Out),
                     "/proc/1/fd/2" => Sink::Host(Stream::Error),
                     _ => {
-                        if !appends && !may_read {
-                            host.write(&name, "", false);
-                        }
-                        files.push((name, *appends));
+                        files.written.push((name, *appends));
                         host.execution().capture(*stream);
                         continue;
                     }
@@ -221,21 +238,29 @@ fn redirect<H: Host>(host: &mut H, command: &Command, files: &mut Vec<(String, b
             Redirection::Duplicate { stream, to } => {
                 host.execution().sinks[*stream as usize] = sinks[*to as usize]
             }
-            Redirection::Text(text) => host.execution().input = Some(text_of(host, text)?),
+            Redirection::Text(text) => {
+                (host.execution().input, files.read) = (Some(text_of(host, text)?), None)
+            }
             Redirection::Read(file) => {
                 let name = text_of(host, file)?;
-                let Some(text) = host.read(&name)? else { return Ok(1) };
-                host.execution().input = Some(text);
+                if !files.written.contains(&(name.clone(), false)) {
+                    let Some(text) = host.read(&name)? else { return Ok(1) };
+                    host.execution().input = Some(text);
+                }
+                files.read = Some(name);
             }
         }
     }
     Ok(0)
 }
 
-fn of_kind<H: Host>(host: &mut H, kind: &Kind) -> Outcome<H> {
+fn of_kind<H: Host>(host: &mut H, kind: &Kind, files: &Files) -> Outcome<H> {
+    if !matches!(kind, Kind::Simple { .. }) {
+        files.truncate(host)?;
+    }
     let mut status = 0;
     match kind {
-        Kind::Simple { assignments, words } => return simple(host, assignments, words),
+        Kind::Simple { assignments, words } => return simple(host, assignments, words, files),
         Kind::Group(commands) => return list(host, commands),
         Kind::Arithmetic(expression) => {
             let text = deciding(host, |host| text_of(host, expression))?;
@@ -295,7 +320,12 @@ fn in_loop<H: Host>(host: &mut H, act: impl FnOnce(&mut H) -> Outcome<H>) -> Out
     }
 }
 
-fn simple<H: Host>(host: &mut H, assignments: &[(String, Word)], words: &[Word]) -> Outcome<H> {
+fn simple<H: Host>(
+    host: &mut H,
+    assignments: &[(String, Word)],
+    words: &[Word],
+    files: &Files,
+) -> Outcome<H> {
     let name = words.first().and_then(Word::plain);
     let mut parts = words.iter().flat_map(|word| &word.0);
     let may_be_unset = !host.scope().exits_on_unset;
@@ -320,6 +350,7 @@ fn simple<H: Host>(host: &mut H, assignments: &[(String, Word)], words: &[Word])
     };
     host.execution().substituted = None;
     let fields = if matches!(name, Some("echo" | "printf")) { expand(host) } else { deciding(host, expand) }?;
+    files.truncate(host)?;
     let assign_all = |host: &mut H| {
         assignments.iter().try_for_each(|(name, word)| {
             deciding(host, |host| text_of(host, word)).map(|value| assign(host, name, value))

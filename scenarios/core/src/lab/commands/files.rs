@@ -5,16 +5,21 @@ use super::{Arguments, Flags};
 const NOWHERE: &str = "/dev/null";
 
 impl Job<'_> {
-    /// The contents of a file. If it cannot be read, prints why in the name of a program.
-    pub(in crate::lab) fn read_file(&mut self, program: &str, name: &str) -> Option<String> {
+    /// What the shell has written to a file, or else what the file beside the scenario has.
+    fn contents(&self, name: &str) -> Option<String> {
         let path = self.client.path_of(name);
         let folder = format!("{}/", self.client.folder.trim_end_matches('/'));
-        let text = match self.shell.files.get(&path) {
+        match self.shell.files.get(&path) {
             Some(text) => Some(text.clone()),
             None if name == NOWHERE => Some(String::new()),
             None if name.starts_with('/') || !path.starts_with(&folder) => None,
             None => (self.client.files)(&path).ok().map(|bytes| String::from_utf8_lossy(&bytes).into_owned()),
-        };
+        }
+    }
+
+    /// The contents of a file. If it cannot be read, prints why in the name of a program.
+    pub(in crate::lab) fn read_file(&mut self, program: &str, name: &str) -> Option<String> {
+        let text = self.contents(name);
         if text.is_none() {
             self.fail(&format!("{program}: {name}: No such file or directory"));
         }
@@ -28,11 +33,19 @@ impl Job<'_> {
         if name.ends_with("/daemon.json") {
             self.note("shell-daemon-json", &[]);
         }
-        let file = self.shell.files.entry(self.client.path_of(name)).or_default();
-        if !appends {
-            file.clear();
-        }
-        *file += text;
+        let path = self.client.path_of(name);
+        let start = match self.shell.files.remove(&path) {
+            _ if !appends => String::new(),
+            Some(written) => written,
+            None => {
+                let copy = self.contents(name).unwrap_or_default();
+                if !self.has_room_for(copy.len()) {
+                    return;
+                }
+                copy
+            }
+        };
+        self.shell.files.insert(path, start + text);
     }
 
     /// The contents of files one after the other, or standard input if there are none.
