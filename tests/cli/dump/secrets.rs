@@ -203,6 +203,28 @@ fn no_output_and_no_error_has_a_planted_secret() {
     });
 }
 
+#[test]
+fn an_import_treats_a_default_rule_like_the_rule_of_a_label() {
+    let stub = Stub::new("default-rule", &[]);
+    let (flag, rule) = ("--providers.swarm.defaultRule", "Host(`{{ .Name }}.test`) && Query(`k`, `hunter2`)");
+    let (next, kept) = ("--core.defaultRuleSyntax=v2", ".test`) && Query(`(removed)`, `(removed)`)");
+    for (arguments, kept) in [
+        (json!([format!("{flag}={rule}"), next]), kept),
+        (json!(["--providers.docker.defaultrule", rule, next]), kept),
+        (json!(["sh", "-c", format!("traefik '{flag}={rule}' {flag} '{rule}' {next}")]), kept),
+        (json!([format!("{flag}=Query(`k`, `a --hunter2"), next]), "defaultRule=(removed)"),
+    ] {
+        let task = json!({ "ContainerSpec": { "Image": "traefik:v3.4", "Args": arguments } });
+        let dump = json!([
+            { "ID": "m1", "Spec": { "Role": "manager", "Availability": "active" }, "Description": { "Hostname": "m1" }, "Status": { "State": "ready" } },
+            { "ID": "proxy", "Spec": { "Name": "proxy", "Mode": { "Global": {} }, "TaskTemplate": task } },
+        ]);
+        stub.write("raw.json", &dump.to_string());
+        let text = stub.output("import raw.json");
+        assert!(!text.contains("hunter2") && text.contains(kept) && text.contains(next), "{text}");
+    }
+}
+
 fn plan(stub: &Stub) -> Value {
     let text =
         stub.output("plan -c stack.yml --stack shop --cluster dump.json --format json --fail-on never");

@@ -3,7 +3,7 @@ use sim_core::model::command::STACK_IMAGE_LABEL;
 use stacks::api::ServiceSpec;
 
 use super::credentials::{self, Expect, REMOVED};
-use super::proxies::Readers;
+use super::proxies::{Readers, with_readable_rules};
 use super::{HIDDEN, Kind, Place, Secret, places};
 use crate::Dump;
 
@@ -42,7 +42,7 @@ pub(crate) fn from_service(spec: &mut ServiceSpec, readers: &Readers) {
 }
 
 fn remover(readers: &Readers) -> impl FnMut(Place<'_>, Secret) -> String {
-    let mut expect = Expect::Anything;
+    let (mut expect, mut is_rule) = (Expect::Anything, false);
     move |place, Secret(value)| match place.kind {
         Kind::Variable | Kind::RestOfName => REMOVED.to_owned(),
         // A deployment compares this label with its image, whose digest looks like a key.
@@ -59,9 +59,9 @@ fn remover(readers: &Readers) -> impl FnMut(Place<'_>, Secret) -> String {
         Kind::Entrypoint(_) | Kind::Command(_) | Kind::Check(_) => {
             // The entry point can end with a flag whose value is the first word of the command.
             if place.begins_line {
-                expect = Expect::Anything;
+                (expect, is_rule) = (Expect::Anything, false);
             }
-            credentials::in_argument(&value, &mut expect)
+            credentials::in_argument(&with_readable_rules(&value, &mut is_rule), &mut expect)
         }
     }
 }
