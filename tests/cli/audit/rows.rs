@@ -200,3 +200,22 @@ fn a_middleware_that_no_stack_defines_is_a_warning() {
     let plan = run(&folder, &["plan", "-c", "s.yml"]).stdout;
     assert!(plan.contains("unless the middleware login exists"), "{plan}");
 }
+
+#[test]
+fn a_kill_for_memory_is_told_from_other_exits_with_its_code() {
+    let stack = "services: { web: { image: app, deploy: { resources: { limits: { memory: 200M } } } }, big: { image: big }, own: { image: own } }";
+    let folder = with_file("memory", "s.yml", stack);
+    let images =
+        "images: { app: { memory: 400M }, big: { memory: 100G }, own: { exit: { code: 137, after: 1s } } }";
+    fs::write(folder.join("images.yml"), images).expect("written");
+    let audit = audited(&folder, &["s.yml", "--workers", "0", "--images", "images.yml"]);
+    let plan = run(&folder, &["plan", "-c", "s.yml", "--images", "images.yml", "--format", "json"]).stdout;
+    for (service, why) in [
+        ("s_web", "The kernel kills a task at its memory limit of 200m."),
+        ("s_big", "The kernel kills a task when its node runs out of its 8g of memory (assumed)."),
+    ] {
+        assert_has(&risk(&audit, "tasks-fail", service)["cause"], why);
+        assert!(plan.contains(why), "{plan}");
+    }
+    assert!(!risk(&audit, "tasks-fail", "s_own")["cause"].to_string().contains("kernel"));
+}

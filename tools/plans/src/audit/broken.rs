@@ -92,7 +92,7 @@ fn dead(model: &Model, death: &Death, names: &[&String]) -> Risk {
         "" => format!("{what}. `docker service ps --no-trunc` shows the error."),
         error => format!("{what}: {error}."),
     };
-    let cause = death.end.iter().fold(cause, |cause, end| format!("{cause} {end}"));
+    let cause = death.kill.iter().chain(&death.end).fold(cause, |cause, more| format!("{cause} {more}"));
     let about = plain(&text(Names(None), &names[..1]));
     let scenario = scenario::as_it_is(model, code, &about, Vec::new(), expectation.as_slice());
     risk(scenario, model, code, (text(model.names(), names), cause), cases)

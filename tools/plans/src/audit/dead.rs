@@ -6,12 +6,13 @@ use scenarios::Cluster;
 use scenarios::dump::internal::readable_error;
 use scenarios::dump::{Dump, DumpedTask};
 use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{ServiceId, Setup, TaskState};
 use sim_core::record::Keep;
 
+use crate::findings::causes;
 use crate::specs::{end_of_loop, restart_delay};
-use crate::trial::exits::{Fate, WAIT_MAX, fates, is_slow_loop, lifetime, time_to_fill_host};
+use crate::trial::exits::{Fate, WAIT_MAX, fates, is_slow_loop, lifetime, memory_kill, time_to_fill_host};
 use crate::trial::{Obstacle, start_cluster};
 
 /// How long services with tasks that end are watched, besides the rounds of a loop.
@@ -40,6 +41,8 @@ pub(super) struct Death {
     pub(super) symptom: Symptom,
     /// The error of its latest task, as far as it cannot be secret. Empty if nothing of it is readable.
     pub(super) error: String,
+    /// The sentence about the lack of memory behind that error, if there is one.
+    pub(super) kill: Option<String>,
     /// The sentence about the end of its loop, if it has one.
     pub(super) end: Option<String>,
     /// True if the error is whole.
@@ -51,7 +54,7 @@ pub(super) struct Death {
 impl Death {
     /// That of a service whose tasks exit with code 0.
     pub(super) fn without_error(symptom: Symptom) -> Self {
-        Death { symptom, error: String::new(), end: None, is_whole: true, is_simulated: true }
+        Death { symptom, error: String::new(), kill: None, end: None, is_whole: true, is_simulated: true }
     }
 }
 
@@ -81,7 +84,8 @@ pub(super) fn in_dump(dump: &Dump) -> BTreeMap<String, Death> {
             && (is_given_up || RestartLoop::of(history.filter_map(state)).is_some());
         let (error, is_whole) = readable_error(&latest.status.err);
         let symptom = if waits(latest) { Symptom::Wait } else { Symptom::Fail };
-        let death = Death { symptom, error: error.to_owned(), end: None, is_whole, is_simulated: false };
+        let death =
+            Death { symptom, error: error.to_owned(), kill: None, end: None, is_whole, is_simulated: false };
         ((keeps_failing || waits(latest)) && !tasks.iter().any(|task| task.is_running())).then_some(death)
     };
     let dead =
@@ -122,8 +126,13 @@ impl Outlook {
     }
 }
 
-/// Why a service has no task in the simulation. None if none of its tasks has an error.
-pub(super) fn in_simulation(cluster: &Cluster, service: ServiceId, dumped: Option<&Death>) -> Option<Death> {
+/// Why a service has no task in the simulation. None if none of its tasks has an error. `is_assumed` says that the nodes are.
+pub(super) fn in_simulation(
+    cluster: &Cluster,
+    service: ServiceId,
+    dumped: Option<&Death>,
+    is_assumed: bool,
+) -> Option<Death> {
     let store = cluster.store()?;
     let with_error = store.tasks_of_service(service).filter(|task| !task.status.err.is_empty());
     let simulated = with_error.max_by_key(|task| task.id).map(|task| {
@@ -143,7 +152,11 @@ pub(super) fn in_simulation(cluster: &Cluster, service: ServiceId, dumped: Optio
             None => Symptom::Fail,
         };
         let end = looping.and_then(|stored| end_of_loop(&stored.spec));
-        Death { symptom, error, end, is_whole: true, is_simulated: true }
+        let kill = memory_kill(service, store, &cluster.recording(), SimTime::ZERO);
+        let kill = kill
+            .filter(|_| task.status.state == TaskState::Failed)
+            .map(|kill| causes::of_kill(kill, is_assumed));
+        Death { symptom, error, kill, end, is_whole: true, is_simulated: true }
     });
     // The simulation only supplies what the dump conceals.
     let adds = |own: &Death| {
@@ -151,5 +164,10 @@ pub(super) fn in_simulation(cluster: &Cluster, service: ServiceId, dumped: Optio
             !real.is_whole && (real.symptom == Symptom::Wait) == (own.symptom == Symptom::Wait)
         })
     };
-    simulated.filter(adds).or_else(|| Some(Death { is_simulated: true, ..dumped?.clone() }))
+    let kill = simulated
+        .as_ref()
+        .zip(dumped)
+        .filter(|(own, real)| own.error == real.error)
+        .and_then(|(own, _)| own.kill.clone());
+    simulated.filter(adds).or_else(|| Some(Death { kill, is_simulated: true, ..dumped?.clone() }))
 }

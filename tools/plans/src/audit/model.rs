@@ -334,7 +334,7 @@ impl Model {
         for (name, service) in &mut self.services {
             let dumped = dumped.remove(name);
             let death = match self.idle.contains(name) {
-                true => dead::in_simulation(cluster, service.id, dumped.as_ref()),
+                true => dead::in_simulation(cluster, service.id, dumped.as_ref(), self.is_assumed),
                 false => dumped.filter(|_| service.is_judged),
             };
             // Assumed nodes and unknown values prove nothing.

@@ -1,12 +1,14 @@
 //! The causes of findings, in the terms of the stack file.
 use reports::proxy_sentence;
 use sim_core::kernel::SimDuration;
-use sim_core::model::{Failure, HostId, ProxyProblem, PublishMode, ServiceMode, UpdateOrder};
+use sim_core::model::{
+    Failure, HostId, OomKill, OomScope, ProxyProblem, PublishMode, ServiceMode, UpdateOrder,
+};
 
 use crate::inputs::assumed::proxy_name;
 use crate::inputs::users::{Route, Way};
 use crate::trial::{Action, Cause, End, Obstacle, Runs, ServiceOutcome, ServicePlan, WayOutcome};
-use crate::words::{key, list, plain, span, variable_name};
+use crate::words::{key, list, memory, plain, span, variable_name};
 
 /// Why docker shows no error for tasks that fail their health check.
 pub(crate) const UNHEALTHY: &str =
@@ -180,6 +182,16 @@ pub(super) fn of_obstacle(obstacle: &Obstacle, seen: &ServiceOutcome) -> String 
         Obstacle::NotReady => "Its tasks do not become healthy.",
     };
     reason.to_owned()
+}
+
+/// What is behind an exit code of 137. `is_assumed` says that the size of the nodes is.
+pub(crate) fn of_kill(kill: OomKill, is_assumed: bool) -> String {
+    let size = memory(i64::try_from(kill.available_bytes).unwrap_or(i64::MAX));
+    let assumed = if is_assumed { " (assumed)" } else { "" };
+    match kill.scope == OomScope::Host {
+        true => format!("The kernel kills a task when its node runs out of its {size} of memory{assumed}."),
+        false => format!("The kernel kills a task at its memory limit of {size}."),
+    }
 }
 
 /// Quotes the error of a task.

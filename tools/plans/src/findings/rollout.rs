@@ -6,7 +6,6 @@ use sim_core::model::ServiceMode;
 use super::{Level, ReportedFinding, causes, how_often};
 use crate::inputs::assumed::is_assumed;
 use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan, TaskEnd};
-use crate::words::memory;
 
 /// The first run in which a service does not converge, and how often that is so. None if its data is the cause, which is a
 /// finding of its own.
@@ -77,9 +76,7 @@ pub(super) fn why_program_exits(
     seen: &ServiceOutcome,
 ) -> Option<String> {
     let container = &seen.after.as_ref()?.task.container;
-    let assumed = if runs.prepared.basis.cluster.is_none() { " (assumed)" } else { "" };
-    let killed =
-        |bytes| format!("The kernel kills a task when its node has used up its {}{assumed}", memory(bytes));
+    let killed = |kill| causes::of_kill(kill, runs.prepared.basis.cluster.is_none());
     let reason = reports::why_proxy_exits(&runs.prepared.setup, &service.name, container);
-    reason.or(seen.exhausted_memory.map(killed)).map(|reason| format!("{reason}."))
+    reason.map(|reason| format!("{reason}.")).or(seen.memory_kill.map(killed))
 }

@@ -1,9 +1,13 @@
 //! Programs that end by themselves, and what becomes of their replicas.
 use scenarios::Cluster;
 use scenarios::cluster::secs;
+use sim_core::Store;
 use sim_core::internal::{RestartLoop, tasks_by_replica};
-use sim_core::kernel::SimDuration;
-use sim_core::model::{ContainerEvent, Fact, HostId, ServiceId, ServiceSpec, Setup, TaskId, TaskState};
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::{
+    ContainerEvent, ExtendedFact, Fact, HostId, OomKill, ServiceId, ServiceSpec, Setup, TaskId, TaskState,
+};
+use sim_core::record::Recording;
 
 use crate::specs::{memory_limit, replicas, restart_delay};
 
@@ -47,6 +51,21 @@ pub(crate) fn has_ended_unhealthy(task: TaskId, cluster: &Cluster) -> bool {
     let is_verdict = |fact: &Fact| matches!(fact, Fact::Container { task: own, event: ContainerEvent::Unhealthy, .. } if *own == task);
     cluster.objects().task(task).is_some_and(|entry| entry.state == TaskState::Complete)
         && cluster.facts().iter().rev().any(|record| is_verdict(&record.fact))
+}
+
+/// The kill for lack of memory that has ended the latest failed task of a service, if one has since `start`.
+pub(crate) fn memory_kill(
+    service: ServiceId,
+    store: &Store,
+    recording: &Recording,
+    start: SimTime,
+) -> Option<OomKill> {
+    let failed = store.tasks_of_service(service).filter(|task| task.status.state == TaskState::Failed);
+    let latest = failed.max_by_key(|task| task.status.timestamp)?;
+    recording.extended_facts().iter().rev().find_map(|record| {
+        let ExtendedFact::OutOfMemory { kill } = &record.fact else { return None };
+        (kill.task == latest.id && !kill.is_child && record.time >= start).then_some(*kill)
+    })
 }
 
 /// The loop that one of these replicas is in.

@@ -6,13 +6,11 @@ use scenarios::Cluster;
 use scenarios::advice::internal::data_notes;
 use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop, user_options};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{
-    ExtendedFact, Network, NetworkId, OomScope, Service, ServiceSpec, TaskId, TaskState, UpdateState,
-};
+use sim_core::model::{Network, NetworkId, OomKill, Service, ServiceSpec, TaskId, TaskState, UpdateState};
 use sim_core::record::Recording;
 use sim_core::{DataNote, Store};
 
-use super::exits::{DELAY_MAX, Fate, fates, has_ended_unhealthy, is_slow_loop, restart_loop};
+use super::exits::{DELAY_MAX, Fate, fates, has_ended_unhealthy, is_slow_loop, memory_kill, restart_loop};
 use super::progress::{
     Progress, RunningCounts, eligible_nodes, free_memory, last_end, running_tasks, time_to_converge,
 };
@@ -87,8 +85,8 @@ pub(crate) struct ServiceOutcome {
     pub(crate) ways: Vec<WayOutcome>,
     /// How the latest of its new tasks has ended by itself.
     pub(crate) task_end: Option<TaskEnd>,
-    /// The memory of a host, in bytes, if the kernel has killed one of its tasks because that was used up.
-    pub(crate) exhausted_memory: Option<i64>,
+    /// What has ended its latest failed task, if that was lack of memory.
+    pub(crate) memory_kill: Option<OomKill>,
     /// The loop that one of its replicas is in at the end.
     pub(crate) restart_loop: Option<RestartLoop>,
     /// True if its tasks serve most of the time nevertheless. One that waits for its restart then counts as running.
@@ -309,7 +307,7 @@ impl Deployed<'_> {
             eligible: allowed.len(),
             free_memory: eligible().filter(|_| is_stuck).map(|node| free_memory(node, store)).max(),
             task_end,
-            exhausted_memory: self.exhausted_memory(service),
+            memory_kill: memory_kill(service.id, store, self.recording, self.start),
             restart_loop,
             has_slow_loop,
             end,
@@ -357,16 +355,6 @@ impl Deployed<'_> {
             _ if has_converged => End::Converged,
             _ => End::Stuck(Obstacle::of(service, store, self.cluster)),
         }
-    }
-
-    fn exhausted_memory(&self, service: &Service) -> Option<i64> {
-        self.recording.extended_facts().iter().find_map(|record| {
-            let ExtendedFact::OutOfMemory { kill } = &record.fact else { return None };
-            let is_own = self.cluster.objects().task(kill.task)?.service == Some(service.id);
-            let counts =
-                is_own && kill.scope == OomScope::Host && !kill.is_child && record.time >= self.start;
-            i64::try_from(kill.available_bytes).ok().filter(|_| counts)
-        })
     }
 
     /// What becomes of the replicas of a service. The run may have ended before a loop shows, or just after one that is over.
