@@ -219,3 +219,27 @@ fn a_kill_for_memory_is_told_from_other_exits_with_its_code() {
     }
     assert!(!risk(&audit, "tasks-fail", "s_own")["cause"].to_string().contains("kernel"));
 }
+
+/// [`SHOP`] with further labels of routers.
+fn with_routers(labels: &[&str]) -> String {
+    let lines: Vec<String> =
+        labels.iter().map(|label| format!("        - traefik.http.routers.{label}\n")).collect();
+    SHOP.replacen("  db:", &(lines.concat() + "  db:"), 1)
+}
+
+#[test]
+fn failed_requests_confirm_only_the_finding_that_causes_them() {
+    let stack = with_routers(&["b.rule=Host(`b.example`)", "b.entrypoints=nope"])
+        .replace("image: shop/web:1.0", "image: shop/web:1.0\n    networks: [inner]")
+        .replace("image: postgres:16.3", "image: nginx\n    networks: [inner]")
+        .replace("command: [postgres, -c, ssl_passphrase=hunter2secret]", "")
+        .replace("5432/shop\"", "5433/shop\", OTHER_URL: 'postgres://db:5434'")
+        + "networks: { inner: {} }";
+    let audit = audited(&with_file("proof", "s.yml", &stack), &["s.yml", "--workers", "0"]);
+    assert_has(&risk(&audit, "proxy-network", "s_web")["cause"], "Requests to shop.example fail");
+    assert_has(&risk(&audit, "no-route", "s_web")["cause"], "Requests to b.example fail");
+    let calls = risk(&audit, "wrong-port", "s_web");
+    assert_has(&calls["cause"], "no request confirms it. Also: ");
+    assert_eq!(calls["cases"][0]["sites"], json!([]));
+    assert!(!calls["cause"].to_string().contains("too."), "{calls}");
+}

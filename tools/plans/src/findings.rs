@@ -6,6 +6,7 @@ pub(crate) mod causes;
 mod commands;
 pub(crate) mod data;
 mod deployed;
+mod failing;
 pub(crate) mod kinds;
 mod places;
 pub(crate) mod reach;
@@ -22,6 +23,7 @@ use stacks::{Location, Stack};
 use self::accept::Accepted;
 pub use self::advice::{Advice, Setting};
 pub(crate) use self::advice::{in_short, in_words};
+pub(crate) use self::failing::Failing;
 use self::kinds::KINDS;
 use crate::trial::{NodeReason, RequestLoss, Runs, ServiceOutcome, ServicePlan, full_name};
 
@@ -109,6 +111,8 @@ pub struct ReportedFinding {
     pub(crate) keys: Vec<String>,
     /// The key that distinguishes it from other findings of its kind and service, such as a port or the name of a volume.
     pub(crate) subject: String,
+    /// The requests through a proxy that it makes fail, if its rule knows them.
+    pub(crate) failing: Option<Failing>,
 }
 
 impl ReportedFinding {
@@ -143,6 +147,12 @@ impl ReportedFinding {
         if is_certain { self.at_level(Level::Problem) } else { self }
     }
 
+    /// Says which requests it makes fail.
+    pub(crate) fn fails(mut self, requests: Failing) -> Self {
+        self.failing = Some(requests);
+        self
+    }
+
     /// Sets its subject.
     pub(crate) fn about(mut self, subject: &str) -> Self {
         subject.clone_into(&mut self.subject);
@@ -164,6 +174,7 @@ impl From<Finding> for ReportedFinding {
             is_dormant: false,
             keys,
             subject: String::new(),
+            failing: None,
         }
     }
 }

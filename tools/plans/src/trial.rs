@@ -32,7 +32,7 @@ pub(crate) use self::progress::eligible_nodes;
 use self::progress::{Progress, node_memory};
 pub(crate) use self::refusal::{Refusal, deploy_stack};
 pub use self::requests::RequestLoss;
-pub(crate) use self::requests::{Cause, WayOutcome};
+pub(crate) use self::requests::{Cause, WayOutcome, failure_causes};
 pub(crate) use self::runs::{Runs, full_name};
 pub use self::services::{Action, ServicePlan};
 use self::settle::{Look, STABLE_PERIOD, settle};

@@ -8,7 +8,7 @@ use super::dead::{Death, Symptom};
 use super::model::{Model, Site};
 use super::{Risk, RiskCase, scenario, trial};
 use crate::findings::causes::UNHEALTHY;
-use crate::findings::{Finding, Level};
+use crate::findings::{Level, ReportedFinding};
 use crate::words::{Names, grouped, plain};
 
 pub(super) fn risks(model: &Model) -> Vec<Risk> {
@@ -24,8 +24,7 @@ pub(super) fn risks(model: &Model) -> Vec<Risk> {
 /// Sentences about what is left out because it does not work in the simulation, and may well in reality.
 pub(super) fn caveats(model: &Model) -> Vec<String> {
     let names = model.names();
-    let is_explained =
-        |site: &Site| model.unreachable.iter().any(|own| own.0.service.as_ref() == Some(&site.service));
+    let is_explained = |site: &Site| model.unreachable.iter().any(|own| site.confirms(&own.0));
     let silent: BTreeSet<String> =
         model.silent_sites.iter().filter(|site| !is_explained(site)).map(Site::name).collect();
     let is_judged = |name: &String| model.services.get(name).is_some_and(|service| service.is_judged);
@@ -99,10 +98,8 @@ fn dead(model: &Model, death: &Death, names: &[&String]) -> Risk {
 }
 
 /// Findings of one kind about routes, networks and ports. They come from rules, which requests may have confirmed.
-fn unreachable(model: &Model, findings: &[&(Finding, String)]) -> Risk {
-    let silent = |finding: &Finding| {
-        model.silent_sites.iter().find(|site| finding.service.as_ref() == Some(&site.service))
-    };
+fn unreachable(model: &Model, findings: &[&(ReportedFinding, String)]) -> Risk {
+    let silent = |finding: &ReportedFinding| model.silent_sites.iter().find(|site| site.confirms(finding));
     let (first, about) = findings.iter().find(|own| silent(&own.0).is_some()).unwrap_or(&findings[0]);
     let others = findings.iter().map(|own| &own.0).filter(|finding| !std::ptr::eq(*finding, first));
     let cases = std::iter::once(first).chain(others).map(|finding| {
@@ -119,9 +116,11 @@ fn unreachable(model: &Model, findings: &[&(Finding, String)]) -> Risk {
                 json!({ "at": format!("{}s", start + seconds), "traffic": site.source, "failed": { "min": 1 } }),
             ],
         ),
-        None => ("The settings show it; no request was sent.".to_owned(), Vec::new(), Vec::new()),
+        None => ("The settings show it; no request confirms it.".to_owned(), Vec::new(), Vec::new()),
     };
-    let others = model.names().any(cases[1..].iter().flat_map(|case| &case.service));
+    let (own, others): (Vec<_>, Vec<_>) = cases[1..].iter().partition(|case| case.service == first.service);
+    cause.extend(own.iter().map(|case| format!(" Also: {}", case.text)));
+    let others = model.names().any(others.iter().flat_map(|case| &case.service).collect::<BTreeSet<_>>());
     cause.extend(others.map(|others| format!(" There is a mistake of this kind in {others}, too.")));
     let texts = (format!("Broken already: {}", first.text), cause);
     let why_no_fix = format!("Not tried: {}", first.reasons.join(" "));

@@ -22,12 +22,12 @@ use super::trial;
 use crate::databases::Databases;
 use crate::error::PlanError;
 use crate::findings::kinds::{no_route, proxy_network};
-use crate::findings::{Finding, Level, ReportedFinding, reach};
+use crate::findings::{Level, ReportedFinding, reach};
 use crate::inputs::users::{Users, Way, label_proxy};
 use crate::inputs::{NODES_WITH_REQUESTS, data_nodes};
 use crate::specs::{existing, restart_policy, runs_once, starts_first};
 use crate::trial::exits::has_ended_unhealthy;
-use crate::trial::{Base, eligible_nodes, start_cluster};
+use crate::trial::{Base, Cause, eligible_nodes, start_cluster};
 use crate::words::Names;
 
 pub(super) struct Model {
@@ -59,7 +59,7 @@ pub(super) struct Model {
     /// The second of the run until which tasks that end by themselves were watched.
     pub(super) watched_until: u64,
     /// The problems with routes, networks and ports that the settings show, each also in a sentence with full names.
-    pub(super) unreachable: Vec<(Finding, String)>,
+    pub(super) unreachable: Vec<(ReportedFinding, String)>,
     /// The time that programs need to listen, and then proxies to find them, in whole seconds.
     pub(super) warm_up: SimDuration,
 }
@@ -122,9 +122,18 @@ pub(super) struct Site {
     pub(super) port: u16,
     pub(super) is_host_port: bool,
     pub(super) url: Option<RequestUrl>,
+    /// Why its requests fail although nothing has happened.
+    causes: Vec<Cause>,
 }
 
 impl Site {
+    /// True if its requests fail because of a finding.
+    pub(super) fn confirms(&self, finding: &ReportedFinding) -> bool {
+        let (Some(failing), Some(url)) = (&finding.failing, &self.url) else { return false };
+        finding.service.as_ref() == Some(&self.service)
+            && self.causes.iter().any(|cause| failing.includes(url, *cause))
+    }
+
     /// `shop.example` or `port 8080`. A path may be secret, and is left out.
     pub(super) fn name(&self) -> String {
         self.url.as_ref().map_or_else(|| format!("port {}", self.port), |url| url.host.clone())
@@ -237,8 +246,7 @@ impl Model {
         }
         // A warning only counts if requests confirm it.
         model.unreachable.retain(|(finding, _)| {
-            let is_own = |site: &Site| finding.service.as_ref() == Some(&site.service);
-            finding.level == Level::Problem || model.silent_sites.iter().any(is_own)
+            finding.level == Level::Problem || model.silent_sites.iter().any(|site| site.confirms(finding))
         });
         model.find_users(&whole);
         model.find_judged(&cluster, latest);
@@ -258,13 +266,13 @@ impl Model {
 
     /// Keeps the sites that answer: all routes, and one port of each service that no route goes through.
     fn keep_answering_sites(&mut self) {
-        let silent = trial::silent_sites(self);
+        let mut silent = trial::silent_sites(self);
         let mut entries = BTreeSet::new();
         let mut sites: Vec<(usize, Site)> = std::mem::take(&mut self.sites).into_iter().enumerate().collect();
         sites.sort_by_key(|(_, site)| site.url.is_none());
         for (index, site) in sites {
-            if silent.contains(&index) {
-                self.silent_sites.push(site);
+            if let Some(causes) = silent.remove(&index) {
+                self.silent_sites.push(Site { causes, ..site });
             } else if entries.insert(site.entry.clone()) || site.url.is_some() {
                 self.sites.push(site);
             }
@@ -363,20 +371,24 @@ impl Model {
     }
 }
 
-fn unreachable(services: &[&ServiceCreate], setup: &Setup, input: &Input) -> Vec<(Finding, String)> {
+fn unreachable(services: &[&ServiceCreate], setup: &Setup, input: &Input) -> Vec<(ReportedFinding, String)> {
     let is_of_known_proxy = |own: &ReportedFinding| {
         own.finding.code == proxy_network::KIND.code && own.level == Level::Warning && input.images.is_empty()
     };
     let [full, short] = ["", input.stack.as_deref().unwrap_or_default()].map(|stack| {
         let findings = reach::of_services(stack, services, !input.is_assumed, setup, &input.unknown);
-        let grave = findings.into_iter().filter(|own| {
+        findings.into_iter().filter(|own| {
             own.level == Level::Problem
                 || no_route::is_about_middleware(own, services)
                 || is_of_known_proxy(own)
-        });
-        grave.map(|own| own.finding)
+        })
     });
-    full.zip(short).map(|(full, short)| (Finding { service: full.service, ..short }, full.text)).collect()
+    full.zip(short)
+        .map(|(full, mut short)| {
+            short.service = full.finding.service;
+            (short, full.finding.text)
+        })
+        .collect()
 }
 
 fn creates(setup: &Setup) -> Vec<&ServiceCreate> {
@@ -400,6 +412,7 @@ fn sites(users: &Users) -> Vec<Site> {
             port: port.published,
             is_host_port: port.mode == PublishMode::Host,
             url,
+            causes: Vec::new(),
         };
         sites.extend(seen.insert((site.service.clone(), site.name())).then_some(site));
     }

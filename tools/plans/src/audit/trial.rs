@@ -1,5 +1,6 @@
 //! One event on a fork of the cluster, with users, until the cluster has settled.
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::advice::internal::data_notes;
@@ -7,6 +8,7 @@ use scenarios::cluster::{millis, secs};
 use scenarios::edit::yaml::inline;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{NodeRole, NodeState, ServiceId, TaskId, TaskState, TrafficId, UpdateState};
+use sim_core::record::Keep;
 use sim_core::traffic::Counts;
 use sim_core::{DataNote, Store};
 
@@ -15,7 +17,7 @@ use super::model::Model;
 use crate::specs::{has_check, restart_delay};
 use crate::trial::exits::DELAY_MAX;
 use crate::trial::settle::{Look, STABLE_PERIOD, has_work, settle};
-use crate::trial::{Base, through_nodes};
+use crate::trial::{Base, Cause, failure_causes, start_cluster, through_nodes};
 
 /// Requests per second to each site.
 pub(super) const RATE: u64 = 2;
@@ -131,13 +133,21 @@ pub(super) fn prepare(model: &Model, commands: &[String]) -> (Base, Outcome) {
     (Base::new(trial.cluster.fork()), trial.finish())
 }
 
-/// The indices of the sites that fail although nothing happens.
-pub(super) fn silent_sites(model: &Model) -> BTreeSet<usize> {
-    let mut trial = Trial::new(model, &model.base);
+/// The indices of the sites that fail although nothing happens. Each has its causes, if there are findings to compare them with.
+pub(super) fn silent_sites(model: &Model) -> BTreeMap<usize, Vec<Cause>> {
+    // Only facts have the causes, and the base keeps none.
+    let with_facts = (!model.unreachable.is_empty()).then(|| {
+        let mut cluster = start_cluster(Arc::clone(&model.setup), 0, Keep::Facts);
+        cluster.run_for(SimTime::from_secs(model.settled_at).since(cluster.now()));
+        Base::new(cluster)
+    });
+    let mut trial = Trial::new(model, with_facts.as_ref().unwrap_or(&model.base));
     trial.start_users(&Event::of(Kind::Nothing));
     trial.watch(probe_time(model));
+    let mut causes = with_facts.map(|_| failure_causes(&trial.cluster.recording())).unwrap_or_default();
     let fails = |visits: &Visits| visits.seconds.iter().any(|second| second.failed > 0);
-    trial.finish().visits.into_iter().filter(fails).map(|visits| visits.site).collect()
+    let silent = trial.finish().visits.into_iter().filter(fails);
+    silent.map(|visits| (visits.site, causes.remove(&visits.source).unwrap_or_default())).collect()
 }
 
 /// How long sites are probed. A proxy that draws the network of a task at each poll may answer for a while.

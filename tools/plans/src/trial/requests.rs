@@ -134,6 +134,11 @@ pub(super) fn add_to(
     }
 }
 
+/// Why the requests of each source have failed, the most frequent cause first.
+pub(crate) fn failure_causes(recording: &Recording) -> BTreeMap<TrafficId, Vec<Cause>> {
+    failures(recording).into_iter().map(|(source, failed)| (source, ranked(failed.iter()))).collect()
+}
+
 /// The failed requests of each source.
 fn failures(recording: &Recording) -> BTreeMap<TrafficId, Vec<Failed>> {
     let mut all: BTreeMap<TrafficId, Vec<Failed>> = BTreeMap::new();

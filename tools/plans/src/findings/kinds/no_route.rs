@@ -11,7 +11,7 @@ use sim_core::model::setup::ProxyKind;
 use sim_core::proxy::{DeclaredRoute, Notice, RouteKind};
 
 use crate::findings::reach::{self, Layout, Proxy, Routed, in_labels, listening};
-use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
+use crate::findings::{Failing, Kind, Level, ReportedFinding, Statement, Topic, claim};
 use crate::inputs::labels;
 use crate::words::list;
 
@@ -119,9 +119,8 @@ impl Case<'_> {
         };
         let text = format!("The labels for the route to {name} are on its containers, and {effect}.");
         let remedy = format!("Move them from services.{name}.labels to services.{name}.deploy.labels.");
-        Some(
-            self.layout.finding(&KIND, level, routed.service, &["labels"], (text, remedy)).about("container"),
-        )
+        let finding = self.layout.finding(&KIND, level, routed.service, &["labels"], (text, remedy));
+        Some(finding.about("container").fails(Failing::at_proxy(&[ProxyProblem::LabelsOnContainers])))
     }
 
     fn other_version(&self) -> Option<ReportedFinding> {
@@ -239,7 +238,12 @@ impl Case<'_> {
             }
             _ => text.into(),
         };
-        self.finding(level, problem.name(), &label, (text, remedy))
+        let routes = routed.routes_with(problem, about);
+        // The proxy does not know which requests a router that it cannot read was meant for.
+        let is_unread = problem == ProxyProblem::InvalidValue && !routes.is_empty();
+        let failing =
+            Failing::at_proxy(&[if is_unread { ProxyProblem::NoRoute } else { problem }]).on(routes);
+        Some(self.finding(level, problem.name(), &label, (text, remedy))?.fails(failing))
     }
 
     fn port_remedy(&self, service: &str) -> String {
@@ -323,7 +327,8 @@ impl Case<'_> {
             route.name, self.name
         );
         let remedy = "Write Host(`a`) || Host(`b`) for lists, HostRegexp(`.+`) for placeholders, and Header for Headers.";
-        self.finding(level, "syntax", &route.label, (text, remedy.to_owned()))
+        let failing = Failing::at_proxy(&[ProxyProblem::NoRoute]).on([route]);
+        Some(self.finding(level, "syntax", &route.label, (text, remedy.to_owned()))?.fails(failing))
     }
 
     /// A middleware that only another stack or a file can define, where that is in doubt.
@@ -368,7 +373,9 @@ impl Case<'_> {
                 route.name
             );
             let label = Section::Routers.key(&route.name, "middlewares");
-            self.finding(Level::Warning, used, &label, (text, remedy))
+            let routes = self.routes().iter().filter(|route| route.middlewares.contains(used));
+            let failing = Failing::at_proxy(&[ProxyProblem::MissingReference, ProxyProblem::MissingProvider]);
+            Some(self.finding(Level::Warning, used, &label, (text, remedy))?.fails(failing.on(routes)))
         })
     }
 

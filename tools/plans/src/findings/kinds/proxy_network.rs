@@ -6,7 +6,7 @@ use sim_core::model::{ProxyProblem, PublishMode};
 use sim_core::proxy::{INGRESS, RouteKind};
 
 use crate::findings::reach::{self, Layout, Proxy, Routed, is_private, listening, networks};
-use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
+use crate::findings::{Failing, Kind, Level, ReportedFinding, Statement, Topic, claim};
 use crate::inputs::assumed;
 use crate::words::list_with;
 
@@ -74,7 +74,17 @@ impl Case<'_> {
             Some((label, _)) if subject == "label" => vec!["deploy", "labels", label],
             _ => vec!["networks"],
         };
-        Some(self.layout.finding(&KIND, level, self.routed.service, &keys, texts).about(subject))
+        let failing = Failing::at_proxy(&[
+            ProxyProblem::OtherNetwork,
+            ProxyProblem::RandomNetwork,
+            ProxyProblem::UnknownNetwork,
+        ]);
+        Some(
+            self.layout
+                .finding(&KIND, level, self.routed.service, &keys, texts)
+                .about(subject)
+                .fails(failing),
+        )
     }
 
     fn listed(&self, names: &[&str], conjunction: &str) -> String {

@@ -7,7 +7,7 @@ use sim_core::model::setup::{ProxyKind, image_name};
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use crate::findings::reach::{self, Layout, Routed, full_name};
-use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
+use crate::findings::{Failing, Kind, Level, ReportedFinding, Statement, Topic, claim};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {
@@ -109,10 +109,12 @@ fn same_names(layout: &Layout<'_>) -> Vec<ReportedFinding> {
         let remedy = format!(
             "All stacks share the names in Traefik's labels: replace {name} by a name of its own in each service."
         );
+        let routes = rivals.iter().flat_map(|rival| rival.routes_with(problem, name));
         let label = Section::Routers.key(name, "rule");
         Some(
             about_all(layout, level, &rivals, &label, (text.into(), remedy))?
-                .about(&format!("{} {name}", problem.name())),
+                .about(&format!("{} {name}", problem.name()))
+                .fails(Failing::at_proxy(&[problem]).on(routes)),
         )
     };
     conflicts.into_iter().filter_map(finding).collect()

@@ -6,7 +6,7 @@ use sim_core::model::command::ServiceCreate;
 
 use crate::findings::reach::mentions::{self, Mention};
 use crate::findings::reach::{self, Layout, Routed, full_name, listening};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Failing, Kind, Level, ReportedFinding, Topic};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {
@@ -124,7 +124,9 @@ fn of_labels(routed: &Routed<'_>, old: Option<&Routed<'_>>, layout: &Layout<'_>)
             false => format!("{requests} get 502 unless it listens on {port}. Otherwise write {meant} in {label}."),
         };
         let keys = ["deploy", "labels", &declared.label];
-        Some(layout.finding(&KIND, level, service, &keys, (text, remedy)).about(&format!("label {port}")))
+        let routes = routed.declared.routes.iter().filter(|route| route.service.as_deref().and_then(reach::in_labels) == Some(&declared.name));
+let finding = layout.finding(&KIND, level, service, &keys, (text, remedy));
+Some(finding.about(&format!("label {port}")).fails(Failing::at_task().on(routes)))
     })
 }
 

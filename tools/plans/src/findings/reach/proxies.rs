@@ -5,7 +5,7 @@ use scenarios::known_images;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ProxyKind, ProxySetup, image_name};
 use sim_core::model::{ContainerSpec, ProxyProblem};
-use sim_core::proxy::{Declared, DeclaredPort, Notice, ProxySettings, Reviewer, RouteKind};
+use sim_core::proxy::{Declared, DeclaredPort, DeclaredRoute, Notice, ProxySettings, Reviewer, RouteKind};
 
 use super::{Layout, full_name, networks};
 use crate::inputs::labels;
@@ -57,6 +57,27 @@ impl Routed<'_> {
 
     pub(crate) fn notice(&self, problem: ProxyProblem) -> Option<&Notice> {
         self.notices.iter().find(|notice| notice.problem == problem)
+    }
+
+    /// The routes whose labels have the name that a notice gives. None if the problem is one of the whole service.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
+    pub(crate) fn routes_with(&self, problem: ProxyProblem, name: &str) -> Vec<&DeclaredRoute> {
+        // A notice has the whole list of entry points.
+        let first = name.split(',').next().unwrap_or(name).trim();
+        let is_named = |own: &String| {
+            [own.as_str(), in_labels(own).unwrap_or(own)].iter().any(|own| own.eq_ignore_ascii_case(first))
+        };
+        let has_name = |route: &&DeclaredRoute| match problem {
+            ProxyProblem::AmbiguousService | ProxyProblem::RouterConflict => is_named(&route.name),
+            ProxyProblem::InvalidValue => route.rule == name || route.priority.as_deref() == Some(name),
+            ProxyProblem::MissingReference
+            | ProxyProblem::MissingProvider
+            | ProxyProblem::DefinitionConflict => {
+                route.middlewares.iter().chain(&route.service).chain(&route.entry_points).any(is_named)
+            }
+            _ => false,
+        };
+        self.declared.routes.iter().filter(has_name).collect()
     }
 
     /// True if it has routes of this kind.

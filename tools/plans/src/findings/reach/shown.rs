@@ -52,6 +52,12 @@ impl CutOff<'_> {
         finding.service.as_ref() == Some(&self.owner)
             && match &self.way.source.way {
                 Way::Call(call) => finding.keys.last() == Some(&call.variable),
+                Way::Route(route)
+                    if self.way.asked == Asked::Always
+                        && let Some(failing) = &finding.failing =>
+                {
+                    failing.includes(&route.url, self.cause)
+                }
                 Way::Route(_) | Way::Port(_) => !is_about_setting,
             }
     }

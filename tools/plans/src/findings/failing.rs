@@ -1,0 +1,45 @@
+//! Which failed requests are proof of a finding.
+use sim_core::model::ProxyProblem;
+use sim_core::model::setup::RequestUrl;
+use sim_core::proxy::DeclaredRoute;
+
+use crate::trial::Cause;
+
+/// The requests to its service that a finding makes fail.
+#[derive(Clone, Debug)]
+pub(crate) struct Failing {
+    /// What the proxy says of them. Empty if it forwards them, and they fail at the task.
+    problems: Vec<ProxyProblem>,
+    /// None for all routes.
+    urls: Option<Vec<RequestUrl>>,
+}
+
+impl Failing {
+    pub(crate) fn at_proxy(problems: &[ProxyProblem]) -> Self {
+        Failing { problems: problems.to_vec(), urls: None }
+    }
+
+    pub(crate) fn at_task() -> Self {
+        Failing::at_proxy(&[])
+    }
+
+    /// Narrows them down to these routes, if there are any.
+    pub(crate) fn on<'a>(mut self, routes: impl IntoIterator<Item = &'a DeclaredRoute>) -> Self {
+        for route in routes {
+            self.urls.get_or_insert_default().extend_from_slice(&route.urls);
+        }
+        self
+    }
+
+    /// True if requests for a URL that have failed in this way are among them.
+    pub(crate) fn includes(&self, url: &RequestUrl, cause: Cause) -> bool {
+        let is_same =
+            |own: &RequestUrl| (own.host.is_empty() || own.host == url.host) && own.path == url.path;
+        self.urls.as_ref().is_none_or(|urls| urls.iter().any(is_same))
+            && match cause {
+                Cause::Proxy(problem) => self.problems.contains(&problem),
+                Cause::Other(_) => self.problems.is_empty(),
+                Cause::StillListed | Cause::NotListed => false,
+            }
+    }
+}
