@@ -243,3 +243,22 @@ fn failed_requests_confirm_only_the_finding_that_causes_them() {
     assert_eq!(calls["cases"][0]["sites"], json!([]));
     assert!(!calls["cause"].to_string().contains("too."), "{calls}");
 }
+
+#[test]
+fn another_broken_route_does_not_hide_an_undefined_middleware() {
+    let stack =
+        with_routers(&["auth.middlewares=login,zip", "b.rule=Host(`b.example`)", "b.entrypoints=nope"]);
+    let without_port = stack.replace("server.port=8000", "passhostheader=true");
+    for (name, stack, other) in [("entry", stack, "nope"), ("port", without_port, "no label names its port")]
+    {
+        let folder = with_file(&format!("middleware-{name}"), "s.yml", &stack);
+        for line in
+            [&["audit", "s.yml", "--workers", "0", "--details"][..], &["plan", "-c", "s.yml", "--details"]]
+        {
+            let text = run(&folder, line).stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+            for part in [other, "unless the middleware login exists", "unless the middleware zip exists"] {
+                assert!(text.contains(part), "no `{part}` in {text}");
+            }
+        }
+    }
+}

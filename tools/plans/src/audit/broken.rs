@@ -12,8 +12,8 @@ use crate::findings::{Level, ReportedFinding};
 use crate::words::{Names, grouped, plain};
 
 pub(super) fn risks(model: &Model) -> Vec<Risk> {
-    let mut by_code = grouped(model.unreachable.iter().map(|own| (own.0.code, own)));
-    by_code.sort_by_key(|(code, _)| *code);
+    let mut by_code = grouped(model.unreachable.iter().map(|own| ((own.0.code, own.0.level), own)));
+    by_code.sort_by_key(|(kind, _)| *kind);
     let mut by_death = grouped(model.dead.iter().map(|(name, death)| (death, name)));
     by_death.sort();
     let refused = model.input.refused.iter().map(|(stack, reason)| refused(model, stack, reason));
@@ -97,7 +97,7 @@ fn dead(model: &Model, death: &Death, names: &[&String]) -> Risk {
     risk(scenario, model, code, (text(model.names(), names), cause), cases)
 }
 
-/// Findings of one kind about routes, networks and ports. They come from rules, which requests may have confirmed.
+/// Findings of one kind and level about routes, networks and ports. They come from rules, which requests may have confirmed.
 fn unreachable(model: &Model, findings: &[&(ReportedFinding, String)]) -> Risk {
     let silent = |finding: &ReportedFinding| model.silent_sites.iter().find(|site| site.confirms(finding));
     let (first, about) = findings.iter().find(|own| silent(&own.0).is_some()).unwrap_or(&findings[0]);
@@ -125,8 +125,7 @@ fn unreachable(model: &Model, findings: &[&(ReportedFinding, String)]) -> Risk {
     let texts = (format!("Broken already: {}", first.text), cause);
     let why_no_fix = format!("Not tried: {}", first.reasons.join(" "));
     let scenario = scenario::as_it_is(model, first.code, &plain(about), timeline, &expectations);
-    let level = findings.iter().map(|own| own.0.level).fold(first.level, Ord::max);
-    Risk { level, why_no_fix, ..risk(scenario, model, first.code, texts, cases) }
+    Risk { level: first.level, why_no_fix, ..risk(scenario, model, first.code, texts, cases) }
 }
 
 fn case(service: &str, sites: Vec<String>, text: String) -> RiskCase {

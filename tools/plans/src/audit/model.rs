@@ -244,9 +244,11 @@ impl Model {
         if !is_large {
             model.keep_answering_sites();
         }
-        // A warning only counts if requests confirm it.
+        // A warning only counts if requests confirm it. An undefined middleware needs none if the proxy is known.
         model.unreachable.retain(|(finding, _)| {
-            finding.level == Level::Problem || model.silent_sites.iter().any(|site| site.confirms(finding))
+            finding.level == Level::Problem
+                || model.input.images.is_empty() && no_route::is_about_middleware(finding, &own)
+                || model.silent_sites.iter().any(|site| site.confirms(finding))
         });
         model.find_users(&whole);
         model.find_judged(&cluster, latest);

@@ -240,6 +240,12 @@ fn a_dump_shows_that_a_middleware_does_not_exist() {
     assert_eq!(codes(&case.plan(&old)), [""; 0]);
     let plan = case.plan(&edited(&old, ENABLE, &and("http.routers.web.middlewares=auth")));
     assert_eq!(found(&plan, "no-route").level, Problem);
+    assert_eq!(codes(&plan), ["no-route"]);
+    let new = edited(&old, ENABLE, &and("http.routers.web.middlewares=auth"));
+    let plan = case.plan(&edited(&new, "entrypoints=http", "entrypoints=nope"));
+    for name in ["\"auth\"", "\"nope\""] {
+        assert!(plan.findings.iter().any(|own| own.level == Problem && own.text.contains(name)), "{name}");
+    }
 }
 
 #[test]

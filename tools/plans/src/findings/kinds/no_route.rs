@@ -8,7 +8,7 @@ use sim_core::internal::traefik::{ENABLE, PORT, Section, Spelling, TraefikLabels
 use sim_core::model::ProxyProblem;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ProxyKind;
-use sim_core::proxy::{DeclaredRoute, Notice, RouteKind};
+use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use crate::findings::reach::{self, Layout, Proxy, Routed, in_labels, listening};
 use crate::findings::{Failing, Kind, Level, ReportedFinding, Statement, Topic, claim};
@@ -26,6 +26,9 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| reach::in_plan(evidence, check),
 };
 
+/// What the proxy says of a name that leads nowhere.
+const MISSING: [ProxyProblem; 2] = [ProxyProblem::MissingReference, ProxyProblem::MissingProvider];
+
 pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
     let middlewares = [before, after].map(|layout| {
         let all = layout.routed.iter().flat_map(|routed| &routed.declared.middlewares);
@@ -34,16 +37,19 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
     let judge = |routed| {
         let (old, proxy) = (before.counterpart(routed), after.proxy_of(routed));
         let case = Case { layout: after, routed, old, proxy, name: after.name(routed.service) };
-        (case.misspelt())
+        let first = (case.misspelt())
             .or_else(|| case.misplaced())
             .or_else(|| case.other_version())
-            .or_else(|| routed.notices.iter().find_map(|notice| case.noticed(notice)))
+            .or_else(|| routed.notices.iter().find_map(|notice| case.noticed(notice.problem, &notice.name)))
             .or_else(|| case.enable_lost())
-            .or_else(|| case.old_syntax())
-            .or_else(|| case.missing_middleware(&middlewares))
-            .or_else(|| case.missing_resolver())
+            .or_else(|| case.old_syntax());
+        let all = first.into_iter().chain(case.missing_middlewares(&middlewares));
+        let mut subjects = BTreeSet::new();
+        let all: Vec<ReportedFinding> =
+            all.filter(|finding| subjects.insert(finding.subject.clone())).collect();
+        if all.is_empty() { Vec::from_iter(case.missing_resolver()) } else { all }
     };
-    after.routed.iter().filter(|routed| routed.is_meant()).filter_map(judge).collect()
+    after.routed.iter().filter(|routed| routed.is_meant()).flat_map(judge).collect()
 }
 
 /// True if a finding is about a middleware that one of these services uses.
@@ -148,9 +154,8 @@ impl Case<'_> {
 
     /// What the proxy itself logs.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
-    fn noticed(&self, notice: &Notice) -> Option<ReportedFinding> {
+    fn noticed(&self, problem: ProxyProblem, about: &str) -> Option<ReportedFinding> {
         let Case { layout, routed, proxy, name, .. } = self;
-        let (problem, about) = (notice.problem, notice.name.as_str());
         let has_labels = routed.has(RouteKind::Http) || !routed.declared.middlewares.is_empty();
         let is_unknown =
             layout.is_unknown(about) || self.label(about).is_some_and(|value| layout.is_unknown(value));
@@ -243,7 +248,11 @@ impl Case<'_> {
         let is_unread = problem == ProxyProblem::InvalidValue && !routes.is_empty();
         let failing =
             Failing::at_proxy(&[if is_unread { ProxyProblem::NoRoute } else { problem }]).on(routes);
-        Some(self.finding(level, problem.name(), &label, (text, remedy))?.fails(failing))
+        let subject = match MISSING.contains(&problem) {
+            true => format!("{} {}", problem.name(), about.to_ascii_lowercase()),
+            false => problem.name().to_owned(),
+        };
+        Some(self.finding(level, &subject, &label, (text, remedy))?.fails(failing))
     }
 
     fn port_remedy(&self, service: &str) -> String {
@@ -331,8 +340,8 @@ impl Case<'_> {
         Some(self.finding(level, "syntax", &route.label, (text, remedy.to_owned()))?.fails(failing))
     }
 
-    /// A middleware that only another stack or a file can define, where that is in doubt.
-    fn missing_middleware(&self, [defined_before, defined]: &[BTreeSet<&str>; 2]) -> Option<ReportedFinding> {
+    /// The middlewares that do not exist, and those that only another stack or a file can define, where that is in doubt.
+    fn missing_middlewares(&self, [defined_before, defined]: &[BTreeSet<&str>; 2]) -> Vec<ReportedFinding> {
         let Case { layout, routed, proxy, name, .. } = self;
         let old_routes = || self.old.iter().flat_map(|old| &old.declared.routes);
         let uses =
@@ -340,9 +349,20 @@ impl Case<'_> {
         let is_used = |own: &&str| uses.clone().any(|(_, used)| in_labels(used) == Some(own));
         let own = routed.declared.middlewares.iter().map(|(own, _)| own.as_str());
         let unused: Vec<&str> = own.filter(|own| !is_used(own)).collect();
-        uses.clone().filter(|(_, used)| !layout.is_unknown(used)).find_map(|(route, used)| {
+        uses.clone().filter(|(_, used)| !layout.is_unknown(used)).filter_map(|(route, used)| {
             let plain = in_labels(used);
             let is_defined = plain.is_some_and(|plain| defined.contains(plain));
+            let mut notices = routed.notices.iter().map(|notice| (notice.problem, notice.name.as_str()));
+            let notice = notices.find(|(problem, about)| {
+                let meant = if *problem == ProxyProblem::MissingReference { plain } else { Some(used.as_str()) };
+                MISSING.contains(problem) && meant.is_some_and(|meant| meant.eq_ignore_ascii_case(about))
+            });
+            // The proxy notices only the first flaw of a router.
+            let is_absent = layout.is_whole && route.kind == RouteKind::Http && !is_defined && !used.contains('@');
+            let notice = notice.or(is_absent.then_some((ProxyProblem::MissingReference, used.as_str())));
+            if let Some(finding) = notice.and_then(|(problem, about)| self.noticed(problem, about)) {
+                return Some(finding);
+            }
             let is_new = old_routes().any(|old| old.name == route.name)
                 && old_routes().all(|old| !old.middlewares.contains(used));
             let remedy = match plain {
@@ -374,9 +394,10 @@ impl Case<'_> {
             );
             let label = Section::Routers.key(&route.name, "middlewares");
             let routes = self.routes().iter().filter(|route| route.middlewares.contains(used));
-            let failing = Failing::at_proxy(&[ProxyProblem::MissingReference, ProxyProblem::MissingProvider]);
+            let failing = Failing::at_proxy(&MISSING);
             Some(self.finding(Level::Warning, used, &label, (text, remedy))?.fails(failing.on(routes)))
         })
+        .collect()
     }
 
     fn missing_resolver(&self) -> Option<ReportedFinding> {
