@@ -296,7 +296,9 @@ impl TrafficEngine {
         };
         let known = source.client(client).addresses.take().filter(valid);
         let mut known = match known {
-            Some(known) => known,
+            Some(known) if keeps => known,
+            // It stands for a new look-up. Whether it can depends on where the run pauses, so the state must not show that.
+            Some(known) => Addresses { asked: now, ..known },
             None => {
                 let (network, list) = cluster.addresses(host, task, &source.plan.address)?;
                 let endpoint = |address| (address, cluster.endpoint(host, network, address));
