@@ -37,7 +37,7 @@ fn answers(name: &str, image: &str, policy: &str) -> String {
 fn a_loop() {
     expect![[r#"
         run: 2.678 s    shop_web.1 has failed (exit 1) (16 times, about every 7 s, the last at 113.754 s)
-        why: shop_web.1 is in a crash loop: 16 of its tasks have failed since 2.678 s (exit 1), and the restart policy replaces each after 5s, without a limit of attempts
+        why: the replica of shop_web runs; shop_web.1 is in a crash loop: 16 of its tasks have failed since 2.678 s (exit 1), and the restart policy replaces each after 5s, without a limit of attempts
         plan: PROBLEM  The new tasks of web are in a crash loop: they exit again and again. [shop.yml:1]
         audit: 1 PROBLEM  Broken already: web has no task.
     "#]].assert_eq(&answers("loop", "exit: { code: 1, after: 2s }", ""));
@@ -47,7 +47,7 @@ fn a_loop() {
 fn a_single_failure() {
     expect![[r#"
         run: -
-        why: shop_web.1 failed at 2.678 s and is not replaced: its restart condition is `none`
+        why: no replica of shop_web serves, because the program of shop_web exits, introduced by `stack deploy shop` at 0 s; shop_web.1 failed at 2.678 s and is not replaced: its restart condition is `none`
         plan: PROBLEM  The new tasks of web fail, and in the end the restart policy does not replace them.
         audit: -
     "#]]
@@ -80,7 +80,7 @@ fn a_loop_that_ends_when_the_database_is_there() {
 fn a_loop_that_the_restart_policy_ends() {
     expect![[r#"
         run: 2.678 s    shop_web.1 has failed (exit 1) (5 times, about every 7 s, the last at 32.299 s)
-        why: shop_web.1#5 failed at 32.299 s and is not replaced: its restart policy allows 4 attempts, and 4 were used
+        why: no replica of shop_web serves, because the program of shop_web exits, introduced by `stack deploy shop` at 0 s; shop_web.1#5 failed at 32.299 s and is not replaced: its restart policy allows 4 attempts, and 4 were used
         plan: PROBLEM  The new tasks of web fail, and in the end the restart policy does not replace them.
         audit: 1 PROBLEM  Broken already: web has no task.
     "#]].assert_eq(&answers("given-up", "exit: { code: 1, after: 2s }", "max_attempts: 4"));
@@ -178,8 +178,12 @@ fn leaks_that_fill_a_host_and_a_loop_with_a_long_delay() {
         ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ")
     };
     for said in [plan("", "memory: { grows: 4G/m }"), plan("replicas: 3", "memory: { grows: 700M/m }")] {
-        assert!(said.contains("in a crash loop") && said.contains("has used up its 8"), "{said}");
+        assert!(said.contains("in a crash loop") && said.contains("runs out of its 8"), "{said}");
     }
+    let said = plan("resources: { limits: { memory: 100M } }", "memory: { grows: 20M/s, in_child: true }");
+    assert!(said.contains("The kernel kills a child process of web"), "{said}");
+    let said = plan("resources: { limits: { memory: 100M } }", "memory: { grows: 5M/m }");
+    assert!(said.contains("The kernel kills each task of web after"), "{said}");
     let said = plan("restart_policy: { delay: 2m }", "exit: { code: 1, after: 2s }");
     assert!(said.contains("Its successors fail too, in a crash loop."), "{said}");
 }

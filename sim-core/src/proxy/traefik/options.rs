@@ -67,6 +67,16 @@ struct EntryPoint {
     middlewares: String,
 }
 
+/// The name of an entry point as its flags write it. Routers must use the same case; variables give lower case.
+fn as_spelt(name: String, container: &ContainerSpec) -> String {
+    const FLAG: &str = "--entrypoints.";
+    let spelt = container.command.iter().chain(&container.args).find_map(|word| {
+        let start = word.to_ascii_lowercase().find(&format!("{FLAG}{name}."))? + FLAG.len();
+        Some(word[start..start + name.len()].to_owned())
+    });
+    spelt.unwrap_or(name)
+}
+
 impl Options {
     pub(super) fn new(setup: &ProxySetup, container: &ContainerSpec) -> Self {
         let flags = values::flags(container);
@@ -81,7 +91,12 @@ impl Options {
         if matches!(source, Source::File(_)) {
             settings.clear();
         }
-        let (provider, prefix) = provider(&settings);
+        let (provider, prefix) = match provider(&settings) {
+            (Provider::Swarm | Provider::SwarmMode, prefix) if major == Some(1) => {
+                (Provider::Unusable(ProxyProblem::NotSimulated), prefix)
+            }
+            named => named,
+        };
         let may_have_file = source != Source::Settings;
         let mut options = Options {
             provider,
@@ -119,9 +134,9 @@ impl Options {
         if settings.iter().any(|(name, value)| name.strip_prefix(prefix) == Some("watch") && is_off(value)) {
             options.interval = None;
         }
-        if may_have_file {
-            options.entry_points = SortedMap::new();
-        }
+        let defined = std::mem::take(&mut options.entry_points).into_iter().filter(|_| !may_have_file);
+        options.entry_points =
+            defined.map(|(name, entry_point)| (as_spelt(name, container), entry_point)).collect();
         if let Some((problem, flag)) = options.rejection.clone() {
             (options.provider, options.asks) = (Provider::Unusable(problem), Informant::Resolver);
             options.notices = vec![(problem, flag)];
@@ -253,7 +268,7 @@ impl Options {
         let has_defaults = self.entry_points.values().any(|entry_point| entry_point.is_default);
         let is_meant = |(name, entry_point): &(&String, &EntryPoint)| match list {
             "" => entry_point.is_default || !has_defaults,
-            _ => values::items(list).any(|item| item.eq_ignore_ascii_case(name)),
+            _ => values::items(list).any(|item| item == *name),
         };
         let ports = self.entry_points.iter().filter(is_meant).filter_map(|(_, entry_point)| entry_point.port);
         self.ports().map(|_| ports.collect())

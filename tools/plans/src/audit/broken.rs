@@ -7,8 +7,10 @@ use serde_json::json;
 use super::dead::{Death, Symptom};
 use super::model::{Model, Site};
 use super::{Risk, RiskCase, scenario, trial};
-use crate::findings::causes::UNHEALTHY;
+use crate::findings::causes::{UNHEALTHY, of_unseen_kill};
 use crate::findings::{Level, ReportedFinding};
+use crate::specs::existing;
+use crate::trial::exits::unseen_kill;
 use crate::words::{Names, grouped, plain};
 
 pub(super) fn risks(model: &Model) -> Vec<Risk> {
@@ -39,7 +41,13 @@ pub(super) fn caveats(model: &Model) -> Vec<String> {
     let unasked: BTreeSet<String> =
         unasked.map(|(service, routes)| format!("{} of {}", routes[0], names.of(service))).collect();
     let cluster = if model.is_assumed { "on the assumed cluster" } else { "in the simulation" };
+    let unseen_kills =
+        existing(&model.setup).map(|create| &create.spec).filter(|spec| is_judged(&spec.annotations.name));
+    let unseen_kills = unseen_kills.filter_map(|spec| {
+        Some(of_unseen_kill(&names.of(&spec.annotations.name), unseen_kill(&model.setup, spec)?))
+    });
     let sentences = [
+        unseen_kills.reduce(|all, next| format!("{all} {next}")),
         names.any(&placed).map(|list| {
             format!("The dump has no running task of {list}, so the nodes for that are assumed.")
         }),

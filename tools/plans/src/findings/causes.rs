@@ -194,6 +194,16 @@ pub(crate) fn of_kill(kill: OomKill, is_assumed: bool) -> String {
     }
 }
 
+/// The sentence for an [`unseen_kill`](crate::trial::exits::unseen_kill).
+pub(crate) fn of_unseen_kill(name: &str, (bytes, age, is_child): (i64, SimDuration, bool)) -> String {
+    let (victim, rest) =
+        if is_child { ("a child process", "; the task stays Running") } else { ("each task", "") };
+    format!(
+        "The kernel kills {victim} of {name} after {age}, when it has used {} of memory{rest}.",
+        memory(bytes)
+    )
+}
+
 /// Quotes the error of a task.
 pub(super) fn docker_says(error: &str) -> String {
     format!("Docker says: {}.", plain(error.trim_end_matches('.')))

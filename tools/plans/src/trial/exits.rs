@@ -77,15 +77,29 @@ pub(crate) fn restart_loop(fates: &[Fate]) -> Option<RestartLoop> {
 pub(crate) fn lifetime(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {
     let image = &spec.task.container.image;
     let profile = setup.images.profile(image, HostId(0));
-    let room = host_memories(setup).max().into_iter().chain(memory_limit(spec)).min();
-    let killed =
-        room.and_then(|bytes| setup.extensions().memory_of(image).time_to_exceed(bytes.unsigned_abs()));
+    let killed = room(setup, spec)
+        .and_then(|bytes| setup.extensions().memory_of(image).time_to_exceed(bytes.unsigned_abs()));
     let unhealthy = profile.health.unhealthy_after.zip(time_to_fail_check(setup, spec));
     let gradual = killed.into_iter().chain(unhealthy.map(|(after, checks)| after + checks));
     // A command such as `sleep 1d` only keeps a container alive.
     let of_command = || setup.images.natural_end(&spec.task.container).filter(|exit| exit.after <= WAIT_MAX);
     let exit = profile.exit.or_else(of_command).map(|exit| exit.after + REPORT_TIME);
     gradual.filter(|time| *time <= WAIT_MAX).chain(exit).min()
+}
+
+/// The kill for memory that the image of a service foretells, if no trial sees a task end by it: it comes too late, or only
+/// hits a child process. Gives the bytes in use, the age of the task, and true for a child.
+pub(crate) fn unseen_kill(setup: &Setup, spec: &ServiceSpec) -> Option<(i64, SimDuration, bool)> {
+    let (memory, bytes) = (setup.extensions().memory_of(&spec.task.container.image), room(setup, spec)?);
+    let age = memory
+        .time_to_exceed(bytes.unsigned_abs())
+        .filter(|age| lifetime(setup, spec).is_none_or(|end| *age <= end))?;
+    (memory.in_child || age > WAIT_MAX).then_some((bytes, age, memory.in_child))
+}
+
+/// The most bytes that a task can use.
+fn room(setup: &Setup, spec: &ServiceSpec) -> Option<i64> {
+    host_memories(setup).max().into_iter().chain(memory_limit(spec)).min()
 }
 
 /// How long to watch programs that would last alone, and that grow so much that they may fill a host together.

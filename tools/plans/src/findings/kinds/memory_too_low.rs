@@ -1,9 +1,10 @@
 //! A memory limit is below what the program takes.
-use crate::findings::commands;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::versions::shown;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{causes, commands};
 use crate::specs::memory_limit;
+use crate::trial::exits::unseen_kill;
 use crate::words::memory;
 
 pub(crate) const KIND: Kind = Kind {
@@ -11,7 +12,7 @@ pub(crate) const KIND: Kind = Kind {
     level: Level::Warning,
     topic: Topic::Settings,
     meaning: &[
-        "a memory limit leaves no room beside the Java heap, is below the assumed need of a known image, or is cut to half or less",
+        "a memory limit leaves no room beside the Java heap, is below the assumed need of a known image or what `--images` says that the program uses, or is cut to half or less",
     ],
     find: |evidence| deployed::each(evidence, find),
 };
@@ -19,8 +20,14 @@ pub(crate) const KIND: Kind = Kind {
 const SETTING: &str = "deploy.resources.limits.memory";
 
 fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    let limit = memory_limit(service.after).filter(|_| !service.is_unknown_setting(SETTING))?;
-    let finding = below_need(service, limit).or_else(|| cut(service, limit))?;
+    if service.is_unknown_setting(SETTING) {
+        return None;
+    }
+    let finding = match unseen_kill(&service.prepared.setup, service.after) {
+        Some(kill) => service.finding(&KIND, causes::of_unseen_kill(service.name, kill), &[]).about("use"),
+        None => memory_limit(service.after)
+            .and_then(|limit| below_need(service, limit).or_else(|| cut(service, limit)))?,
+    };
     Some(finding.at_keys(&["deploy", "resources", "limits", "memory"]))
 }
 

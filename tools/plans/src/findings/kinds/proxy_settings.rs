@@ -55,7 +55,8 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
             .or_else(|| case.without_socket())
             .or_else(|| case.refused_by_socket_proxy())
             .or_else(|| case.on_worker())
-            .or_else(|| case.takes_away())?;
+            .or_else(|| case.takes_away())
+            .or_else(|| case.old_flag_with_latest())?;
         Some(after.finding(&KIND, level, service, &[key], texts).about(subject))
     };
     after.proxies.iter().filter_map(judge).collect()
@@ -128,6 +129,27 @@ impl Case<'_> {
             _ => return None,
         };
         Some((level, problem.name(), key, (text, remedy)))
+    }
+
+    /// Runs take such a Traefik for version 2, which the nodes may still have under that tag.
+    fn old_flag_with_latest(&self) -> Option<Flaw> {
+        let is_latest = matches!(
+            self.service
+                .spec
+                .task
+                .container
+                .image
+                .trim_start_matches("docker.io/")
+                .trim_start_matches("library/"),
+            "traefik" | "traefik:latest"
+        );
+        let text = format!(
+            "{} has the flag swarmMode of Traefik 2, which is assumed. A new pull of traefik:latest gives a later version, which exits with that flag.",
+            self.name
+        );
+        let remedy = "Pin the image to traefik:v2.11, or write --providers.swarm.".to_owned();
+        (is_latest && self.proxy.settings.reads_swarm_labels == Some(false))
+            .then(|| (Level::Warning, "latest", "image", (text.into(), remedy)))
     }
 
     fn misspelt_flag(&self) -> Option<Flaw> {
