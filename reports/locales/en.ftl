@@ -980,7 +980,12 @@ loss-command = `{ $command }` at { $at }
 loss-fault = the { $fault } at { $at }
 loss-because-of = because of { $entry }
 loss-after = after { $entry }
-loss-since = { $because }, since { $entry }
+loss-since = { $is_unproven ->
+    [0] { $because }, introduced by { $entry }
+   *[other] { $because }, after { $entry }
+  }
+loss-without-other = without { $other }, which comes before it: { $result }
+loss-setup = because of how the services are set up (faults and later changes only alter the symptom)
 loss-exits = because the program of { $service } exits
 loss-program-hangs = because the program of { $service } hangs
 loss-unhealthy = because { $service } fails its health check
@@ -1011,6 +1016,7 @@ harm-outage = { $count ->
    *[other] { $service } was down { $count } times between { $first } and { $last }, { $because }
   }
 harm-data = { $service } has not had all its data since { $since }, { $because }
+harm-damage = the data of { $service } was damaged at { $since }, { $because }
 loss-together = { $only ->
     [0] { $figures }; most of that also depends on { $other }
    *[other] { $figures }; it is only harmful together with { $other }
@@ -1088,7 +1094,7 @@ report-done = done
 report-passed = passed
 report-failed = FAILED
 report-not-before-end = not before the end
-report-other-outage = longest outage not caused by a fault, { $service }
+report-other-outage = longest outage not begun by any fault, { $service }
 report-drain = drain of { $node }
 report-fault-at = { $fault } at { $at }
 column-sent = sent
@@ -1230,6 +1236,10 @@ data-back-on-older = { $rest ->
 data-other-copy = { $rest ->
     [0] { $task } now uses { $copy }; what it wrote before no longer exists
    *[other] { $task } now uses { $copy }; what it wrote before is in { $rest }
+  }
+data-last-copy = { $rest ->
+    [0] { $task } last wrote to { $copy }; the rest of its data no longer exists
+   *[other] { $task } last wrote to { $copy }; the rest of its data is in { $rest }
   }
 data-anonymous-volume = the anonymous volume { $id }
 data-container = the container { $id }
@@ -1523,16 +1533,75 @@ why-only-routine = its spec has not changed since it was created
 why-forgotten = { $forgotten } Counts, causes and numbers such as #2 leave them out; only ids stay the same.
 why-in-short = In short
 why-requests-fail = { $because ->
-    [0] requests from "{ $source }" are failing: { $failure } ({ $count } since { $since })
-   *[other] requests from "{ $source }" are failing { $because } ({ $count } since { $since }): { $failure }
+    [0] { $requests }: { $failure }
+   *[other] { $requests } { $because }; at { $at }: { $failure }
+  }
+why-failing = { $until ->
+    [0] requests from "{ $source }" are failing ({ $count } since { $since })
+   *[other] requests from "{ $source }" were failing when it last sent any ({ $count } from { $since } to { $until })
+  }
+why-lists-ended = { $count ->
+    [one] { $proxy } still routes to { $names }, which has ended
+   *[other] { $proxy } still routes to { $names }, which have ended
+  }
+why-requests-wait = { $count ->
+    [one] { $count } request from "{ $source }" has been waiting for an answer since { $since }
+   *[other] { $count } requests from "{ $source }" are still waiting for an answer, the first since { $since }
   }
 why-in-force = not yet repaired: the { $fault } at { $at }
+why-effect-disk = no container can be created there
 why-dead-but-listed = { $count ->
     [one] { $names } is listed as running, but its container is gone, { $because }
    *[other] { $names } are listed as running, but their containers are gone, { $because }
   }
 why-old-image = { $service } runs an older image than its tag, which was pushed again at { $at }
 why-is-well = nothing is wrong with { $name } now: { $state }
+why-state-down = no replica of { $name } serves
+why-state-partial = { $count ->
+    [one] only { $count } of the { $wanted } replicas of { $name } serves
+   *[other] only { $count } of the { $wanted } replicas of { $name } serve
+  }
+why-state-complete = { $count ->
+    [one] the replica of { $name } runs
+   *[other] the { $count } replicas of { $name } run
+  }
+why-state-updating = its update has not finished
+why-state-rolling-back = its rollback has not finished
+why-state-paused = its update is paused until you update again or roll back
+why-state-sickening = the health checks of { $name } fail from { $at } on, so it will be stopped as unhealthy
+why-state-listing = { $sentence }; `docker service ls` also counts old tasks, and shows { $shown }/{ $desired }
+why-state-unmanaged = the container of { $name } runs on without a task since `docker restart`, and gets no requests
+why-state-no-fault = { $clause } and has no fault of its own
+why-state-answered = { $late ->
+    [0] its latest requests were answered
+   *[other] its latest requests were answered, { $late } of them late
+  }
+why-state-starting = the program of { $name } is starting, and will listen from { $at }
+why-state-removed = { $at ->
+    [0] { $name } has been removed
+   *[other] { $name } was removed at { $at }
+  }
+why-state-job = { $total ->
+    [0] the job { $name } has { $completed } completed and { $running } running
+   *[other] the job { $name } has not finished: { $completed } of { $total } completed, { $running } running
+  }
+why-state-job-done = the job { $name } has finished: { $completed } of { $total } completed
+why-state-no-session = its engine runs, but is not connected to the leader
+why-state-rolled-back = { $state }, after a rollback of its last update
+why-state-rollback-paused = its rollback is paused
+why-state-task = { $serves ->
+    [0] { $name } does not serve
+   *[other] { $name } runs
+  }
+why-state-node = { $is_stale ->
+    [0] { $name } is { $state }
+   *[other] { $name } is still listed as { $state }
+  }
+why-state-unavailable = { $clause }; it is { $availability }, so it gets no new tasks
+why-state-rejoined = its host has joined again as { $latest }
+why-state-left = it left the swarm at { $at }
+why-state-lost-disk = it lost its disk at { $at }, and has to join the swarm again
+why-state-new-address = it has not reached the leader since it got a new address at { $at }
 why-has-recovered = { $name } works now: { $state }
 why-service-is-well = { $count ->
     [one] its replica serves
@@ -3289,6 +3358,7 @@ shell-unlock = The right key is assumed to be typed. To give one: `echo KEY | do
 shell-secret-file = This file has the content of the secret { $secret }. The lab never prints one.
 shell-curl-tls = TLS is not simulated: a real program answers this only if it has a certificate.
 shell-curl-assumed-port = It is assumed that { $image } listens on port { $port }. Unless it is configured so, a real one listens on { $usual }, and this request is refused.
+shell-curl-plain-proxy = Here { $image } is a plain server: its flags and the labels of services are ignored. In a scenario, `like: { $image }` under `images` makes it a proxy.
 shell-host-added = There was no host { $host }, so it was created.
 shell-host-created = { $host } has the address { $address }, and is in no swarm. `ssh { $host }` goes there.
 shell-host-exists = { $host } exists already, and stays as it is.

@@ -512,7 +512,12 @@ loss-command = `{ $command }` 명령({ $at })
 loss-fault = { $fault }({ $at })
 loss-because-of = 원인: { $entry }
 loss-after = { $entry } 이후
-loss-since = { $because }, { $entry }부터
+loss-since = { $is_unproven ->
+    [0] { $because }, { $entry }에서 비롯됨
+   *[other] { $because }, { $entry } 이후
+  }
+loss-without-other = 그 전의 항목({ $other })이 없으면: { $result }
+loss-setup = 원인: 서비스의 처음 설정(장애와 이후 변경은 증상만 바꿈)
 loss-exits = 원인: { $service } 서비스의 프로그램이 종료됨
 loss-program-hangs = 원인: { $service } 서비스의 프로그램이 응답하지 않음
 loss-unhealthy = 원인: { $service } 서비스가 헬스 체크에 실패함
@@ -543,6 +548,7 @@ harm-outage = { $count ->
    *[other] { $service } 서비스가 { $first }부터 { $last }까지 { $count }번 중단됨. { $because }
   }
 harm-data = { $service } 서비스의 데이터가 { $since }부터 온전하지 않음. { $because }
+harm-damage = { $service } 서비스의 데이터가 { $since }에 손상됨. { $because }
 loss-together = { $only ->
     [0] { $figures }. 피해의 대부분에 함께 필요한 것: { $other }
    *[other] { $figures }. 함께 일어나야만 해가 되는 것: { $other }
@@ -743,6 +749,10 @@ data-back-on-older = { $rest ->
 data-other-copy = { $rest ->
     [0] { $task } 태스크가 이제 다른 곳({ $copy })을 사용함. 전에 쓴 데이터는 사라짐
    *[other] { $task } 태스크가 이제 다른 곳({ $copy })을 사용함. 전에 쓴 데이터는 { $rest }에 있음
+  }
+data-last-copy = { $rest ->
+    [0] { $task } 태스크가 마지막으로 쓴 곳: { $copy }. 나머지 데이터는 사라짐
+   *[other] { $task } 태스크가 마지막으로 쓴 곳: { $copy }. 나머지 데이터는 { $rest }에 있음
   }
 data-anonymous-volume = { $id } 익명 볼륨
 data-container = { $id } 컨테이너
@@ -1027,13 +1037,60 @@ why-only-routine = 생성된 뒤로 스펙이 바뀌지 않음
 why-forgotten = { $forgotten } 개수와 원인, #2 같은 번호에서도 빠지며 ID만 그대로입니다.
 why-in-short = 요약
 why-requests-fail = { $because ->
-    [0] "{ $source }"의 요청이 실패하고 있음({ $since }부터 { $count }건). 증상: { $failure }
-   *[other] "{ $source }"의 요청이 실패하고 있음. { $because }({ $since }부터 { $count }건). 증상: { $failure }
+    [0] { $requests }. 증상: { $failure }
+   *[other] { $requests }. { $because }. { $at }의 증상: { $failure }
   }
+why-failing = { $until ->
+    [0] "{ $source }"의 요청이 실패하고 있음({ $since }부터 { $count }건)
+   *[other] "{ $source }"의 마지막 요청들이 실패함({ $since }부터 { $until }까지 { $count }건)
+  }
+why-lists-ended = { $proxy } 프록시가 이미 끝난 { $names } 태스크로 계속 요청을 보냄
+why-requests-wait = "{ $source }"의 요청 { $count }건이 { $since }부터 응답을 기다리고 있음
 why-in-force = 아직 복구되지 않음: { $fault }({ $at })
+why-effect-disk = 그곳에서는 컨테이너를 만들 수 없음
 why-dead-but-listed = { $names } 태스크는 실행 중으로 표시되지만 컨테이너가 없음, { $because }
 why-old-image = { $service } 서비스가 태그보다 오래된 이미지를 실행 중임: { $at }에 태그가 다시 푸시됨
 why-is-well = 지금 { $name }에는 문제가 없음: { $state }
+why-state-down = { $name } 서비스에 응답하는 레플리카가 없음
+why-state-partial = { $name } 서비스의 레플리카 { $wanted }개 중 { $count }개만 응답함
+why-state-complete = { $name } 서비스의 레플리카 { $count }개가 모두 실행 중임
+why-state-updating = 업데이트가 끝나지 않음
+why-state-rolling-back = 롤백이 끝나지 않음
+why-state-paused = 다시 업데이트하거나 롤백할 때까지 업데이트가 일시 중지됨
+why-state-sickening = { $at }부터 { $name } 태스크의 헬스 체크가 실패하므로 곧 중지됨
+why-state-listing = { $sentence }. `docker service ls`는 예전 태스크도 세므로 { $shown }/{ $desired } 값을 표시함
+why-state-unmanaged = { $name } 태스크의 컨테이너가 `docker restart` 뒤로 태스크 없이 실행 중이며 요청을 받지 않음
+why-state-no-fault = { $clause }. 노드 자체의 장애는 없음
+why-state-answered = { $late ->
+    [0] 최근 요청이 모두 응답을 받음
+   *[other] 최근 요청이 모두 응답을 받았고 그중 { $late }건은 늦음
+  }
+why-state-starting = { $name } 태스크의 프로그램이 시작 중이며 { $at }부터 연결을 받음
+why-state-removed = { $at ->
+    [0] { $name }: 삭제됨
+   *[other] { $name }: { $at }에 삭제됨
+  }
+why-state-job = { $total ->
+    [0] { $name } 작업: { $completed }개 완료, { $running }개 실행 중
+   *[other] { $name } 작업이 끝나지 않음: { $total }개 중 { $completed }개 완료, { $running }개 실행 중
+  }
+why-state-job-done = { $name } 작업이 끝남: { $total }개 중 { $completed }개 완료
+why-state-no-session = 엔진은 실행 중이지만 리더에 연결되어 있지 않음
+why-state-rolled-back = 마지막 업데이트를 롤백한 뒤 { $state }
+why-state-rollback-paused = 롤백이 일시 중지됨
+why-state-task = { $serves ->
+    [0] { $name } 태스크가 응답하지 않음
+   *[other] { $name } 태스크가 실행 중임
+  }
+why-state-node = { $is_stale ->
+    [0] { $name } 노드가 { $state } 상태임
+   *[other] { $name } 노드가 아직 { $state } 상태로 표시됨
+  }
+why-state-unavailable = { $clause }. 가용성이 { $availability } 상태여서 새 태스크를 받지 않음
+why-state-rejoined = 호스트가 다른 노드({ $latest })로 다시 참여함
+why-state-left = { $at }에 스웜을 떠남
+why-state-lost-disk = { $at }에 디스크를 잃어 스웜에 다시 참여해야 함
+why-state-new-address = { $at }에 주소가 바뀐 뒤로 리더에 연결하지 못함
 why-has-recovered = 지금은 { $name }의 상태가 정상임: { $state }
 why-service-is-well = 레플리카 { $count }개가 모두 응답함
 why-task-is-well = 실행 중이고 응답함
@@ -2509,6 +2566,7 @@ shell-unlock = 올바른 키를 입력했다고 가정합니다. 직접 주려�
 shell-secret-file = 이 파일에는 { $secret } 시크릿의 내용이 들어 있습니다. 실습 환경은 시크릿을 출력하지 않습니다.
 shell-curl-tls = TLS는 시뮬레이션하지 않습니다. 실제 프로그램은 인증서가 있어야 응답합니다.
 shell-curl-assumed-port = { $image } 프로그램이 { $port }번 포트에서 수신한다고 가정했습니다. 따로 설정하지 않았다면 실제로는 { $usual }번 포트에서 수신하므로 이 요청은 거부됩니다.
+shell-curl-plain-proxy = 여기서 { $image } 이미지는 일반 서버라서 플래그와 서비스 레이블을 무시합니다. 시나리오의 `images` 아래에 `like: { $image }` 설정을 쓰면 프록시가 됩니다.
 shell-host-added = { $host } 호스트가 없어 새로 만들었습니다.
 shell-host-created = { $host }의 주소는 { $address }이며, 아직 스웜에 속하지 않았습니다. `ssh { $host }` 명령으로 접속하세요.
 shell-host-exists = { $host } 호스트는 이미 있으므로 그대로 둡니다.

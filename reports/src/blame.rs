@@ -10,6 +10,7 @@
 //!
 //! No rule is right by construction. Runs without the blamed command or fault have the last word (`experiment`).
 mod access;
+mod chains;
 mod entries;
 mod experiment;
 mod harms;
@@ -26,11 +27,13 @@ use sim_core::internal::{Conditions, Events, Faults};
 use sim_core::model::{Fact, FactId, FactRecord, HostId, ServiceId, TaskState};
 
 pub(crate) use self::access::{is_client, is_misconfigured, lacks_port, without_common_network};
+pub(crate) use self::chains::misleads;
 pub use self::experiment::wanted_experiments;
 pub(crate) use self::experiment::{Evidence, Experiments, SentIn, checked_harms};
 pub use self::harms::counterfactual;
 pub(crate) use self::harms::{Harm, HarmKind};
 pub(crate) use self::ingress::NewIngress;
+pub(crate) use self::replicas::Serving;
 pub(crate) use self::requests::target;
 use self::tasks::Tasks;
 pub(crate) use self::tasks::has_check;
@@ -60,6 +63,12 @@ pub(crate) enum Flaw {
     /// It reaches its limit of this many bytes.
     MemoryLimit(ServiceId, u64),
     HostMemory(HostId),
+    /// It was created anew without the network or the port that its clients use.
+    Access,
+    /// Runs show that the set-up has one, whichever it is.
+    Setup,
+    /// None is known: runs show that neither the entry nor any other makes a difference alone.
+    Unproven,
 }
 
 impl Blame {
@@ -129,6 +138,13 @@ impl Blames {
 
     /// What to name as the reason of a fact, if its chain of causes misleads: a command, a fault, or nothing.
     pub(crate) fn correction(&self, record: &FactRecord, recording: &Recording) -> Option<Option<FactId>> {
+        if matches!(record.fact, Fact::Leadership { .. } | Fact::RaftRole { .. } | Fact::Manager { .. })
+            && let Some(fault) =
+                origin_of(recording, record.id).and_then(|origin| recording.census.faults().get(origin))
+            && let Some(slow) = Conditions::before(record.id, &recording.census).behind_write(fault)
+        {
+            return Some(Some(slow.id));
+        }
         // These are reactions of other hosts to the silence of one.
         let observer = if let Fact::Leadership { host, active: true }
         | Fact::Session { host, .. }
@@ -144,6 +160,9 @@ impl Blames {
             let is_hit = observer.is_some_and(|host| fault.kind.hosts().contains(&host));
             return (blamed.id != fault.id && !fault.kind.is_repair() && !is_hit).then_some(Some(blamed.id));
         }
-        self.by_fact.get(&record.id).filter(|blamed| !blamed.follows_chain).map(|blamed| blamed.blame.entry)
+        self.by_fact
+            .get(&record.id)
+            .filter(|blamed| !blamed.follows_chain)
+            .map(|blamed| blamed.blame.entry.filter(|_| blamed.blame.flaw != Some(Flaw::Unproven)))
     }
 }

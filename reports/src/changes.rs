@@ -29,12 +29,6 @@ pub(crate) fn changes_ports_at(service: ServiceId, time: SimTime, recording: &Re
     specs_at(service, time, recording).is_some_and(|[before, after]| ports(before) != ports(after))
 }
 
-/// True if the spec that a service got at a time changes who can reach it: its ports or networks.
-pub(crate) fn changes_access_at(service: ServiceId, time: SimTime, recording: &Recording) -> bool {
-    let differs = |[before, after]: [&ServiceSpec; 2]| before.task.networks != after.task.networks;
-    changes_ports_at(service, time, recording) || specs_at(service, time, recording).is_some_and(differs)
-}
-
 /// The spec that a service has at a time, and the one before.
 fn specs_at(service: ServiceId, time: SimTime, recording: &Recording) -> Option<[&ServiceSpec; 2]> {
     let name = &recording.census.service(service)?.name;

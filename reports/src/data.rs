@@ -1,4 +1,5 @@
 //! Where the data of services is at the end of a run, if they do not have all of it.
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::kernel::SimTime;
@@ -20,16 +21,34 @@ const SHORT_ID: usize = 12;
 pub(crate) struct DataTrouble<'a> {
     pub(crate) service: &'a str,
     /// The worst state among its replicas.
-    state: DataState,
+    pub(crate) state: DataState,
     replicas: Vec<ReplicaData<'a>>,
+    /// How copies were damaged that they have left since.
+    damages: Vec<&'a DataNote>,
 }
 
 /// The services that exist at the end of a run and lack data, by name.
 pub(crate) fn troubles(recording: &Recording) -> Vec<DataTrouble<'_>> {
+    let present = recording.census.services().filter(|(_, service)| !service.removed);
+    let present: BTreeSet<&str> = present.map(|(_, service)| service.name.as_str()).collect();
+    let mut troubles = all_troubles(recording);
+    troubles.retain(|trouble| present.contains(trouble.service));
+    troubles
+}
+
+/// The same with removed services.
+fn all_troubles(recording: &Recording) -> Vec<DataTrouble<'_>> {
     let objects = &recording.census;
-    // An anonymous volume ends with a replica that is no longer wanted.
+    let wanted = objects.tasks().filter(|(_, task)| task.ended.is_none() && !task.removed);
+    let wanted: LazyCell<BTreeSet<&str>, _> = LazyCell::new(|| {
+        wanted.filter_map(|(_, task)| Some(objects.service(task.service?)?.name.as_str())).collect()
+    });
+    // The data of a replica that is no longer wanted may end with it. That of a service which is scaled to 0 must stay.
     let is_given_up = |replica: &ReplicaData<'_>| {
-        replica.state == DataState::Destroyed && objects.task(replica.task).is_none_or(|task| task.removed)
+        let is_temporary = matches!(replica.copy.storage, Storage::AnonymousVolume | Storage::Container);
+        replica.state == DataState::Destroyed
+            && objects.task(replica.task).is_none_or(|task| task.removed)
+            && (is_temporary || wanted.contains(replica.service))
     };
     let mut by_service = BTreeMap::<&str, Vec<ReplicaData<'_>>>::new();
     for replica in recording.volumes().replicas() {
@@ -40,13 +59,21 @@ pub(crate) fn troubles(recording: &Recording) -> Vec<DataTrouble<'_>> {
             by_service.entry(replica.service).or_default().push(replica);
         }
     }
-    let present = objects.services().filter(|(_, service)| !service.removed);
-    let present: BTreeSet<&str> = present.map(|(_, service)| service.name.as_str()).collect();
-    by_service.retain(|service, _| present.contains(service));
+
+    let all_damages = recording.volumes().notes().iter().filter(|note| is_damage(note));
+    let all_damages: BTreeMap<_, _> = all_damages.map(|note| (&note.fact.copy, note)).collect();
     let mut troubles = Vec::new();
     for (service, replicas) in by_service {
-        let state = replicas.iter().map(|replica| replica.state).max().unwrap_or(DataState::Kept);
-        troubles.push(DataTrouble { service, state, replicas });
+        let damage = |copy: &&DataCopy| all_damages.get(*copy).copied();
+        let damages: Vec<_> = replicas.iter().flat_map(|replica| &replica.left).filter_map(damage).collect();
+        let states =
+            replicas.iter().map(|replica| replica.state).chain(damages.first().map(|_| DataState::Damaged));
+        troubles.push(DataTrouble {
+            service,
+            state: states.max().unwrap_or(DataState::Kept),
+            replicas,
+            damages,
+        });
     }
     troubles
 }
@@ -78,9 +105,7 @@ impl DataTrouble<'_> {
             let event = &note.fact.event;
             service.is_some_and(|service| service.name == self.service)
                 && match self.state {
-                    DataState::Damaged => {
-                        matches!(event, DataEvent::SecondWriter { outcome: Some(SecondWriter::Damages), .. })
-                    }
+                    DataState::Damaged => is_damage(note),
                     DataState::Destroyed => is_destruction(note),
                     _ => event.left().is_some(),
                 }
@@ -93,16 +118,29 @@ impl DataTrouble<'_> {
         notes[..first].iter().rfind(is_loss).or(notes.get(first))
     }
 
-    /// Its state, unless a task has started anew after its data was destroyed.
-    pub(crate) fn fate(&self, recording: &Recording) -> DataState {
-        let was_destroyed = self.beginning(recording).is_some_and(is_destruction);
-        if was_destroyed { self.state.max(DataState::Destroyed) } else { self.state }
+    /// True if the data could not be recovered from the beginning of the trouble.
+    pub(crate) fn is_for_good(&self, recording: &Recording) -> bool {
+        self.state >= DataState::Destroyed || self.beginning(recording).is_some_and(is_destruction)
+    }
+
+    /// Its state, unless the data that a task has first had to do without no longer exists.
+    fn fate(&self, recording: &Recording) -> DataState {
+        let exists = |copy: &DataCopy| {
+            self.replicas.iter().any(|replica| replica.copy == copy || replica.left.contains(&copy))
+        };
+        let left = self.beginning(recording).and_then(|note| note.fact.event.left());
+        let is_gone = self.is_for_good(recording) || left.is_some_and(|left| !exists(&left.copy));
+        if is_gone { self.state.max(DataState::Destroyed) } else { self.state }
     }
 
     /// Where the data of each replica is.
     pub(crate) fn whereabouts(&self, objects: &ObjectIndex, locale: Locale) -> Vec<String> {
-        let mut lines: Vec<String> =
-            self.replicas.iter().take(NAMED_MAX).map(|data| whereabouts(data, objects, locale)).collect();
+        let damage = |note: &&DataNote| {
+            let (task, copy) = (objects.task_name(note.fact.task), located(&note.fact.copy, objects, locale));
+            on_one_line(&say!(locale, "data-copy-damaged", task, copy)).to_string()
+        };
+        let mut lines: Vec<String> = self.damages.iter().take(NAMED_MAX).map(damage).collect();
+        lines.extend(self.replicas.iter().take(NAMED_MAX).map(|data| whereabouts(data, objects, locale)));
         if self.replicas.len() > NAMED_MAX {
             lines.push(say!(
                 locale,
@@ -118,7 +156,14 @@ impl DataTrouble<'_> {
 /// What has become of the data of the services that lack some at the end of a run, by their names.
 #[must_use]
 pub fn fates_of_data(recording: &Recording) -> BTreeMap<String, DataState> {
-    troubles(recording).iter().map(|trouble| (trouble.service.to_owned(), trouble.fate(recording))).collect()
+    all_troubles(recording)
+        .iter()
+        .map(|trouble| (trouble.service.to_owned(), trouble.fate(recording)))
+        .collect()
+}
+
+fn is_damage(note: &DataNote) -> bool {
+    matches!(note.fact.event, DataEvent::SecondWriter { outcome: Some(SecondWriter::Damages), .. })
 }
 
 fn is_destruction(note: &DataNote) -> bool {
@@ -151,6 +196,9 @@ fn whereabouts(data: &ReplicaData<'_>, objects: &ObjectIndex, locale: Locale) ->
         }
         DataState::Destroyed => {
             say!(locale, "data-only-older-copy", task, copy, rest)
+        }
+        _ if objects.task(data.task).is_none_or(|task| task.ended.is_some() || task.removed) => {
+            say!(locale, "data-last-copy", task, copy, rest)
         }
         DataState::Older => {
             say!(locale, "data-back-on-older", task, copy, rest)

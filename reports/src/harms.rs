@@ -58,8 +58,14 @@ fn sentence(harm: &Harm, cause: &Cause<'_>) -> String {
             let [first, last] = [spans[0][0], spans[spans.len() - 1][1]].map(|time| locale.time(time));
             say!(locale, "harm-outage", service, count = spans.len(), first, last, because)
         }
-        HarmKind::Data { since, .. } => {
-            say!(locale, "harm-data", service, since = locale.time(*since), because)
+        HarmKind::Data { since, is_damaged, .. } => {
+            say!(
+                locale,
+                if *is_damaged { "harm-damage" } else { "harm-data" },
+                service,
+                since = locale.time(*since),
+                because
+            )
         }
     }
 }

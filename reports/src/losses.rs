@@ -5,6 +5,7 @@
 mod data;
 mod description;
 mod heading;
+mod ongoing;
 mod remedy;
 mod scene;
 
@@ -14,11 +15,12 @@ use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::{Load, Traffic};
 use sim_core::model::{
-    Fact, FactId, FactRecord, Failure, FailureDetail, HostId, ObjectId, RequestsFailed, ServiceId, Subject,
-    TaskId, TrafficId,
+    Fact, FactId, FactRecord, Failure, FailureDetail, HostId, ObjectId, RequestsFailed, ServiceId, TaskId,
+    TrafficId,
 };
 
 pub use self::data::WritableMount;
+pub(crate) use self::ongoing::{answered, ongoing_losses, overdue};
 pub(crate) use self::remedy::remedies_json;
 pub use self::remedy::{LossCounts, Remedy};
 use crate::backends::{Known, StaleBackends, stale};
@@ -34,9 +36,6 @@ use crate::{Run, say};
 
 /// How long after an update a proxy can still lose requests during it, as far as readers are concerned.
 const PROXY_LAG: SimDuration = SimDuration::from_secs(60);
-
-/// Requests still fail if they have done so this shortly before the end of a run.
-const ONGOING: SimDuration = SimDuration::from_secs(2);
 
 /// The properties that lost requests of one entry share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -143,8 +142,7 @@ pub(crate) fn losses_json(run: &Run<'_>, remedies: &[Remedy], locale: Locale) ->
     let objects = &run.recording.census;
     let object = |(key, loss): &(Key, LostRequests)| {
         let is_its_update = |update: &&ServiceUpdate| {
-            update.first_command() == key.reason.blame.entry
-                && update.ended.is_none_or(|end| loss.first_sent <= end)
+            update.command == key.reason.blame.entry && update.ended.is_none_or(|end| loss.first_sent <= end)
         };
         let update = key.reason.update.map(|index| &losses.updates[index]);
         let update = update.or_else(|| losses.updates.iter().find(is_its_update));
@@ -200,48 +198,6 @@ pub(crate) fn incidents(run: &Run<'_>, of: TrafficId, locale: Locale) -> Vec<Inc
     losses.by_key.iter().filter(|(key, _)| key.traffic == of).map(incident).collect()
 }
 
-/// A sentence for each source and reason whose requests still fail at the end of the run, if they concern a subject, or
-/// the host that it is. Calls are only named if no request of a user is.
-pub(crate) fn ongoing_losses(
-    subject: Subject,
-    host: Option<HostId>,
-    run: &Run<'_>,
-    locale: Locale,
-) -> Vec<String> {
-    let (losses, objects) = (Losses::collect(run, locale), &run.recording.census);
-    let concerns = |(key, loss): &&(Key, LostRequests)| {
-        let Some(FactRecord { time, fact: Fact::RequestsFailed(last), .. }) = run.recording.fact(loss.last)
-        else {
-            return false;
-        };
-        let is_asked = matches!(subject, Subject::Service(service) if objects.service_name(service) == objects.names().traffic_service(key.traffic));
-        let parties = [loss.target.map(Subject::Service), last.task.map(Subject::Task)];
-        let is_party = is_asked
-            || parties.contains(&Some(subject))
-            || host.is_some() && last.host.or(last.entry) == host;
-        is_party && run.recording.ended.since(*time) <= ONGOING
-    };
-    let mut ongoing: Vec<&(Key, LostRequests)> = losses.by_key.iter().filter(concerns).collect();
-    ongoing.sort_by_key(|(key, loss)| (is_call(key.traffic, run), std::cmp::Reverse(loss.sent.count)));
-    let only_calls = ongoing.first().is_some_and(|(key, _)| is_call(key.traffic, run));
-    let mut told = BTreeSet::new();
-    ongoing
-        .retain(|(key, _)| is_call(key.traffic, run) == only_calls && told.insert((key.traffic, key.reason)));
-    let sentence = |(key, loss): &(Key, LostRequests)| {
-        let own = losses
-            .by_key
-            .iter()
-            .filter(|(other, _)| (other.traffic, other.reason) == (key.traffic, key.reason));
-        let (count, first_sent) = own.fold((0, loss.first_sent), |(count, first), (_, loss)| {
-            (count + loss.sent.count, first.min(loss.first_sent))
-        });
-        let (source, because) = (objects.names().traffic(key.traffic), losses.heading(key.reason));
-        let (since, failure) = (locale.time(first_sent), losses.description(key, loss));
-        say!(locale, "why-requests-fail", source, count, since, because, failure)
-    };
-    ongoing.into_iter().map(sentence).collect()
-}
-
 /// The reason that cost a source the most requests.
 pub(crate) struct MainLoss {
     pub(crate) count: u64,
@@ -285,7 +241,7 @@ impl<'a> Losses<'a> {
             let (blame, target) = (blames.of_requests(record.id), target(record, failed, run.recording));
             let lag = run.recording.proxy_failure(record.id).map_or(SimDuration::ZERO, |_| PROXY_LAG);
             let is_during = |update: &ServiceUpdate| {
-                update.first_command().map(Blame::on) == Some(blame) && update.concerns(target, failed, lag)
+                update.command.map(Blame::on) == Some(blame) && update.concerns(target, failed, lag)
             };
             Some((record, failed, target, Reason { blame, update: updates.iter().position(is_during) }))
         };

@@ -10,8 +10,8 @@ pub(crate) struct ServiceUpdate {
     pub(crate) began: SimTime,
     /// None if it was still in progress at the end of the run.
     pub(crate) ended: Option<SimTime>,
-    /// The command that started it, and those that changed the service meanwhile.
-    commands: Vec<FactId>,
+    /// The command that started it.
+    pub(crate) command: Option<FactId>,
 }
 
 impl ServiceUpdate {
@@ -24,16 +24,6 @@ impl ServiceUpdate {
     ) -> bool {
         let before_the_end = self.ended.is_none_or(|ended| failed.last_sent <= ended + lag);
         Some(self.service) == service && self.began <= failed.first_sent && before_the_end
-    }
-
-    /// The command that started it.
-    pub(crate) fn first_command(&self) -> Option<FactId> {
-        self.commands.first().copied()
-    }
-
-    /// True if the update started with this command, or includes it.
-    pub(crate) fn is_of(&self, origin: FactId) -> bool {
-        self.commands.contains(&origin)
     }
 }
 
@@ -50,13 +40,12 @@ pub(crate) fn updates(recording: &Recording) -> Vec<ServiceUpdate> {
         };
         let open = updates.iter_mut().rfind(|update| update.service == service && update.ended.is_none());
         let goes_on = |to| matches!(to, Some(UpdateState::Updating | UpdateState::RollbackStarted));
-        let commands = || command_behind(recording, record.id).into_iter();
+        let command = || command_behind(recording, record.id);
         match (open, status) {
             (Some(update), Some(to)) if !goes_on(to) => update.ended = Some(record.time),
-            (Some(update), _) => update.commands.extend(commands()),
+            (Some(update), _) => update.command = update.command.or_else(command),
             (None, Some(to)) if goes_on(to) => {
-                let commands = commands().collect();
-                updates.push(ServiceUpdate { service, began: record.time, ended: None, commands });
+                updates.push(ServiceUpdate { service, began: record.time, ended: None, command: command() });
             }
             (None, _) => {}
         }

@@ -20,6 +20,7 @@ mod reasons;
 mod restart_loops;
 mod roots;
 mod slots;
+mod state;
 mod subject;
 mod summary;
 mod traffic;
@@ -120,8 +121,7 @@ pub fn why_in<'a>(run: &'a Run<'a>, name: &str, locale: Locale) -> Result<Answer
         None
     };
     let of_end = reasons.iter().find(|reason| Some(reason.fact.id) == end);
-    let state = of_end.map_or(&now[..], |reason| std::slice::from_ref(&reason.sentence));
-    let summary = summary::summary(subject, state, run, &narrator);
+    let summary = summary::summary(subject, of_end.map(|reason| &reason.sentence), &now, run, &narrator);
     Ok(Answer { run, subject, narrator, summary, reasons, now, facts, remedies: &[] })
 }
 

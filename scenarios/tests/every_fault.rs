@@ -163,8 +163,8 @@ fn a_kill_by_the_kernel_is_the_reason_for_the_requests_that_it_costs() {
             .collect::<String>()
     };
     expect![[r#"
-        54 of 600 requests failed because the kernel kills cache at its memory limit of 200 MiB, since `service create cache` at 0 s: m1 has no backends
-        because the kernel kills cache at its memory limit of 200 MiB, since `service create cache` at 0 s
+        54 of 600 requests failed because the kernel kills cache at its memory limit of 200 MiB, introduced by `service create cache` at 0 s: m1 has no backends
+        because the kernel kills cache at its memory limit of 200 MiB, introduced by `service create cache` at 0 s
         106.270 s    because the kernel kills cache.1#2 at the memory limit of 200 MiB
         50.753 s    because the kernel kills cache.1#1 at the memory limit of 200 MiB
     "#]].assert_eq(&reasons(cache("{ managers: [m1] }", "--limit-memory 200M")));
@@ -193,12 +193,12 @@ images: {{ app: {{ memory: {{ start: 100M, grows: 10M/s }}, {image} }} }}\ntimel
             .collect::<String>()
     };
     expect![[r#"
-        because the kernel kills web at its memory limit of 400 MiB, since `service create web` at 0 s
+        because the kernel kills web at its memory limit of 400 MiB, introduced by `service create web` at 0 s
         because of `service scale web=0` at 33 s
     "#]]
     .assert_eq(&headings("", "{ at: 33s, docker: 'service scale -d web=0' }"));
     expect![[r#"
-        because the kernel kills web at its memory limit of 400 MiB, since `service create web` at 0 s
+        because the kernel kills web at its memory limit of 400 MiB, introduced by `service create web` at 0 s
         because of the crash of w1 at 32 s
     "#]]
     .assert_eq(&headings("", "{ at: 32s, fault: { crash: w1 } }"));
@@ -207,16 +207,16 @@ images: {{ app: {{ memory: {{ start: 100M, grows: 10M/s }}, {image} }} }}\ntimel
     "#]]
     .assert_eq(&headings("", "{ at: 29s, docker: 'service scale -d web=0' }"));
     expect![[r#"
-        because the kernel kills web at its memory limit of 400 MiB, since `service create web` at 0 s
+        because the kernel kills web at its memory limit of 400 MiB, introduced by `service create web` at 0 s
     "#]]
     .assert_eq(&headings("", "{ at: 32s, docker: 'node update --availability drain w1' }"));
     expect![[r#"
-        because the kernel kills web at its memory limit of 400 MiB, since `service create web` at 0 s
+        because the kernel kills web at its memory limit of 400 MiB, introduced by `service create web` at 0 s
     "#]]
     .assert_eq(&headings("", "{ at: 25s, fault: { kill: w1 } }"));
     expect![[r#"
-        because the program of web hangs, since `service create web` at 0 s
-        because the kernel kills web at its memory limit of 400 MiB, since `service create web` at 0 s
+        because the program of web hangs, introduced by `service create web` at 0 s
+        because the kernel kills web at its memory limit of 400 MiB, introduced by `service create web` at 0 s
     "#]]
     .assert_eq(&headings("server: { hangs_after: 15s }", ""));
 }

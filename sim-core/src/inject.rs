@@ -299,8 +299,18 @@ fn act_on_container(
 /// The running container with this docker name, as its task and host.
 fn find_container(cluster: &SimulatedCluster, name: &str) -> Option<(TaskId, HostId)> {
     let view = View::new(cluster);
-    let store = view.store()?;
-    let (service, _) = name.rsplit_once('.')?;
+    let (service, replica) = name.rsplit_once('.')?;
+    let Some(store) = view.store() else {
+        // No manager runs, so only the hosts know their containers.
+        return cluster.hosts.iter().filter(|(_, host)| host.power != Power::Off).find_map(|(id, host)| {
+            let mut tasks = host.node.agent.as_ref()?.executor.tasks_with_process();
+            let is_meant =
+                |slot: u32| slot.to_string() == replica || slot == 0 && view.host_name(id) == replica;
+            tasks
+                .find(|task| task.service_annotations.name == service && is_meant(task.slot.0))
+                .map(|task| (task.id, id))
+        });
+    };
     let service = store.service_by_name(service)?;
     // The container of a task that is still Starting may run as well: it has not passed its health check yet.
     let mut containers = Vec::new();

@@ -136,21 +136,8 @@ pub(crate) enum EntryName {
 }
 
 /// The flags of `run` that are about the report of a single run, or about stack files.
-const NOT_WITH_WITHOUT: [&str; 13] = [
-    "stack",
-    "images",
-    "also",
-    "json",
-    "trace",
-    "perfetto",
-    "report",
-    "explain",
-    "raft",
-    "check",
-    "no_advice",
-    "no_tie_check",
-    "force",
-];
+const NOT_WITH_WITHOUT: [&str; 11] =
+    ["stack", "images", "also", "json", "trace", "perfetto", "report", "explain", "raft", "check", "force"];
 
 #[derive(Args, Debug)]
 pub(crate) struct RunArguments {

@@ -61,14 +61,22 @@ fn why_begins_with_what_the_managers_do_not_know() {
     fs::write(folder.join("a.yaml"), scenario).expect("written");
     for (subject, at, first) in [
         ("web", "5s", "nothing is wrong with web now: its replica serves"),
-        ("web", "15s", "web runs an older image than its tag, which was pushed again at 10 s"),
+        (
+            "web",
+            "15s",
+            "the replica of web runs; web runs an older image than its tag, which was pushed again at 10 s",
+        ),
         ("web", "39s", "nothing is wrong with web now: its replica serves"),
-        ("w1", "45s", "not yet repaired: the full disk of w1 at 40 s"),
+        (
+            "w1",
+            "45s",
+            "w1 is Ready; not yet repaired: the full disk of w1 at 40 s (no container can be created there)",
+        ),
         ("w1", "55s", "nothing is wrong with w1 now: it is Ready, and has no fault"),
         (
             "web.1",
             "61s",
-            "web.1#2 is listed as running, but its container is gone, because of the crash of w1 at 60 s",
+            "web.1#2 does not serve; web.1#2 is listed as running, but its container is gone, because of the crash of w1 at 60 s",
         ),
     ] {
         let answer = run(&folder, &["why", "a.yaml", subject, "--at", at, "--format", "json"]).stdout;
@@ -147,22 +155,52 @@ fn result(folder: &Path, seed: u64, entries: &BTreeMap<u64, Value>) -> Value {
     serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}", ran.stderr))
 }
 
+/// Three of them, each at its second. The strides share no factor with the number of kinds, so all kinds and many pairs occur.
+fn drawn(seed: u64) -> BTreeMap<u64, Value> {
+    let kinds = disturbances();
+    let kind =
+        |index: u64| (seed * [1, 7, 11][index as usize] / 5 + index * (seed % 5 + 5)) as usize % kinds.len();
+    (0..3).map(|index| (20 + index * (3 + seed % 23), kinds[kind(index)].clone())).collect()
+}
+
+/// At an all-clear, requests are answered. Where no replica is said to serve, requests fail or wait.
+#[test]
+fn the_first_sentence_of_why_agrees_with_the_requests() {
+    let (folder, mut seen) = (folder("why-holds"), [0, 0]);
+    for seed in effort::sample(0..120_u64) {
+        let full = result(&folder, seed, &drawn(seed));
+        let seconds = full["traffic"][0]["seconds"].as_array().expect("a list");
+        let at = 60 + seed % 40;
+        let near = |own: &&Value| {
+            own["time_ns"].as_u64().is_some_and(|time| (at - 1..=at).contains(&(time / 1_000_000_000)))
+        };
+        let count = |key: &str| -> u64 {
+            seconds.iter().filter(near).map(|own| own[key].as_u64().expect("a count")).sum()
+        };
+        let answer = run(
+            &folder,
+            &["why", "a.json", "web", "--at", &format!("{at}s"), "--format", "json", "--no-tie-check"],
+        )
+        .stdout;
+        let first = serde_json::from_str::<Value>(&answer).expect("JSON")["summary"][0].to_string();
+        if first.contains("nothing is wrong") || first.contains("works now") {
+            assert!(count("failed") < count("sent"), "seed {seed}: {first}");
+            seen[0] += 1;
+        } else if first.contains("no replica of web serves") {
+            assert!(count("failed") + count("late") > 0, "seed {seed}: {first}");
+            seen[1] += 1;
+        }
+    }
+    assert!(seen[0] > 0 && seen[1] > 0, "{seen:?}");
+}
+
 /// The figure of each experiment is that of a file from which the entry was deleted, and a confirmed cause makes a difference.
 #[test]
 fn a_stated_cause_holds_in_a_run_of_the_file_without_it() {
-    let (folder, kinds, mut confirmed) = (folder("causes-hold"), disturbances(), 0);
+    let (folder, mut confirmed) = (folder("causes-hold"), 0);
     let second = |time: &Value| time.as_u64().map(|nanoseconds| nanoseconds / 1_000_000_000);
     for seed in effort::sample(0..120_u64) {
-        // The strides share no factor with the number of kinds, so all kinds and many pairs occur.
-        let pick = |index: u64| {
-            (
-                20 + index * (3 + seed % 23),
-                kinds
-                    [(seed * [1, 7, 11][index as usize] / 5 + index * (seed % 5 + 5)) as usize % kinds.len()]
-                .clone(),
-            )
-        };
-        let entries: BTreeMap<u64, Value> = (0..3).map(pick).collect();
+        let entries = drawn(seed);
         let full = result(&folder, seed, &entries);
         let mut headings = BTreeMap::<String, Vec<&Value>>::new();
         for row in

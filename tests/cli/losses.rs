@@ -26,7 +26,7 @@ fn failed_commands_and_requests_to_a_wrong_port_are_named_for_what_they_are() {
     let losses = ran.stdout.split("\n\n").find(|part| part.starts_with("Requests lost"));
     expect_test::expect![[r#"
         Requests lost
-          not caused by a command or a fault
+          because of `service create web` at 0 s
             source  sent from            failed      cause    why
             users   5.000 s to 24.900 s  200 of 200  refused  nothing listens there: web does not publish this port
             without any fault or later change: 200 failed all the same

@@ -198,3 +198,30 @@ fn a_run_and_a_plan_agree_on_the_labels_that_a_version_reads() {
         assert_eq!([is_named(&ran), is_named(&why)], [version == "v3.2.1" && !works; 2], "{ran}\n{why}");
     }
 }
+
+#[test]
+fn flags_that_do_not_fit_the_tag_are_named() {
+    let plan = run(&saved("latest", &stack(&[("v3.1", "latest"), SWARM_MODE], &[])), &["plan", "stack.yml"]);
+    assert!(words(&plan).contains("A new pull of traefik:latest gives a later version"), "{}", plan.stdout);
+}
+
+#[test]
+fn curl_gets_the_status_of_the_proxy() {
+    let scenario = "name: a\ncluster: { managers: [m1] }\nimages: { traefik: { proxy: traefik } }\ntimeline:
+  - { at: 0s, docker: stack deploy -c stack.yml s }
+  - { at: 40s, script: \"curl -H 'Host: a.test' m1:8000/shop; curl -H 'Host: b.test' m1:8000\" }";
+    for (version, has_route) in [("v3.1", true), ("v1.7", false)] {
+        let folder = saved("curl", &stack(&[("v3.1", version)], &[]));
+        fs::write(folder.join("a.yaml"), scenario).expect("written");
+        let said = run(&folder, &["run", "a.yaml"]).stdout;
+        assert_eq!(said.contains("Hello from s_web.1"), has_route, "{said}");
+        assert!(said.contains(if has_route { "HTTP status 404" } else { "not simulated" }), "{said}");
+    }
+}
+
+#[test]
+fn names_of_entry_points_are_case_sensitive() {
+    let label = ["routers.w.entrypoints=Web"];
+    check("same-case", &stack(&[("points.web", "Points.Web")], &label), 0, ALL_OK);
+    check("other-case", &stack(&[], &label), 1, "users-of-a.test 300 0");
+}

@@ -343,6 +343,7 @@ fn a_crash_loop_is_explained_and_keeps_dockers_message() {
         ["Right now", "What happened"].map(|heading| library_section(heading, &["crash-loop", "a"]));
     expect_test::expect![[r#"
         1 of 1 task is listed as running
+        a.1 is in a crash loop: 31 of its tasks have failed since 1.757 s (exit 1), and the restart policy replaces each after 5s, without a limit of attempts
           1.757 s  a.1 has failed (exit 1) (31 times, about every 6 s, the last at 193.942 s)
                    | task: non-zero exit (1)"#]]
     .assert_eq(&dedent(&sections.join("\n")));

@@ -3,7 +3,7 @@ use sim_core::Recording;
 use sim_core::internal::Events;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::{Origin, Traffic, image_name};
-use sim_core::model::{Fact, FactRecord, Failure, ObjectId, PortConfig, ServiceSpec};
+use sim_core::model::{Fact, FactRecord, Failure, ObjectId, PortConfig, RequestsFailed, ServiceSpec};
 use sim_core::record::Existence;
 
 /// True if the tasks of a service send the requests of a source.
@@ -42,11 +42,15 @@ pub(crate) fn lacks_port(source: &Traffic, time: SimTime, recording: &Recording)
 /// True if requests failed because their clients share no network with the service, or use a port that it does not
 /// publish. No fault causes that.
 pub(crate) fn is_misconfigured(record: &FactRecord, recording: &Recording) -> bool {
-    let Fact::RequestsFailed(failed) = &record.fact else { return false };
+    matches!(&record.fact, Fact::RequestsFailed(failed) if lacks_access(failed, failed.first_sent, recording))
+}
+
+/// True if such requests would fail for that reason at a time.
+pub(super) fn lacks_access(failed: &RequestsFailed, time: SimTime, recording: &Recording) -> bool {
     let Some(setup) = recording.setup() else { return false };
     let source = &setup.traffic[failed.via.unwrap_or(failed.traffic).index()];
-    let is_apart = || without_common_network(source, failed.first_sent, recording).is_some();
-    let is_unpublished = || lacks_port(source, failed.first_sent, recording);
+    let is_apart = || without_common_network(source, time, recording).is_some();
+    let is_unpublished = || lacks_port(source, time, recording);
     failed.failure == Failure::NoName && is_apart()
         || failed.failure == Failure::PortClosed && failed.detail().is_none() && is_unpublished()
 }

@@ -2,11 +2,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::internal::Events;
+use sim_core::internal::{Events, Faults};
 use sim_core::kernel::SimTime;
-use sim_core::model::{Availability, Fact, FactId, FactRecord, Subject};
+use sim_core::model::command::{NodeCommand, ServiceCommand, StackCommand};
+use sim_core::model::{Availability, CommandId, DockerCommand, Fact, FactId, FactRecord, Subject, TaskState};
+use sim_core::record::Existence;
 
-use super::{Blame, target};
+use super::{Blame, Flaw, target};
 use crate::fault_groups::fault_groups;
 use crate::locale::Locale;
 use crate::updates::command_behind;
@@ -27,6 +29,13 @@ pub(super) type Entries = BTreeMap<FactId, Entry>;
 pub(super) fn entries(recording: &Recording, blames: &[Blame]) -> Entries {
     let (mut changes, mut creations) = (BTreeSet::new(), BTreeMap::<FactId, BTreeSet<Subject>>::new());
     for record in &recording.facts {
+        // A change that a fault has thwarted takes effect in a run without that fault.
+        if let Fact::Command { command, .. } = record.fact
+            && !recording.census.faults().before(record.id).is_empty()
+            && is_change(command, record.time, recording)
+        {
+            changes.insert(record.id);
+        }
         let Some(command) = record.commit.and_then(|_| command_behind(recording, record.id)) else {
             continue;
         };
@@ -62,8 +71,14 @@ pub(super) fn entries(recording: &Recording, blames: &[Blame]) -> Entries {
 
     let first_traffic =
         recording.facts.iter().find(|record| matches!(record.fact.subject(), Subject::Traffic(_)));
-    let in_use =
-        entries.values().map(|entry| entry.time).chain(first_traffic.map(|record| record.time)).min();
+    // A neighbour can take the memory of any task that runs.
+    let lacks_memory = blames.iter().any(|blame| matches!(blame.flaw, Some(Flaw::HostMemory(_))));
+    let first_task = recording
+        .facts
+        .iter()
+        .find(|record| lacks_memory && matches!(record.fact, Fact::TaskState { to: TaskState::Running, .. }));
+    let uses = first_traffic.into_iter().chain(first_task).map(|record| record.time);
+    let in_use = entries.values().map(|entry| entry.time).chain(uses).min();
     let asked = asked_services(recording);
     let is_neighbour = |created: &BTreeSet<Subject>| {
         let mut services = created.iter().filter_map(|subject| {
@@ -79,6 +94,21 @@ pub(super) fn entries(recording: &Recording, blames: &[Blame]) -> Entries {
     let neighbours = neighbours.filter_map(|(id, _)| command(*id, true));
     entries.extend(neighbours.filter(|(_, entry)| in_use.is_some_and(|since| since < entry.time)));
     entries
+}
+
+/// True if a command is meant to change or remove services, or to take a node out of service.
+fn is_change(command: CommandId, time: SimTime, recording: &Recording) -> bool {
+    use ServiceCommand::{Remove, Replace, Scale, Update};
+    let names = recording.census.names();
+    let existed = |name: &String| matches!(recording.specs.at(name, time), Existence::Present(_));
+    match names.command(command) {
+        Some(DockerCommand::Service(Update { .. } | Replace(_) | Scale { .. } | Remove { .. })) => true,
+        Some(DockerCommand::Stack(StackCommand::Deploy(_))) => names.services_of(command).iter().any(existed),
+        Some(DockerCommand::Node(NodeCommand::Update { change, .. })) => {
+            change.availability.is_some_and(|to| to != Availability::Active)
+        }
+        _ => false,
+    }
 }
 
 /// The services without which requests would fail anyway.

@@ -19,7 +19,7 @@ use crate::locale::Locale;
 const PARTS: u64 = 4;
 /// Fewer requests come and go with the phase of their clients. Their blame only moves to an entry that has cost more.
 const REQUESTS_MIN: u64 = 3;
-/// From this size on, an effect that shrinks to a tenth without another entry does not do so by coincidence.
+/// From this many requests on, a second entry is looked for that they depend on.
 const TOGETHER_MIN: u64 = 20;
 /// By this much a change can shift an incident without preventing it.
 pub(super) const SHIFT_MAX: SimDuration = SimDuration::from_secs(15);
@@ -30,6 +30,8 @@ const OTHERS_MAX: usize = 8;
 pub(crate) trait Effect {
     /// How much of it is blamed on the entry.
     fn size(&self) -> u64;
+    /// True if it does not shrink to a third by coincidence.
+    fn is_large(&self) -> bool;
     /// When it is over.
     fn end(&self) -> Option<SimTime>;
     /// How much of it a run has, whatever that is blamed on.
@@ -71,6 +73,10 @@ impl SentIn {
 impl Effect for SentIn {
     fn size(&self) -> u64 {
         self.count
+    }
+
+    fn is_large(&self) -> bool {
+        self.count >= TOGETHER_MIN
     }
 
     fn end(&self) -> Option<SimTime> {
@@ -125,6 +131,8 @@ pub(crate) enum Evidence {
     Redundant { without: u64, other: Option<FactId>, without_both: u64 },
     /// It makes no difference, and another one may.
     Refuted { without: u64, instead: Option<FactId> },
+    /// It creates a service anew, so a run can only lack what has made that necessary. That makes the difference.
+    Replaces { without: u64, removal: FactId },
     /// The effect comes from the set-up, also without any change or fault.
     Inherent { without_any: u64 },
     /// It sets the cluster up, and nothing else happens: no run could tell more.
@@ -164,7 +172,7 @@ pub(crate) fn checked_harms(recording: &Recording) -> (Vec<CheckedHarm>, Vec<Vec
     blames.iter().filter_map(|blame| blame.entry).for_each(|entry| _ = experiments.run(&[entry]));
     let check = |mut harm: Harm| {
         harm.blame = experiments.corrected(harm.blame, &harm).unwrap_or(harm.blame);
-        let checked = experiments.checked(harm.blame.entry, &harm);
+        let checked = experiments.checked(harm.blame, &harm);
         (harm, checked)
     };
     let checked = harms.into_iter().map(check).collect();
@@ -183,7 +191,7 @@ fn wanted_for_requests(recording: &Recording) -> Vec<Vec<FactId>> {
             headings.insert(key, joined);
         }
     }
-    headings.iter().for_each(|((blame, _), sent)| _ = experiments.evidence(blame.entry, sent));
+    headings.iter().for_each(|((blame, _), sent)| _ = experiments.evidence(*blame, sent));
     experiments.wanted.into_inner()
 }
 
@@ -221,14 +229,21 @@ impl<'a> Experiments<'a> {
 
     /// The blame for an effect, if the runs show that its entry makes no difference.
     fn corrected(&self, old: Blame, effect: &dyn Effect) -> Option<Blame> {
-        match self.evidence(old.entry, effect) {
+        match self.evidence(old, effect) {
             Evidence::Refuted { instead: entry @ Some(_), .. } => {
                 Some(Blame { entry, flaw: old.flaw.filter(|flaw| matches!(flaw, Flaw::HostMemory(_))) })
             }
+            Evidence::Refuted { .. } if old.flaw.is_none() && effect.size() >= REQUESTS_MIN => {
+                Some(Blame { flaw: Some(Flaw::Unproven), ..old })
+            }
             Evidence::Inherent { .. } if old.entry.is_some_and(|entry| self.entries.contains_key(&entry)) => {
-                Some(Blame { entry: None, ..old })
+                Some(Blame {
+                    entry: None,
+                    flaw: old.flaw.filter(|flaw| *flaw != Flaw::Access).or(Some(Flaw::Setup)),
+                })
             }
             Evidence::Confirmed { .. }
+            | Evidence::Replaces { .. }
             | Evidence::Redundant { .. }
             | Evidence::Refuted { .. }
             | Evidence::Inherent { .. }
@@ -251,16 +266,16 @@ impl<'a> Experiments<'a> {
     }
 
     /// The amount of an effect in the recorded run, and what the other runs show about the entry that is blamed for it.
-    pub(crate) fn checked(&self, entry: Option<FactId>, effect: &dyn Effect) -> (u64, Evidence) {
-        (effect.amount_in(&self.own).in_span, self.evidence(entry, effect))
+    pub(crate) fn checked(&self, blame: Blame, effect: &dyn Effect) -> (u64, Evidence) {
+        (effect.amount_in(&self.own).in_span, self.evidence(blame, effect))
     }
 
-    fn evidence(&self, entry: Option<FactId>, effect: &dyn Effect) -> Evidence {
-        self.judge(entry.filter(|entry| self.entries.contains_key(entry)), effect)
-            .unwrap_or(Evidence::Unchecked)
+    fn evidence(&self, blame: Blame, effect: &dyn Effect) -> Evidence {
+        self.judge(blame, effect).unwrap_or(Evidence::Unchecked)
     }
 
-    fn judge(&self, entry: Option<FactId>, effect: &dyn Effect) -> Option<Evidence> {
+    fn judge(&self, blame: Blame, effect: &dyn Effect) -> Option<Evidence> {
+        let entry = blame.entry.filter(|entry| self.entries.contains_key(entry));
         let amount = |without: &[FactId]| Some(effect.amount_in(self.run(without)?));
         let (with, enough) = (amount(&[])?, effect.size().div_ceil(PARTS));
         let all: Vec<FactId> = self.entries.keys().copied().filter(|other| Some(*other) != entry).collect();
@@ -282,26 +297,32 @@ impl<'a> Experiments<'a> {
             if all.is_empty() {
                 return Some(Evidence::Evident);
             }
-            let without_any = amount(&all)?.in_span;
-            if without_any >= enough {
-                return Some(Evidence::Inherent { without_any });
+            let none = amount(&all)?;
+            // A known flaw keeps the blame for its share. Otherwise the set-up must bring about most of the effect.
+            if none.in_span >= enough && (blame.flaw.is_some() || with.saved_in(none) <= 2 * enough) {
+                return Some(Evidence::Inherent { without_any: none.in_span });
             }
             let singles: Vec<_> = each(None).into_iter().collect::<Option<_>>()?;
-            return Some(Evidence::Refuted { without: with.in_span, instead: best_other(&singles) });
+            return Some(match best_other(&singles) {
+                Some(removal) if blame.flaw.is_some() && Some(removal) < blame.entry => {
+                    Evidence::Replaces { without: amount(&[removal])?.in_span, removal }
+                }
+                None if none.in_span >= enough => Evidence::Inherent { without_any: none.in_span },
+                instead => Evidence::Refuted { without: with.in_span, instead },
+            });
         };
         let left = amount(&[entry])?;
         let without = left.in_span;
         if with.saved_in(left) >= enough {
             let is_needed = |left: Amount| {
-                10 * with.saved_in(left).min(with.around.saturating_sub(left.around)) >= 9 * effect.size()
+                3 * with.saved_in(left).min(with.around.saturating_sub(left.around)) >= 2 * effect.size()
             };
-            let singles =
-                if effect.size() >= TOGETHER_MIN && is_needed(left) { each(None) } else { Vec::new() };
+            let singles = if effect.is_large() && is_needed(left) { each(None) } else { Vec::new() };
             // Another entry can also save that many because it costs other requests of the same seconds. Then the savings add up.
             let overlaps = |(single, other): &(Amount, FactId)| {
                 let sum = with.saved_in(left) + with.saved_in(*single);
                 amount(&[entry, *other])
-                    .is_some_and(|pair| 10 * sum.saturating_sub(with.saved_in(pair)) >= 9 * effect.size())
+                    .is_some_and(|pair| 3 * sum.saturating_sub(with.saved_in(pair)) >= 2 * effect.size())
             };
             let is_partner =
                 |(single, other): &(Amount, FactId)| is_needed(*single) && !self.entries[other].is_creation;

@@ -2,7 +2,7 @@
 use std::collections::BTreeMap;
 
 use sim_core::Recording;
-use sim_core::internal::{Conditions, Counterfactual, Events};
+use sim_core::internal::{Conditions, Counterfactual, Events, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{Label, keys};
 use sim_core::model::{DataEvent, DataState, Fact, FactId, ServiceId};
@@ -26,7 +26,7 @@ pub(crate) enum HarmKind {
     /// No replica served in these spans of time. Its amount is in milliseconds.
     Outages(Vec<[SimTime; 2]>),
     /// It has lacked data since this time, which may be destroyed or damaged. Its amount is 1.
-    Data { since: SimTime, is_for_good: bool },
+    Data { since: SimTime, is_for_good: bool, is_damaged: bool },
 }
 
 /// The harms of a run, blamed by the rules. Outages are left out if failed requests tell of them.
@@ -46,11 +46,10 @@ pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
     let (tasks, mut harms) = (Tasks::of(recording, setup), Vec::new());
     for service in down {
         let mut by_blame = BTreeMap::<Blame, Vec<[SimTime; 2]>>::new();
-        for span in outages(service, recording) {
-            by_blame
-                .entry(tasks.outage(service, None, span[0], 0).unwrap_or_default())
-                .or_default()
-                .push(span);
+        for (blame, span) in
+            outages(service, recording).into_iter().flat_map(|span| phases(service, span, &tasks))
+        {
+            by_blame.entry(blame).or_default().push(span);
         }
         let mut own: Vec<_> = by_blame.into_iter().collect();
         own.sort_by_key(|(_, spans)| spans[0]);
@@ -65,10 +64,28 @@ pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
         blame: of_data(trouble, &tasks).unwrap_or_default(),
         kind: HarmKind::Data {
             since: trouble.since(recording),
-            is_for_good: trouble.fate(recording) >= DataState::Destroyed,
+            is_damaged: trouble.state == DataState::Damaged,
+            is_for_good: trouble.is_for_good(recording),
         },
     }));
     harms
+}
+
+/// The parts of an outage, each with its blame: a fault can prolong what something else has begun.
+fn phases(service: ServiceId, [start, end]: [SimTime; 2], tasks: &Tasks<'_>) -> Vec<(Blame, [SimTime; 2])> {
+    let blame = |time| tasks.outage(service, None, time, 0);
+    let mut phases = vec![(blame(start).unwrap_or_default(), [start, end])];
+    let faults = tasks.recording.census.faults().all().iter();
+    for fault in faults.filter(|fault| start < fault.time && fault.time + SHIFT_MAX < end) {
+        if let Some((_, span)) = phases.last_mut()
+            && span[0] < fault.time
+            && blame(fault.time + SHIFT_MAX) == Some(Blame::on(fault.id))
+        {
+            span[1] = fault.time;
+            phases.push((Blame::on(fault.id), [fault.time, end]));
+        }
+    }
+    phases
 }
 
 /// What has destroyed the data, or else what has made the task necessary that lacks or damages it.
@@ -144,6 +161,10 @@ impl Effect for Harm {
             HarmKind::Outages(spans) => overlap(spans, spans),
             HarmKind::Data { .. } => 1,
         }
+    }
+
+    fn is_large(&self) -> bool {
+        matches!(self.kind, HarmKind::Data { .. }) || self.size() >= 1_000
     }
 
     fn end(&self) -> Option<SimTime> {

@@ -1,7 +1,8 @@
 //! Why no replica of a service serves at some time, or none can be reached from a host.
-use sim_core::internal::{Conditions, Event, Events, FaultKind};
+use sim_core::Recording;
+use sim_core::internal::{Conditions, Event, Events, FaultKind, replica};
 use sim_core::kernel::SimTime;
-use sim_core::model::{HostId, ServiceId, Slot, SwarmPort, TaskId};
+use sim_core::model::{HostId, NodeState, ServiceId, Slot, SwarmPort, TaskId, TaskState};
 
 use super::Blame;
 use super::tasks::{Life, Tasks};
@@ -14,6 +15,84 @@ pub(super) const DEPTH_MAX: usize = 4;
 
 /// A replica that does not serve: since when, and the blame for that.
 type Absence = (SimTime, Blame);
+
+/// The tasks that serve at the end of a run: they are healthy and not being stopped, and their programs listen and work.
+pub(crate) struct Serving<'a>(Tasks<'a>);
+
+impl<'a> Serving<'a> {
+    pub(crate) fn of(recording: &'a Recording) -> Option<Self> {
+        Some(Serving(Tasks::of(recording, recording.setup()?)))
+    }
+
+    pub(crate) fn has(&self, task: TaskId) -> bool {
+        let (tasks, objects, end) = (&self.0, &self.0.recording.census, self.0.recording.ended);
+        let Some((life, entry)) = tasks.lives.get(&task).zip(objects.task(task)) else { return false };
+        // A node that is out of touch does not learn that its task should stop.
+        let is_unaware =
+            entry.node.and_then(|node| objects.node(node)).is_some_and(|node| node.state != NodeState::Ready);
+        let is_frozen = life.host.and_then(|host| tasks.barrier(None, host, end)).is_some();
+        life.works(end)
+            && objects.host_of_container(task).is_some()
+            && (life.retired.is_none() || is_unaware)
+            && tasks.hang(life, end).is_none()
+            && !is_frozen
+    }
+
+    /// A task of a service, or this one, that runs and does not listen yet, and when it will.
+    pub(crate) fn starting(&self, service: ServiceId, task: Option<TaskId>) -> Option<(TaskId, SimTime)> {
+        let mut own = self
+            .0
+            .lives
+            .iter()
+            .filter(|(id, life)| life.service == service && task.is_none_or(|task| task == **id));
+        own.find_map(|(id, life)| Some((*id, life.listens_at(self.0.recording.ended)?)))
+    }
+
+    /// Likewise one that still serves although its health checks fail, and since when they do.
+    pub(crate) fn sickening(&self, service: ServiceId, task: Option<TaskId>) -> Option<(TaskId, SimTime)> {
+        let mut own = self
+            .0
+            .lives
+            .iter()
+            .filter(|(id, life)| life.service == service && task.is_none_or(|task| task == **id));
+        own.find_map(|(id, life)| {
+            Some((
+                *id,
+                life.sickens_at(self.0.setup)
+                    .filter(|since| *since <= self.0.recording.ended && self.has(*id))?,
+            ))
+        })
+    }
+
+    /// The number of replicas of a service that have such a task.
+    pub(crate) fn replicas(&self, service: ServiceId) -> u64 {
+        let own = self.0.replicas.iter().filter(|((of, ..), _)| *of == service);
+        own.filter(|(_, tasks)| tasks.iter().rev().any(|task| self.has(*task))).count() as u64
+    }
+
+    /// The blame for the wanted replicas of a service that do not serve, or for that of one task. None if they have
+    /// different reasons, or none but that they are new.
+    pub(crate) fn blame(&self, service: ServiceId, task: Option<TaskId>) -> Option<Blame> {
+        let (tasks, recording, objects) = (&self.0, self.0.recording, &self.0.recording.census);
+        let is_meant = |own: &&[TaskId]| match task {
+            Some(task) => replica(task, objects) == replica(own[0], objects),
+            None => objects
+                .task(own[own.len() - 1])
+                .is_some_and(|last| !last.removed && last.desired != TaskState::Remove),
+        };
+        let mut blames = tasks.replicas_at(service, recording.ended).filter(is_meant).filter_map(|own| {
+            let (_, blame) = tasks.absence(own, None, recording.ended, 0)?;
+            // What has merely replaced the tasks of a replica that has never worked is not its problem.
+            let is_telling = own
+                .iter()
+                .map(|task| &tasks.lives[task])
+                .any(|life| life.serves_from.is_some() || life.is_conclusive);
+            Some(Some(blame).filter(|blame| is_telling && *blame != tasks.lives[&own[0]].created.1))
+        });
+        let first = blames.next()?;
+        first.filter(|_| blames.all(|blame| blame == first))
+    }
+}
 
 impl<'a> Tasks<'a> {
     /// The blame for an outage of a service as a host sees it. None if a replica serves, or if it has never had any.

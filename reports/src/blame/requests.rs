@@ -11,17 +11,17 @@ use sim_core::model::{
 };
 use sim_core::record::Existence;
 
+use super::access::lacks_access;
 use super::replicas::DEPTH_MAX;
 use super::tasks::{Life, Tasks};
-use super::{Blame, NewIngress, is_client, is_misconfigured};
-use crate::changes::changes_access_at;
-use crate::updates::{ServiceUpdate, updates};
+use super::{Blame, Flaw, NewIngress, is_client, is_misconfigured};
+use crate::updates::{ServiceUpdate, command_behind, updates};
 
 /// Requests that have failed after this long were waiting for an answer. Failures are recorded at the end of their second.
 const WAITED: SimDuration = SimDuration::from_secs(2);
 /// How many seconds ago a proxy may have polled what it knows.
 const POLL_AGES: [u64; 4] = [0, 5, 10, 15];
-/// An overload that begins this soon after the loss of a replica is due to that loss.
+/// An overload that begins this soon after the loss of a replica is due to that loss, for as long as both last.
 const OVERLOAD_DELAY: SimDuration = SimDuration::from_secs(30);
 /// How many failures of a call are looked at.
 const CALLS_MAX: usize = 8;
@@ -32,6 +32,8 @@ struct Requests<'a, 't> {
     tasks: &'t Tasks<'a>,
     recording: &'a Recording,
     updates: Vec<ServiceUpdate>,
+    /// The creations and updates of all services.
+    changes: Vec<&'a FactRecord>,
     ingress: NewIngress<'a>,
     /// The failures of each source that it has waited for, in the order of sending.
     waits: BTreeMap<TrafficId, Vec<Loss<'a>>>,
@@ -49,7 +51,12 @@ pub(super) fn blames<'a>(tasks: &Tasks<'a>) -> Vec<(&'a FactRecord, Blame)> {
     });
     let (waits, gossip_faults, streaks) = Default::default();
     let (updates, ingress) = (updates(recording), NewIngress::of(recording));
-    let mut requests = Requests { tasks, recording, updates, ingress, waits, gossip_faults, streaks };
+    let is_change = |record: &&FactRecord| {
+        matches!(record.fact, Fact::ServiceCreated { .. } | Fact::ServiceUpdated { .. })
+    };
+    let changes = recording.facts.iter().filter(is_change).collect();
+    let mut requests =
+        Requests { tasks, changes, recording, updates, ingress, waits, gossip_faults, streaks };
     for loss in losses.clone().filter(has_waited) {
         requests.waits.entry(loss.1.traffic).or_default().push(loss);
     }
@@ -82,11 +89,23 @@ fn has_waited((record, failed): &Loss<'_>) -> bool {
 
 impl<'a> Requests<'a, '_> {
     fn learn(&mut self, loss @ (record, failed): Loss<'a>) -> Blame {
-        if let Some(blame) = self.of_settings(loss).or_else(|| self.of_program(loss, 0)) {
+        let key = (failed.traffic, failed.failure);
+        if let Some(blame) = self.of_settings(loss) {
+            self.streaks.insert(key, (blame, failed.last_sent));
             return blame;
         }
+        if let Some(blame) = self.of_program(loss, 0) {
+            return blame;
+        }
+        // The old tasks still lack a network that their service has been given.
+        if let Some((blame, last)) = self.streaks.get_mut(&key)
+            && failed.failure == Failure::NoName
+            && failed.first_sent <= *last + WAITED
+        {
+            *last = failed.last_sent;
+            return *blame;
+        }
         if matches!(failed.failure, Failure::WrongPort | Failure::TooSlow | Failure::QueueFull) {
-            let key = (failed.traffic, failed.failure);
             let streak = self.streaks.get(&key).filter(|(_, last)| !self.was_answered_since(*last, failed));
             let blame = streak.map(|(blame, _)| *blame).or_else(|| self.of_overload(loss));
             let blame = blame.unwrap_or_else(|| self.tasks.inherited(record));
@@ -105,15 +124,30 @@ impl<'a> Requests<'a, '_> {
 
     /// Ports and networks that let no request through, whatever else happens.
     fn of_settings(&self, (record, failed): Loss<'a>) -> Option<Blame> {
-        if !is_misconfigured(record, self.recording) {
-            return self.ingress.cause_of(failed).map(Blame::on);
+        let new_ingress = self.ingress.cause_of(failed);
+        if new_ingress.is_some() || !is_misconfigured(record, self.recording) {
+            return new_ingress.map(Blame::on);
         }
-        let is_to_blame = |entry: &FactId| {
-            let mut own = self.updates.iter().filter(|update| update.is_of(*entry));
-            self.recording.census.faults().get(*entry).is_none()
-                && own.all(|update| changes_access_at(update.service, update.began, self.recording))
+        let earlier =
+            &self.changes[..self.changes.partition_point(|change| change.time <= failed.first_sent)];
+        let began = earlier.iter().rfind(|change| {
+            !lacks_access(
+                failed,
+                SimTime::from_nanos(change.time.as_nanos().saturating_sub(1)),
+                self.recording,
+            )
+        });
+        let objects = &self.recording.census;
+        let is_second = |id: ServiceId| {
+            objects.services().any(|(other, service)| other < id && service.name == objects.service_name(id))
         };
-        Some(Blame { entry: self.tasks.inherited(record).entry.filter(is_to_blame), flaw: None })
+        let is_anew = began.is_some_and(
+            |change| matches!(change.fact, Fact::ServiceCreated { service } if is_second(service)),
+        );
+        Some(Blame {
+            entry: began.and_then(|change| command_behind(self.recording, change.id)),
+            flaw: is_anew.then_some(Flaw::Access),
+        })
     }
 
     /// A program that hangs, or waits for a call.
@@ -168,9 +202,14 @@ impl<'a> Requests<'a, '_> {
         let update =
             self.updates.iter().find(|update| update.concerns(Some(service), failed, SimDuration::ZERO));
         let absence = self.tasks.latest_absence(service, failed.first_sent);
-        let recent =
-            absence.filter(|(since, _)| failed.first_sent <= *since + OVERLOAD_DELAY).map(|(_, blame)| blame);
-        update.and_then(ServiceUpdate::first_command).map(Blame::on).or(recent)
+        let streak = self.streaks.get(&(failed.traffic, failed.failure));
+        let is_recent = |(since, blame): &(SimTime, Blame)| {
+            let last =
+                streak.filter(|(known, _)| known == blame).map_or(*since, |(_, last)| *last.max(since));
+            failed.first_sent <= last + OVERLOAD_DELAY
+        };
+        let recent = absence.filter(is_recent).map(|(_, blame)| blame);
+        update.and_then(|update| update.command).map(Blame::on).or(recent)
     }
 
     /// Requests that have not got to a program, or whose program has ended.

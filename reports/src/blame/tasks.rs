@@ -83,6 +83,7 @@ impl<'a> Tasks<'a> {
             let blame = tasks.learn(record);
             tasks.blames.push(blame);
         }
+        further.for_each(|event| tasks.learn_event(event.fact, event.cause, event.time));
         tasks
     }
 
@@ -225,6 +226,10 @@ impl<'a> Tasks<'a> {
         life.is_signalled |= event == ContainerEvent::StopSignal;
         let listens_after = life.profile(self.setup).server.listens_after;
         let flaw = match event {
+            // After `docker restart`, it no longer belongs to the task.
+            ContainerEvent::Started if life.serves_from.is_some() && life.ended.is_some() => {
+                return inherited;
+            }
             ContainerEvent::Started => {
                 (life.started, life.ended) = (Some((record.id, record.time)), None);
                 life.serves_from = (!has_check(life.spec, self.setup)).then(|| record.time + listens_after);
@@ -267,16 +272,13 @@ impl<'a> Tasks<'a> {
             true => Some(self.release(life, Flaw::MissingImage(life.service))),
             false => self.registry_fault(life, record.id).map(Blame::on),
         };
-        let blame = match life.doom {
-            _ if !is_rejected => inherited,
-            Some(doom) => doom,
-            None if let Some(blame) = of_image() => {
-                self.failed_pulls.push((record, blame));
-                blame
-            }
-            None => inherited,
+        let own = match life.doom {
+            _ if !is_rejected => None,
+            Some(doom) => Some(doom),
+            None => of_image().inspect(|blame| self.failed_pulls.push((record, *blame))),
         };
-        self.retire(task, record.time, blame, is_rejected && blame != inherited);
+        let blame = own.unwrap_or(inherited);
+        self.retire(task, record.time, blame, own.is_some());
         blame
     }
 
@@ -323,12 +325,30 @@ impl<'a> Tasks<'a> {
         let has_flaw = |(other, _): &&Version<'_>| {
             let (own, container) = (&life.spec.container, &other.container);
             let limits = |spec: &TaskSpec| spec.resources.as_ref().and_then(|resources| resources.limits);
-            (&own.image, &own.command, &own.args) == (&container.image, &container.command, &container.args)
+            let [now, then] = [own, container]
+                .map(|of| self.setup.images.profile(&of.image, life.host.unwrap_or(HostId(0))));
+            let memory = |image| self.setup.extensions().memory_of(image);
+            // Another image can have the same flaw.
+            let is_alike = own.image == container.image
+                || matches!(flaw, Flaw::MemoryLimit(..)) && memory(&own.image) == memory(&container.image)
+                || matches!(flaw, Flaw::Exit(_)) && now.exit.is_some() && now.exit == then.exit
+                || matches!(flaw, Flaw::Hang(_)) && now.server.hangs_after == then.server.hangs_after
+                || matches!(flaw, Flaw::Unhealthy(_))
+                    && now.health.unhealthy_after.is_some()
+                    && now.health == then.health;
+            is_alike
+                && (&own.command, &own.args) == (&container.command, &container.args)
                 && match flaw {
                     Flaw::Unhealthy(_) => own.health == container.health,
                     Flaw::MemoryLimit(..) => limits(life.spec) == limits(other),
                     Flaw::Need(_) => life.spec.networks == other.networks,
-                    Flaw::Exit(_) | Flaw::Hang(_) | Flaw::MissingImage(_) | Flaw::HostMemory(_) => true,
+                    Flaw::Exit(_)
+                    | Flaw::Hang(_)
+                    | Flaw::MissingImage(_)
+                    | Flaw::HostMemory(_)
+                    | Flaw::Access
+                    | Flaw::Setup
+                    | Flaw::Unproven => true,
                 }
         };
         let first = self.versions[&life.service][..=life.version].iter().rev().take_while(has_flaw).last();
@@ -341,8 +361,26 @@ impl Life<'_> {
         setup.images.profile(&self.spec.container.image, self.host.unwrap_or(HostId(0)))
     }
 
+    /// When its program will listen, if that is all that it waits for.
+    pub(super) fn listens_at(&self, time: SimTime) -> Option<SimTime> {
+        self.serves_from.filter(|start| time < *start && self.runs(time))
+    }
+
+    /// From when its health checks fail, if its image says so.
+    pub(super) fn sickens_at(&self, setup: &Setup) -> Option<SimTime> {
+        Some(
+            self.started?.1
+                + self.profile(setup).health.unhealthy_after.filter(|_| has_check(self.spec, setup))?,
+        )
+    }
+
     pub(super) fn is_start(&self, fact: FactId) -> bool {
         self.started.is_some_and(|(start, _)| start == fact)
+    }
+
+    /// True if its program listens at the end of the run, which is at this time, and nothing has begun to end it.
+    pub(super) fn works(&self, end: SimTime) -> bool {
+        self.serves_from.is_some_and(|start| start <= end) && self.ended.is_none() && !self.is_signalled
     }
 
     /// True if its container runs at a time, and is still wanted.

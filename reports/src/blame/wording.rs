@@ -39,16 +39,12 @@ impl Cause<'_> {
     pub(crate) fn because(&self) -> Option<String> {
         let (locale, objects) = (self.locale, &self.recording.census);
         let entry = self.entry_name(self.blame.entry);
-        let Some(flaw) = self.blame.flaw else {
-            return Some(match self.checked {
-                Some((_, Evidence::Unchecked | Evidence::Refuted { .. })) => {
-                    say!(locale, "loss-after", entry = entry?)
-                }
-                Some(_) | None => say!(locale, "loss-because-of", entry = entry?),
-            });
-        };
+        let is_unproven = matches!(self.checked, Some((_, Evidence::Unchecked | Evidence::Refuted { .. })));
         let name = |service| objects.service_name(service);
-        let because = match flaw {
+        let because = match self.blame.flaw.unwrap_or(Flaw::Access) {
+            Flaw::Access if !is_unproven => return Some(say!(locale, "loss-because-of", entry = entry?)),
+            Flaw::Access | Flaw::Unproven => return Some(say!(locale, "loss-after", entry = entry?)),
+            Flaw::Setup => say!(locale, "loss-setup"),
             Flaw::Exit(service) => say!(locale, "loss-exits", service = name(service)),
             Flaw::Hang(service) => say!(locale, "loss-program-hangs", service = name(service)),
             Flaw::Unhealthy(service) => say!(locale, "loss-unhealthy", service = name(service)),
@@ -60,7 +56,12 @@ impl Cause<'_> {
             }
             Flaw::HostMemory(host) => say!(locale, "loss-memory-host", host = objects.names().host(host)),
         };
-        Some(entry.map_or_else(|| because.clone(), |entry| say!(locale, "loss-since", because, entry)))
+        Some(
+            entry.map_or_else(
+                || because.clone(),
+                |entry| say!(locale, "loss-since", because, entry, is_unproven),
+            ),
+        )
     }
 
     /// `the crash of w1 at 30 s`, or a command with its time.
@@ -99,6 +100,12 @@ impl Cause<'_> {
             Evidence::Refuted { without, instead } if without != with || instead.is_some() => {
                 self.blame.entry.map(|_| figures(without))?
             }
+            Evidence::Replaces { without, removal } => say!(
+                locale,
+                "loss-without-other",
+                other = self.entry_name(Some(removal)),
+                result = self.result(without, with)
+            ),
             Evidence::Refuted { .. } => say!(locale, "loss-refuted"),
             Evidence::Inherent { without_any } => {
                 say!(locale, "loss-inherent", result = self.result(without_any, with))
@@ -138,6 +145,7 @@ impl Cause<'_> {
             Evidence::Redundant { without, other, without_both } => {
                 ("redundant", Some(without), other, Some(without_both))
             }
+            Evidence::Replaces { without, removal } => ("indirect", Some(without), Some(removal), None),
             Evidence::Refuted { without, .. } => ("refuted", Some(without), None, None),
             Evidence::Inherent { without_any } => ("inherent", Some(without_any), None, None),
             Evidence::Unchecked => ("unchecked", None, None, None),

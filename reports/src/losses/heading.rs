@@ -19,7 +19,7 @@ impl Losses<'_> {
     }
 
     pub(super) fn cause(&self, reason: Reason) -> Cause<'_> {
-        let check = |runs: &Experiments<'_>| runs.checked(reason.blame.entry, &self.sent_in(reason, None));
+        let check = |runs: &Experiments<'_>| runs.checked(reason.blame, &self.sent_in(reason, None));
         Cause {
             blame: reason.blame,
             checked: self.experiments.as_ref().map(check),

@@ -18,6 +18,8 @@ use crate::text::{Text, Tone};
 
 /// Maximum number of remedies for the same losses. JSON has all.
 const SHOWN_MAX: usize = 2;
+/// How many requests a change can save from a fault by chance.
+const CHANCE_MAX: u64 = 1;
 
 /// Changes to the scenario, and the requests that were lost with them.
 #[derive(Clone, Debug)]
@@ -228,7 +230,11 @@ impl Losses<'_> {
         let is_needed = |(remedy, saving): &&(&Remedy, Saving)| {
             let mut smaller = all.iter().filter(|(other, _)| other.changes < remedy.changes);
             let (after, before) = saving.impacts();
-            after.helps(before) && !smaller.any(|(_, other)| other.impacts().0.can_replace(after, before))
+            // Where a fault strikes, and so which single requests it meets, differs with every change.
+            let slack = if fault.is_some() { CHANCE_MAX } else { 0 };
+            let after_chance = Impact::of_requests(saving.left().max(slack));
+            after.helps(before)
+                && !smaller.any(|(_, other)| other.impacts().0.can_replace(after_chance, before))
         };
         let mut found: Vec<&(&Remedy, Saving)> = all.iter().filter(is_needed).collect();
         found.sort_by_key(|(_, saving)| saving.with + saving.added);

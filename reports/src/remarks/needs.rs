@@ -73,7 +73,11 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
         // Only tasks that never got what they missed are worth a warning.
         let is_warning = !has_passed && !series.tasks.is_disjoint(&lacking);
         let sentence = missing(series, &obstacle.unwrap_or_default(), recording, locale);
-        Remark { at: series.since, sentence, is_warning, about: series.subjects() }
+        let mut about = series.subjects();
+        about.retain(
+            |subject| !matches!(subject, Subject::Task(task) if is_warning && !lacking.contains(task)),
+        );
+        Remark { at: series.since, sentence, is_warning, about }
     }));
     // `why` has conclusions of its own about those that last.
     remarks.extend(Deadlocks::of(recording).all.iter().map(|deadlock| Remark {

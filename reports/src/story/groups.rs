@@ -13,7 +13,7 @@ use sim_core::model::{
 
 use super::loops::{CrashLoops, is_end, latest_end};
 use super::narrator::Narrator;
-use crate::causes::is_spontaneous;
+use crate::blame::misleads;
 use crate::words::{Age, FactKind, Weight, Wording, is_mere_step};
 
 /// How long a task can be NEW before the story mentions it: usually it takes some milliseconds.
@@ -124,8 +124,8 @@ impl StoryGroups {
                 explanation =
                     cause.and_then(|cause| *story_groups.explanations.get(recording.place(cause.id)?)?);
             }
-            let own = explanation
-                .filter(|found| correction.is_some() || !is_spontaneous(record, found.fact, recording));
+            let own =
+                explanation.filter(|found| correction.is_some() || !misleads(record, found.fact, recording));
             let task = if let Subject::Task(task) = record.fact.subject() { Some(task) } else { None };
             let group = match task.and_then(|task| loops.first(task)) {
                 Some(first) => story_groups.add_repetition(record, first, &recording.census),

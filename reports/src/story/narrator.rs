@@ -58,7 +58,7 @@ pub(crate) struct Narrator<'a> {
     pub(crate) recording: &'a Recording,
     pub(crate) locale: Locale,
     pub(super) replacements: Replacements,
-    faults: FaultIndex,
+    pub(crate) faults: FaultIndex,
     /// The exact names of tasks.
     pub(crate) tasks: TaskNames<'a>,
     /// True if tasks are called by their numbers. Otherwise they are old or new at the time of each fact.

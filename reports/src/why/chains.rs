@@ -32,6 +32,11 @@ pub(super) fn shortened(last: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_
         Some(cause) => cause.into_iter().collect(),
         None => run.recording.causes(last.id).collect(),
     };
+    // That a leader has become a follower is the same event as the end of its leadership.
+    let steps_down = matches!(last.fact, Fact::Leadership { active: false, .. });
+    causes.retain(|cause| {
+        !(steps_down && matches!(cause.fact, Fact::RaftRole { .. }) && cause.time == last.time)
+    });
     if causes.len() > CAUSES_MAX {
         causes.retain(|cause| {
             narrator.describe(cause).kind.weight() != Weight::Step || run.recording.reason(cause).is_some()

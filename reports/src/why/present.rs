@@ -1,19 +1,16 @@
 //! What is wrong with a service, a task or a host at the end of the run, whatever the managers believe.
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim_core::internal::{Conditions, FaultKind, Faults};
-use sim_core::metrics::keys;
+use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults};
 use sim_core::model::image::ImageReference;
 use sim_core::model::{
-    Availability, FactId, HostId, NodeState, Place, ServiceId, Subject, Task, TaskState, UpdateState,
+    ContainerEvent, Fact, FactId, HostId, Place, ProxyFact, ServiceId, Subject, Task, TaskState,
 };
 use sim_core::record::Existence;
 
 use super::history::lifetimes;
 use super::reasons::because;
-use super::restart_loops::restart_loops;
-use crate::locale::Locale;
-use crate::losses::ongoing_losses;
+use crate::losses::{ongoing_losses, overdue};
 use crate::story::Narrator;
 use crate::updates::origin;
 use crate::{Run, say};
@@ -24,10 +21,14 @@ const SENTENCES_MAX: usize = 3;
 /// What is wrong, in sentences.
 #[derive(Default)]
 pub(super) struct Troubles {
-    /// The faults of a host, failing requests, and dead containers that are still listed.
+    /// Requests that fail, with their causes.
+    pub(super) requests: Vec<String>,
+    /// The faults of a host, and dead containers that are still listed.
     pub(super) acute: Vec<String>,
-    /// What need not do a service any harm: the faults of its hosts, and an image that is older than its tag.
+    /// What need not do a service any harm: requests that wait, stale routes, the faults of its hosts, and an image that is older than its tag.
     pub(super) latent: Vec<String>,
+    /// Faults of all links of another host.
+    pub(super) elsewhere: Vec<String>,
 }
 
 pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Troubles {
@@ -39,76 +40,71 @@ pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>)
         owners.contains(&Some(subject)) || own_host.is_some() && host(task) == own_host
     };
     let all = run.view.store().into_iter().flat_map(|store| store.tasks()).map(|task| &**task);
-    let is_listed =
-        |task: &&Task| task.status.state == TaskState::Running && task.desired_state <= TaskState::Running;
+    let is_listed = |task: &&Task| {
+        task.status.state == TaskState::Running
+            && (task.desired_state <= TaskState::Running || subject == Subject::Task(task.id))
+    };
     let tasks: Vec<&Task> = all.filter(is_listed).filter(is_own).collect();
 
     let conditions = Conditions::at(run.recording.ended, objects);
     let hosts: BTreeSet<HostId> = tasks.iter().filter_map(|task| host(task)).chain(own_host).collect();
-    let in_force = hosts.iter().flat_map(|host| conditions.around(*host));
+    // It delays every change.
+    let slow_leader = run
+        .view
+        .leader()
+        .filter(|_| own_host.is_none())
+        .into_iter()
+        .flat_map(|leader| conditions.around(leader))
+        .filter(|fault| matches!(*fault.kind, FaultKind::SlowDisk { .. }));
+    let in_force = hosts.iter().flat_map(|host| conditions.around(*host)).chain(slow_leader);
     let in_force: BTreeSet<FactId> = in_force.map(|fault| narrator.fault(fault.id).facts[0]).collect();
-    let mut in_force = Vec::from_iter(in_force);
-    // A fault of all links of another host touches this one too.
-    in_force.sort_by_key(|first| {
-        let mut all = narrator.fault(*first).facts.iter().filter_map(|id| objects.faults().get(*id));
-        let is_elsewhere = |(from, to, _): (Place, Place, bool)| {
-            own_host.is_some_and(|host| ![from, to].contains(&Place::Host(host)))
-        };
-        all.any(|fault| fault.kind.links().iter().copied().any(is_elsewhere))
+    // A fault of all links of another host touches these too.
+    let is_elsewhere = |first: &FactId| {
+        let all = narrator.fault(*first).facts.iter().filter_map(|id| objects.faults().get(*id));
+        let links: Vec<[Place; 2]> =
+            all.flat_map(|fault| fault.kind.links().to_vec()).map(|(from, to, _)| [from, to]).collect();
+        let is_centre = |place: &&Place| links.iter().all(|link| link.contains(place));
+        let centres: Vec<&Place> = links.first().into_iter().flatten().filter(is_centre).collect();
+        matches!(centres[..], [Place::Host(centre)] if !hosts.contains(centre) && run.view.leader() != Some(*centre))
+    };
+    let (elsewhere, own): (Vec<FactId>, Vec<FactId>) = in_force.into_iter().partition(is_elsewhere);
+    let [elsewhere, faults] = [elsewhere, own].map(|all| {
+        all.into_iter().take(SENTENCES_MAX).map(|fault| unrepaired(fault, narrator)).collect::<Vec<_>>()
     });
-    let faults = in_force.into_iter().take(SENTENCES_MAX).map(|fault| {
-        let group = narrator.fault(fault);
-        say!(locale, "why-in-force", fault = group.noun, at = locale.time(group.time))
-    });
-    let mut sentences = ongoing_losses(subject, own_host, run, locale);
-    sentences.truncate(SENTENCES_MAX);
+    let mut requests = ongoing_losses(subject, own_host, run, locale);
+    requests.truncate(SENTENCES_MAX);
     if own_host.is_some() {
-        return Troubles { acute: faults.chain(sentences).collect(), latent: Vec::new() };
+        return Troubles { requests, acute: faults, latent: Vec::new(), elsewhere };
     }
-    sentences.extend(dead_containers(&tasks, run, narrator));
+    let acute = dead_containers(&tasks, run, narrator);
+    let mut latent = faults;
+    if let Subject::Service(service) = subject {
+        latent.splice(..0, stale_routes(service, run, narrator));
+        if let Some(waiting) = overdue(service, run, locale).filter(|_| requests.is_empty()) {
+            let both = [waiting].into_iter().chain(latent.drain(..latent.len().min(1))).collect::<Vec<_>>();
+            latent.insert(0, both.join("; "));
+        }
+    }
     let image = tasks.iter().find_map(|task| old_image(task, run, narrator));
-    Troubles { acute: sentences, latent: faults.chain(image).collect() }
+    Troubles {
+        requests,
+        acute,
+        latent: latent.into_iter().chain(image).chain(unmanaged(subject, run, narrator)).collect(),
+        elsewhere,
+    }
 }
 
-/// The sentence that says so, if a subject without troubles is also as the managers want it. If it `had_trouble`, that may
-/// come back, so the sentence only gives its state.
-pub(super) fn all_is_well(
-    subject: Subject,
-    had_trouble: bool,
-    run: &Run<'_>,
-    narrator: &Narrator<'_>,
-) -> Option<String> {
-    let (locale, objects, name) = (narrator.locale, &run.recording.census, narrator.name(subject));
-    let state = match subject {
-        Subject::Service(service) => {
-            is_complete(service, run).map(|count| say!(locale, "why-service-is-well", count))
-        }
-        Subject::Task(task) => {
-            let entry =
-                objects.task(task).filter(|entry| [entry.state, entry.desired] == [TaskState::Running; 2])?;
-            is_complete(entry.service?, run).map(|_| say!(locale, "why-task-is-well"))
-        }
-        Subject::Node(node) => {
-            let entry = objects.node(node).filter(|entry| !entry.removed)?;
-            let is_well = entry.state == NodeState::Ready && entry.availability == Availability::Active;
-            is_well.then(|| say!(locale, "why-node-is-well"))
-        }
-        Subject::Run | Subject::Host(_) | Subject::Network(_) | Subject::Command(_) | Subject::Traffic(_) => {
-            None
-        }
-    }?;
-    Some(say!(locale, if had_trouble { "why-has-recovered" } else { "why-is-well" }, name, state))
-}
-
-/// The number of replicas of a service, if they all serve, are listed as running, and are not in a loop or an update.
-fn is_complete(service: ServiceId, run: &Run<'_>) -> Option<u64> {
-    let entry =
-        run.recording.census.service(service).filter(|entry| !entry.removed && !entry.mode.is_job())?;
-    let serving = run.recording.measurement(keys::REPLICAS_SERVING, service)?.value?;
-    let is_settled =
-        matches!(entry.update, None | Some(UpdateState::Completed | UpdateState::RollbackCompleted))
-            && restart_loops(run.view.store()?.service(service)?, run.recording, Locale::ENGLISH).is_none();
-    (is_settled && serving > 0 && [serving, entry.counts.running] == [entry.desired(); 2]).then_some(serving)
+/// A fault in force, with what it means unless its name says that.
+fn unrepaired(fault: FactId, narrator: &Narrator<'_>) -> String {
+    let (locale, group) = (narrator.locale, narrator.fault(fault));
+    let sentence = say!(locale, "why-in-force", fault = group.noun, at = locale.time(group.time));
+    let is_disk = narrator
+        .recording
+        .census
+        .faults()
+        .get(fault)
+        .is_some_and(|fault| matches!(*fault.kind, FaultKind::DiskFull { .. }));
+    if is_disk { format!("{sentence} ({})", say!(locale, "why-effect-disk")) } else { sentence }
 }
 
 fn host_of(subject: Subject, run: &Run<'_>) -> Option<HostId> {
@@ -146,6 +142,45 @@ fn dead_containers(tasks: &[&Task], run: &Run<'_>, narrator: &Narrator<'_>) -> V
         ))
     };
     by_fault.into_iter().filter_map(sentence).take(SENTENCES_MAX).collect()
+}
+
+/// The tasks that a proxy lists although they have ended, if the service is that proxy or theirs.
+fn stale_routes(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
+    let (objects, mut lists) = (&run.recording.census, BTreeMap::new());
+    for record in run.recording.further_events() {
+        if let Event::Proxy(ProxyFact::Lists { proxy, service: of, tasks }) = record.fact
+            && objects.host_of_container(*proxy).is_some()
+            && (*of == service || objects.task(*proxy).is_some_and(|task| task.service == Some(service)))
+        {
+            lists.insert((*proxy, *of), tasks);
+        }
+    }
+    lists.into_iter().find_map(|((proxy, _), tasks)| {
+        let ended = narrator.tasks.list(
+            tasks.iter().copied().filter(|task| objects.host_of_container(*task).is_none()),
+            narrator.locale,
+        );
+        (ended.total > 0).then(|| {
+            say!(
+                narrator.locale,
+                "why-lists-ended",
+                proxy = narrator.tasks.name(proxy),
+                names = ended.text,
+                count = ended.distinct
+            )
+        })
+    })
+}
+
+/// A container of a service that has outlived its task.
+fn unmanaged(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
+    let objects = &run.recording.census;
+    run.recording.facts.iter().find_map(|record| {
+        let Fact::Container { task, event: ContainerEvent::Unmanaged, .. } = record.fact else { return None };
+        let is_own = objects.task(task)?.service.map(Subject::Service) == Some(subject);
+        (is_own && objects.host_of_container(task).is_some())
+            .then(|| say!(narrator.locale, "why-state-unmanaged", name = narrator.tasks.name(task)))
+    })
 }
 
 fn is_running(task: &Task, run: &Run<'_>) -> bool {

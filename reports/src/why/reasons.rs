@@ -14,8 +14,8 @@ use sim_core::progress::{ProgressEnd, ServiceProgress};
 
 use super::no_effect::Unaffected;
 use super::{joins, obstacles};
-use crate::blame::is_misconfigured;
-use crate::causes::{is_fault_cause, is_silence, is_spontaneous, late_effect};
+use crate::blame::{is_misconfigured, misleads};
+use crate::causes::{is_fault_cause, is_silence, late_effect};
 use crate::changes::changes_nothing;
 use crate::locale::Locale;
 use crate::losses::{Incident, incidents};
@@ -323,7 +323,7 @@ fn links<'a>(fact: &'a FactRecord, narrator: &Narrator<'a>) -> Vec<&'a FactRecor
         }
         // The error of a task that could not start is its reason, unless a fault is behind it.
         let is_settled = has_not_started(last, recording) && !is_fault_cause(&cause.fact);
-        if is_settled || is_spontaneous(last, cause.id, recording) {
+        if is_settled || misleads(last, cause.id, recording) {
             break;
         }
         links.push(cause);

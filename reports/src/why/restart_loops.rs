@@ -4,28 +4,41 @@ use std::collections::BTreeMap;
 use sim_core::Recording;
 use sim_core::internal::{RestartLoop, tasks_by_replica};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
-use sim_core::model::{ContainerEvent, Fact, FactRecord, Service};
+use sim_core::model::{ContainerEvent, Fact, FactRecord, Service, TaskId};
 
 use super::history::{kind_of_end, task_failures};
 use crate::locale::Locale;
 use crate::say;
 use crate::words::describe;
 
-/// A sentence about the replicas of a service that are in a restart loop, if there are any. Crash loops come first.
-pub(super) fn restart_loops(service: &Service, recording: &Recording, locale: Locale) -> Option<String> {
+/// A sentence about the replicas of a service that are in a restart loop, or about that of one task. Crash loops come first.
+pub(super) fn restart_loops(
+    service: &Service,
+    of: Option<TaskId>,
+    recording: &Recording,
+    locale: Locale,
+) -> Option<String> {
     // The tasks of a job are meant to complete.
     let completions = || {
-        of_kind(RestartLoop::Completion, service, recording, locale).filter(|_| !service.spec.mode.is_job())
+        of_kind(RestartLoop::Completion, service, of, recording, locale)
+            .filter(|_| !service.spec.mode.is_job())
     };
-    of_kind(RestartLoop::Crash, service, recording, locale).or_else(completions)
+    of_kind(RestartLoop::Crash, service, of, recording, locale).or_else(completions)
 }
 
-fn of_kind(kind: RestartLoop, service: &Service, recording: &Recording, locale: Locale) -> Option<String> {
+fn of_kind(
+    kind: RestartLoop,
+    service: &Service,
+    of: Option<TaskId>,
+    recording: &Recording,
+    locale: Locale,
+) -> Option<String> {
     let objects = &recording.census;
     let mut loops = BTreeMap::new();
     for tasks in tasks_by_replica(service.id, objects) {
         if let Some((own, first)) = RestartLoop::ongoing(&tasks, &recording.facts, objects, recording.ended)
             && own == kind
+            && of.is_none_or(|task| tasks.contains(&task))
         {
             loops.insert(objects.task_name(tasks[0]), (first, tasks));
         }

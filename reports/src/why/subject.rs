@@ -50,14 +50,26 @@ pub(super) fn find(run: &Run<'_>, name: &str) -> Result<Subject, UnknownSubject>
     let managers = || quorum::NAMES.contains(&name).then_some(Subject::Run);
     // Who asks for a service that could not be created wants to know why not.
     let creation = || commands::failed_creation(name, run.recording).map(Subject::Command);
-    exact_task(objects, name).map(Subject::Task).or_else(creation).or_else(managers).ok_or_else(|| {
-        let mut seen = BTreeSet::new();
-        let known = kinds.into_iter().flatten().map(|(_, name)| name);
-        UnknownSubject {
-            name: name.to_owned(),
-            known: known.filter(|name| seen.insert(name.clone())).collect(),
-        }
-    })
+    let first_node = || {
+        objects
+            .nodes()
+            .map(|(node, _)| node)
+            .find(|node| name.strip_suffix("#1") == Some(&objects.node_name(*node)))
+            .map(Subject::Node)
+    };
+    exact_task(objects, name)
+        .map(Subject::Task)
+        .or_else(first_node)
+        .or_else(creation)
+        .or_else(managers)
+        .ok_or_else(|| {
+            let mut seen = BTreeSet::new();
+            let known = kinds.into_iter().flatten().map(|(_, name)| name);
+            UnknownSubject {
+                name: name.to_owned(),
+                known: known.filter(|name| seen.insert(name.clone())).collect(),
+            }
+        })
 }
 
 /// All subjects with their names, by kind and in order of precedence.
@@ -71,7 +83,11 @@ fn subjects(run: &Run<'_>) -> [Vec<(Subject, String)>; 6] {
     });
     let hosts = objects.names().hosts().map(|(id, name)| (Subject::Host(id), name.to_owned()));
     let services = objects.services().map(|(id, entry)| (Subject::Service(id), entry.name.clone()));
-    let nodes = objects.nodes().map(|(id, _)| (Subject::Node(id), objects.node_name(id)));
+    // The name of a host stands for its latest node.
+    let nodes = objects.nodes().flat_map(|(id, node)| {
+        [objects.names().host(node.host).to_owned(), objects.node_name(id)]
+            .map(|name| (Subject::Node(id), name))
+    });
     let traffic = run.view.setup().traffic.iter().enumerate();
     let traffic =
         traffic.map(|(index, source)| (Subject::Traffic(TrafficId::from_index(index)), source.name.clone()));

@@ -1,23 +1,26 @@
 //! The conclusions with which an answer begins: what is wrong with the subject, or happened against expectation.
 //!
 //! Each topic has a file. It says nothing unless the run shows its case.
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
+use sim_core::internal::{Event, Events, FaultKind, Faults};
 use sim_core::kernel::SimDuration;
-use sim_core::metrics::TaskEntry;
 use sim_core::model::{
-    Availability, CommandId, Fact, FactRecord, NodeId, NodeState, ServiceId, ServiceMode, Subject, TaskId,
+    Availability, CommandId, Fact, FactRecord, NodeId, NodeState, ProxyFact, ServiceId, ServiceMode, Subject,
+    TaskId, TaskState, UpdateState, constraint,
 };
 
-use super::history::kind_of_end;
+use super::history::{kind_of_end, lifetimes};
 use super::present::Troubles;
 use super::restart_loops::restart_loops;
+use super::state::State;
 use super::{
     addresses, aliases, commands, hangs, needs, obstacles, overlaps, present, quorum, roots, traffic,
     updates, waits,
 };
 use crate::locale::Locale;
+use crate::losses::answered;
 use crate::remarks::{Remark, latest_warnings};
 use crate::story::Narrator;
 use crate::updates::origin;
@@ -27,159 +30,312 @@ use crate::{Run, data, say};
 const SERVICES_MAX: usize = 3;
 /// For how long after the end of a task its trouble is not taken to be over.
 const RECENT: SimDuration = SimDuration::from_secs(60);
+/// The same for its node, to which the next task need not go.
+const RETRY: SimDuration = SimDuration::from_secs(15);
 /// Maximum number of the story's warnings among the conclusions.
 const WARNINGS_MAX: usize = 4;
 
-/// The conclusions about a subject: what is wrong now, and then what has happened. `state` is said if there is nothing else.
+/// Sentences about a subject.
+#[derive(Default)]
+struct Conclusions {
+    /// What is wrong now, the most important first.
+    present: Vec<String>,
+    /// What has happened.
+    past: Vec<String>,
+}
+
+/// The conclusions about a subject: its state, what is wrong now, and then what has happened. `end` is why a task has ended, and
+/// `waits` what the subject waits for.
 pub(super) fn summary(
     subject: Subject,
-    state: &[String],
+    end: Option<&String>,
+    waits: &[String],
     run: &Run<'_>,
     narrator: &Narrator<'_>,
 ) -> Vec<String> {
-    let locale = narrator.locale;
-    let objects = &run.recording.census;
-    let has_state =
-        matches!(subject, Subject::Host(_) | Subject::Node(_) | Subject::Service(_) | Subject::Task(_));
-    let Troubles { acute: mut sentences, latent } =
-        if has_state { present::troubles(subject, run, narrator) } else { Troubles::default() };
-    if let Subject::Service(service) = subject {
-        // No repair of a fault helps these.
-        sentences.splice(..0, waits::given_up(service, run, locale).unwrap_or_default());
+    let (locale, recording) = (narrator.locale, run.recording);
+    let Conclusions { present, past } = conclusions(subject, run, narrator);
+    let concerns = |remark: &Remark| remark.concerns(subject, recording);
+    let past = [past, latest_warnings(WARNINGS_MAX, concerns, recording, locale)].concat();
+    if !matches!(subject, Subject::Host(_) | Subject::Node(_) | Subject::Service(_) | Subject::Task(_)) {
+        return distinct([present, past].concat());
     }
-    if subject == Subject::Run || has_state && !quorum::can_commit(run) {
-        sentences.extend(quorum::now(run, narrator));
+    let Troubles { requests, acute, latent, elsewhere } = present::troubles(subject, run, narrator);
+    let mut state = State::of(subject, run, narrator)
+        .unwrap_or_else(|| State { clause: end.cloned().unwrap_or_default(), ..State::default() });
+    let quorum = if quorum::can_commit(run) { Vec::new() } else { quorum::now(run, narrator) };
+    let is_host = matches!(subject, Subject::Host(_) | Subject::Node(_));
+    if is_host && state.well.is_some() && acute.is_empty() {
+        state.clause = say!(locale, "why-state-no-fault", clause = state.clause);
     }
-    sentences.extend(whereabouts(subject, run.recording, locale));
-    let mut history = Vec::new();
-    match subject {
-        Subject::Service(service) => {
-            sentences.extend(commands::last_failure(service, run, locale));
-            sentences.extend(of_service(service, run, narrator));
-            sentences.extend(aliases::of_service(service, run.recording, locale));
-            // A warning says what ends the tasks of a loop, if the run shows that.
-            history.extend(restart_loop(service, run, locale));
+    // These name their own causes.
+    let explained = if is_host { Vec::new() } else { [&requests[..], &acute].concat() };
+    let (data, given_up) =
+        (whereabouts(subject, recording, locale), waits::given_up(subject, run, locale).unwrap_or_default());
+    // A task that is yet to serve may end as its predecessor has.
+    let before = if let Subject::Task(task) = subject {
+        narrator.predecessor(task).filter(|_| state.lacks_tasks)
+    } else {
+        None
+    };
+    let is_lasting = |remark: &Remark| {
+        (concerns(remark) || before.is_some_and(|task| remark.about.contains(&Subject::Task(task))))
+            && still_holds(remark, subject, recording)
+    };
+    let no_repair = quorum.first().filter(|_| state.lacks_tasks).cloned();
+    let mut lasting = latest_warnings(1, is_lasting, recording, locale);
+    lasting.extend(restart_loop(subject, run, locale));
+    let mut wrong = match (is_host, state.lacks_tasks) {
+        (true, _) => [acute, quorum, requests, present, lasting].concat(),
+        (false, true) => [given_up, acute, present, requests, quorum, lasting].concat(),
+        (false, false) => [given_up, requests, acute, quorum, present, data.clone(), lasting].concat(),
+    };
+    if wrong.is_empty() && state.because.is_none() && !latent.is_empty() {
+        if let (Subject::Service(service), Some(_)) = (subject, &state.well) {
+            state.further.extend(answered(service, run, locale));
         }
-        Subject::Task(task) => sentences.extend(of_task(task, run, narrator)),
+        wrong.clone_from(&latent);
+    }
+    let first = wrong.first().or_else(|| main_wait(subject, waits, run).filter(|_| end.is_none())).cloned();
+    let is_explained = first.as_ref().is_some_and(|first| explained.contains(first));
+    let lead = match state.well {
+        Some(state) if wrong.is_empty() => {
+            let key =
+                if past.is_empty() && elsewhere.is_empty() { "why-is-well" } else { "why-has-recovered" };
+            vec![say!(locale, key, name = narrator.name(subject), state)]
+        }
+        Some(_) if is_explained => Vec::new(),
+        Some(_) | None => {
+            let because = state.because.filter(|_| !is_explained);
+            let clause =
+                because.into_iter().fold(state.clause, |clause, because| format!("{clause}, {because}"));
+            distinct(
+                [clause]
+                    .into_iter()
+                    .chain(state.further)
+                    .chain(first)
+                    .chain(no_repair)
+                    .filter(|part| !part.is_empty())
+                    .collect(),
+            )
+        }
+    };
+    let idle = if let Subject::Node(node) = subject { without_tasks(node, run, locale) } else { None };
+    wrong.extend([data, latent, elsewhere, past].concat().into_iter().chain(idle));
+    wrong.retain(|sentence| !lead.contains(sentence));
+    (!lead.is_empty()).then(|| lead.join("; ")).into_iter().chain(distinct(wrong)).collect()
+}
+
+/// The one of the sentences of [`waits::now`] that adds most to the state of a subject.
+fn main_wait<'w>(subject: Subject, waits: &'w [String], run: &Run<'_>) -> Option<&'w String> {
+    let is_listed = |task| {
+        run.recording
+            .census
+            .task(task)
+            .is_some_and(|task| [task.state, task.desired] == [TaskState::Running; 2])
+    };
+    if matches!(subject, Subject::Task(task) if is_listed(task)) {
+        return None;
+    }
+    let Subject::Service(service) = subject else {
+        return waits.get(usize::from(matches!(subject, Subject::Node(_))));
+    };
+    let entry = run.recording.census.service(service)?;
+    // They begin with the number of tasks, and the progress of an update.
+    let is_paused = matches!(entry.update, Some(UpdateState::Paused | UpdateState::RollbackPaused));
+    let has_update =
+        is_paused || run.view.update_waits(service).is_some_and(|update| !update.workers.is_empty());
+    let has_count = entry.desired() > 0 || entry.mode != ServiceMode::Global;
+    waits.get(usize::from(has_count) + usize::from(has_update))
+}
+
+fn distinct(mut sentences: Vec<String>) -> Vec<String> {
+    let mut told = BTreeSet::new();
+    sentences.retain(|sentence| told.insert(sentence.clone()));
+    sentences
+}
+
+fn conclusions(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Conclusions {
+    let locale = narrator.locale;
+    let present = match subject {
+        Subject::Service(service) => {
+            let mut own = of_service(service, run, narrator);
+            own.present.extend(commands::last_failure(service, run, locale));
+            own.present.extend(aliases::of_service(service, run.recording, locale));
+            return own;
+        }
+        Subject::Task(task) => return of_task(task, run, narrator),
         Subject::Node(node) => {
-            let tasks = objects.tasks().filter(|(_, task)| task.node == Some(node)).map(|(task, _)| task);
-            history = obstacles::failed_starts(tasks, run, narrator);
-            sentences.extend(without_tasks(node, run, locale));
+            let tasks = || run.recording.census.tasks().filter(|(_, task)| task.node == Some(node));
+            let starts = obstacles::failed_starts(tasks().map(|(task, _)| task), run, narrator);
+            let goes_on =
+                tasks().any(|(task, entry)| !entry.has_run && is_last_end(task, run.recording, RETRY));
+            return Conclusions { present: if goes_on { starts.clone() } else { Vec::new() }, past: starts };
         }
         Subject::Command(command) => {
-            sentences.extend(commands::failure(command, run, narrator));
             let services = last_changed_by(command, run.recording).into_iter();
-            let conclusions = services.map(|service| of_service(service, run, narrator));
-            sentences
-                .extend(conclusions.filter(|sentences| !sentences.is_empty()).take(SERVICES_MAX).flatten());
+            let all = services
+                .map(|service| of_service(service, run, narrator))
+                .map(|own| [own.present, own.past].concat());
+            let told = all.filter(|sentences| !sentences.is_empty()).take(SERVICES_MAX).flatten();
+            commands::failure(command, run, narrator).into_iter().chain(told).collect()
         }
-        Subject::Traffic(source) => {
-            sentences.extend(aliases::of_traffic(source, run, locale));
-            sentences.extend(traffic::causes(source, run, narrator));
-        }
-        Subject::Run => sentences.extend(needs::of_run(run.recording, locale)),
-        Subject::Host(_) | Subject::Network(_) => {}
-    }
-    let concerns = |remark: &Remark| remark.concerns(subject, run.recording);
-    history.splice(..0, latest_warnings(WARNINGS_MAX, concerns, run.recording, locale));
-    let is_lasting = |about: &Subject| match about {
-        Subject::Task(task) => objects.task(*task).is_some_and(|task| task.ended.is_none()),
-        Subject::Host(_) | Subject::Node(_) | Subject::Run => false,
-        Subject::Service(_) | Subject::Network(_) | Subject::Command(_) | Subject::Traffic(_) => true,
+        Subject::Traffic(source) => aliases::of_traffic(source, run, locale)
+            .into_iter()
+            .chain(traffic::causes(source, run, narrator))
+            .collect(),
+        Subject::Run => [quorum::now(run, narrator), needs::of_run(run.recording, locale)].concat(),
+        Subject::Host(_) | Subject::Network(_) => Vec::new(),
     };
-    let still_holds = |remark: &Remark| concerns(remark) && remark.about.iter().any(is_lasting);
-    if sentences.is_empty() && latest_warnings(1, still_holds, run.recording, locale).is_empty() {
-        match present::all_is_well(subject, !history.is_empty(), run, narrator) {
-            Some(all_is_well) => {
-                let is_over = history.is_empty() || !has_lost_task_lately(subject, run.recording);
-                sentences.extend((latent.is_empty() && is_over).then_some(all_is_well));
+    Conclusions { present, past: Vec::new() }
+}
+
+/// True if a warning is about something that is still there, or about tasks that keep ending.
+fn still_holds(remark: &Remark, subject: Subject, recording: &Recording) -> bool {
+    !is_mended(remark, recording)
+        && remark.about.iter().any(|about| match (*about, subject) {
+            (Subject::Task(task), Subject::Host(_) | Subject::Node(_)) => is_last_end(task, recording, RETRY),
+            (Subject::Task(task), _) => {
+                recording.census.task(task).is_some_and(|task| task.ended.is_none() && !task.removed)
+                    || is_last_end(task, recording, RECENT)
             }
-            // The first sentence about a service counts its tasks, and the next one says why some are missing.
-            None if matches!(subject, Subject::Service(_)) && history.is_empty() => {
-                sentences.extend(state.get(..2).map(|both| both.join("; ")));
+            (Subject::Host(_) | Subject::Node(_) | Subject::Run, _) => false,
+            (Subject::Service(_) | Subject::Network(_) | Subject::Command(_) | Subject::Traffic(_), _) => {
+                true
             }
-            None if has_state && history.is_empty() && latent.is_empty() => {
-                sentences.extend(state.first().cloned())
-            }
-            None => {}
-        }
+        })
+}
+
+/// True if a service of a warning has got other labels or networks since, or its proxy polls again.
+fn is_mended(remark: &Remark, recording: &Recording) -> bool {
+    let has_changed = |about: &Subject| {
+        let Subject::Service(service) = about else { return false };
+        let name = recording.census.service_name(*service);
+        let [then, now] = [remark.at, recording.ended].map(|time| {
+            recording
+                .specs
+                .until(&name, time)
+                .next_back()
+                .map(|spec| (&spec.annotations.labels, &spec.task.networks))
+        });
+        then != now
+    };
+    let polls = recording.further_events().filter(|record| matches!(record.fact, Event::Proxy(ProxyFact::PollFails { proxy, .. } | ProxyFact::PollSucceeds { proxy }) if remark.about.contains(&Subject::Task(*proxy))));
+    let mut polls = polls.skip_while(|record| record.time != remark.at).skip(1);
+    remark.about.iter().any(has_changed) || polls.next().is_some()
+}
+
+/// True if a task has ended by itself within some time before the end of the run, and nobody has repaired or changed anything since.
+fn is_last_end(task: TaskId, recording: &Recording, within: SimDuration) -> bool {
+    let Some(end) = recording.census.task(task).and_then(|task| recording.fact(task.ended?)) else {
+        return false;
+    };
+    let is_cure = |record: &FactRecord| {
+        matches!(
+            record.fact,
+            Fact::ServiceUpdated { .. } | Fact::ServiceCreated { .. } | Fact::ServiceRemoved { .. }
+        ) || recording.census.fault(record).is_some_and(FaultKind::is_repair)
+    };
+    kind_of_end(&end.fact).is_some()
+        && recording.ended.since(end.time) <= within
+        && !recording.facts.iter().rev().take_while(|record| end.id < record.id).any(is_cure)
+}
+
+fn restart_loop(subject: Subject, run: &Run<'_>, locale: Locale) -> Option<String> {
+    let service = run.view.store()?.service(service_of(subject, run.recording)?)?;
+    let of = if let Subject::Task(task) = subject { Some(task) } else { None };
+    restart_loops(service, of, run.recording, locale)
+}
+
+/// A service, or that of a task.
+fn service_of(subject: Subject, recording: &Recording) -> Option<ServiceId> {
+    if let Subject::Task(task) = subject {
+        return recording.census.task(task)?.service;
     }
-    history.retain(|sentence| !sentences.contains(sentence));
-    [sentences, latent, history].concat()
-}
-
-fn restart_loop(service: ServiceId, run: &Run<'_>, locale: Locale) -> Option<String> {
-    restart_loops(run.view.store()?.service(service)?, run.recording, locale)
-}
-
-/// True if a task of a service or on a node has recently ended by itself.
-fn has_lost_task_lately(subject: Subject, recording: &Recording) -> bool {
-    let mut recent =
-        recording.facts.iter().rev().take_while(|record| recording.ended.since(record.time) <= RECENT);
-    recent.any(|record| {
-        let Subject::Task(task) = record.fact.subject() else { return false };
-        let is_own = |task: &TaskEntry| {
-            [task.service.map(Subject::Service), task.node.map(Subject::Node)].contains(&Some(subject))
-        };
-        kind_of_end(&record.fact).is_some() && recording.census.task(task).is_some_and(is_own)
-    })
+    if let Subject::Service(service) = subject { Some(service) } else { None }
 }
 
 /// Where the data of a service or of a task's service is now, if it does not have all of it.
 fn whereabouts(subject: Subject, recording: &Recording, locale: Locale) -> Vec<String> {
     let objects = &recording.census;
-    let of_task = if let Subject::Task(task) = subject {
-        objects.task(task).and_then(|task| task.service)
-    } else {
-        None
+    let Some(service) = service_of(subject, recording).and_then(|service| objects.service(service)) else {
+        return Vec::new();
     };
-    let service = if let Subject::Service(service) = subject { Some(service) } else { of_task };
-    let Some(service) = service.and_then(|service| objects.service(service)) else { return Vec::new() };
     let own = data::troubles(recording).into_iter().find(|trouble| trouble.service == service.name);
-    own.map_or_else(Vec::new, |trouble| trouble.whereabouts(objects, locale))
+    let Some(trouble) = own else { return Vec::new() };
+    let mut lines = trouble.whereabouts(objects, locale);
+    lines.iter_mut().take(1).for_each(|line| *line = format!("{}: {line}", trouble.verdict(false, locale)));
+    lines
 }
 
-fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
-    let locale = narrator.locale;
-    let own = run.recording.census.tasks().filter(|(_, task)| task.service == Some(service));
+fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Conclusions {
+    let (locale, objects) = (narrator.locale, &run.recording.census);
+    let own = objects.tasks().filter(|(_, task)| task.service == Some(service));
     let tasks: Vec<TaskId> = own.map(|(task, _)| task).collect();
-    let mut sentences = needs::of_service(service, run.recording, locale);
-    sentences.extend(roots::of_service(service, run, narrator));
-    sentences.extend(addresses::of_service(service, run, locale));
-    sentences.extend(obstacles::of_service(service, &tasks, run, narrator));
-    sentences.extend(hangs::hangs(&tasks, run, narrator));
-    if let Some(reaction) = updates::failure_action(service, None, run, narrator) {
-        // What ends its tasks comes before what the update has done about that.
-        let lacks_tasks =
-            run.recording.census.service(service).is_some_and(|entry| entry.counts.running < entry.desired());
-        if lacks_tasks || restart_loop(service, run, locale).is_some() {
-            sentences.extend(roots::recent_warnings(service, run.recording, locale));
-        }
-        sentences.push(reaction);
+    let entry = objects.service(service);
+    let lacks_tasks =
+        entry.is_some_and(|entry| entry.mode.is_job() || entry.counts.running < entry.desired());
+    // After a failed update with `start-first`, the old tasks run beside those that keep failing.
+    let has_more = entry.is_some_and(|entry| entry.counts.wanted > entry.counts.running);
+    let has_not_started = |task: &TaskId| {
+        objects.task(*task).is_some_and(|task| !task.has_run) && is_last_end(*task, run.recording, RECENT)
+    };
+    let still_fails = (lacks_tasks || has_more) && tasks.iter().any(has_not_started);
+    let mut present = needs::of_service(service, run.recording, locale);
+    present.extend(roots::of_service(service, run, narrator));
+    present.extend(addresses::of_service(service, run, locale));
+    if still_fails {
+        present.extend(roots::recent_warnings(service, run.recording, locale).pop());
     }
-    sentences.extend(overlaps::overlap(&tasks, run, narrator));
-    sentences
+    present.extend(obstacles::of_service(service, if still_fails { &tasks } else { &[] }, run, narrator));
+    let mut past = Vec::from_iter(updates::failure_action(service, None, run, narrator));
+    if entry.is_some_and(|entry| entry.update == Some(UpdateState::RollbackStarted)) {
+        present.append(&mut past);
+    }
+    past.extend(obstacles::failed_starts(tasks.iter().copied().filter(|_| !still_fails), run, narrator));
+    Conclusions { present, past }.with_containers(&tasks, &tasks, run, narrator)
 }
 
-fn of_task(task: TaskId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
-    let locale = narrator.locale;
-    let mut sentences = obstacles::of_task(task, run, narrator);
-    sentences.extend(hangs::hangs(&[task], run, narrator));
-    let entry = run.recording.census.task(task);
-    let service = entry.and_then(|task| task.service);
+fn of_task(task: TaskId, run: &Run<'_>, narrator: &Narrator<'_>) -> Conclusions {
+    let (locale, entry) = (narrator.locale, run.recording.census.task(task));
+    let (service, obstacles) = (entry.and_then(|task| task.service), obstacles::of_task(task, run, narrator));
+    let is_new = entry.is_some_and(|task| !task.has_run && task.ended.is_none());
+    let (mut present, mut past) = if is_new { (obstacles, Vec::new()) } else { (Vec::new(), obstacles) };
     if let Some(service) = service {
-        sentences.extend(needs::of_service(service, run.recording, locale));
+        present.extend(needs::of_service(service, run.recording, locale));
         if entry.is_some_and(|task| task.ended.is_none()) {
-            sentences.extend(roots::of_service(service, run, narrator));
+            present.extend(roots::of_service(service, run, narrator));
         }
+        past.extend(updates::failure_action(service, Some(task), run, narrator));
     }
-    sentences.extend(addresses::of_task(task, run, locale));
-    sentences.extend(service.and_then(|service| updates::failure_action(service, Some(task), run, narrator)));
+    present.extend(addresses::of_task(task, run, locale));
     let successor =
         run.recording.census.tasks().find(|(other, _)| narrator.predecessor(*other) == Some(task));
-    let tasks: Vec<TaskId> = [task].into_iter().chain(successor.map(|(successor, _)| successor)).collect();
-    sentences.extend(overlaps::overlap(&tasks, run, narrator));
-    sentences
+    let both: Vec<TaskId> = [task].into_iter().chain(successor.map(|(successor, _)| successor)).collect();
+    Conclusions { present, past }.with_containers(&[task], &both, run, narrator)
+}
+
+impl Conclusions {
+    /// Adds the hangs of some tasks, and that one of `successors` has started beside its predecessor.
+    fn with_containers(
+        mut self,
+        tasks: &[TaskId],
+        successors: &[TaskId],
+        run: &Run<'_>,
+        narrator: &Narrator<'_>,
+    ) -> Self {
+        let lifetimes = lifetimes(run.recording);
+        let is_over = |task: TaskId| lifetimes.get(&task).is_some_and(|life| life.end.is_some());
+        for (sentences, over) in [(&mut self.present, false), (&mut self.past, true)] {
+            let own: Vec<TaskId> = tasks.iter().copied().filter(|task| is_over(*task) == over).collect();
+            sentences.extend(hangs::hangs(&own, run, narrator));
+            let is_then =
+                |task: &TaskId| (is_over(*task) || narrator.predecessor(*task).is_some_and(is_over)) == over;
+            let own: Vec<TaskId> = successors.iter().copied().filter(is_then).collect();
+            sentences.extend(overlaps::overlap(&own, run, narrator));
+        }
+        self
+    }
 }
 
 /// The services whose present spec goes back to a command.
@@ -203,11 +359,16 @@ fn without_tasks(node: NodeId, run: &Run<'_>, locale: Locale) -> Option<String> 
     let is_replicated = |service: ServiceId| {
         objects.service(service).is_some_and(|service| matches!(service.mode, ServiceMode::Replicated { .. }))
     };
+    let stored = run.view.store()?.node(node)?;
     let replicas: Vec<Option<NodeId>> = run
         .view
         .store()?
         .tasks()
         .filter(|task| task.is_active() && task.service.is_some_and(is_replicated))
+        .filter(|task| {
+            task.node == Some(node)
+                || constraint::node_matches(&task.spec.constraints(), stored, run.view.seed())
+        })
         .map(|task| task.node)
         .collect();
     if !is_available || replicas.is_empty() || replicas.iter().any(|on| on.is_none_or(|on| on == node)) {

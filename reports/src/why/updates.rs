@@ -9,8 +9,8 @@ use sim_core::{Recording, UpdatePhase, UpdateWaits};
 
 use super::history::task_failures;
 use super::reasons::clause;
+use crate::blame::misleads;
 use crate::causes::is_fault_cause;
-use crate::causes::is_spontaneous;
 use crate::locale::Locale;
 use crate::story::Narrator;
 use crate::updates::origin_of;
@@ -154,7 +154,7 @@ fn first_failure<'a>(
         let end = recording.fact(recording.census.task(task).filter(|_| of == Some(service))?.ended?)?;
         let is_by_fault = |origin| {
             let is_fault = recording.fact(origin).is_some_and(|origin| is_fault_cause(&origin.fact));
-            is_fault && !is_spontaneous(end, origin, recording)
+            is_fault && !misleads(end, origin, recording)
         };
         // A fault that strikes after the update has nothing to do with it.
         let is_later = end_of_update.is_some_and(|update| update.id < end.id);

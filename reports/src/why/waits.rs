@@ -7,7 +7,7 @@ use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{
     CommandId, ContainerEvent, Fact, FactRecord, HostId, Network, NetworkId, NodeId, NodeRole, NodeState,
-    Service, ServiceId, Subject, Subnet, Task, TaskId, TaskState, UpdateConfig, UpdateState,
+    Service, Subject, Subnet, Task, TaskId, TaskState, UpdateConfig, UpdateState,
 };
 use sim_core::progress::ServiceProgress;
 use sim_core::{AddressUse, Recording, SlotWaits, StartWaits, Store, UpdatePhase, UpdateWaits, View};
@@ -49,9 +49,13 @@ pub(crate) fn now(subject: Subject, run: &Run<'_>, locale: Locale) -> Vec<String
     sentences.unwrap_or_default()
 }
 
-/// The replicas of a service that nothing but a change of the service brings back.
-pub(super) fn given_up(service: ServiceId, run: &Run<'_>, locale: Locale) -> Option<Vec<String>> {
+/// The replicas of a service, or that of a task, that nothing but a change of the service brings back.
+pub(super) fn given_up(subject: Subject, run: &Run<'_>, locale: Locale) -> Option<Vec<String>> {
     let state = FinalState::of(run, locale)?;
+    if let Subject::Task(task) = subject {
+        return Some(vec![state.not_replaced(state.store.task(task)?)?.sentence]);
+    }
+    let Subject::Service(service) = subject else { return None };
     let service = state.store.service(service).filter(|service| !service.spec.mode.is_job())?;
     Some(shortened(state.slots(service, &[]).into_iter().filter(|slot| slot.is_final).collect(), locale))
 }
@@ -145,7 +149,7 @@ impl<'a> FinalState<'a> {
 
     fn service(&self, service: &Service, recording: &Recording) -> Vec<String> {
         let (mut sentences, mut told) = (Vec::from_iter(self.progress(service)), Vec::new());
-        sentences.extend(restart_loops(service, recording, self.locale));
+        sentences.extend(restart_loops(service, None, recording, self.locale));
         let state = service.update_status.as_ref().map(|status| status.state);
         match (self.view.update_waits(service.id), state) {
             (Some(waits), _) => {
@@ -180,7 +184,13 @@ impl<'a> FinalState<'a> {
         let entry = self.objects.service(service.id)?;
         let (running, desired) = (entry.counts.running, entry.desired());
 
-        (desired > 0).then(|| say!(self.locale, "why-listed-running", running, desired))
+        let sentence = (desired > 0).then(|| say!(self.locale, "why-listed-running", running, desired))?;
+        Some(match self.view.service_replicas(service.id) {
+            Some((shown, desired)) if shown > running => {
+                say!(self.locale, "why-state-listing", sentence, shown, desired)
+            }
+            Some(_) | None => sentence,
+        })
     }
 
     fn update(&self, waits: &UpdateWaits, parallelism: u64) -> Vec<String> {

@@ -165,20 +165,29 @@ impl Draft {
     /// True if it writes data, and may run two tasks for one node: through its replicas, or because it starts new tasks first.
     pub(super) fn has_concurrent_writers(&self) -> bool {
         let has_several_tasks = |spec: &ServiceSpec| {
-            let starts_first = spec
-                .update
-                .iter()
-                .chain(&spec.rollback)
-                .any(|config| config.order == UpdateOrder::StartFirst);
-            starts_first
-                || !matches!(spec.mode, ServiceMode::Global | ServiceMode::Replicated { replicas: 0 | 1 })
+            !matches!(spec.mode, ServiceMode::Global | ServiceMode::Replicated { replicas: 0 | 1 })
         };
-        self.writes_data() && self.specs().chain(&self.history).any(has_several_tasks)
+        self.writes_data()
+            && (self.starts_first() || self.specs().chain(&self.history).any(has_several_tasks))
+    }
+
+    /// True if its updates or rollbacks start new tasks first at any time.
+    pub(super) fn starts_first(&self) -> bool {
+        let mut configs =
+            self.specs().chain(&self.history).flat_map(|spec| spec.update.iter().chain(&spec.rollback));
+        configs.any(|config| config.order == UpdateOrder::StartFirst)
     }
 
     /// The behaviour of the service's first image.
     pub(super) fn program(&self) -> Option<&ImageProfile> {
-        Some(self.setup.images.profile(&self.container()?.image, HostId(0)))
+        self.programs().next()
+    }
+
+    /// The same for all versions of the service.
+    pub(super) fn programs(&self) -> impl Iterator<Item = &ImageProfile> {
+        self.specs()
+            .chain(&self.history)
+            .map(|spec| self.setup.images.profile(&spec.task.container.image, HostId(0)))
     }
 
     /// The sources whose requests failed.

@@ -78,8 +78,8 @@ pub struct Rule {
     edit: fn(&mut Draft) -> Option<Change>,
 }
 
-/// How advice can harm a service with a writable volume or bind mount. The simulation does not model data, so no trial
-/// would show the harm.
+/// How advice can harm a service with a writable volume or bind mount. A trial only shows the harm if the image
+/// describes its data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum DataRisk {
@@ -91,6 +91,8 @@ pub enum DataRisk {
     Concurrency,
     /// The old version runs again, on data that the new one may have migrated.
     Downgrade,
+    /// A task takes longer to count as started, or to stop. With `start-first`, two then have the data open for longer.
+    Overlap,
 }
 
 /// What goes wrong in a planned deployment.
@@ -147,6 +149,7 @@ impl Rule {
     pub fn apply(&self, draft: &mut Draft) -> Option<Change> {
         let can_harm_data = match self.data_risk {
             DataRisk::None => false,
+            DataRisk::Overlap => draft.writes_data() && draft.starts_first(),
             DataRisk::Colocation => draft.has_concurrent_writers(),
             DataRisk::Concurrency => draft.writes_data() || draft.must_run_once(),
             DataRisk::Downgrade => draft.writes_data(),

@@ -47,6 +47,9 @@ struct Step {
     sources: Vec<TrafficId>,
 }
 
+/// A service, and what has happened to its data.
+type DataHarm = (String, Discriminant<DataEvent>);
+
 /// What the first run has shown.
 #[derive(Debug)]
 struct Baseline {
@@ -57,8 +60,8 @@ struct Baseline {
     failed: u64,
     /// Its requests that were [`overdue`] at its end.
     overdue: u64,
-    /// What has happened to the data of services. A trial with any other harm does not count.
-    data_harms: Vec<(String, Discriminant<DataEvent>)>,
+    /// What has happened to the data of services. A trial with any further harm does not count.
+    data_harms: Vec<DataHarm>,
     /// True if a proxy has lost requests.
     has_proxy: bool,
     /// Its events and requests.
@@ -170,7 +173,7 @@ impl Baseline {
     }
 }
 
-fn data_harms(recording: &Recording) -> impl Iterator<Item = (String, Discriminant<DataEvent>)> {
+fn data_harms(recording: &Recording) -> impl Iterator<Item = DataHarm> {
     let notes = data_notes(recording.volumes().notes(), &recording.census).filter(|(_, note)| is_harm(note));
     notes.map(|(service, note)| (service.to_owned(), discriminant(&note.fact.event)))
 }
@@ -197,7 +200,13 @@ fn losses<'a>(scenario: &'a Scenario, outcome: &'a RunOutcome) -> BTreeMap<&'a s
                 recording.proxy_failure(record.id).and_then(|one| recording.census.service(one.service?));
             let first = &scenario.setup.traffic[failed.traffic.index()].service;
             let service = behind_proxy.map_or(first, |service| &service.name).as_str();
-            let lost = services.entry(service).or_default().entry(failed.failure).or_default();
+            // A port that its program has closed has nothing to do with the node that the requests went to.
+            let failure = if failed.failure == Failure::PortClosed && failed.task.is_some() {
+                Failure::NoBackend
+            } else {
+                failed.failure
+            };
+            let lost = services.entry(service).or_default().entry(failure).or_default();
             lost.count += failed.count;
             lost.sources.insert(failed.traffic);
         }
@@ -301,7 +310,10 @@ impl Trial {
     fn run_once(&self, scenario: &Scenario) -> Option<RunOutcome> {
         let outcome = Purpose::Advice.run(scenario, self.baseline.work, &mut WithoutRepetitions)?;
         let saved = self.baseline.failed.saturating_sub(failed(&outcome.recording));
-        let harms_data = data_harms(&outcome.recording).any(|harm| !self.baseline.data_harms.contains(&harm));
+        let mut known = self.baseline.data_harms.clone();
+        let harms_data = data_harms(&outcome.recording).any(|harm| {
+            known.iter().position(|other| *other == harm).map(|index| known.swap_remove(index)).is_none()
+        });
         if harms_data || overdue(&outcome.recording) > self.baseline.overdue + saved / 10 {
             return None;
         }

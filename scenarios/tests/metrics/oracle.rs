@@ -304,7 +304,19 @@ fn incident(task: &TaskAt<'_>, now: SimTime, trace: &Trace<'_>) -> Option<(Optio
         let mut earlier = trace.recording.facts.iter().filter(|earlier| earlier.id < record.id);
         if fault.is_repair() { earlier.rfind(is_damage) } else { Some(record) }
     });
-    Some((fault.map(|fault| Label::Fault(fault.id)), now))
+    // A fault of another host only decides when a task stops that was given up with its node.
+    let hosts = fault.and_then(|fault| trace.recording.census.fault(fault)).map_or(&[][..], FaultKind::hosts);
+    let is_late = task.had(ContainerEvent::StopSignal) && !hosts.is_empty() && !hosts.contains(&host);
+    let gives_up = |record: &&FactRecord| {
+        is_late
+            && matches!(record.fact, Fact::TaskDesired { to, .. } if to > TaskState::Complete)
+            && trace.is_down(node, record.time)
+    };
+    let given_up_by = trace
+        .about(Subject::Task(task.id), now)
+        .filter(gives_up)
+        .find_map(|record| Some(trace.fault_blamed_for(record)?.id));
+    Some((given_up_by.or(fault.map(|fault| fault.id)).map(Label::Fault), now))
 }
 
 fn takeovers<'a>(trace: &Trace<'a>) -> Vec<(&'a FactRecord, HostId)> {

@@ -41,6 +41,8 @@ struct TrackedTask {
     spec: Arc<TaskSpec>,
     /// Why the managers stop it, if they do so on purpose.
     retirement: Option<OutageCause>,
+    /// The fault because of which they have given it up with its node.
+    given_up_by: Option<FactId>,
     container: Option<Container>,
     has_started: bool,
 }
@@ -149,7 +151,7 @@ impl AvailabilityTracker {
             }
             _ if objects.is_of_other_log(record.commit) => {}
             Fact::TaskDesired { task, to, .. } if *to > TaskState::Complete => {
-                self.retire(*task, objects);
+                self.retire(*task, record.id, context);
                 self.review_task(*task);
             }
             Fact::TaskState { task, to, .. } if to.is_terminal() => self.review_task(*task),
@@ -238,13 +240,22 @@ impl AvailabilityTracker {
         let spec = Arc::clone(&task.spec);
         self.tasks.insert(
             id,
-            TrackedTask { service, replica, spec, retirement: None, container: None, has_started: false },
+            TrackedTask {
+                service,
+                replica,
+                spec,
+                retirement: None,
+                given_up_by: None,
+                container: None,
+                has_started: false,
+            },
         );
         self.service(service).add_task(replica, id, objects);
     }
 
     /// Notes why the managers no longer want a task. That they give up one on a lost node is not on purpose.
-    fn retire(&mut self, id: TaskId, objects: &ObjectIndex) {
+    fn retire(&mut self, id: TaskId, fact: FactId, context: MetricContext<'_>) {
+        let objects = context.objects;
         let node = objects.task(id).and_then(|task| task.node).and_then(|id| Some((id, objects.node(id)?)));
         let (Some(task), Some((node, entry))) = (self.tasks.get_mut(id), node) else { return };
         let drained = self.drained.get(node).filter(|_| entry.availability == Availability::Drain);
@@ -254,6 +265,10 @@ impl AvailabilityTracker {
             None => Some(OutageCause::Planned),
         };
         task.retirement = task.retirement.or(retirement);
+        if entry.state == NodeState::Down {
+            task.given_up_by =
+                task.given_up_by.or_else(|| Some(context.blamed(context.fault_behind(fact)?, fact)?.id));
+        }
     }
 
     fn container_event(
@@ -332,8 +347,13 @@ impl AvailabilityTracker {
             if origin.kind.is_repair() { context.blamed(origin, record.id) } else { Some(origin) }
         });
         let retirement = task.retirement.filter(|_| container.is_signalled && event != ContainerEvent::Lost);
-        let cause =
-            retirement.or(fault.map(|fault| OutageCause::Fault(fault.id))).unwrap_or(OutageCause::Other);
+        // Its node stops it as soon as it is back, whatever has last kept it away.
+        let is_late = container.is_signalled
+            && fault.is_some_and(|fault| {
+                !fault.kind.hosts().is_empty() && !fault.kind.hosts().contains(&container.host)
+            });
+        let fault = task.given_up_by.filter(|_| is_late).or(fault.map(|fault| fault.id));
+        let cause = retirement.or(fault.map(OutageCause::Fault)).unwrap_or(OutageCause::Other);
         let replicas = self.service(service);
         if container.is_serving {
             replicas.stop_serving(replica, id, record.time, cause, context.objects);

@@ -88,6 +88,24 @@ impl<'a> Conditions<'a> {
         self.blamed(self.faults.iter().rfind(|fault| hits(&fault.kind))?)
     }
 
+    /// The slow disk to blame if a change of leader leads back to a fault of workers, which has only brought a write.
+    #[must_use]
+    pub fn behind_write(self, fault: &AppliedFault) -> Option<&'a AppliedFault> {
+        let is_worker = |host: &HostId| {
+            self.objects
+                .node_of_host(*host)
+                .and_then(|node| self.objects.node(node))
+                .is_none_or(|node| node.role == NodeRole::Worker)
+        };
+        let spares_managers = fault.kind.hosts().iter().all(is_worker)
+            && fault.kind.link().is_none_or(|(from, to, _)| {
+                [from, to].iter().any(|place| matches!(place, Place::Host(host) if is_worker(host)))
+            });
+        let is_slow =
+            |slow: &&AppliedFault| matches!(*slow.kind, FaultKind::SlowDisk { .. }) && !slow.kind.is_repair();
+        spares_managers.then(|| self.faults.iter().rfind(is_slow))?
+    }
+
     fn connects(self, fault: &AppliedFault, [first, second]: [HostId; 2]) -> bool {
         let has = |place: Place, host: HostId| place == Place::Host(host) || self.objects.is_in(host, place);
         let Some((from, to, _)) = fault.kind.link().filter(|_| first != second) else { return false };

@@ -1,8 +1,9 @@
 //! Time until the managers noticed that a node was lost.
 
+use super::conditions::Conditions;
 use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
 use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
-use crate::model::{Event, EventRecord, Fact, FactId, NodeId, NodeState};
+use crate::model::{Event, EventRecord, Fact, FactId, HostId, NodeId, NodeState, SessionEvent};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "time_to_detect_ns",
@@ -16,12 +17,22 @@ struct TimeToDetect {
     times: SortedMap<(FactId, NodeId), SimDuration>,
     /// The times of the faults that were detected. A fault of several links has an event for each, and is detected once.
     detected: SortedSet<(SimTime, NodeId)>,
+    /// The hosts whose nodes have failed to start. The chain of causes ends with their restart.
+    failed: SortedSet<HostId>,
 }
 
 impl Metric for TimeToDetect {
     fn event(&mut self, record: &EventRecord<'_>, context: MetricContext<'_>) {
+        if let Event::Core(&Fact::NodeFailed { host, .. }) = record.fact {
+            self.failed.insert(host);
+        } else if let Event::Core(&Fact::Session { host, event: SessionEvent::Registered }) = record.fact {
+            self.failed.remove(&host);
+        }
         let Event::Core(&Fact::NodeStatus { node, to: NodeState::Down, .. }) = record.fact else { return };
-        if let Some(fault) = context.fault_behind(record.id)
+        let failed =
+            context.objects.node(node).map(|node| node.host).filter(|host| self.failed.contains(host));
+        let own = || Conditions::before(record.id, context.objects).latest(Some(failed?));
+        if let Some(fault) = context.fault_behind(record.id).or_else(own)
             && let Some(fault) = context.blamed(fault, record.id)
             && self.detected.insert((fault.time, node))
         {

@@ -3,7 +3,7 @@
 use super::conditions::Conditions;
 use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
 use crate::kernel::{SimDuration, SimTime, SortedMap};
-use crate::model::{AppliedFault, Event, EventRecord, Fact, FactId, FaultKind, HostId};
+use crate::model::{AppliedFault, Event, EventRecord, Fact, FactId, FaultKind, HostId, ManagerEvent};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "time_to_lead_ns",
@@ -21,7 +21,9 @@ struct TimeToLead {
     ousted_by: Option<AppliedFault>,
     /// The managers that a full disk has stopped, each with that fault.
     stopped: SortedMap<HostId, FactId>,
-    /// The full disk that has cost the leader its quorum, and when that stepped down. No chain of causes shows it.
+    /// The managers that have failed to start after a fault, such as locked ones, each with that fault and its time.
+    failed: SortedMap<HostId, (FactId, SimTime)>,
+    /// The fault that has cost the leader its quorum although no chain of causes shows it, and since when that counts.
     starved_by: Option<(FactId, SimTime)>,
 }
 
@@ -33,6 +35,11 @@ impl Metric for TimeToLead {
             full.into_iter().for_each(|fault| _ = self.stopped.insert(host, fault.id));
         } else if let Event::LogRepaired { host } = record.fact {
             self.stopped.remove(&host);
+        } else if let Event::Core(&Fact::NodeFailed { host, .. }) = record.fact {
+            let fault = Conditions::before(record.id, context.objects).latest(Some(host));
+            fault.into_iter().for_each(|fault| _ = self.failed.insert(host, (fault.id, fault.time)));
+        } else if let Event::Core(&Fact::Manager { host, event: ManagerEvent::Started, .. }) = record.fact {
+            self.failed.remove(&host);
         }
         let Event::Core(&Fact::Leadership { host, active }) = record.fact else { return };
         let origin = context.fault_behind(record.id);
@@ -42,7 +49,11 @@ impl Metric for TimeToLead {
                 self.ousted_by = origin.cloned();
                 let latest = origin.map(|origin| origin.id).max(self.leader.map(|(_, took_over)| took_over));
                 let full = self.stopped.values().copied().max().filter(|full| Some(*full) > latest);
-                self.starved_by = full.map(|full| (full, record.time));
+                let failed = self.failed.values().copied().max().filter(|(fault, _)| Some(*fault) > latest);
+                let slow = origin
+                    .and_then(|origin| Conditions::before(record.id, context.objects).behind_write(origin));
+                self.starved_by =
+                    full.or(slow.map(|slow| slow.id)).map(|disk| (disk, record.time)).or(failed);
             }
             return;
         }

@@ -161,6 +161,11 @@ impl Executor {
         self.tasks.get(&task).is_some_and(|manager| manager.has_process())
     }
 
+    /// The tasks whose container processes are running or starting.
+    pub(crate) fn tasks_with_process(&self) -> impl Iterator<Item = &Task> {
+        self.tasks.values().filter_map(|manager| manager.task_with_process())
+    }
+
     /// True while any container process is running or starting.
     pub(crate) fn has_processes(&self) -> bool {
         self.tasks.values().any(|manager| manager.has_process())

@@ -26,18 +26,22 @@ pub(super) const HEALTH_CHECK: Rule = Rule {
     ],
     prevents: &[Failure::NotListening, Failure::Hangs, Failure::NoEntry],
     symptom: Some(Symptom::Outage),
-    ..Rule::new(DataRisk::None, health_check)
+    ..Rule::new(DataRisk::Overlap, health_check)
 };
 
 fn health_check(draft: &mut Draft) -> Option<Change> {
-    let program = draft.program()?;
-    let (listens_after, hangs_after) = (program.server.listens_after, program.server.hangs_after);
+    let program = draft
+        .programs()
+        .max_by_key(|program| (program.server.hangs_after.is_some(), program.server.listens_after))?;
+    let listens_after = draft.programs().map(|program| program.server.listens_after).max()?;
+    let hangs_after = program.server.hangs_after;
     let health = &program.health;
     let own_test =
         draft.container()?.health.as_ref().map(|health| &health.test).filter(|test| !test.is_empty());
     let test = own_test.or(health.check.as_ref().map(|check| &check.test));
     let has_check = test.and_then(|test| test.first()).is_some_and(|kind| kind != "NONE");
-    let notices_start = health.healthy_after >= listens_after;
+    let notices_start =
+        draft.programs().all(|program| program.health.healthy_after >= program.server.listens_after);
     let notices_hang =
         hangs_after.is_none_or(|hangs| health.unhealthy_after.is_some_and(|fails| fails <= hangs));
     let is_always_ready = listens_after.is_zero() && hangs_after.is_none() && !draft.waits_for_others();
@@ -86,7 +90,7 @@ pub(super) const STOP_GRACE_PERIOD: Rule = Rule {
     explanation: "A program that is killed while it shuts down gets the time that it needs.",
     options: &[ServiceOption::StopGracePeriod],
     prevents: ENDED,
-    ..Rule::new(DataRisk::None, stop_grace_period)
+    ..Rule::new(DataRisk::Overlap, stop_grace_period)
 };
 
 fn stop_grace_period(draft: &mut Draft) -> Option<Change> {
@@ -103,7 +107,7 @@ pub(super) const GRACEFUL_SHUTDOWN: Rule = Rule {
     explanation: "After the stop signal, the program finishes its open requests and closes its connections (`on_stop: finish`), with a longer grace period if necessary.",
     options: &[ServiceOption::StopGracePeriod],
     prevents: ENDED,
-    ..Rule::new(DataRisk::None, graceful_shutdown)
+    ..Rule::new(DataRisk::Overlap, graceful_shutdown)
 };
 
 fn graceful_shutdown(draft: &mut Draft) -> Option<Change> {

@@ -85,6 +85,6 @@ impl Cluster {
         let failed = facts.find(
             |record| matches!(&record.fact, Fact::RequestsFailed(failed) if failed.traffic == traffic),
         )?;
-        self.objects().proxy_failure(failed.id)?.status
+        self.recording().proxy_failure(failed.id)?.status
     }
 }

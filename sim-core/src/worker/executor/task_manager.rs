@@ -300,6 +300,10 @@ impl TaskManager {
         self.controller.is_alive()
     }
 
+    pub(super) fn task_with_process(&self) -> Option<&Task> {
+        self.has_process().then_some(&self.task)
+    }
+
     /// Handles an expired timer of this task.
     pub(super) fn fire(&mut self, timer: AgentTimer, context: &mut Context<'_>) {
         if let AgentTimer::Retry(_) = timer {

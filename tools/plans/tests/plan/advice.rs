@@ -58,6 +58,7 @@ fn row(rule: &Rule) -> String {
     let commands = [(!rule.prevents.is_empty()).then_some("`run`"), rule.symptom.map(|_| "`plan`")];
     let with_data = match rule.data_risk {
         DataRisk::None => "yes",
+        DataRisk::Overlap => "not with `start-first`",
         DataRisk::Colocation => "if only one task runs at a time",
         DataRisk::Concurrency | DataRisk::Downgrade => "no",
         _ => panic!("the docs need words for {:?}", rule.data_risk),

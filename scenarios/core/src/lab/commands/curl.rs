@@ -110,6 +110,7 @@ pub(super) fn request(
     }
     if let Answer::From(task, _) = answer {
         job.note_assumed_port(task, url.port, from.is_some());
+        job.note_plain_proxy(task);
         if read.rest[0].starts_with("https:") {
             job.note("shell-curl-tls", &[]);
         }
@@ -299,7 +300,8 @@ impl Job<'_> {
         // Failures become facts once a second.
         self.pass(SimDuration::from_secs(1))?;
         self.needs_pause = false;
-        Ok(self.cluster().status_of_proxy(id, sent).map_or(failed, Answer::Status))
+        let status = self.is_proxy(service).then(|| self.cluster().status_of_proxy(id, sent));
+        Ok(status.flatten().map_or(failed, Answer::Status))
     }
 
     fn is_proxy(&self, name: &str) -> bool {
@@ -326,6 +328,18 @@ impl Job<'_> {
         };
         if let Some((image, port, usual)) = assumed() {
             self.note("shell-curl-assumed-port", &[("image", &image), ("port", &port), ("usual", &usual)]);
+        }
+    }
+
+    /// Notes that a well-known proxy has answered itself, because no entry under `images` makes it one.
+    fn note_plain_proxy(&mut self, task: TaskId) {
+        let image =
+            self.view().store().and_then(|store| store.task(task)).map(|task| &task.spec.container.image);
+        let known = image
+            .filter(|image| self.view().setup().extensions().proxy_of(image).is_none())
+            .and_then(|image| crate::known_images::of_reference(image));
+        if let Some(known) = known.filter(|known| ["traefik", "caddy-docker-proxy"].contains(&known.name())) {
+            self.note("shell-curl-plain-proxy", &[("image", known.name())]);
         }
     }
 

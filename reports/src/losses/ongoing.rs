@@ -1,0 +1,184 @@
+//! What becomes of the requests of a subject at the end of a run.
+use std::collections::BTreeSet;
+
+use sim_core::internal::Faults;
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::{
+    Fact, FactRecord, Failure, HostId, ObjectId, RequestsFailed, ServiceId, Subject, TrafficId,
+};
+use sim_core::proxy::Reviewer;
+use sim_core::traffic::{Counts, Tally};
+
+use super::{Key, Losses, LostRequests, is_call};
+use crate::blame::is_client;
+use crate::locale::Locale;
+use crate::{Run, say};
+
+/// Requests still fail if they have done so this shortly before the end of a run.
+const ONGOING: SimDuration = SimDuration::from_secs(2);
+/// How many seconds ago the latest requests were sent that have had the time to be answered.
+const LATEST: [u64; 2] = [12, 2];
+
+/// A sentence for each source and reason whose requests still fail at the end of the run, if they concern a subject, or
+/// the host that it is. Calls are only named if no request of a user is.
+pub(crate) fn ongoing_losses(
+    subject: Subject,
+    host: Option<HostId>,
+    run: &Run<'_>,
+    locale: Locale,
+) -> Vec<String> {
+    let (losses, objects) = (Losses::collect(run, locale), &run.recording.census);
+    let task = if let Subject::Task(task) = subject { objects.task(task) } else { None };
+    let service = if let Subject::Service(service) = subject {
+        Some(service)
+    } else {
+        task.and_then(|task| task.service.filter(|_| task.ended.is_none()))
+    };
+    let asked: BTreeSet<TrafficId> =
+        service.into_iter().flat_map(|service| sources(service, run)).map(|(id, _)| id).collect();
+    let spec = service.and_then(|service| {
+        run.recording.specs.until(&objects.service(service)?.name, run.recording.ended).next_back()
+    });
+    let is_recent = |time| run.recording.ended.since(time) <= ONGOING;
+    let concerns = |(key, loss): &&(Key, LostRequests)| {
+        let Some(FactRecord { time, fact: Fact::RequestsFailed(last), .. }) = run.recording.fact(loss.last)
+        else {
+            return false;
+        };
+        if !is_recent(*time) && !is_last_word(last, run) {
+            return false;
+        }
+        let is_asked = asked.contains(&key.traffic);
+        let is_sender =
+            spec.is_some_and(|spec| is_client(spec, &run.view.setup().traffic[key.traffic.index()]));
+        // Its tasks take turns, so the last fact alone does not show which of them are hit.
+        let latest = run.recording.facts.iter().rev().take_while(|record| *time <= record.time + ONGOING);
+        let hit = latest
+            .filter_map(
+                |record| if let Fact::RequestsFailed(failed) = &record.fact { failed.task } else { None },
+            )
+            .filter(|task| loss.tasks.contains(task));
+        let parties: Vec<Subject> = hit.map(Subject::Task).chain(loss.target.map(Subject::Service)).collect();
+        // What fails at none of its tasks concerns them all.
+        let is_shared = task.is_none() || last.task.and_then(|task| objects.task(task)?.service) != service;
+        is_asked && is_shared
+            || is_sender
+            || parties.contains(&subject)
+            || host.is_some() && last.host.or(last.entry) == host
+    };
+    let mut ongoing: Vec<&(Key, LostRequests)> = losses.by_key.iter().filter(concerns).collect();
+    ongoing.sort_by_key(|(key, loss)| {
+        (
+            is_call(key.traffic, run),
+            std::cmp::Reverse((loss.last_sent.since(SimTime::ZERO).as_secs(), loss.sent.count)),
+        )
+    });
+    let only_calls = ongoing.first().is_some_and(|(key, _)| is_call(key.traffic, run));
+    let mut told = BTreeSet::new();
+    ongoing
+        .retain(|(key, _)| is_call(key.traffic, run) == only_calls && told.insert((key.traffic, key.reason)));
+    let sentence = |(key, loss): &(Key, LostRequests)| {
+        let own = losses
+            .by_key
+            .iter()
+            .filter(|(other, _)| (other.traffic, other.reason) == (key.traffic, key.reason));
+        let (count, first_sent) = own.fold((0, loss.first_sent), |(count, first), (_, loss)| {
+            (count + loss.sent.count, first.min(loss.first_sent))
+        });
+        let (source, because) = (objects.names().traffic(key.traffic), losses.heading(key.reason));
+        let (since, failure) = (locale.time(first_sent), losses.description(key, loss));
+        let is_over = run.recording.fact(loss.last).is_some_and(|last| !is_recent(last.time));
+        let requests = say!(
+            locale,
+            "why-failing",
+            source,
+            count,
+            since,
+            until = is_over.then(|| locale.time(loss.last_sent))
+        );
+        say!(locale, "why-requests-fail", requests, because, failure, at = locale.time(loss.last_sent))
+    };
+    ongoing.into_iter().map(sentence).collect()
+}
+
+/// True if these were among the last requests of their source, and nothing has happened since that could save the next ones.
+fn is_last_word(failed: &RequestsFailed, run: &Run<'_>) -> bool {
+    let recording = run.recording;
+    let since = (failed.last_sent + SimDuration::from_secs(1)).min(recording.ended);
+    let mut later = recording.facts.iter().rev().take_while(|record| failed.last_sent < record.time);
+    let is_change = |record: &FactRecord| {
+        matches!(record.fact, Fact::Container { .. } | Fact::Backends { .. } | Fact::ServiceUpdated { .. })
+            || recording.census.fault(record).is_some()
+    };
+    // Time alone heals the others.
+    let lasts = matches!(
+        failed.failure,
+        Failure::WrongPort
+            | Failure::NoName
+            | Failure::PortClosed
+            | Failure::Hangs
+            | Failure::Unreachable
+            | Failure::EntrySilent
+    );
+    lasts
+        && recording.tallies[failed.traffic.index()].between(since, recording.ended).sent == 0
+        && !later.any(is_change)
+}
+
+/// Says so if the latest requests to a service were all answered.
+pub(crate) fn answered(service: ServiceId, run: &Run<'_>, locale: Locale) -> Option<String> {
+    let (now, mut counts) = (run.recording.ended.since(SimTime::ZERO).as_secs(), Counts::default());
+    let [from, to] = LATEST.map(|ago| SimTime::from_secs(now.saturating_sub(ago)));
+    sources(service, run).for_each(|(_, tally)| counts.add(&tally.between(from, to)));
+    (counts.sent > 0 && counts.answered == counts.sent)
+        .then(|| say!(locale, "why-state-answered", late = counts.late()))
+}
+
+/// Says so if requests to a service have waited much longer than usual. They only fail when their clients give up.
+pub(crate) fn overdue(service: ServiceId, run: &Run<'_>, locale: Locale) -> Option<String> {
+    sources(service, run).find_map(|(source, tally)| {
+        let patience = ONGOING + tally.latency(50).unwrap_or_default().times(2);
+        let waiting = || {
+            tally
+                .seconds()
+                .filter(|(sent, counts)| counts.under_way() > 0 && *sent + patience <= run.recording.ended)
+        };
+        let (since, count) =
+            (locale.time(waiting().next()?.0), waiting().map(|(_, counts)| counts.under_way()).sum::<u64>());
+        Some(say!(
+            locale,
+            "why-requests-wait",
+            source = run.recording.census.names().traffic(source),
+            count,
+            since
+        ))
+    })
+}
+
+/// The sources whose requests are meant for a service, directly or through a proxy.
+fn sources<'a>(service: ServiceId, run: &Run<'a>) -> impl Iterator<Item = (TrafficId, &'a Tally)> {
+    let (recording, setup, name) =
+        (run.recording, run.view.setup(), run.recording.census.service_name(service));
+    let all =
+        recording.tallies.iter().enumerate().map(|(index, tally)| (TrafficId::from_index(index), tally));
+    all.filter(move |(id, tally)| {
+        let (source, spec) =
+            (&setup.traffic[id.index()], |name| recording.specs.until(name, recording.ended).next_back());
+        let is_behind_proxy = || {
+            let container = &spec(&source.service)?.task.container;
+            let proxy = Reviewer::new(setup.extensions().proxy_of(&container.image)?, container);
+            if let Some((task, _)) = tally.answered_by().next_back() {
+                return Some(recording.census.task(task)?.service == Some(service));
+            }
+            let url = setup.extensions().urls.get(&source.name)?;
+            Some(
+                proxy
+                    .declared(&spec(&name)?.annotations.labels)
+                    .routes
+                    .iter()
+                    .any(|route| route.may_match(url)),
+            )
+        };
+        source.service == name || is_behind_proxy() == Some(true)
+    })
+}

@@ -1,0 +1,235 @@
+//! The state of a service, a task or a node at the end of the run, in the clause with which an answer begins.
+use sim_core::Recording;
+use sim_core::client::pretty;
+use sim_core::internal::{Conditions, FaultKind, Faults};
+use sim_core::metrics::keys;
+use sim_core::model::command::SwarmCommand;
+use sim_core::model::{
+    Availability, DockerCommand, Fact, FactRecord, HostId, NodeId, NodeState, ServiceId, ServiceMode,
+    SessionEvent, Subject, TaskId, TaskState, UpdateState,
+};
+
+use super::reasons::clause;
+use crate::blame::{Cause, Flaw, Serving, Unit};
+use crate::story::Narrator;
+use crate::words::availability;
+use crate::{Run, say};
+
+#[derive(Default)]
+pub(super) struct State {
+    /// `only 2 of 3 replicas of web serve`
+    pub(super) clause: String,
+    /// Why, if that is not how it should be.
+    pub(super) because: Option<String>,
+    /// `its update is paused`
+    pub(super) further: Vec<String>,
+    /// True if tasks that should serve do not.
+    pub(super) lacks_tasks: bool,
+    /// If it is as it should be, what follows "nothing is wrong".
+    pub(super) well: Option<String>,
+}
+
+impl State {
+    /// None for tasks of jobs, for tasks that are no longer wanted, and for other kinds of subjects.
+    pub(super) fn of(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<State> {
+        match subject {
+            Subject::Service(service) => of_service(service, run, narrator),
+            Subject::Task(task) => of_task(task, narrator),
+            Subject::Node(node) => of_node(node, run, narrator),
+            Subject::Run
+            | Subject::Host(_)
+            | Subject::Network(_)
+            | Subject::Command(_)
+            | Subject::Traffic(_) => None,
+        }
+    }
+}
+
+fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<State> {
+    let (locale, recording) = (narrator.locale, narrator.recording);
+    let entry = recording.census.service(service)?;
+    if entry.removed {
+        return Some(removed(Subject::Service(service), narrator));
+    }
+    if entry.mode.is_job() {
+        let (completed, running) = (run.view.completed_of_job(service)?, entry.counts.running);
+        let total = if let ServiceMode::ReplicatedJob { total_completions, .. } = entry.mode {
+            Some(total_completions)
+        } else {
+            None
+        };
+        let clause = match total {
+            Some(total) if completed >= total => {
+                say!(locale, "why-state-job-done", name = entry.name, completed, total)
+            }
+            _ => say!(locale, "why-state-job", name = entry.name, completed, total, running),
+        };
+        return Some(State { clause, ..State::default() });
+    }
+    let [alive, lost] = [keys::REPLICAS_SERVING, keys::REPLICAS_LOST]
+        .map(|key| recording.measurement(key, service).and_then(|found| found.value).unwrap_or(0));
+    let serving = Serving::of(recording)?;
+    // The managers stop counting the replica of a global service when its node is Down.
+    let is_global = entry.mode == ServiceMode::Global;
+    let wanted = if is_global { entry.desired().max(alive + lost) } else { entry.desired() };
+    let (name, count) = (&entry.name, serving.replicas(service).min(wanted));
+    let further = match entry.update {
+        None | Some(UpdateState::Completed | UpdateState::RollbackCompleted) => None,
+        Some(UpdateState::Updating) => Some(say!(locale, "why-state-updating")),
+        Some(UpdateState::RollbackStarted) => Some(say!(locale, "why-state-rolling-back")),
+        Some(UpdateState::Paused) => Some(say!(locale, "why-state-paused")),
+        Some(UpdateState::RollbackPaused) => Some(say!(locale, "why-state-rollback-paused")),
+    };
+    let clause = match count {
+        0 if wanted == 0 && is_global => return None,
+        0 if wanted == 0 => say!(locale, "why-scaled-to-zero", name),
+        0 => say!(locale, "why-state-down", name),
+        _ if count < wanted => say!(locale, "why-state-partial", name, count, wanted),
+        _ => say!(locale, "why-state-complete", name, count),
+    };
+    let mut well = say!(locale, "why-service-is-well", count);
+    if entry.update == Some(UpdateState::RollbackCompleted) {
+        well = say!(locale, "why-state-rolled-back", state = well);
+    }
+    let is_listed = entry.counts.running >= entry.desired();
+    let sickening = sickening(service, None, &serving, narrator);
+    let is_well = sickening.is_none() && count > 0 && count == wanted && is_listed && further.is_none();
+    let because = (count < wanted).then(|| because(service, None, &serving, narrator)).flatten();
+    let further = further
+        .into_iter()
+        .chain(sickening)
+        .chain(starting(service, None, &serving, narrator).filter(|_| !is_well))
+        .collect();
+    Some(State { clause, because, further, lacks_tasks: count < wanted, well: is_well.then_some(well) })
+}
+
+fn of_task(task: TaskId, narrator: &Narrator<'_>) -> Option<State> {
+    let (locale, objects, name) = (narrator.locale, &narrator.recording.census, narrator.tasks.name(task));
+    let entry = objects
+        .task(task)
+        .filter(|entry| entry.ended.is_none() && !entry.removed && entry.desired <= TaskState::Running)?;
+    let service =
+        entry.service.filter(|service| objects.service(*service).is_some_and(|own| !own.mode.is_job()))?;
+    let serving = Serving::of(narrator.recording)?;
+    let (serves, sickening) = (serving.has(task), sickening(service, Some(task), &serving, narrator));
+    let is_well = serves && sickening.is_none();
+    Some(State {
+        clause: say!(locale, "why-state-task", name, serves),
+        because: because(service, Some(task), &serving, narrator),
+        further: Vec::from_iter(sickening.or_else(|| starting(service, Some(task), &serving, narrator))),
+        lacks_tasks: !serves,
+        well: is_well.then(|| say!(locale, "why-task-is-well")),
+    })
+}
+
+fn removed(subject: Subject, narrator: &Narrator<'_>) -> State {
+    let is_removal = |record: &&FactRecord| {
+        matches!(record.fact, Fact::ServiceRemoved { .. } | Fact::NodeRemoved { .. })
+            && record.fact.subject() == subject
+    };
+    let at =
+        narrator.recording.facts.iter().rfind(is_removal).map(|record| narrator.locale.time(record.time));
+    State {
+        clause: say!(narrator.locale, "why-state-removed", name = narrator.name(subject), at),
+        ..State::default()
+    }
+}
+
+fn starting(
+    service: ServiceId,
+    task: Option<TaskId>,
+    serving: &Serving<'_>,
+    narrator: &Narrator<'_>,
+) -> Option<String> {
+    let (task, at) = serving.starting(service, task)?;
+    Some(say!(
+        narrator.locale,
+        "why-state-starting",
+        name = narrator.tasks.name(task),
+        at = narrator.locale.time(at)
+    ))
+}
+
+fn sickening(
+    service: ServiceId,
+    task: Option<TaskId>,
+    serving: &Serving<'_>,
+    narrator: &Narrator<'_>,
+) -> Option<String> {
+    let (task, at) = serving.sickening(service, task)?;
+    Some(say!(
+        narrator.locale,
+        "why-state-sickening",
+        name = narrator.tasks.name(task),
+        at = narrator.locale.time(at)
+    ))
+}
+
+fn because(
+    service: ServiceId,
+    task: Option<TaskId>,
+    serving: &Serving<'_>,
+    narrator: &Narrator<'_>,
+) -> Option<String> {
+    let Narrator { recording, faults, locale, .. } = narrator;
+    // The warning about a need says more.
+    let blame = serving.blame(service, task).filter(|blame| !matches!(blame.flaw, Some(Flaw::Need(_))))?;
+    Cause { blame, checked: None, unit: Unit::MillisecondsDown, recording, faults, locale: *locale }.because()
+}
+
+fn of_node(node: NodeId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<State> {
+    let (locale, recording) = (narrator.locale, run.recording);
+    let entry = recording.census.node(node)?;
+    if entry.removed {
+        return Some(removed(Subject::Node(node), narrator));
+    }
+    let (name, state) = (recording.census.node_name(node), pretty(entry.state.name()));
+    let is_silent = Conditions::at(recording.ended, &recording.census).of_host(entry.host).is_some();
+    let further = match recording.census.node_of_host(entry.host).filter(|latest| *latest != node) {
+        Some(latest) => Some(say!(locale, "why-state-rejoined", latest = recording.census.node_name(latest))),
+        None if is_silent => None,
+        None => kept_out(entry.host, recording, narrator)
+            .or_else(|| (entry.state != NodeState::Ready).then(|| say!(locale, "why-state-no-session"))),
+    };
+    let is_ready = entry.state == NodeState::Ready;
+    let is_stale = is_ready && (is_silent || further.is_some());
+    let mut clause = say!(locale, "why-state-node", name, state, is_stale);
+    let is_active = entry.availability == Availability::Active;
+    if !is_active {
+        clause = say!(
+            locale,
+            "why-state-unavailable",
+            clause,
+            availability = availability(entry.availability, locale)
+        );
+    }
+    let well = (is_ready && is_active && !is_stale).then(|| say!(locale, "why-node-is-well"));
+    Some(State { clause, further: Vec::from_iter(further), well, ..State::default() })
+}
+
+/// What has kept a host whose engine runs out of the swarm since its last session.
+fn kept_out(host: HostId, recording: &Recording, narrator: &Narrator<'_>) -> Option<String> {
+    let is_session = |record: &&FactRecord| matches!(record.fact, Fact::Session { host: of, event: SessionEvent::Registered } if of == host);
+    let mut since = recording.facts.iter().rev().take_while(|record| !is_session(record));
+    since.find_map(|record| {
+        let (locale, at) = (narrator.locale, || narrator.locale.time(record.time));
+        match (&record.fact, recording.census.fault(record)) {
+            (Fact::NodeFailed { host: of, .. }, _) if *of == host => Some(clause(record, narrator)),
+            (Fact::Command { host: of, command, .. }, _) if *of == host => {
+                let leaves = matches!(
+                    recording.census.names().command(*command),
+                    Some(DockerCommand::Swarm(SwarmCommand::Leave { .. }))
+                );
+                (leaves && recording.command_details(*command).errors.is_empty())
+                    .then(|| say!(locale, "why-state-left", at = at()))
+            }
+            (_, Some(FaultKind::LoseDisk { hosts })) if hosts.contains(&host) => {
+                Some(say!(locale, "why-state-lost-disk", at = at()))
+            }
+            (_, Some(FaultKind::Readdress { host: of, .. })) if *of == host => {
+                Some(say!(locale, "why-state-new-address", at = at()))
+            }
+            _ => None,
+        }
+    })
+}
