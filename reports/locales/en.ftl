@@ -1035,6 +1035,7 @@ loss-during-update = { $until ->
     [0] during the update of { $name } from { $began } on
    *[other] during the update of { $name } from { $began } to { $until }
   }
+loss-after-update = during or after the update of { $name } from { $began } to { $until }
 loss-sent-at = at { $first }
 loss-sent-between = from { $first } to { $last }
 loss-client-in-overlay = the client's address { $address } lies in the subnet { $subnet } of the network { $name }, so { $nodes } sent the answers there
@@ -1209,6 +1210,7 @@ remark-log-torn = { $repairable ->
    *[other] the manager on { $host } cannot write its Raft log and stops (assumed: the space that the log had reserved is used up); it cannot start again until the disk has space
   }
 remark-log-repaired = the manager on { $host } cuts the failed write off its Raft log, and starts
+remark-slow-handshake = assumed: a request takes one round trip. A real new TCP connection takes another one, so it is twice as late and times out sooner
 remark-other-data-port = this swarm sends overlay traffic to port { $port }, so it does not need port 4789
 remark-no-esp = no effect: only networks with `--opt encrypted` use ESP, and there is none
 remark-mtu = the MTU of the network { $name } has no effect here: the sizes of packets are not simulated
@@ -1301,7 +1303,7 @@ data-some-host = its host
 
 proxy-took-any-network = { $sentence }, which it took because it could not find the one that is named (is the stack's prefix missing?)
 proxy-drew-network = { $sentence }, which it drew because no label names one
-proxy-cannot-poll = it cannot poll, because { $obstacle }
+proxy-cannot-poll = the proxy's last poll had failed ({ $obstacle })
 proxy-polls-at-event = it polls at the next event, or at { $next }
 proxy-each-stays = each stays until a poll, the last until { $next }
 proxy-next-poll = its next poll is at { $next }
@@ -1503,7 +1505,7 @@ proxy-not-simulated = { $service ->
 proxy-finds = { $proxy } finds the tasks of { $names }
 proxy-keeps-routes = its routes stay as they are
 proxy-drops-routes = it drops its routes
-proxy-gets-no-routes = it gets no routes
+proxy-gets-no-routes = it gets no new routes
 proxy-lists-again = { $proxy } can list the services again
 proxy-lists = { $listed ->
     [0] { $last ->
@@ -1544,10 +1546,7 @@ why-lists-ended = { $count ->
     [one] { $proxy } still routes to { $names }, which has ended
    *[other] { $proxy } still routes to { $names }, which have ended
   }
-why-requests-wait = { $count ->
-    [one] { $count } request from "{ $source }" has been waiting for an answer since { $since }
-   *[other] { $count } requests from "{ $source }" are still waiting for an answer, the first since { $since }
-  }
+why-requests-wait = requests from "{ $source }" have been waiting for an answer since { $since } (at least { $count })
 why-in-force = not yet repaired: the { $fault } at { $at }
 why-effect-disk = no container can be created there
 why-dead-but-listed = { $count ->
@@ -1568,6 +1567,7 @@ why-state-complete = { $count ->
 why-state-updating = its update has not finished
 why-state-rolling-back = its rollback has not finished
 why-state-paused = its update is paused until you update again or roll back
+why-state-doomed = { $name } will end as its predecessor did at { $at }, { $because }
 why-state-sickening = the health checks of { $name } fail from { $at } on, so it will be stopped as unhealthy
 why-state-listing = { $sentence }; `docker service ls` also counts old tasks, and shows { $shown }/{ $desired }
 why-state-unmanaged = the container of { $name } runs on without a task since `docker restart`, and gets no requests

@@ -567,6 +567,7 @@ loss-during-update = { $until ->
     [0] { $name } 서비스 업데이트 중({ $began }부터)
    *[other] { $name } 서비스 업데이트 중({ $began }~{ $until })
   }
+loss-after-update = { $name } 서비스의 업데이트({ $began }부터 { $until }까지) 도중이나 그 뒤
 loss-sent-at = { $first }에
 loss-sent-between = { $first }~{ $last }에
 loss-client-in-overlay = 클라이언트 주소({ $address })가 { $name } 네트워크의 서브넷({ $subnet })에 속해서 { $nodes } 노드가 응답을 그쪽으로 보냄
@@ -725,6 +726,7 @@ remark-log-torn = { $repairable ->
    *[other] { $host } 호스트의 매니저가 Raft 로그를 쓰지 못해 멈춤(가정: 로그가 확보해 둔 공간도 다 씀). 디스크에 공간이 생기기 전에는 다시 시작할 수 없음
   }
 remark-log-repaired = { $host } 호스트의 매니저가 Raft 로그에서 실패한 쓰기를 잘라 내고 시작함
+remark-slow-handshake = 가정: 요청은 왕복 한 번이 걸림. 실제로는 새 TCP 연결에 왕복이 한 번 더 필요해서 두 배로 늦고 더 일찍 시간 초과됨
 remark-other-data-port = 이 스웜은 오버레이 트래픽을 { $port }번 포트로 보내므로 4789번 포트가 필요 없음
 remark-no-esp = 영향 없음: ESP는 `--opt encrypted` 네트워크만 쓰는데, 그런 네트워크가 없음
 remark-mtu = { $name } 네트워크의 MTU는 여기서 영향이 없음: 패킷 크기는 시뮬레이션하지 않음
@@ -811,7 +813,7 @@ data-some-host = 해당 호스트
 
 proxy-took-any-network = { $sentence }. 지정된 네트워크를 찾지 못해 이 네트워크를 골랐음(스택 접두사가 빠졌는지 확인 필요)
 proxy-drew-network = { $sentence }. 네트워크를 지정한 레이블이 없어서 무작위로 골랐음
-proxy-cannot-poll = 폴링할 수 없음({ $obstacle })
+proxy-cannot-poll = 마지막 폴링이 실패함({ $obstacle })
 proxy-polls-at-event = 다음 이벤트 때나 { $next }에 폴링함
 proxy-each-stays = 각각 다음 폴링까지 남으며, 마지막 것은 { $next }까지 남음
 proxy-next-poll = 다음 폴링은 { $next }
@@ -1013,7 +1015,7 @@ proxy-not-simulated = { $service ->
 proxy-finds = { $proxy } 프록시가 { $names } 서비스의 태스크를 찾음
 proxy-keeps-routes = 라우트는 그대로 유지됨
 proxy-drops-routes = 라우트를 버림
-proxy-gets-no-routes = 라우트를 받지 못함
+proxy-gets-no-routes = 새 라우트를 받지 못함
 proxy-lists-again = { $proxy } 프록시가 다시 서비스 목록을 읽을 수 있음
 proxy-lists = { $listed ->
     [0] { $last ->
@@ -1045,7 +1047,7 @@ why-failing = { $until ->
    *[other] "{ $source }"의 마지막 요청들이 실패함({ $since }부터 { $until }까지 { $count }건)
   }
 why-lists-ended = { $proxy } 프록시가 이미 끝난 { $names } 태스크로 계속 요청을 보냄
-why-requests-wait = "{ $source }"의 요청 { $count }건이 { $since }부터 응답을 기다리고 있음
+why-requests-wait = "{ $source }"의 요청이 { $since }부터 응답을 기다리고 있음({ $count }건 이상)
 why-in-force = 아직 복구되지 않음: { $fault }({ $at })
 why-effect-disk = 그곳에서는 컨테이너를 만들 수 없음
 why-dead-but-listed = { $names } 태스크는 실행 중으로 표시되지만 컨테이너가 없음, { $because }
@@ -1057,6 +1059,7 @@ why-state-complete = { $name } 서비스의 레플리카 { $count }개가 모두
 why-state-updating = 업데이트가 끝나지 않음
 why-state-rolling-back = 롤백이 끝나지 않음
 why-state-paused = 다시 업데이트하거나 롤백할 때까지 업데이트가 일시 중지됨
+why-state-doomed = { $name } 태스크도 { $at }에 끝난 이전 태스크처럼 끝나게 됨. { $because }
 why-state-sickening = { $at }부터 { $name } 태스크의 헬스 체크가 실패하므로 곧 중지됨
 why-state-listing = { $sentence }. `docker service ls`는 예전 태스크도 세므로 { $shown }/{ $desired } 값을 표시함
 why-state-unmanaged = { $name } 태스크의 컨테이너가 `docker restart` 뒤로 태스크 없이 실행 중이며 요청을 받지 않음

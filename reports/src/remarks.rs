@@ -65,6 +65,7 @@ pub(crate) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
     // Remarks of the same instant keep this order.
     let mut remarks = [
         infrastructure::remarks(&events(Topic::Infrastructure), recording, locale),
+        infrastructure::slow_handshake(recording, locale),
         proxies::remarks(&events(Topic::Proxies), recording, locale),
         data::remarks(recording, locale),
         check_commands::remarks(recording, locale),

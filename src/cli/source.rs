@@ -53,7 +53,12 @@ impl ScenarioSource {
     }
 
     pub(crate) fn parse(&self, options: &ScenarioOptions) -> Result<Scenario, ScenarioErrors> {
-        Scenario::parse_bytes_beside(&self.bytes, &self.label, options, &self.client())
+        let mut scenario = Scenario::parse_bytes_beside(&self.bytes, &self.label, options, &self.client())?;
+        // Their lines are not those of the stack file.
+        for expectation in scenario.expectations.iter_mut().filter(|_| self.is_stack) {
+            expectation.at.file = format!("<scenario generated from {}>", self.label);
+        }
+        Ok(scenario)
     }
 
     /// The same scenario with a rule for ties written into its text, for commands that show or save the text.

@@ -84,6 +84,27 @@ fn why_begins_with_what_the_managers_do_not_know() {
     }
 }
 
+#[test]
+fn a_name_stands_for_the_latest_node_or_task() {
+    let folder = folder("why-latest");
+    let scenario = "name: a\ncluster: { managers: [m1], workers: [w1] }\ntimeline:
+  - { at: 0s, docker: service create -d --name web web:1 }
+  - { at: 10s, docker: service update -d --force web }
+  - { at: 30s, docker: service scale -d web=0 }
+  - { at: 40s, on: w1, docker: swarm leave }
+  - { at: 70s, on: w1, docker: swarm join --token worker-token m1 }\nuntil: 90s\n";
+    fs::write(folder.join("a.yaml"), scenario).expect("written");
+    for (subject, part) in [
+        ("web.1", "docker service scale"),
+        ("w1", "nothing is wrong with w1#2"),
+        ("w1#1", "has joined again as w1#2"),
+    ] {
+        let ran = run(&folder, &["why", "a.yaml", subject]);
+        let first = ran.stdout.lines().skip_while(|line| *line != "In short").nth(1);
+        assert!(first.is_some_and(|first| first.contains(part)), "{}{}", ran.stdout, ran.stderr);
+    }
+}
+
 /// Every kind of fault that can cost requests, and good and bad commands.
 fn disturbances() -> Vec<Value> {
     let updates = ["v2", "exits", "hangs", "leaks", "missing"]

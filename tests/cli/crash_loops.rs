@@ -37,9 +37,9 @@ fn answers(name: &str, image: &str, policy: &str) -> String {
 fn a_loop() {
     expect![[r#"
         run: 2.678 s    shop_web.1 has failed (exit 1) (16 times, about every 7 s, the last at 113.754 s)
-        why: the replica of shop_web runs; shop_web.1 is in a crash loop: 16 of its tasks have failed since 2.678 s (exit 1), and the restart policy replaces each after 5s, without a limit of attempts
+        why: the replica of shop_web runs; shop_web.1#17 will end as its predecessor did at 113.75 s, because the program of shop_web exits, introduced by `stack deploy shop` at 0 s; shop_web.1 is in a crash loop: 16 of its tasks have failed since 2.678 s (exit 1), and the restart policy replaces each after 5s, without a limit of attempts
         plan: PROBLEM  The new tasks of web are in a crash loop: they exit again and again. [shop.yml:1]
-        audit: 1 PROBLEM  Broken already: web has no task.
+        audit: 1 PROBLEM  Broken already: web has no task that lasts.
     "#]].assert_eq(&answers("loop", "exit: { code: 1, after: 2s }", ""));
 }
 
@@ -145,7 +145,7 @@ fn an_audit_sees_a_loop_whether_or_not_a_task_runs_when_it_looks() {
         &["audit", "shop=shop.yml", "--images", "images.yml", "--managers", "1", "--workers", "0"],
     );
     let broken: Vec<&str> = ran.stdout.lines().filter(|line| line.contains("Broken already")).collect();
-    expect![" 1 PROBLEM  Broken already: s1, s2, s3, s4 and 2 more have no task."]
+    expect![" 1 PROBLEM  Broken already: s1, s2, s3, s4 and 2 more have no task that lasts."]
         .assert_eq(&broken.join("\n"));
 }
 

@@ -223,5 +223,7 @@ fn curl_gets_the_status_of_the_proxy() {
 fn names_of_entry_points_are_case_sensitive() {
     let label = ["routers.w.entrypoints=Web"];
     check("same-case", &stack(&[("points.web", "Points.Web")], &label), 0, ALL_OK);
+    let plan = run(&saved("case-planned", &stack(&[], &label)), &["plan", "stack.yml"]);
+    assert!(words(&plan).contains("Its entry points are web"), "{}", plan.stdout);
     check("other-case", &stack(&[], &label), 1, "users-of-a.test 300 0");
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::Recording;
 use sim_core::internal::{Events, Faults};
 use sim_core::kernel::SimTime;
-use sim_core::model::command::{NodeCommand, ServiceCommand, StackCommand};
+use sim_core::model::command::{NodeCommand, ServiceCommand, StackCommand, SwarmCommand};
 use sim_core::model::{Availability, CommandId, DockerCommand, Fact, FactId, FactRecord, Subject, TaskState};
 use sim_core::record::Existence;
 
@@ -29,10 +29,14 @@ pub(super) type Entries = BTreeMap<FactId, Entry>;
 pub(super) fn entries(recording: &Recording, blames: &[Blame]) -> Entries {
     let (mut changes, mut creations) = (BTreeSet::new(), BTreeMap::<FactId, BTreeSet<Subject>>::new());
     for record in &recording.facts {
-        // A change that a fault has thwarted takes effect in a run without that fault.
+        // A change that a fault has thwarted takes effect in a run without that fault. No fact shows one of the swarm.
         if let Fact::Command { command, .. } = record.fact
-            && !recording.census.faults().before(record.id).is_empty()
-            && is_change(command, record.time, recording)
+            && (!recording.census.faults().before(record.id).is_empty()
+                && is_change(command, record.time, recording)
+                || matches!(
+                    recording.census.names().command(command),
+                    Some(DockerCommand::Swarm(SwarmCommand::Update { .. }))
+                ))
         {
             changes.insert(record.id);
         }

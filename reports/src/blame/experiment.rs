@@ -170,8 +170,11 @@ pub(crate) fn checked_harms(recording: &Recording) -> (Vec<CheckedHarm>, Vec<Vec
     let blames: Vec<Blame> = harms.iter().map(|harm| harm.blame).collect();
     let Some(experiments) = Experiments::of(recording, &blames) else { return Default::default() };
     blames.iter().filter_map(|blame| blame.entry).for_each(|entry| _ = experiments.run(&[entry]));
-    let check = |mut harm: Harm| {
-        harm.blame = experiments.corrected(harm.blame, &harm).unwrap_or(harm.blame);
+    harms
+        .iter_mut()
+        .for_each(|harm| harm.blame = experiments.corrected(harm.blame, harm).unwrap_or(harm.blame));
+    harms.dedup_by(|next, harm| harm.absorbs(next));
+    let check = |harm: Harm| {
         let checked = experiments.checked(harm.blame, &harm);
         (harm, checked)
     };

@@ -29,6 +29,28 @@ pub(crate) enum HarmKind {
     Data { since: SimTime, is_for_good: bool, is_damaged: bool },
 }
 
+impl Harm {
+    /// Adds the outages of another one, if it has the same service and blame.
+    pub(super) fn absorbs(&mut self, other: &Harm) -> bool {
+        let (HarmKind::Outages(spans), HarmKind::Outages(more)) = (&mut self.kind, &other.kind) else {
+            return false;
+        };
+        if (&self.service, self.blame) != (&other.service, other.blame) {
+            return false;
+        }
+        spans.extend(more);
+        spans.sort_unstable();
+        spans.dedup_by(|next, span| {
+            let goes_on = span[1] == next[0];
+            if goes_on {
+                span[1] = next[1];
+            }
+            goes_on
+        });
+        true
+    }
+}
+
 /// The harms of a run, blamed by the rules. Outages are left out if failed requests tell of them.
 pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
     let Some(setup) = recording.setup() else { return Vec::new() };

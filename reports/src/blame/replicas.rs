@@ -1,8 +1,10 @@
 //! Why no replica of a service serves at some time, or none can be reached from a host.
 use sim_core::Recording;
-use sim_core::internal::{Conditions, Event, Events, FaultKind, replica};
-use sim_core::kernel::SimTime;
-use sim_core::model::{HostId, NodeState, ServiceId, Slot, SwarmPort, TaskId, TaskState};
+use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults, replica};
+use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::{
+    Availability, Fact, FactRecord, HostId, NodeState, ServiceId, Slot, SwarmPort, TaskId, TaskState,
+};
 
 use super::Blame;
 use super::tasks::{Life, Tasks};
@@ -12,6 +14,8 @@ const REPLICAS_MAX: usize = 100;
 const TASKS_MAX: usize = 8;
 /// Through how many services a need or a call is followed.
 pub(super) const DEPTH_MAX: usize = 4;
+/// A node that hears of it signals a container within this time after the managers have told it to stop.
+const STOP_DELAY: SimDuration = SimDuration::from_secs(4);
 
 /// A replica that does not serve: since when, and the blame for that.
 type Absence = (SimTime, Blame);
@@ -33,7 +37,7 @@ impl<'a> Serving<'a> {
         let is_frozen = life.host.and_then(|host| tasks.barrier(None, host, end)).is_some();
         life.works(end)
             && objects.host_of_container(task).is_some()
-            && (life.retired.is_none() || is_unaware)
+            && (is_unaware || life.retired.is_none_or(|(since, _)| since + STOP_DELAY < end))
             && tasks.hang(life, end).is_none()
             && !is_frozen
     }
@@ -64,6 +68,15 @@ impl<'a> Serving<'a> {
         })
     }
 
+    /// Likewise one that serves, and will end as its predecessor has: when that ended, and the blame for it.
+    pub(crate) fn doomed(&self, service: ServiceId, task: Option<TaskId>) -> Option<(TaskId, Absence)> {
+        self.0.replicas_at(service, self.0.recording.ended).find_map(|tasks| {
+            let [.., before, last] = tasks else { return None };
+            let end = self.0.lives[last].repeats(&self.0.lives[before], self.0.setup)?;
+            (task.is_none_or(|task| task == *last) && self.has(*last)).then_some((*last, end))
+        })
+    }
+
     /// The number of replicas of a service that have such a task.
     pub(crate) fn replicas(&self, service: ServiceId) -> u64 {
         let own = self.0.replicas.iter().filter(|((of, ..), _)| *of == service);
@@ -81,7 +94,16 @@ impl<'a> Serving<'a> {
                 .is_some_and(|last| !last.removed && last.desired != TaskState::Remove),
         };
         let mut blames = tasks.replicas_at(service, recording.ended).filter(is_meant).filter_map(|own| {
-            let (_, blame) = tasks.absence(own, None, recording.ended, 0)?;
+            let (since, blame) = tasks.absence(own, None, recording.ended, 0)?;
+            // If a task still gets no node after a repair, something else may keep it waiting.
+            let is_repair = |record: &FactRecord| {
+                matches!(record.fact, Fact::NodeAvailability { to: Availability::Active, .. })
+                    || objects.fault(record).is_some_and(FaultKind::is_repair)
+            };
+            let mut later = recording.facts.iter().rev().take_while(|record| since < record.time);
+            if tasks.lives[&own[own.len() - 1]].host.is_none() && later.any(is_repair) {
+                return Some(None);
+            }
             // What has merely replaced the tasks of a replica that has never worked is not its problem.
             let is_telling = own
                 .iter()
@@ -150,7 +172,10 @@ impl<'a> Tasks<'a> {
                 life.serves_from.is_some_and(|start| start <= retired.map_or(time, |(end, _)| end));
             let barrier = || self.barrier(from, life.host?, time).filter(|_| has_served);
             let own = match retired {
-                Some(retired) => barrier().or(Some(retired).filter(|_| has_served || life.is_conclusive)),
+                // A closed port for requests keeps nobody from learning that it has ended.
+                Some(retired) => barrier()
+                    .filter(|(_, blame)| !self.is_block(*blame))
+                    .or(Some(retired).filter(|_| has_served || life.is_conclusive)),
                 None if has_served => Some(self.hang(life, time).map(|hang| (time, hang)).or_else(barrier)?),
                 None => {
                     let need = life.need.filter(|_| life.runs(time));
@@ -161,6 +186,11 @@ impl<'a> Tasks<'a> {
             (absence, oldest) = (absence.or(own), retired.unwrap_or(life.created));
         }
         absence.or(Some(oldest))
+    }
+
+    fn is_block(&self, blame: Blame) -> bool {
+        let fault = blame.entry.and_then(|entry| self.recording.census.faults().get(entry));
+        fault.is_some_and(|fault| matches!(*fault.kind, FaultKind::Block { .. }))
     }
 
     /// The fault that has struck the host of a task which is yet to serve.

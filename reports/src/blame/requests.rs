@@ -224,6 +224,7 @@ impl<'a> Requests<'a, '_> {
             fault.map(|fault| Blame::on(fault.id))
         } else if failed.failure == Failure::NotListening {
             life.and_then(|life| Some(self.tasks.of_need(life, life.need?, sent, 0)))
+                .or_else(|| self.tasks.update_behind(failed.task?))
                 .or_else(|| self.of_outage(loss))
         } else if let Some(life) =
             life.filter(|life| failed.failure == Failure::Unreachable && life.is_start(record.cause))

@@ -61,6 +61,8 @@ pub(super) struct Life<'a> {
     pub(super) need: Option<&'a MissingNeed>,
     /// What is about to end it, if an event has said so.
     doom: Option<Blame>,
+    /// The error with which the tasks of its replica keep being rejected, and the blame for the first of them.
+    rejections: Option<(&'a str, Blame)>,
 }
 
 impl<'a> Tasks<'a> {
@@ -191,6 +193,7 @@ impl<'a> Tasks<'a> {
             self.add_version(service, time, Blame::default());
         }
         let Some(versions) = self.versions.get(&service) else { return };
+        let before = self.replicas.get(&replica).and_then(|tasks| self.lives.get(tasks.last()?));
         let life = Life {
             service,
             spec: versions[versions.len() - 1].0,
@@ -206,6 +209,7 @@ impl<'a> Tasks<'a> {
             is_signalled: false,
             need: None,
             doom: None,
+            rejections: before.filter(|life| life.started.is_none()).and_then(|life| life.rejections),
         };
         self.lives.insert(task, life);
         self.replicas.entry(replica).or_default().push(task);
@@ -277,6 +281,15 @@ impl<'a> Tasks<'a> {
             Some(doom) => Some(doom),
             None => of_image().inspect(|blame| self.failed_pulls.push((record, *blame))),
         };
+        // What replaces a task that would be rejected anyway is not to blame for the next rejection.
+        let repeated =
+            if let (None, Fact::TaskState { to: TaskState::Rejected, err, .. }) = (own, &record.fact) {
+                life.rejections.filter(|(known, _)| *known == &**err).or(Some((&**err, inherited)))
+            } else {
+                None
+            };
+        self.lives.entry(task).and_modify(|life| life.rejections = repeated.or(life.rejections));
+        let own = own.or(repeated.map(|(_, blame)| blame));
         let blame = own.unwrap_or(inherited);
         self.retire(task, record.time, blame, own.is_some());
         blame
@@ -318,6 +331,22 @@ impl<'a> Tasks<'a> {
         outage
             .filter(|outage| is_news(outage) && !matches!(outage.flaw, Some(Flaw::Need(_))))
             .unwrap_or_else(own)
+    }
+
+    /// The update that a task completes, however late, if it has started beside a working task of another spec.
+    pub(super) fn update_behind(&self, task: TaskId) -> Option<Blame> {
+        let (life, all) =
+            (self.lives.get(&task)?, self.replicas.get(&replica(task, &self.recording.census)?)?);
+        let start = life.started?.1;
+        let earlier =
+            all[..all.partition_point(|other| *other < task)].iter().map(|other| &self.lives[other]);
+        earlier.rev().find(|other| other.started.is_some()).filter(|other| {
+            other.spec != life.spec && other.runs(start) && self.hang(other, start).is_none()
+        })?;
+        let versions = &self.versions[&life.service][..=life.version];
+        let (older, same) = versions.split_at(versions.iter().rposition(|(spec, _)| *spec != life.spec)? + 1);
+        // A rollback that a flaw has set off has the blame of the spec that it brings back.
+        Some(same[0].1).filter(|blame| older.iter().all(|(_, other)| other != blame))
     }
 
     /// The command since which the service of a task has had the part of its spec that has a flaw.
@@ -372,6 +401,23 @@ impl Life<'_> {
             self.started?.1
                 + self.profile(setup).health.unhealthy_after.filter(|_| has_check(self.spec, setup))?,
         )
+    }
+
+    /// When its predecessor ended by a flaw of their program that it has too, and the blame for that.
+    pub(super) fn repeats(&self, before: &Life<'_>, setup: &Setup) -> Option<(SimTime, Blame)> {
+        before.retired.filter(|(_, blame)| {
+            self.spec == before.spec
+                && match blame.flaw {
+                    Some(Flaw::MemoryLimit(service, _)) => service == self.service,
+                    Some(Flaw::Exit(service)) => {
+                        service == self.service && self.profile(setup).exit.is_some()
+                    }
+                    Some(Flaw::Unhealthy(service)) => {
+                        service == self.service && self.sickens_at(setup).is_some()
+                    }
+                    _ => false,
+                }
+        })
     }
 
     pub(super) fn is_start(&self, fact: FactId) -> bool {

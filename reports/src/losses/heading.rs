@@ -15,7 +15,17 @@ impl Losses<'_> {
         };
         let (locale, name) = (self.locale, self.run.recording.census.service_name(*service));
         let until = ended.map(|ended| locale.exact_time(ended));
-        Some(say!(locale, "loss-during-update", name, began = locale.exact_time(*began), until))
+        let outlasts = self
+            .by_key
+            .iter()
+            .any(|(key, loss)| key.reason == reason && ended.is_some_and(|end| end < loss.last_sent));
+        Some(say!(
+            locale,
+            if outlasts { "loss-after-update" } else { "loss-during-update" },
+            name,
+            began = locale.exact_time(*began),
+            until
+        ))
     }
 
     pub(super) fn cause(&self, reason: Reason) -> Cause<'_> {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use sim_core::internal::Faults;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{
-    Fact, FactRecord, Failure, HostId, ObjectId, RequestsFailed, ServiceId, Subject, TrafficId,
+    Fact, FactRecord, Failure, HostId, ObjectId, RequestsFailed, ServiceId, Subject, TaskId, TrafficId,
 };
 use sim_core::proxy::Reviewer;
 use sim_core::traffic::{Counts, Tally};
@@ -20,13 +20,13 @@ const ONGOING: SimDuration = SimDuration::from_secs(2);
 const LATEST: [u64; 2] = [12, 2];
 
 /// A sentence for each source and reason whose requests still fail at the end of the run, if they concern a subject, or
-/// the host that it is. Calls are only named if no request of a user is.
+/// the host that it is. Calls are only named if no request of a user is. Each comes with the service that fails to answer.
 pub(crate) fn ongoing_losses(
     subject: Subject,
     host: Option<HostId>,
     run: &Run<'_>,
     locale: Locale,
-) -> Vec<String> {
+) -> Vec<(String, Option<ServiceId>)> {
     let (losses, objects) = (Losses::collect(run, locale), &run.recording.census);
     let task = if let Subject::Task(task) = subject { objects.task(task) } else { None };
     let service = if let Subject::Service(service) = subject {
@@ -51,13 +51,7 @@ pub(crate) fn ongoing_losses(
         let is_asked = asked.contains(&key.traffic);
         let is_sender =
             spec.is_some_and(|spec| is_client(spec, &run.view.setup().traffic[key.traffic.index()]));
-        // Its tasks take turns, so the last fact alone does not show which of them are hit.
-        let latest = run.recording.facts.iter().rev().take_while(|record| *time <= record.time + ONGOING);
-        let hit = latest
-            .filter_map(
-                |record| if let Fact::RequestsFailed(failed) = &record.fact { failed.task } else { None },
-            )
-            .filter(|task| loss.tasks.contains(task));
+        let hit = latest_tasks(loss, run).into_iter();
         let parties: Vec<Subject> = hit.map(Subject::Task).chain(loss.target.map(Subject::Service)).collect();
         // What fails at none of its tasks concerns them all.
         let is_shared = task.is_none() || last.task.and_then(|task| objects.task(task)?.service) != service;
@@ -86,7 +80,10 @@ pub(crate) fn ongoing_losses(
             (count + loss.sent.count, first.min(loss.first_sent))
         });
         let (source, because) = (objects.names().traffic(key.traffic), losses.heading(key.reason));
-        let (since, failure) = (locale.time(first_sent), losses.description(key, loss));
+        let (since, failure) = (
+            locale.time(first_sent),
+            losses.description(key, &LostRequests { tasks: latest_tasks(loss, run), ..loss.clone() }),
+        );
         let is_over = run.recording.fact(loss.last).is_some_and(|last| !is_recent(last.time));
         let requests = say!(
             locale,
@@ -98,7 +95,18 @@ pub(crate) fn ongoing_losses(
         );
         say!(locale, "why-requests-fail", requests, because, failure, at = locale.time(loss.last_sent))
     };
-    ongoing.into_iter().map(sentence).collect()
+    ongoing.into_iter().map(|row| (sentence(row), row.1.target)).collect()
+}
+
+/// The tasks at which such requests have last failed. They take turns, so the last fact alone does not show them.
+fn latest_tasks(loss: &LostRequests, run: &Run<'_>) -> BTreeSet<TaskId> {
+    let facts = run.recording.place(loss.last).map_or(&[][..], |place| &run.recording.facts[..=place]);
+    let latest = facts.iter().rev().take_while(|record| facts[facts.len() - 1].time <= record.time + ONGOING);
+    let hit =
+        latest.filter_map(
+            |record| if let Fact::RequestsFailed(failed) = &record.fact { failed.task } else { None },
+        );
+    hit.filter(|task| loss.tasks.contains(task)).collect()
 }
 
 /// True if these were among the last requests of their source, and nothing has happened since that could save the next ones.

@@ -54,6 +54,8 @@ pub struct LossCounts {
     blocks: usize,
     /// The times of faults of hosts, each with the services that had a container there.
     struck: BTreeSet<(SimTime, String)>,
+    /// Other runs of the same change.
+    others: Vec<LossCounts>,
 }
 
 fn closes_port(fault: &AppliedFault) -> bool {
@@ -139,7 +141,15 @@ impl LossCounts {
                 *blamed.entry(entry.time).or_default().entry(second).or_default() += failed.count;
             }
         }
-        LossCounts { counts, blamed, blocks, struck: struck_services(run.recording) }
+        LossCounts { counts, blamed, blocks, struck: struck_services(run.recording), others: Vec::new() }
+    }
+
+    /// Adds another run of the same change. For each loss, advice promises no more than the worst of them saves.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn or_else(mut self, other: LossCounts) -> Self {
+        self.others.push(other);
+        self
     }
 
     /// True if nothing was lost.
@@ -221,7 +231,13 @@ impl Losses<'_> {
         let sent = self.sent_in(reason, source);
         let entry =
             reason.blame.entry.and_then(|entry| self.run.recording.fact(entry)).map(|entry| entry.time);
-        let saving = |remedy: &'r Remedy| (remedy, counts.saving(&remedy.losses, entry, &sent, source));
+        let saving = |remedy: &'r Remedy| {
+            let in_run = |run| counts.saving(run, entry, &sent, source);
+            let worse = |worst, other| {
+                std::cmp::max_by_key(other, worst, |saving: &Saving| (saving.with, saving.left()))
+            };
+            (remedy, remedy.losses.others.iter().map(in_run).fold(in_run(&remedy.losses), worse))
+        };
         let all: Vec<(&Remedy, Saving)> = remedies
             .iter()
             .filter(|remedy| !fault.is_some_and(|fault| counts.is_accidental(remedy, fault)))

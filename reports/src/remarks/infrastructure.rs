@@ -2,7 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::internal::{Event, EventRecord, FaultKind, Faults};
+use sim_core::internal::{Event, EventRecord, Events, FaultKind, Faults};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::AllocatedNetwork;
 use sim_core::model::{FactId, HostId, Packets, ServiceId, ServiceMode, Subject, Subnet, SwarmPort, TaskId};
@@ -172,4 +172,21 @@ fn of_network(allocated: &AllocatedNetwork, recording: &Recording, locale: Local
         .contains_key(MTU_OPTION)
         .then(|| Remark::aside((*created, say!(locale, "remark-mtu", name))));
     overlaps.iter().map(overlap).chain(mtu).collect()
+}
+
+/// Says that the TCP handshake is not simulated, at the first delay that makes this matter.
+pub(super) fn slow_handshake(recording: &Recording, locale: Locale) -> Vec<Remark> {
+    let sources = || {
+        recording
+            .setup()
+            .into_iter()
+            .flat_map(|setup| &setup.traffic)
+            .filter(|source| !source.sends_datagrams())
+    };
+    let mut faults = recording.census.faults().all().iter();
+    let first = faults.find(|fault| {
+        matches!(*fault.kind, FaultKind::Slow { by, .. } if by.as_millis() >= 100)
+            && sources().next().is_some()
+    });
+    Vec::from_iter(first.map(|fault| Remark::aside((fault.time, say!(locale, "remark-slow-handshake")))))
 }

@@ -39,7 +39,7 @@ pub(super) fn of_service(
         sentences = failed_starts(tasks.iter().copied(), run, narrator);
     }
     let pending = store.tasks_of_service(service.id).find(|task| waits_for_node(task));
-    sentences.extend(pending.into_iter().flat_map(|task| without_node(task, run, narrator)));
+    sentences.splice(..0, pending.into_iter().flat_map(|task| without_node(task, run, narrator)));
     sentences
 }
 

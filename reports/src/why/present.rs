@@ -10,6 +10,7 @@ use sim_core::record::Existence;
 
 use super::history::lifetimes;
 use super::reasons::because;
+use super::state::{State, service_of};
 use crate::losses::{ongoing_losses, overdue};
 use crate::story::Narrator;
 use crate::updates::origin;
@@ -52,7 +53,9 @@ pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>)
     let slow_leader = run
         .view
         .leader()
-        .filter(|_| own_host.is_none())
+        .filter(|_| {
+            own_host.is_none() && State::of(subject, run, narrator).is_some_and(|state| state.well.is_none())
+        })
         .into_iter()
         .flat_map(|leader| conditions.around(leader))
         .filter(|fault| matches!(*fault.kind, FaultKind::SlowDisk { .. }));
@@ -71,8 +74,19 @@ pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>)
     let [elsewhere, faults] = [elsewhere, own].map(|all| {
         all.into_iter().take(SENTENCES_MAX).map(|fault| unrepaired(fault, narrator)).collect::<Vec<_>>()
     });
-    let mut requests = ongoing_losses(subject, own_host, run, locale);
-    requests.truncate(SENTENCES_MAX);
+    let with_culprit = |(sentence, target): (String, Option<ServiceId>)| {
+        let other =
+            target.filter(|target| own_host.is_none() && service_of(subject, run.recording) != Some(*target));
+        let state = other
+            .and_then(|other| State::of(Subject::Service(other), run, narrator))
+            .filter(|state| state.lacks_tasks);
+        state.into_iter().fold(sentence, |sentence, state| format!("{sentence}; {}", state.clause))
+    };
+    let requests: Vec<String> = ongoing_losses(subject, own_host, run, locale)
+        .into_iter()
+        .take(SENTENCES_MAX)
+        .map(with_culprit)
+        .collect();
     if own_host.is_some() {
         return Troubles { requests, acute: faults, latent: Vec::new(), elsewhere };
     }
@@ -80,7 +94,7 @@ pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>)
     let mut latent = faults;
     if let Subject::Service(service) = subject {
         latent.splice(..0, stale_routes(service, run, narrator));
-        if let Some(waiting) = overdue(service, run, locale).filter(|_| requests.is_empty()) {
+        if let Some(waiting) = overdue(service, run, locale) {
             let both = [waiting].into_iter().chain(latent.drain(..latent.len().min(1))).collect::<Vec<_>>();
             latent.insert(0, both.join("; "));
         }

@@ -10,7 +10,7 @@ use sim_core::model::{
 };
 
 use super::reasons::clause;
-use crate::blame::{Cause, Flaw, Serving, Unit};
+use crate::blame::{Blame, Cause, Flaw, Serving, Unit};
 use crate::story::Narrator;
 use crate::words::availability;
 use crate::{Run, say};
@@ -91,13 +91,17 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
     if entry.update == Some(UpdateState::RollbackCompleted) {
         well = say!(locale, "why-state-rolled-back", state = well);
     }
-    let is_listed = entry.counts.running >= entry.desired();
-    let sickening = sickening(service, None, &serving, narrator);
-    let is_well = sickening.is_none() && count > 0 && count == wanted && is_listed && further.is_none();
+    let (running, desired) = (entry.counts.running, entry.desired());
+    let is_listed = running >= desired;
+    let stranded =
+        (count == wanted && !is_listed).then(|| say!(locale, "why-listed-running", running, desired));
+    let coming_end = coming_end(service, None, &serving, narrator);
+    let is_well = coming_end.is_none() && count > 0 && count == wanted && is_listed && further.is_none();
     let because = (count < wanted).then(|| because(service, None, &serving, narrator)).flatten();
     let further = further
         .into_iter()
-        .chain(sickening)
+        .chain(coming_end)
+        .chain(stranded)
         .chain(starting(service, None, &serving, narrator).filter(|_| !is_well))
         .collect();
     Some(State { clause, because, further, lacks_tasks: count < wanted, well: is_well.then_some(well) })
@@ -111,12 +115,12 @@ fn of_task(task: TaskId, narrator: &Narrator<'_>) -> Option<State> {
     let service =
         entry.service.filter(|service| objects.service(*service).is_some_and(|own| !own.mode.is_job()))?;
     let serving = Serving::of(narrator.recording)?;
-    let (serves, sickening) = (serving.has(task), sickening(service, Some(task), &serving, narrator));
-    let is_well = serves && sickening.is_none();
+    let (serves, coming_end) = (serving.has(task), coming_end(service, Some(task), &serving, narrator));
+    let is_well = serves && coming_end.is_none();
     Some(State {
         clause: say!(locale, "why-state-task", name, serves),
         because: because(service, Some(task), &serving, narrator),
-        further: Vec::from_iter(sickening.or_else(|| starting(service, Some(task), &serving, narrator))),
+        further: Vec::from_iter(coming_end.or_else(|| starting(service, Some(task), &serving, narrator))),
         lacks_tasks: !serves,
         well: is_well.then(|| say!(locale, "why-task-is-well")),
     })
@@ -150,13 +154,24 @@ fn starting(
     ))
 }
 
-fn sickening(
+/// A task that serves, and whose end is in sight.
+fn coming_end(
     service: ServiceId,
     task: Option<TaskId>,
     serving: &Serving<'_>,
     narrator: &Narrator<'_>,
 ) -> Option<String> {
-    let (task, at) = serving.sickening(service, task)?;
+    let Some((task, at)) = serving.sickening(service, task) else {
+        let (task, (at, blame)) = serving.doomed(service, task)?;
+        let (name, at) = (narrator.tasks.name(task), narrator.locale.time(at));
+        return Some(say!(
+            narrator.locale,
+            "why-state-doomed",
+            name,
+            at,
+            because = in_words(blame, narrator)?
+        ));
+    };
     Some(say!(
         narrator.locale,
         "why-state-sickening",
@@ -171,9 +186,12 @@ fn because(
     serving: &Serving<'_>,
     narrator: &Narrator<'_>,
 ) -> Option<String> {
-    let Narrator { recording, faults, locale, .. } = narrator;
     // The warning about a need says more.
     let blame = serving.blame(service, task).filter(|blame| !matches!(blame.flaw, Some(Flaw::Need(_))))?;
+    in_words(blame, narrator)
+}
+
+fn in_words(blame: Blame, Narrator { recording, faults, locale, .. }: &Narrator<'_>) -> Option<String> {
     Cause { blame, checked: None, unit: Unit::MillisecondsDown, recording, faults, locale: *locale }.because()
 }
 
@@ -232,4 +250,12 @@ fn kept_out(host: HostId, recording: &Recording, narrator: &Narrator<'_>) -> Opt
             _ => None,
         }
     })
+}
+
+/// A service, or that of a task.
+pub(super) fn service_of(subject: Subject, recording: &Recording) -> Option<ServiceId> {
+    if let Subject::Task(task) = subject {
+        return recording.census.task(task)?.service;
+    }
+    if let Subject::Service(service) = subject { Some(service) } else { None }
 }

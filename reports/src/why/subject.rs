@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{Fact, ObjectId, Subject, TaskId, TrafficId};
+use sim_core::model::{Fact, ObjectId, Subject, TaskId, TaskState, TrafficId};
 
 use super::{commands, quorum};
 use crate::Run;
@@ -40,7 +40,11 @@ pub(super) fn find(run: &Run<'_>, name: &str) -> Result<Subject, UnknownSubject>
     // Of several commands with one `id`, the first counts; of replaced objects with one name, the last.
     let last = |names: &Vec<(Subject, String)>| {
         let meant = || names.iter().rev().filter(is_meant).map(|(subject, _)| *subject);
-        meant().find(|subject| objects.is_present(*subject)).or_else(|| meant().next())
+        // Old tasks stay in the history when the newest one of their slot is scaled away.
+        let is_scaled_away = |subject: &Subject| matches!(subject, Subject::Task(task) if objects.task(*task).is_some_and(|task| task.desired == TaskState::Remove));
+        meant()
+            .find(|subject| objects.is_present(*subject) || is_scaled_away(subject))
+            .or_else(|| meant().next())
     };
     let others = || others.iter().find_map(last);
     let command = typed.iter().find(is_meant).map(|(subject, _)| *subject);

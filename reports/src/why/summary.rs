@@ -14,7 +14,7 @@ use sim_core::model::{
 use super::history::{kind_of_end, lifetimes};
 use super::present::Troubles;
 use super::restart_loops::restart_loops;
-use super::state::State;
+use super::state::{State, service_of};
 use super::{
     addresses, aliases, commands, hangs, needs, obstacles, overlaps, present, quorum, roots, traffic,
     updates, waits,
@@ -87,9 +87,17 @@ pub(super) fn summary(
     lasting.extend(restart_loop(subject, run, locale));
     let mut wrong = match (is_host, state.lacks_tasks) {
         (true, _) => [acute, quorum, requests, present, lasting].concat(),
+        (false, true) if matches!(subject, Subject::Task(_)) => {
+            [given_up, acute, present, lasting, requests, quorum].concat()
+        }
         (false, true) => [given_up, acute, present, requests, quorum, lasting].concat(),
         (false, false) => [given_up, requests, acute, quorum, present, data.clone(), lasting].concat(),
     };
+    if let Subject::Service(service) = subject
+        && recording.census.service(service).is_some_and(|own| own.update == Some(UpdateState::Paused))
+    {
+        wrong.extend(updates::failure_action(service, None, run, narrator));
+    }
     if wrong.is_empty() && state.because.is_none() && !latent.is_empty() {
         if let (Subject::Service(service), Some(_)) = (subject, &state.well) {
             state.further.extend(answered(service, run, locale));
@@ -245,14 +253,6 @@ fn restart_loop(subject: Subject, run: &Run<'_>, locale: Locale) -> Option<Strin
     let service = run.view.store()?.service(service_of(subject, run.recording)?)?;
     let of = if let Subject::Task(task) = subject { Some(task) } else { None };
     restart_loops(service, of, run.recording, locale)
-}
-
-/// A service, or that of a task.
-fn service_of(subject: Subject, recording: &Recording) -> Option<ServiceId> {
-    if let Subject::Task(task) = subject {
-        return recording.census.task(task)?.service;
-    }
-    if let Subject::Service(service) = subject { Some(service) } else { None }
 }
 
 /// Where the data of a service or of a task's service is now, if it does not have all of it.

@@ -294,17 +294,22 @@ impl Trial {
     /// with the polls at other times, and the run with the most failures counts.
     #[must_use]
     pub fn run(&self) -> Option<RunOutcome> {
-        let mut worst = self.run_once(&self.scenario)?;
+        self.runs()?.pop()
+    }
+
+    /// All those runs, the one with the most failures last.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn runs(&self) -> Option<Vec<RunOutcome>> {
+        let mut runs = vec![self.run_once(&self.scenario)?];
         for &shift in self.baseline.poll_shifts() {
             let mut scenario = self.scenario.clone();
             let proxies = scenario.setup.extensions_mut().proxies.values_mut();
             proxies.for_each(|proxy| proxy.poll_shift_percent = shift);
-            let outcome = self.run_once(&scenario)?;
-            if failed(&outcome.recording) > failed(&worst.recording) {
-                worst = outcome;
-            }
+            runs.insert(0, self.run_once(&scenario)?);
         }
-        Some(worst)
+        runs.sort_by_key(|outcome| failed(&outcome.recording));
+        Some(runs)
     }
 
     fn run_once(&self, scenario: &Scenario) -> Option<RunOutcome> {

@@ -152,7 +152,6 @@ fn hashes_do_not_depend_on_where_a_run_pauses() {
   - { at: 0s, docker: [network create -d overlay net, service create -d --name web --network net web] }
   - { at: 10s, traffic: { name: inner, from: web, to: 'web:80', rate: 50/s, for: 200s } }\nuntil: 300s";
     let library = effort::sample(scenarios::library::names())
-        .into_iter()
         .map(|name| (name, scenarios::library::text(name).expect("it is in the library")));
     for (name, text) in library.chain([("look-ups", look_ups_in_a_quiet_cluster)]) {
         let scenario = Scenario::parse(text, name, &ScenarioOptions::default()).expect("a good scenario");

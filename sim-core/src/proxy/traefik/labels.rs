@@ -169,7 +169,7 @@ impl<'a> TraefikLabels<'a> {
                 |name| values::items(field(fields, name)).map(str::to_ascii_lowercase).collect::<Vec<_>>();
             route.kind = if protocol == HTTP { RouteKind::Http } else { RouteKind::Stream };
             route.needs_old_syntax = needs_old_syntax;
-            route.entry_points = list("entrypoints");
+            route.entry_points = values::items(field(fields, "entrypoints")).map(str::to_owned).collect();
             route.middlewares = list("middlewares");
             route.service = self.service_of(protocol, fields).map(qualified);
             route.has_tls = fields.iter().any(|(field, value)| {

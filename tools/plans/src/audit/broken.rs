@@ -44,7 +44,7 @@ pub(super) fn caveats(model: &Model) -> Vec<String> {
     let unseen_kills =
         existing(&model.setup).map(|create| &create.spec).filter(|spec| is_judged(&spec.annotations.name));
     let unseen_kills = unseen_kills.filter_map(|spec| {
-        Some(of_unseen_kill(&names.of(&spec.annotations.name), unseen_kill(&model.setup, spec)?))
+        Some(of_unseen_kill(names.of(&spec.annotations.name), unseen_kill(&model.setup, spec)?))
     });
     let sentences = [
         unseen_kills.reduce(|all, next| format!("{all} {next}")),
@@ -79,7 +79,12 @@ fn dead(model: &Model, death: &Death, names: &[&String]) -> Risk {
     let (code, one, several, what) = match death.symptom {
         Symptom::Wait => ("no-node", "has no task", "have no task", "The task is pending"),
         Symptom::Fail => ("tasks-fail", "has no task", "have no task", "New tasks fail"),
-        Symptom::Loop => ("tasks-fail", "has no task", "have no task", "New tasks fail, in a crash loop"),
+        Symptom::Loop => (
+            "tasks-fail",
+            "has no task that lasts",
+            "have no task that lasts",
+            "New tasks fail, in a crash loop",
+        ),
         Symptom::Crash => ("tasks-fail", "is in a crash loop", "are in a crash loop", "New tasks fail"),
         Symptom::Complete => ("tasks-fail", "keeps exiting", "keep exiting", "New tasks exit with code 0"),
         Symptom::Unhealthy => ("tasks-fail", "fails its health check", "fail their health checks", UNHEALTHY),

@@ -121,7 +121,9 @@ fn service(runs: &Runs<'_>, name: &str) -> ServicePlan {
     let ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
     let mut ports: Vec<u16> = ports.map(|port| port.published_port).filter(|port| *port > 0).collect();
     ports.sort_unstable();
-    let nodes: BTreeSet<&String> = seen.iter().flat_map(|run| &run.nodes).collect();
+    // A task that is being restarted may have no node yet.
+    let nodes: BTreeSet<&String> =
+        seen.iter().flat_map(|run| &run.nodes).filter(|node| !node.is_empty()).collect();
     let took = || seen.iter().map(|run| run.took);
     let has_converged = |run: &&ServiceOutcome| run.end == End::Converged;
     ServicePlan {

@@ -230,7 +230,7 @@ pub(super) fn tr(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     let (from, to) = match *arguments {
         ["-d", from] if is_listed(from) => (set(from), Vec::new()),
         [from, to] if is_listed(from) && is_listed(to) => (set(from), set(to)),
-        _ => return job.usage("tr CHARACTERS CHARACTERS, tr -d CHARACTERS"),
+        _ => return job.usage("tr CHARACTERS CHARACTERS, tr -d CHARACTERS (list them instead of a range)"),
     };
     let replacements: BTreeMap<char, Option<char>> =
         from.iter().enumerate().map(|(index, c)| (*c, to.get(index).or(to.last()).copied())).collect();

@@ -269,8 +269,8 @@ impl Case<'_> {
     /// A service, middleware or entry point that no known labels or flags define.
     fn missing_reference(&self, missing: &str) -> Option<(Level, String)> {
         let Case { layout, routed, proxy, .. } = self;
-        let missing = missing.to_ascii_lowercase();
         let first = missing.split(',').next().unwrap_or_default().trim();
+        let missing = missing.to_ascii_lowercase();
         let known = &proxy.settings.entry_points;
         let is_lacking = !known.is_empty() && known.iter().all(|name| name != first);
         if is_lacking && self.routes().iter().any(|route| route.entry_points.iter().any(|name| name == first))

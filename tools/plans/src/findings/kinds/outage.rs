@@ -19,9 +19,11 @@ pub(super) fn outage(
     service: &ServicePlan,
     seen: &[&ServiceOutcome],
 ) -> Option<ReportedFinding> {
-    // The tasks of a program that cannot read its data run again and again, so their gaps say nothing.
+    // The tasks of a program that cannot read its data run again and again, so their gaps say nothing. Nor does an
+    // outage that ends because a task has moved away from that data.
     let is_unmeasured = |run: &&ServiceOutcome| {
-        run.requests.is_none() && run.data.iter().any(|(note, _)| note.fact.event.ends_the_program())
+        (run.requests.is_none() || run.data.iter().any(|(note, _)| note.fact.event.left().is_some()))
+            && run.data.iter().any(|(note, _)| note.fact.event.ends_the_program())
     };
     if !is_meant_to_answer(service, seen) || seen.iter().any(is_unmeasured) {
         return None;
@@ -33,6 +35,9 @@ pub(super) fn outage(
     let often = how_often(affected.len(), seen.len());
     let (what, is_lasting) = match &worst.requests {
         Some(requests) => (format!("{name} does not answer"), requests.is_lasting),
+        None if worst.restart_loop.is_some() && worst.is_down && !worst.has_slow_loop => {
+            (format!("No task of {name} stays up"), true)
+        }
         None => (format!("No task of {name} runs"), worst.is_down),
     };
     let from = match (&worst.requests, worst.down) {

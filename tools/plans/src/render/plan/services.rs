@@ -49,7 +49,7 @@ impl ServicePlan {
         }
         if !self.converges && self.stopped > 0 && self.replaced + self.new == 0 {
             let stop = plural(self.stopped, "stops", "stop");
-            return format!("{} of {} {stop}, no new one runs", self.stopped, counted(all, "task"));
+            return format!("{} of {} {stop}, no new one lasts", self.stopped, counted(all, "task"));
         }
         let mut parts = Vec::new();
         let has_new_task_spec = self.fields.iter().any(|field| field.replaces_tasks);
