@@ -227,3 +227,10 @@ fn names_of_entry_points_are_case_sensitive() {
     assert!(words(&plan).contains("Its entry points are web"), "{}", plan.stdout);
     check("other-case", &stack(&[], &label), 1, "users-of-a.test 300 0");
 }
+
+#[test]
+fn a_migration_to_version_3_that_is_half_done_fails() {
+    let both = ("--providers.swarm", "--providers.swarm, --providers.docker.swarmMode=true");
+    check("both-providers", &stack(&[("v3.1", "latest"), both], &[]), 1, "has been removed in Traefik 3");
+    check("old-matcher", &stack(&[("Host(", "HostHeader(")], &[]), 1, "404");
+}

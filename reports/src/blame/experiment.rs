@@ -239,7 +239,11 @@ impl<'a> Experiments<'a> {
             Evidence::Refuted { .. } if old.flaw.is_none() && effect.size() >= REQUESTS_MIN => {
                 Some(Blame { flaw: Some(Flaw::Unproven), ..old })
             }
-            Evidence::Inherent { .. } if old.entry.is_some_and(|entry| self.entries.contains_key(&entry)) => {
+            Evidence::Inherent { .. }
+                if old.entry.is_some_and(|entry| {
+                    self.entries.contains_key(&entry) || self.follows_removal(entry)
+                }) =>
+            {
                 Some(Blame {
                     entry: None,
                     flaw: old.flaw.filter(|flaw| *flaw != Flaw::Access).or(Some(Flaw::Setup)),
@@ -253,6 +257,13 @@ impl<'a> Experiments<'a> {
             | Evidence::Evident
             | Evidence::Unchecked => None,
         }
+    }
+
+    /// True if a service was removed before a command, which may then merely create it again.
+    fn follows_removal(&self, command: FactId) -> bool {
+        let mut earlier = self.recording.facts.iter().take_while(|record| record.id < command);
+        self.recording.census.services().any(|(_, service)| service.removed)
+            && earlier.any(|record| matches!(record.fact, Fact::ServiceRemoved { .. }))
     }
 
     fn rows(&self, blames: &Blames) -> BTreeMap<Row, (SentIn, Vec<FactId>)> {

@@ -245,6 +245,7 @@ fn matcher(name: &str, arguments: &[&str], takes_lists: bool) -> Option<Rule> {
         _ => None,
     };
     match name {
+        "headers" | "headersregexp" | "hostheader" if !takes_lists => None,
         "header"
         | "headers"
         | "headerregexp"

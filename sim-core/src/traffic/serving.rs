@@ -74,6 +74,10 @@ impl TrafficEngine {
         }
         let plan = &self.sources[source.index()].plan;
         let port = chosen.or_else(|| port_at(plan, target, cluster));
+        if port.is_none() && cluster.stopped(target.host).is_some() {
+            // An engine that stops forgets the ports of its containers before they end. They lead where they did.
+            return self.sources[source.index()].tally.answered_by().any(|(task, _)| task == target.task);
+        }
         server.has_port(port.map(|port| (plan.protocol, port)))
     }
 

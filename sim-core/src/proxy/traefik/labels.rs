@@ -162,7 +162,7 @@ impl<'a> TraefikLabels<'a> {
             let first = fields.keys().next().filter(|_| text.is_empty()).map_or("rule", String::as_str);
             let needs_old_syntax = field(fields, "rulesyntax") != "v2"
                 && rule.is_some()
-                && (rule_of(fields, false).is_none() || Rule::parse(text, &without_old_matchers).is_none());
+                && (rule_of(fields, false).is_none() || Rule::parse(text, &without_placeholders).is_none());
             let rule = rule.filter(|_| protocol == HTTP).unwrap_or(Rule::Unknown);
             let mut route = DeclaredRoute::new(name, &written(Section::Routers, name, first), text, rule);
             let list =
@@ -229,16 +229,13 @@ pub(super) fn rule_of(router: &Fields, is_old: bool) -> Option<Rule> {
     Rule::parse(field(router, "rule"), &|name, arguments| matcher(name, arguments, is_old))
 }
 
-/// Refuses the matchers that Traefik 3 has renamed, and placeholders such as `{name:.+}`, which it takes literally.
-fn without_old_matchers(name: &str, arguments: &[&str]) -> Option<Rule> {
+/// Refuses placeholders such as `{name:.+}`, which Traefik 3 takes literally.
+fn without_placeholders(name: &str, arguments: &[&str]) -> Option<Rule> {
     let has_placeholder = |argument: &&str| {
         let mut parts = argument.split('{').skip(1);
         !argument.contains("{{") && parts.any(|rest| rest.starts_with(char::is_alphabetic))
     };
-    let is_old = match name {
-        "headers" | "headersregexp" | "hostheader" => true,
-        "hostregexp" | "path" | "pathprefix" => arguments.iter().any(has_placeholder),
-        _ => false,
-    };
+    let is_old =
+        matches!(name, "hostregexp" | "path" | "pathprefix") && arguments.iter().any(has_placeholder);
     (!is_old).then_some(Rule::Unknown)
 }

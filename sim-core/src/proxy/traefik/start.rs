@@ -71,7 +71,9 @@ pub(super) fn rejection(
         settings.iter().any(|(name, _)| is_part(name)).then(|| format!("--{option}"))
     };
     let if_read = |option| find(used, option).filter(|_| *source == Source::Settings);
-    match major? {
+    // No version takes the providers of both.
+    let of_both = if_read("providers.swarm").and(if_read("providers.docker.swarmmode")).map(|_| 3);
+    match major.or(of_both)? {
         2 => if_read("providers.swarm").map(|flag| (ProxyProblem::FlagTooNew, flag)),
         3 => {
             let removed =
