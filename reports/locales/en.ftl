@@ -1243,6 +1243,7 @@ data-last-copy = { $rest ->
     [0] { $task } last wrote to { $copy }; the rest of its data no longer exists
    *[other] { $task } last wrote to { $copy }; the rest of its data is in { $rest }
   }
+data-separate = its replicas do not share their data: { $first } and { $other } are separate, unless the program replicates it
 data-anonymous-volume = the anonymous volume { $id }
 data-container = the container { $id }
 data-folder = the folder { $source }
@@ -1306,7 +1307,7 @@ proxy-drew-network = { $sentence }, which it drew because no label names one
 proxy-cannot-poll = the proxy's last poll had failed ({ $obstacle })
 proxy-polls-at-event = it polls at the next event, or at { $next }
 proxy-each-stays = each stays until a poll, the last until { $next }
-proxy-next-poll = its next poll is at { $next }
+proxy-next-poll = its next poll after these requests is at { $next }
 proxy-until-poll = that lasts until its next poll
 proxy-lists-task-of-loop = { $proxy } still lists { $tasks }, which has ended; { $poll }
 proxy-never-polls = it never asks again

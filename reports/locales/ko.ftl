@@ -756,6 +756,7 @@ data-last-copy = { $rest ->
     [0] { $task } 태스크가 마지막으로 쓴 곳: { $copy }. 나머지 데이터는 사라짐
    *[other] { $task } 태스크가 마지막으로 쓴 곳: { $copy }. 나머지 데이터는 { $rest }에 있음
   }
+data-separate = 레플리카가 데이터를 공유하지 않음: 프로그램이 직접 복제하지 않으면 서로 별개임({ $first }, { $other })
 data-anonymous-volume = { $id } 익명 볼륨
 data-container = { $id } 컨테이너
 data-folder = { $source } 폴더
@@ -816,7 +817,7 @@ proxy-drew-network = { $sentence }. 네트워크를 지정한 레이블이 없�
 proxy-cannot-poll = 마지막 폴링이 실패함({ $obstacle })
 proxy-polls-at-event = 다음 이벤트 때나 { $next }에 폴링함
 proxy-each-stays = 각각 다음 폴링까지 남으며, 마지막 것은 { $next }까지 남음
-proxy-next-poll = 다음 폴링은 { $next }
+proxy-next-poll = 이 요청들 뒤의 다음 폴링은 { $next }
 proxy-until-poll = 다음 폴링까지 계속됨
 proxy-lists-task-of-loop = { $proxy } 프록시의 목록에 이미 종료된 { $tasks } 태스크가 남아 있음; { $poll }
 proxy-never-polls = 다시 조회하지 않음

@@ -162,6 +162,21 @@ pub fn fates_of_data(recording: &Recording) -> BTreeMap<String, DataState> {
         .collect()
 }
 
+/// Says so if running replicas of a service keep their declared data under one name on different hosts.
+pub(crate) fn separate_copies(service: &str, recording: &Recording, locale: Locale) -> Option<String> {
+    let objects = &recording.census;
+    let own = || {
+        recording.volumes().replicas_of(service).filter(|data| {
+            data.certainty == DataCertainty::Declared && objects.host_of_container(data.task).is_some()
+        })
+    };
+    let first = own().next()?;
+    let other =
+        own().find(|other| other.copy.source == first.copy.source && other.copy.host != first.copy.host)?;
+    let [first, other] = [first, other].map(|data| located(data.copy, objects, locale));
+    Some(on_one_line(&say!(locale, "data-separate", first, other)).to_string())
+}
+
 fn is_damage(note: &DataNote) -> bool {
     matches!(note.fact.event, DataEvent::SecondWriter { outcome: Some(SecondWriter::Damages), .. })
 }

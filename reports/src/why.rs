@@ -6,6 +6,7 @@ mod addresses;
 mod aliases;
 mod chains;
 mod commands;
+mod conclusions;
 mod hangs;
 mod history;
 mod joins;

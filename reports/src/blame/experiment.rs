@@ -7,7 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::Recording;
 use sim_core::internal::Counterfactual;
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{Fact, FactId, Failure, ObjectId, RequestsFailed, TrafficId};
+use sim_core::model::{Fact, FactId, FactRecord, Failure, ObjectId, RequestsFailed, TrafficId};
+use sim_core::record::Existence;
 
 use super::entries::{Entries, entries};
 use super::harms::{self, Harm};
@@ -88,6 +89,14 @@ impl Effect for SentIn {
             let [from, to] = [first, last + 1].map(SimTime::from_secs);
             run.tallies.get(source.index()).map_or(0, |tally| tally.between(from, to).failed())
         };
+        // A request that still waits at the end of a run is not saved.
+        let unanswered = |(source, second): &(TrafficId, u64)| {
+            let [from, to] = [*second, second + 1].map(SimTime::from_secs);
+            run.tallies
+                .get(source.index())
+                .map(|tally| tally.between(from, to))
+                .map_or(0, |counts| counts.failed() + counts.under_way())
+        };
         let seconds: Vec<(TrafficId, u64)> = self.seconds.iter().copied().collect();
         let within = |margin: u64| {
             let sources = seconds.chunk_by(|one, next| one.0 == next.0);
@@ -98,7 +107,7 @@ impl Effect for SentIn {
         Amount {
             in_span: within(0),
             around: within(SHIFT_MAX.as_secs()),
-            at_same_times: seconds.iter().map(|(source, second)| count(*source, *second, *second)).sum(),
+            at_same_times: seconds.iter().map(unanswered).sum(),
         }
     }
 }
@@ -259,11 +268,14 @@ impl<'a> Experiments<'a> {
         }
     }
 
-    /// True if a service was removed before a command, which may then merely create it again.
-    fn follows_removal(&self, command: FactId) -> bool {
-        let mut earlier = self.recording.facts.iter().take_while(|record| record.id < command);
-        self.recording.census.services().any(|(_, service)| service.removed)
-            && earlier.any(|record| matches!(record.fact, Fact::ServiceRemoved { .. }))
+    /// True if a command creates a service that had been removed.
+    fn follows_removal(&self, entry: FactId) -> bool {
+        let Some(FactRecord { time, fact: Fact::Command { command, .. }, .. }) = self.recording.fact(entry)
+        else {
+            return false;
+        };
+        let mut services = self.recording.census.names().services_of(*command).iter();
+        services.any(|name| matches!(self.recording.specs.at(name, *time), Existence::Removed))
     }
 
     fn rows(&self, blames: &Blames) -> BTreeMap<Row, (SentIn, Vec<FactId>)> {
@@ -360,7 +372,9 @@ impl<'a> Experiments<'a> {
                 Evidence::Redundant { without, other: None, without_both: none.in_span }
             }
             (_, none, None) if none.in_span >= enough => Evidence::Inherent { without_any: none.in_span },
-            (.., instead) => Evidence::Refuted { without, instead },
+            (.., instead) => {
+                Evidence::Refuted { without: without.max(left.at_same_times.min(with.in_span)), instead }
+            }
         })
     }
 

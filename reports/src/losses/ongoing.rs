@@ -10,7 +10,7 @@ use sim_core::proxy::Reviewer;
 use sim_core::traffic::{Counts, Tally};
 
 use super::{Key, Losses, LostRequests, is_call};
-use crate::blame::is_client;
+use crate::blame::{Evidence, is_client};
 use crate::locale::Locale;
 use crate::{Run, say};
 
@@ -93,7 +93,15 @@ pub(crate) fn ongoing_losses(
             since,
             until = is_over.then(|| locale.time(loss.last_sent))
         );
-        say!(locale, "why-requests-fail", requests, because, failure, at = locale.time(loss.last_sent))
+        let sentence =
+            say!(locale, "why-requests-fail", requests, because, failure, at = locale.time(loss.last_sent));
+        let cause = losses.cause(key.reason);
+        let has_second = matches!(cause.checked, Some((_, Evidence::Redundant { .. })));
+        cause
+            .evidence_line()
+            .filter(|_| has_second)
+            .into_iter()
+            .fold(sentence, |sentence, line| format!("{sentence}; {line}"))
     };
     ongoing.into_iter().map(|row| (sentence(row), row.1.target)).collect()
 }

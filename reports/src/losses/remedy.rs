@@ -5,7 +5,10 @@ use serde_json::{Value, json};
 use sim_core::Recording;
 use sim_core::internal::{AppliedFault, FaultKind, Faults};
 use sim_core::kernel::SimTime;
-use sim_core::model::{ContainerEvent, Fact, FailureCause, ObjectId, TaskState, TrafficId};
+use sim_core::model::setup::Origin;
+use sim_core::model::{
+    ContainerEvent, Fact, Failure, FailureCause, ObjectId, PublishMode, TaskState, TrafficId,
+};
 
 use super::{Key, Losses, Reason, WritableMount, is_call};
 use crate::Run;
@@ -52,6 +55,8 @@ pub struct LossCounts {
     blamed: BTreeMap<SimTime, BTreeMap<(TrafficId, u64), u64>>,
     /// The number of faults that close a port.
     blocks: usize,
+    /// The number of sources whose load balancer checks the nodes.
+    balanced: usize,
     /// The times of faults of hosts, each with the services that had a container there.
     struck: BTreeSet<(SimTime, String)>,
     /// Other runs of the same change.
@@ -141,7 +146,21 @@ impl LossCounts {
                 *blamed.entry(entry.time).or_default().entry(second).or_default() += failed.count;
             }
         }
-        LossCounts { counts, blamed, blocks, struck: struck_services(run.recording), others: Vec::new() }
+        let balanced = run
+            .view
+            .setup()
+            .traffic
+            .iter()
+            .filter(|source| matches!(source.origin, Origin::Outside { check: Some(_), .. }))
+            .count();
+        LossCounts {
+            counts,
+            blamed,
+            blocks,
+            balanced,
+            struck: struck_services(run.recording),
+            others: Vec::new(),
+        }
     }
 
     /// Adds another run of the same change. For each loss, advice promises no more than the worst of them saves.
@@ -241,6 +260,7 @@ impl Losses<'_> {
         let all: Vec<(&Remedy, Saving)> = remedies
             .iter()
             .filter(|remedy| !fault.is_some_and(|fault| counts.is_accidental(remedy, fault)))
+            .filter(|remedy| remedy.losses.balanced == counts.balanced || self.depends_on_entry(reason))
             .map(saving)
             .collect();
         let is_needed = |(remedy, saving): &&(&Remedy, Saving)| {
@@ -281,6 +301,22 @@ impl Losses<'_> {
         let mut listed = BTreeSet::new();
         advice.retain(|advice| listed.insert(advice.with));
         advice
+    }
+
+    /// False if the requests of a reason have all failed at a program to which the routing mesh leads from every node. Other nodes
+    /// then only save some by chance.
+    fn depends_on_entry(&self, reason: Reason) -> bool {
+        self.by_key.iter().filter(|(key, _)| key.reason == reason).any(|(key, loss)| {
+            let specs = self
+                .run
+                .recording
+                .specs
+                .until(&self.run.view.setup().traffic[key.traffic.index()].service, loss.last_sent);
+            let mut ports = specs.flat_map(|spec| &spec.endpoint).flat_map(|endpoint| &endpoint.ports);
+            let is_at_program = !loss.tasks.is_empty()
+                && matches!(key.failure, Failure::NotListening | Failure::PortClosed | Failure::Ended);
+            !is_at_program || ports.any(|port| port.publish_mode == PublishMode::Host)
+        })
     }
 
     /// A line for each of the best remedies.

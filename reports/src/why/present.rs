@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults};
 use sim_core::model::image::ImageReference;
 use sim_core::model::{
-    ContainerEvent, Fact, FactId, HostId, Place, ProxyFact, ServiceId, Subject, Task, TaskState,
+    ContainerEvent, Fact, FactId, HostId, Place, ProxyFact, ServiceId, ServiceMode, Subject, Task, TaskState,
 };
 use sim_core::record::Existence;
 
 use super::history::lifetimes;
 use super::reasons::because;
 use super::state::{State, service_of};
+use crate::data::separate_copies;
 use crate::losses::{ongoing_losses, overdue};
 use crate::story::Narrator;
 use crate::updates::origin;
@@ -94,6 +95,10 @@ pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>)
     let mut latent = faults;
     if let Subject::Service(service) = subject {
         latent.splice(..0, stale_routes(service, run, narrator));
+        // A global service is meant to have data on each node.
+        let replicated =
+            objects.service(service).filter(|own| matches!(own.mode, ServiceMode::Replicated { .. }));
+        latent.extend(replicated.and_then(|own| separate_copies(&own.name, run.recording, locale)));
         if let Some(waiting) = overdue(service, run, locale) {
             let both = [waiting].into_iter().chain(latent.drain(..latent.len().min(1))).collect::<Vec<_>>();
             latent.insert(0, both.join("; "));

@@ -200,13 +200,7 @@ fn losses<'a>(scenario: &'a Scenario, outcome: &'a RunOutcome) -> BTreeMap<&'a s
                 recording.proxy_failure(record.id).and_then(|one| recording.census.service(one.service?));
             let first = &scenario.setup.traffic[failed.traffic.index()].service;
             let service = behind_proxy.map_or(first, |service| &service.name).as_str();
-            // A port that its program has closed has nothing to do with the node that the requests went to.
-            let failure = if failed.failure == Failure::PortClosed && failed.task.is_some() {
-                Failure::NoBackend
-            } else {
-                failed.failure
-            };
-            let lost = services.entry(service).or_default().entry(failure).or_default();
+            let lost = services.entry(service).or_default().entry(failed.failure).or_default();
             lost.count += failed.count;
             lost.sources.insert(failed.traffic);
         }

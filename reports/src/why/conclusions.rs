@@ -1,0 +1,262 @@
+//! What the topics say about a subject, and whether that still holds.
+//!
+//! Each topic has a file. It says nothing unless the run shows its case.
+use std::collections::BTreeMap;
+
+use sim_core::Recording;
+use sim_core::internal::{Event, Events, FaultKind, Faults};
+use sim_core::kernel::SimDuration;
+use sim_core::model::{
+    Availability, CommandId, Fact, FactRecord, NodeId, NodeState, ProxyFact, ServiceId, ServiceMode, Subject,
+    TaskId, UpdateState, constraint,
+};
+
+use super::history::{kind_of_end, lifetimes};
+use super::restart_loops::restart_loops;
+use super::state::service_of;
+use super::{
+    addresses, aliases, commands, hangs, needs, obstacles, overlaps, quorum, roots, traffic, updates,
+};
+use crate::locale::Locale;
+use crate::remarks::Remark;
+use crate::story::Narrator;
+use crate::updates::origin;
+use crate::{Run, data, say};
+
+/// Maximum number of services of one command that get conclusions.
+const SERVICES_MAX: usize = 3;
+/// For how long after the end of a task its trouble is not taken to be over.
+const RECENT: SimDuration = SimDuration::from_secs(60);
+/// The same for its node, to which the next task need not go.
+const RETRY: SimDuration = SimDuration::from_secs(15);
+
+/// Sentences about a subject.
+#[derive(Default)]
+pub(super) struct Conclusions {
+    /// What is wrong now, the most important first.
+    pub(super) present: Vec<String>,
+    /// What has happened.
+    pub(super) past: Vec<String>,
+}
+
+pub(super) fn conclusions(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>) -> Conclusions {
+    let locale = narrator.locale;
+    let present = match subject {
+        Subject::Service(service) => {
+            let mut own = of_service(service, run, narrator);
+            own.present.extend(commands::last_failure(service, run, locale));
+            own.present.extend(aliases::of_service(service, run.recording, locale));
+            return own;
+        }
+        Subject::Task(task) => return of_task(task, run, narrator),
+        Subject::Node(node) => {
+            let tasks = || run.recording.census.tasks().filter(|(_, task)| task.node == Some(node));
+            let starts = obstacles::failed_starts(tasks().map(|(task, _)| task), run, narrator);
+            let goes_on =
+                tasks().any(|(task, entry)| !entry.has_run && is_last_end(task, run.recording, RETRY));
+            return Conclusions { present: if goes_on { starts.clone() } else { Vec::new() }, past: starts };
+        }
+        Subject::Command(command) => {
+            let services = last_changed_by(command, run.recording).into_iter();
+            let all = services
+                .map(|service| of_service(service, run, narrator))
+                .map(|own| [own.present, own.past].concat());
+            let told = all.filter(|sentences| !sentences.is_empty()).take(SERVICES_MAX).flatten();
+            commands::failure(command, run, narrator).into_iter().chain(told).collect()
+        }
+        Subject::Traffic(source) => aliases::of_traffic(source, run, locale)
+            .into_iter()
+            .chain(traffic::causes(source, run, narrator))
+            .collect(),
+        Subject::Run => [quorum::now(run, narrator), needs::of_run(run.recording, locale)].concat(),
+        Subject::Host(_) | Subject::Network(_) => Vec::new(),
+    };
+    Conclusions { present, past: Vec::new() }
+}
+
+/// True if a warning is about something that is still there, or about tasks that keep ending.
+pub(super) fn still_holds(remark: &Remark, subject: Subject, recording: &Recording) -> bool {
+    !is_mended(remark, recording)
+        && remark.about.iter().any(|about| match (*about, subject) {
+            (Subject::Task(task), Subject::Host(_) | Subject::Node(_)) => is_last_end(task, recording, RETRY),
+            (Subject::Task(task), _) => {
+                recording.census.task(task).is_some_and(|task| task.ended.is_none() && !task.removed)
+                    || is_last_end(task, recording, RECENT)
+            }
+            (Subject::Host(_) | Subject::Node(_) | Subject::Run, _) => false,
+            (Subject::Service(_) | Subject::Network(_) | Subject::Command(_) | Subject::Traffic(_), _) => {
+                true
+            }
+        })
+}
+
+/// True if a service of a warning has got other labels or networks since, or its proxy polls again.
+fn is_mended(remark: &Remark, recording: &Recording) -> bool {
+    let has_changed = |about: &Subject| {
+        let Subject::Service(service) = about else { return false };
+        let name = recording.census.service_name(*service);
+        let [then, now] = [remark.at, recording.ended].map(|time| {
+            recording
+                .specs
+                .until(&name, time)
+                .next_back()
+                .map(|spec| (&spec.annotations.labels, &spec.task.networks))
+        });
+        then != now
+    };
+    let polls = recording.further_events().filter(|record| matches!(record.fact, Event::Proxy(ProxyFact::PollFails { proxy, .. } | ProxyFact::PollSucceeds { proxy }) if remark.about.contains(&Subject::Task(*proxy))));
+    let mut polls = polls.skip_while(|record| record.time != remark.at).skip(1);
+    remark.about.iter().any(has_changed) || polls.next().is_some()
+}
+
+/// True if a task has ended by itself within some time before the end of the run, and nobody has repaired or changed anything since.
+fn is_last_end(task: TaskId, recording: &Recording, within: SimDuration) -> bool {
+    let Some(end) = recording.census.task(task).and_then(|task| recording.fact(task.ended?)) else {
+        return false;
+    };
+    let is_cure = |record: &FactRecord| {
+        matches!(
+            record.fact,
+            Fact::ServiceUpdated { .. } | Fact::ServiceCreated { .. } | Fact::ServiceRemoved { .. }
+        ) || recording.census.fault(record).is_some_and(FaultKind::is_repair)
+    };
+    kind_of_end(&end.fact).is_some()
+        && recording.ended.since(end.time) <= within
+        && !recording.facts.iter().rev().take_while(|record| end.id < record.id).any(is_cure)
+}
+
+pub(super) fn restart_loop(subject: Subject, run: &Run<'_>, locale: Locale) -> Option<String> {
+    let service = run.view.store()?.service(service_of(subject, run.recording)?)?;
+    let of = if let Subject::Task(task) = subject { Some(task) } else { None };
+    restart_loops(service, of, run.recording, locale)
+}
+
+/// Where the data of a service or of a task's service is now, if it does not have all of it.
+pub(super) fn whereabouts(subject: Subject, recording: &Recording, locale: Locale) -> Vec<String> {
+    let objects = &recording.census;
+    let Some(service) = service_of(subject, recording).and_then(|service| objects.service(service)) else {
+        return Vec::new();
+    };
+    let own = data::troubles(recording).into_iter().find(|trouble| trouble.service == service.name);
+    let Some(trouble) = own else { return Vec::new() };
+    let mut lines = trouble.whereabouts(objects, locale);
+    lines.iter_mut().take(1).for_each(|line| *line = format!("{}: {line}", trouble.verdict(false, locale)));
+    lines
+}
+
+fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Conclusions {
+    let (locale, objects) = (narrator.locale, &run.recording.census);
+    let own = objects.tasks().filter(|(_, task)| task.service == Some(service));
+    let tasks: Vec<TaskId> = own.map(|(task, _)| task).collect();
+    let entry = objects.service(service);
+    let lacks_tasks =
+        entry.is_some_and(|entry| entry.mode.is_job() || entry.counts.running < entry.desired());
+    // After a failed update with `start-first`, the old tasks run beside those that keep failing.
+    let has_more = entry.is_some_and(|entry| entry.counts.wanted > entry.counts.running);
+    let has_not_started = |task: &TaskId| {
+        objects.task(*task).is_some_and(|task| !task.has_run) && is_last_end(*task, run.recording, RECENT)
+    };
+    let still_fails = (lacks_tasks || has_more) && tasks.iter().any(has_not_started);
+    let mut present = needs::of_service(service, run.recording, locale);
+    present.extend(roots::of_service(service, run, narrator));
+    present.extend(addresses::of_service(service, run, locale));
+    if still_fails {
+        present.extend(roots::recent_warnings(service, run.recording, locale).pop());
+    }
+    present.extend(obstacles::of_service(service, if still_fails { &tasks } else { &[] }, run, narrator));
+    let mut past = Vec::from_iter(updates::failure_action(service, None, run, narrator));
+    if entry.is_some_and(|entry| entry.update == Some(UpdateState::RollbackStarted)) {
+        present.append(&mut past);
+    }
+    past.extend(obstacles::failed_starts(tasks.iter().copied().filter(|_| !still_fails), run, narrator));
+    Conclusions { present, past }.with_containers(&tasks, &tasks, run, narrator)
+}
+
+fn of_task(task: TaskId, run: &Run<'_>, narrator: &Narrator<'_>) -> Conclusions {
+    let (locale, entry) = (narrator.locale, run.recording.census.task(task));
+    let (service, obstacles) = (entry.and_then(|task| task.service), obstacles::of_task(task, run, narrator));
+    let is_new = entry.is_some_and(|task| !task.has_run && task.ended.is_none());
+    let (mut present, mut past) = if is_new { (obstacles, Vec::new()) } else { (Vec::new(), obstacles) };
+    if let Some(service) = service {
+        present.extend(needs::of_service(service, run.recording, locale));
+        if entry.is_some_and(|task| task.ended.is_none()) {
+            present.extend(roots::of_service(service, run, narrator));
+        }
+        past.extend(updates::failure_action(service, Some(task), run, narrator));
+    }
+    present.extend(addresses::of_task(task, run, locale));
+    let successor =
+        run.recording.census.tasks().find(|(other, _)| narrator.predecessor(*other) == Some(task));
+    let both: Vec<TaskId> = [task].into_iter().chain(successor.map(|(successor, _)| successor)).collect();
+    Conclusions { present, past }.with_containers(&[task], &both, run, narrator)
+}
+
+impl Conclusions {
+    /// Adds the hangs of some tasks, and that one of `successors` has started beside its predecessor.
+    fn with_containers(
+        mut self,
+        tasks: &[TaskId],
+        successors: &[TaskId],
+        run: &Run<'_>,
+        narrator: &Narrator<'_>,
+    ) -> Self {
+        let lifetimes = lifetimes(run.recording);
+        let is_over = |task: TaskId| lifetimes.get(&task).is_some_and(|life| life.end.is_some());
+        for (sentences, over) in [(&mut self.present, false), (&mut self.past, true)] {
+            let own: Vec<TaskId> = tasks.iter().copied().filter(|task| is_over(*task) == over).collect();
+            sentences.extend(hangs::hangs(&own, run, narrator));
+            let is_then =
+                |task: &TaskId| (is_over(*task) || narrator.predecessor(*task).is_some_and(is_over)) == over;
+            let own: Vec<TaskId> = successors.iter().copied().filter(is_then).collect();
+            sentences.extend(overlaps::overlap(&own, run, narrator));
+        }
+        self
+    }
+}
+
+/// The services whose present spec goes back to a command.
+fn last_changed_by(command: CommandId, recording: &Recording) -> Vec<ServiceId> {
+    let mut changes = BTreeMap::new();
+    for record in &recording.facts {
+        if let Fact::ServiceCreated { service } | Fact::ServiceUpdated { service } = record.fact {
+            changes.insert(service, record.id);
+        }
+    }
+    let is_asked = |origin: &FactRecord| origin.fact.subject() == Subject::Command(command);
+    changes.retain(|_, change| origin(recording, *change).is_some_and(is_asked));
+    changes.into_keys().collect()
+}
+
+/// Why a node that has become available runs no replica, if no task has been placed since.
+pub(super) fn without_tasks(node: NodeId, run: &Run<'_>, locale: Locale) -> Option<String> {
+    let objects = &run.recording.census;
+    let entry = objects.node(node).filter(|entry| !entry.removed)?;
+    let is_available = entry.state == NodeState::Ready && entry.availability == Availability::Active;
+    let is_replicated = |service: ServiceId| {
+        objects.service(service).is_some_and(|service| matches!(service.mode, ServiceMode::Replicated { .. }))
+    };
+    let stored = run.view.store()?.node(node)?;
+    let replicas: Vec<Option<NodeId>> = run
+        .view
+        .store()?
+        .tasks()
+        .filter(|task| task.is_active() && task.service.is_some_and(is_replicated))
+        .filter(|task| {
+            task.node == Some(node)
+                || constraint::node_matches(&task.spec.constraints(), stored, run.view.seed())
+        })
+        .map(|task| task.node)
+        .collect();
+    if !is_available || replicas.is_empty() || replicas.iter().any(|on| on.is_none_or(|on| on == node)) {
+        return None;
+    }
+    let makes_available = |record: &FactRecord| {
+        let is_return = matches!(record.fact, Fact::NodeStatus { from: NodeState::Down, .. })
+            || matches!(record.fact, Fact::NodeCreated { .. } | Fact::NodeAvailability { .. });
+        is_return && record.fact.subject() == Subject::Node(node)
+    };
+    let is_placement = |record: &FactRecord| matches!(record.fact, Fact::TaskAssigned { .. });
+    let last = run.recording.facts.iter().rfind(|record| makes_available(record) || is_placement(record))?;
+    makes_available(last)
+        .then(|| say!(locale, "why-no-replicas", node = objects.node_name(node), at = locale.time(last.time)))
+}
