@@ -9,8 +9,8 @@ use sim_core::model::{
 use sim_core::proxy::Reviewer;
 use sim_core::traffic::{Counts, Tally};
 
-use super::{Key, Losses, LostRequests, is_call};
-use crate::blame::{Evidence, is_client};
+use super::{Key, Losses, LostRequests, Reason, is_call};
+use crate::blame::{Evidence, Flaw, is_client};
 use crate::locale::Locale;
 use crate::{Run, say};
 
@@ -72,10 +72,17 @@ pub(crate) fn ongoing_losses(
     ongoing
         .retain(|(key, _)| is_call(key.traffic, run) == only_calls && told.insert((key.traffic, key.reason)));
     let sentence = |(key, loss): &(Key, LostRequests)| {
-        let own = losses
-            .by_key
-            .iter()
-            .filter(|(other, _)| (other.traffic, other.reason) == (key.traffic, key.reason));
+        // What the set-up brings about is one incident, whichever entries alter its symptom.
+        let is_inherent =
+            |reason| matches!(losses.cause(reason).checked, Some((_, Evidence::Inherent { .. })));
+        let is_same = |other: Reason| {
+            other == key.reason
+                || [other, key.reason].iter().any(|one| one.blame.flaw == Some(Flaw::Setup))
+                    && is_inherent(other)
+                    && is_inherent(key.reason)
+        };
+        let own =
+            losses.by_key.iter().filter(|(other, _)| other.traffic == key.traffic && is_same(other.reason));
         let (count, first_sent) = own.fold((0, loss.first_sent), |(count, first), (_, loss)| {
             (count + loss.sent.count, first.min(loss.first_sent))
         });
