@@ -70,6 +70,13 @@ pub(super) fn in_text(text: &str) -> String {
     if text.contains("-----BEGIN") {
         return REMOVED.to_owned();
     }
+    // A shell joins continued lines before it looks for words.
+    let joined = text.replace("\\\r\n", "").replace("\\\n", "");
+    let redacted = in_words(&joined);
+    if redacted == joined { in_words(text) } else { redacted }
+}
+
+fn in_words(text: &str) -> String {
     let (mut redacted, mut rest, mut expect) = (String::new(), text, Expect::Anything);
     let pipes_password = ["password-stdin", "chpasswd"].iter().any(|reader| text.contains(reader));
     while let Some(start) = rest.find(|c: char| !c.is_whitespace()) {
@@ -94,6 +101,10 @@ pub(super) fn in_text(text: &str) -> String {
 
 /// The word with everything from its first credential on replaced, and what it says about the next one.
 fn in_word(word: &str, expect: Expect) -> (String, Expect) {
+    // What is left of a continued line after YAML has folded it.
+    if word == "\\" {
+        return (word.to_owned(), expect);
+    }
     let until = |kept: usize| (format!("{}{REMOVED}", &word[..kept]), Expect::Anything);
     let bare = word.trim_matches(QUOTES);
     let lower = bare.to_lowercase();
@@ -212,6 +223,9 @@ mod tests {
             ),
             ("mysqladmin ping -pX -u root", "mysqladmin ping -p(removed) -u root"),
             ("redis-cli -p 6379 -a X ping", "redis-cli -p 6379 -a (removed) ping"),
+            ("app --password \\\n  X", "app --password   (removed)"),
+            ("app --password\\\r\n X", "app --password (removed)"),
+            ("app --password \\ X", "app --password \\ (removed)"),
             ("redis-cli AUTH X", "redis-cli AUTH (removed)"),
             ("curl -u admin:X --user=a:X -ua:X host", "curl -u (removed) --user=(removed) -u(removed) host"),
             ("curl -H 'Authorization: Bearer X' host", "curl -H 'Authorization: Bearer (removed) host"),
