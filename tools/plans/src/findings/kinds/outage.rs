@@ -35,18 +35,19 @@ pub(super) fn outage(
     let often = how_often(affected.len(), seen.len());
     let (what, is_lasting) = match &worst.requests {
         Some(requests) => (format!("{name} does not answer"), requests.is_lasting),
-        None if worst.restart_loop.is_some() && worst.is_down && !worst.has_slow_loop => {
-            (format!("No task of {name} stays up"), true)
-        }
         None => (format!("No task of {name} runs"), worst.is_down),
     };
     let from = match (&worst.requests, worst.down) {
+        // The longest of the gaps in a loop need not be the first.
+        (Some(requests), _) if worst.restart_loop.is_some() => requests.span.0,
         (_, Some((from, _))) => from,
         (Some(requests), None) => requests.span.0,
         (None, None) => SimDuration::ZERO,
     };
     let text = match is_lasting {
-        _ if worst.has_slow_loop => format!("{what} between its restarts{often}."),
+        _ if worst.has_slow_loop || worst.restart_loop.is_some() && worst.requests.is_none() => {
+            format!("{what} between its restarts{often}.")
+        }
         true => format!("{what} from {} on, without end{often}.", span(from)),
         false => format!("{what} for {}{often}.", spans(shortest, worst.outage())),
     };
