@@ -26,7 +26,7 @@ use sim_core::Recording;
 use sim_core::internal::{Conditions, Events, Faults};
 use sim_core::model::{Fact, FactId, FactRecord, HostId, ServiceId, TaskState};
 
-pub(crate) use self::access::{is_client, is_misconfigured, lacks_port, without_common_network};
+pub(crate) use self::access::{has_route, is_client, is_misconfigured, lacks_port, without_common_network};
 pub(crate) use self::chains::misleads;
 pub use self::experiment::wanted_experiments;
 pub(crate) use self::experiment::{Evidence, Experiments, SentIn, checked_harms};
@@ -63,7 +63,7 @@ pub(crate) enum Flaw {
     /// It reaches its limit of this many bytes.
     MemoryLimit(ServiceId, u64),
     HostMemory(HostId),
-    /// It was created anew without the network or the port that its clients use.
+    /// It, or its port, was created anew in a way that its clients cannot use.
     Access,
     /// Runs show that the set-up has one, whichever it is.
     Setup,

@@ -105,6 +105,19 @@ fn a_name_stands_for_the_latest_node_or_task() {
     }
 }
 
+#[test]
+fn a_cut_that_keeps_an_old_task_alive_has_no_time_to_heal() {
+    let folder = folder("loss-put-off");
+    let scenario = "name: a\ncluster: { managers: [m1], workers: [w1, w2] }\nimages: { 'web:2': { server: { hangs_after: 5s } } }\ntimeline:
+  - { at: 0s, docker: service create -d --name web --constraint node.role==worker web:1 }
+  - { at: 10s, fault: { cut: [w1, all], for: 70s } }
+  - { at: 40s, docker: service update -d --image web:2 web }\nuntil: 150s\n";
+    fs::write(folder.join("a.yaml"), scenario).expect("written");
+    let report = run(&folder, &["run", "a.yaml", "--no-tie-check"]).stdout;
+    let rows: Vec<&str> = report.lines().filter(|line| line.contains("time to heal")).collect();
+    assert!(matches!(rows[..], [row] if row.contains("not begun by any fault")), "{report}");
+}
+
 /// Every kind of fault that can cost requests, and good and bad commands.
 fn disturbances() -> Vec<Value> {
     let updates = ["v2", "exits", "hangs", "leaks", "missing"]

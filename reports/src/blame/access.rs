@@ -4,6 +4,7 @@ use sim_core::internal::Events;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::{Origin, Traffic, image_name};
 use sim_core::model::{Fact, FactRecord, Failure, ObjectId, PortConfig, RequestsFailed, ServiceSpec};
+use sim_core::proxy::Reviewer;
 use sim_core::record::Existence;
 
 /// True if the tasks of a service send the requests of a source.
@@ -53,4 +54,18 @@ pub(super) fn lacks_access(failed: &RequestsFailed, time: SimTime, recording: &R
     let is_unpublished = || lacks_port(source, time, recording);
     failed.failure == Failure::NoName && is_apart()
         || failed.failure == Failure::PortClosed && failed.detail().is_none() && is_unpublished()
+}
+
+/// Whether the labels of a service ask for the requests that a source sends to a proxy. None if it sends to no proxy.
+pub(crate) fn has_route(spec: &ServiceSpec, source: &Traffic, recording: &Recording) -> Option<bool> {
+    let extensions = recording.setup()?.extensions();
+    let container = &recording.specs.until(&source.service, recording.ended).next_back()?.task.container;
+    let declared =
+        Reviewer::new(extensions.proxy_of(&container.image)?, container).declared(&spec.annotations.labels);
+    Some(
+        extensions
+            .urls
+            .get(&source.name)
+            .is_some_and(|url| declared.routes.iter().any(|route| route.may_match(url))),
+    )
 }

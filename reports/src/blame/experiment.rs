@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::internal::Counterfactual;
+use sim_core::internal::{Counterfactual, Faults};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{Fact, FactId, FactRecord, Failure, ObjectId, RequestsFailed, TrafficId};
 use sim_core::record::Existence;
@@ -13,8 +13,10 @@ use sim_core::record::Existence;
 use super::entries::{Entries, entries};
 use super::harms::{self, Harm};
 use super::{Blame, Blamed, Blames, Flaw};
+use crate::changes::changes_ports_at;
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
+use crate::updates::updates;
 
 /// An entry makes a difference if one of this many parts of what is blamed on it depends on it.
 const PARTS: u64 = 4;
@@ -140,7 +142,7 @@ pub(crate) enum Evidence {
     Redundant { without: u64, other: Option<FactId>, without_both: u64 },
     /// It makes no difference, and another one may.
     Refuted { without: u64, instead: Option<FactId> },
-    /// It creates a service anew, so a run can only lack what has made that necessary. That makes the difference.
+    /// It creates a service or a port anew, so a run can only lack what has made that necessary. That makes the difference.
     Replaces { without: u64, removal: FactId },
     /// The effect comes from the set-up, also without any change or fault.
     Inherent { without_any: u64 },
@@ -228,11 +230,23 @@ impl<'a> Experiments<'a> {
         // The blamed entries are tried before any other.
         rows.iter().filter_map(|((blame, ..), _)| blame.entry).for_each(|entry| _ = self.run(&[entry]));
         let mut known = BTreeSet::new();
-        for ((old, ..), (sent, facts)) in rows {
+        for ((old, _, failure, _), (sent, facts)) in rows {
             let is_large = sent.count >= REQUESTS_MIN;
             let blame = self.corrected(old, &sent).filter(|new| is_large || known.contains(&new.entry));
             known.extend(is_large.then_some(blame.unwrap_or(old).entry));
-            let Some(blame) = blame else { continue };
+            let Some(mut blame) = blame else { continue };
+            // A wrong port is the mistake of the command that publishes it, also if there would be none without that.
+            let is_earlier_command = blame.entry < old.entry
+                && blame.entry.is_some_and(|entry| self.recording.census.faults().get(entry).is_none());
+            let publishes = || {
+                updates(self.recording).iter().any(|update| {
+                    update.command == old.entry
+                        && changes_ports_at(update.service, update.began, self.recording)
+                })
+            };
+            if failure == Failure::WrongPort && is_earlier_command && publishes() {
+                blame = Blame { flaw: Some(Flaw::Access), ..old };
+            }
             blames
                 .by_fact
                 .extend(facts.into_iter().map(|fact| (fact, Blamed { blame, follows_chain: false })));
@@ -372,6 +386,9 @@ impl<'a> Experiments<'a> {
                 Evidence::Redundant { without, other: None, without_both: none.in_span }
             }
             (_, none, None) if none.in_span >= enough => Evidence::Inherent { without_any: none.in_span },
+            (.., Some(removal)) if blame.flaw == Some(Flaw::Access) && removal < entry => {
+                Evidence::Replaces { without: amount(&[removal])?.in_span, removal }
+            }
             (.., instead) => {
                 Evidence::Refuted { without: without.max(left.at_same_times.min(with.in_span)), instead }
             }

@@ -11,7 +11,7 @@ use sim_core::model::{
 };
 use sim_core::record::Existence;
 
-use super::access::lacks_access;
+use super::access::{has_route, lacks_access};
 use super::replicas::DEPTH_MAX;
 use super::tasks::{Life, Tasks};
 use super::{Blame, Flaw, NewIngress, is_client, is_misconfigured};
@@ -94,7 +94,7 @@ impl<'a> Requests<'a, '_> {
             self.streaks.insert(key, (blame, failed.last_sent));
             return blame;
         }
-        if let Some(blame) = self.of_program(loss, 0) {
+        if let Some(blame) = self.of_lost_route(loss).or_else(|| self.of_program(loss, 0)) {
             return blame;
         }
         // The old tasks still lack a network that their service has been given.
@@ -148,6 +148,22 @@ impl<'a> Requests<'a, '_> {
             entry: began.and_then(|change| command_behind(self.recording, change.id)),
             flaw: is_anew.then_some(Flaw::Access),
         })
+    }
+
+    /// The change of labels that has taken the route of some requests away.
+    fn of_lost_route(&self, (record, failed): Loss<'a>) -> Option<Blame> {
+        let recording = self.recording;
+        recording.proxy_failure(record.id).filter(|own| own.problem == Some(ProxyProblem::NoRoute))?;
+        let source = &self.tasks.setup.traffic[failed.via.unwrap_or(failed.traffic).index()];
+        let is_routed =
+            |time| recording.specs.present(time).any(|spec| has_route(spec, source, recording) == Some(true));
+        if is_routed(failed.first_sent) {
+            return None;
+        }
+        let mut earlier = self.changes.iter().filter(|change| change.time <= failed.first_sent);
+        let last = earlier
+            .rfind(|change| is_routed(SimTime::from_nanos(change.time.as_nanos().saturating_sub(1))))?;
+        command_behind(recording, last.id).filter(|_| !is_routed(last.time)).map(Blame::on)
     }
 
     /// A program that hangs, or waits for a call.

@@ -1,16 +1,16 @@
 //! What becomes of the requests of a subject at the end of a run.
 use std::collections::BTreeSet;
 
-use sim_core::internal::Faults;
+use sim_core::internal::{Event, Events, Faults};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{
-    Fact, FactRecord, Failure, HostId, ObjectId, RequestsFailed, ServiceId, Subject, TaskId, TrafficId,
+    Fact, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyFact, RequestsFailed, ServiceId,
+    Subject, TaskId, TrafficId,
 };
-use sim_core::proxy::Reviewer;
 use sim_core::traffic::{Counts, Tally};
 
 use super::{Key, Losses, LostRequests, Reason, is_call};
-use crate::blame::{Evidence, Flaw, is_client};
+use crate::blame::{Evidence, Flaw, has_route, is_client};
 use crate::locale::Locale;
 use crate::{Run, say};
 
@@ -134,18 +134,22 @@ fn is_last_word(failed: &RequestsFailed, run: &Run<'_>) -> bool {
             || recording.census.fault(record).is_some()
     };
     // Time alone heals the others.
-    let lasts = matches!(
-        failed.failure,
-        Failure::WrongPort
-            | Failure::NoName
-            | Failure::PortClosed
-            | Failure::Hangs
-            | Failure::Unreachable
-            | Failure::EntrySilent
-    );
+    let lasts = failed.detail() == Some(FailureDetail::NoRoute)
+        || matches!(
+            failed.failure,
+            Failure::WrongPort
+                | Failure::NoName
+                | Failure::PortClosed
+                | Failure::Hangs
+                | Failure::Unreachable
+                | Failure::EntrySilent
+        );
     lasts
         && recording.tallies[failed.traffic.index()].between(since, recording.ended).sent == 0
         && !later.any(is_change)
+        && recording.further_events().all(|event| {
+            event.time <= failed.last_sent || !matches!(event.fact, Event::Proxy(ProxyFact::Lists { .. }))
+        })
 }
 
 /// Says so if the latest requests to a service were all answered.
@@ -185,22 +189,13 @@ fn sources<'a>(service: ServiceId, run: &Run<'a>) -> impl Iterator<Item = (Traff
     let all =
         recording.tallies.iter().enumerate().map(|(index, tally)| (TrafficId::from_index(index), tally));
     all.filter(move |(id, tally)| {
-        let (source, spec) =
-            (&setup.traffic[id.index()], |name| recording.specs.until(name, recording.ended).next_back());
+        let source = &setup.traffic[id.index()];
         let is_behind_proxy = || {
-            let container = &spec(&source.service)?.task.container;
-            let proxy = Reviewer::new(setup.extensions().proxy_of(&container.image)?, container);
-            if let Some((task, _)) = tally.answered_by().next_back() {
-                return Some(recording.census.task(task)?.service == Some(service));
-            }
-            let url = setup.extensions().urls.get(&source.name)?;
-            Some(
-                proxy
-                    .declared(&spec(&name)?.annotations.labels)
-                    .routes
-                    .iter()
-                    .any(|route| route.may_match(url)),
-            )
+            let mut routes =
+                recording.specs.until(&name, recording.ended).map(|spec| has_route(spec, source, recording));
+            let had_route = routes.try_fold(false, |any, has| Some(any | has?))?;
+            let Some((task, _)) = tally.answered_by().next_back() else { return Some(had_route) };
+            Some(recording.census.task(task)?.service == Some(service))
         };
         source.service == name || is_behind_proxy() == Some(true)
     })

@@ -353,6 +353,11 @@ impl AvailabilityTracker {
                 !fault.kind.hosts().is_empty() && !fault.kind.hosts().contains(&container.host)
             });
         let fault = task.given_up_by.filter(|_| is_late).or(fault.map(|fault| fault.id));
+        // If its replacement hangs, the fault has only put the loss off.
+        let was_replaced = task.given_up_by.is_some() && container.is_signalled;
+        let successor = || self.tasks.get(self.services.get(service)?.newest_task(replica)?)?.container;
+        let fault =
+            fault.filter(|_| !was_replaced || successor().is_none_or(|next| record.time < next.hangs_at));
         let cause = retirement.or(fault.map(OutageCause::Fault)).unwrap_or(OutageCause::Other);
         let replicas = self.service(service);
         if container.is_serving {

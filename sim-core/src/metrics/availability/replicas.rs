@@ -79,6 +79,10 @@ impl ServiceReplicas {
         tasks.push(task);
     }
 
+    pub(super) fn newest_task(&self, replica: u32) -> Option<TaskId> {
+        self.replicas.get(&replica)?.tasks.last().copied()
+    }
+
     pub(super) fn start_serving(&mut self, replica: u32) {
         let serving = &mut self.replicas.entry(replica).or_default().serving;
         *serving += 1;
