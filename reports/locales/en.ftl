@@ -1556,6 +1556,7 @@ why-dead-but-listed = { $count ->
   }
 why-old-image = { $service } runs an older image than its tag, which was pushed again at { $at }
 why-is-well = nothing is wrong with { $name } now: { $state }
+why-is-untested = no problem with { $name } is known now: { $state }, but no recent requests show that its route through the proxy works
 why-state-down = no replica of { $name } serves
 why-state-partial = { $count ->
     [one] only { $count } of the { $wanted } replicas of { $name } serves

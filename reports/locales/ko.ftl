@@ -1054,6 +1054,7 @@ why-effect-disk = 그곳에서는 컨테이너를 만들 수 없음
 why-dead-but-listed = { $names } 태스크는 실행 중으로 표시되지만 컨테이너가 없음, { $because }
 why-old-image = { $service } 서비스가 태그보다 오래된 이미지를 실행 중임: { $at }에 태그가 다시 푸시됨
 why-is-well = 지금 { $name }에는 문제가 없음: { $state }
+why-is-untested = { $name }에 지금 알려진 문제는 없음: { $state }. 다만 프록시를 거치는 경로가 동작하는지는 최근 요청으로 확인되지 않음
 why-state-down = { $name } 서비스에 응답하는 레플리카가 없음
 why-state-partial = { $name } 서비스의 레플리카 { $wanted }개 중 { $count }개만 응답함
 why-state-complete = { $name } 서비스의 레플리카 { $count }개가 모두 실행 중임

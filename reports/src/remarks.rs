@@ -7,7 +7,7 @@ mod data;
 mod infrastructure;
 mod memory;
 mod needs;
-mod proxies;
+pub(crate) mod proxies;
 mod series;
 
 use sim_core::Recording;

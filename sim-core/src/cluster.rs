@@ -24,7 +24,7 @@ mod quiet;
 mod routing;
 mod timeline;
 mod traffic;
-mod view;
+pub(crate) mod view;
 
 pub use engine_api::{EngineQuery, EngineRefusal};
 pub use engine_view::{EngineView, Membership};

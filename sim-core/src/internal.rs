@@ -2,6 +2,7 @@
 pub use crate::client::container::has_label;
 pub use crate::client::json::{Json, Object};
 pub use crate::cluster::engine_api::engine_document;
+pub use crate::cluster::view::has_proxy_notice;
 pub use crate::compat::events::is_fault_or_note;
 pub use crate::compat::faults::plain_fault;
 pub use crate::compat::notes::{end_stimulus, fault_of, fault_stimulus, note_stimulus};

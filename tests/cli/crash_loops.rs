@@ -183,7 +183,15 @@ fn leaks_that_fill_a_host_and_a_loop_with_a_long_delay() {
     let said = plan("resources: { limits: { memory: 100M } }", "memory: { grows: 20M/s, in_child: true }");
     assert!(said.contains("The kernel kills a child process of web"), "{said}");
     let said = plan("resources: { limits: { memory: 100M } }", "memory: { grows: 5M/m }");
-    assert!(said.contains("The kernel kills each task of web after"), "{said}");
+    assert!(said.contains("The kernel kills each task of web after 20 min, at its memory limit"), "{said}");
+    let said = plan("", "memory: { grows: 100M/m }");
+    assert!(said.contains("assuming that it has a node of 8g to itself"), "{said}");
+    let said = plan("replicas: 2, update_config: { failure_action: rollback }", "missing: true");
+    assert!(said.contains(": the update is rolled back."), "{said}");
+    let said = plan("", "missing: true");
+    assert!(said.contains("No task of web runs from") && said.contains("without end"), "{said}");
+    let said = plan("", "exit: { code: 1, after: 1s }");
+    assert!(said.contains("No task of web runs between its restarts"), "{said}");
     let said = plan("restart_policy: { delay: 2m }", "exit: { code: 1, after: 2s }");
     assert!(said.contains("Its successors fail too, in a crash loop."), "{said}");
 }

@@ -3,7 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::traefik::{TraefikLabels, Version};
-use sim_core::internal::{Event, EventRecord, Events};
+use sim_core::internal::{Event, EventRecord, Events, has_proxy_notice};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ProxyFact, ProxyProblem, ServiceId, Subject, TaskId};
@@ -12,8 +12,8 @@ use sim_core::proxy::Reviewer;
 use super::Remark;
 use crate::locale::Locale;
 use crate::proxy_words::{proxy_name, sentence};
-use crate::say;
 use crate::words::TaskNames;
+use crate::{Run, say};
 
 /// The most changes of one service's tasks, and the most failures of polls, that are told for a proxy.
 const REPEATS_MAX: usize = 6;
@@ -91,14 +91,7 @@ impl<'a> Told<'a> {
             }
         } else if let ProxyFact::Notices { proxy, service, problem, name } = fact {
             service.iter().for_each(|service| self.unread_labels(at, *proxy, *service));
-            let service_name = service.map(|service| self.objects.service_name(service));
-            let text = sentence(
-                *problem,
-                &proxy_name(*proxy, self.objects),
-                service_name.as_deref(),
-                name,
-                self.locale,
-            );
+            let text = notice(*proxy, *service, *problem, name, self.objects, self.locale);
             if self.notices.insert(text.clone()) {
                 let is_warning = !matches!(
                     problem,
@@ -172,6 +165,30 @@ impl<'a> Told<'a> {
         let sentence = say!(self.locale, "proxy-lists", name, listed, service, last);
         self.remarks.push(Remark { at, sentence, is_warning: false, about });
     }
+}
+
+fn notice(
+    proxy: TaskId,
+    service: Option<ServiceId>,
+    problem: ProxyProblem,
+    name: &str,
+    objects: &ObjectIndex,
+    locale: Locale,
+) -> String {
+    let service = service.map(|service| objects.service_name(service));
+    sentence(problem, &proxy_name(proxy, objects), service.as_deref(), name, locale)
+}
+
+/// Whether a proxy still finds the problem of a remark at the end of the run. None if it is not about such a problem.
+pub(crate) fn is_still_noticed(remark: &Remark, run: &Run<'_>, locale: Locale) -> Option<bool> {
+    run.recording.further_events().filter(|record| record.time == remark.at).find_map(|record| {
+        let Event::Proxy(ProxyFact::Notices { proxy, service, problem, name }) = record.fact else {
+            return None;
+        };
+        let is_told =
+            notice(*proxy, *service, *problem, name, &run.recording.census, locale) == remark.sentence;
+        is_told.then(|| has_proxy_notice(run.view, &(*service, *problem, name.clone())))
+    })
 }
 
 fn about(proxy: TaskId, service: Option<ServiceId>) -> Vec<Subject> {

@@ -18,7 +18,9 @@ use super::{
     addresses, aliases, commands, hangs, needs, obstacles, overlaps, quorum, roots, traffic, updates,
 };
 use crate::locale::Locale;
+use crate::losses::answered;
 use crate::remarks::Remark;
+use crate::remarks::proxies::is_still_noticed;
 use crate::story::Narrator;
 use crate::updates::origin;
 use crate::{Run, data, say};
@@ -75,8 +77,9 @@ pub(super) fn conclusions(subject: Subject, run: &Run<'_>, narrator: &Narrator<'
 }
 
 /// True if a warning is about something that is still there, or about tasks that keep ending.
-pub(super) fn still_holds(remark: &Remark, subject: Subject, recording: &Recording) -> bool {
-    !is_mended(remark, recording)
+pub(super) fn still_holds(remark: &Remark, subject: Subject, run: &Run<'_>, locale: Locale) -> bool {
+    let recording = run.recording;
+    !is_mended(remark, run, locale)
         && remark.about.iter().any(|about| match (*about, subject) {
             (Subject::Task(task), Subject::Host(_) | Subject::Node(_)) => is_last_end(task, recording, RETRY),
             (Subject::Task(task), _) => {
@@ -90,8 +93,13 @@ pub(super) fn still_holds(remark: &Remark, subject: Subject, recording: &Recordi
         })
 }
 
-/// True if a service of a warning has got other labels or networks since, or its proxy polls again.
-fn is_mended(remark: &Remark, recording: &Recording) -> bool {
+/// True if the run shows that a warning is over: its proxy no longer finds the problem or polls again, or its service has
+/// got other labels or networks and answers its requests.
+fn is_mended(remark: &Remark, run: &Run<'_>, locale: Locale) -> bool {
+    if let Some(is_noticed) = is_still_noticed(remark, run, locale) {
+        return !is_noticed;
+    }
+    let recording = run.recording;
     let has_changed = |about: &Subject| {
         let Subject::Service(service) = about else { return false };
         let name = recording.census.service_name(*service);
@@ -102,11 +110,26 @@ fn is_mended(remark: &Remark, recording: &Recording) -> bool {
                 .next_back()
                 .map(|spec| (&spec.annotations.labels, &spec.task.networks))
         });
-        then != now
+        then != now && answered(*service, run, locale).is_some()
     };
     let polls = recording.further_events().filter(|record| matches!(record.fact, Event::Proxy(ProxyFact::PollFails { proxy, .. } | ProxyFact::PollSucceeds { proxy }) if remark.about.contains(&Subject::Task(*proxy))));
     let mut polls = polls.skip_while(|record| record.time != remark.at).skip(1);
     remark.about.iter().any(has_changed) || polls.next().is_some()
+}
+
+/// True if a proxy has had to do with a service, and no recent requests show that the route works.
+pub(super) fn is_untested(subject: Subject, run: &Run<'_>, locale: Locale) -> bool {
+    let Subject::Service(service) = subject else { return false };
+    let is_routed = run.recording.further_events().any(|record| {
+        let Event::Proxy(
+            ProxyFact::Lists { service: own, .. } | ProxyFact::Notices { service: Some(own), .. },
+        ) = record.fact
+        else {
+            return false;
+        };
+        *own == service
+    });
+    is_routed && answered(service, run, locale).is_none()
 }
 
 /// True if a task has ended by itself within some time before the end of the run, and nobody has repaired or changed anything since.

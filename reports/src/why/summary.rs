@@ -3,7 +3,9 @@ use std::collections::BTreeSet;
 
 use sim_core::model::{ServiceMode, Subject, TaskState, UpdateState};
 
-use super::conclusions::{Conclusions, conclusions, restart_loop, still_holds, whereabouts, without_tasks};
+use super::conclusions::{
+    Conclusions, conclusions, is_untested, restart_loop, still_holds, whereabouts, without_tasks,
+};
 use super::present::Troubles;
 use super::state::State;
 use super::{present, quorum, updates, waits};
@@ -51,7 +53,7 @@ pub(super) fn summary(
     };
     let is_lasting = |remark: &Remark| {
         (concerns(remark) || before.is_some_and(|task| remark.about.contains(&Subject::Task(task))))
-            && still_holds(remark, subject, recording)
+            && still_holds(remark, subject, run, locale)
     };
     let no_repair = quorum.first().filter(|_| state.lacks_tasks).cloned();
     let mut lasting = latest_warnings(1, is_lasting, recording, locale);
@@ -79,8 +81,11 @@ pub(super) fn summary(
     let is_explained = first.as_ref().is_some_and(|first| explained.contains(first));
     let lead = match state.well {
         Some(state) if wrong.is_empty() => {
-            let key =
-                if past.is_empty() && elsewhere.is_empty() { "why-is-well" } else { "why-has-recovered" };
+            let key = match past.is_empty() && elsewhere.is_empty() {
+                _ if is_untested(subject, run, locale) => "why-is-untested",
+                true => "why-is-well",
+                false => "why-has-recovered",
+            };
             vec![say!(locale, key, name = narrator.name(subject), state)]
         }
         Some(_) if is_explained => Vec::new(),

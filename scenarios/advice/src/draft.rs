@@ -241,7 +241,15 @@ impl Draft {
         });
         let mut overrules = false;
         self.edit_updates(|change| {
-            if is_same_flag(change, flag) && change != flag {
+            if let (SpecChange::LabelAdd(later), SpecChange::LabelAdd(advised)) = (&mut *change, flag) {
+                // Each label is a setting of its own.
+                for (key, value) in advised {
+                    if later.get(key).is_some_and(|other| other != value) {
+                        later.insert(key.clone(), value.clone());
+                        overrules = true;
+                    }
+                }
+            } else if is_same_flag(change, flag) && change != flag {
                 *change = flag.clone();
                 overrules = true;
             }

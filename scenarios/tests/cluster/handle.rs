@@ -148,12 +148,13 @@ fn calls_give_the_same_facts_as_a_file([file]: [&Path; 1]) {
 
 #[test]
 fn hashes_do_not_depend_on_where_a_run_pauses() {
-    let look_ups_in_a_quiet_cluster = "name: a\ncluster: { managers: 1, workers: 30 }\ntimeline:
-  - { at: 0s, docker: [network create -d overlay net, service create -d --name web --network net web] }
-  - { at: 10s, traffic: { name: inner, from: web, to: 'web:80', rate: 50/s, for: 200s } }\nuntil: 300s";
+    // Its tasks then look up names for their last requests while the cluster is quiet.
+    let shop = scenarios::library::text("shop").expect("it is in the library");
+    let longer_shop = shop.replace("for: 290s", "for: 330s");
+    assert_ne!(shop, longer_shop);
     let library = effort::sample(scenarios::library::names())
         .map(|name| (name, scenarios::library::text(name).expect("it is in the library")));
-    for (name, text) in library.chain([("look-ups", look_ups_in_a_quiet_cluster)]) {
+    for (name, text) in library.chain([("longer shop", longer_shop.as_str())]) {
         let scenario = Scenario::parse(text, name, &ScenarioOptions::default()).expect("a good scenario");
         let (end, setup) = (scenario.setup.until, Arc::new(scenario.setup));
         let hashes = |pauses: u64| {

@@ -17,8 +17,8 @@ use crate::manager::orchestrator::update::UpdateWaits;
 use crate::model::details::{CommandDetails, DetailsByCommand};
 use crate::model::setup::Setup;
 use crate::model::{
-    CommandId, DockerCommand, Explanation, HostId, NodeId, ServiceId, Task, TaskId, TaskState, TrafficId,
-    TransportProtocol,
+    CommandId, DockerCommand, Explanation, HostId, NodeId, ProxyProblem, ServiceId, Task, TaskId, TaskState,
+    TrafficId, TransportProtocol,
 };
 use crate::policy::PolicyExplanation;
 use crate::protocol::capture::Capture;
@@ -34,6 +34,12 @@ pub struct View<'a> {
     cluster: &'a SimulatedCluster,
     /// Only observers get them. They have what all hosts share, such as the ledger of volumes.
     effects: Option<&'a Effects>,
+}
+
+/// True if a running proxy has found this problem at its last poll. The name is that of its router, network, label or flag.
+#[must_use]
+pub fn has_proxy_notice(view: View<'_>, notice: &(Option<ServiceId>, ProxyProblem, Arc<str>)) -> bool {
+    view.cluster.traffic.proxies.values().any(|proxy| proxy.has_notice(notice))
 }
 
 impl<'a> View<'a> {

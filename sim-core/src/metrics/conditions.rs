@@ -91,18 +91,21 @@ impl<'a> Conditions<'a> {
     /// The slow disk to blame if a change of leader leads back to a fault of workers, which has only brought a write.
     #[must_use]
     pub fn behind_write(self, fault: &AppliedFault) -> Option<&'a AppliedFault> {
+        // The index may be that of the end of the run, so only a role that has never changed counts.
         let is_worker = |host: &HostId| {
-            self.objects
-                .node_of_host(*host)
-                .and_then(|node| self.objects.node(node))
-                .is_none_or(|node| node.role == NodeRole::Worker)
+            let node =
+                self.objects.node_of_host(*host).filter(|node| !self.objects.changed_roles.contains(node));
+            node.and_then(|node| self.objects.node(node))
+                .is_some_and(|node| node.role == NodeRole::Worker && node.number == 1)
         };
         let spares_managers = fault.kind.hosts().iter().all(is_worker)
             && fault.kind.link().is_none_or(|(from, to, _)| {
                 [from, to].iter().any(|place| matches!(place, Place::Host(host) if is_worker(host)))
             });
-        let is_slow =
-            |slow: &&AppliedFault| matches!(*slow.kind, FaultKind::SlowDisk { .. }) && !slow.kind.is_repair();
+        let is_slow = |slow: &&AppliedFault| {
+            let is_in_force = |host: &HostId| self.around(*host).iter().any(|own| own.id == slow.id);
+            matches!(*slow.kind, FaultKind::SlowDisk { .. }) && slow.kind.hosts().iter().any(is_in_force)
+        };
         spares_managers.then(|| self.faults.iter().rfind(is_slow))?
     }
 

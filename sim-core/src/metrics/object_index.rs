@@ -6,6 +6,7 @@
 //!
 //! If there are several swarms, the index follows the one that is shown. Objects that only another swarm has
 //! are kept by name and count as removed. Objects that both have are in the state of the shown swarm.
+mod adoption;
 mod containers;
 mod entries;
 mod infrastructure;
@@ -40,6 +41,8 @@ pub struct ObjectIndex {
     /// Number of node objects that each host has had.
     nodes_of_host: IdMap<HostId, u32>,
     latest_node: IdMap<HostId, NodeId>,
+    /// The nodes that were promoted or demoted.
+    pub(super) changed_roles: SortedSet<NodeId>,
     services: IdMap<ServiceId, ServiceEntry>,
     /// The services that have had each name.
     namesakes: SortedMap<String, SortedSet<ServiceId>>,
@@ -88,6 +91,7 @@ impl ObjectIndex {
             nodes: IdMap::new(),
             nodes_of_host: IdMap::new(),
             latest_node: IdMap::new(),
+            changed_roles: SortedSet::new(),
             services: IdMap::new(),
             namesakes: SortedMap::new(),
             tasks: IdMap::new(),
@@ -255,29 +259,6 @@ impl ObjectIndex {
         self.touched_nodes.clear();
     }
 
-    /// Follows the swarm with this log from now on. If another one was shown before, all entries are updated
-    /// from `store`.
-    pub fn show(&mut self, log: u32, store: &Store) {
-        let before = self.log.replace(log);
-        if before.is_none_or(|before| before == log) {
-            return;
-        }
-        self.adopt(Some(store));
-        for id in self.nodes.ids().collect::<Vec<_>>() {
-            let stored = store.node(id);
-            if let Some(node) = stored {
-                self.latest_node.insert(node.host, id);
-            }
-            self.change_node(id, |entry| entry.follow(stored));
-        }
-        for id in self.services.ids().collect::<Vec<_>>() {
-            self.change_service(id, |entry| entry.follow(store.service(id)));
-        }
-        for id in self.tasks.ids().collect::<Vec<_>>() {
-            self.change_task(id, |entry| entry.follow(store.task(id)));
-        }
-    }
-
     /// Processes a fact. `store` is called only when an object appears or its spec changes.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no object")]
     pub fn learn<'a>(&mut self, record: &FactRecord, store: impl Fn() -> Option<&'a Store>) {
@@ -297,7 +278,10 @@ impl ObjectIndex {
             Fact::NodeAvailability { node, to, .. } => {
                 self.change_node(*node, |entry| entry.availability = *to);
             }
-            Fact::NodeRole { node, to, .. } => self.change_node(*node, |entry| entry.role = *to),
+            Fact::NodeRole { node, to, .. } => {
+                self.changed_roles.insert(*node);
+                self.change_node(*node, |entry| entry.role = *to);
+            }
             Fact::NodeRemoved { node } => self.change_node(*node, |entry| entry.removed = true),
             Fact::ServiceCreated { service } => self.service_created(*service, elsewhere, store()),
             Fact::ServiceUpdated { service } => self.service_updated(*service, store()),
@@ -358,36 +342,6 @@ impl ObjectIndex {
             | Subject::Network(_)
             | Subject::Command(_)
             | Subject::Traffic(_) => false,
-        }
-    }
-
-    /// Adds the objects that a cluster has from the start: no facts report them.
-    fn adopt(&mut self, store: Option<&Store>) {
-        let Some(store) = store else { return };
-        for node in store.nodes() {
-            if !self.nodes.contains(node.id) {
-                self.insert_node(node.id, NodeEntry::of(node));
-            }
-        }
-        for service in store.services() {
-            self.insert_service(service, false);
-        }
-        for network in store.networks() {
-            self.network_created(network.id, Some(store));
-        }
-        for task in store.tasks() {
-            if !self.tasks.contains(task.id) {
-                self.task_created(task.id, TaskEntry::of(task));
-            }
-        }
-    }
-
-    /// Adds the containers that run from the start.
-    fn adopt_containers(&mut self) {
-        for (id, task) in self.tasks.iter().filter(|(_, task)| task.state == TaskState::Running) {
-            if let Some((service, node)) = task.service.zip(task.node.and_then(|node| self.nodes.get(node))) {
-                self.containers.insert(id, service, node.host);
-            }
         }
     }
 

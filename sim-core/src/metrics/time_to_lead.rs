@@ -49,9 +49,18 @@ impl Metric for TimeToLead {
                 self.ousted_by = origin.cloned();
                 let latest = origin.map(|origin| origin.id).max(self.leader.map(|(_, took_over)| took_over));
                 let full = self.stopped.values().copied().max().filter(|full| Some(*full) > latest);
+                // A later command, such as a demotion, is a reason of its own.
+                let latest = latest.max(context.origins.nearest(record.id));
                 let failed = self.failed.values().copied().max().filter(|(fault, _)| Some(*fault) > latest);
+                // A leader works on beside the slow disk of a follower, until a write needs that one.
+                let is_of_follower = |fault: &&AppliedFault| {
+                    matches!(*fault.kind, FaultKind::SlowDisk { .. })
+                        && !fault.kind.is_repair()
+                        && !fault.kind.hosts().contains(&host)
+                };
                 let slow = origin
-                    .and_then(|origin| Conditions::before(record.id, context.objects).behind_write(origin));
+                    .filter(is_of_follower)
+                    .or_else(|| Conditions::before(record.id, context.objects).behind_write(origin?));
                 self.starved_by =
                     full.or(slow.map(|slow| slow.id)).map(|disk| (disk, record.time)).or(failed);
             }
@@ -62,7 +71,10 @@ impl Metric for TimeToLead {
             self.times.insert(full, (host, record.time.since(since)));
             return;
         }
-        let Some(origin) = origin else { return };
+        // An election leads back to no fault if the failed leader is up again by then.
+        let Some(origin) = origin.or_else(|| context.fault_behind(context.objects.leader_lost?.0)) else {
+            return;
+        };
         // An election can lead back to an old cut although its repair ended the last leadership. Any other repair
         // that leads to an election counts for the fault that it repairs.
         let mut fault = match &ousted_by {

@@ -32,7 +32,7 @@ pub struct ProxySettings {
     pub may_have_file: bool,
     /// True if it may also read routes and middlewares from files.
     pub has_file_provider: bool,
-    /// The names of its entry points, in lower case. Empty if they are unknown.
+    /// The names of its entry points: as its flags write them, or in lower case from variables. Empty if they are unknown.
     pub entry_points: Vec<String>,
     /// The names of its certificate resolvers, in lower case.
     pub resolvers: Vec<String>,

@@ -175,6 +175,11 @@ impl RunningProxy {
         (self.routing, self.listed) = (Arc::new(routing), listed);
     }
 
+    /// True if its last poll has found this problem.
+    pub(crate) fn has_notice(&self, notice: &(Option<ServiceId>, ProxyProblem, Arc<str>)) -> bool {
+        self.routing.notices.contains(notice)
+    }
+
     /// Its routes since the last poll.
     pub(crate) fn listing(&self) -> Vec<super::ListedRoute> {
         self.routing.listing()

@@ -7,6 +7,7 @@ use sim_core::model::{
 
 use crate::inputs::assumed::proxy_name;
 use crate::inputs::users::{Route, Way};
+use crate::trial::exits::UnseenKill;
 use crate::trial::{Action, Cause, End, Obstacle, Runs, ServiceOutcome, ServicePlan, WayOutcome};
 use crate::words::{key, list, memory, plain, span, variable_name};
 
@@ -194,13 +195,16 @@ pub(crate) fn of_kill(kill: OomKill, is_assumed: bool) -> String {
     }
 }
 
-/// The sentence for an [`unseen_kill`](crate::trial::exits::unseen_kill).
-pub(crate) fn of_unseen_kill(name: &str, (bytes, age, is_child): (i64, SimDuration, bool)) -> String {
+pub(crate) fn of_unseen_kill(name: &str, kill: UnseenKill) -> String {
     let (victim, rest) =
-        if is_child { ("a child process", "; the task stays Running") } else { ("each task", "") };
+        if kill.is_child { ("a child process", "; the task stays Running") } else { ("each task", "") };
+    let (age, size) = (span(kill.age), memory(kill.bytes));
+    let when = match kill.is_at_limit {
+        true => format!("at its memory limit of {size}"),
+        false => format!("assuming that it has a node of {size} to itself"),
+    };
     format!(
-        "The kernel kills {victim} of {name} after {age}, when it has used {} of memory{rest}.",
-        memory(bytes)
+        "The kernel kills {victim} of {name} after {age}, {when}{rest}. This is calculated from --images."
     )
 }
 

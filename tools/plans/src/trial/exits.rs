@@ -87,14 +87,28 @@ pub(crate) fn lifetime(setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration>
     gradual.filter(|time| *time <= WAIT_MAX).chain(exit).min()
 }
 
-/// The kill for memory that the image of a service foretells, if no trial sees a task end by it: it comes too late, or only
-/// hits a child process. Gives the bytes in use, the age of the task, and true for a child.
-pub(crate) fn unseen_kill(setup: &Setup, spec: &ServiceSpec) -> Option<(i64, SimDuration, bool)> {
+/// A kill for memory that follows from `--images`, and that no trial sees: it comes too late, or only hits a child process.
+#[derive(Clone, Copy)]
+pub(crate) struct UnseenKill {
+    /// The bytes in use.
+    pub(crate) bytes: i64,
+    pub(crate) age: SimDuration,
+    pub(crate) is_child: bool,
+    /// False if the task fills the largest node.
+    pub(crate) is_at_limit: bool,
+}
+
+pub(crate) fn unseen_kill(setup: &Setup, spec: &ServiceSpec) -> Option<UnseenKill> {
     let (memory, bytes) = (setup.extensions().memory_of(&spec.task.container.image), room(setup, spec)?);
     let age = memory
         .time_to_exceed(bytes.unsigned_abs())
         .filter(|age| lifetime(setup, spec).is_none_or(|end| *age <= end))?;
-    (memory.in_child || age > WAIT_MAX).then_some((bytes, age, memory.in_child))
+    (memory.in_child || age > WAIT_MAX).then_some(UnseenKill {
+        bytes,
+        age,
+        is_child: memory.in_child,
+        is_at_limit: memory_limit(spec) == Some(bytes),
+    })
 }
 
 /// The most bytes that a task can use.

@@ -89,6 +89,8 @@ pub(crate) struct ServiceOutcome {
     pub(crate) memory_kill: Option<OomKill>,
     /// The loop that one of its replicas is in at the end.
     pub(crate) restart_loop: Option<RestartLoop>,
+    /// True if a task that was created since the deployment has run.
+    pub(crate) has_new_task_run: bool,
     /// True if its tasks serve most of the time nevertheless. One that waits for its restart then counts as running.
     pub(crate) has_slow_loop: bool,
 }
@@ -264,8 +266,11 @@ impl Deployed<'_> {
         // The deployment is not to blame for a service that was stuck before and that it leaves alone.
         let is_untouched = before.is_some_and(|before| !before.has_converged && is_same(&before.spec));
         let mut end = if is_untouched { End::Converged } else { self.end(service, store) };
-        let new_tasks = store.tasks_of_service(service.id).filter(|task| task.meta.created_at >= self.start);
-        let task_end = last_end(new_tasks, self.cluster);
+        let new_tasks =
+            || store.tasks_of_service(service.id).filter(|task| task.meta.created_at >= self.start);
+        let task_end = last_end(new_tasks(), self.cluster);
+        let has_new_task_run =
+            new_tasks().any(|task| self.cluster.objects().task(task.id).is_some_and(|task| task.has_run));
         // A service without a port that did not run before may be meant to do its work and exit.
         let must_last = !(runs_once(&after) || published_ports(&after).is_empty() && old_tasks.is_empty());
         let is_over =
@@ -309,6 +314,7 @@ impl Deployed<'_> {
             task_end,
             memory_kill: memory_kill(service.id, store, self.recording, self.start),
             restart_loop,
+            has_new_task_run,
             has_slow_loop,
             end,
             took: time_to_converge(service, store, self.start),

@@ -44,8 +44,9 @@ pub(super) fn outage(
         (Some(requests), None) => requests.span.0,
         (None, None) => SimDuration::ZERO,
     };
+    let runs_in_loop = worst.restart_loop.is_some() && worst.has_new_task_run;
     let text = match is_lasting {
-        _ if worst.has_slow_loop || worst.restart_loop.is_some() && worst.requests.is_none() => {
+        _ if worst.has_slow_loop || runs_in_loop && worst.requests.is_none() => {
             format!("{what} between its restarts{often}.")
         }
         true => format!("{what} from {} on, without end{often}.", span(from)),

@@ -124,9 +124,11 @@ fn of_labels(routed: &Routed<'_>, old: Option<&Routed<'_>>, layout: &Layout<'_>)
             false => format!("{requests} get 502 unless it listens on {port}. Otherwise write {meant} in {label}."),
         };
         let keys = ["deploy", "labels", &declared.label];
-        let routes = routed.declared.routes.iter().filter(|route| route.service.as_deref().and_then(reach::in_labels) == Some(&declared.name));
-let finding = layout.finding(&KIND, level, service, &keys, (text, remedy));
-Some(finding.about(&format!("label {port}")).fails(Failing::at_task().on(routes)))
+        let routes = routed.declared.routes.iter().filter(|route| {
+            route.service.as_deref().and_then(reach::in_labels) == Some(&declared.name)
+        });
+        let finding = layout.finding(&KIND, level, service, &keys, (text, remedy));
+        Some(finding.about(&format!("label {port}")).fails(Failing::at_task().on(routes)))
     })
 }
 

@@ -44,7 +44,11 @@ impl PlanReport {
             return format!("{stack} is new: {}", parts.join(", "));
         }
         if !plan.changes() {
-            return format!("{stack}: nothing changes");
+            let is_undone = self.news().any(|own| own.code == kinds::rolled_back::KIND.code);
+            return format!(
+                "{stack}: {}",
+                if is_undone { "the update is rolled back" } else { "nothing changes" }
+            );
         }
         let kinds = [
             (number(Action::Update), "changes", "change"),

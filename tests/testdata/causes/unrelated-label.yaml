@@ -1,0 +1,12 @@
+name: unrelated-label
+about: A service lacks the label with its port, and gets another one.
+cluster: { managers: [w1] }
+images: { traefik: { proxy: traefik } }
+timeline:
+  - at: 0s
+    docker:
+      - network create -d overlay net
+      - service create -d --name web --network net -l 'traefik.http.routers.w.rule=Host(`a.test`)' web
+      - service create -d --name proxy --network net -p 80:80 --mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock traefik
+  - { at: 40s, docker: service update -d --label-add team=shop web }
+until: 100s
