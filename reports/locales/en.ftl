@@ -1790,28 +1790,13 @@ why-node-unsuitable = { $ended } and is not replaced: { $on } does not meet the 
 why-not-updated = { $ended }; the update has not replaced it yet
 why-restart-never = its restart condition is `none`
 why-restart-on-failure = its restart condition is `on-failure`, and exit code 0 is not a failure
-why-attempts-used = { $allowed ->
-    [one] { $window ->
-        [0] { $used ->
-            [one] its restart policy allows { $allowed } attempt, and { $used } was used
-           *[other] its restart policy allows { $allowed } attempt, and { $used } were used
-          }
-       *[other] { $used ->
-            [one] its restart policy allows { $allowed } attempt within { $window }, and { $used } was used
-           *[other] its restart policy allows { $allowed } attempt within { $window }, and { $used } were used
-          }
-      }
-   *[other] { $window ->
-        [0] { $used ->
-            [one] its restart policy allows { $allowed } attempts, and { $used } was used
-           *[other] its restart policy allows { $allowed } attempts, and { $used } were used
-          }
-       *[other] { $used ->
-            [one] its restart policy allows { $allowed } attempts within { $window }, and { $used } was used
-           *[other] its restart policy allows { $allowed } attempts within { $window }, and { $used } were used
-          }
-      }
-  }
+why-attempts-used = its restart policy allows { $allowed } { $allowed ->
+    [one] attempt
+   *[other] attempts
+  }{ $window ->
+    [0] {""}
+   *[other] {" "}within { $window }
+  }, and the leader has counted { $used }
 why-not-replaced = { $ended } and is not replaced: { $rule }
 why-no-matching-node = { $name } has no tasks: no node meets its constraints
 why-no-available-node = { $name } has no tasks: no node that meets its constraints is ready and active

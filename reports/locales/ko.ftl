@@ -1238,8 +1238,8 @@ why-not-updated = { $ended }. 업데이트가 아직 교체하지 않음
 why-restart-never = 재시작 조건이 `none`임
 why-restart-on-failure = 재시작 조건이 `on-failure`인데 종료 코드 0은 실패가 아님
 why-attempts-used = { $window ->
-    [0] 재시작 정책이 { $allowed }회까지 허용하는데 이미 { $used }회를 씀
-   *[other] 재시작 정책이 { $window } 동안 { $allowed }회까지 허용하는데 이미 { $used }회를 씀
+    [0] 재시작 정책이 { $allowed }회까지 허용하는데 리더가 센 횟수가 이미 { $used }회임
+   *[other] 재시작 정책이 { $window } 동안 { $allowed }회까지 허용하는데 리더가 센 횟수가 이미 { $used }회임
   }
 why-not-replaced = { $ended }. 교체되지 않는 이유: { $rule }
 why-no-matching-node = { $name } 서비스에 태스크가 없음: 제약 조건에 맞는 노드가 없음

@@ -260,7 +260,7 @@ fn a_leader_works_on_beside_full_disks() {
     )));
     expect![[r#"
         131.873 s m2 takes over as leader, because of the cleanup of the disks of m2 and m3 at 120 s
-        time without a leader full disks of m2 and m3 at 20 s, m2 14.459 s
+        time without a leader full disks of m2 and m3 at 20 s, m2 111.873 s
     "#]]
     .assert_eq(&leaderless(&format!(
         "{{ at: 20s, fault: {{ disk_full: [m2, m3], for: 100s }} }}, {{ at: 100s, {write} }}"

@@ -43,7 +43,7 @@ fn remedy(trial: &Trial) -> Option<Remedy> {
         with_service: trial.with_service(),
         service: trial.service.clone(),
         changes: trial.changes,
-        losses: trial.runs()?.iter().rev().map(losses).reduce(LossCounts::or_else)?,
+        losses: trial.runs()?.iter().map(losses).reduce(LossCounts::or_else)?,
     })
 }
 

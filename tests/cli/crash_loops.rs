@@ -80,7 +80,7 @@ fn a_loop_that_ends_when_the_database_is_there() {
 fn a_loop_that_the_restart_policy_ends() {
     expect![[r#"
         run: 2.678 s    shop_web.1 has failed (exit 1) (5 times, about every 7 s, the last at 32.299 s)
-        why: no replica of shop_web serves, because the program of shop_web exits, introduced by `stack deploy shop` at 0 s; shop_web.1#5 failed at 32.299 s and is not replaced: its restart policy allows 4 attempts, and 4 were used
+        why: no replica of shop_web serves, because the program of shop_web exits, introduced by `stack deploy shop` at 0 s; shop_web.1#5 failed at 32.299 s and is not replaced: its restart policy allows 4 attempts, and the leader has counted 4
         plan: PROBLEM  The new tasks of web fail, and in the end the restart policy does not replace them.
         audit: 1 PROBLEM  Broken already: web has no task.
     "#]].assert_eq(&answers("given-up", "exit: { code: 1, after: 2s }", "max_attempts: 4"));

@@ -100,3 +100,19 @@ fn an_unchanged_stack_changes_nothing_in_its_real_dump() {
     );
     assert!(plan.stdout.contains("\"verdict\": \"unchanged\""), "{}{}", plan.stdout, plan.stderr);
 }
+
+#[test]
+fn the_hosts_of_an_images_file_are_those_of_the_planned_cluster() {
+    let stack = "services: { web: { image: web, deploy: { placement: { constraints: [node.hostname==worker-2] } } } }";
+    for (cluster, cached, is_missed) in [
+        ("", "all", false),
+        ("cluster: { managers: 1, workers: 9 }", "[worker-2, worker-9]", false),
+        ("cluster: { managers: 1, workers: 9 }", "[worker-4]", true),
+    ] {
+        let images = format!("{cluster}\nimages: {{ web: {{ missing: true, cached: {cached} }} }}");
+        let folder = with_files("images-hosts", &[("stack.yml", stack), ("images.yml", &images)]);
+        let plan = run(&folder, &["plan", "-c", "stack.yml", "--images", "images.yml"]);
+        assert!(plan.code != 2, "{}", plan.stderr);
+        assert_eq!(plan.stdout.contains("PROBLEM"), is_missed, "{}", plan.stdout);
+    }
+}

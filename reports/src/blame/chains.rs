@@ -3,9 +3,10 @@
 //! It records what made an event possible: a program can only fail because a command started it. A reader who asks why it failed
 //! wants to know what made it fail, not who started it.
 use sim_core::Recording;
-use sim_core::internal::{FaultKind, Faults};
+use sim_core::internal::{Conditions, FaultKind, Faults};
 use sim_core::model::{
-    ContainerEvent, Fact, FactId, FactRecord, NodeState, SessionEvent, Subject, TaskState, UpdateState,
+    ContainerEvent, Fact, FactId, FactRecord, NodeState, RaftRole, SessionEvent, Subject, TaskState,
+    UpdateState,
 };
 
 /// True if the nearest cause that a reader would accept as a reason does not explain a fact: a program has ended or become unhealthy
@@ -31,7 +32,22 @@ pub(crate) fn misleads(record: &FactRecord, explanation: FactId, recording: &Rec
     if matches!(
         record.fact,
         Fact::Session { event: SessionEvent::Failed { .. }, .. }
-            | Fact::ServiceUpdateStatus { to: Some(UpdateState::Paused | UpdateState::RollbackPaused), .. }
+            | Fact::RaftRole { role: RaftRole::Candidate, .. }
+    ) {
+        // Attempts repeat while any fault keeps them from succeeding. Their chain only shows which one the last attempt met.
+        let objects = &recording.census;
+        let conditions = Conditions::before(record.id, objects);
+        let Some(fault) = objects.faults().get(explanation) else { return false };
+        return fault.kind.is_repair()
+            || fault
+                .kind
+                .hosts()
+                .iter()
+                .any(|host| conditions.around(*host).iter().all(|own| own.id != fault.id));
+    }
+    if matches!(
+        record.fact,
+        Fact::ServiceUpdateStatus { to: Some(UpdateState::Paused | UpdateState::RollbackPaused), .. }
     ) {
         return named().and_then(|cause| recording.census.fault(cause)).is_some_and(FaultKind::is_repair);
     }

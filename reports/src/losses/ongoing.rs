@@ -45,7 +45,7 @@ pub(crate) fn ongoing_losses(
         else {
             return false;
         };
-        if !is_recent(*time) && !is_last_word(last, run) {
+        if !is_recent(*time) && !is_last_word(last, run) || is_overtaken(last, run) {
             return false;
         }
         let is_asked = asked.contains(&key.traffic);
@@ -122,6 +122,14 @@ fn latest_tasks(loss: &LostRequests, run: &Run<'_>) -> BTreeSet<TaskId> {
             |record| if let Fact::RequestsFailed(failed) = &record.fact { failed.task } else { None },
         );
     hit.filter(|task| loss.tasks.contains(task)).collect()
+}
+
+/// True if these have only timed out late: the requests that their source has sent since were all answered.
+fn is_overtaken(failed: &RequestsFailed, run: &Run<'_>) -> bool {
+    let [sent, now] = [failed.last_sent, run.recording.ended].map(|time| time.since(SimTime::ZERO).as_secs());
+    let [from, to] = [sent + 1, now.saturating_sub(ONGOING.as_secs())].map(SimTime::from_secs);
+    let later = run.recording.tallies[failed.traffic.index()].between(from, to.max(from));
+    from + ONGOING <= to && later.sent > 0 && later.answered == later.sent
 }
 
 /// True if these were among the last requests of their source, and nothing has happened since that could save the next ones.

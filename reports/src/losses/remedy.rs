@@ -59,7 +59,7 @@ pub struct LossCounts {
     balanced: usize,
     /// The times of faults of hosts, each with the services that had a container there.
     struck: BTreeSet<(SimTime, String)>,
-    /// Other runs of the same change.
+    /// Runs of the same change with the polls of proxies at other times.
     others: Vec<LossCounts>,
 }
 
@@ -143,7 +143,9 @@ impl LossCounts {
                 && let Some(entry) = blames.of_requests(record.id).entry.and_then(|id| run.recording.fact(id))
             {
                 let second = (failed.traffic, failed.first_sent.since(SimTime::ZERO).as_secs());
-                *blamed.entry(entry.time).or_default().entry(second).or_default() += failed.count;
+                let own = blamed.entry(entry.time).or_default();
+                *own.entry(second).or_default() += failed.count;
+                own.entry((failed.traffic, failed.last_sent.since(SimTime::ZERO).as_secs())).or_default();
             }
         }
         let balanced = run
@@ -169,6 +171,17 @@ impl LossCounts {
     pub fn or_else(mut self, other: LossCounts) -> Self {
         self.others.push(other);
         self
+    }
+
+    /// These losses, except that incidents which lie outside some seconds in another run are as they are there. A poll at another
+    /// time can move them into those seconds, with or without the change.
+    fn with_neighbours_of(&self, usual: &LossCounts, sent: &SentIn) -> LossCounts {
+        let mut counts = self.counts.clone();
+        let neighbours = usual.blamed.iter().filter(|(_, lost)| !lost.keys().any(|second| sent.has(second)));
+        for second in neighbours.filter_map(|(entry, _)| self.blamed.get(entry)).flat_map(BTreeMap::keys) {
+            counts.insert(*second, usual.counts.get(second).copied().unwrap_or(0));
+        }
+        LossCounts { counts, blamed: self.blamed.clone(), ..LossCounts::default() }
     }
 
     /// True if nothing was lost.
@@ -251,11 +264,16 @@ impl Losses<'_> {
         let entry =
             reason.blame.entry.and_then(|entry| self.run.recording.fact(entry)).map(|entry| entry.time);
         let saving = |remedy: &'r Remedy| {
-            let in_run = |run| counts.saving(run, entry, &sent, source);
+            let in_run = |run: &LossCounts| counts.saving(run, entry, &sent, source);
+            let others = remedy
+                .losses
+                .others
+                .iter()
+                .map(|other| in_run(&other.with_neighbours_of(&remedy.losses, &sent)));
             let worse = |worst, other| {
                 std::cmp::max_by_key(other, worst, |saving: &Saving| (saving.with, saving.left()))
             };
-            (remedy, remedy.losses.others.iter().map(in_run).fold(in_run(&remedy.losses), worse))
+            (remedy, others.fold(in_run(&remedy.losses), worse))
         };
         let all: Vec<(&Remedy, Saving)> = remedies
             .iter()

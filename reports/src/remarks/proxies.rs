@@ -187,7 +187,22 @@ pub(crate) fn is_still_noticed(remark: &Remark, run: &Run<'_>, locale: Locale) -
         };
         let is_told =
             notice(*proxy, *service, *problem, name, &run.recording.census, locale) == remark.sentence;
-        is_told.then(|| has_proxy_notice(run.view, &(*service, *problem, name.clone())))
+        // Its advice would add a second spelling to a label that the next poll will find.
+        let is_repaired = |service| {
+            let spec = run
+                .recording
+                .specs
+                .until(&run.recording.census.service_name(service), run.recording.ended)
+                .next_back();
+            *problem == ProxyProblem::RandomNetwork
+                && spec.is_some_and(|spec| {
+                    TraefikLabels::of(&spec.annotations.labels).option("network", Some(false)).is_some()
+                })
+        };
+        is_told.then(|| {
+            has_proxy_notice(run.view, &(*service, *problem, name.clone()))
+                && !service.is_some_and(is_repaired)
+        })
     })
 }
 

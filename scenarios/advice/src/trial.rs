@@ -288,10 +288,10 @@ impl Trial {
     /// with the polls at other times, and the run with the most failures counts.
     #[must_use]
     pub fn run(&self) -> Option<RunOutcome> {
-        self.runs()?.pop()
+        self.runs()?.into_iter().rev().max_by_key(|outcome| failed(&outcome.recording))
     }
 
-    /// All those runs, the one with the most failures last.
+    /// All those runs, the one with the usual polls first.
     #[doc(hidden)]
     #[must_use]
     pub fn runs(&self) -> Option<Vec<RunOutcome>> {
@@ -300,9 +300,8 @@ impl Trial {
             let mut scenario = self.scenario.clone();
             let proxies = scenario.setup.extensions_mut().proxies.values_mut();
             proxies.for_each(|proxy| proxy.poll_shift_percent = shift);
-            runs.insert(0, self.run_once(&scenario)?);
+            runs.push(self.run_once(&scenario)?);
         }
-        runs.sort_by_key(|outcome| failed(&outcome.recording));
         Some(runs)
     }
 

@@ -142,17 +142,19 @@ pub(crate) fn resolve(
 pub(crate) fn only_images(
     file: &ScenarioFile,
     source: &SourceText<'_>,
-    extensions: &mut Extensions,
+    setup: &mut Setup,
 ) -> Result<Images, ScenarioErrors> {
     let mut reader = Reader::new(source);
     reader.parameters = parameters::resolve(&mut reader, &file.params, &[]);
     let settings = settings::resolve(&mut reader, file.cluster.value.settings.as_ref(), &[]);
     let cluster =
         reader.within("cluster", |reader| cluster::resolve(reader, &file.cluster, &settings.settings));
-    reader.extensions = std::mem::take(extensions);
+    let names = PlaceNames::of(setup).accepting(cluster.names);
+    reader.extensions = std::mem::take(setup.extensions_mut());
     let calls = &mut server::Calls::default();
-    let images = images::resolve(&mut reader, &file.images, settings.image, &cluster.names, calls);
-    *extensions = std::mem::take(&mut reader.extensions);
+    let mut images = images::resolve(&mut reader, &file.images, settings.image, &names, calls);
+    images.listed.values_mut().for_each(|image| image.on.retain(|host, _| setup.hosts.get(*host).is_some()));
+    *setup.extensions_mut() = std::mem::take(&mut reader.extensions);
     reader.finish(images)
 }
 

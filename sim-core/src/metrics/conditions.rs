@@ -156,12 +156,20 @@ impl<'a> Conditions<'a> {
 
     /// The cut that has taken the last other manager away from a host.
     fn isolating(self, host: HostId) -> Option<&'a AppliedFault> {
-        let nodes = self.objects.nodes().map(|(_, node)| node);
-        let managers =
-            nodes.filter(|node| node.role == NodeRole::Manager && !node.removed && node.host != host);
-        let is_cut = |fault: &&AppliedFault| matches!(*fault.kind, FaultKind::Cut { one_way: false, .. });
-        let cuts: Option<Vec<_>> =
-            managers.map(|manager| self.between([host, manager.host]).into_iter().find(is_cut)).collect();
+        let others = self.managers().filter(|manager| *manager != host);
+        let cuts: Option<Vec<_>> = others.map(|manager| self.cut_between([host, manager])).collect();
         cuts?.into_iter().max_by_key(|cut| cut.id)
+    }
+
+    /// The oldest fault that closes the link between two hosts in both directions.
+    pub(super) fn cut_between(self, hosts: [HostId; 2]) -> Option<&'a AppliedFault> {
+        self.between(hosts)
+            .into_iter()
+            .find(|fault| matches!(*fault.kind, FaultKind::Cut { one_way: false, .. }))
+    }
+
+    pub(super) fn managers(self) -> impl Iterator<Item = HostId> {
+        let nodes = self.objects.nodes().map(|(_, node)| node);
+        nodes.filter(|node| node.role == NodeRole::Manager && !node.removed).map(|node| node.host)
     }
 }

@@ -27,6 +27,30 @@ struct TimeToLead {
     starved_by: Option<(FactId, SimTime)>,
 }
 
+impl TimeToLead {
+    /// The fault since which a leader has reached too few managers, and its time. Later faults cannot cost it its office again.
+    fn quorum_taken_by(
+        &self,
+        leader: HostId,
+        now: FactId,
+        context: MetricContext<'_>,
+    ) -> Option<(FactId, SimTime)> {
+        let conditions = Conditions::before(now, context.objects);
+        let absence = |host: HostId| {
+            let cut = conditions.cut_between([leader, host]);
+            let faults = conditions.of_host(host).into_iter().chain(cut).map(|fault| (fault.id, fault.time));
+            faults.chain(self.failed.get(&host).copied()).min()
+        };
+        let mut absences: Vec<_> = conditions.managers().filter_map(absence).collect();
+        absences.sort_unstable();
+        let decisive = *absences.get(conditions.managers().count().checked_sub(1)? / 2)?;
+        let decisive = absence(leader).map_or(decisive, |own| own.min(decisive));
+        let is_new = self.leader.is_none_or(|(_, took_over)| took_over < decisive.0);
+        // After a promotion or demotion, the same faults count against another majority.
+        (is_new && context.objects.changed_roles.is_empty()).then_some(decisive)
+    }
+}
+
 impl Metric for TimeToLead {
     fn event(&mut self, record: &EventRecord<'_>, context: MetricContext<'_>) {
         if let Event::LogTorn { host, .. } = record.fact {
@@ -37,9 +61,22 @@ impl Metric for TimeToLead {
             self.stopped.remove(&host);
         } else if let Event::Core(&Fact::NodeFailed { host, .. }) = record.fact {
             let fault = Conditions::before(record.id, context.objects).latest(Some(host));
-            fault.into_iter().for_each(|fault| _ = self.failed.insert(host, (fault.id, fault.time)));
+            fault.into_iter().for_each(|fault| {
+                if self.failed.get(&host).is_none() {
+                    self.failed.insert(host, (fault.id, fault.time));
+                }
+            });
         } else if let Event::Core(&Fact::Manager { host, event: ManagerEvent::Started, .. }) = record.fact {
             self.failed.remove(&host);
+        }
+        // A leader that is ended does not step down.
+        if context.objects.leader_lost.is_some_and(|(lost, _)| lost == record.id)
+            && let Some(fatal) = context.fault_behind(record.id)
+            && matches!(fatal.kind.repair(), Some(FaultKind::Restart { .. }))
+            && let Some(leader) =
+                self.leader.map(|(host, _)| host).or(fatal.kind.hosts().iter().min().copied())
+        {
+            self.starved_by = self.quorum_taken_by(leader, record.id, context);
         }
         let Event::Core(&Fact::Leadership { host, active }) = record.fact else { return };
         let origin = context.fault_behind(record.id);
@@ -61,8 +98,10 @@ impl Metric for TimeToLead {
                 let slow = origin
                     .filter(is_of_follower)
                     .or_else(|| Conditions::before(record.id, context.objects).behind_write(origin?));
-                self.starved_by =
-                    full.or(slow.map(|slow| slow.id)).map(|disk| (disk, record.time)).or(failed);
+                self.starved_by = self
+                    .quorum_taken_by(host, record.id, context)
+                    .or(full.or(slow.map(|slow| slow.id)).map(|disk| (disk, record.time)))
+                    .or(failed);
             }
             return;
         }

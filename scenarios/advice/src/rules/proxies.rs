@@ -94,7 +94,17 @@ fn proxy_network(draft: &mut Draft) -> Option<Change> {
     let networks = |service| Some(&draft.definitions_of(service).next()?.networks);
     let (own, of_proxy) = (networks(&draft.service).filter(|own| own.len() > 1)?, networks(&proxy.service)?);
     let common = own.iter().find(|one| of_proxy.iter().any(|other| other.network == one.network))?;
-    let (network, labels) = (common.network.clone(), draft.specs().next()?.annotations.labels.clone());
+    // Traefik skips a service that mixes the two spellings, so later labels count too.
+    let added = draft
+        .updates()
+        .flatten()
+        .filter_map(|flag| if let SpecChange::LabelAdd(labels) = flag { Some(labels) } else { None });
+
+    let has_spelling = |labels: &&Labels| {
+        [Spelling::Docker, Spelling::Swarm].into_iter().any(|one| TraefikLabels::of(labels).has(one))
+    };
+    let labels = draft.specs().map(|spec| &spec.annotations.labels).chain(added).find(has_spelling);
+    let (network, labels) = (common.network.clone(), labels.cloned().unwrap_or_default());
     let (labels, reads) = (TraefikLabels::of(&labels), proxy.reads_swarm_labels);
     let key = labels
         .option("network", reads)

@@ -31,14 +31,14 @@ impl ImagesFile {
     }
 
     /// Gives a set-up the images of the file, with all that they add to its extensions. `like` is fitted to the services.
-    /// Calls between services are left out, because they refer to requests of the file.
+    /// Calls between services are left out, because they refer to requests of the file. Hosts are matched by name.
     ///
     /// # Errors
     /// If an entry contradicts its known image as these services use it.
     pub fn add_to(&self, setup: &mut Setup, services: &[ServiceSpec]) -> Result<(), ScenarioErrors> {
         let source = SourceText::new(&self.name, &self.text);
         let file = parse::parse(&self.text, &source, |root| expand(root, &source, &[], services))?;
-        let mut images = resolve::only_images(&file, &source, setup.extensions_mut())?;
+        let mut images = resolve::only_images(&file, &source, setup)?;
         for image in images.listed.values_mut() {
             image
                 .on

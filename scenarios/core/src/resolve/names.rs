@@ -33,6 +33,17 @@ impl PlaceNames {
         }
     }
 
+    /// Adds the names that only another cluster has. They stand for no host or zone of this one.
+    pub(super) fn accepting(mut self, other: PlaceNames) -> Self {
+        for name in other.hosts.into_keys() {
+            self.hosts.entry(name).or_insert(HostId(u32::MAX));
+        }
+        for name in other.zones.into_keys() {
+            self.zones.entry(name).or_insert(ZoneId(u32::MAX));
+        }
+        self
+    }
+
     /// The name of a host or zone.
     pub(super) fn name(&self, place: Place) -> String {
         let name = match place {

@@ -60,7 +60,9 @@ impl<'a> TraefikLabels<'a> {
         self.by_path.get(&keys::path(key)?).copied()
     }
 
-    pub(super) fn has(&self, spelling: Spelling) -> bool {
+    /// True if a label has this spelling.
+    #[must_use]
+    pub fn has(&self, spelling: Spelling) -> bool {
         self.by_path.values().any(|(key, _)| spelling.is_of(key))
     }
 
