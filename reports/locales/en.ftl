@@ -1284,7 +1284,7 @@ data-other-task = { $task }
 data-starts-empty = { $found }: { $data } { $rest }
 data-starts-older = { $task } starts on { $host } with an older copy, { $older } as it was at { $at }: what it has written since { $rest }
 data-starts-foreign = { $task } starts on { $host } with what { $writer } has written to { $foreign }: { $data } { $rest }
-data-unreadable = { $task } exits because { $image } cannot read what { $written_by } has written to { $copy }
+data-unreadable = { $task } starts and then exits because { $image } cannot read what { $written_by } has written to { $copy }
 data-disk-lost = { $task } loses { $data }: { $copy } is destroyed with the disk
 data-removed = { $task } loses { $data }: { $copy } is removed
 data-options-ignored = { $still ->
@@ -1295,7 +1295,7 @@ data-other-driver = { $task } asks for another driver, but the volume { $volume 
 data-not-shared = { $task } gets an empty local volume { $volume } on { $host }, not the shared one that { $other } has under this name: engines do not pass volumes on, so its options belong in the mount
 data-other-event = something happens to the data of { $task } in { $copy }
 data-predecessor = its predecessor
-data-locked = { $task } exits because { $other } has locked { $copy }
+data-locked = { $task } starts and then exits because { $other } has locked { $copy }
 data-two-writers-damage = { $task } and { $other } write to { $copy } at once, which damages the data
 data-two-writers = { $task } starts while { $other } still runs, so two tasks can write to { $copy } at once
 data-some-host = its host
@@ -1864,6 +1864,8 @@ why-leader-cut-off = { $leader } still acts as the leader, but cannot commit any
 why-leader-without-quorum = { $leader } still acts as the leader, but cannot commit anything: { $count }
 why-no-leader-yet = there is no leader yet: { $count }
 why-no-election = there is no leader, and none can be elected: { $count }
+why-no-election-apart = there is no leader, and none can be elected: { $count }, but too few of them reach each other
+why-manager-moved = { $name } has a new address, and the other managers still look for it at the old one
 why-managers-apart = the managers of a quorum must reach each other, which not all can do reliably { $causes }
 why-wait-for-managers = { $more ->
     [0] { $missing ->
@@ -1978,6 +1980,7 @@ why-overlap = { $until ->
        *[other] { $old_name } and { $new } ran at the same time from { $since } to { $until }: { $reason }; both can write to { $mount }
       }
   }
+why-mount-of-each-node = { $mount } (each node has its own, unless the storage is shared)
 why-outlived-node = { $because ->
     [0] the managers marked { $node } as Down and replaced { $old }, but its container kept running
    *[other] the managers marked { $node } as Down { $because } and replaced { $old }, but its container kept running
@@ -3339,7 +3342,7 @@ shell-saved-elsewhere = it reads files from its own folder: copy them there from
 shell-skipped-output = Lines without a prompt or a known command are taken for output, and skipped: { $count }.
 shell-skipped = Skipped: { $name } is not simulated, and changes nothing here.
 shell-one-folder = Skipped: folders are not simulated. Paths stay relative to the first one.
-shell-no-options = Skipped: this shell has no options, and goes on after a command that fails.
+shell-no-options = Skipped: this shell has no options or positional parameters, and goes on after a command that fails.
 shell-no-input = Commands cannot read from the keyboard. Write a file with `cat > FILE <<EOF`, its lines, and `EOF`.
 shell-unlock = The right key is assumed to be typed. To give one: `echo KEY | docker swarm unlock`.
 shell-secret-file = This file has the content of the secret { $secret }. The lab never prints one.

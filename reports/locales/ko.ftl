@@ -794,7 +794,7 @@ data-other-task = { $task } 태스크
 data-starts-empty = { $found }: { $data }는 { $rest }
 data-starts-older = { $task } 태스크가 { $host }에서 예전 사본({ $at } 시점의 { $older })으로 시작함: 그 뒤에 쓴 데이터는 { $rest }
 data-starts-foreign = { $task } 태스크가 { $host }에서 { $writer } 태스크가 { $foreign }에 쓴 데이터로 시작함: 자신의 { $data }는 { $rest }
-data-unreadable = { $written_by } 이미지가 { $copy }에 쓴 데이터를 { $image } 이미지가 읽지 못해 { $task } 태스크가 종료됨
+data-unreadable = { $written_by } 이미지가 { $copy }에 쓴 데이터를 { $image } 이미지가 읽지 못해 { $task } 태스크가 시작 직후 종료됨
 data-disk-lost = { $task } 태스크가 { $data }를 잃음: 디스크와 함께 { $copy }도 사라짐
 data-removed = { $task } 태스크가 { $data }를 잃음: { $copy } 삭제됨
 data-options-ignored = { $still ->
@@ -805,7 +805,7 @@ data-other-driver = { $task } 태스크는 다른 드라이버를 요청하지�
 data-not-shared = { $task } 태스크가 { $host }에서 빈 로컬 볼륨({ $volume })을 받음. { $other }에 같은 이름으로 있는 공유 볼륨이 아님: 엔진끼리 볼륨을 전달하지 않으므로 옵션은 마운트에 적어야 함
 data-other-event = { $copy }에 있는 { $task } 태스크의 데이터에 변화가 생김
 data-predecessor = 이전 태스크
-data-locked = { $other }가 { $copy }에 잠금을 걸어서 { $task } 태스크가 종료됨
+data-locked = { $other }가 { $copy }에 잠금을 걸어서 { $task } 태스크가 시작 직후 종료됨
 data-two-writers-damage = { $task } 태스크와 { $other }가 { $copy }에 동시에 써서 데이터가 손상됨
 data-two-writers = { $other }가 아직 실행 중인데 { $task } 태스크가 시작되어, 두 태스크가 { $copy }에 동시에 쓸 수 있음
 data-some-host = 해당 호스트
@@ -1272,6 +1272,8 @@ why-leader-cut-off = { $leader } 매니저가 아직 리더로 동작하지만 �
 why-leader-without-quorum = { $leader } 매니저가 아직 리더로 동작하지만 아무것도 커밋하지 못함: { $count }
 why-no-leader-yet = 아직 리더가 없음: { $count }
 why-no-election = 리더가 없고 선출할 수도 없음: { $count }
+why-no-election-apart = 리더가 없고 선출할 수도 없음: { $count }. 하지만 서로 통신할 수 있는 매니저가 부족함
+why-manager-moved = { $name } 매니저의 주소가 바뀌었지만 다른 매니저는 여전히 이전 주소로 접속함
 why-managers-apart = 쿼럼을 이루는 매니저끼리는 서로 통신할 수 있어야 하지만 일부는 안정적으로 통신하지 못함, { $causes }
 why-wait-for-managers = { $more ->
     [0] 매니저 { $missing }대가 돌아올 때까지 아무것도 바꿀 수 없음. 실행 중인 컨테이너에는 영향이 없음
@@ -1359,6 +1361,7 @@ why-overlap = { $until ->
        *[other] { $old_name }, { $new } 태스크가 { $since }~{ $until }에 동시에 실행됨: { $reason }. 둘 다 { $mount }에 쓸 수 있음
       }
   }
+why-mount-of-each-node = { $mount }(공유 스토리지가 아니면 노드마다 따로 있음)
 why-outlived-node = { $because ->
     [0] 매니저가 { $node } 노드를 Down으로 표시하고 { $old } 태스크를 교체했지만 그 컨테이너는 계속 실행됨
    *[other] 매니저가 { $node } 노드를 Down으로 표시하고({ $because }) { $old } 태스크를 교체했지만 그 컨테이너는 계속 실행됨

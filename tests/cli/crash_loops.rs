@@ -222,11 +222,11 @@ fn a_command_that_fails_after_a_while() {
 
 #[test]
 fn a_loop_that_the_restart_policy_will_end() {
-    let service = "command: sh -c 'sleep 100; exit 1', deploy: { restart_policy: { max_attempts: 5 } }";
+    let service = "command: sh -c 'sleep 100; exit 1', deploy: { restart_policy: { max_attempts: 20 } }";
     for line in ["audit new.yml", FIRST_PLAN] {
         let said = said_of("will-end", line, service);
         assert!(
-            said.contains("crash loop") && said.contains("After 5 attempts, the restart policy gives up"),
+            said.contains("crash loop") && said.contains("After 20 attempts, the restart policy gives up"),
             "{said}"
         );
     }
@@ -266,4 +266,29 @@ fn tasks_that_exit_with_0_and_are_not_replaced() {
     }
     let said = said_of("not-replaced", FIRST_PLAN, &once);
     assert!(said.contains("is new") && !said.contains("PROBLEM"), "{said}");
+}
+
+#[test]
+fn a_fast_loop_does_not_hide_a_slow_one() {
+    for seconds in [1, 40, 150] {
+        let keys = format!(
+            "command: sh -c 'sleep 300; exit 1' }}, fast: {{ image: app, command: sh -c 'sleep {seconds}; exit 1'"
+        );
+        let said = said_of("two-loops", &format!("{FIRST_PLAN} --accept fast:never-converges"), &keys);
+        assert!(said.contains("tasks of web are in a crash loop"), "{seconds}: {said}");
+    }
+}
+
+#[test]
+fn a_stack_whose_tasks_keep_failing_fails_its_run() {
+    let folder = folder("crash-loop-run");
+    for (script, code) in [("sleep 10; exit 1", 1), ("sleep 200; exit 1", 1), ("sleep 1d", 0)] {
+        fs::write(
+            folder.join("s.yml"),
+            format!("services: {{ a: {{ image: a, command: sh -c '{script}' }} }}"),
+        )
+        .expect("written");
+        let ran = run(&folder, &["run", "s.yml", "--no-tie-check"]);
+        assert_eq!(ran.code, code, "{}", ran.stdout);
+    }
 }

@@ -116,3 +116,18 @@ fn the_hosts_of_an_images_file_are_those_of_the_planned_cluster() {
         assert_eq!(plan.stdout.contains("PROBLEM"), is_missed, "{}", plan.stdout);
     }
 }
+
+#[test]
+fn plan_and_audit_quote_the_same_error_for_a_missing_image() {
+    for (entry, error) in [("web", "denied"), ("web:1", "resolve")] {
+        let images = format!("images: {{ '{entry}': {{ missing: true }} }}");
+        let folder = with_files(
+            "images-missing",
+            &[("s.yml", "services: { web: { image: 'web:1' } }"), ("i.yml", &images)],
+        );
+        for command in ["plan", "audit"] {
+            let said = run(&folder, &[command, "s.yml", "--images", "i.yml"]).stdout;
+            assert!(said.contains(error), "{said}");
+        }
+    }
+}

@@ -5,8 +5,8 @@
 use sim_core::Recording;
 use sim_core::internal::{Conditions, FaultKind, Faults};
 use sim_core::model::{
-    ContainerEvent, Fact, FactId, FactRecord, NodeState, RaftRole, SessionEvent, Subject, TaskState,
-    UpdateState,
+    Availability, ContainerEvent, Fact, FactId, FactRecord, NodeState, RaftRole, SessionEvent, Subject,
+    TaskState, UpdateState,
 };
 
 /// True if the nearest cause that a reader would accept as a reason does not explain a fact: a program has ended or become unhealthy
@@ -23,7 +23,10 @@ pub(crate) fn misleads(record: &FactRecord, explanation: FactId, recording: &Rec
         let mut later =
             objects.faults().before(record.id).iter().rev().take_while(|fault| explanation < fault.id);
         let node = objects.task(task).and_then(|task| task.node);
-        let is_own_loss = |cause: &FactRecord| matches!(cause.fact, Fact::NodeStatus { node: lost, to: NodeState::Down, .. } if node == Some(lost));
+        let is_own_loss = |cause: &FactRecord| {
+            matches!(cause.fact, Fact::NodeStatus { node: lost, to: NodeState::Down, .. }
+            | Fact::NodeAvailability { node: lost, to: Availability::Drain, .. } if node == Some(lost))
+        };
         return recording.fact(explanation).is_some_and(|cause| {
             is_own_loss(cause) || later.any(|fault| fault.kind.is_repair() && cause.time < fault.time)
         });

@@ -2,12 +2,10 @@
 use sim_core::Recording;
 use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults, replica};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{
-    Availability, Fact, FactRecord, HostId, NodeState, ServiceId, Slot, SwarmPort, TaskId, TaskState,
-};
+use sim_core::model::{FactRecord, HostId, NodeState, ServiceId, Slot, SwarmPort, TaskId, TaskState};
 
 use super::Blame;
-use super::tasks::{Life, Tasks};
+use super::tasks::{Life, Tasks, updates_node};
 
 /// How many replicas of a service are looked at, and how many of the latest tasks of each.
 const REPLICAS_MAX: usize = 100;
@@ -97,8 +95,7 @@ impl<'a> Serving<'a> {
             let (since, blame) = tasks.absence(own, None, recording.ended, 0)?;
             // If a task still gets no node after a repair, something else may keep it waiting.
             let is_repair = |record: &FactRecord| {
-                matches!(record.fact, Fact::NodeAvailability { to: Availability::Active, .. })
-                    || objects.fault(record).is_some_and(FaultKind::is_repair)
+                updates_node(record, recording) || objects.fault(record).is_some_and(FaultKind::is_repair)
             };
             let mut later = recording.facts.iter().rev().take_while(|record| since < record.time);
             if tasks.lives[&own[own.len() - 1]].host.is_none() && later.any(is_repair) {
@@ -166,6 +163,10 @@ impl<'a> Tasks<'a> {
         depth: usize,
     ) -> Option<Absence> {
         let (mut absence, mut oldest) = (None, Absence::default());
+        // A fault takes nothing from a replica whose task waits for a node anyway.
+        let newest = &self.lives[tasks.last()?];
+        let was_pending =
+            |at: SimTime| newest.created.0 < at && (newest.host.is_none() || at < newest.assigned);
         for life in tasks.iter().rev().take(TASKS_MAX).map(|task| &self.lives[task]) {
             let retired = life.retired.filter(|(end, _)| *end <= time);
             let has_served =
@@ -174,13 +175,15 @@ impl<'a> Tasks<'a> {
             let own = match retired {
                 // A closed port for requests keeps nobody from learning that it has ended.
                 Some(retired) => barrier()
-                    .filter(|(_, blame)| !self.is_block(*blame))
+                    .filter(|(since, blame)| !self.is_block(*blame) && !was_pending(*since))
                     .or(Some(retired).filter(|_| has_served || life.is_conclusive)),
                 None if has_served => Some(self.hang(life, time).map(|hang| (time, hang)).or_else(barrier)?),
                 None => {
                     let need = life.need.filter(|_| life.runs(time));
                     let of_need = need.map(|need| (time, self.of_need(life, need, time, depth)));
-                    of_need.or_else(|| self.delay(life, time))
+                    of_need
+                        .or_else(|| self.delay(life, time))
+                        .or(life.held_up.filter(|(since, _)| *since <= time))
                 }
             };
             (absence, oldest) = (absence.or(own), retired.unwrap_or(life.created));

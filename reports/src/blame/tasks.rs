@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::Recording;
 use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults, Replica, replica};
 use sim_core::kernel::SimTime;
+use sim_core::model::command::{DockerCommand, NodeCommand};
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::ImageProfile;
 use sim_core::model::{
@@ -32,6 +33,8 @@ pub(super) struct Tasks<'a> {
     images: BTreeSet<(HostId, &'a str)>,
     /// The last change that took each node out of service.
     drains: BTreeMap<NodeId, Blame>,
+    /// The time of the last `node update`.
+    node_updated: SimTime,
 }
 
 /// The spec of the tasks of a service, and the blame for it.
@@ -47,6 +50,8 @@ pub(super) struct Life<'a> {
     pub(super) host: Option<HostId>,
     /// When it got that host.
     pub(super) assigned: SimTime,
+    /// From when only a fault that is younger than the task kept it from getting a node, and that fault.
+    pub(super) held_up: Option<(SimTime, Blame)>,
     /// The start of its container.
     started: Option<(FactId, SimTime)>,
     /// From when it listens and is healthy.
@@ -67,9 +72,20 @@ pub(super) struct Life<'a> {
 
 impl<'a> Tasks<'a> {
     pub(super) fn of(recording: &'a Recording, setup: &'a Setup) -> Self {
-        let (lives, replicas, failed_pulls, blames, versions, images, drains) = Default::default();
-        let mut tasks =
-            Tasks { recording, setup, lives, replicas, failed_pulls, blames, versions, images, drains };
+        let (lives, replicas, failed_pulls, blames, versions, images, drains, node_updated) =
+            Default::default();
+        let mut tasks = Tasks {
+            recording,
+            setup,
+            lives,
+            replicas,
+            failed_pulls,
+            blames,
+            versions,
+            images,
+            drains,
+            node_updated,
+        };
         for task in initial_tasks(recording) {
             tasks.create(task, SimTime::ZERO, Blame::default());
             let has_run = recording.census.task(task).is_some_and(|entry| entry.has_run);
@@ -103,14 +119,25 @@ impl<'a> Tasks<'a> {
     fn learn(&mut self, record: &'a FactRecord) -> Blame {
         let blame = self.inherited(record);
         match record.fact {
-            Fact::Command { .. } => return Blame::on(record.id),
+            Fact::Command { .. } => {
+                if updates_node(record, self.recording) {
+                    self.node_updated = record.time;
+                }
+                return Blame::on(record.id);
+            }
             Fact::Container { task, host, event } => {
                 return self.container(record, (task, host), event, blame);
             }
             Fact::TaskState { task, to, .. } if to.is_terminal() => return self.end(record, task, to, blame),
             Fact::TaskCreated { task, .. } => self.create(task, record.time, blame),
             Fact::TaskAssigned { task, .. } => {
-                _ = self.lives.entry(task).and_modify(|life| life.assigned = record.time)
+                let fault = blame.entry.and_then(|entry| self.recording.census.faults().get(entry));
+                if let Some(life) = self.lives.get_mut(&task) {
+                    life.assigned = record.time;
+                    life.held_up = fault
+                        .filter(|fault| life.created.0 < fault.time)
+                        .map(|fault| (fault.time.max(self.node_updated), blame));
+                }
             }
             Fact::TaskDesired { task, to: to @ (TaskState::Shutdown | TaskState::Remove), .. } => {
                 self.retire(task, record.time, blame, to == TaskState::Remove);
@@ -201,6 +228,7 @@ impl<'a> Tasks<'a> {
             created: (time, blame),
             host: objects.task(task).and_then(|task| Some(objects.node(task.node?)?.host)),
             assigned: time,
+            held_up: None,
             started: None,
             serves_from: None,
             retired: None,
@@ -433,6 +461,11 @@ impl Life<'_> {
     pub(super) fn runs(&self, time: SimTime) -> bool {
         self.started.is_some_and(|(_, start)| start <= time) && self.retired.is_none_or(|(end, _)| time < end)
     }
+}
+
+pub(super) fn updates_node(record: &FactRecord, recording: &Recording) -> bool {
+    let Fact::Command { command, .. } = record.fact else { return false };
+    matches!(recording.census.names().command(command), Some(DockerCommand::Node(NodeCommand::Update { .. })))
 }
 
 /// True if a task has a health check, from its service or from its image.

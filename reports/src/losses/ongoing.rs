@@ -16,6 +16,8 @@ use crate::{Run, say};
 
 /// Requests still fail if they have done so this shortly before the end of a run.
 const ONGOING: SimDuration = SimDuration::from_secs(2);
+/// A source has recovered if it has been answered for this long, even if older requests are yet to time out.
+const RECOVERY_SECONDS: u64 = 9;
 /// How many seconds ago the latest requests were sent that have had the time to be answered.
 const LATEST: [u64; 2] = [12, 2];
 
@@ -127,7 +129,9 @@ fn latest_tasks(loss: &LostRequests, run: &Run<'_>) -> BTreeSet<TaskId> {
 /// True if these have only timed out late: the requests that their source has sent since were all answered.
 fn is_overtaken(failed: &RequestsFailed, run: &Run<'_>) -> bool {
     let [sent, now] = [failed.last_sent, run.recording.ended].map(|time| time.since(SimTime::ZERO).as_secs());
-    let [from, to] = [sent + 1, now.saturating_sub(ONGOING.as_secs())].map(SimTime::from_secs);
+    let [from, to] =
+        [(sent + 1).max(now.saturating_sub(RECOVERY_SECONDS)), now.saturating_sub(ONGOING.as_secs())]
+            .map(SimTime::from_secs);
     let later = run.recording.tallies[failed.traffic.index()].between(from, to.max(from));
     from + ONGOING <= to && later.sent > 0 && later.answered == later.sent
 }

@@ -51,6 +51,9 @@ pub(super) fn overlap(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) 
         let (since, until) =
             (locale.time(start.time), ends.map(|end| end.time).min().map(|until| locale.time(until)));
         let mount = WritableMount::of(spec).map(|mount| mount.words(locale));
+        let is_apart = objects.task(new)?.node != entry.node;
+        let mount =
+            mount.map(|mount| if is_apart { say!(locale, "why-mount-of-each-node", mount) } else { mount });
         Some(say!(
             locale,
             "why-overlap",

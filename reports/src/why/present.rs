@@ -41,15 +41,18 @@ pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>)
         let owners = [Some(Subject::Task(task.id)), task.service.map(Subject::Service)];
         owners.contains(&Some(subject)) || own_host.is_some() && host(task) == own_host
     };
-    let all = run.view.store().into_iter().flat_map(|store| store.tasks()).map(|task| &**task);
+    let all = || run.view.store().into_iter().flat_map(|store| store.tasks()).map(|task| &**task);
     let is_listed = |task: &&Task| {
         task.status.state == TaskState::Running
             && (task.desired_state <= TaskState::Running || subject == Subject::Task(task.id))
     };
-    let tasks: Vec<&Task> = all.filter(is_listed).filter(is_own).collect();
+    let tasks: Vec<&Task> = all().filter(is_listed).filter(is_own).collect();
 
     let conditions = Conditions::at(run.recording.ended, objects);
-    let hosts: BTreeSet<HostId> = tasks.iter().filter_map(|task| host(task)).chain(own_host).collect();
+    // The managers may have given up tasks that still run.
+    let running = all().filter(is_own).filter(|task| is_running(task, run));
+    let hosts: BTreeSet<HostId> =
+        tasks.iter().copied().chain(running).filter_map(host).chain(own_host).collect();
     // It delays every change.
     let slow_leader = run
         .view

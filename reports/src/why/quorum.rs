@@ -7,7 +7,7 @@ use sim_core::kernel::Ppm;
 use sim_core::model::{Fact, FactId, FactRecord, HostId, ManagerEvent, NodeRole, Subject, SwarmPort};
 use sim_core::{RaftMember, Recording};
 
-use super::reasons::because;
+use super::reasons::{because, clause};
 use crate::Run;
 use crate::locale::Locale;
 use crate::say;
@@ -65,6 +65,17 @@ impl Managers {
         self.up.iter().map(|member| member.host).filter(is_cut_off).collect()
     }
 
+    /// True if one of those that are up can exchange Raft messages with a quorum.
+    fn can_meet(&self, run: &Run<'_>) -> bool {
+        let found: Vec<HostId> =
+            self.up.iter().map(|member| member.host).filter(|host| !has_moved(*host, run)).collect();
+        self.needed() == 1
+            || found.iter().any(|host| {
+                let cut_off = self.cut_off_from(*host, run);
+                found.iter().filter(|other| !cut_off.contains(other)).count() >= self.needed()
+            })
+    }
+
     /// The leader, if it is up.
     fn leader(&self, run: &Run<'_>) -> Option<HostId> {
         run.view.leader().filter(|leader| self.up.iter().any(|member| member.host == *leader))
@@ -74,6 +85,22 @@ impl Managers {
     fn count(&self, locale: Locale) -> String {
         say!(locale, "why-managers-up", up = self.up.len(), all = self.all.len(), needed = self.needed())
     }
+}
+
+/// True if a manager no longer has the address with which it became one.
+fn has_moved(host: HostId, run: &Run<'_>) -> bool {
+    let mut now = run.view.setup().hosts.get(host).map(|host| host.address);
+    let mut joined_with = now;
+    for record in &run.recording.facts {
+        if let Some(&FaultKind::Readdress { host: of, address }) = run.recording.census.fault(record)
+            && of == host
+        {
+            now = Some(address);
+        } else if record.fact == (Fact::RaftMember { host, is_member: true }) {
+            joined_with = now;
+        }
+    }
+    now != joined_with
 }
 
 /// True if there is a leader at the end of the run, and it reaches a quorum.
@@ -103,9 +130,17 @@ pub(super) fn now(run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
         (Some(leader), false) => {
             say!(locale, "why-leader-without-quorum", leader, count)
         }
-        (None, true) => say!(locale, "why-no-leader-yet", count),
+        (None, true) if managers.can_meet(run) => say!(locale, "why-no-leader-yet", count),
+        (None, true) => say!(locale, "why-no-election-apart", count),
         (None, false) => say!(locale, "why-no-election", count),
     }];
+    let moved = managers
+        .up
+        .iter()
+        .filter(|member| leader.is_none() && managers.all.len() > 1 && has_moved(member.host, run));
+    sentences.extend(
+        moved.map(|member| say!(locale, "why-manager-moved", name = run.view.host_name(member.host))),
+    );
     sentences.extend(absences(&managers, run, narrator));
     sentences.extend(separations(&managers, run, narrator).filter(|_| leader.is_none() || !can_commit(run)));
     if !has_quorum {
@@ -139,28 +174,10 @@ pub(super) fn concerns(record: &FactRecord, recording: &Recording) -> bool {
 
 /// The fault that keeps the engine of a host from working, before a fact or at the end of the run.
 fn outage(host: HostId, before: Option<FactId>, recording: &Recording) -> Option<FactId> {
-    let faults = recording.census.faults().all().iter();
-    let earlier = faults.take_while(|record| before.is_none_or(|before| record.id < before));
-    let (mut down, mut frozen) = (None, None);
-    for record in earlier.filter(|record| record.kind.hosts().contains(&host)) {
-        let fault: &FaultKind = &record.kind;
-        if matches!(
-            fault,
-            FaultKind::Crash { .. }
-                | FaultKind::LoseDisk { .. }
-                | FaultKind::Kill { .. }
-                | FaultKind::Stop { .. }
-        ) {
-            (down, frozen) = (down.or(Some(record.id)), None);
-        } else if matches!(fault, FaultKind::Freeze { .. }) && down.is_none() {
-            frozen = frozen.or(Some(record.id));
-        } else if matches!(fault, FaultKind::Restart { .. }) {
-            down = None;
-        } else if matches!(fault, FaultKind::Thaw { .. }) {
-            frozen = None;
-        }
-    }
-    down.or(frozen)
+    let objects = &recording.census;
+    let conditions =
+        before.map_or(Conditions::at(recording.ended, objects), |fact| Conditions::before(fact, objects));
+    conditions.of_host(host).map(|fault| fault.id)
 }
 
 /// Why the other managers are not up, with those of one reason in one sentence.
@@ -205,7 +222,11 @@ fn absences(managers: &Managers, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<
         };
         say!(locale, key, names = hosts.text, count = hosts.distinct) + &because
     };
-    by_reason.into_iter().map(sentence).collect()
+    // Without any manager, no store says whether they are locked, but their errors do.
+    let unexplained = by_reason.get(&(None, false)).filter(|_| !locks).and_then(|hosts| hosts.first());
+    let is_its_error = |record: &&FactRecord| matches!(record.fact, Fact::NodeFailed { host, .. } if unexplained.is_some_and(|name| name == run.view.host_name(host)));
+    let error = recording.facts.iter().rfind(is_its_error).map(|record| clause(record, narrator));
+    by_reason.into_iter().map(sentence).chain(error).collect()
 }
 
 /// The faults that hinder the messages between managers that are up.

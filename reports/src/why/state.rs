@@ -1,4 +1,6 @@
 //! The state of a service, a task or a node at the end of the run, in the clause with which an answer begins.
+use std::collections::BTreeSet;
+
 use sim_core::Recording;
 use sim_core::client::pretty;
 use sim_core::internal::{Conditions, FaultKind, Faults};
@@ -71,7 +73,8 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
     let serving = Serving::of(recording)?;
     // The managers stop counting the replica of a global service when its node is Down.
     let is_global = entry.mode == ServiceMode::Global;
-    let wanted = if is_global { entry.desired().max(alive + lost) } else { entry.desired() };
+    let wanted =
+        if is_global { nodes_with_tasks(service, recording).max(alive + lost) } else { entry.desired() };
     let (name, count) = (&entry.name, serving.replicas(service).min(wanted));
     let further = match entry.update {
         None | Some(UpdateState::Completed | UpdateState::RollbackCompleted) => None,
@@ -92,7 +95,7 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
         well = say!(locale, "why-state-rolled-back", state = well);
     }
     let (running, desired) = (entry.counts.running, entry.desired());
-    let is_listed = running >= desired;
+    let is_listed = running >= desired.min(wanted);
     let stranded =
         (count == wanted && !is_listed).then(|| say!(locale, "why-listed-running", running, desired));
     let coming_end = coming_end(service, None, &serving, narrator);
@@ -105,6 +108,14 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
         .chain(starting(service, None, &serving, narrator).filter(|_| !is_well))
         .collect();
     Some(State { clause, because, further, lacks_tasks: count < wanted, well: is_well.then_some(well) })
+}
+
+/// The number of nodes on which a service wants a task. During a `start-first` update, it wants two on some.
+fn nodes_with_tasks(service: ServiceId, recording: &Recording) -> u64 {
+    let tasks = recording.census.tasks().map(|(_, task)| task);
+    let wanted = tasks
+        .filter(|task| task.service == Some(service) && !task.removed && task.desired <= TaskState::Running);
+    wanted.map(|task| task.node).collect::<BTreeSet<_>>().len() as u64
 }
 
 fn of_task(task: TaskId, narrator: &Narrator<'_>) -> Option<State> {

@@ -56,14 +56,14 @@ pub(super) fn summary(
             && still_holds(remark, subject, run, locale)
     };
     let no_repair = quorum.first().filter(|_| state.lacks_tasks).cloned();
-    let mut lasting = latest_warnings(1, is_lasting, recording, locale);
-    lasting.extend(restart_loop(subject, run, locale));
+    let warning = latest_warnings(1, is_lasting, recording, locale);
+    let lasting = [warning.clone(), Vec::from_iter(restart_loop(subject, run, locale))].concat();
     let mut wrong = match (is_host, state.lacks_tasks) {
         (true, _) => [acute, quorum, requests, present, lasting].concat(),
         (false, true) if matches!(subject, Subject::Task(_)) => {
             [given_up, acute, present, lasting, requests, quorum].concat()
         }
-        (false, true) => [given_up, acute, present, requests, quorum, lasting].concat(),
+        (false, true) => [given_up, acute, present, warning, requests, quorum, lasting].concat(),
         (false, false) => [given_up, requests, acute, quorum, present, data.clone(), lasting].concat(),
     };
     if let Subject::Service(service) = subject

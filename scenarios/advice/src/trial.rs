@@ -56,6 +56,8 @@ struct Baseline {
     /// The services that had all their tasks and no update under way at its end. A trial only counts if they still do:
     /// an update that never ends would lose no requests either.
     complete: BTreeMap<String, Completed>,
+    /// Its [`stuck_services`]. A trial with another one does not count.
+    stuck: BTreeSet<String>,
     /// Its failed requests.
     failed: u64,
     /// Its requests that were [`overdue`] at its end.
@@ -158,6 +160,7 @@ impl Baseline {
         };
         Baseline {
             complete: complete_services(recording),
+            stuck: stuck_services(recording),
             failed: failed(recording),
             overdue: overdue(recording),
             data_harms: data_harms(recording).collect(),
@@ -230,6 +233,16 @@ fn steps(lost: &BTreeMap<&str, BTreeMap<Failure, Lost>>) -> Vec<Step> {
     }
     steps.sort_by_key(|(count, _)| std::cmp::Reverse(*count));
     steps.into_iter().map(|(_, step)| step).collect()
+}
+
+/// The services whose update waits for a task without a node at the end of a run.
+fn stuck_services(recording: &Recording) -> BTreeSet<String> {
+    let services = recording.census.services().map(|(_, service)| service);
+    let stuck = services.filter(|service| {
+        service.counts.pending > 0
+            && matches!(service.update, Some(UpdateState::Updating | UpdateState::RollbackStarted))
+    });
+    stuck.map(|service| service.name.clone()).collect()
 }
 
 /// The services that have all their tasks and no update under way at the end of a run.
@@ -307,12 +320,13 @@ impl Trial {
 
     fn run_once(&self, scenario: &Scenario) -> Option<RunOutcome> {
         let outcome = Purpose::Advice.run(scenario, self.baseline.work, &mut WithoutRepetitions)?;
-        let saved = self.baseline.failed.saturating_sub(failed(&outcome.recording));
+
         let mut known = self.baseline.data_harms.clone();
         let harms_data = data_harms(&outcome.recording).any(|harm| {
             known.iter().position(|other| *other == harm).map(|index| known.swap_remove(index)).is_none()
         });
-        if harms_data || overdue(&outcome.recording) > self.baseline.overdue + saved / 10 {
+        let gets_stuck = !stuck_services(&outcome.recording).is_subset(&self.baseline.stuck);
+        if harms_data || gets_stuck || overdue(&outcome.recording) > self.baseline.overdue {
             return None;
         }
         let complete = complete_services(&outcome.recording);

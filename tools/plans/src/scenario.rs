@@ -6,6 +6,7 @@ use scenarios::edit::yaml::{inline, scalar};
 use scenarios::known_images::{self, ImagesFile};
 use scenarios::shell::quote;
 use serde_json::Value;
+use sim_core::kernel::SimDuration;
 use sim_core::model::setup::{HostSetup, RequestUrl, SwarmPart, image_name};
 use sim_core::model::spec::ServiceMode;
 use sim_core::model::{GenericResource, Labels, Setup};
@@ -14,7 +15,8 @@ use crate::error::PlanError;
 use crate::inputs::assumed::NodeSize;
 use crate::inputs::users::{Route, Source, Users, label_proxy, published_ports};
 use crate::inputs::{Inputs, Prepared, Question};
-use crate::trial::{End, Runs};
+use crate::trial::exits::{WAIT_MAX, lifetime};
+use crate::trial::{End, Runs, ServiceOutcome, TaskEnd};
 use crate::words::{cpus, key};
 
 /// How long users send requests after the deployment.
@@ -110,7 +112,8 @@ pub fn first_scenario_with(
         );
     }
     let _ = writeln!(text, "  # - {{at: {}s, fault: {{crash: worker-1}}}}", begin + 10);
-    let end = begin + TRAFFIC_SECONDS + 10;
+    let failures = outcome.services.values().filter_map(|service| time_to_fail(service, &prepared.setup));
+    let end = begin + failures.fold(TRAFFIC_SECONDS, |longest, time| longest.max(time.as_secs())) + 10;
     let _ = write!(text, "until: {end}s\nexpect:\n");
     for (name, service) in &outcome.services {
         // A service that does not converge must fail its expectation.
@@ -126,12 +129,23 @@ pub fn first_scenario_with(
             (_, Some(ServiceMode::Global)) => service.new.max(1),
             _ => service.new,
         };
-        let _ = writeln!(text, "  - {{by: {ready}s, service: {}, running: {wanted}}}", scalar(name));
+        let when = match time_to_fail(service, &prepared.setup) {
+            Some(_) => format!("always: [{ready}s, {end}s]"),
+            None => format!("by: {ready}s"),
+        };
+        let _ = writeln!(text, "  - {{{when}, service: {}, running: {wanted}}}", scalar(name));
     }
     for source in traffic.iter().filter(|source| source.url.is_some()) {
         let _ = writeln!(text, "  - {{at: {end}s, traffic: {}, ok: {{min: 1}}}}", scalar(&source.name));
     }
     Ok(FirstScenario { text, known_images })
+}
+
+/// How long a task of a service runs, if they start and then keep failing.
+fn time_to_fail(service: &ServiceOutcome, setup: &Setup) -> Option<SimDuration> {
+    let fails = matches!(service.end, End::Exits(..)) && service.task_end != Some(TaskEnd::Completed);
+    let spec = service.after.as_ref().filter(|spec| fails && !spec.mode.is_job())?;
+    Some(lifetime(setup, spec).or(service.memory_kill.map(|_| WAIT_MAX)).unwrap_or_default())
 }
 
 fn write_images(prepared: &Prepared, own: Option<&ImagesFile>, text: &mut String) {

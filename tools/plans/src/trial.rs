@@ -123,11 +123,13 @@ impl Trial<'_> {
     /// Lets time pass until all services of the stack have their tasks, or the deployment stalls. Returns the time
     /// from which they had them.
     fn converge(&self, cluster: &mut Cluster, deploy: &StackDeploy) -> Option<SimTime> {
-        let timeout = STALL_TIMEOUT + self.slowest_task_time(deploy);
         let specs = deploy.services.iter().map(|create| &create.spec);
         let lifetimes = specs.clone().filter_map(|spec| exits::lifetime(&self.setup, spec));
         let lifetimes = lifetimes.chain(exits::time_to_fill_host(&self.setup, specs));
         let stable = STABLE_PERIOD + lifetimes.fold(self.time_to_listen(), Ord::max);
+        // A service that is stuck must not cut short the watch on another one that ends later.
+        let timeout =
+            (STALL_TIMEOUT + self.slowest_task_time(deploy)).max(stable.min(exits::WAIT_MAX + STABLE_PERIOD));
         let mut best = 0;
         let look = || {
             cluster.run_for(secs(1));

@@ -120,6 +120,7 @@ pub(super) const SERVE_ON: Rule = Rule {
                   the stop signal for longer than one poll.",
     options: &[ServiceOption::UpdateOrder, ServiceOption::StopGracePeriod],
     prevents: OUTDATED,
+    weight: 2,
     ..Rule::new(DataRisk::Concurrency, serve_on)
 };
 
@@ -159,6 +160,7 @@ pub(super) const SHORTER_POLL_START_FIRST: Rule = Rule {
     explanation: "The same, and an update starts each new task first, so that every poll finds one.",
     options: &[ServiceOption::UpdateOrder],
     prevents: OUTDATED,
+    weight: 2,
     ..Rule::new(DataRisk::Concurrency, shorter_poll_start_first)
 };
 

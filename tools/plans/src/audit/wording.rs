@@ -300,7 +300,7 @@ impl<'a> Wording<'a> {
     fn tie(&self) -> String {
         let all: BTreeSet<&[String]> = self.members().map(Service::constraints).collect();
         let it = self.form("it", "them");
-        match all.first().filter(|_| all.len() == 1) {
+        match all.first().filter(|first| all.len() == 1 || first.is_empty()) {
             Some([]) => "There is no other active node".to_owned(),
             Some(common) => format!("Only there can a task meet {}", list(common)),
             None => format!("Constraints tie {it} there"),
