@@ -524,6 +524,7 @@ fault-blocked = { $what } is blocked { $place }
 fault-reaches-again = { $near } can reach { $far } again
 fault-open-again = { $what } is open again { $place }
 fault-back-to-normal = the network { $links } is back to normal
+fault-one-is-over = the network fault { $links } that began at { $at } is over
 port-management = cluster management
 port-gossip = gossip
 port-data = overlay traffic
@@ -1264,8 +1265,8 @@ data-place = { $exists ->
        *[other] was in { $place } and is gone, unless the hosts share that folder (`shared_folders`)
       }
    *[other] { $doubt ->
-        [0] is still in { $place }
-       *[other] is still in { $place }, unless the hosts share that folder (`shared_folders`)
+        [0] stays behind in { $place }
+       *[other] stays behind in { $place }, unless the hosts share that folder (`shared_folders`)
       }
   }
 data-starts-in-empty-folder = { $task } starts on { $host } with an empty folder, { $folder } in the volume { $volume }
@@ -1556,7 +1557,10 @@ why-dead-but-listed = { $count ->
   }
 why-old-image = { $service } runs an older image than its tag, which was pushed again at { $at }
 why-is-well = nothing is wrong with { $name } now: { $state }
-why-is-untested = no problem with { $name } is known now: { $state }, but no recent requests show that its route through the proxy works
+why-is-untested = no problem with { $name } is known now: { $state }, but no recent requests show that it answers
+why-calls = { $name } calls { $other }, and { $state }
+why-unused-port = a published port of { $name } leads to port { $port }, on which its program does not listen
+why-calls-without-network = { $name } calls { $other }, but they share no network
 why-state-down = no replica of { $name } serves
 why-state-partial = { $count ->
     [one] only { $count } of the { $wanted } replicas of { $name } serves
@@ -1865,7 +1869,7 @@ why-leader-without-quorum = { $leader } still acts as the leader, but cannot com
 why-no-leader-yet = there is no leader yet: { $count }
 why-no-election = there is no leader, and none can be elected: { $count }
 why-no-election-apart = there is no leader, and none can be elected: { $count }, but too few of them reach each other
-why-manager-moved = { $name } has a new address, and the other managers still look for it at the old one
+why-manager-moved = { $name } has a new address, and the other nodes still look for it at the old one
 why-managers-apart = the managers of a quorum must reach each other, which not all can do reliably { $causes }
 why-wait-for-managers = { $more ->
     [0] { $missing ->
@@ -2221,15 +2225,15 @@ tie-losses = { $count ->
    *[other] traffic { $source } loses { $count } requests instead of { $first }
   }
 tie-running = { $count ->
-    [one] { $service } ends with { $count } running task instead of { $first }
-   *[other] { $service } ends with { $count } running tasks instead of { $first }
+    [one] { $service } ends with { $count } task listed as running instead of { $first }
+   *[other] { $service } ends with { $count } tasks listed as running instead of { $first }
   }
 tie-leaves-data = { $service } moves to another node and leaves its data behind
 tie-keeps-data = { $service } stays on the node that has its data
 tie-hit = a fault hits { $service }
 tie-not-hit = no fault hits { $service }
 without-entry = Without line { $line }, at { $at }: { $text }
-without-same = no difference in failed requests, downtime, running tasks at the end, data or expectations
+without-same = no difference in failed requests, downtime, tasks listed as running at the end, data or expectations
 without-command-fails = `{ $line }` fails: { $error }
 without-command-succeeds = `{ $line }` succeeds instead of failing
 without-held = { $clause } instead of holding

@@ -171,7 +171,7 @@ fn describe(members: &[&AppliedFault], all: &[AppliedFault], names: &Names, loca
                 Some(say!(locale, "fault-unblock-past", what, place)),
             )
         }
-        _ => (links.and_then(|links| heal_headline(first, &links, all, locale)), None),
+        _ => (links.and_then(|links| heal_headline(members, &links, all, locale)), None),
     };
     FaultGroup {
         facts: members.iter().map(|record| record.id).collect(),
@@ -193,18 +193,46 @@ fn targets(fault: &FaultKind, names: &Names) -> Vec<String> {
 
 /// A sentence for the repair of links, which depends on what it repairs.
 fn heal_headline(
-    record: &AppliedFault,
+    members: &[&AppliedFault],
     links: &Links,
     all: &[AppliedFault],
     locale: Locale,
 ) -> Option<String> {
+    let record = members.first()?;
     let FaultKind::Heal { from, to, .. } = *record.kind else { return None };
     let is_same_link = |earlier: &&AppliedFault| {
         earlier.kind.link().is_some_and(|(near, far, _)| [(near, far), (far, near)].contains(&(from, to)))
     };
     let earlier = &all[..all.partition_point(|earlier| earlier.id < record.id)];
-    let repaired = earlier.iter().rev().find(is_same_link).map(|earlier| &*earlier.kind);
-    Some(match repaired {
+    let ended = earlier.iter().rfind(|earlier| record.ends == Some(earlier.id));
+    // The end of a fault with a duration leaves the others in force.
+    if let Some(ended) = ended {
+        let over: BTreeSet<FactId> =
+            all.iter().take_while(|other| other.time <= record.time).filter_map(|other| other.ends).collect();
+        let places: Vec<Place> = members
+            .iter()
+            .filter_map(|member| member.kind.link())
+            .flat_map(|(near, far, _)| [near, far])
+            .collect();
+        let may_overlap = |(near, far, _): &(Place, Place, bool)| {
+            [near, far].into_iter().all(|place| {
+                places.contains(place)
+                    || places.iter().chain([place]).any(|any| matches!(any, Place::Zone(_)))
+            })
+        };
+        let lasts = |other: &AppliedFault| {
+            !other.kind.is_repair() && !over.contains(&other.id) && other.kind.links().iter().any(may_overlap)
+        };
+        if earlier.iter().any(lasts) {
+            return Some(say!(
+                locale,
+                "fault-one-is-over",
+                links = links.words(),
+                at = locale.time(ended.time)
+            ));
+        }
+    }
+    Some(match ended.or(earlier.iter().rfind(is_same_link)).map(|earlier| &*earlier.kind) {
         Some(FaultKind::Cut { .. }) => {
             let [near, far] =
                 [&links.near, &links.far].map(|side| locale.enumerate(side.iter().cloned()).text);

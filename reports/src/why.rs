@@ -25,6 +25,7 @@ mod state;
 mod subject;
 mod summary;
 mod traffic;
+mod untested;
 mod updates;
 mod volumes;
 pub(crate) mod waits;

@@ -102,7 +102,8 @@ fn a_socket_is_no_data_but_a_file_may_be() {
     let with = |path: &str| {
         update("socket", "own:1", "own:2", &format!("ports: ['80:80'], volumes: ['{path}:{path}']"))
     };
-    assert_says(&with("/var/run/docker.sock"), &["order: start-first"]);
+    assert_says(&with("/var/run/app.sock"), &["order: start-first"]);
+    assert_says(&with("/var/run/docker.sock"), &["looks like a program that must run only once"]);
     for path in ["/srv/app.db", "/etc/pihole", "/var/lib/docker/volumes/dd/_data"] {
         assert_says(&with(path), &[&format!("can write to the bind mount {path}")]);
     }

@@ -108,7 +108,7 @@ fn why_names_the_tie_that_concerns_its_subject() {
 #[test]
 fn scarce_memory_and_volumes_need_no_expectation() {
     let stack = with_scenario("memory", DEPLOY);
-    assert_says(&stack, &["run", "a.yaml"], "s_pinned ends with 0 running tasks instead of 1");
+    assert_says(&stack, &["run", "a.yaml"], "s_pinned ends with 0 tasks listed as running instead of 1");
     assert_eq!(line(&stack, &["why", "a.yaml", "s_free"]), None);
     assert_says(&with_scenario("volume", VOLUME), &["run", "a.yaml"], "leaves its data behind");
 }

@@ -228,7 +228,10 @@ impl LossCounts {
         let (without, added) =
             (count(self, true), count(changed, false).saturating_sub(count(self, false)).max(moved));
         let still = entry.and_then(|entry| changed.blamed.get(&entry)).into_iter().flatten();
-        let still_blamed = still.filter(|(second, _)| sent.has(second)).map(|(_, count)| count).sum();
+        // They can also move into the seconds of another incident, in which all requests fail anyway.
+        let was_blamed = |second| entry.and_then(|entry| self.blamed.get(&entry)?.get(second)).is_some();
+        let is_counted = |second| sent.has(second) || sent.is_near(*second) && !was_blamed(second);
+        let still_blamed = still.filter(|(second, _)| is_counted(*second)).map(|(_, count)| count).sum();
         Saving { without, with: count(changed, true), added, blamed: sent.count.min(without), still_blamed }
     }
 }

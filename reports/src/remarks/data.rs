@@ -170,7 +170,7 @@ fn empty(task: &str, host: &str, own: &DataCopy, left: &DataCopy, locale: Locale
     }
 }
 
-/// `is still in the volume data on w1`
+/// `stays behind in the volume data on w1`
 fn whereabouts(left: &LeftCopy, own: &DataCopy, objects: &ObjectIndex, locale: Locale) -> String {
     let place = located(&left.copy, objects, locale);
     let may_be_shared = own.storage == Storage::HostPath && own.source == left.copy.source;

@@ -117,21 +117,6 @@ fn is_mended(remark: &Remark, run: &Run<'_>, locale: Locale) -> bool {
     remark.about.iter().any(has_changed) || polls.next().is_some()
 }
 
-/// True if a proxy has had to do with a service, and no recent requests show that the route works.
-pub(super) fn is_untested(subject: Subject, run: &Run<'_>, locale: Locale) -> bool {
-    let Subject::Service(service) = subject else { return false };
-    let is_routed = run.recording.further_events().any(|record| {
-        let Event::Proxy(
-            ProxyFact::Lists { service: own, .. } | ProxyFact::Notices { service: Some(own), .. },
-        ) = record.fact
-        else {
-            return false;
-        };
-        *own == service
-    });
-    is_routed && answered(service, run, locale).is_none()
-}
-
 /// True if a task has ended by itself within some time before the end of the run, and nobody has repaired or changed anything since.
 fn is_last_end(task: TaskId, recording: &Recording, within: SimDuration) -> bool {
     let Some(end) = recording.census.task(task).and_then(|task| recording.fact(task.ended?)) else {

@@ -9,8 +9,10 @@ use sim_core::model::{
 use sim_core::record::Existence;
 
 use super::history::lifetimes;
+use super::quorum::moved_leader;
 use super::reasons::because;
 use super::state::{State, service_of};
+use super::untested::hindrances;
 use crate::data::separate_copies;
 use crate::losses::{ongoing_losses, overdue};
 use crate::story::Narrator;
@@ -53,13 +55,12 @@ pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>)
     let running = all().filter(is_own).filter(|task| is_running(task, run));
     let hosts: BTreeSet<HostId> =
         tasks.iter().copied().chain(running).filter_map(host).chain(own_host).collect();
+    let is_unwell = || State::of(subject, run, narrator).is_some_and(|state| state.well.is_none());
     // It delays every change.
     let slow_leader = run
         .view
         .leader()
-        .filter(|_| {
-            own_host.is_none() && State::of(subject, run, narrator).is_some_and(|state| state.well.is_none())
-        })
+        .filter(|_| own_host.is_none() && is_unwell())
         .into_iter()
         .flat_map(|leader| conditions.around(leader))
         .filter(|fault| matches!(*fault.kind, FaultKind::SlowDisk { .. }));
@@ -75,9 +76,11 @@ pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>)
         matches!(centres[..], [Place::Host(centre)] if !hosts.contains(centre) && run.view.leader() != Some(*centre))
     };
     let (elsewhere, own): (Vec<FactId>, Vec<FactId>) = in_force.into_iter().partition(is_elsewhere);
-    let [elsewhere, faults] = [elsewhere, own].map(|all| {
+    let [elsewhere, mut faults] = [elsewhere, own].map(|all| {
         all.into_iter().take(SENTENCES_MAX).map(|fault| unrepaired(fault, narrator)).collect::<Vec<_>>()
     });
+    let moved = moved_leader(run, locale).filter(|(leader, _)| own_host == Some(*leader) || is_unwell());
+    faults.extend(moved.map(|(_, sentence)| sentence));
     let with_culprit = |(sentence, target): (String, Option<ServiceId>)| {
         let other =
             target.filter(|target| own_host.is_none() && service_of(subject, run.recording) != Some(*target));
@@ -98,6 +101,9 @@ pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>)
     let mut latent = faults;
     if let Subject::Service(service) = subject {
         latent.splice(..0, stale_routes(service, run, narrator));
+        if requests.is_empty() {
+            latent.extend(hindrances(service, run, narrator));
+        }
         // A global service is meant to have data on each node.
         let replicated =
             objects.service(service).filter(|own| matches!(own.mode, ServiceMode::Replicated { .. }));

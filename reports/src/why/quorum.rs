@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::internal::Conditions;
 use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::Ppm;
-use sim_core::model::{Fact, FactId, FactRecord, HostId, ManagerEvent, NodeRole, Subject, SwarmPort};
+use sim_core::model::{
+    Fact, FactId, FactRecord, HostId, ManagerEvent, NodeRole, NodeState, Subject, SwarmPort,
+};
 use sim_core::{RaftMember, Recording};
 
 use super::reasons::{because, clause};
@@ -101,6 +103,20 @@ fn has_moved(host: HostId, run: &Run<'_>) -> bool {
         }
     }
     now != joined_with
+}
+
+/// The leader, if it has a new address and a node whose engine runs is not Ready, and a sentence that says so.
+pub(super) fn moved_leader(run: &Run<'_>, locale: Locale) -> Option<(HostId, String)> {
+    let (leader, objects) =
+        (run.view.leader().filter(|leader| has_moved(*leader, run))?, &run.recording.census);
+    let mut nodes = run.view.setup().hosts.ids().filter_map(|host| objects.node(objects.node_of_host(host)?));
+    nodes
+        .any(|node| {
+            !node.removed
+                && node.state != NodeState::Ready
+                && outage(node.host, None, run.recording).is_none()
+        })
+        .then(|| (leader, say!(locale, "why-manager-moved", name = run.view.host_name(leader))))
 }
 
 /// True if there is a leader at the end of the run, and it reaches a quorum.

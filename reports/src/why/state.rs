@@ -27,6 +27,8 @@ pub(super) struct State {
     pub(super) further: Vec<String>,
     /// True if tasks that should serve do not.
     pub(super) lacks_tasks: bool,
+    /// True if all replicas run, but the managers do not list them.
+    pub(super) is_stranded: bool,
     /// If it is as it should be, what follows "nothing is wrong".
     pub(super) well: Option<String>,
 }
@@ -96,8 +98,8 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
     }
     let (running, desired) = (entry.counts.running, entry.desired());
     let is_listed = running >= desired.min(wanted);
-    let stranded =
-        (count == wanted && !is_listed).then(|| say!(locale, "why-listed-running", running, desired));
+    let is_stranded = count == wanted && !is_listed;
+    let stranded = is_stranded.then(|| say!(locale, "why-listed-running", running, desired));
     let coming_end = coming_end(service, None, &serving, narrator);
     let is_well = coming_end.is_none() && count > 0 && count == wanted && is_listed && further.is_none();
     let because = (count < wanted).then(|| because(service, None, &serving, narrator)).flatten();
@@ -107,7 +109,14 @@ fn of_service(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Opt
         .chain(stranded)
         .chain(starting(service, None, &serving, narrator).filter(|_| !is_well))
         .collect();
-    Some(State { clause, because, further, lacks_tasks: count < wanted, well: is_well.then_some(well) })
+    Some(State {
+        clause,
+        because,
+        further,
+        lacks_tasks: count < wanted,
+        is_stranded,
+        well: is_well.then_some(well),
+    })
 }
 
 /// The number of nodes on which a service wants a task. During a `start-first` update, it wants two on some.
@@ -133,6 +142,7 @@ fn of_task(task: TaskId, narrator: &Narrator<'_>) -> Option<State> {
         because: because(service, Some(task), &serving, narrator),
         further: Vec::from_iter(coming_end.or_else(|| starting(service, Some(task), &serving, narrator))),
         lacks_tasks: !serves,
+        is_stranded: false,
         well: is_well.then(|| say!(locale, "why-task-is-well")),
     })
 }

@@ -3,11 +3,10 @@ use std::collections::BTreeSet;
 
 use sim_core::model::{ServiceMode, Subject, TaskState, UpdateState};
 
-use super::conclusions::{
-    Conclusions, conclusions, is_untested, restart_loop, still_holds, whereabouts, without_tasks,
-};
+use super::conclusions::{Conclusions, conclusions, restart_loop, still_holds, whereabouts, without_tasks};
 use super::present::Troubles;
 use super::state::State;
+use super::untested::is_untested;
 use super::{present, quorum, updates, waits};
 use crate::losses::answered;
 use crate::remarks::{Remark, latest_warnings};
@@ -91,12 +90,15 @@ pub(super) fn summary(
         Some(_) if is_explained => Vec::new(),
         Some(_) | None => {
             let because = state.because.filter(|_| !is_explained);
+            // Its containers run, so the reason for its state lies elsewhere.
+            let fault = latent.first().filter(|_| state.is_stranded && !is_explained).cloned();
             let clause =
                 because.into_iter().fold(state.clause, |clause, because| format!("{clause}, {because}"));
             distinct(
                 [clause]
                     .into_iter()
                     .chain(state.further)
+                    .chain(fault)
                     .chain(first)
                     .chain(no_repair)
                     .filter(|part| !part.is_empty())

@@ -46,7 +46,7 @@ pub(super) fn is_harm(note: &DataNote) -> bool {
 }
 
 /// True if two tasks of a service may get in each other's way: it is a job or a one-shot, or looks like a scheduler, a
-/// migration, a cache or a queue.
+/// migration, a cache, a queue or a controller of the engine.
 #[must_use]
 pub fn must_run_once(spec: &ServiceSpec, setup: &Setup) -> bool {
     let names = format!("{} {}", own_name(spec), image_name(&spec.task.container.image)).to_lowercase();
@@ -59,7 +59,13 @@ pub fn must_run_once(spec: &ServiceSpec, setup: &Setup) -> bool {
         || spec.task.restart.is_some_and(|policy| policy.condition == RestartCondition::None)
         || is_migration(spec)
         || is_named(spec, &SCHEDULER_WORDS)
-        || is_singleton && !is_proxy
+        || (is_singleton || has_socket(spec)) && !is_proxy
+}
+
+/// True if a service mounts the socket of its engine.
+#[must_use]
+pub fn has_socket(spec: &ServiceSpec) -> bool {
+    spec.task.container.mounts.iter().any(|mount| mount.source.ends_with("docker.sock"))
 }
 
 /// True if a service looks as if it migrates a database when it starts.

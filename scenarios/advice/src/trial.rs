@@ -326,7 +326,10 @@ impl Trial {
             known.iter().position(|other| *other == harm).map(|index| known.swap_remove(index)).is_none()
         });
         let gets_stuck = !stuck_services(&outcome.recording).is_subset(&self.baseline.stuck);
-        if harms_data || gets_stuck || overdue(&outcome.recording) > self.baseline.overdue {
+        // Requests that still wait may fail, which must not change the figure much.
+        let left = failed(&outcome.recording);
+        let slack = (self.baseline.failed.saturating_sub(left) / 10).min(left / 4);
+        if harms_data || gets_stuck || overdue(&outcome.recording) > self.baseline.overdue + slack {
             return None;
         }
         let complete = complete_services(&outcome.recording);

@@ -119,9 +119,12 @@ impl FaultKind {
             && self.hosts().iter().any(|host| earlier.hosts().contains(host))
     }
 
-    /// True if this is a repair that ends an earlier fault of the same host or link.
+    /// True if this ends an earlier fault of the same host or link: as its repair, or by emptying a full disk.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other repairs end one kind of fault")]
     pub(crate) fn ends(&self, earlier: &FaultKind) -> bool {
+        if let (FaultKind::LoseDisk { .. }, FaultKind::DiskFull { .. }) = (self, earlier) {
+            return true;
+        }
         let Some(repair) = earlier.repair().filter(|_| self.is_repair()) else { return false };
         let is_same = |(from, to, _): &(Place, Place, bool)| {
             self.links().iter().any(|(near, far, _)| [(near, far), (far, near)].contains(&(from, to)))

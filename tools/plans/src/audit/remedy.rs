@@ -1,6 +1,7 @@
 //! What may help against a cause, as docker commands. Nothing here starts a second task of a service with data, or moves one.
 use std::collections::BTreeSet;
 
+use scenarios::advice::internal::has_socket;
 use scenarios::shell::quote;
 use sim_core::model::spec::MountKind;
 use sim_core::model::{Availability, ServiceMode, UpdateOrder};
@@ -261,16 +262,11 @@ impl Service {
     /// Why two of its tasks should not run at once, if they do not already.
     fn why_not_twice(&self) -> Option<Reason> {
         let serves = self.is_proxy || self.has_users || !self.callers.is_empty() || self.hosts.len() > 1;
-        match (self.has_data, serves && !self.must_run_once && (self.is_proxy || !self.has_socket())) {
+        match (self.has_data, serves && !self.must_run_once) {
             (true, _) => Some(Reason::HasData),
             (false, false) => Some(Reason::MayRunOnce),
             (false, true) => None,
         }
-    }
-
-    /// True if it mounts the socket of its engine.
-    fn has_socket(&self) -> bool {
-        self.spec.task.container.mounts.iter().any(|mount| mount.source.ends_with("docker.sock"))
     }
 
     /// True if it mounts something of its node that other nodes may not have.
@@ -288,6 +284,6 @@ impl Service {
             ["node.role", "node.platform"].iter().any(|key| text.trim_start().starts_with(key))
         };
         let (kept, dropped): (Vec<&String>, Vec<&String>) = self.constraints().iter().partition(is_general);
-        (dropped, self.has_socket() && kept.iter().all(|text| !text.contains("node.role")))
+        (dropped, has_socket(&self.spec) && kept.iter().all(|text| !text.contains("node.role")))
     }
 }

@@ -142,8 +142,8 @@ impl Start {
             self.bad_images.insert(bad_image(image, Kind::BrokenImage), broken);
             self.bad_images.insert(bad_image(image, Kind::MissingImage), json!({ "missing": true }));
             // Under a tag, `missing` would mean that the repository exists.
-            let lacks_repository = own.get(image).is_none()
-                && entry.get("missing").is_some_and(|missing| *missing == "true");
+            let lacks_repository =
+                own.get(image).is_none() && entry.get("missing").is_some_and(|missing| *missing == "true");
             self.images
                 .insert(if lacks_repository { image_name(image) } else { image }.to_owned(), entry.into());
         }

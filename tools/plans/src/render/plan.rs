@@ -39,6 +39,11 @@ impl Detail {
         if with_details { Detail::Everything } else { Detail::Screen }
     }
 
+    /// The options that show what this leaves out.
+    fn flags_for_all(self) -> &'static str {
+        if self.is_comment() { "--format text --details" } else { "--details" }
+    }
+
     fn is_comment(self) -> bool {
         !matches!(self, Detail::Screen | Detail::Everything)
     }

@@ -29,7 +29,7 @@ fn markdown_shortens_fields_and_details_and_keeps_the_findings() {
     let markdown = long_plan(45).to_markdown();
     assert!(markdown.len() < 65_536);
     assert!((0..45).all(|number| markdown.contains(&format!("No task of service-number-{number} runs."))));
-    assert_eq!(markdown.matches("<br>and 20 more (--details) |").count(), 45);
+    assert_eq!(markdown.matches("<br>and 20 more (--format text --details) |").count(), 45);
     assert!(markdown.contains("Left out to fit: the story") && markdown.ends_with("</sub>\n"), "{markdown}");
 }
 

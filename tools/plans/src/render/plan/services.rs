@@ -30,7 +30,8 @@ pub(super) fn table(report: &PlanReport, detail: Detail) -> Vec<Block> {
     };
     let most = if detail == Detail::Everything { usize::MAX } else { SERVICES_MAX };
     let more = changed.len().saturating_sub(most) as u64;
-    let more = (more > 0).then(|| format!("and {} (--details)", counted(more, "more service")));
+    let more =
+        (more > 0).then(|| format!("and {} ({})", counted(more, "more service"), detail.flags_for_all()));
     let rows = changed.iter().take(most).map(row).collect();
     let table = Block::Changes { header: ["service", "tasks", "change"], rows, more };
     let intended = Block::plain("With new names for the edited configs or secrets, this would change:");
@@ -82,7 +83,7 @@ impl ServicePlan {
         let mut lines: Vec<Vec<Span>> =
             self.fields.iter().take(most).map(|field| field.line(detail)).collect();
         if self.fields.len() > most {
-            lines.push(line(format!("and {} more (--details)", self.fields.len() - most)));
+            lines.push(line(format!("and {} more ({})", self.fields.len() - most, detail.flags_for_all())));
         }
         lines.extend(
             (self.action == Action::Remove && detail.is_comment()).then(|| line("removed".to_owned())),
