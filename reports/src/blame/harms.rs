@@ -1,5 +1,5 @@
 //! Outages and lost data of services, and the blame for them. They need no traffic to show.
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
 use sim_core::internal::{Conditions, Counterfactual, Events, Faults};
@@ -67,9 +67,15 @@ pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
     }
     let (tasks, mut harms) = (Tasks::of(recording, setup), Vec::new());
     for service in down {
+        let waits: Vec<_> = tasks
+            .lives
+            .values()
+            .filter(|life| life.service == service)
+            .filter_map(|life| life.held_up)
+            .collect();
         let mut by_blame = BTreeMap::<Blame, Vec<[SimTime; 2]>>::new();
         for (blame, span) in
-            outages(service, recording).into_iter().flat_map(|span| phases(service, span, &tasks))
+            outages(service, recording).into_iter().flat_map(|span| phases(service, span, &waits, &tasks))
         {
             by_blame.entry(blame).or_default().push(span);
         }
@@ -94,17 +100,27 @@ pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
 }
 
 /// The parts of an outage, each with its blame: a fault can prolong what something else has begun.
-fn phases(service: ServiceId, [start, end]: [SimTime; 2], tasks: &Tasks<'_>) -> Vec<(Blame, [SimTime; 2])> {
+fn phases(
+    service: ServiceId,
+    [start, end]: [SimTime; 2],
+    waits: &[(SimTime, Blame)],
+    tasks: &Tasks<'_>,
+) -> Vec<(Blame, [SimTime; 2])> {
     let blame = |time| tasks.outage(service, None, time, 0);
     let mut phases = vec![(blame(start).unwrap_or_default(), [start, end])];
     let faults = tasks.recording.census.faults().all().iter();
-    for fault in faults.filter(|fault| start < fault.time && fault.time + SHIFT_MAX < end) {
-        if let Some((_, span)) = phases.last_mut()
-            && span[0] < fault.time
-            && blame(fault.time + SHIFT_MAX) == Some(Blame::on(fault.id))
+
+    let turns = faults.map(|fault| (fault.time, Blame::on(fault.id))).chain(waits.iter().copied());
+    for (time, next) in
+        turns.filter(|(time, _)| start < *time && *time + SHIFT_MAX < end).collect::<BTreeSet<_>>()
+    {
+        if let Some((last, span)) = phases.last_mut()
+            && span[0] < time
+            && *last != next
+            && blame(time + SHIFT_MAX) == Some(next)
         {
-            span[1] = fault.time;
-            phases.push((Blame::on(fault.id), [fault.time, end]));
+            span[1] = time;
+            phases.push((next, [time, end]));
         }
     }
     phases

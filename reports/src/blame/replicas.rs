@@ -9,7 +9,7 @@ use super::tasks::{Life, Tasks, updates_node};
 
 /// How many replicas of a service are looked at, and how many of the latest tasks of each.
 const REPLICAS_MAX: usize = 100;
-const TASKS_MAX: usize = 8;
+pub(super) const TASKS_MAX: usize = 8;
 /// Through how many services a need or a call is followed.
 pub(super) const DEPTH_MAX: usize = 4;
 /// A node that hears of it signals a container within this time after the managers have told it to stop.
@@ -101,6 +101,13 @@ impl<'a> Serving<'a> {
             if tasks.lives[&own[own.len() - 1]].host.is_none() && later.any(is_repair) {
                 return Some(None);
             }
+            // A task that the managers have given up serves until something else ends it.
+            let last_served =
+                own.iter().map(|task| &tasks.lives[task]).rfind(|life| life.serves_from.is_some());
+            let blame = last_served
+                .filter(|life| life.retired == Some((since, blame)))
+                .and_then(|life| life.late_end)
+                .unwrap_or(blame);
             // What has merely replaced the tasks of a replica that has never worked is not its problem.
             let is_telling = own
                 .iter()

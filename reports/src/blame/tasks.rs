@@ -13,6 +13,7 @@ use sim_core::model::{
 };
 use sim_core::record::Existence;
 
+use super::replicas::TASKS_MAX;
 use super::{Blame, Flaw};
 use crate::updates::origin_of;
 use crate::words::initial_tasks;
@@ -50,7 +51,7 @@ pub(super) struct Life<'a> {
     pub(super) host: Option<HostId>,
     /// When it got that host.
     pub(super) assigned: SimTime,
-    /// From when only a fault that is younger than the task kept it from getting a node, and that fault.
+    /// From when only a fault after the loss of its replica kept it from getting a node, and that fault.
     pub(super) held_up: Option<(SimTime, Blame)>,
     /// The start of its container.
     started: Option<(FactId, SimTime)>,
@@ -62,6 +63,8 @@ pub(super) struct Life<'a> {
     pub(super) is_conclusive: bool,
     ended: Option<SimTime>,
     is_signalled: bool,
+    /// The blame for the end of its container, if that has come without a stop signal after the managers had given it up.
+    pub(super) late_end: Option<Blame>,
     /// What it has last missed, unless it has found it since.
     pub(super) need: Option<&'a MissingNeed>,
     /// What is about to end it, if an event has said so.
@@ -132,11 +135,19 @@ impl<'a> Tasks<'a> {
             Fact::TaskCreated { task, .. } => self.create(task, record.time, blame),
             Fact::TaskAssigned { task, .. } => {
                 let fault = blame.entry.and_then(|entry| self.recording.census.faults().get(entry));
+                let own =
+                    replica(task, &self.recording.census).and_then(|replica| self.replicas.get(&replica));
+                let mut earlier =
+                    own.into_iter().flatten().rev().take(TASKS_MAX).map(|task| &self.lives[task]);
+                let lost = earlier
+                    .find(|life| life.serves_from.is_some() || life.is_conclusive)
+                    .filter(|life| life.serves_from.is_some())
+                    .and_then(|life| life.retired);
                 if let Some(life) = self.lives.get_mut(&task) {
                     life.assigned = record.time;
                     life.held_up = fault
-                        .filter(|fault| life.created.0 < fault.time)
-                        .map(|fault| (fault.time.max(self.node_updated), blame));
+                        .filter(|fault| lost.map_or(life.created.0, |(since, _)| since) < fault.time)
+                        .map(|fault| (fault.time.max(self.node_updated).max(life.created.0), blame));
                 }
             }
             Fact::TaskDesired { task, to: to @ (TaskState::Shutdown | TaskState::Remove), .. } => {
@@ -229,6 +240,7 @@ impl<'a> Tasks<'a> {
             host: objects.task(task).and_then(|task| Some(objects.node(task.node?)?.host)),
             assigned: time,
             held_up: None,
+            late_end: None,
             started: None,
             serves_from: None,
             retired: None,
@@ -292,6 +304,9 @@ impl<'a> Tasks<'a> {
             (None, Some(need)) => self.of_need(life, need, record.time, 0),
             (None, None) => self.hang(life, record.time).unwrap_or_else(|| self.release(life, flaw)),
         };
+        if life.retired.is_some_and(|(since, _)| since < record.time) && !life.is_signalled {
+            self.lives.entry(task).and_modify(|life| life.late_end = Some(blame));
+        }
         self.retire(task, record.time, blame, is_own);
         blame
     }

@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults};
 use sim_core::model::image::ImageReference;
 use sim_core::model::{
-    ContainerEvent, Fact, FactId, HostId, Place, ProxyFact, ServiceId, ServiceMode, Subject, Task, TaskState,
+    Availability, ContainerEvent, Fact, FactId, HostId, Place, ProxyFact, ServiceId, ServiceMode, Subject,
+    Task, TaskState,
 };
 use sim_core::record::Existence;
 
@@ -113,7 +114,9 @@ pub(super) fn troubles(subject: Subject, run: &Run<'_>, narrator: &Narrator<'_>)
             latent.insert(0, both.join("; "));
         }
     }
-    let image = tasks.iter().find_map(|task| old_image(task, run, narrator));
+    let image = tasks
+        .iter()
+        .find_map(|task| old_image(task, run, narrator).or_else(|| left_out(task, run, narrator)));
     Troubles {
         requests,
         acute,
@@ -215,6 +218,18 @@ fn is_running(task: &Task, run: &Run<'_>) -> bool {
     task.node
         .and_then(|node| host_of(Subject::Node(node), run))
         .is_some_and(|host| run.view.runs_task(host, task.id))
+}
+
+/// Says so if a task has kept its container through an update, because its node is paused.
+fn left_out(task: &Task, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
+    let service = run.view.store()?.service(task.service?)?;
+    let is_over = service.update_status.as_ref().is_none_or(|status| status.completed_at.is_some());
+    let is_paused = run.recording.census.node(task.node?)?.availability == Availability::Pause;
+    (is_over
+        && is_paused
+        && service.spec.mode == ServiceMode::Global
+        && task.spec.container != service.spec.task.container)
+        .then(|| say!(narrator.locale, "why-left-out", name = narrator.tasks.name(task.id)))
 }
 
 /// Says so if the tag of a task's image was pushed after the task was created, or after its service was pinned to a digest.

@@ -7,8 +7,8 @@ use sim_core::internal::{Conditions, FaultKind, Faults};
 use sim_core::metrics::keys;
 use sim_core::model::command::SwarmCommand;
 use sim_core::model::{
-    Availability, DockerCommand, Fact, FactRecord, HostId, NodeId, NodeState, ServiceId, ServiceMode,
-    SessionEvent, Subject, TaskId, TaskState, UpdateState,
+    Availability, DockerCommand, Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, ServiceId,
+    ServiceMode, SessionEvent, Subject, TaskId, TaskState, UpdateState,
 };
 
 use super::reasons::clause;
@@ -250,10 +250,17 @@ fn of_node(node: NodeId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<State
 fn kept_out(host: HostId, recording: &Recording, narrator: &Narrator<'_>) -> Option<String> {
     let is_session = |record: &&FactRecord| matches!(record.fact, Fact::Session { host: of, event: SessionEvent::Registered } if of == host);
     let mut since = recording.facts.iter().rev().take_while(|record| !is_session(record));
+    let mut has_manager = false;
     since.find_map(|record| {
         let (locale, at) = (narrator.locale, || narrator.locale.time(record.time));
         match (&record.fact, recording.census.fault(record)) {
-            (Fact::NodeFailed { host: of, .. }, _) if *of == host => Some(clause(record, narrator)),
+            (Fact::Manager { host: of, event: ManagerEvent::Started, .. }, _) if *of == host => {
+                has_manager = true;
+                None
+            }
+            (Fact::NodeFailed { host: of, .. }, _) if *of == host && !has_manager => {
+                Some(clause(record, narrator))
+            }
             (Fact::Command { host: of, command, .. }, _) if *of == host => {
                 let leaves = matches!(
                     recording.census.names().command(*command),

@@ -37,9 +37,7 @@ pub(super) fn summary(
         .unwrap_or_else(|| State { clause: end.cloned().unwrap_or_default(), ..State::default() });
     let quorum = if quorum::can_commit(run) { Vec::new() } else { quorum::now(run, narrator) };
     let is_host = matches!(subject, Subject::Host(_) | Subject::Node(_));
-    if is_host && state.well.is_some() && acute.is_empty() {
-        state.clause = say!(locale, "why-state-no-fault", clause = state.clause);
-    }
+
     // These name their own causes.
     let explained = if is_host { Vec::new() } else { [&requests[..], &acute].concat() };
     let (data, given_up) =
@@ -57,6 +55,9 @@ pub(super) fn summary(
     let no_repair = quorum.first().filter(|_| state.lacks_tasks).cloned();
     let warning = latest_warnings(1, is_lasting, recording, locale);
     let lasting = [warning.clone(), Vec::from_iter(restart_loop(subject, run, locale))].concat();
+    if is_host && state.well.is_some() && acute.is_empty() && warning.is_empty() {
+        state.clause = say!(locale, "why-state-no-fault", clause = state.clause);
+    }
     let mut wrong = match (is_host, state.lacks_tasks) {
         (true, _) => [acute, quorum, requests, present, lasting].concat(),
         (false, true) if matches!(subject, Subject::Task(_)) => {

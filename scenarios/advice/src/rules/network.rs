@@ -25,7 +25,7 @@ const FIREWALL: &[Failure] = &[
     Failure::NoName,
     Failure::PortClosed,
 ];
-const NODE_CHECK: EntryCheck = EntryCheck { every: SimDuration::from_secs(2), falls: 2, rises: 2 };
+const NODE_CHECK: EntryCheck = EntryCheck { every: SimDuration::from_secs(2), falls: 3, rises: 2 };
 
 pub(super) const OPEN_DATA_PORT: Rule = Rule {
     name: "VXLAN port",

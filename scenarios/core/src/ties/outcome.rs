@@ -35,6 +35,10 @@ pub(super) enum Aspect {
     LostRequests(usize, String),
     /// The milliseconds for which a service had lost all its replicas.
     Downtime(String),
+    /// The milliseconds for which its replicas were lost, added up.
+    Lost(String),
+    /// The same for those that were listed as missing.
+    Missing(String),
     /// The running tasks of a service at the end.
     Running(String),
     /// Whether a replica of a service with local data has run on several nodes.
@@ -69,6 +73,8 @@ impl Aspect {
             Aspect::Command(_) => "failed command",
             Aspect::LostRequests(..) => "lost requests",
             Aspect::Downtime(_) => "downtime",
+            Aspect::Lost(_) => "lost replicas",
+            Aspect::Missing(_) => "missing replicas",
             Aspect::Running(_) => "running tasks",
             Aspect::DataLeft(_) => "volume",
             Aspect::Data(_) => "data",
@@ -153,9 +159,17 @@ impl Difference {
             let sources = states.lost.keys().filter(|name| !is_curl(name));
             aspects.extend(sources.map(|name| Aspect::LostRequests(0, (*name).to_owned())));
             for (_, service) in states.run.recording.census.services() {
-                aspects.extend(
-                    [Aspect::Downtime, Aspect::Running, Aspect::Data].map(|of| of(service.name.clone())),
-                );
+                aspects.extend([Aspect::Running, Aspect::Data].map(|of| of(service.name.clone())));
+                // Downtime leaves out first starts, and the loss of only some replicas.
+                let times =
+                    [Aspect::Downtime, Aspect::Lost, Aspect::Missing].map(|of| of(service.name.clone()));
+                aspects.extend(times.into_iter().find(|aspect| {
+                    let (State::Millis(one), State::Millis(other)) = (before.of(aspect), after.of(aspect))
+                    else {
+                        return false;
+                    };
+                    one.abs_diff(other) >= if matches!(aspect, Aspect::Downtime(_)) { 1 } else { 1_000 }
+                }));
             }
         }
         // A command that was left out has not stopped failing.
@@ -198,6 +212,8 @@ impl Difference {
                 | Aspect::Command(name)
                 | Aspect::LostRequests(_, name)
                 | Aspect::Downtime(name)
+                | Aspect::Lost(name)
+                | Aspect::Missing(name)
                 | Aspect::Running(name)
                 | Aspect::DataLeft(name)
                 | Aspect::Data(name)
@@ -250,6 +266,10 @@ fn matters(aspect: &Aspect, first: &State, second: &State) -> bool {
 
 /// What happens in the other run, whose state is `second`.
 fn clause(aspect: &Aspect, first: &State, second: &State, other: &RunOutcome) -> Words {
+    let times = |key, service: &str, millis: [u64; 2]| {
+        let [first, time] = millis.map(SimTime::from_millis);
+        words!(key, service, time, first)
+    };
     match (aspect, first, second) {
         (Aspect::Node { task, .. }, State::Node(first), State::Node(second)) => {
             let name =
@@ -265,8 +285,13 @@ fn clause(aspect: &Aspect, first: &State, second: &State, other: &RunOutcome) ->
             words!(key, line = other.judgements[*index].at.line.to_string())
         }
         (Aspect::Downtime(service), State::Millis(first), State::Millis(second)) => {
-            let [first, time] = [*first, *second].map(SimTime::from_millis);
-            words!("without-downtime", service = &**service, time, first)
+            times("without-downtime", service, [*first, *second])
+        }
+        (Aspect::Lost(service), State::Millis(first), State::Millis(second)) => {
+            times("without-lost", service, [*first, *second])
+        }
+        (Aspect::Missing(service), State::Millis(first), State::Millis(second)) => {
+            times("without-missing", service, [*first, *second])
         }
         (Aspect::LostRequests(_, source), State::Count(first), State::Count(second)) => {
             words!("tie-losses", source = &**source, count = *second, first = *first)
@@ -318,6 +343,14 @@ impl<'a> States<'a> {
         }
     }
 
+    /// The sum of a metric over the services of one name.
+    fn time(&self, key: &str, name: &str) -> State {
+        let recording = &self.run.recording;
+        let services = recording.census.services().filter(|(_, service)| service.name == name);
+        let spans = services.filter_map(|(id, _)| recording.measurement(key, id)?.value);
+        State::Millis(spans.sum::<u64>() / 1_000_000)
+    }
+
     fn of(&self, aspect: &Aspect) -> State {
         let recording = &self.run.recording;
         match aspect {
@@ -335,11 +368,9 @@ impl<'a> States<'a> {
             Aspect::LostRequests(_, source) => {
                 State::Count(self.lost.get(source.as_str()).copied().unwrap_or(0))
             }
-            Aspect::Downtime(name) => {
-                let services = recording.census.services().filter(|(_, service)| service.name == *name);
-                let spans = services.filter_map(|(id, _)| recording.measurement(keys::DOWNTIME, id)?.value);
-                State::Millis(spans.sum::<u64>() / 1_000_000)
-            }
+            Aspect::Downtime(name) => self.time(keys::DOWNTIME, name),
+            Aspect::Lost(name) => self.time(keys::REPLICA_TIME_LOST, name),
+            Aspect::Missing(name) => self.time(keys::REPLICA_TIME_LISTED_AS_MISSING, name),
             Aspect::Running(service) => {
                 State::Count(self.running.get(service.as_str()).copied().unwrap_or(0))
             }

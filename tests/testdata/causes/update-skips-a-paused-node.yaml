@@ -1,0 +1,9 @@
+# The update completes, but w2 keeps the old image.
+name: update-skips-a-paused-node
+cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3]}
+until: 180s
+timeline:
+  - {at: 0s, docker: ["network create -d overlay n", "service create -d --name web --network n --constraint node.role==worker --mode global -p mode=host,published=80,target=80 web:1"]}
+  - {at: 20s, traffic: {name: users, to: "web:80", through: [w1,w2,w3], rate: 4/s, for: 150s}}
+  - {at: 40s, docker: ["node update --availability pause w2"]}
+  - {at: 60s, docker: ["service update -d --image web:2 web"]}
