@@ -1029,6 +1029,7 @@ loss-redundant = { $other ->
 loss-refuted = none of the commands and faults that were tried makes a difference alone
 loss-inherent = without any fault or later change: { $result }
 loss-unchecked = not checked, because further runs would take too long
+loss-with-others = { $line } (counting all causes in that time)
 loss-need = because { $service } lacks what it needs
 loss-memory-limit = because the kernel kills { $service } at its memory limit of { $limit }
 loss-memory-host = because { $host } runs out of memory

@@ -561,6 +561,7 @@ loss-redundant = { $other ->
 loss-refuted = 시험한 명령이나 장애를 하나만 빼서는 달라지지 않음
 loss-inherent = 장애와 이후 변경이 모두 없으면: { $result }
 loss-unchecked = 추가 실행이 너무 오래 걸려 확인하지 않음
+loss-with-others = { $line }(그 시간의 모든 원인 포함)
 loss-need = 원인: { $service } 서비스에 필요한 것이 없음
 loss-memory-limit = 원인: { $service } 서비스가 메모리 한도({ $limit })에 도달해 커널이 종료함
 loss-memory-host = 원인: { $host } 호스트의 메모리가 바닥남

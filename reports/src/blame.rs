@@ -29,7 +29,7 @@ use sim_core::model::{Fact, FactId, FactRecord, HostId, ServiceId, TaskState};
 pub(crate) use self::access::{has_route, is_client, is_misconfigured, lacks_port, without_common_network};
 pub(crate) use self::chains::misleads;
 pub use self::experiment::wanted_experiments;
-pub(crate) use self::experiment::{Evidence, Experiments, SentIn, checked_harms};
+pub(crate) use self::experiment::{Effect, Evidence, Experiments, SentIn, checked_harms};
 pub use self::harms::counterfactual;
 pub(crate) use self::harms::{Harm, HarmKind};
 pub(crate) use self::ingress::NewIngress;

@@ -2,7 +2,7 @@
 use serde_json::{Value, json};
 use sim_core::Recording;
 
-use crate::blame::{Cause, Harm, HarmKind, Unit, checked_harms};
+use crate::blame::{Cause, Effect, Harm, HarmKind, Unit, checked_harms};
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::say;
@@ -11,7 +11,8 @@ use crate::text::{Text, Tone, on_one_line};
 /// A section with the outages and the lost data of all services, or of one. Nothing if there are none.
 pub(crate) fn append_harms(text: &mut Text, recording: &Recording, of: Option<&str>, locale: Locale) {
     let lines = told(recording, locale, |harm, cause| {
-        of.is_none_or(|of| of == harm.service).then(|| (sentence(harm, cause), cause.evidence_line()))
+        of.is_none_or(|of| of == harm.service)
+            .then(|| (sentence(harm, cause), cause.evidence_below(harm.size())))
     });
     if !lines.is_empty() {
         text.section(&say!(locale, "report-harms"));

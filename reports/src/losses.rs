@@ -120,7 +120,7 @@ pub(crate) fn losses_text(
         text.append(losses.table(&lost).to_text());
         losses
             .cause(reason)
-            .evidence_line()
+            .evidence_below(losses.sent_in(reason, of).count)
             .into_iter()
             .for_each(|line| text.line(Tone::Faint, format!("    {line}")));
         losses.advice_lines(reason, of, remedies, &mut text);

@@ -67,15 +67,15 @@ pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
     }
     let (tasks, mut harms) = (Tasks::of(recording, setup), Vec::new());
     for service in down {
-        let waits: Vec<_> = tasks
+        let setbacks: BTreeSet<_> = tasks
             .lives
             .values()
             .filter(|life| life.service == service)
-            .filter_map(|life| life.held_up)
+            .filter_map(|life| life.retired.filter(|(_, blame)| blame.flaw.is_some()).or(life.held_up))
             .collect();
         let mut by_blame = BTreeMap::<Blame, Vec<[SimTime; 2]>>::new();
         for (blame, span) in
-            outages(service, recording).into_iter().flat_map(|span| phases(service, span, &waits, &tasks))
+            outages(service, recording).into_iter().flat_map(|span| phases(service, span, &setbacks, &tasks))
         {
             by_blame.entry(blame).or_default().push(span);
         }
@@ -99,24 +99,29 @@ pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
     harms
 }
 
-/// The parts of an outage, each with its blame: a fault can prolong what something else has begun.
+/// The parts of an outage, each with its blame: a fault or a bad release can prolong what something else has begun.
 fn phases(
     service: ServiceId,
     [start, end]: [SimTime; 2],
-    waits: &[(SimTime, Blame)],
+    setbacks: &BTreeSet<(SimTime, Blame)>,
     tasks: &Tasks<'_>,
 ) -> Vec<(Blame, [SimTime; 2])> {
     let blame = |time| tasks.outage(service, None, time, 0);
+    // What keeps the service down before and after a fault is not prolonged by it.
+    let at_end = blame(SimTime::from_nanos(end.as_nanos() - 1)).filter(|blame| blame.flaw.is_some());
     let mut phases = vec![(blame(start).unwrap_or_default(), [start, end])];
     let faults = tasks.recording.census.faults().all().iter();
 
-    let turns = faults.map(|fault| (fault.time, Blame::on(fault.id))).chain(waits.iter().copied());
+    let turns = faults
+        .map(|fault| (fault.time, Blame::on(fault.id)))
+        .chain(setbacks.range((start, Blame::default())..(end, Blame::default())).copied());
     for (time, next) in
         turns.filter(|(time, _)| start < *time && *time + SHIFT_MAX < end).collect::<BTreeSet<_>>()
     {
         if let Some((last, span)) = phases.last_mut()
             && span[0] < time
-            && *last != next
+            && last.entry != next.entry
+            && at_end.is_none_or(|at_end| at_end.entry != last.entry)
             && blame(time + SHIFT_MAX) == Some(next)
         {
             span[1] = time;

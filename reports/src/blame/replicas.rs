@@ -92,6 +92,9 @@ impl<'a> Serving<'a> {
                 .is_some_and(|last| !last.removed && last.desired != TaskState::Remove),
         };
         let mut blames = tasks.replicas_at(service, recording.ended).filter(is_meant).filter_map(|own| {
+            if task.is_none() && own.iter().rev().any(|task| self.has(*task)) {
+                return None;
+            }
             let (since, blame) = tasks.absence(own, None, recording.ended, 0)?;
             // If a task still gets no node after a repair, something else may keep it waiting.
             let is_repair = |record: &FactRecord| {

@@ -115,6 +115,14 @@ impl Cause<'_> {
         })
     }
 
+    /// The same below an effect of this size. It says so if its figures are clearly larger.
+    pub(crate) fn evidence_below(&self, size: u64) -> Option<String> {
+        let (line, (with, evidence)) = (self.evidence_line()?, self.checked?);
+        let has_others =
+            with > size + size / 10 && !matches!(evidence, Evidence::Unchecked | Evidence::Refuted { .. });
+        Some(if has_others { say!(self.locale, "loss-with-others", line) } else { line })
+    }
+
     /// `615 instead of 672 failed`
     fn result(&self, without: u64, with: u64) -> String {
         let (locale, is_same, without, with) =

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use sim_core::internal::{Event, Events, Faults};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{
-    Fact, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyFact, RequestsFailed, ServiceId,
-    Subject, TaskId, TrafficId,
+    Fact, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyFact, PublishMode, RequestsFailed,
+    ServiceId, Subject, TrafficId,
 };
 use sim_core::traffic::{Counts, Tally};
 
@@ -53,11 +53,18 @@ pub(crate) fn ongoing_losses(
         let is_asked = asked.contains(&key.traffic);
         let is_sender =
             spec.is_some_and(|spec| is_client(spec, &run.view.setup().traffic[key.traffic.index()]));
-        let hit = latest_tasks(loss, run).into_iter();
+        let hit = latest(loss, run).tasks.into_iter();
         let parties: Vec<Subject> = hit.map(Subject::Task).chain(loss.target.map(Subject::Service)).collect();
         // What fails at none of its tasks concerns them all.
         let is_shared = task.is_none() || last.task.and_then(|task| objects.task(task)?.service) != service;
-        is_asked && is_shared
+        // Except at a port in host mode, which only leads to the task on its node.
+        let source = &run.view.setup().traffic[key.traffic.index()];
+        let mut ports = spec.into_iter().flat_map(|spec| &spec.endpoint).flat_map(|endpoint| &endpoint.ports);
+        let own_host = task.and_then(|task| Some(objects.node(task.node?)?.host));
+        let is_elsewhere = key.via.is_none()
+            && ports.any(|port| port.publish_mode == PublishMode::Host && port.published_port == source.port)
+            && own_host.is_some_and(|host| !latest(loss, run).entries.contains(&host));
+        is_asked && is_shared && !is_elsewhere
             || is_sender
             || parties.contains(&subject)
             || host.is_some() && last.host.or(last.entry) == host
@@ -89,10 +96,7 @@ pub(crate) fn ongoing_losses(
             (count + loss.sent.count, first.min(loss.first_sent))
         });
         let (source, because) = (objects.names().traffic(key.traffic), losses.heading(key.reason));
-        let (since, failure) = (
-            locale.time(first_sent),
-            losses.description(key, &LostRequests { tasks: latest_tasks(loss, run), ..loss.clone() }),
-        );
+        let (since, failure) = (locale.time(first_sent), losses.description(key, &latest(loss, run)));
         let is_over = run.recording.fact(loss.last).is_some_and(|last| !is_recent(last.time));
         let requests = say!(
             locale,
@@ -115,15 +119,19 @@ pub(crate) fn ongoing_losses(
     ongoing.into_iter().map(|row| (sentence(row), row.1.target)).collect()
 }
 
-/// The tasks at which such requests have last failed. They take turns, so the last fact alone does not show them.
-fn latest_tasks(loss: &LostRequests, run: &Run<'_>) -> BTreeSet<TaskId> {
+/// Such requests, with only the tasks and nodes at which they have last failed. Those take turns, so the last fact alone does not show them.
+fn latest(loss: &LostRequests, run: &Run<'_>) -> LostRequests {
     let facts = run.recording.place(loss.last).map_or(&[][..], |place| &run.recording.facts[..=place]);
     let latest = facts.iter().rev().take_while(|record| facts[facts.len() - 1].time <= record.time + ONGOING);
-    let hit =
+    let failures =
         latest.filter_map(
-            |record| if let Fact::RequestsFailed(failed) = &record.fact { failed.task } else { None },
+            |record| if let Fact::RequestsFailed(failed) = &record.fact { Some(failed) } else { None },
         );
-    hit.filter(|task| loss.tasks.contains(task)).collect()
+    LostRequests {
+        tasks: &failures.clone().filter_map(|failed| failed.task).collect::<BTreeSet<_>>() & &loss.tasks,
+        entries: &failures.filter_map(|failed| failed.entry).collect::<BTreeSet<_>>() & &loss.entries,
+        ..loss.clone()
+    }
 }
 
 /// True if these have only timed out late: the requests that their source has sent since were all answered.

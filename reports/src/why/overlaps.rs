@@ -2,7 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::internal::{FaultKind, Faults};
-use sim_core::model::{Fact, FactRecord, NodeId, NodeState, Subject, TaskId};
+use sim_core::model::{DataEvent, Fact, FactRecord, NodeId, NodeState, Subject, TaskId};
 
 use super::history::lifetimes;
 use super::reasons::because;
@@ -51,7 +51,11 @@ pub(super) fn overlap(tasks: &[TaskId], run: &Run<'_>, narrator: &Narrator<'_>) 
         let (since, until) =
             (locale.time(start.time), ends.map(|end| end.time).min().map(|until| locale.time(until)));
         let mount = WritableMount::of(spec).map(|mount| mount.words(locale));
-        let is_apart = objects.task(new)?.node != entry.node;
+        let mut notes = run.recording.volumes().notes().iter();
+        let is_apart = objects.task(new)?.node != entry.node
+            && !notes.any(|note| {
+                note.fact.task == new && matches!(note.fact.event, DataEvent::SecondWriter { .. })
+            });
         let mount =
             mount.map(|mount| if is_apart { say!(locale, "why-mount-of-each-node", mount) } else { mount });
         Some(say!(

@@ -7,8 +7,8 @@ use sim_core::internal::{Conditions, FaultKind, Faults};
 use sim_core::metrics::keys;
 use sim_core::model::command::SwarmCommand;
 use sim_core::model::{
-    Availability, DockerCommand, Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, ServiceId,
-    ServiceMode, SessionEvent, Subject, TaskId, TaskState, UpdateState,
+    Availability, DockerCommand, Fact, FactRecord, HostId, NodeId, NodeState, ServiceId, ServiceMode,
+    SessionEvent, Subject, TaskId, TaskState, UpdateState,
 };
 
 use super::reasons::clause;
@@ -250,23 +250,21 @@ fn of_node(node: NodeId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<State
 fn kept_out(host: HostId, recording: &Recording, narrator: &Narrator<'_>) -> Option<String> {
     let is_session = |record: &&FactRecord| matches!(record.fact, Fact::Session { host: of, event: SessionEvent::Registered } if of == host);
     let mut since = recording.facts.iter().rev().take_while(|record| !is_session(record));
-    let mut has_manager = false;
+    let mut is_unlocked = false;
     since.find_map(|record| {
         let (locale, at) = (narrator.locale, || narrator.locale.time(record.time));
         match (&record.fact, recording.census.fault(record)) {
-            (Fact::Manager { host: of, event: ManagerEvent::Started, .. }, _) if *of == host => {
-                has_manager = true;
-                None
-            }
-            (Fact::NodeFailed { host: of, .. }, _) if *of == host && !has_manager => {
+            (Fact::NodeFailed { host: of, .. }, _) if *of == host && !is_unlocked => {
                 Some(clause(record, narrator))
             }
             (Fact::Command { host: of, command, .. }, _) if *of == host => {
-                let leaves = matches!(
-                    recording.census.names().command(*command),
-                    Some(DockerCommand::Swarm(SwarmCommand::Leave { .. }))
-                );
-                (leaves && recording.command_details(*command).errors.is_empty())
+                let done = recording
+                    .census
+                    .names()
+                    .command(*command)
+                    .filter(|_| recording.command_details(*command).errors.is_empty());
+                is_unlocked |= matches!(done, Some(DockerCommand::Swarm(SwarmCommand::Unlock { .. })));
+                matches!(done, Some(DockerCommand::Swarm(SwarmCommand::Leave { .. })))
                     .then(|| say!(locale, "why-state-left", at = at()))
             }
             (_, Some(FaultKind::LoseDisk { hosts })) if hosts.contains(&host) => {
