@@ -200,7 +200,8 @@ pub(crate) fn incidents(run: &Run<'_>, of: TrafficId, locale: Locale) -> Vec<Inc
 
 /// The reason that cost a source the most requests.
 pub(crate) struct MainLoss {
-    pub(crate) count: u64,
+    /// Their number, unless no other reason is known.
+    pub(crate) share: Option<u64>,
     /// The end of a sentence: `because of the crash of w1 at 30 s`.
     pub(crate) because: Option<String>,
     /// The most common failure, `w1 does not answer`, and whether there were others.
@@ -220,7 +221,7 @@ pub(crate) fn main_loss(run: &Run<'_>, of: TrafficId, locale: Locale) -> Option<
     let (key, loss) = of_reason(reason).max_by_key(|(_, loss)| loss.sent.count)?;
 
     Some(MainLoss {
-        count: count(reason),
+        share: (losses.reasons().len() > 1).then(|| count(reason)),
         service: loss.target,
         because: losses.heading(reason),
         evidence: losses.cause(reason).evidence_line(),

@@ -35,6 +35,10 @@ pub(crate) trait Effect {
     fn size(&self) -> u64;
     /// True if it does not shrink to a third by coincidence.
     fn is_large(&self) -> bool;
+    /// True if it is measured at the end of a run, so that any later entry can bring it about too.
+    fn is_final_state(&self) -> bool {
+        false
+    }
     /// When it is over.
     fn end(&self) -> Option<SimTime>;
     /// How much of it a run has, whatever that is blamed on.
@@ -322,7 +326,8 @@ impl<'a> Experiments<'a> {
         // A request can fail long after it was sent, so later entries count too, after the earlier ones.
         let end = effect.end()?;
         let (earlier, later) = all.split_at(all.partition_point(|other| self.entries[other].time < end));
-        let others = || earlier.iter().rev().chain(later.first()).copied().take(OTHERS_MAX);
+        let later_max = if effect.is_final_state() { OTHERS_MAX } else { 1 };
+        let others = || earlier.iter().rev().chain(later.iter().take(later_max)).copied().take(OTHERS_MAX);
         let each = |beside: Option<FactId>| -> Vec<Option<(Amount, FactId)>> {
             others().map(|other| Some((amount(&[&[other], beside.as_slice()].concat())?, other))).collect()
         };

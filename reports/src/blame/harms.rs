@@ -71,7 +71,11 @@ pub(super) fn by_rules(recording: &Recording) -> Vec<Harm> {
             .lives
             .values()
             .filter(|life| life.service == service)
-            .filter_map(|life| life.retired.filter(|(_, blame)| blame.flaw.is_some()).or(life.held_up))
+            .filter_map(|life| {
+                life.retired
+                    .filter(|(_, blame)| blame.flaw.is_some() && blame.entry.is_some())
+                    .or(life.held_up)
+            })
             .collect();
         let mut by_blame = BTreeMap::<Blame, Vec<[SimTime; 2]>>::new();
         for (blame, span) in
@@ -204,6 +208,10 @@ impl Effect for Harm {
             HarmKind::Outages(spans) => overlap(spans, spans),
             HarmKind::Data { .. } => 1,
         }
+    }
+
+    fn is_final_state(&self) -> bool {
+        matches!(self.kind, HarmKind::Data { .. })
     }
 
     fn is_large(&self) -> bool {

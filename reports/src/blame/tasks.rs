@@ -18,6 +18,9 @@ use super::{Blame, Flaw};
 use crate::updates::origin_of;
 use crate::words::initial_tasks;
 
+/// How many facts can lead from the start of an update to the stop of its first task.
+const UPDATE_STEPS_MAX: usize = 24;
+
 /// All tasks of a run.
 pub(super) struct Tasks<'a> {
     pub(super) recording: &'a Recording,
@@ -151,7 +154,9 @@ impl<'a> Tasks<'a> {
                 }
             }
             Fact::TaskDesired { task, to: to @ (TaskState::Shutdown | TaskState::Remove), .. } => {
+                let blame = self.postponed_update(record, task).unwrap_or(blame);
                 self.retire(task, record.time, blame, to == TaskState::Remove);
+                return blame;
             }
             Fact::ServiceRemoved { service } => {
                 let own = self.replicas.iter().filter(|((of, ..), _)| *of == service);
@@ -168,6 +173,20 @@ impl<'a> Tasks<'a> {
             _ => {}
         }
         blame
+    }
+
+    /// The update that stops an outdated task only now that its node is active again.
+    fn postponed_update(&self, record: &FactRecord, task: TaskId) -> Option<Blame> {
+        let (life, own) = (self.lives.get(&task)?, self.recording.census.task(task)?.node?);
+        let newer = self.versions.get(&life.service)?.get(life.version..)?;
+        let (_, update) = newer.iter().rev().take_while(|(spec, _)| *spec != life.spec).last()?;
+        let is_activation = |cause: &FactRecord| matches!(cause.fact, Fact::NodeAvailability { node, to: Availability::Active, .. } if node == own);
+        let mut causes = self
+            .recording
+            .causes(record.id)
+            .take(UPDATE_STEPS_MAX)
+            .take_while(|cause| life.created.0 < cause.time);
+        causes.any(is_activation).then_some(*update)
     }
 
     fn learn_event(&mut self, event: Event<'a>, cause: FactId, time: SimTime) {

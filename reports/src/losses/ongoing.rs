@@ -127,6 +127,12 @@ fn latest(loss: &LostRequests, run: &Run<'_>) -> LostRequests {
         latest.filter_map(
             |record| if let Fact::RequestsFailed(failed) = &record.fact { Some(failed) } else { None },
         );
+    let last = failures.clone().next();
+    let failures = failures.filter(|failed| {
+        last.is_some_and(|last| {
+            (last.traffic, last.via, last.failure) == (failed.traffic, failed.via, failed.failure)
+        })
+    });
     LostRequests {
         tasks: &failures.clone().filter_map(|failed| failed.task).collect::<BTreeSet<_>>() & &loss.tasks,
         entries: &failures.filter_map(|failed| failed.entry).collect::<BTreeSet<_>>() & &loss.entries,

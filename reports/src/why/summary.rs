@@ -64,7 +64,7 @@ pub(super) fn summary(
             [given_up, acute, present, lasting, requests, quorum].concat()
         }
         (false, true) => [given_up, acute, present, warning, requests, quorum, lasting].concat(),
-        (false, false) => [given_up, requests, acute, quorum, present, data.clone(), lasting].concat(),
+        (false, false) => [given_up, requests, acute, quorum, data.clone(), present, lasting].concat(),
     };
     if let Subject::Service(service) = subject
         && recording.census.service(service).is_some_and(|own| own.update == Some(UpdateState::Paused))

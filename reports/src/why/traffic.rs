@@ -33,14 +33,14 @@ pub(super) fn result(traffic: TrafficId, run: &Run<'_>, locale: Locale) -> Vec<S
 /// How many requests of a source failed, the reason that cost most of them, and what their service lacks.
 pub(super) fn causes(traffic: TrafficId, run: &Run<'_>, narrator: &Narrator<'_>) -> Vec<String> {
     let locale = narrator.locale;
-    let Some(MainLoss { count, because, failure: (failure, most), service, evidence }) =
+    let Some(MainLoss { share, because, failure: (failure, most), service, evidence }) =
         main_loss(run, traffic, locale)
     else {
         return Vec::new();
     };
     let counts = run.recording.tallies[traffic.index()].total();
     let (failed, sent) = (counts.failed(), counts.sent);
-    let total = say!(locale, "why-requests-failed", failed, sent, share = (count < failed).then_some(count));
+    let total = say!(locale, "why-requests-failed", failed, sent, share);
     let roots = service.into_iter().flat_map(|service| super::roots::of_target(service, run, narrator));
     let main = say!(locale, "why-main-loss", total, because, most, failure);
     [main].into_iter().chain(evidence).chain(roots).collect()
