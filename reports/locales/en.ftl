@@ -1046,7 +1046,7 @@ loss-avoidable = { $added ->
         [0] avoidable with { $with }: { $left } instead of { $without } failed
        *[other] partly avoidable with { $with }: { $left } instead of { $without } failed
       }
-   *[other] partly avoidable with { $with }: { $left } instead of { $without } failed, but { $added } more at other times
+   *[other] partly avoidable with { $with }: { $left } instead of { $without } failed, but { $added } more in other seconds
   }
 loss-keeps-data = { $service } keeps data, so running more of its tasks at once is not advised
 loss-can-write = { $service } can write to { $mount }, so running more of its tasks at once is not advised

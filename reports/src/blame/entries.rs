@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::Recording;
 use sim_core::internal::{Events, Faults};
 use sim_core::kernel::SimTime;
-use sim_core::model::command::{NodeCommand, ServiceCommand, StackCommand, SwarmCommand};
+use sim_core::model::command::{NodeChange, NodeCommand, ServiceCommand, StackCommand, SwarmCommand};
 use sim_core::model::{Availability, CommandId, DockerCommand, Fact, FactId, FactRecord, Subject, TaskState};
 use sim_core::record::Existence;
 
@@ -33,6 +33,7 @@ pub(super) fn entries(recording: &Recording, blames: &[Blame]) -> Entries {
         if let Fact::Command { command, .. } = record.fact
             && (!recording.census.faults().before(record.id).is_empty()
                 && is_change(command, record.time, recording)
+                || node_change(record, recording).is_some_and(|change| !change.labels.remove.is_empty())
                 || matches!(
                     recording.census.names().command(command),
                     Some(DockerCommand::Swarm(SwarmCommand::Update { .. }))
@@ -113,6 +114,17 @@ fn is_change(command: CommandId, time: SimTime, recording: &Recording) -> bool {
         }
         _ => false,
     }
+}
+
+/// What a command changes of a node, if it is a `node update`.
+pub(super) fn node_change<'a>(record: &FactRecord, recording: &'a Recording) -> Option<&'a NodeChange> {
+    let Fact::Command { command, .. } = record.fact else { return None };
+    let DockerCommand::Node(NodeCommand::Update { change, .. }) =
+        recording.census.names().command(command)?
+    else {
+        return None;
+    };
+    Some(change)
 }
 
 /// The services without which requests would fail anyway.

@@ -5,7 +5,8 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{FactRecord, HostId, NodeState, ServiceId, Slot, SwarmPort, TaskId, TaskState};
 
 use super::Blame;
-use super::tasks::{Life, Tasks, updates_node};
+use super::entries::node_change;
+use super::tasks::{Life, Tasks};
 
 /// How many replicas of a service are looked at, and how many of the latest tasks of each.
 const REPLICAS_MAX: usize = 100;
@@ -98,7 +99,8 @@ impl<'a> Serving<'a> {
             let (since, blame) = tasks.absence(own, None, recording.ended, 0)?;
             // If a task still gets no node after a repair, something else may keep it waiting.
             let is_repair = |record: &FactRecord| {
-                updates_node(record, recording) || objects.fault(record).is_some_and(FaultKind::is_repair)
+                node_change(record, recording).is_some()
+                    || objects.fault(record).is_some_and(FaultKind::is_repair)
             };
             let mut later = recording.facts.iter().rev().take_while(|record| since < record.time);
             if tasks.lives[&own[own.len() - 1]].host.is_none() && later.any(is_repair) {
@@ -173,10 +175,12 @@ impl<'a> Tasks<'a> {
         depth: usize,
     ) -> Option<Absence> {
         let (mut absence, mut oldest) = (None, Absence::default());
-        // A fault takes nothing from a replica whose task waits for a node anyway.
+        // A fault takes nothing from a replica that has no task, or whose task waits for a node anyway.
         let newest = &self.lives[tasks.last()?];
-        let was_pending =
-            |at: SimTime| newest.created.0 < at && (newest.host.is_none() || at < newest.assigned);
+        let was_absent = |at: SimTime| {
+            newest.is_conclusive && newest.retired.is_some_and(|(since, _)| since < at)
+                || newest.created.0 < at && (newest.host.is_none() || at < newest.assigned)
+        };
         for life in tasks.iter().rev().take(TASKS_MAX).map(|task| &self.lives[task]) {
             let retired = life.retired.filter(|(end, _)| *end <= time);
             let has_served =
@@ -185,7 +189,7 @@ impl<'a> Tasks<'a> {
             let own = match retired {
                 // A closed port for requests keeps nobody from learning that it has ended.
                 Some(retired) => barrier()
-                    .filter(|(since, blame)| !self.is_block(*blame) && !was_pending(*since))
+                    .filter(|(since, blame)| !self.is_block(*blame) && !was_absent(*since))
                     .or(Some(retired).filter(|_| has_served || life.is_conclusive)),
                 None if has_served => Some(self.hang(life, time).map(|hang| (time, hang)).or_else(barrier)?),
                 None => {

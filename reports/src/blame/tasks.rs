@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim_core::Recording;
 use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults, Replica, replica};
 use sim_core::kernel::SimTime;
-use sim_core::model::command::{DockerCommand, NodeCommand};
+
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::ImageProfile;
 use sim_core::model::{
@@ -13,6 +13,7 @@ use sim_core::model::{
 };
 use sim_core::record::Existence;
 
+use super::entries::node_change;
 use super::replicas::TASKS_MAX;
 use super::{Blame, Flaw};
 use crate::updates::origin_of;
@@ -37,6 +38,8 @@ pub(super) struct Tasks<'a> {
     images: BTreeSet<(HostId, &'a str)>,
     /// The last change that took each node out of service.
     drains: BTreeMap<NodeId, Blame>,
+    /// For each such change, the change of labels that takes effect when it ends.
+    relabels: BTreeMap<Blame, Blame>,
     /// The time of the last `node update`.
     node_updated: SimTime,
 }
@@ -78,7 +81,7 @@ pub(super) struct Life<'a> {
 
 impl<'a> Tasks<'a> {
     pub(super) fn of(recording: &'a Recording, setup: &'a Setup) -> Self {
-        let (lives, replicas, failed_pulls, blames, versions, images, drains, node_updated) =
+        let (lives, replicas, failed_pulls, blames, versions, images, drains, relabels, node_updated) =
             Default::default();
         let mut tasks = Tasks {
             recording,
@@ -90,6 +93,7 @@ impl<'a> Tasks<'a> {
             versions,
             images,
             drains,
+            relabels,
             node_updated,
         };
         for task in initial_tasks(recording) {
@@ -126,7 +130,7 @@ impl<'a> Tasks<'a> {
         let blame = self.inherited(record);
         match record.fact {
             Fact::Command { .. } => {
-                if updates_node(record, self.recording) {
+                if node_change(record, self.recording).is_some() {
                     self.node_updated = record.time;
                 }
                 return Blame::on(record.id);
@@ -168,6 +172,16 @@ impl<'a> Tasks<'a> {
             }
             Fact::NodeAvailability { node, to: Availability::Active, .. } => {
                 return self.drains.remove(&node).unwrap_or(blame);
+            }
+            Fact::NodeUpdated { node } if let Some(pause) = self.drains.get(&node) => {
+                let change =
+                    blame.entry.and_then(|entry| node_change(self.recording.fact(entry)?, self.recording));
+                let is_first = !self.relabels.contains_key(pause);
+                if change.is_some_and(|change| {
+                    !change.labels.remove.is_empty() || is_first && !change.labels.add.is_empty()
+                }) {
+                    self.relabels.insert(*pause, blame);
+                }
             }
             Fact::NodeAvailability { node, .. } => _ = self.drains.insert(node, blame),
             _ => {}
@@ -333,6 +347,8 @@ impl<'a> Tasks<'a> {
     /// A task has reached a final state.
     fn end(&mut self, record: &'a FactRecord, task: TaskId, state: TaskState, inherited: Blame) -> Blame {
         let Some(life) = self.lives.get(&task) else { return inherited };
+        let is_evicted = life.started.is_some() && state == TaskState::Rejected;
+        let inherited = self.relabels.get(&inherited).filter(|_| is_evicted).copied().unwrap_or(inherited);
         let is_rejected = life.started.is_none() && matches!(state, TaskState::Rejected | TaskState::Failed);
         let of_image = || match life.profile(self.setup).missing {
             true => Some(self.release(life, Flaw::MissingImage(life.service))),
@@ -495,11 +511,6 @@ impl Life<'_> {
     pub(super) fn runs(&self, time: SimTime) -> bool {
         self.started.is_some_and(|(_, start)| start <= time) && self.retired.is_none_or(|(end, _)| time < end)
     }
-}
-
-pub(super) fn updates_node(record: &FactRecord, recording: &Recording) -> bool {
-    let Fact::Command { command, .. } = record.fact else { return false };
-    matches!(recording.census.names().command(command), Some(DockerCommand::Node(NodeCommand::Update { .. })))
 }
 
 /// True if a task has a health check, from its service or from its image.
