@@ -1241,6 +1241,7 @@ data-other-copy = { $rest ->
     [0] { $task } now uses { $copy }; what it wrote before no longer exists
    *[other] { $task } now uses { $copy }; what it wrote before is in { $rest }
   }
+data-partly-gone = { $line }, except for its earliest data, which no longer exists
 data-last-copy = { $rest ->
     [0] { $task } last wrote to { $copy }; the rest of its data no longer exists
    *[other] { $task } last wrote to { $copy }; the rest of its data is in { $rest }

@@ -754,6 +754,7 @@ data-other-copy = { $rest ->
     [0] { $task } 태스크가 이제 다른 곳({ $copy })을 사용함. 전에 쓴 데이터는 사라짐
    *[other] { $task } 태스크가 이제 다른 곳({ $copy })을 사용함. 전에 쓴 데이터는 { $rest }에 있음
   }
+data-partly-gone = { $line }. 다만 가장 오래된 데이터는 더 이상 없음
 data-last-copy = { $rest ->
     [0] { $task } 태스크가 마지막으로 쓴 곳: { $copy }. 나머지 데이터는 사라짐
    *[other] { $task } 태스크가 마지막으로 쓴 곳: { $copy }. 나머지 데이터는 { $rest }에 있음

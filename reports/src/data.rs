@@ -134,13 +134,21 @@ impl DataTrouble<'_> {
     }
 
     /// Where the data of each replica is.
-    pub(crate) fn whereabouts(&self, objects: &ObjectIndex, locale: Locale) -> Vec<String> {
+    pub(crate) fn whereabouts(&self, recording: &Recording, locale: Locale) -> Vec<String> {
+        let objects = &recording.census;
         let damage = |note: &&DataNote| {
             let (task, copy) = (objects.task_name(note.fact.task), located(&note.fact.copy, objects, locale));
             on_one_line(&say!(locale, "data-copy-damaged", task, copy)).to_string()
         };
         let mut lines: Vec<String> = self.damages.iter().take(NAMED_MAX).map(damage).collect();
         lines.extend(self.replicas.iter().take(NAMED_MAX).map(|data| whereabouts(data, objects, locale)));
+        // The copies that it has left since do not have what was destroyed before.
+        if self.fate(recording) > self.state
+            && self.replicas.iter().all(|data| !data.left.is_empty())
+            && let Some(line) = lines.first_mut()
+        {
+            *line = say!(locale, "data-partly-gone", line = line.as_str());
+        }
         if self.replicas.len() > NAMED_MAX {
             lines.push(say!(
                 locale,

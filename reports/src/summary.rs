@@ -65,7 +65,7 @@ pub fn report_in(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Local
         text.section(&say!(locale, "report-data"));
         for line in troubles
             .iter()
-            .flat_map(|trouble| trouble.whereabouts(&run.recording.census, locale))
+            .flat_map(|trouble| trouble.whereabouts(run.recording, locale))
             .take(TABLE_LINES_MAX)
         {
             text.line(Tone::Plain, format!("  {line}"));

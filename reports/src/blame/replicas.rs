@@ -70,8 +70,10 @@ impl<'a> Serving<'a> {
     /// Likewise one that serves, and will end as its predecessor has: when that ended, and the blame for it.
     pub(crate) fn doomed(&self, service: ServiceId, task: Option<TaskId>) -> Option<(TaskId, Absence)> {
         self.0.replicas_at(service, self.0.recording.ended).find_map(|tasks| {
-            let [.., before, last] = tasks else { return None };
-            let end = self.0.lives[last].repeats(&self.0.lives[before], self.0.setup)?;
+            let (last, earlier) = tasks.split_last()?;
+            // An update or a fault may have stopped some before their time.
+            let mut earlier = earlier.iter().rev().take(TASKS_MAX).map(|task| &self.0.lives[task]);
+            let end = self.0.lives[last].repeats(earlier.find(|life| life.is_conclusive)?, self.0.setup)?;
             (task.is_none_or(|task| task == *last) && self.has(*last)).then_some((*last, end))
         })
     }

@@ -483,8 +483,11 @@ impl Life<'_> {
 
     /// When its predecessor ended by a flaw of their program that it has too, and the blame for that.
     pub(super) fn repeats(&self, before: &Life<'_>, setup: &Setup) -> Option<(SimTime, Blame)> {
+        let [now, then] = [self.spec, before.spec].map(|TaskSpec { container: own, resources, .. }| {
+            (&own.image, &own.command, &own.args, &own.health, resources)
+        });
         before.retired.filter(|(_, blame)| {
-            self.spec == before.spec
+            now == then
                 && match blame.flaw {
                     Some(Flaw::MemoryLimit(service, _)) => service == self.service,
                     Some(Flaw::Exit(service)) => {

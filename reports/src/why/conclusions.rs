@@ -147,7 +147,7 @@ pub(super) fn whereabouts(subject: Subject, recording: &Recording, locale: Local
     };
     let own = data::troubles(recording).into_iter().find(|trouble| trouble.service == service.name);
     let Some(trouble) = own else { return Vec::new() };
-    let mut lines = trouble.whereabouts(objects, locale);
+    let mut lines = trouble.whereabouts(recording, locale);
     lines.iter_mut().take(1).for_each(|line| *line = format!("{}: {line}", trouble.verdict(false, locale)));
     lines
 }

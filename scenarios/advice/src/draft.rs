@@ -29,6 +29,8 @@ pub struct Draft {
     pub(super) free_memory: Option<i64>,
     /// The image of the proxy in front of the service of a plan, if it is known.
     pub(super) proxy_image: Option<String>,
+    /// True if the run has left data behind or damaged it. Other nodes may then lead to a copy whose writes are lost.
+    pub(super) has_harmed_data: bool,
     /// True if a change had to overrule what a later command sets.
     pub(super) overrules_commands: bool,
 }
@@ -44,6 +46,7 @@ impl Draft {
             sources: Vec::new(),
             free_memory: None,
             proxy_image: None,
+            has_harmed_data: false,
             overrules_commands: false,
         }
     }

@@ -268,6 +268,7 @@ impl Trial {
     fn new(scenario: &Scenario, steps: &[Step], baseline: &Arc<Baseline>) -> Option<Self> {
         let service = steps.first()?.service.clone();
         let mut draft = Draft::of_run(scenario.setup.clone(), &service, baseline.specs[&service].clone());
+        draft.has_harmed_data = !baseline.data_harms.is_empty();
         let mut changes = Vec::new();
         for step in steps {
             draft.sources.clone_from(&step.sources);

@@ -221,6 +221,9 @@ pub(super) const BALANCER_CHECKS: Rule = Rule {
 };
 
 fn balancer_checks(draft: &mut Draft) -> Option<Change> {
+    if draft.has_harmed_data {
+        return None;
+    }
     let has_changed = draft.edit_traffic(|source| {
         if source.sends_datagrams() {
             return false;
@@ -240,6 +243,9 @@ pub(super) const BALANCER_FOR_ALL_NODES: Rule = Rule {
 };
 
 fn balancer_for_all_nodes(draft: &mut Draft) -> Option<Change> {
+    if draft.has_harmed_data {
+        return None;
+    }
     let members = draft.setup.hosts.iter().filter(|(_, host)| host.part != SwarmPart::None);
     let nodes: Vec<HostId> = members.map(|(id, _)| id).collect();
     let has_changed = draft.edit_traffic(|source| {
