@@ -14,7 +14,7 @@ use sim_core::model::setup::Ties;
 use stacks::Client;
 
 pub(crate) use self::input::{Input, check_not_pasted, import, parse_dump, parse_with_engine};
-pub(crate) use self::stack::{Nodes, StackOptions, client, deployment_of_files, read_images, refusal};
+pub(crate) use self::stack::{STATED_NODES, StackOptions, client, deployment_of_files, read_images, refusal};
 use crate::failure::CliError;
 use crate::files::STANDARD_LABEL;
 use crate::{files, output, ties};

@@ -120,11 +120,28 @@ impl Stack {
         last_words(self.sources.iter().map(|(_, root)| root), keys)
     }
 
+    /// The entries of a table at the top of the files, with all scalars as text. Those of later files replace the others.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn extension(&self, key: &str) -> serde_json::Map<String, serde_json::Value> {
+        let entries = self.sources.iter().filter_map(|(_, root)| root.get(key)).flat_map(Node::entries);
+        entries.map(|(key, node)| (key.text.clone(), to_json(node))).collect()
+    }
+
     /// True if the version of the files allows keys that begin with `x-` in a service.
     #[must_use]
     pub fn allows_extensions_in_services(&self) -> bool {
         crate::schema::minor(&self.compose.version)
             .is_none_or(|minor| minor >= crate::schema::INNER_EXTENSIONS_SINCE)
+    }
+
+    /// True if one of the files has a value at a key path, also through an anchor.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_value(&self, keys: &[&str]) -> bool {
+        self.sources
+            .iter()
+            .any(|(_, root)| keys.iter().try_fold(root, |node, key| Some(step(node, key)?.1)).is_some())
     }
 
     fn services(&self) -> impl Iterator<Item = (&str, &Node)> {
@@ -205,6 +222,18 @@ impl Stack {
             }
         }
         best.filter(|(depth, _)| *depth > 0).map(|(_, location)| location)
+    }
+}
+
+fn to_json(node: &Node) -> serde_json::Value {
+    match &node.value {
+        Value::Null | Value::Time(_) => serde_json::Value::Null,
+        Value::Bool(value) => value.to_string().into(),
+        Value::Int(value) => value.to_string().into(),
+        Value::Float(value) => value.to_string().into(),
+        Value::Text(text) => text.as_str().into(),
+        Value::List(items) => items.iter().map(to_json).collect(),
+        Value::Map(entries) => entries.iter().map(|(key, node)| (key.text.clone(), to_json(node))).collect(),
     }
 }
 

@@ -115,6 +115,8 @@ fn sentence(note: &DataNote, recording: &Recording, locale: Locale) -> String {
         DataEvent::Unreadable { image, written_by } => {
             say!(locale, "data-unreadable", task, image, written_by, copy)
         }
+        DataEvent::VariableMissing { variable } => say!(locale, "data-variable-missing", task, variable),
+        DataEvent::LockFileLost => say!(locale, "data-lock-file-lost", task),
         DataEvent::DiskLost => say!(locale, "data-disk-lost", task, data, copy),
         DataEvent::Removed => say!(locale, "data-removed", task, data, copy),
         DataEvent::OptionsIgnored { volume, created_at } => {

@@ -10,6 +10,7 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 use sim_core::kernel::SimDuration;
+use sim_core::model::ContainerSpec;
 use sim_core::model::image::ImageReference;
 
 pub use self::fit::last_check;
@@ -103,6 +104,16 @@ impl KnownImage {
     #[must_use]
     pub fn is_cache(&self) -> bool {
         self.entry["used_as"] == "cache"
+    }
+
+    /// The same for a container, which may ask for an append-only file.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_cache_in(&self, container: &ContainerSpec) -> bool {
+        let words = container.command.iter().chain(&container.args).flat_map(|word| word.split_whitespace());
+        let value = words.skip_while(|word| *word != "--appendonly").nth(1);
+        self.is_cache()
+            && value.is_none_or(|value| value.trim_matches(['"', '\'']).eq_ignore_ascii_case("no"))
     }
 
     /// The bytes of memory that the image with this reference is assumed to need with its default settings.

@@ -79,7 +79,7 @@ impl Volumes {
     ) {
         self.remove_container(task.id, true, site.now);
         let behaviour = site.setup.program(&task.spec.container.image).data.as_ref();
-        self.takes_part |= behaviour.is_some();
+        self.takes_part |= behaviour.is_some_and(|own| own.applies_to(&task.spec.container));
         let certainty = if behaviour.is_some() { DataCertainty::Declared } else { DataCertainty::Likely };
         let own = DataCopy::new(Storage::Container, Some(site.host), &task.id.container_id(site.seed), 0);
         let mut container =

@@ -149,6 +149,24 @@ impl Volumes {
                 return Some(behaviour.exit);
             }
         }
+        if let Some(behaviour) = behaviour.filter(|_| !was_running)
+            && let Some(variable) = behaviour.missing_variable(&task.spec.container)
+            && !uses.iter().any(|data| {
+                (behaviour.paths.is_empty() || program(data).is_some())
+                    && self.contents.contains_key(&data.copy)
+            })
+        {
+            let copy =
+                uses.first().map_or(self.containers.get(&task.id)?.copy_at("/"), |data| data.copy.clone());
+            self.note(
+                site.now,
+                DataCertainty::Declared,
+                task.id,
+                &copy,
+                DataEvent::VariableMissing { variable: variable.into() },
+            );
+            return Some(behaviour.exit);
+        }
         if !was_running {
             self.remember_start(task, &uses, site);
         }
@@ -163,6 +181,21 @@ impl Volumes {
         }
         self.containers.get_mut(&task.id)?.is_open = true;
         None
+    }
+
+    /// How a program ends that has just opened its data, if its predecessor has that open too.
+    pub(crate) fn end_after_overlap(&mut self, task: &Task, site: VolumeSite<'_>) -> Option<Exit> {
+        let exit = site.setup.program(&task.spec.container.image).data.as_ref()?.after_overlap?;
+        let data = self
+            .containers
+            .get(&task.id)?
+            .uses
+            .iter()
+            .find(|data| data.certainty == Some(DataCertainty::Declared))?;
+        let open = &self.replicas.get(&data.replica)?.open;
+        let copy = open.iter().find(|other| other.task != task.id && other.copy == data.copy)?.copy.clone();
+        self.note(site.now, DataCertainty::Declared, task.id, &copy, DataEvent::LockFileLost);
+        Some(exit)
     }
 
     /// Opens and fills the copies of a task from before the run, without making them those of its replica.

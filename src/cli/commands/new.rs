@@ -4,7 +4,7 @@ use sim_core::model::setup::Ties;
 
 use crate::arguments::NewArguments;
 use crate::failure::CliError;
-use crate::source::{Nodes, StackOptions, deployment_of_files, similar_scenario};
+use crate::source::{StackOptions, deployment_of_files, similar_scenario};
 use crate::{ExitStatus, output, ties};
 
 /// A short scenario with comments.
@@ -21,7 +21,8 @@ pub(crate) fn run(arguments: &NewArguments) -> Result<ExitStatus, CliError> {
         Some(name) => library::text(name).ok_or_else(|| not_in_library(name))?.to_owned(),
         None if stack_files.is_empty() => TEMPLATE.to_owned(),
         None => {
-            let nodes = Nodes { managers: *managers, workers: *workers };
+            let nodes =
+                plans::internal::ClusterFlags { managers: *managers, workers: *workers, resolve_image: None };
             let options = StackOptions { nodes, images: images.as_deref(), ..StackOptions::default() };
             let text = deployment_of_files(stack_files, &options)?;
             ties::written_into(&text, "the scenario", Ties::Seeded)?

@@ -47,6 +47,8 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     let mut options = PlanOptions::default();
     options.inputs = Inputs::tolerant();
     options.ties = arguments.ties.rule().unwrap_or(options.ties);
+    let PlanArguments { managers, workers, resolve_image, .. } = *arguments;
+    options.inputs.cluster = Some(plans::internal::ClusterFlags { managers, workers, resolve_image });
     options.accept.clone_from(&arguments.accept);
     options.images = arguments.images.as_deref().map(read_images).transpose()?;
     if stacks.iter().any(|stack| stack.is_guessed) || stacks.len() > 1 {
@@ -71,7 +73,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
             stack: stack.name.as_deref(),
             cluster: match &dump {
                 Some(dump) => Target::Dump { dump, name: &name },
-                None => Target::Nodes { managers: arguments.managers, workers: arguments.workers },
+                None => crate::source::STATED_NODES,
             },
             was: &was,
             images: None,

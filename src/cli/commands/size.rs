@@ -11,7 +11,7 @@ use sweeps::{Availability, Sizing, assumptions, shortfalls, sizing};
 
 use crate::arguments::SizeArguments;
 use crate::failure::CliError;
-use crate::source::{Input, Nodes, StackOptions};
+use crate::source::{Input, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
 /// The search stops when this many further workers have not raised the availability.
@@ -170,7 +170,8 @@ fn percent(proportion: f64) -> String {
 /// The first deployment of the stack to a cluster with so many workers.
 fn with_workers(stack: &Input, arguments: &SizeArguments, workers: u16) -> Result<Scenario, CliError> {
     let SizeArguments { managers, cpus, memory, ties, .. } = arguments;
-    let nodes = Nodes { managers: *managers, workers };
+    let nodes =
+        plans::internal::ClusterFlags { managers: *managers, workers: Some(workers), resolve_image: None };
     let source = stack.to_scenario(&StackOptions { nodes, ..StackOptions::default() })?;
     let sets = ties.setting().into_iter().collect();
     let scenario = source.parse(&ScenarioOptions { sets, ..ScenarioOptions::default() });

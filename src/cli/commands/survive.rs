@@ -8,7 +8,7 @@ use super::sweep::quoted;
 use crate::arguments::SurviveArguments;
 use crate::failure::CliError;
 use crate::files::{check_trace, is_in_same_folder, write};
-use crate::source::{Nodes, ScenarioSource, StackOptions};
+use crate::source::{ScenarioSource, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> {
@@ -19,9 +19,7 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
         check_trace(out, file, *force)?;
     }
     let has_absolute_path = out.as_deref().is_some_and(|out| !is_in_same_folder(out, file.as_ref()));
-    let usual = Nodes::default();
-    let nodes =
-        Nodes { managers: managers.unwrap_or(usual.managers), workers: workers.unwrap_or(usual.workers) };
+    let nodes = plans::internal::ClusterFlags { managers: *managers, workers: *workers, resolve_image: None };
     let source = ScenarioSource::find_with(
         file,
         &StackOptions { has_absolute_path, nodes, ..StackOptions::from_flag(*stack) },
@@ -50,8 +48,9 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     let survival = parallel::run(*jobs, &progress::spinner("losing hosts"), work);
     output::print_plain(&survival.text())?;
     if source.is_stack {
-        let [managers, workers] = [(nodes.managers, "manager"), (nodes.workers, "worker")]
-            .map(|(count, noun)| counted(count.into(), noun));
+        let (all, managers) = (scenario.setup.hosts.values().count(), scenario.setup.managers().count());
+        let [managers, workers] = [(managers, "manager"), (all - managers, "worker")]
+            .map(|(count, noun)| counted(count as u64, noun));
         output::print_plain(&format!("With {managers} and {workers} (--managers, --workers).\n"))?;
     }
     if let Some(assumption) = assumptions(&scenario).filter(|_| source.is_stack) {

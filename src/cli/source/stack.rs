@@ -2,7 +2,8 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use plans::{FirstScenario, PlanError, Question, Target, first_scenario_with, relative};
+use plans::internal::{ClusterFlags, first_scenario_on};
+use plans::{FirstScenario, PlanError, Question, Target, relative};
 use scenarios::known_images::ImagesFile;
 use scenarios::{ScenarioError, limits};
 use stacks::{Client, StackFile};
@@ -12,6 +13,9 @@ use crate::failure::CliError;
 use crate::files::{STANDARD, canonical, client_in, folder_of_standard_output, label, read_input};
 use crate::progress;
 
+/// A cluster without a dump. Flags and files replace its numbers.
+pub(crate) const STATED_NODES: Target<'_> = Target::Nodes { managers: 3, workers: 5 };
+
 /// How a stack file becomes a scenario.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct StackOptions<'a> {
@@ -20,7 +24,7 @@ pub(crate) struct StackOptions<'a> {
     /// The name of the stack. By default it is named after the folder of its file.
     pub(crate) name: Option<&'a str>,
     /// The size of the cluster.
-    pub(crate) nodes: Nodes,
+    pub(crate) nodes: ClusterFlags,
     /// The scenario may be saved in another folder, so it refers to the stack file by its absolute path.
     pub(crate) has_absolute_path: bool,
     /// The file that says how images behave: `--images`.
@@ -31,19 +35,6 @@ impl StackOptions<'_> {
     /// The default options, for a command with the flag `--stack`.
     pub(crate) fn from_flag(is_stack: bool) -> Self {
         StackOptions { is_stack, ..StackOptions::default() }
-    }
-}
-
-/// The size of a new cluster.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Nodes {
-    pub(crate) managers: u16,
-    pub(crate) workers: u16,
-}
-
-impl Default for Nodes {
-    fn default() -> Self {
-        Nodes { managers: 3, workers: 5 }
     }
 }
 
@@ -122,12 +113,12 @@ fn deployment(
 ) -> Result<FirstScenario, CliError> {
     let images = options.images.map(read_images).transpose()?;
     let stack_file = |file: &Input| StackFile { name: file.label.clone(), contents: file.bytes.clone() };
-    let Nodes { managers, workers } = options.nodes;
+
     let question = Question {
         files: &files.iter().map(stack_file).collect::<Vec<_>>(),
         client: &client(files.first().map_or(STANDARD, Input::compose_file)),
         stack: options.name,
-        cluster: Target::Nodes { managers, workers },
+        cluster: STATED_NODES,
         was: &[],
         images: None,
         load: BTreeMap::new(),
@@ -135,8 +126,10 @@ fn deployment(
         now: None,
     };
     let paths: Vec<String> = paths.iter().map(|path| csv_field(path)).collect();
-    progress::during("trying the deployment", || first_scenario_with(&question, &paths, images.as_ref()))
-        .map_err(refusal)
+    progress::during("trying the deployment", || {
+        first_scenario_on(&question, &paths, images.as_ref(), Some(options.nodes))
+    })
+    .map_err(refusal)
 }
 
 /// A path as a value of docker's `--compose-file`, which is a line of CSV.

@@ -26,6 +26,7 @@ pub(crate) use self::advice::{in_short, in_words};
 pub(crate) use self::failing::Failing;
 use self::kinds::KINDS;
 use crate::trial::{NodeReason, RequestLoss, Runs, ServiceOutcome, ServicePlan, full_name};
+use crate::words::{full_list, grouped};
 
 /// Something that an operator should know.
 #[derive(Clone, Debug)]
@@ -105,7 +106,7 @@ pub struct ReportedFinding {
     pub(crate) is_passing: bool,
     /// What ends such a harm, in a few words: `until Traefik's next poll`.
     pub(crate) until: Option<String>,
-    /// True if it is a note only because the deployment changes nothing.
+    /// True if it is a note only because the deployment leaves its service alone.
     pub(crate) is_dormant: bool,
     /// The keys that lead to that line, from the top of the file.
     pub(crate) keys: Vec<String>,
@@ -113,9 +114,39 @@ pub struct ReportedFinding {
     pub(crate) subject: String,
     /// The requests through a proxy that it makes fail, if its rule knows them.
     pub(crate) failing: Option<Failing>,
+    /// The seed of a run that shows it.
+    pub(crate) seed: Option<u64>,
+    /// For how long some requests fail, if that is longer than its `times`.
+    pub(crate) partial_loss: Option<SimDuration>,
+    /// True if it may not hold on the real nodes.
+    pub(crate) rests_on_assumed_nodes: bool,
+    /// What it has in common with the findings of other services that have the same cause.
+    pub(crate) cause: Option<String>,
+    /// Those other services, once their findings are a part of this one.
+    pub(crate) other_services: Vec<String>,
+    /// Why `--fix` does not write its advice.
+    pub(crate) unwritten: Option<&'static str>,
 }
 
 impl ReportedFinding {
+    pub(crate) fn shown_by(mut self, run: &ServiceOutcome) -> Self {
+        self.seed = Some(run.seed);
+        self
+    }
+
+    pub(crate) fn caused_by(mut self, cause: String) -> Self {
+        self.cause = Some(cause);
+        self
+    }
+
+    /// If it rests on the assumed nodes, it is at most a warning.
+    pub(crate) fn assumed_if(mut self, is_assumed: bool) -> Self {
+        if is_assumed {
+            (self.level, self.rests_on_assumed_nodes) = (self.level.min(Level::Warning), true);
+        }
+        self
+    }
+
     /// Points at keys below the service, or from the top of the file if the finding has no service.
     pub(crate) fn at_keys(mut self, keys: &[&str]) -> Self {
         self.keys.extend(keys.iter().map(|key| (*key).to_owned()));
@@ -175,6 +206,12 @@ impl From<Finding> for ReportedFinding {
             keys,
             subject: String::new(),
             failing: None,
+            seed: None,
+            partial_loss: None,
+            rests_on_assumed_nodes: false,
+            cause: None,
+            other_services: Vec::new(),
+            unwritten: None,
         }
     }
 }
@@ -278,14 +315,19 @@ impl Evidence<'_> {
         self.services.iter().flat_map(of_service).collect()
     }
 
+    /// True if a service, by its name in the files, has data that its image declares, and that may not be lost.
+    pub(crate) fn has_declared_data(&self, name: &str) -> bool {
+        deployed::all(self).iter().any(|service| service.name == name && service.has_declared_data())
+    }
+
     /// The findings of all kinds.
     pub(crate) fn findings(&self) -> Vec<ReportedFinding> {
         KINDS.iter().flat_map(|kind| (kind.find)(self)).collect()
     }
 }
 
-/// Marks what is accepted, and puts the worst first.
-pub(crate) fn rank(findings: &mut [ReportedFinding], accepted: &Accepted) {
+/// Marks what is accepted, puts the worst first, and makes one finding of those with one cause.
+pub(crate) fn rank(findings: &mut Vec<ReportedFinding>, accepted: &Accepted) {
     for finding in findings.iter_mut() {
         finding.is_accepted = accepted.has(finding.service.as_deref(), finding.code);
     }
@@ -298,6 +340,19 @@ pub(crate) fn rank(findings: &mut [ReportedFinding], accepted: &Accepted) {
         let yields = finding.is_about_requests() && endangered.contains(&finding.service);
         (finding.is_accepted, !finding.is_new, Reverse(if yields { Level::Warning } else { finding.level }))
     });
+    let key = |index: usize, own: &ReportedFinding| {
+        (own.cause.clone().ok_or(index), own.code, own.level, own.is_new, own.is_accepted)
+    };
+    for (_, mut same) in
+        grouped(std::mem::take(findings).into_iter().enumerate().map(|(index, own)| (key(index, &own), own)))
+    {
+        let mut first = same.remove(0);
+        first.other_services = same.into_iter().filter_map(|own| own.finding.service).collect();
+        if !first.other_services.is_empty() {
+            first.text = format!("{} The same holds for {}.", first.text, full_list(&first.other_services));
+        }
+        findings.push(first);
+    }
     // A reason that several findings of a service share is given once.
     let mut given = BTreeSet::new();
     for finding in findings {

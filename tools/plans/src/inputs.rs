@@ -9,7 +9,9 @@ mod placeholders;
 mod question;
 mod reader;
 pub(crate) mod refusal;
+pub(crate) mod required;
 pub(crate) mod shown;
+pub(crate) mod stated;
 pub(crate) mod users;
 
 use std::collections::BTreeMap;
@@ -57,6 +59,9 @@ pub struct Inputs {
     pub neighbours: Arc<[Neighbour]>,
     /// True if the name of the stack is a guess, which its labels may correct.
     pub is_name_guessed: bool,
+    /// If set, these flags and the files replace the numbers of [`Target::Nodes`].
+    #[doc(hidden)]
+    pub cluster: Option<stated::ClusterFlags>,
     /// Why managers refuse the old files, once a run has shown that.
     pub(crate) old_refusal: Option<String>,
 }

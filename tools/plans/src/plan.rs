@@ -221,6 +221,12 @@ pub fn plan_report(
     basis.assumes_pull = services.iter().any(|service| has_unknown_pull_time(&prepared, service));
     let what_if = if options.is_for_files { Vec::new() } else { what_if::cases(&runs, &services, true) };
     let against_bad_release = advice::against_bad_release(&what_if, &evidence, &findings, &files);
+    // The story is that of the run which shows the worst finding.
+    let seed =
+        findings.iter().find_map(|finding| finding.seed).filter(|_| !options.is_for_files).unwrap_or(1);
+    let again =
+        runs.all((seed > 1).then(|| Trial { keeps_story: true, ..runs.trial(seed) }).into_iter().collect());
+    let told = again.first().unwrap_or(&runs.outcomes[0]);
     let ignored = |(service, key)| format!("services.{service}.{key}");
     let plan = Plan {
         stack: stack.clone(),
@@ -229,10 +235,10 @@ pub fn plan_report(
         ignored_keys: prepared.stack.ignored_keys().into_iter().map(ignored).collect(),
         findings: findings.iter().map(|reported| reported.finding.clone()).collect(),
         what_if,
-        story: runs.outcomes[0].story.clone(),
-        begins: runs.outcomes[0].start,
+        story: told.story.clone(),
+        begins: told.start,
         services,
-        memory: runs.outcomes[0].memory.clone(),
+        memory: told.memory.clone(),
         basis,
     };
     let known_images = prepared.known_images.clone();
@@ -254,6 +260,10 @@ pub fn plan_report(
     let mut report = PlanReport {
         findings,
         fixed,
+        story_seed: Some(seed),
+        knows_nodes: prepared.knows_nodes(),
+        refuses_edit: runs.outcomes[0].refusal.as_ref().is_some_and(|refusal| refusal.edit().is_some()),
+        endings: plan.services.iter().map(|service| (service.name.clone(), runs.ending(service))).collect(),
         broken: present::judge(diagnoses, &runs),
         intended: refused::intended(&runs),
         against_bad_release,

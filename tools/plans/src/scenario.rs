@@ -7,17 +7,19 @@ use scenarios::known_images::{self, ImagesFile};
 use scenarios::shell::quote;
 use serde_json::Value;
 use sim_core::kernel::SimDuration;
+use sim_core::model::command::ResolveImage;
 use sim_core::model::setup::{HostSetup, RequestUrl, SwarmPart, image_name};
 use sim_core::model::spec::ServiceMode;
 use sim_core::model::{GenericResource, Labels, Setup};
 
 use crate::error::PlanError;
 use crate::inputs::assumed::NodeSize;
+use crate::inputs::stated::ClusterFlags;
 use crate::inputs::users::{Route, Source, Users, label_proxy, published_ports};
 use crate::inputs::{Inputs, Prepared, Question};
 use crate::trial::exits::{WAIT_MAX, lifetime};
 use crate::trial::{End, Runs, ServiceOutcome, TaskEnd};
-use crate::words::{cpus, key};
+use crate::words::{cpus, key, memory};
 
 /// How long users send requests after the deployment.
 const TRAFFIC_SECONDS: u64 = 30;
@@ -52,7 +54,20 @@ pub fn first_scenario_with(
     paths: &[String],
     images: Option<&ImagesFile>,
 ) -> Result<FirstScenario, PlanError> {
-    let prepared = question.prepare(images, &Inputs::default(), NodeSize::Usual)?;
+    first_scenario_on(question, paths, images, None)
+}
+
+/// Like [`first_scenario_with`]. With flags, they and the files say how many nodes there are.
+///
+/// # Errors
+/// As for [`first_scenario`].
+pub fn first_scenario_on(
+    question: &Question<'_>,
+    paths: &[String],
+    images: Option<&ImagesFile>,
+    cluster: Option<ClusterFlags>,
+) -> Result<FirstScenario, PlanError> {
+    let prepared = question.prepare(images, &Inputs { cluster, ..Inputs::default() }, NodeSize::Usual)?;
     let known_images = prepared.known_images_sentence();
     let stack = &prepared.deploy.stack;
     let mut runs = Runs::new(&prepared, &|| ());
@@ -67,7 +82,8 @@ pub fn first_scenario_with(
     let (traffic, caveats) = traffic(&users, &prepared);
     let notes: Vec<&str> = known_images.iter().chain(&caveats).map(String::as_str).collect();
     let known = if notes.is_empty() { String::new() } else { format!(". {}", notes.join(" ")) };
-    let is_labelled = prepared.setup.hosts.values().any(|host| !host.labels.is_empty());
+    let is_labelled = prepared.assumptions.iter().any(|own| own.code == "node-labels")
+        && prepared.setup.hosts.values().any(|host| !host.labels.is_empty());
     let assumed = if is_labelled { " that is assumed to have the node labels which it asks for" } else { "" };
     let mut text = format!(
         "# The first deployment of a stack. Add commands, faults, requests and expectations to see what happens.\n\
@@ -82,6 +98,11 @@ pub fn first_scenario_with(
             let _ = writeln!(text, "  {key}: [{}]", names.join(", "));
         }
     };
+    list(
+        "shared_folders",
+        prepared.stated.shared_folders().iter().map(|folder| scalar(folder)).collect(),
+        &mut text,
+    );
     let names = existing.networks.iter().map(|network| scalar(&network.annotations.name));
     list("networks", names.map(|name| format!("{{Name: {name}, Attachable: true}}")).collect(), &mut text);
     for kind in sim_core::model::FileKind::ALL {
@@ -91,7 +112,12 @@ pub fn first_scenario_with(
     }
     write_images(&prepared, images, &mut text);
     let files: Vec<String> = paths.iter().map(|path| format!("-c {}", quote(path))).collect();
-    let line = format!("stack deploy {} {stack}", files.join(" "));
+    let flag = match prepared.deploy.resolve_image {
+        ResolveImage::Always => "",
+        ResolveImage::Changed => " --resolve-image changed",
+        ResolveImage::Never => " --resolve-image never",
+    };
+    let line = format!("stack deploy{flag} {} {stack}", files.join(" "));
     let input = piped_input(question, paths)?.map(|input| format!(", input: {}", scalar(input)));
     let _ =
         write!(text, "timeline:\n  - {{at: 0s, docker: {}{}}}\n", scalar(&line), input.unwrap_or_default());
@@ -111,7 +137,9 @@ pub fn first_scenario_with(
             url.unwrap_or_default()
         );
     }
-    let _ = writeln!(text, "  # - {{at: {}s, fault: {{crash: worker-1}}}}", begin + 10);
+    if let Some(host) = prepared.setup.hosts.values().min_by_key(|host| host.part == SwarmPart::Manager) {
+        let _ = writeln!(text, "  # - {{at: {}s, fault: {{crash: {}}}}}", begin + 10, host.name);
+    }
     let failures = outcome.services.values().filter_map(|service| time_to_fail(service, &prepared.setup));
     let end = begin + failures.fold(TRAFFIC_SECONDS, |longest, time| longest.max(time.as_secs())) + 10;
     let _ = write!(text, "until: {end}s\nexpect:\n");
@@ -151,7 +179,14 @@ fn time_to_fail(service: &ServiceOutcome, setup: &Setup) -> Option<SimDuration> 
 fn write_images(prepared: &Prepared, own: Option<&ImagesFile>, text: &mut String) {
     text.push_str("# No host has these images yet. Write how long yours take: {cached: none, pull: 20s, start: 2s}.\nimages:\n");
     let (specs, own) = (prepared.specs(), own.map(ImagesFile::entries).unwrap_or_default());
-    let known = known_images::entries(&specs);
+    let mut known = known_images::entries(&specs);
+    for (image, entry) in &mut known {
+        if let Some(data) =
+            prepared.setup.extensions().data_of(image).filter(|data| !data.requires.is_empty())
+        {
+            entry["data"]["requires"] = data.requires.clone().into();
+        }
+    }
     let images: BTreeSet<&String> = specs.iter().map(|spec| &spec.task.container.image).collect();
     for image in
         images.into_iter().filter(|image| !own.contains_key(*image) && !own.contains_key(image_name(image)))
@@ -180,7 +215,9 @@ fn write_hosts(setup: &Setup, text: &mut String) {
     for (key, part) in [("managers", SwarmPart::Manager), ("workers", SwarmPart::Worker)] {
         let hosts = setup.hosts.values().filter(|host| host.part == part);
         let hosts: Vec<(&HostSetup, String)> = hosts.map(|host| (host, assumed_keys(host))).collect();
-        if hosts.iter().all(|(_, keys)| keys.is_empty()) {
+        if hosts.iter().zip(1..).all(|((host, keys), number)| {
+            keys.is_empty() && host.name == format!("{}-{number}", key.trim_end_matches('s'))
+        }) {
             let _ = writeln!(text, "  {key}: {}", hosts.len());
             continue;
         }
@@ -212,7 +249,8 @@ fn assumed_keys(host: &HostSetup) -> String {
     let platform = format!("{}/{}", host.platform.os, host.platform.architecture);
     let keys = [
         ("hostname", host.hostname.as_deref().map(scalar)),
-        ("cpus", (own.nano_cpus > usual.resources.nano_cpus).then(|| cpus(own.nano_cpus))),
+        ("cpus", (own.nano_cpus != usual.resources.nano_cpus).then(|| cpus(own.nano_cpus))),
+        ("memory", (own.memory_bytes != usual.resources.memory_bytes).then(|| memory(own.memory_bytes))),
         ("generic", table(&mut generic)),
         ("platform", (host.platform != usual.platform).then(|| scalar(&platform))),
         (

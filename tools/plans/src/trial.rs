@@ -20,7 +20,7 @@ use scenarios::Cluster;
 use scenarios::cluster::secs;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::StackDeploy;
-use sim_core::model::{Fact, HostId, Setup};
+use sim_core::model::{Fact, HostId, ServiceSpec, Setup};
 use sim_core::record::Recording;
 
 pub(crate) use self::fork::{Base, in_parallel, start_cluster, through_nodes};
@@ -35,6 +35,7 @@ pub(crate) use self::refusal::{Refusal, deploy_stack};
 pub use self::requests::RequestLoss;
 pub(crate) use self::requests::{Cause, WayOutcome, failure_causes};
 pub(crate) use self::runs::{Runs, full_name};
+pub(crate) use self::services::Ending;
 pub use self::services::{Action, ServicePlan};
 use self::settle::{Look, STABLE_PERIOD, settle};
 use self::start::Starts;
@@ -42,7 +43,7 @@ pub(crate) use self::traffic::Asked;
 use self::traffic::Senders;
 pub use self::what_if::WhatIf;
 use crate::inputs::{Prepared, assumed};
-use crate::specs::stop_grace_period;
+use crate::specs::{starts_first, stop_grace_period};
 use crate::words::belongs;
 
 /// How long a deployment may make no progress before it counts as stuck, besides the time that its tasks need.
@@ -126,7 +127,11 @@ impl Trial<'_> {
     fn converge(&self, cluster: &mut Cluster, deploy: &StackDeploy) -> Option<SimTime> {
         let specs = deploy.services.iter().map(|create| &create.spec);
         let lifetimes = specs.clone().filter_map(|spec| exits::lifetime(&self.setup, spec));
-        let lifetimes = lifetimes.chain(exits::time_to_fill_host(&self.setup, specs));
+        let overlaps = specs.clone().filter(|spec| starts_first(spec) && has_been_updated(cluster, spec));
+        let overlaps = overlaps.filter_map(|spec| {
+            Some(self.setup.extensions().data_of(&spec.task.container.image)?.after_overlap?.after)
+        });
+        let lifetimes = lifetimes.chain(overlaps).chain(exits::time_to_fill_host(&self.setup, specs));
         let stable = STABLE_PERIOD + lifetimes.fold(self.time_to_listen(), Ord::max);
         // A service that is stuck must not cut short the watch on another one that ends later.
         let timeout =
@@ -181,6 +186,15 @@ impl Trial<'_> {
         let all = listed.chain([&self.setup.images.unlisted]);
         all.map(|profile| profile.server.listens_after).max().unwrap_or_default()
     }
+}
+
+fn has_been_updated(cluster: &Cluster, spec: &ServiceSpec) -> bool {
+    let service = cluster.store().and_then(|store| store.service_by_name(&spec.annotations.name));
+    service.is_some_and(|own| {
+        own.previous_spec
+            .as_ref()
+            .is_some_and(|old| old.task != own.spec.task || old.endpoint != own.spec.endpoint)
+    })
 }
 
 /// A part of the time between two polls. The parts for the first few seeds lie far apart.

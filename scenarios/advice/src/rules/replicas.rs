@@ -46,6 +46,8 @@ pub(super) const SMALLER_RESERVATION: Rule = Rule {
 fn smaller_reservation(draft: &mut Draft) -> Option<Change> {
     let reserved = draft.specs().next()?.task.resources.as_ref()?.reservations.as_ref()?.memory_bytes;
     let free = draft.free_memory.filter(|free| (64 * MIB..reserved).contains(free))?;
+    // No service reserves what the system and the engine need.
+    let free = if free > 8 * GIB { free / 10 * 9 } else { free };
     let (amount, unit, suffix) =
         if free >= GIB { (free / GIB, GIB, 'g') } else { (free / (64 * MIB) * 64, MIB, 'm') };
     draft.set_flag(&SpecChange::ReserveMemory(amount * unit));

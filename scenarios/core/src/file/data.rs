@@ -25,5 +25,9 @@ tables! {
         version: Option<YamlText>,
         /// How the program exits if it cannot use its data. Default: `{ code: 1, after: 500ms }`.
         exit: Option<ExitFile>,
+        /// Environment variables of which the program needs one to start without data. Each may also end in `_FILE`.
+        requires: Option<NameList>,
+        /// How the program exits after it has started beside its predecessor, which removes their lock file. Default: never.
+        after_overlap: Option<ExitFile>,
     }
 }

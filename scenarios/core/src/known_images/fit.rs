@@ -144,7 +144,7 @@ impl KnownImage {
 }
 
 /// The folders in which an image with these keys keeps its data.
-fn data_paths(keys: &Value) -> Vec<&str> {
+pub(super) fn data_paths(keys: &Value) -> Vec<&str> {
     texts(keys["data"].get("paths").unwrap_or(&keys["data"]["volumes"])).collect()
 }
 

@@ -6,7 +6,8 @@
 #   lacks     programs that health checks often call, and that the image does not have
 #   requires  environment variables of which it needs one to start without data
 #   least_mib the memory that it needs with its default settings, in MiB. It is assumed
-#   used_as   `cache` if its data may usually be lost
+#   used_as   `cache` if its data may be lost, unless it has the flag `--appendonly`
+#   after_overlap  the key of `data`, for stack files. `like` does not have it
 #   image     keys as under `images` of a scenario, for the newest version. `listens_after` is assumed
 #   variants  keys that replace those of `image`, in this order, if all conditions under `if` hold:
 #               majors    the first number of the tag is in this range
@@ -23,7 +24,8 @@ postgres:
     - https://github.com/docker-library/docs/blob/master/postgres/content.md
     - https://github.com/docker-library/postgres/blob/master/docker-entrypoint.sh
     - https://github.com/docker-library/postgres/issues/171
-  check: pg_isready -h 127.0.0.1
+  check: pg_isready -h 127.0.0.1 -U ${POSTGRES_USER:-postgres}
+  after_overlap: { code: 0, after: 60s }
   lacks: [curl]
   requires: [POSTGRES_PASSWORD, POSTGRES_HOST_AUTH_METHOD]
   image:
@@ -188,7 +190,8 @@ redis:
     - https://github.com/redis/redis/issues/13007
     - https://github.com/redis/redis/issues/14064
     - https://github.com/apecloud/ape-dts/issues/67
-  check: redis-cli ping
+  # The client exits with 0 also while the server answers LOADING.
+  check: redis-cli ping | grep -e PONG -e NOAUTH
   lacks: [curl]
   used_as: cache
   image:
@@ -206,7 +209,7 @@ redis:
 valkey:
   names: [valkey/valkey]
   sources: [https://github.com/valkey-io/valkey-container/blob/mainline/8.0/debian/Dockerfile]
-  check: valkey-cli ping
+  check: valkey-cli ping | grep -e PONG -e NOAUTH
   lacks: [curl]
   used_as: cache
   image:

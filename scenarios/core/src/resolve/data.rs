@@ -20,8 +20,19 @@ const READS: [(&str, Reads); 5] = [
 ];
 
 pub(super) fn of_image(reader: &mut Reader<'_>, file: &Spanned<DataFile>) -> DataBehaviour {
-    let DataFile { paths, variable, per_hostname, commands, volumes, second_writer, reads, version, exit } =
-        &file.value;
+    let DataFile {
+        paths,
+        variable,
+        per_hostname,
+        commands,
+        volumes,
+        second_writer,
+        reads,
+        version,
+        exit,
+        requires,
+        after_overlap,
+    } = &file.value;
     let errors = reader.errors.len();
     let mut data = DataBehaviour::default();
     data.volumes = folders(reader, volumes.as_ref(), "volumes");
@@ -29,7 +40,8 @@ pub(super) fn of_image(reader: &mut Reader<'_>, file: &Spanned<DataFile>) -> Dat
         Some(paths) => folders(reader, Some(paths), "paths"),
         None => data.volumes.clone(),
     };
-    let has_rules = variable.is_some() || second_writer.is_some() || reads.is_some();
+    let has_rules =
+        variable.is_some() || second_writer.is_some() || reads.is_some() || after_overlap.is_some();
     if data.paths.is_empty() && has_rules && reader.errors.len() == errors {
         let problem = Problem::Contradiction("`data` does not say where the data is");
         reader.fail(reader.place(file.at, HERE), problem, "add the folder, such as `paths: [/data]`");
@@ -54,6 +66,12 @@ pub(super) fn of_image(reader: &mut Reader<'_>, file: &Spanned<DataFile>) -> Dat
     data.reads = reads.unwrap_or(data.reads);
     data.version = reader.given(version, "version", read_version);
     data.exit = exit.as_ref().and_then(|exit| read_exit(reader, exit)).unwrap_or(data.exit);
+    data.requires.extend(reader.each(
+        requires.iter().flat_map(NameList::texts),
+        "requires",
+        Reader::plain_name,
+    ));
+    data.after_overlap = after_overlap.as_ref().and_then(|exit| read_exit(reader, exit));
     data
 }
 

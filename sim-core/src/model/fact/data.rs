@@ -78,6 +78,13 @@ pub enum DataEvent {
         /// That host.
         shared_on: HostId,
     },
+    /// The task has no data and lacks an environment variable that its program needs to create it, so that exits.
+    VariableMissing {
+        /// The name of the variable.
+        variable: Arc<str>,
+    },
+    /// The task's predecessor removes their lock file when it stops, so the task's program exits later.
+    LockFileLost,
 }
 
 /// The copy that a replica has left behind.
@@ -106,7 +113,9 @@ impl DataEvent {
             | DataEvent::Removed
             | DataEvent::OptionsIgnored { .. }
             | DataEvent::OtherDriver { .. }
-            | DataEvent::NotShared { .. } => None,
+            | DataEvent::NotShared { .. }
+            | DataEvent::VariableMissing { .. }
+            | DataEvent::LockFileLost => None,
         }
     }
 
@@ -115,7 +124,9 @@ impl DataEvent {
     pub fn ends_the_program(&self) -> bool {
         matches!(
             self,
-            DataEvent::Unreadable { .. } | DataEvent::SecondWriter { outcome: Some(SecondWriter::Fails), .. }
+            DataEvent::Unreadable { .. }
+                | DataEvent::VariableMissing { .. }
+                | DataEvent::SecondWriter { outcome: Some(SecondWriter::Fails), .. }
         )
     }
 }

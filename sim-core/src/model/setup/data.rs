@@ -29,6 +29,10 @@ pub struct DataBehaviour {
     pub version: Option<DataVersion>,
     /// How the program ends if it cannot use its data. Default: with code 1, after half a second.
     pub exit: Exit,
+    /// The environment variables of which the program needs one to start without data. Each may also end in `_FILE`.
+    pub requires: Vec<String>,
+    /// How the program ends if it has started beside its predecessor, which removes their lock file when it stops.
+    pub after_overlap: Option<Exit>,
 }
 
 impl Default for DataBehaviour {
@@ -43,11 +47,37 @@ impl Default for DataBehaviour {
             reads: Reads::Any,
             version: None,
             exit: Exit { code: 1, after: SimDuration::from_millis(500) },
+            requires: Vec::new(),
+            after_overlap: None,
         }
     }
 }
 
 impl DataBehaviour {
+    /// The first of the [required](DataBehaviour::requires) variables, if a container runs the program and has a value for none.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn missing_variable(&self, container: &ContainerSpec) -> Option<&str> {
+        let first = self.requires.first()?;
+        let is_required = |(name, value): (&str, &str)| {
+            !value.is_empty() && self.requires.iter().any(|own| own == name.trim_end_matches("_FILE"))
+        };
+        // The entry point of the image makes this check, and a script may set the variable.
+        let is_checked = container.command.is_empty()
+            && last_of_script(container).is_empty()
+            && runs_program(container, &self.commands);
+        (is_checked && !container.env.iter().filter_map(|own| own.split_once('=')).any(is_required))
+            .then_some(first)
+    }
+
+    /// False if it only requires variables, and a container has them.
+    pub(crate) fn applies_to(&self, container: &ContainerSpec) -> bool {
+        self.requires.is_empty()
+            || !self.paths.is_empty()
+            || !self.volumes.is_empty()
+            || self.missing_variable(container).is_some()
+    }
+
     /// The version of an image with this behaviour: that of its tag, or else the given one.
     #[must_use]
     pub fn version_of(&self, reference: &str) -> Option<DataVersion> {

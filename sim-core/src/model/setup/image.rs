@@ -188,6 +188,14 @@ impl HealthConfig {
         self.end().is_failure()
     }
 
+    /// True if it has a whole command line where the engine expects the name of a program.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_line_as_program(&self) -> bool {
+        // Paths of Windows often have spaces.
+        matches!(&self.test[..], [kind, program, ..] if kind == "CMD" && program.trim().contains(' ') && !program.contains(":\\"))
+    }
+
     /// The time after which a check has failed.
     pub(crate) fn time_limit(&self) -> SimDuration {
         self.timeout.filter(|span| !span.is_zero()).unwrap_or(CHECK_TIMEOUT_DEFAULT)
@@ -198,6 +206,7 @@ impl HealthConfig {
         let words: Vec<&str> = self.test.iter().map(String::as_str).collect();
         match words[..] {
             ["CMD-SHELL", script] => end(&["sh", "-c", script], "", self.time_limit()),
+            ["CMD", ..] if self.has_line_as_program() => End::Exits(1, SimDuration::ZERO),
             ["CMD", ref command @ ..] => end(command, "", self.time_limit()),
             _ => End::Unknown,
         }

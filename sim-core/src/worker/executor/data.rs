@@ -21,7 +21,15 @@ impl Owner<'_> {
 
     pub(super) fn mount_volumes(&self, effects: &mut Effects) {
         let container = &self.task.spec.container;
-        if container.mounts.is_empty() && self.site.setup.program(&container.image).data.is_none() {
+        if container.mounts.is_empty()
+            && self
+                .site
+                .setup
+                .program(&container.image)
+                .data
+                .as_ref()
+                .is_none_or(|data| !data.applies_to(container))
+        {
             return;
         }
         let mut mounts = mounts_of(self.task, self.site).into_owned();
@@ -40,6 +48,15 @@ impl Owner<'_> {
         }
         let site = self.volume_site(effects);
         effects.change_volumes(|volumes| volumes.open(self.task, was_running, site))
+    }
+
+    /// How a process ends that has opened its data beside its predecessor.
+    pub(super) fn end_after_overlap(&self, effects: &mut Effects) -> Option<Exit> {
+        if !effects.volumes.has_container(self.task.id) {
+            return None;
+        }
+        let site = self.volume_site(effects);
+        effects.change_volumes(|volumes| volumes.end_after_overlap(self.task, site))
     }
 
     /// Releases the volumes of a container that is removed. `with_volumes`: its anonymous ones are removed too.

@@ -91,7 +91,14 @@ fn assumed_cluster(
         ));
     };
     let mut assumptions = Vec::new();
-    provide_prerequisites(&mut setup, &all, None, assumed::NodeSize::AsNeeded, &mut assumptions);
+    provide_prerequisites(
+        &mut setup,
+        &all,
+        None,
+        (&Default::default(), &Default::default()),
+        assumed::NodeSize::AsNeeded,
+        &mut assumptions,
+    );
     let specs: Vec<ServiceSpec> = all.services.iter().map(|create| create.spec.clone()).collect();
     if let Some(images) = images {
         images.add_to(&mut setup, &specs).map_err(PlanError::Cluster)?;

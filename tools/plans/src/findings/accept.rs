@@ -11,7 +11,7 @@ use crate::findings::kinds::KINDS;
 use crate::words::plain;
 
 /// The keys under which a file accepts kinds, at its top or in a service.
-pub(crate) const KEYS: [&str; 2] = ["x-swarm-sim", "accept"];
+pub(crate) const KEYS: [&str; 2] = [crate::inputs::stated::KEY, "accept"];
 
 /// Kinds that files may still accept, although no finding has them.
 const RETIRED: [&str; 1] = ["behind-traefik"];

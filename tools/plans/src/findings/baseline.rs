@@ -70,14 +70,14 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
         }
     }
     for finding in findings {
-        // A deployment that changes nothing does no harm, so what is standing must not decide its verdict.
-        if !finding.is_new && evidence.services.iter().all(ServicePlan::stays) {
+        // What the deployment leaves alone must not decide its verdict.
+        let is_left_alone =
+            !finding.is_passing && service_of(finding, evidence).is_some_and(ServicePlan::stays);
+        if !finding.is_new && (is_left_alone || evidence.services.iter().all(ServicePlan::stays)) {
             finding.is_dormant = finding.level != Level::Note;
             finding.level = Level::Note;
         }
-        if !finding.is_new && finding.level == Level::Problem && finding.topic() == Some(Topic::Data) {
-            finding.reasons.push("Any update of the old files does that too.".to_owned());
-        }
+
         if is_open(finding) && finding.is_passing {
             let comparison = with_old_settings(finding, &baseline);
             finding.reasons.extend(comparison);
@@ -112,16 +112,20 @@ fn downgrade_to_note(finding: &mut ReportedFinding) {
     finding.level = Level::Note;
 }
 
-/// False for what only this very change can cause, and for an update of a running service that fails.
+/// False for what only this very change can cause, and for what it does whatever the old files did: it harms data, or cannot finish.
 fn may_be_preexisting(finding: &ReportedFinding, evidence: &Evidence<'_>) -> bool {
-    let is_failure = finding.level == Level::Problem
-        && (matches!(finding.topic(), Some(Topic::Rollout | Topic::Requests))
-            || finding.code == kinds::data_unusable::KIND.code);
+    let is_problem = finding.level == Level::Problem;
     let is_always_new = |service: &ServicePlan| {
+        let harms_data = is_problem && finding.topic() == Some(Topic::Data);
+        let fails = !service.converges
+            && (is_problem || finding.seed.is_some())
+            && matches!(finding.topic(), Some(Topic::Rollout | Topic::Requests));
         !matches!(service.action, Action::Update | Action::None)
-            || is_failure && !service.converges && is_touched(service) && service.before() > 0
+            || is_touched(service) && (harms_data || fails)
     };
-    finding.topic() != Some(Topic::Refusal) && !service_of(finding, evidence).is_some_and(is_always_new)
+    finding.topic() != Some(Topic::Refusal)
+        && finding.code != kinds::image_may_have_moved::KIND.code
+        && !service_of(finding, evidence).is_some_and(is_always_new)
 }
 
 fn service_of<'a>(finding: &ReportedFinding, evidence: &Evidence<'a>) -> Option<&'a ServicePlan> {

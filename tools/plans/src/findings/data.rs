@@ -51,12 +51,13 @@ pub(super) fn first_harm(
 ) -> Option<ReportedFinding> {
     let first_of = |run: &&ServiceOutcome| {
         let mut notes = run.data.iter().filter(|(note, _)| is_about_data(note));
-        notes.find_map(|(note, sentence)| Some((harm(note)?, sentence.clone())))
+        notes.find_map(|(note, sentence)| Some((harm(note)?, sentence.clone(), run.seed)))
     };
-    let shown: Vec<(&str, String)> = seen.iter().filter_map(first_of).collect();
-    let (predicate, sentence) = shown.first()?;
+    let shown: Vec<(&str, String, u64)> = seen.iter().filter_map(first_of).collect();
+    let (predicate, sentence, seed) = shown.first()?;
     let (name, often) = (&service.name, how_often(shown.len(), seen.len()));
     let mut finding = kind.finding(Some(name), format!("{name} {predicate}{often}."));
     finding.reasons.push(format!("{sentence}."));
+    finding.seed = Some(*seed);
     Some(finding)
 }

@@ -10,6 +10,8 @@ use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::{ContainerSpec, ServiceSpec, Storage};
 
 use super::deployed::Deployed;
+use crate::inputs::assumed::is_assumed;
+use crate::specs::{replicas, starts_first};
 use crate::trial::quotations;
 use crate::words::plain;
 
@@ -175,7 +177,31 @@ impl<'a> Deployed<'a> {
 
     /// True if its image is mostly used for data that may be lost.
     pub(super) fn is_cache(&self) -> bool {
-        self.known_image().is_some_and(|image| image.is_cache())
+        self.known_image().is_some_and(|image| {
+            image.is_cache_in(self.container())
+                && self.old_container().is_none_or(|old| image.is_cache_in(old))
+        })
+    }
+
+    /// True if its replicas may share a node only because there are so few assumed ones.
+    pub(super) fn is_crowding_assumed(&self) -> bool {
+        let constraints = self.after.task.constraints();
+        let is_pinned = constraints
+            .iter()
+            .any(|one| is_assumed(one) && ["node.hostname", "node.id"].contains(&one.key()));
+        let (managers, workers) = self.prepared.basis.nodes;
+        let has_more_nodes = !self.prepared.knows_nodes()
+            || managers + workers > 1 && constraints.iter().any(|one| self.prepared.assumes(one));
+        has_more_nodes
+            && !is_pinned
+            && replicas(self.after) > Some(1)
+            && !starts_first(self.after)
+            && self.data_mounts(self.after).iter().all(|kept| kept.place.is_local())
+    }
+
+    /// True if it has data that its image declares, and that may not be lost.
+    pub(super) fn has_declared_data(&self) -> bool {
+        !self.is_cache() && self.data_mounts(self.after).iter().any(|kept| kept.is_declared)
     }
 
     /// The paths at which the image says that it keeps data.

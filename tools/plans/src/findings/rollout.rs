@@ -3,17 +3,20 @@ use reports::plural;
 use sim_core::internal::RestartLoop;
 use sim_core::model::ServiceMode;
 
-use super::{Level, ReportedFinding, causes, how_often};
+use super::{causes, how_often};
 use crate::inputs::assumed::is_assumed;
 use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
-/// The first run in which a service does not converge, and how often that is so. None if its data is the cause, which is a
+/// The first run in which a service ends in a certain way, and how often that is so. None if its data is the cause, which is a
 /// finding of its own.
-pub(super) fn first_failure<'a>(seen: &[&'a ServiceOutcome]) -> Option<(&'a ServiceOutcome, String)> {
+pub(super) fn first_failure<'a>(
+    seen: &[&'a ServiceOutcome],
+    is_meant: fn(&End) -> bool,
+) -> Option<(&'a ServiceOutcome, String)> {
     if seen.iter().flat_map(|run| &run.data).any(|(note, _)| note.fact.event.ends_the_program()) {
         return None;
     }
-    let failed: Vec<&ServiceOutcome> = seen.iter().copied().filter(|run| run.end != End::Converged).collect();
+    let failed: Vec<&ServiceOutcome> = seen.iter().copied().filter(|run| is_meant(&run.end)).collect();
     Some((failed.first()?, how_often(failed.len(), seen.len())))
 }
 
@@ -50,23 +53,34 @@ pub(super) fn why_update_fails(service: &ServicePlan, seen: &ServiceOutcome) -> 
     }
 }
 
-/// Makes a finding a warning that says so if its service only lacks a node because of the number or size of assumed nodes.
-pub(super) fn mark_assumed_nodes(finding: &mut ReportedFinding, runs: &Runs<'_>, seen: &ServiceOutcome) {
-    let (End::Stuck(Obstacle::Unschedulable(nodes)), Some(spec)) = (&seen.end, &seen.after) else { return };
+/// True if a service may lack a node only because of the number, size or labels of assumed nodes.
+pub(super) fn lacks_assumed_node(runs: &Runs<'_>, seen: &ServiceOutcome) -> bool {
+    let (End::Stuck(Obstacle::Unschedulable(nodes)), Some(spec)) = (&seen.end, &seen.after) else {
+        return false;
+    };
     let constraints = spec.task.constraints();
     let names_node = |key: &str| ["node.hostname", "node.id"].iter().any(|own| key.eq_ignore_ascii_case(own));
     let is_tied = spec.mode == ServiceMode::Global
         || constraints.iter().any(|one| is_assumed(one) && names_node(one.key()));
     let excluded_by = |filter: &str| nodes.iter().any(|reason| reason.filter == filter);
-    // More or larger nodes would not help.
-    let is_certain = match nodes.iter().all(|reason| reason.filter == "constraints") {
-        true => !constraints.iter().any(is_assumed),
-        false => is_tied && !excluded_by("resources"),
-    };
-    if runs.prepared.basis.cluster.is_none() && !is_certain {
-        finding.level = Level::Warning;
-        finding.text = format!("{} That is so on the assumed nodes; yours may have room.", finding.text);
-    }
+    let (prepared, reserved) = (
+        runs.prepared,
+        spec.task.resources.as_ref().and_then(|own| own.reservations.clone()).unwrap_or_default(),
+    );
+    let has_assumed_labels = constraints.iter().any(|one| prepared.assumes(one));
+    let has_assumed_size = !reserved.generic.is_empty()
+        || [("cpus", reserved.nano_cpus), ("memory", reserved.memory_bytes)]
+            .iter()
+            .any(|(key, amount)| *amount > 0 && !prepared.stated.has_size(key));
+    prepared.basis.cluster.is_none()
+        && match nodes.iter().all(|reason| reason.filter == "constraints") {
+            true => has_assumed_labels,
+            false => {
+                excluded_by("resources") && has_assumed_size
+                    || !is_tied
+                        && (!prepared.knows_nodes() || has_assumed_labels && excluded_by("constraints"))
+            }
+        }
 }
 
 /// Why the program of the new tasks exits, if that is known.
@@ -76,7 +90,12 @@ pub(super) fn why_program_exits(
     seen: &ServiceOutcome,
 ) -> Option<String> {
     let container = &seen.after.as_ref()?.task.container;
-    let killed = |kill| causes::of_kill(kill, runs.prepared.basis.cluster.is_none());
+    let killed = |kill| {
+        causes::of_kill(
+            kill,
+            runs.prepared.basis.cluster.is_none() && !runs.prepared.stated.has_size("memory"),
+        )
+    };
     let reason = reports::why_proxy_exits(&runs.prepared.setup, &service.name, container);
     reason.map(|reason| format!("{reason}.")).or(seen.memory_kill.map(killed))
 }

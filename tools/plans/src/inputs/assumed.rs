@@ -8,12 +8,19 @@ use std::collections::BTreeMap;
 use scenarios::known_images;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::ProxyKind;
-use sim_core::model::{FileKind, FileSpec, NetworkSpec, ServiceSpec, Setup};
+use sim_core::model::{Constraint, FileKind, FileSpec, NetworkSpec, ServiceSpec, Setup};
 
 pub(crate) use self::equipment::{NodeSize, usual_resources};
 pub(crate) use self::nodes::{added, as_simulated, as_written, is_assumed, wanted};
 pub(crate) use self::proxy::{is_proxy, proxy, proxy_name};
+use super::stated::StatedCluster;
 use crate::assumption::Assumption;
+use crate::unknown::Unknown;
+
+/// True if a constraint asks for a value of which it is not known whether a node has it.
+pub(crate) fn is_open(constraint: &Constraint, stated: &StatedCluster, unknown: &Unknown) -> bool {
+    is_assumed(constraint) && (!stated.decides(constraint) || unknown.is_in(&wanted(constraint)))
+}
 
 pub(crate) fn is_same(left: &FileSpec, right: &FileSpec) -> bool {
     left.kind == right.kind && left.annotations.name == right.annotations.name
@@ -34,13 +41,20 @@ pub(crate) fn provide_prerequisites(
     setup: &mut Setup,
     deploy: &StackDeploy,
     was: Option<&StackDeploy>,
+    (stated, unknown): (&StatedCluster, &Unknown),
     size: NodeSize,
     assumptions: &mut Vec<Assumption>,
 ) -> BTreeMap<String, Vec<String>> {
     let deploys: Vec<&StackDeploy> = std::iter::once(deploy).chain(was).collect();
-    let pins = nodes::meet_constraints(setup, deploy, was, assumptions);
+    let pins = nodes::meet_constraints(
+        setup,
+        deploy,
+        was,
+        &|constraint| is_open(constraint, stated, unknown),
+        assumptions,
+    );
     assumptions.extend(equipment::install_plugins(setup, &deploys));
-    assumptions.extend(equipment::enlarge(setup, &deploys, size));
+    assumptions.extend(equipment::enlarge(setup, &deploys, stated, size));
     for deploy in deploys {
         provide_objects(setup, deploy, |_| true);
     }

@@ -8,6 +8,7 @@ use sim_core::model::setup::image_name;
 use stacks::{Client, STACK_LABEL, StackFile};
 
 use super::read_stack;
+use super::stated::StatedCluster;
 use crate::inputs::assumed::polling_kind;
 use crate::unknown::Unknown;
 use crate::words::key;
@@ -16,6 +17,7 @@ use crate::words::key;
 #[derive(Clone, Debug)]
 pub struct Neighbour {
     pub(crate) stack: String,
+    pub(crate) stated: StatedCluster,
     /// Its published ports, each with its service.
     pub(crate) ports: Vec<(String, PortConfig)>,
     /// Its proxies that read the labels of services.
@@ -30,7 +32,8 @@ impl Neighbour {
     #[must_use]
     pub fn read(name: &str, files: &[StackFile], client: &Client<'_>) -> Option<Self> {
         let mut unknown = Unknown::default();
-        let deploy = read_stack(name, files, client, &mut unknown).ok()?.deploy;
+        let read = read_stack(name, files, client, &mut unknown).ok()?;
+        let (stated, deploy) = (StatedCluster::of(&read.stack).ok()?, read.deploy);
         let (mut ports, mut images) = (Vec::new(), BTreeMap::new());
         for spec in deploy.services.iter().map(|create| &create.spec) {
             let (service, image) =
@@ -42,7 +45,7 @@ impl Neighbour {
         }
         let proxies =
             deploy.services.into_iter().filter(|create| polling_kind(&create.spec).is_some()).collect();
-        Some(Neighbour { stack: name.to_owned(), ports, proxies, unknown, images })
+        Some(Neighbour { stack: name.to_owned(), stated, ports, proxies, unknown, images })
     }
 
     /// If a dump has no stack of its name, takes that of the only other one that has most of its services with their images.

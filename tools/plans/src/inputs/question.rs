@@ -10,15 +10,16 @@ use scenarios::known_images::{self, ImagesFile};
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::internal::{FailureEnd, TaskFlag};
 use sim_core::kernel::SimTime;
-use sim_core::model::command::{STACK_LABEL, StackDeploy};
+use sim_core::model::command::{ResolveImage, STACK_LABEL, StackDeploy};
 use sim_core::model::setup::{ExistingService, ExistingTask, Images, Ties};
-use sim_core::model::{FileSpec, ServiceSpec, Setup, TaskState, UpdateState};
+use sim_core::model::{Constraint, FileSpec, ServiceSpec, Setup, TaskState, UpdateState};
 use stacks::{Client, Stack, StackFile};
 
 use crate::assumption::Assumption;
 use crate::error::PlanError;
 use crate::inputs::assumed::{self, NodeSize, is_same, provide_prerequisites};
 use crate::inputs::data_nodes::{self, DataNodes};
+use crate::inputs::stated::{ClusterFlags, StatedCluster};
 use crate::inputs::users::Users;
 use crate::inputs::{self, Gaps, Inputs, Neighbour, Sides};
 use crate::specs::existing_and_older;
@@ -130,10 +131,21 @@ pub(crate) struct Prepared {
     pub(crate) data_nodes: BTreeMap<String, DataNodes>,
     /// The stacks that are planned together with it.
     pub(crate) neighbours: Arc<[Neighbour]>,
+    pub(crate) stated: StatedCluster,
     pub(crate) basis: Basis,
 }
 
 impl Prepared {
+    /// True if a dump, the files or the flags say how many nodes there are.
+    pub(crate) fn knows_nodes(&self) -> bool {
+        self.basis.cluster.is_some() || self.stated.has_count()
+    }
+
+    /// True if nodes are only assumed to meet a constraint.
+    pub(crate) fn assumes(&self, constraint: &Constraint) -> bool {
+        self.basis.cluster.is_none() && assumed::is_open(constraint, &self.stated, &self.unknown)
+    }
+
     /// The services as they are to be deployed.
     pub(crate) fn specs(&self) -> Vec<ServiceSpec> {
         self.deploy.services.iter().map(|create| create.spec.clone()).collect()
@@ -185,7 +197,7 @@ impl Question<'_> {
         inputs: &Inputs,
         size: NodeSize,
     ) -> Result<Prepared, PlanError> {
-        let Sides { stack, mut deploy, was, was_stack, dump, unknown, gaps, mut assumptions } =
+        let Sides { stack, mut deploy, mut was, was_stack, dump, unknown, gaps, mut assumptions } =
             inputs::read(self, inputs)?;
         if let Some(nodes) = dump.as_ref().map(|dump| node_names(&dump.nodes)) {
             let placements = deploy
@@ -207,11 +219,19 @@ impl Question<'_> {
             });
         }
         let mut basis = Basis { has_older_files: was.is_some(), ..Basis::default() };
-        let mut setup = self.cluster(&mut basis, dump.as_ref(), &[Some(&deploy), was.as_ref()])?;
+        let stated = self.stated(&stack, inputs)?;
+        deploy.resolve_image = stated.resolve_image();
+        was.iter_mut().for_each(|was| was.resolve_image = deploy.resolve_image);
+        let mut setup = self.cluster(&stated, &mut basis, dump.as_ref(), &[Some(&deploy), was.as_ref()])?;
         let pins = match self.cluster {
-            Target::Nodes { .. } => {
-                provide_prerequisites(&mut setup, &deploy, was.as_ref(), size, &mut assumptions)
-            }
+            Target::Nodes { .. } => provide_prerequisites(
+                &mut setup,
+                &deploy,
+                was.as_ref(),
+                (&stated, &unknown),
+                size,
+                &mut assumptions,
+            ),
             Target::Dump { .. } => BTreeMap::new(),
         };
         inputs::provide_unknown(&mut setup, &deploy, &unknown);
@@ -244,6 +264,19 @@ impl Question<'_> {
                 || self.images.as_ref().is_some_and(|own| own.listed.contains_key(image))
         };
         let known_images = known_images::describe(&mut setup, &specs, &is_written);
+        let earlier = &specs[..specs.len() - deploy.services.len()];
+        // A password is taken to be set where the stack is deployed, even if other variables are not.
+        let mut unset = unknown.clone();
+        let tolerant = (!inputs.allows_unknown)
+            .then(|| inputs::read_stack(&name, self.files, self.client, &mut unset).ok())
+            .flatten();
+        inputs::required::apply(
+            &mut setup,
+            tolerant.as_ref().map_or(&deploy, |read| &read.deploy),
+            earlier,
+            &known_images,
+            &unset,
+        );
         let deploys: Vec<&StackDeploy> = std::iter::once(&deploy).chain(&was).collect();
         if !is_large {
             assumptions.extend(assumed::proxy(&mut setup, &deploys));
@@ -295,6 +328,7 @@ impl Question<'_> {
             stack: Arc::new(stack),
             setup: Arc::new(setup),
             deploy,
+            stated,
             basis,
         })
     }
@@ -342,8 +376,19 @@ impl Question<'_> {
         }
     }
 
+    fn stated(&self, stack: &Stack, inputs: &Inputs) -> Result<StatedCluster, PlanError> {
+        let mut stated = StatedCluster::of(stack)?;
+        inputs.neighbours.iter().try_for_each(|other| stated.add(&other.stated, &other.stack))?;
+        stated.flags = inputs.cluster.unwrap_or(match self.cluster {
+            Target::Nodes { managers, workers } => ClusterFlags::nodes(managers, workers),
+            Target::Dump { .. } => ClusterFlags::default(),
+        });
+        Ok(stated)
+    }
+
     fn cluster(
         &self,
+        stated: &StatedCluster,
         basis: &mut Basis,
         recognized: Option<&Dump>,
         deploys: &[Option<&StackDeploy>],
@@ -363,13 +408,16 @@ impl Question<'_> {
                 };
                 basis.versions = dump.services.iter().map(version).collect();
                 let mut setup = scenario.setup;
+                setup.extensions_mut().shared_folders = stated.shared_folders();
                 for failure in setup.extensions_mut().initial_state.failures.values_mut().flatten() {
                     if let FailureEnd::Rejected(error) | FailureEnd::NotStarted(error) = &mut failure.end {
                         *error = Secret::new(&*error).task_error();
                     }
                 }
                 for service in &mut setup.initial.existing.services {
-                    resolve_images(service);
+                    if stated.resolve_image() != ResolveImage::Never {
+                        resolve_images(service);
+                    }
                     service
                         .tasks
                         .iter_mut()
@@ -378,10 +426,7 @@ impl Question<'_> {
                 }
                 setup
             }
-            Target::Nodes { managers, workers } => {
-                let text = format!("name: cluster\ncluster:\n  managers: {managers}\n  workers: {workers}\n");
-                parse(&text, "the cluster")?.setup
-            }
+            Target::Nodes { .. } => stated.setup()?,
         };
         let managers = setup.managers().count();
         basis.nodes = (managers, setup.hosts.iter().count() - managers);

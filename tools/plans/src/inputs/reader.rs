@@ -218,6 +218,7 @@ pub(super) fn check_name(name: &str) -> Result<(), StackError> {
 
 /// A stack that is read on its own.
 pub(crate) struct ReadStack {
+    pub(crate) stack: Stack,
     pub(crate) objects: Objects,
     pub(crate) deploy: StackDeploy,
 }
@@ -239,7 +240,7 @@ pub(crate) fn read_stack(
     let read = reader.stack(Side::New, files).and_then(|(stack, settings)| {
         reader.unknown.borrow_mut().settings.extend(settings);
         let objects = reader.objects(Side::New, &stack, name)?;
-        Ok(ReadStack { deploy: deploy_of_objects(name, &stack, objects.clone())?, objects })
+        Ok(ReadStack { deploy: deploy_of_objects(name, &stack, objects.clone())?, objects, stack })
     });
     *unknown = reader.unknown.into_inner();
     read.map_err(|error| super::refusal::printable(error, files, client, unknown))

@@ -107,6 +107,9 @@ fn try_remedies(
                 && let Some((mut advice, patch)) = helpful.next()
             {
                 if finding.advice.is_empty() {
+                    let authored = confirm::is_left_to_author(evidence, files, (remedy, goal))
+                        .then_some(Unwritten::Authored);
+                    finding.unwritten = patch.as_ref().err().copied().or(authored).map(Unwritten::why);
                     finding.diff = patch.as_ref().ok().and_then(|patch| files.diff(patch));
                     if finding.diff.is_none() {
                         finding.reasons.extend(explain_missing_diff(files, patch.err(), remedy));
@@ -179,7 +182,7 @@ fn explain_late_label(found: &Found) -> String {
 /// Says what the settings of advice without a diff leave open.
 fn explain_missing_diff(files: &Files<'_>, unwritten: Option<Unwritten>, remedy: &Remedy) -> Vec<String> {
     let name = &remedy.name;
-    let secret = || format!("A diff for {name} would show lines that may be secret; --fix makes the edit.");
+    let secret = || format!("A diff for {name} would show lines that may be secret.");
     let version =
         files.version_for(remedy).map(|version| format!("The settings need `version: \"{version}\"`."));
     [unwritten.map_or_else(secret, |why| why.sentence(name))].into_iter().chain(version).collect()

@@ -6,10 +6,10 @@ use docker_commands::suggest::closest;
 use crate::assumption::Assumption;
 use crate::error::PlanError;
 use crate::findings::accept::Acceptance;
-use crate::findings::{Level, ReportedFinding, Setting, Topic};
+use crate::findings::{Level, ReportedFinding, Setting, Topic, in_short};
 use crate::inputs::shown::{UNKNOWN, listing};
 use crate::plan::{FixedFiles, Plan, Verdict};
-use crate::trial::{Action, ServicePlan};
+use crate::trial::{Action, Ending, ServicePlan};
 use crate::words::{list, plain};
 
 /// The answer of [`plan_report`](crate::plan_report). All formats are printed from it.
@@ -24,7 +24,14 @@ pub struct PlanReport {
     pub known_images: Vec<String>,
     /// What is wrong before the deployment.
     pub(crate) broken: Vec<super::present::Broken>,
-    /// If docker refuses an edited config or secret: what the files would do to the services if it had a new name.
+    /// What becomes of each service, by its name in the files.
+    pub(crate) endings: BTreeMap<String, Ending>,
+    pub(crate) story_seed: Option<u64>,
+    /// False if the numbers of nodes are assumed.
+    pub(crate) knows_nodes: bool,
+    /// True if docker refuses an edited config or secret.
+    pub(crate) refuses_edit: bool,
+    /// What the files change, if docker refuses them.
     pub(crate) intended: Vec<ServicePlan>,
     /// The names of the services of an unchanged stack, which was not simulated.
     pub(crate) skipped_services: Vec<String>,
@@ -49,6 +56,10 @@ impl PlanReport {
             findings: plan.findings.iter().cloned().map(ReportedFinding::from).collect(),
             known_images: Vec::new(),
             fixed: None,
+            endings: BTreeMap::new(),
+            story_seed: None,
+            knows_nodes: plan.basis.cluster.is_some(),
+            refuses_edit: false,
             broken: Vec::new(),
             intended: Vec::new(),
             skipped_services: Vec::new(),
@@ -63,24 +74,32 @@ impl PlanReport {
     /// True if the change brings about a problem that is not accepted.
     #[must_use]
     pub fn has_new_problem(&self) -> bool {
-        self.news().any(|finding| finding.is_new && finding.level == Level::Problem)
+        self.news().any(|finding| finding.level == Level::Problem)
     }
 
-    /// True for a finding that is printed in full: a new one, or certain harm that this very deployment does to data.
-    fn is_news(&self, finding: &ReportedFinding) -> bool {
-        let is_updated = || self.service(finding.service.as_deref()).is_some_and(|own| own.replaced > 0);
-        finding.is_new
-            || finding.level == Level::Problem && finding.topic() == Some(Topic::Data) && is_updated()
+    /// The advice that [`fix`](crate::fix) does not write, a line with the reason for each service.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn unwritten_advice(&self) -> Vec<String> {
+        let line = |finding: &ReportedFinding| {
+            Some(format!(
+                "{}: {} ({})",
+                plain(finding.service.as_ref()?),
+                in_short(&finding.advice.first()?.settings),
+                finding.unwritten?
+            ))
+        };
+        self.findings.iter().filter_map(line).collect()
     }
 
     /// The findings that a plan leads with and that are not accepted, the worst first.
     pub(crate) fn news(&self) -> impl Iterator<Item = &ReportedFinding> {
-        self.findings.iter().filter(|finding| self.is_news(finding) && !finding.is_accepted)
+        self.findings.iter().filter(|finding| finding.is_new && !finding.is_accepted)
     }
 
     /// The other findings that are not accepted, the worst first.
     pub(crate) fn standing(&self) -> impl Iterator<Item = &ReportedFinding> {
-        self.findings.iter().filter(|finding| !self.is_news(finding) && !finding.is_accepted)
+        self.findings.iter().filter(|finding| !finding.is_new && !finding.is_accepted)
     }
 
     /// True if anything changes, docker refuses the stack, or there is a new finding.

@@ -51,7 +51,10 @@ pub(crate) struct ServiceOutcome {
     pub(crate) before: Option<Arc<ServiceSpec>>,
     /// Its spec before the last change that preceded the deployment.
     pub(crate) previous: Option<Arc<ServiceSpec>>,
-    /// Its spec after; none if it was removed.
+    pub(crate) seed: u64,
+    /// True for a job that has run before, and runs again.
+    pub(crate) runs_again: bool,
+    /// The spec that the deployment has given it, also if that is rolled back. None if it was removed.
     pub(crate) after: Option<Arc<ServiceSpec>>,
     pub(crate) kept: u64,
     pub(crate) replaced: u64,
@@ -143,6 +146,18 @@ pub(crate) enum End {
     Stuck(Obstacle),
     /// Its new tasks exit, in a loop or until the restart policy gives up. The text is docker's error, if they fail.
     Exits(Option<RestartLoop>, Option<String>),
+}
+
+impl End {
+    /// Its name for programs.
+    pub(crate) fn name(&self) -> &'static str {
+        match self {
+            End::Converged => "done",
+            End::Paused => "paused",
+            End::RolledBack => "rolled-back",
+            End::Stuck(_) | End::Exits(..) => "never-ends",
+        }
+    }
 }
 
 /// How a task has ended by itself.
@@ -263,7 +278,7 @@ impl Deployed<'_> {
     ) -> ServiceOutcome {
         let no_tasks = BTreeMap::new();
         let old_tasks = before.map_or(&no_tasks, |before| &before.running);
-        let after = as_written(&service.spec);
+        let after = as_written(&self.deployed_spec(service));
         let running = running_tasks(service.id, store, self.cluster, false);
         // Docker may have stored the same settings with other defaults or another digest.
         let is_same = |old: &ServiceSpec| {
@@ -306,6 +321,8 @@ impl Deployed<'_> {
         let view = self.cluster.simulation().view();
         let allowed: BTreeSet<&str> = eligible().map(|node| view.host_name(node.host)).collect();
         ServiceOutcome {
+            seed: self.trial.seed,
+            runs_again: service.spec.mode.is_job() && before.is_some() && new_tasks().next().is_some(),
             nodes_before: old_tasks.values().cloned().collect(),
             before: before.map(|before| Arc::clone(&before.spec)),
             previous: before.and_then(|before| before.previous.clone()),
@@ -336,6 +353,20 @@ impl Deployed<'_> {
             down: down.filter(|_| before.is_some() && !runs_once(&service.spec)),
             ..ServiceOutcome::default()
         }
+    }
+
+    fn deployed_spec(&self, service: &Service) -> Arc<ServiceSpec> {
+        let update = service.update_status.as_ref().filter(|status| status.started_at >= Some(self.start));
+        let is_undone = update.is_some_and(|status| {
+            matches!(
+                status.state,
+                UpdateState::RollbackStarted | UpdateState::RollbackPaused | UpdateState::RollbackCompleted
+            )
+        });
+        let mut specs = self.recording.specs.until(service.name(), self.cluster.now()).filter(|_| is_undone);
+        specs
+            .rfind(|spec| **spec != *service.spec)
+            .map_or_else(|| Arc::clone(&service.spec), |spec| Arc::new(spec.clone()))
     }
 
     fn end(&self, service: &Service, store: &Store) -> End {

@@ -87,7 +87,41 @@ impl ServicePlan {
     }
 }
 
+/// What becomes of a service that the deployment changes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Ending {
+    /// That of its first run that fails, if any does.
+    Run(End),
+    RunsAgain,
+    /// Docker gives up the deployment, in some runs only after it has changed this service.
+    Refused {
+        may_be_reached: bool,
+    },
+}
+
+impl Ending {
+    pub(crate) fn name(&self) -> &'static str {
+        match self {
+            Ending::Run(end) => end.name(),
+            Ending::RunsAgain => "runs-again",
+            Ending::Refused { .. } => "refused",
+        }
+    }
+}
+
 impl Runs<'_> {
+    pub(crate) fn ending(&self, service: &ServicePlan) -> Ending {
+        let name = super::full_name(self, &service.name);
+        match self.of(&name).find(|run| run.end != End::Converged) {
+            _ if self.outcomes.iter().all(|outcome| outcome.refusal.is_some()) => {
+                Ending::Refused { may_be_reached: !service.stays() }
+            }
+            Some(run) => Ending::Run(run.end.clone()),
+            None if self.of(&name).any(|run| run.runs_again) => Ending::RunsAgain,
+            None => Ending::Run(End::Converged),
+        }
+    }
+
     /// Sums up what the runs have shown about each service.
     pub(crate) fn services(&self) -> Vec<ServicePlan> {
         let names: BTreeSet<&String> =
@@ -98,9 +132,14 @@ impl Runs<'_> {
 
 fn service(runs: &Runs<'_>, name: &str) -> ServicePlan {
     let seen: Vec<&ServiceOutcome> = runs.of(name).collect();
-    // Where the runs differ, the one that moves most tasks counts.
+    // Where the runs differ, one that fails counts, or else the one that moves most tasks.
     let moved = |run: &&&ServiceOutcome| run.replaced + run.new + run.stopped;
-    let first = seen.iter().rev().max_by_key(moved).copied().unwrap_or(seen[0]);
+    let first = seen
+        .iter()
+        .rev()
+        .max_by_key(|run| (run.end != End::Converged, run.before != run.after, moved(run)))
+        .copied()
+        .unwrap_or(seen[0]);
     let stack = &runs.prepared.deploy.stack;
     let is_in_files = runs.prepared.deploy.services.iter().any(|create| create.spec.annotations.name == name);
     let fields = match (&first.before, &first.after) {
@@ -113,7 +152,7 @@ fn service(runs: &Runs<'_>, name: &str) -> ServicePlan {
         (_, None) => Action::Remove,
         (None, _) => Action::Create,
         _ if !is_in_files => Action::Orphan,
-        _ if fields.is_empty() && !touched => Action::None,
+        _ if fields.is_empty() && !touched && !seen.iter().any(|run| run.runs_again) => Action::None,
         _ => Action::Update,
     };
     let spec: &ServiceSpec =

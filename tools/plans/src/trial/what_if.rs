@@ -7,7 +7,7 @@ use sim_core::model::setup::{Exit, ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec};
 
 use crate::specs::{has_check, runs_once};
-use crate::trial::{Action, End, Outcome, RequestLoss, Runs, ServicePlan, Trial, full_name};
+use crate::trial::{Action, Outcome, RequestLoss, Runs, ServicePlan, Trial, full_name};
 use crate::words::span;
 
 /// What happens to a service in such a case.
@@ -123,12 +123,7 @@ fn case(
     outcome: &Outcome,
 ) -> Option<WhatIf> {
     let seen = outcome.services.get(&full_name(runs, &service.name))?;
-    let end = match &seen.end {
-        End::Converged => "done",
-        End::Paused => "paused",
-        End::RolledBack => "rolled-back",
-        End::Stuck(_) | End::Exits(..) => "never-ends",
-    };
+    let end = seen.end.name();
     let (took, fewest, requests) = (seen.took, seen.fewest, seen.requests.clone());
     let (service, before) = (service.name.clone(), service.before());
     Some(WhatIf { case, text, service, outcome: end, took, fewest, before, requests })

@@ -82,6 +82,13 @@ impl Process {
         let mut process = Process::begin(owner, effects);
         if let Some(exit) = owner.open_data(false, effects) {
             process.give_up(exit, owner, effects);
+        } else if let Some(exit) = owner.end_after_overlap(effects) {
+            process.end_within(
+                exit.after,
+                ProcessEnd { code: i32::from(exit.code), overdue: false },
+                owner,
+                effects,
+            );
         }
         process.fail_as_before(owner, effects);
         process

@@ -35,12 +35,17 @@ fn moving_address(
     }
     let (name, often) = (&service.name, how_often(moves, seen.len()));
     let noun = plural(ports.len() as u64, "port", "ports");
-    let assumed = if runs.prepared.basis.cluster.is_none() { " (assumed cluster)" } else { "" };
+
     let text = format!(
-        "{name} moves to another node{often}{assumed}, and the address of its {noun} {} with it.",
+        "{name} moves to another node{often}, and the address of its {noun} {} with it.",
         list(&ports)
     );
     let why = "A port in host mode answers on the nodes of running tasks only. If clients know one address, tie the service to \
                that node with a constraint.";
-    Some(KIND.finding(Some(name), text).at_keys(&["ports"]).because([why]))
+    Some(
+        KIND.finding(Some(name), text)
+            .at_keys(&["ports"])
+            .because([why])
+            .assumed_if(!runs.prepared.knows_nodes()),
+    )
 }

@@ -26,7 +26,7 @@ const LOCAL_HOSTS: [&str; 3] = ["localhost:", "127.0.0.1:", "0.0.0.0:"];
 
 fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let (command, has_shell) = commands::check(service.container())?;
-    let (subject, level, what) = syntax(command, has_shell)
+    let (subject, level, what) = syntax(service, command, has_shell)
         .map(|(level, what)| ("syntax", level, what))
         .or_else(|| Some(("program", KIND.level, missing_program(service, command, has_shell)?.into())))
         .or_else(|| Some(("program", KIND.level, curl_for_wget(service)?.into())))
@@ -42,11 +42,11 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     )
 }
 
-fn syntax(command: &[String], has_shell: bool) -> Option<(Level, Statement)> {
+fn syntax(service: &Deployed<'_>, command: &[String], has_shell: bool) -> Option<(Level, Statement)> {
     if has_shell {
         return None;
     }
-    if command[0].trim().contains(' ') {
+    if service.container().health.as_ref().is_some_and(|check| check.has_line_as_program()) {
         let what = "has a whole command line in place of a program".to_owned();
         return Some((Level::Problem, claim(what, ": write CMD-SHELL for CMD")));
     }

@@ -4,7 +4,8 @@ use sim_core::model::DataEvent;
 use sim_core::model::setup::SecondWriter;
 
 use crate::findings::data::first_harm;
-use crate::findings::{Kind, Level, Topic};
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::{Kind, Level, ReportedFinding, Topic};
 
 pub(crate) const KIND: Kind = Kind {
     code: "data-damaged",
@@ -12,13 +13,26 @@ pub(crate) const KIND: Kind = Kind {
     topic: Topic::Data,
     meaning: &[
         "two tasks write at once to data that [does not allow for that](reference/volumes.md#3-what-an-image-says-about-its-data)",
+        "A warning for a cache",
     ],
-    find: |evidence| {
-        evidence.each_service(|_, service, seen| {
-            Some(first_harm(&KIND, service, seen, harm)?.at_keys(&["deploy"]))
-        })
-    },
+    find: |evidence| deployed::each(evidence, find),
 };
+
+fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let finding = first_harm(&KIND, service.plan, &service.seen, harm)?.at_keys(&["deploy"]);
+    let exit = service
+        .seen
+        .iter()
+        .flat_map(|run| &run.data)
+        .find(|(note, _)| note.fact.event == DataEvent::LockFileLost);
+    let level = if service.is_cache() { Level::Warning } else { KIND.level };
+    Some(
+        finding
+            .because(exit.map(|(_, sentence)| format!("{sentence}.")))
+            .at_level(level)
+            .assumed_if(service.is_crowding_assumed()),
+    )
+}
 
 pub(super) fn harm(note: &DataNote) -> Option<&'static str> {
     let damages =

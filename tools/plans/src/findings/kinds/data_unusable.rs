@@ -3,7 +3,7 @@ use sim_core::DataNote;
 use sim_core::model::DataEvent;
 use sim_core::model::setup::SecondWriter;
 
-use crate::findings::data::first_harm;
+use crate::findings::data::{first_harm, has_shown};
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::Place;
 use crate::findings::versions::{is_same_repository, shown};
@@ -30,8 +30,11 @@ pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
             let remedy = "Export the data with the old version, and import it into an empty volume.";
             service.finding(&KIND, text, &[&why, remedy]).at_keys(&["image"]).about("version")
         }
-        None => first_harm(&KIND, service.plan, &service.seen, harm)?.at_keys(&["deploy"]),
+        None => first_harm(&KIND, service.plan, &service.seen, harm)?
+            .at_keys(&["deploy"])
+            .assumed_if(service.is_crowding_assumed()),
     };
+    finding.seed = service.seen.iter().find(|run| has_shown(&[run], harm)).map(|run| run.seed);
     if service.seen.iter().all(|run| run.end == End::Paused) {
         finding.text.push_str(" The update pauses.");
     } else if service.seen.iter().all(|run| run.end == End::RolledBack) {

@@ -1,5 +1,6 @@
 //! Images whose tag may point to another digest by now. Docker asks the registry, a plan does not.
 use reports::counted;
+use sim_core::model::command::ResolveImage;
 
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
 use crate::trial::{Action, ServicePlan};
@@ -14,7 +15,11 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 fn floating_tags(&Evidence { runs, services, .. }: &Evidence<'_>) -> Option<ReportedFinding> {
-    runs.prepared.basis.cluster.as_ref()?;
+    runs.prepared
+        .basis
+        .cluster
+        .as_ref()
+        .filter(|_| runs.prepared.deploy.resolve_image == ResolveImage::Always)?;
     let floats = |image: &str| {
         let name = image.rsplit('/').next().unwrap_or_default();
         !image.contains('@') && name.split_once(':').is_none_or(|(_, tag)| tag == "latest")
@@ -31,7 +36,7 @@ fn floating_tags(&Evidence { runs, services, .. }: &Evidence<'_>) -> Option<Repo
     }
     let was = if names.len() == 1 { "its image has" } else { "their images have" };
     let text = format!(
-        "{} of {} would be replaced, too, if {was} been pushed again since (no fixed tag). \
+        "{} of {} would be replaced if {was} been pushed again since (no fixed tag). \
          `--resolve-image changed` prevents it.",
         counted(tasks, "task"),
         list(&names)

@@ -14,8 +14,7 @@ pub(crate) const KIND: Kind = Kind {
     topic: Topic::Rollout,
     meaning: &[
         "a new constraint asks for a node label, a host name or a platform, and no dump shows which node has it",
-        "A note \
-              for a new service",
+        "A note, unless it looks like a misspelling of one that the old files have",
     ],
     find,
 };
@@ -34,7 +33,12 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
 fn new_labels(service: &Deployed<'_>, known: &[&str]) -> Option<ReportedFinding> {
     let (name, after) = (service.name, service.seen[0].after.as_deref()?);
     let added = added(service.before, after);
-    let added: Vec<String> = added.iter().map(wanted).filter(|label| !service.is_unknown(label)).collect();
+    let added: Vec<String> = added
+        .iter()
+        .filter(|one| service.prepared.assumes(one))
+        .map(wanted)
+        .filter(|label| !service.is_unknown(label))
+        .collect();
     let new: Vec<&String> = added.iter().filter(|label| !known.contains(&label.as_str())).collect();
     if new.is_empty() {
         return None;
@@ -43,9 +47,15 @@ fn new_labels(service: &Deployed<'_>, known: &[&str]) -> Option<ReportedFinding>
     let meant = new.iter().find_map(|label| misspelled(label, known));
     let harm = if service.plan.before() > 0 { "its update never ends" } else { "it never starts" };
     let why = format!("The plan assumes that a node has it. If none does, {harm}.");
-    let level = if service.before.is_none() && meant.is_none() { Level::Note } else { KIND.level };
+    let level = if meant.is_none() { Level::Note } else { KIND.level };
     let finding = KIND.finding(Some(name), text).at_keys(&["deploy", "placement", "constraints"]);
-    Some(finding.at_level(level).because(meant.map(|meant| format!("Did you mean {meant}?"))).because([why]))
+    Some(
+        finding
+            .caused_by(list(&new))
+            .at_level(level)
+            .because(meant.map(|meant| format!("Did you mean {meant}?")))
+            .because([why]),
+    )
 }
 
 /// The known `key=value` of which another one looks like a misspelling. Names that differ in digits are meant to differ.

@@ -23,9 +23,11 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let (old, new, usual) =
         (reserved(service.before), reserved(service.seen[0].after.as_deref()), usual_resources());
     let amounts = [
-        (new.nano_cpus > old.nano_cpus.max(usual.nano_cpus)).then(|| format!("{} CPUs", cpus(new.nano_cpus))),
-        (new.memory_bytes > old.memory_bytes.max(usual.memory_bytes))
-            .then(|| format!("{} of memory", memory(new.memory_bytes))),
+        (new.nano_cpus > old.nano_cpus.max(usual.nano_cpus) && !service.prepared.stated.has_size("cpus"))
+            .then(|| format!("{} CPUs", cpus(new.nano_cpus))),
+        (new.memory_bytes > old.memory_bytes.max(usual.memory_bytes)
+            && !service.prepared.stated.has_size("memory"))
+        .then(|| format!("{} of memory", memory(new.memory_bytes))),
     ];
     let amounts: Vec<String> = amounts.into_iter().flatten().collect();
     if amounts.is_empty() || service.prepared.basis.cluster.is_some() {

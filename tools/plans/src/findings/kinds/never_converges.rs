@@ -15,7 +15,7 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
-    let (first, often) = rollout::first_failure(seen)?;
+    let (first, often) = rollout::first_failure(seen, |end| matches!(end, End::Stuck(_) | End::Exits(..)))?;
     let (name, is_update) = (&service.name, service.before() > 0);
     let finding = match &first.end {
         End::Converged | End::Paused | End::RolledBack => return None,
@@ -30,7 +30,7 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
                 None => ("fail, and in the end the restart policy does not replace them", "."),
             };
             let too_late = "Nothing is rolled back: an update only reacts to tasks that fail within its `monitor` period, and as its `failure_action` says.";
-            KIND.finding(Some(name), claim(format!("The new tasks of {name} {what}"), rest))
+            KIND.finding(Some(name), claim(format!("The new tasks of {name} {what}{often}"), rest))
                 .because(error.as_deref().map(causes::docker_says))
                 .because(is_unhealthy.then_some(causes::UNHEALTHY))
                 .because(restart_loop.and(first.after.as_deref()).and_then(end_of_loop))
@@ -54,11 +54,10 @@ fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Opt
             if let Obstacle::Unschedulable(nodes) = obstacle {
                 finding.nodes.clone_from(nodes);
             }
-            rollout::mark_assumed_nodes(&mut finding, runs, first);
-            finding
+            finding.assumed_if(rollout::lacks_assumed_node(runs, first))
         }
     };
-    Some(finding.because(rollout::why_program_exits(runs, service, first)))
+    Some(finding.shown_by(first).because(rollout::why_program_exits(runs, service, first)))
 }
 
 /// `1 of 3 run`.

@@ -1,6 +1,9 @@
 //! Only one node can run a service.
+use sim_core::model::PublishMode;
+
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
+use crate::inputs::users::published_ports;
 use crate::trial::Action;
 use crate::words::{list, plain};
 
@@ -8,7 +11,7 @@ pub(crate) const KIND: Kind = Kind {
     code: "one-node-only",
     level: Level::Warning,
     topic: Topic::Settings,
-    meaning: &["a single node can run the service"],
+    meaning: &["a single node can run the service", "A note if it has local data or a port in host mode"],
     find: |evidence| deployed::each(evidence, single_node),
 };
 
@@ -36,5 +39,12 @@ fn single_node(service: &Deployed<'_>) -> Option<ReportedFinding> {
         format!("{name} can run on {node} only"),
         &format!("{why}. If {node} fails, {name} stays down."),
     );
-    Some(KIND.finding(Some(name), text))
+    // Local data and a port in host mode are reasons to pin a service.
+    let has_reason = service.data_mounts(service.after).iter().any(|kept| kept.place.is_local())
+        || published_ports(service.after).iter().any(|port| port.mode == PublishMode::Host);
+    Some(KIND.finding(Some(name), text).at_level(if has_reason || service.prepared.basis.nodes == (1, 0) {
+        Level::Note
+    } else {
+        KIND.level
+    }))
 }

@@ -3,7 +3,7 @@ use sim_core::kernel::SimDuration;
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often, rollout};
 use crate::specs::replicas;
-use crate::trial::{Action, Runs, ServiceOutcome, ServicePlan};
+use crate::trial::{Action, End, Runs, ServiceOutcome, ServicePlan};
 use crate::words::{span, spans};
 
 pub(crate) const KIND: Kind = Kind {
@@ -22,7 +22,8 @@ pub(super) fn outage(
     // The tasks of a program that cannot read its data run again and again, so their gaps say nothing. Nor does an
     // outage that ends because a task has moved away from that data.
     let is_unmeasured = |run: &&ServiceOutcome| {
-        (run.requests.is_none() || run.data.iter().any(|(note, _)| note.fact.event.left().is_some()))
+        (run.requests.is_none() && run.end != End::RolledBack
+            || run.data.iter().any(|(note, _)| note.fact.event.left().is_some()))
             && run.data.iter().any(|(note, _)| note.fact.event.ends_the_program())
     };
     if !is_meant_to_answer(service, seen) || seen.iter().any(is_unmeasured) {
@@ -55,10 +56,17 @@ pub(super) fn outage(
     let mut finding = KIND.finding(Some(name), text);
     finding.reasons = causes::of_outage(runs, service, worst);
     finding.until = causes::until(runs, worst);
-    rollout::mark_assumed_nodes(&mut finding, runs, worst);
+    // Losses are counted in whole seconds, which adds up to one at each end.
+    let losses = seen.iter().flat_map(|run| &run.ways).filter(|way| way.counts() && !way.loss.is_small());
+    let longest =
+        losses.map(|way| way.loss.length()).max().filter(|_| !is_lasting && worst.restart_loop.is_none());
+    if let Some(length) = longest.filter(|length| *length > worst.outage() + SimDuration::from_secs(2)) {
+        finding.text = format!("{}, and some requests fail for up to {}.", finding.claim, span(length));
+        finding.partial_loss = Some(length);
+    }
     finding.times = Some((from, from + worst.outage()));
     finding.requests.clone_from(&worst.requests);
-    Some(finding)
+    Some(finding.shown_by(worst).assumed_if(rollout::lacks_assumed_node(runs, worst)))
 }
 
 /// True if a service has tasks before the deployment, or the users of a service that is removed, and is meant to have tasks

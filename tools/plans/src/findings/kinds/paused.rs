@@ -11,9 +11,9 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
-    let (first, often) = rollout::first_failure(seen).filter(|(first, _)| first.end == End::Paused)?;
+    let (first, often) = rollout::first_failure(seen, |end| *end == End::Paused)?;
     let (name, survivors) = (&service.name, rollout::survivors(service));
     let text = claim(format!("The update of {name} pauses{often} and waits for you"), &survivors);
     let finding = KIND.finding(Some(name), text).because([rollout::why_update_fails(service, first)]);
-    Some(finding.because(rollout::why_program_exits(runs, service, first)))
+    Some(finding.shown_by(first).because(rollout::why_program_exits(runs, service, first)))
 }

@@ -6,10 +6,10 @@ use reports::counted;
 use sim_core::model::details::{self, ObjectChange};
 use sim_core::model::{FileSpec, ServiceSpec};
 
-use crate::fields::RENEWED;
+use crate::fields::{RENEWED, differences};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
 use crate::inputs::Prepared;
-use crate::trial::{Refusal, Runs, ServicePlan};
+use crate::trial::{Action, Refusal, Runs, ServicePlan, full_name};
 use crate::words::{full_list, key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -64,10 +64,15 @@ fn edited(prepared: &Prepared) -> Vec<&String> {
     prepared.deploy.files.iter().filter(is_edited).map(|file| &file.annotations.name).collect()
 }
 
-/// The services that would change if edited configs and secrets had new names. None unless docker refuses such an edit.
+/// What the files change, if docker refuses them. Edited configs and secrets are taken to have new names.
 pub(crate) fn intended(runs: &Runs<'_>) -> Vec<ServicePlan> {
-    if runs.outcomes[0].refusal.as_ref().and_then(Refusal::edit).is_none() {
+    let Some(refusal) =
+        runs.outcomes[0].refusal.as_ref().filter(|_| runs.outcomes.iter().all(|run| run.refusal.is_some()))
+    else {
         return Vec::new();
+    };
+    if refusal.edit().is_none() {
+        return with_unreached(runs);
     }
     // A longer name might exceed docker's limit.
     let renamed = |(index, name): (usize, &String)| (name.clone(), format!("edited-{index}-file"));
@@ -83,6 +88,27 @@ pub(crate) fn intended(runs: &Runs<'_>) -> Vec<ServicePlan> {
         rename_files(Arc::make_mut(spec), &shown);
     }
     let mut services = if other.outcomes[0].refusal.is_none() { other.services() } else { Vec::new() };
+    services.retain(|service| !service.stays());
+    services
+}
+
+/// The services that docker may change before it gives up, and those whose change it never makes.
+fn with_unreached(runs: &Runs<'_>) -> Vec<ServicePlan> {
+    let mut services = runs.services();
+    for service in services.iter_mut().filter(|service| service.action == Action::None) {
+        let name = full_name(runs, &service.name);
+        let written =
+            runs.prepared.deploy.services.iter().find(|create| create.spec.annotations.name == name);
+        if let Some((before, create)) = runs.of(&name).find_map(|run| run.before.as_ref()).zip(written) {
+            // Only managers give a spec its networks and its digest.
+            let mut spec = create.spec.clone();
+            let task = Arc::make_mut(&mut spec.task);
+            (task.networks, task.container.digest) =
+                (before.task.networks.clone(), before.task.container.digest);
+            service.fields = differences(before, &spec, &|_| String::new());
+            service.action = if service.fields.is_empty() { Action::None } else { Action::Update };
+        }
+    }
     services.retain(|service| !service.stays());
     services
 }
@@ -119,6 +145,16 @@ fn done_by_then(done: &[ObjectChange]) -> String {
     }
     match parts.is_empty() {
         true => "Nothing has changed by then.".to_owned(),
+        false
+            if done.iter().any(|step| {
+                step.kind == details::ObjectKind::Service && step.action != details::Action::Remove
+            }) =>
+        {
+            format!(
+                "By then it may have {}, since it takes the services in a random order. The rest stays as it is.",
+                full_list(&parts)
+            )
+        }
         false => format!("By then it has {}. The rest stays as it is.", full_list(&parts)),
     }
 }

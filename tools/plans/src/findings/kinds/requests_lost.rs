@@ -37,5 +37,7 @@ fn failed_requests(
     finding.until = causes::until(runs, worst);
     finding.times = Some(requests.span);
     finding.requests = Some(requests.clone());
-    Some(finding)
+    let longest = affected.iter().filter_map(|run| Some(run.requests.as_ref()?.length())).max();
+    finding.partial_loss = longest.filter(|length| *length > requests.length());
+    Some(finding.shown_by(worst))
 }

@@ -11,9 +11,9 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
-    let (first, often) = rollout::first_failure(seen).filter(|(first, _)| first.end == End::RolledBack)?;
+    let (first, often) = rollout::first_failure(seen, |end| *end == End::RolledBack)?;
     let text = format!("The update of {} fails{often} and is rolled back.", service.name);
     let why = ["The command reports success all the same.", &rollout::why_update_fails(service, first)];
     let finding = KIND.finding(Some(&service.name), text).because(why);
-    Some(finding.because(rollout::why_program_exits(runs, service, first)))
+    Some(finding.shown_by(first).because(rollout::why_program_exits(runs, service, first)))
 }

@@ -14,6 +14,7 @@ pub(crate) const KIND: Kind = Kind {
     topic: Topic::Settings,
     meaning: &[
         "a limit, reservation, constraint or health check is gone, or an environment variable is empty",
+        "A note if the change itself removes the setting",
     ],
     find: |evidence| deployed::each(evidence, removed_settings),
 };
@@ -56,5 +57,8 @@ fn removed_settings(service: &Deployed<'_>) -> Option<ReportedFinding> {
         ));
     }
     let text = texts.join(" ");
-    (!text.is_empty()).then(|| KIND.finding(Some(name), text))
+    // Only a dump can have a setting that the author of the files does not know of.
+    let level = if empty.is_empty() && service.prepared.was.is_some() { Level::Note } else { KIND.level };
+    (!text.is_empty())
+        .then(|| KIND.finding(Some(name), text).at_level(level).caused_by([gone, empty].concat().join(" ")))
 }

@@ -8,7 +8,7 @@ use crate::findings::data::has_shown;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::Kept;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::specs::replicas;
+use crate::specs::{replicas, runs_once};
 
 pub(crate) const KIND: Kind = Kind {
     code: "two-on-one-volume",
@@ -16,6 +16,7 @@ pub(crate) const KIND: Kind = Kind {
     topic: Topic::Data,
     meaning: &[
         "several tasks write to one volume, host path or share: with `start-first`, with more replicas than nodes, or on storage that nodes share",
+        "A problem if this deployment starts the new task of a database first",
     ],
     find: |evidence| deployed::each(evidence, find),
 };
@@ -53,9 +54,20 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let (kept, mut finding) = if let Some(kept) = service.data_mounts(spec).into_iter().find(is_crowded) {
         let text =
             format!("Several tasks of {name} write to {} at once, for as long as they run.", kept.place);
-        (kept, service.finding(&KIND, text, &[]).at_keys(&["deploy", "replicas"]).about(REPLICAS))
+        (
+            kept,
+            service
+                .finding(&KIND, text, &[])
+                .at_keys(&["deploy", "replicas"])
+                .about(REPLICAS)
+                .assumed_if(service.is_crowding_assumed()),
+        )
     } else if spec.update.unwrap_or_default().order == UpdateOrder::StartFirst {
-        let kept = service.writable_mounts(spec).into_iter().find(can_meet)?;
+        let kept = service
+            .writable_mounts(spec)
+            .into_iter()
+            .filter(can_meet)
+            .find(|kept| kept.is_declared || !has_other_writer(service, kept))?;
         let text = format!(
             "In an update, the old and the new task of {name} can write to {} at once (start-first).",
             kept.place
@@ -76,7 +88,26 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
             format!("That is safe only if the program allows for it. If {name} only reads there, add `ro`.")
         }
     });
-    Some(finding)
+    // Whatever the nodes are, the new task either meets the old one or is away from its data.
+    let is_harmed = finding.subject != REPLICAS
+        && kept.is_declared
+        && second_writer.is_some()
+        && !service.is_cache()
+        && service.plan.replaced > 0;
+    let elsewhere = "On another node, the new task starts without the data instead.";
+    Some(finding.because((is_harmed && kept.place.is_local()).then_some(elsewhere)).problem_if(is_harmed))
+}
+
+/// True if another service writes to the same place all the time, so that it has several writers on purpose.
+fn has_other_writer(service: &Deployed<'_>, kept: &Kept<'_>) -> bool {
+    let others = service
+        .prepared
+        .deploy
+        .services
+        .iter()
+        .map(|create| &create.spec)
+        .filter(|spec| spec.annotations.name != service.after.annotations.name && !runs_once(spec));
+    others.flat_map(|spec| service.writable_mounts(spec)).any(|other| other.place == kept.place)
 }
 
 /// True if a template in the source or the options of a mount has one of these fields.

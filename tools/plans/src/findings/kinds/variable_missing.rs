@@ -1,8 +1,12 @@
 //! A service lacks a variable that its image or its command needs.
+use sim_core::DataNote;
+use sim_core::model::DataEvent;
+
 use crate::findings::commands;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::versions::shown;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
+use crate::inputs::required;
 use crate::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
@@ -11,6 +15,7 @@ pub(crate) const KIND: Kind = Kind {
     topic: Topic::Settings,
     meaning: &[
         "the change removes a variable that the command or the health check still reads, or a known image does not get one that it needs to start without data",
+        "A problem if it exits for that in a run",
     ],
     find: |evidence| deployed::each(evidence, find),
 };
@@ -43,16 +48,30 @@ fn still_read(service: &Deployed<'_>) -> Option<ReportedFinding> {
 
 /// A database that has run without the variable has its data already, and does not need it.
 fn required(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    let (image, container) = (service.known_image()?, service.container());
-    let has_one = |container| {
-        let mut names = commands::variables(container).map(|(name, _)| name.trim_end_matches("_FILE"));
-        names.any(|name| image.required_variables().any(|required| required == name))
+    let (prepared, container) = (service.prepared, service.container());
+    let lacking = |spec| required::lacking(&prepared.setup, spec, &prepared.unknown);
+    let exit = |note: &DataNote| {
+        if let DataEvent::VariableMissing { variable } = &note.fact.event {
+            Some(plain(variable))
+        } else {
+            None
+        }
     };
-    let variable = image.required_variables().next()?;
-    let runs_server = container.command.is_empty() && !service.data_paths(service.after).is_empty();
-    if !runs_server || has_one(container) || !service.old_container().is_none_or(has_one) {
-        return None;
+    if let Some((run, variable)) =
+        service.seen.iter().find_map(|run| Some((run, run.data.iter().find_map(|(note, _)| exit(note))?)))
+    {
+        let why = format!(": {} needs it to create its data.", shown(&container.image));
+        let text = claim(format!("{} exits, because it does not get {variable}", service.name), &why);
+        let has_moved = service.lasting_mounts().iter().any(|kept| kept.is_declared);
+        let finding =
+            service.finding(&KIND, text, &[]).about(&variable).shown_by(run).at_level(Level::Problem);
+        return Some(finding.assumed_if(has_moved && !prepared.knows_nodes()));
     }
+    let data = service
+        .known_image()
+        .and(lacking(service.after))
+        .filter(|_| service.before.and_then(lacking).is_none())?;
+    let variable = data.missing_variable(container)?;
     let why = format!(": {} exits if it starts without data.", shown(&container.image));
     let text = claim(format!("{} does not get {variable}", service.name), &why);
     Some(service.finding(&KIND, text, &[]).about(variable))

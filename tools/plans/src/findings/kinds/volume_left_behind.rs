@@ -6,6 +6,7 @@ use super::starts_without_data::is_new_volume;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::{Kept, is_external};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
+use crate::inputs::assumed::{is_assumed, wanted};
 use crate::inputs::data_nodes::{CHECK_COPIES, DataNodes};
 use crate::specs::replicas;
 use crate::words::list;
@@ -16,8 +17,7 @@ pub(crate) const KIND: Kind = Kind {
     topic: Topic::Data,
     meaning: &[
         "a task may start on another node than its local volume or host path, because nothing pins it or a new constraint moves it",
-        "A problem if a volume has declared data and the task is replaced",
-        "Accept it if all nodes share the path",
+        "A problem if a volume has declared data, the task is replaced, and the nodes are known",
     ],
     find: |evidence| deployed::each(evidence, find),
 };
@@ -34,9 +34,9 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         .or_else(|| unpinned(service, &kept, tasks?))?;
     // Neither the files nor a dump say what is behind a path or an external volume.
     if kept.place.storage == Storage::HostPath {
-        return Some(
-            finding.because(["If all nodes share the path, as over NFS, accept `volume-left-behind`."]),
-        );
+        return Some(finding.because([
+            "If all nodes share the path, as over NFS, list it under `x-swarm-sim: {shared_folders: [...]}`.",
+        ]));
     }
     let is_certain = is_at_stake
         // A global service may have a copy on each node.
@@ -74,7 +74,9 @@ fn moved(service: &Deployed<'_>, kept: &Kept<'_>) -> Option<(ReportedFinding, bo
             .any(|text| service.is_unknown(text))
     };
     let has_dump = service.prepared.basis.cluster.is_some();
+    let is_one_node = service.prepared.basis.nodes == (1, 0);
     if added.is_empty()
+        || is_one_node
         || has_unknown(before)
         || has_unknown(service.after)
         || has_dump && !service.seen[0].excludes_old_node
@@ -99,7 +101,16 @@ fn moved(service: &Deployed<'_>, kept: &Kept<'_>) -> Option<(ReportedFinding, bo
     };
     let remedy = format!("{check}. To move on purpose, stop {name} and copy the data first.");
     let finding = service.finding(&KIND, text, &[&remedy]).at_keys(&["deploy", "placement", "constraints"]);
-    Some((finding.about("constraint"), is_certain))
+    // A first pin is what `unpinned` advises.
+    let is_pin = added.iter().all(is_assumed)
+        && old.iter().all(|old| {
+            service.after.task.constraints().iter().any(|new| is_same(old, new)) || !is_assumed(old)
+        });
+    let level = if is_pin && !is_certain { Level::Note } else { KIND.level };
+    Some((
+        finding.about("constraint").at_level(level).caused_by(added.iter().map(wanted).collect()),
+        is_certain,
+    ))
 }
 
 /// A service that does not run now, and that every run starts on a node where it has never run.
@@ -145,7 +156,23 @@ fn unpinned(service: &Deployed<'_>, kept: &Kept<'_>, tasks: u64) -> Option<(Repo
     let finding = service
         .finding(&KIND, claim(text, ": nothing pins it."), &[&remedy])
         .at_keys(&["volumes", &kept.mount.target]);
-    Some((finding, before.is_some() && service.plan.replaced > 0))
+    let is_known = service.prepared.knows_nodes();
+    // The owner of a running stack knows its nodes, and a new mount has nothing to lose yet.
+    let had_it =
+        before.is_some_and(|spec| service.data_mounts(spec).iter().any(|old| old.place == kept.place));
+    let was_pinned = before.is_some_and(|spec| !spec.task.constraints().is_empty());
+    let level = if is_known
+        || had_it && (was_pinned || service.plan.replaced > 0)
+        || service.prepared.was.is_none()
+    {
+        KIND.level
+    } else {
+        Level::Note
+    };
+    Some((
+        finding.at_level(level).assumed_if(!is_known),
+        is_known && before.is_some() && service.plan.replaced > 0,
+    ))
 }
 
 fn in_dump<'a>(service: &Deployed<'a>) -> Option<&'a DataNodes> {

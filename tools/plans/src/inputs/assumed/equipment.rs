@@ -8,6 +8,7 @@ use sim_core::model::{GenericResource, Resources, ServiceSpec, Setup, ZoneId};
 
 use super::nodes::eligible;
 use crate::assumption::Assumption;
+use crate::inputs::stated::StatedCluster;
 use crate::specs::replicas;
 use crate::words::{cpus, list, memory, plain};
 
@@ -49,8 +50,13 @@ pub(crate) fn usual_resources() -> Resources {
     HostSetup::new("", ZoneId(0), Ipv4Addr::UNSPECIFIED).resources
 }
 
-/// Enlarges the nodes until the largest limit of CPUs and the reservations fit.
-pub(super) fn enlarge(setup: &mut Setup, deploys: &[&StackDeploy], size: NodeSize) -> Option<Assumption> {
+/// Enlarges the nodes of unknown size until the largest limit of CPUs and the reservations fit.
+pub(super) fn enlarge(
+    setup: &mut Setup,
+    deploys: &[&StackDeploy],
+    stated: &StatedCluster,
+    size: NodeSize,
+) -> Option<Assumption> {
     let usual = usual_resources();
     let limits = specs(deploys).filter_map(|spec| spec.task.resources.as_ref()?.limits.as_ref());
     let largest = limits.map(|limits| limits.nano_cpus).max().unwrap_or(0);
@@ -73,14 +79,25 @@ pub(super) fn enlarge(setup: &mut Setup, deploys: &[&StackDeploy], size: NodeSiz
         }
     }
     let mut subjects: Vec<String> = Vec::new();
-    subjects.extend((nano_cpus > usual.nano_cpus).then(|| format!("{} CPUs", cpus(nano_cpus))));
-    subjects
-        .extend((memory_bytes > usual.memory_bytes).then(|| format!("{} of memory", memory(memory_bytes))));
+    subjects.extend(
+        (nano_cpus > usual.nano_cpus && !stated.has_size("cpus"))
+            .then(|| format!("{} CPUs", cpus(nano_cpus))),
+    );
+    subjects.extend(
+        (memory_bytes > usual.memory_bytes && !stated.has_size("memory"))
+            .then(|| format!("{} of memory", memory(memory_bytes))),
+    );
     subjects.extend(kinds.keys().map(|kind| format!("enough {}", plain(kind))));
-    let generic =
-        kinds.into_iter().map(|(kind, value)| GenericResource::Discrete { kind: kind.clone(), value });
-    let resources = Resources { nano_cpus, memory_bytes, generic: generic.collect() };
-    setup.hosts.values_mut().for_each(|host| host.resources.clone_from(&resources));
+    let generic = kinds.iter().map(|(&kind, &value)| GenericResource::Discrete { kind: kind.clone(), value });
+    for ((host, has_cpus), has_memory) in
+        setup.hosts.values_mut().zip(stated.sizes("cpus")).zip(stated.sizes("memory"))
+    {
+        host.resources = Resources {
+            nano_cpus: if has_cpus { host.resources.nano_cpus } else { nano_cpus },
+            memory_bytes: if has_memory { host.resources.memory_bytes } else { memory_bytes },
+            generic: generic.clone().collect(),
+        };
+    }
     let text = format!("Every node is assumed to have {}, as the stack needs.", list(&subjects));
     (!subjects.is_empty()).then_some(Assumption { code: "resources", subjects, text })
 }

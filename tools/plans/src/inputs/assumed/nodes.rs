@@ -61,6 +61,7 @@ pub(super) fn meet_constraints(
     setup: &mut Setup,
     deploy: &StackDeploy,
     was: Option<&StackDeploy>,
+    is_open: &dyn Fn(&Constraint) -> bool,
     assumptions: &mut Vec<Assumption>,
 ) -> BTreeMap<String, Vec<String>> {
     let old_specs = || was.iter().flat_map(|was| &was.services).map(|create| &create.spec);
@@ -76,21 +77,21 @@ pub(super) fn meet_constraints(
         let constraints = [old.task.constraints(), new.task.constraints()].concat();
         let both = Want { spec: new, constraints, count: nodes_needed(old).max(nodes_needed(new)) };
         let mut tried = claims.clone();
-        if both.claim(setup, &mut tried) {
+        if both.claim(setup, is_open, &mut tried) {
             let constraints = new.task.placement.iter().flat_map(|placement| placement.constraints.clone());
             pins.insert(new.annotations.name.clone(), constraints.collect());
             claims = tried;
         }
     }
     let mut wants: Vec<Want<'_>> = specs().chain(old_specs()).map(Want::of).collect();
-    wants.retain(|want| want.constraints.iter().any(is_assumed));
+    wants.retain(|want| want.constraints.iter().any(is_open));
     // A proxy that polls its engine only works on a manager, so its labels go there, before others can ask for them.
     wants.sort_by_key(|want| (super::polling_kind(want.spec).is_none(), Reverse(want.constraints.len())));
     for want in &wants {
-        want.claim(setup, &mut claims);
+        want.claim(setup, is_open, &mut claims);
     }
     setup.hosts.values_mut().zip(&claims).for_each(|(host, claims)| apply(claims, host));
-    let all = wants.iter().flat_map(|want| &want.constraints).filter(|constraint| is_assumed(constraint));
+    let all = wants.iter().flat_map(|want| &want.constraints).filter(|constraint| is_open(constraint));
     let subjects: Vec<String> = all.map(wanted).collect::<BTreeSet<_>>().into_iter().collect();
     if !subjects.is_empty() {
         let text = format!("As few nodes as possible are assumed to have {}.", list(&subjects));
@@ -118,8 +119,8 @@ impl<'a> Want<'a> {
     }
 
     /// Lets the best nodes meet the constraints. False if too few can.
-    fn claim(&self, setup: &Setup, claims: &mut [Claims]) -> bool {
-        let own = || self.constraints.iter().filter(|constraint| is_assumed(constraint));
+    fn claim(&self, setup: &Setup, is_open: &dyn Fn(&Constraint) -> bool, claims: &mut [Claims]) -> bool {
+        let own = || self.constraints.iter().filter(|constraint| is_open(constraint));
         let part = super::polling_kind(self.spec).map_or(SwarmPart::Worker, |_| SwarmPart::Manager);
         let mut candidates = Vec::new();
         for (place, (host, known)) in setup.hosts.values().zip(&*claims).enumerate() {

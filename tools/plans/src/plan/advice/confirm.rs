@@ -46,6 +46,7 @@ pub(super) fn together(
 ) -> (Vec<Verdict<String>>, Option<Confirmed>) {
     let planned = evidence.runs;
     confirm(candidates.len(), |open| {
+        open.retain(|index| !is_for_files || !is_left_to_author(evidence, files, candidates[*index]));
         let (patches, edited) =
             files.write(&open.iter().map(|index| candidates[*index].0).collect::<Vec<_>>());
         let writable = open.iter().copied().zip(patches).filter(|(_, patch)| patch.is_ok() || !is_for_files);
@@ -73,6 +74,16 @@ pub(super) fn together(
         let advice = remedies().map(|remedy| advice(remedy, &runs)).zip(patches).collect();
         Some((Confirmed { advice, edited }, measurements.collect()))
     })
+}
+
+/// True if a remedy replaces a value of the files, although no declared data is at risk.
+pub(super) fn is_left_to_author(
+    evidence: &Evidence<'_>,
+    files: &Files<'_>,
+    (remedy, goal): (&Remedy, Goal<'_>),
+) -> bool {
+    files.is_authored(remedy)
+        && !(matches!(goal, Goal::OneWriter) && evidence.has_declared_data(&remedy.name))
 }
 
 /// A deployment with remedies, beside the planned one.

@@ -1,6 +1,5 @@
 //! Writes advice into the files of a stack, and has the stack reader check the result.
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use scenarios::dump::internal::may_be_shown;
@@ -20,8 +19,8 @@ pub(crate) struct Files<'a> {
     files: &'a [StackFile],
     client: &'a Client<'a>,
     prepared: &'a Prepared,
-    /// None if one of them cannot be edited.
-    documents: OnceCell<Option<Vec<StackDocument<'a>>>>,
+    /// The last of them. None if it cannot be edited.
+    document: OnceCell<Option<StackDocument<'a>>>,
     unedited: OnceCell<Option<StackDeploy>>,
 }
 
@@ -31,24 +30,32 @@ pub(super) enum Unwritten {
     UnknownCheck,
     SharedAnchor,
     Layout,
+    Version,
+    Authored,
 }
 
 impl Unwritten {
-    pub(super) fn sentence(self, service: &str) -> String {
-        let why = match self {
+    pub(super) fn why(self) -> &'static str {
+        match self {
             Unwritten::UnknownCheck => "only you know a command that checks it",
             Unwritten::SharedAnchor => "an anchor would pass the edit on to other services",
-            Unwritten::Layout => "a variable sets the value, or the layout allows no safe edit",
-        };
-        format!("The settings for {service} have to be added by hand: {why}.")
+            Unwritten::Layout => "a variable sets the value, or the layout or encoding allows no safe edit",
+            Unwritten::Version => {
+                "all its files would need a later `version`, and other stacks may read them"
+            }
+            Unwritten::Authored => "it would replace a value that you have written",
+        }
+    }
+
+    pub(super) fn sentence(self, service: &str) -> String {
+        format!("The settings for {service} have to be added by hand: {}.", self.why())
     }
 }
 
 /// The edits that one remedy takes.
 #[derive(Clone)]
 pub(super) struct Patch {
-    /// By the index of their file.
-    edits: BTreeMap<usize, Edit>,
+    edit: Edit,
     /// The `version` that its keys need, if the files have an earlier one.
     version: Option<String>,
 }
@@ -64,7 +71,7 @@ pub(super) struct Edited {
 impl<'a> Files<'a> {
     pub(crate) fn new(question: &Question<'a>, prepared: &'a Prepared) -> Self {
         let Question { files, client, .. } = *question;
-        Files { files, client, prepared, documents: OnceCell::new(), unedited: OnceCell::new() }
+        Files { files, client, prepared, document: OnceCell::new(), unedited: OnceCell::new() }
     }
 
     /// Reads files with the placeholders of the plan. None if docker refuses them.
@@ -73,8 +80,8 @@ impl<'a> Files<'a> {
         read_stack(stack, files, self.client, &mut unknown).ok().map(|read| read.deploy)
     }
 
-    fn documents(&self) -> Option<&[StackDocument<'a>]> {
-        self.documents.get_or_init(|| self.files.iter().map(StackDocument::of).collect()).as_deref()
+    fn document(&self) -> Option<&StackDocument<'a>> {
+        self.document.get_or_init(|| StackDocument::of(self.files.last()?)).as_ref()
     }
 
     /// The deployment of the files as they are.
@@ -86,7 +93,7 @@ impl<'a> Files<'a> {
     pub(super) fn write(&self, remedies: &[&Remedy]) -> (Vec<Result<Patch, Unwritten>>, Option<Edited>) {
         let check_alone = |remedy: &Remedy, patch: Patch| match self.apply(&[(remedy, &patch)]) {
             Some(_) => Ok(patch),
-            None if patch.is_shared() => Err(Unwritten::SharedAnchor),
+            None if patch.edit.is_shared => Err(Unwritten::SharedAnchor),
             None => Err(Unwritten::Layout),
         };
         let together = |patches: &[Result<Patch, Unwritten>]| {
@@ -98,7 +105,7 @@ impl<'a> Files<'a> {
         // Only through an anchor can one edit hide what another does, so the others need a single reading.
         let patch = |remedy: &&Remedy| {
             let patch = self.patch(remedy)?;
-            if patch.is_shared() { check_alone(remedy, patch) } else { Ok(patch) }
+            if patch.edit.is_shared { check_alone(remedy, patch) } else { Ok(patch) }
         };
         let patches: Vec<Result<Patch, Unwritten>> = remedies.iter().map(patch).collect();
         if let Some(edited) = together(&patches) {
@@ -116,38 +123,40 @@ impl<'a> Files<'a> {
         if !remedy.is_complete() {
             return Err(Unwritten::UnknownCheck);
         }
-        self.place(remedy).ok_or(Unwritten::Layout)
+        if self.files.len() > 1 && self.version_for(remedy).is_some() {
+            return Err(Unwritten::Version);
+        }
+        let is_unknown = remedy
+            .steps
+            .iter()
+            .any(|step| self.prepared.unknown.is_setting(&remedy.name, &step.setting.path));
+        self.place(remedy).filter(|_| !is_unknown).ok_or(Unwritten::Layout)
+    }
+
+    /// True if the files have a value for a setting of a remedy. Its reason may be one that no run can see.
+    pub(super) fn is_authored(&self, remedy: &Remedy) -> bool {
+        remedy.steps.iter().any(|step| self.prepared.stack.has_value(&path(remedy, step)))
     }
 
     /// The `version` that the keys of a remedy need, if the files have an earlier one.
     pub(super) fn version_for(&self, remedy: &Remedy) -> Option<String> {
-        let first = self.documents()?.first()?;
-        let written = first.scalar(first.get(ROOT, "version")?)?;
+        let document = self.document()?;
+        let written = document.scalar(document.get(ROOT, "version")?)?;
         let raise = |version: Option<String>, step: &Step| {
             version_needed(version.as_deref().unwrap_or(written), &path(remedy, step)).or(version)
         };
         remedy.steps.iter().fold(None, raise)
     }
 
-    /// Each setting goes into the last file that has the most of its path: that one decides.
+    /// All settings go into the last file: it decides, and the others may serve further stacks.
     fn place(&self, remedy: &Remedy) -> Option<Patch> {
-        let documents = self.documents()?;
-        let mut wanted = BTreeMap::<usize, Vec<(String, New)>>::new();
-        for step in &remedy.steps {
-            let keys = path(remedy, step);
-            let index = (0..documents.len()).max_by_key(|index| documents[*index].depth(&keys))?;
-            edit::put(wanted.entry(index).or_default(), &keys, value(step));
-        }
-        let version = self.version_for(remedy);
-        let edit = |(index, wanted): (usize, Vec<(String, New)>)| {
-            let document = &documents[index];
-            let style = Style::Stack {
-                is_json: document.name.ends_with(".json"),
-                may_show: &|line| document.may_show(line),
-            };
-            Some((index, Edit::of(document, style, &wanted)?))
+        let (document, mut wanted) = (self.document()?, Vec::new());
+        remedy.steps.iter().for_each(|step| edit::put(&mut wanted, &path(remedy, step), value(step)));
+        let style = Style::Stack {
+            is_json: document.name.ends_with(".json"),
+            may_show: &|line| document.may_show(line),
         };
-        Some(Patch { edits: wanted.into_iter().map(edit).collect::<Option<_>>()?, version })
+        Some(Patch { edit: Edit::of(document, style, &wanted)?, version: self.version_for(remedy) })
     }
 
     /// The files with these patches. None unless they then differ in exactly the settings of the remedies.
@@ -155,13 +164,11 @@ impl<'a> Files<'a> {
         patches.first()?;
         let versions = patches.iter().filter_map(|(_, patch)| patch.version.as_deref());
         let version = versions.max_by_key(|version| (version.len(), *version));
-        let mut files = Vec::new();
-        for (index, document) in self.documents()?.iter().enumerate() {
-            let raised = raise_version(document, version)?;
-            let own = patches.iter().flat_map(|(_, patch)| patch.splices(index));
-            let text = edit::apply(document.text, 0, &own.chain(&raised).collect::<Vec<_>>())?;
-            files.push(StackFile { name: document.name.to_owned(), contents: text.into_bytes() });
-        }
+        let (document, mut files) = (self.document()?, self.files.to_vec());
+        let raised = raise_version(document, version)?;
+        let own = patches.iter().flat_map(|(_, patch)| &patch.edit.splices);
+        files.last_mut()?.contents =
+            edit::apply(document.text, 0, &own.chain(&raised).collect::<Vec<_>>())?.into_bytes();
         let (before, deploy) = (self.unedited()?, self.read(&files)?);
         let is_intended = |(old, new): (&ServiceCreate, &ServiceCreate)| match patches
             .iter()
@@ -180,29 +187,12 @@ impl<'a> Files<'a> {
 
     /// None if the diff would show a value that may be secret.
     pub(super) fn diff(&self, patch: &Patch) -> Option<String> {
-        let mut copied = patch.edits.values().flat_map(|edit| &edit.copied);
+        let mut copied = patch.edit.copied.iter();
         if copied.any(|keys| !may_be_shown(&keys.iter().map(String::as_str).collect::<Vec<_>>())) {
             return None;
         }
-        let mut text = String::new();
-        for (index, document) in self.documents()?.iter().enumerate() {
-            let raised = raise_version(document, patch.version.as_deref())?;
-            let splices: Vec<&Splice> = patch.splices(index).chain(&raised).collect();
-            if !splices.is_empty() {
-                text.push_str(&diff::unified(document, &splices)?);
-            }
-        }
-        Some(text)
-    }
-}
-
-impl Patch {
-    fn is_shared(&self) -> bool {
-        self.edits.values().any(|edit| edit.is_shared)
-    }
-
-    fn splices(&self, file: usize) -> impl Iterator<Item = &Splice> {
-        self.edits.get(&file).into_iter().flat_map(|edit| &edit.splices)
+        let raised = raise_version(self.document()?, patch.version.as_deref())?;
+        diff::unified(self.document()?, &patch.edit.splices.iter().chain(&raised).collect::<Vec<_>>())
     }
 }
 

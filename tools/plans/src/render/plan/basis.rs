@@ -104,7 +104,8 @@ fn inputs(reports: &[&PlanReport]) -> Option<String> {
         (None, _) => {
             let (managers, workers) = (first.nodes.0 as u64, first.nodes.1 as u64);
             let nodes = [counted(managers, "manager"), counted(workers, "worker")];
-            format!("{} (assumed; --cluster reads yours)", nodes.join(" and "))
+            nodes.join(" and ")
+                + if reports[0].knows_nodes { "" } else { " (assumed; --cluster reads yours)" }
         }
     };
     let mut parts = vec![cluster, counted(bases().map(|basis| basis.runs as u64).sum(), "run")];

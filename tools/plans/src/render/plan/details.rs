@@ -34,7 +34,10 @@ pub(super) fn of(report: &PlanReport, with_story: bool) -> Vec<Block> {
     });
     table(&["node", "memory reserved", "after the deployment"], reserved.collect());
     if with_story && !plan.story.trim().is_empty() {
-        let introduction = Block::plain(format!("One of the runs, with the deployment at {}:", plan.begins));
+        let run = report
+            .story_seed
+            .map_or("One of the runs".to_owned(), |seed| format!("The run with seed {seed}"));
+        let introduction = Block::plain(format!("{run}, with the deployment at {}:", plan.begins));
         let story = Block::Code(Language::Text, plan.story.trim_end().to_owned());
         blocks.extend([Block::Gap, introduction, Block::Gap, story]);
     }

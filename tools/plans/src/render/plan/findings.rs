@@ -67,7 +67,7 @@ impl<'a> Group<'a> {
     }
 }
 
-/// The findings to print. Failed requests that only follow from a failed update are a reason of the finding about that.
+/// The findings to print. A failed update is a reason of the finding about its cause, and so are the requests that it loses.
 pub(super) fn folded<'a>(
     report: &PlanReport,
     findings: impl Iterator<Item = &'a ReportedFinding>,
@@ -78,13 +78,16 @@ pub(super) fn folded<'a>(
     let mut all: Vec<ReportedFinding> = findings.cloned().collect();
     for index in (0..all.len()).rev() {
         let effect = &all[index];
-        if !effect.is_about_requests() || !effect.advice.is_empty() || !has_failed(effect) {
+        let Some(step) =
+            step_in_failure(effect).filter(|_| effect.advice.is_empty() && effect.nodes.is_empty())
+        else {
             continue;
-        }
+        };
         let is_cause = |other: &ReportedFinding| {
-            (other.topic() == Some(Topic::Rollout) || other.code == kinds::data_unusable::KIND.code)
+            step_in_failure(other).is_some_and(|own| own < step)
                 && other.service == effect.service
                 && other.level >= effect.level
+                && (has_failed(effect) || other.code == kinds::data_damaged::KIND.code)
         };
         if let Some(cause) = all.iter().position(is_cause) {
             let harm = format!("{}.", effect.claim);
@@ -95,13 +98,35 @@ pub(super) fn folded<'a>(
     all
 }
 
+/// The place of a finding in the chain from why tasks end, over the failed update, to the lost requests.
+fn step_in_failure(finding: &ReportedFinding) -> Option<u8> {
+    let causes = [
+        &kinds::data_unusable::KIND,
+        &kinds::data_damaged::KIND,
+        &kinds::variable_missing::KIND,
+        &kinds::check_fails::KIND,
+    ];
+    match finding.topic()? {
+        _ if causes.iter().any(|kind| kind.code == finding.code) => {
+            (finding.level == Level::Problem).then_some(0)
+        }
+        Topic::Rollout => finding.seed.map(|_| 1),
+        Topic::Requests => finding.is_about_requests().then_some(2),
+        Topic::Refusal | Topic::Data | Topic::Reachability | Topic::Settings => None,
+    }
+}
+
 /// Findings, each group after an empty line.
 pub(super) fn blocks<'a>(
     report: &PlanReport,
     findings: impl Iterator<Item = &'a ReportedFinding>,
     detail: Detail,
 ) -> Vec<Block> {
-    let findings = folded(report, findings);
+    let mut findings = folded(report, findings);
+    for finding in findings.iter_mut().filter(|_| detail == Detail::Everything) {
+        let seed = finding.seed.map(|seed| format!("The run with seed {seed} shows it."));
+        finding.reasons.splice(0..0, seed);
+    }
     let headlines = |findings: &[&ReportedFinding]| {
         Block::Entries(
             findings.iter().map(|finding| Entry { reasons: Vec::new(), ..entry(report, finding) }).collect(),
@@ -244,6 +269,9 @@ fn in_full(report: &PlanReport, group: &Group<'_>) -> Block {
 /// The sentence of a finding, which says if its figures rest on assumed times.
 pub(super) fn sentence(report: &PlanReport, finding: &ReportedFinding) -> String {
     match report.rests_on_assumed_times(finding) {
+        _ if finding.rests_on_assumed_nodes => {
+            format!("{} {}.", finding.text.trim_end_matches('.'), super::summary::ASSUMED_NODES)
+        }
         true => format!("{} {}.", finding.text.trim_end_matches('.'), super::summary::ASSUMED_TIMES),
         false => finding.text.clone(),
     }

@@ -80,6 +80,7 @@ fn service(report: &PlanReport, service: &ServicePlan) -> Value {
     json!({
         "name": service.name,
         "action": service.action.name(),
+        "outcome": report.endings.get(&service.name).filter(|_| !service.stays()).map(|ending| ending.name()),
         "image": service.image,
         "unchanged_tasks": service.kept,
         "new_tasks": service.new,
@@ -115,6 +116,9 @@ fn finding(report: &PlanReport, finding: &ReportedFinding) -> Value {
     set("code", finding.code.into());
     set("level", finding.level.name().into());
     set("service", json!(finding.service));
+    set("other_services", json!(finding.other_services));
+    set("seed", json!(finding.seed));
+    set("assumed_nodes", finding.rests_on_assumed_nodes.into());
     set("accepted", finding.is_accepted.into());
     set("new", finding.is_new.into());
     set("file", json!(finding.at.as_ref().map(|at| &at.file)));
@@ -124,6 +128,7 @@ fn finding(report: &PlanReport, finding: &ReportedFinding) -> Value {
     if let Some((from, to)) = finding.times {
         set("from_ns", from.as_nanos().into());
         set("to_ns", to.as_nanos().into());
+        set("partial_loss_ns", json!(finding.partial_loss.map(|length| length.as_nanos())));
         set("assumed_times", report.rests_on_assumed_times(finding).into());
     }
     if let Some(loss) = &finding.requests {

@@ -5,7 +5,7 @@ use super::Detail;
 use crate::fields::{Change, Field, RENEWED};
 use crate::plan::PlanReport;
 use crate::render::document::{self, Block, Span};
-use crate::trial::{Action, ServicePlan};
+use crate::trial::{Action, End, Ending, ServicePlan};
 use crate::words::list;
 
 /// How many settings of a service are listed without details.
@@ -25,7 +25,17 @@ pub(super) fn table(report: &PlanReport, detail: Detail) -> Vec<Block> {
             Action::Update | Action::None | Action::Orphan => (Tone::Command, '~'),
         },
         name: service.name.clone(),
-        effect: service.tasks(),
+        effect: match report.endings.get(&service.name).filter(|_| !report.refuses_edit) {
+            Some(Ending::RunsAgain) => "runs again".to_owned(),
+            Some(Ending::Run(End::RolledBack)) => "rolled back".to_owned(),
+            Some(Ending::Refused { may_be_reached: true })
+                if matches!(service.action, Action::Create | Action::Update) =>
+            {
+                "may be deployed first".to_owned()
+            }
+            Some(Ending::Refused { may_be_reached: false }) => "not deployed".to_owned(),
+            Some(Ending::Run(_) | Ending::Refused { .. }) | None => service.tasks(),
+        },
         lines: service.change_lines(detail),
     };
     let most = if detail == Detail::Everything { usize::MAX } else { SERVICES_MAX };
@@ -35,7 +45,11 @@ pub(super) fn table(report: &PlanReport, detail: Detail) -> Vec<Block> {
     let rows = changed.iter().take(most).map(row).collect();
     let table = Block::Changes { header: ["service", "tasks", "change"], rows, more };
     let intended = Block::plain("With new names for the edited configs or secrets, this would change:");
-    (!report.intended.is_empty()).then_some(intended).into_iter().chain([Block::Gap, table]).collect()
+    (report.refuses_edit && !report.intended.is_empty())
+        .then_some(intended)
+        .into_iter()
+        .chain([Block::Gap, table])
+        .collect()
 }
 
 impl ServicePlan {

@@ -2,7 +2,7 @@
 use reports::{counted, plural};
 use sim_core::kernel::SimDuration;
 
-use super::summary::ASSUMED_TIMES;
+use super::summary::{ASSUMED_NODES, ASSUMED_TIMES};
 use crate::findings::{Level, ReportedFinding, Topic, in_short, kinds};
 use crate::plan::PlanReport;
 use crate::trial::{ServicePlan, WhatIf, what_if};
@@ -13,22 +13,22 @@ const KINDS_MAX: usize = 3;
 
 /// The standing findings that matter for this change. None if there are none.
 pub(super) fn line(report: &PlanReport) -> Option<String> {
-    let matters = |finding: &&ReportedFinding| finding.level != Level::Note || finding.is_dormant;
+    let matters = |finding: &&ReportedFinding| finding.level != Level::Note;
     let (passing, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
         report.standing().filter(matters).partition(|finding| finding.is_passing);
-    let (data, mut others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
+    let (data, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
         others.into_iter().partition(|finding| finding.topic() == Some(Topic::Data));
-    let changes = report.plan.changes();
-    others.retain(|own| report.service(own.service.as_deref()).map_or(changes, |service| !service.stays()));
+
     let opening = if data.is_empty() { "As before" } else { "Also as before" };
     let parts = [
         (!passing.is_empty()).then(|| format!("As with any update: {}.", interruptions(report, &passing))),
         remedies(&passing),
-        part("As before, data is at risk", &data, if changes { KINDS_MAX } else { 1 }),
-        part(opening, &others, KINDS_MAX),
+        part("As before, data is at risk", &data),
+        part(opening, &others),
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
-    let has_diff = passing.iter().chain(&data).any(|finding| finding.diff.is_some());
+    let has_diff =
+        passing.iter().chain(&data).any(|finding| finding.diff.is_some() && finding.unwritten.is_none());
     let flags = if has_diff { "--details, --fix" } else { "--details" };
     (!parts.is_empty()).then(|| format!("{} ({flags})", parts.join(" ")))
 }
@@ -56,7 +56,10 @@ fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
         findings.iter().copied().partition(is_restart);
     let up_to = |findings: &[&ReportedFinding]| {
         let times = findings.iter().filter_map(|finding| finding.times);
-        let longest = times.map(|(from, to)| to.as_nanos().saturating_sub(from.as_nanos())).max();
+        let longest = times
+            .map(|(from, to)| to.as_nanos().saturating_sub(from.as_nanos()))
+            .chain(findings.iter().filter_map(|own| Some(own.partial_loss?.as_nanos())))
+            .max();
         let is_assumed = findings.iter().any(|finding| report.rests_on_assumed_times(finding));
         let assumed = if is_assumed { format!(" {ASSUMED_TIMES}") } else { String::new() };
         format!("for up to {}{assumed}", span(SimDuration::from_nanos(longest.unwrap_or(0))))
@@ -75,12 +78,20 @@ fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
     }
     let kind = |finding: &ReportedFinding| {
         let is_measured = report.was_sent_requests(finding.service.as_deref());
-        (finding.code == kinds::outage::KIND.code, is_measured, finding.until.clone())
+        (
+            finding.code == kinds::outage::KIND.code,
+            finding.partial_loss.is_some() && finding.code == kinds::outage::KIND.code,
+            is_measured,
+            finding.until.clone(),
+        )
     };
-    for ((is_outage, is_measured, until), own) in grouped(others.into_iter().map(|own| (kind(own), own))) {
+    for ((is_outage, is_mixed, is_measured, until), own) in
+        grouped(others.into_iter().map(|own| (kind(own), own)))
+    {
         let (services, time) = (list(&names(&own)), up_to(&own));
         let until = until.map(|until| format!(", {until}")).unwrap_or_default();
         clauses.push(match (is_outage, is_measured) {
+            _ if is_mixed => format!("some requests to {services}, and at times all, fail {time}{until}"),
             (true, true) => format!("requests to {services} fail {time}{until}"),
             (true, false) => format!("no task of {services} runs {time}{until}"),
             (false, _) => format!("some requests to {services} fail {time}{until}"),
@@ -90,24 +101,30 @@ fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
 }
 
 /// The first finding of each of the worst kinds in short, and the number of the others.
-fn part(opening: &str, findings: &[&ReportedFinding], kinds_max: usize) -> Option<String> {
+fn part(opening: &str, findings: &[&ReportedFinding]) -> Option<String> {
     let kinds = grouped(findings.iter().map(|finding| (finding.code, *finding)));
     let sentence = |(_, own): &(&str, Vec<&ReportedFinding>)| {
         let more =
             if own.len() > 1 { format!(", and {} more like it", own.len() - 1) } else { String::new() };
         let remedy = own[0].advice.first().filter(|_| own.len() == 1 && own[0].topic() == Some(Topic::Data));
         let remedy = remedy.map(|advice| format!("; {} prevents that", in_short(&advice.settings)));
-        format!("{}{more}{}.", own[0].claim, remedy.unwrap_or_default())
+        let nodes = if own[0].rests_on_assumed_nodes { format!(" {ASSUMED_NODES}") } else { String::new() };
+        format!("{}{nodes}{more}{}.", own[0].claim, remedy.unwrap_or_default())
     };
-    let mut sentences: Vec<String> = kinds.iter().take(kinds_max).map(sentence).collect();
-    let rest: u64 = kinds.iter().skip(kinds_max).map(|(_, own)| own.len() as u64).sum();
+    let mut sentences: Vec<String> = kinds.iter().take(KINDS_MAX).map(sentence).collect();
+    let rest: u64 = kinds.iter().skip(KINDS_MAX).map(|(_, own)| own.len() as u64).sum();
     sentences.extend((rest > 0).then(|| format!("And {}.", counted(rest, "other finding"))));
     (!sentences.is_empty()).then(|| format!("{opening}: {}", sentences.join(" ")))
 }
 
 /// The services of findings, each once.
 fn names<'a>(findings: &[&'a ReportedFinding]) -> Vec<&'a str> {
-    distinct(findings.iter().filter_map(|finding| finding.service.as_deref()))
+    distinct(
+        findings
+            .iter()
+            .filter_map(|finding| finding.service.as_deref())
+            .chain(findings.iter().flat_map(|own| &own.other_services).map(String::as_str)),
+    )
 }
 
 /// `outage (db, worker), key-ignored`

@@ -3,13 +3,26 @@ use reports::{counted, plural};
 
 use super::{Detail, findings, standing};
 use crate::findings::{Level, ReportedFinding, Topic, kinds};
+use crate::inputs::stated::HOW_TO_STATE;
 use crate::plan::PlanReport;
 use crate::render::document::Block;
-use crate::trial::{Action, ServicePlan};
+use crate::trial::{Action, End, Ending, ServicePlan};
 use crate::words::{full_list, list, plain, shortened, span, spans};
 
 /// What follows a figure that rests on times which no input gives.
 pub(super) const ASSUMED_TIMES: &str = "(assumed pull and start times)";
+/// What follows a finding that may not hold on the real nodes.
+pub(super) const ASSUMED_NODES: &str = "(on the assumed nodes)";
+
+/// The kinds of warnings that new tasks may fail, for a reason that runs do not have.
+const NOT_SIMULATED: [&str; 6] = [
+    kinds::check_fails::KIND.code,
+    kinds::check_too_strict::KIND.code,
+    kinds::command_suspect::KIND.code,
+    kinds::memory_too_low::KIND.code,
+    kinds::not_mounted::KIND.code,
+    kinds::variable_missing::KIND.code,
+];
 
 impl PlanReport {
     /// What changes. A comment leads with the verdict instead.
@@ -44,14 +57,24 @@ impl PlanReport {
             return format!("{stack} is new: {}", parts.join(", "));
         }
         if !plan.changes() {
-            let is_undone = self.news().any(|own| own.code == kinds::rolled_back::KIND.code);
-            return format!(
-                "{stack}: {}",
-                if is_undone { "the update is rolled back" } else { "nothing changes" }
-            );
+            let may_move = self.news().any(|own| own.code == kinds::image_may_have_moved::KIND.code);
+            return format!("{stack}: {}", if may_move { "no setting changes" } else { "nothing changes" });
         }
+        let ending = |own: &ServicePlan, ending: Ending| self.endings.get(&own.name) == Some(&ending);
+        let again = plan
+            .services
+            .iter()
+            .filter(|own| own.fields.is_empty() && ending(own, Ending::RunsAgain))
+            .count() as u64;
+        let undone = plan
+            .services
+            .iter()
+            .filter(|own| own.action == Action::Update && ending(own, Ending::Run(End::RolledBack)))
+            .count() as u64;
         let kinds = [
-            (number(Action::Update), "changes", "change"),
+            (number(Action::Update) - again - undone, "changes", "change"),
+            (undone, "changes and is rolled back", "change and are rolled back"),
+            (again, "runs again", "run again"),
             (number(Action::Create), "is new", "are new"),
             (number(Action::Remove), "is removed", "are removed"),
             (number(Action::None) + number(Action::Orphan), "stays as it is", "stay as they are"),
@@ -77,7 +100,17 @@ impl PlanReport {
         let summary =
             (is_calm && self.plan.changes()).then(|| self.summary()).filter(|line| !line.is_empty());
         let bad_release = standing::bad_release(self).filter(|_| is_calm);
-        [summary, standing::line(self), bad_release, accepted].into_iter().flatten().collect()
+        let is_marked = |own: &ReportedFinding| {
+            own.rests_on_assumed_nodes && (own.is_new || own.level != Level::Note) && !own.is_accepted
+        };
+        let settle = self.findings.iter().any(is_marked).then(|| match self.knows_nodes {
+            true => {
+                "The sizes or labels of the nodes are assumed. State yours under `x-swarm-sim` in the file."
+                    .to_owned()
+            }
+            false => format!("The nodes are assumed. {HOW_TO_STATE}"),
+        });
+        [summary, standing::line(self), bad_release, accepted, settle].into_iter().flatten().collect()
     }
 
     /// `no problem found`, or `no new problem` if there are standing ones. None if there is a new problem or warning.
@@ -91,7 +124,12 @@ impl PlanReport {
             _ if self.broken.iter().any(|own| own.is_assumed) => {
                 Some("no new problem, if the new tasks work")
             }
+            _ if self.news().any(|own| own.is_passing) => Some("no problem besides the pause"),
             (false, true) => Some("no new problem"),
+            _ if self.findings.iter().any(|own| own.is_accepted && matters(own)) => {
+                Some("no problem besides those accepted")
+            }
+            _ if self.standing().any(|own| own.is_dormant) => Some("no new problem"),
             (false, false) => Some("no problem found"),
         }
     }
@@ -108,6 +146,12 @@ impl PlanReport {
         let time = format!("{range} {}", if is_assumed { ASSUMED_TIMES } else { "" });
         let time = time.trim_end();
         let converges = moving.iter().all(|service| service.converges);
+        if self.news().any(|own| own.level == Level::Warning && NOT_SIMULATED.contains(&own.code)) {
+            return match converges && !most.is_zero() {
+                true => format!("If the new tasks work all the same, as the runs assume, it takes {time}."),
+                false => String::new(),
+            };
+        }
         if self.plan.is_new && converges {
             return format!("Everything runs after {time}.");
         }
@@ -116,7 +160,8 @@ impl PlanReport {
         let replaced: Vec<&ServicePlan> =
             moving.iter().copied().filter(|service| service.replaced > 0).collect();
         if converges && replaced.is_empty() && most.is_zero() {
-            let stops = self.plan.services.iter().any(|service| service.stopped > 0);
+            let stops = self.plan.services.iter().any(|service| service.stopped > 0)
+                || self.endings.values().any(|ending| *ending == Ending::RunsAgain);
             sentences.extend((!stops).then(|| "No task is replaced.".to_owned()));
         } else if converges {
             let tasks = match replaced.as_slice() {

@@ -1,0 +1,197 @@
+//! What stack files and flags say about their cluster. The rest is [assumed](super::assumed).
+use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, suggest};
+use serde_json::{Map, Value, json};
+use sim_core::model::command::ResolveImage;
+use sim_core::model::{Constraint, Setup};
+use stacks::Stack;
+
+use crate::error::PlanError;
+use crate::words::plain;
+
+/// The key at the top of a stack file.
+pub(crate) const KEY: &str = "x-swarm-sim";
+/// The sentence that says how to replace the assumed nodes.
+pub(crate) const HOW_TO_STATE: &str = "State yours with `x-swarm-sim: {managers: 1, workers: 0}` in the file (version 3.4 or later), or with --managers and --workers.";
+
+const KEYS: [&str; 7] =
+    ["accept", "managers", "workers", "cpus", "memory", "shared_folders", "resolve_image"];
+const NODE_KEYS: [&str; 6] = ["name", "labels", "engine_labels", "cpus", "memory", "platform"];
+/// The keys that list nodes, each with the prefix of default names and the assumed number.
+const ROLES: [(&str, &str, usize); 2] = [("managers", "manager", 3), ("workers", "worker", 5)];
+
+/// What the command line says about a cluster. It overrides the files.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct ClusterFlags {
+    /// `--managers`
+    pub managers: Option<u16>,
+    /// `--workers`
+    pub workers: Option<u16>,
+    /// `--resolve-image`
+    pub resolve_image: Option<ResolveImage>,
+}
+
+impl ClusterFlags {
+    /// Both numbers of nodes.
+    #[must_use]
+    pub fn nodes(managers: u16, workers: u16) -> Self {
+        ClusterFlags { managers: Some(managers), workers: Some(workers), resolve_image: None }
+    }
+}
+
+/// The value of `resolve_image` and its flag.
+///
+/// # Errors
+/// With the words that are allowed.
+pub fn resolve_image(word: &str) -> Result<ResolveImage, &'static str> {
+    match word {
+        "always" => Ok(ResolveImage::Always),
+        "changed" => Ok(ResolveImage::Changed),
+        "never" => Ok(ResolveImage::Never),
+        _ => Err("write always, changed or never, as for `docker stack deploy --resolve-image`"),
+    }
+}
+
+/// A cluster as far as it is stated.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct StatedCluster {
+    keys: Map<String, Value>,
+    pub(crate) flags: ClusterFlags,
+}
+
+impl StatedCluster {
+    /// What the files of a stack say.
+    pub(crate) fn of(stack: &Stack) -> Result<Self, PlanError> {
+        let mut stated = StatedCluster { keys: stack.extension(KEY), ..StatedCluster::default() };
+        stated.keys.remove("accept");
+        let error = |key: &str, problem: String, help: &str| {
+            let at = stack
+                .location(&[KEY.to_owned(), key.to_owned()])
+                .map(|at| format!("{}:{}: ", at.file, at.line));
+            PlanError::refused(plain(&format!("{}{KEY}: {problem}", at.unwrap_or_default())), help)
+        };
+        for (key, value) in &stated.keys {
+            let nodes = value.as_array().into_iter().flatten().filter_map(Value::as_object);
+            let mut keys = std::iter::once((key, &KEYS[..]))
+                .chain(nodes.flat_map(Map::keys).map(|own| (own, &NODE_KEYS[..])));
+            if let Some((own, known)) = keys.find(|(own, known)| !known.contains(&own.as_str())) {
+                return Err(error(
+                    key,
+                    format!("unknown key `{own}`"),
+                    &suggest::help(own, known.iter().copied(), "keys"),
+                ));
+            }
+            let alone = match key.as_str() {
+                "resolve_image" => {
+                    resolve_image(value.as_str().unwrap_or_default())
+                        .map_err(|help| error(key, format!("invalid `{key}`"), help))?;
+                    continue;
+                }
+                "cpus" | "memory" => json!({ "managers": [{ "name": "node", key: value }] }),
+                _ => json!({ "managers": stated.keys.get("managers").unwrap_or(&json!(1)), key: value }),
+            };
+            if let Some(first) = parse(&alone).err().as_ref().and_then(|errors| errors.iter().next()) {
+                return Err(error(key, first.problem.to_string(), &first.help));
+            }
+        }
+        Ok(stated)
+    }
+
+    /// Adds what another stack of the same cluster says. Each stack is deployed with its own `resolve_image`, if it has one.
+    pub(crate) fn add(&mut self, other: &StatedCluster, stack: &str) -> Result<(), PlanError> {
+        for (key, value) in &other.keys {
+            if self.keys.entry(key).or_insert_with(|| value.clone()) != value && key != "resolve_image" {
+                let problem = format!("{} and another stack differ in {KEY}.{key}", plain(stack));
+                return Err(PlanError::refused(
+                    problem,
+                    "stacks that are given together share a cluster: state it in one file, or give them one by one",
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// An empty cluster.
+    pub(crate) fn setup(&self) -> Result<Setup, PlanError> {
+        let [managers, workers] = [0, 1].map(|role| self.nodes(role));
+        parse(&json!({ "managers": managers, "workers": workers, "shared_folders": self.shared_folders() }))
+            .map_err(PlanError::Cluster)
+    }
+
+    fn nodes(&self, role: usize) -> Vec<Value> {
+        let (key, prefix, assumed) = ROLES[role];
+        let listed = self.listed(key);
+        let count = match ([self.flags.managers, self.flags.workers][role], self.keys.get(key)) {
+            (Some(flag), _) => usize::from(flag),
+            (None, Some(written)) => {
+                written.as_str().and_then(|number| number.parse().ok()).unwrap_or(listed.len())
+            }
+            (None, None) if self.has_nodes() => usize::from(role == 0),
+            (None, None) => assumed,
+        };
+        let node = |index: usize| {
+            let mut node = match listed.get(index) {
+                Some(node @ Value::Object(_)) => node.clone(),
+                Some(name) => json!({ "name": name }),
+                None => json!({ "name": format!("{prefix}-{}", index + 1) }),
+            };
+            for key in ["cpus", "memory"] {
+                if let Some(size) = self.keys.get(key).filter(|_| node[key].is_null()) {
+                    node[key] = size.clone();
+                }
+            }
+            node
+        };
+        (0..count).map(node).collect()
+    }
+
+    fn listed(&self, key: &str) -> &[Value] {
+        self.keys.get(key).and_then(Value::as_array).map_or(&[], Vec::as_slice)
+    }
+
+    fn has_nodes(&self) -> bool {
+        ROLES.iter().any(|(key, ..)| self.keys.contains_key(*key))
+    }
+
+    pub(crate) fn shared_folders(&self) -> Vec<String> {
+        let all = self.listed("shared_folders").iter().chain(self.keys.get("shared_folders"));
+        all.filter_map(Value::as_str).map(str::to_owned).collect()
+    }
+
+    pub(crate) fn resolve_image(&self) -> ResolveImage {
+        let written = || resolve_image(self.keys.get("resolve_image")?.as_str()?).ok();
+        self.flags.resolve_image.or_else(written).unwrap_or_default()
+    }
+
+    /// True if the numbers of nodes are known.
+    pub(crate) fn has_count(&self) -> bool {
+        self.has_nodes() || self.flags.managers.and(self.flags.workers).is_some()
+    }
+
+    /// For each node, whether its `cpus` or its `memory` is known.
+    pub(crate) fn sizes(&self, key: &str) -> Vec<bool> {
+        [0, 1].into_iter().flat_map(|role| self.nodes(role)).map(|node| !node[key].is_null()).collect()
+    }
+
+    /// True if that holds for all nodes.
+    pub(crate) fn has_size(&self, key: &str) -> bool {
+        !self.sizes(key).contains(&false)
+    }
+
+    /// True if it is known which nodes meet a constraint on their names, labels or platforms.
+    pub(crate) fn decides(&self, constraint: &Constraint) -> bool {
+        let listed = || ROLES.iter().flat_map(|(key, ..)| self.listed(key));
+        let key = constraint.key().to_ascii_lowercase();
+        if key == "node.hostname" {
+            return listed().next().is_some()
+                && (0..2).all(|role| self.nodes(role).len() <= self.listed(ROLES[role].0).len());
+        }
+        [("node.labels.", "labels"), ("engine.labels.", "engine_labels"), ("node.platform.", "platform")]
+            .into_iter()
+            .any(|(prefix, own)| key.starts_with(prefix) && listed().any(|node| node.get(own).is_some()))
+    }
+}
+
+fn parse(cluster: &Value) -> Result<Setup, ScenarioErrors> {
+    let text = format!("{:#}", json!({ "name": "cluster", "cluster": cluster }));
+    Ok(Scenario::parse(&text, "the cluster", &ScenarioOptions::default())?.setup)
+}
