@@ -4,6 +4,7 @@ mod counterpart;
 pub(crate) mod data_nodes;
 mod fit;
 pub(crate) mod labels;
+pub(crate) mod nearby;
 mod neighbours;
 mod placeholders;
 mod question;

@@ -19,6 +19,7 @@ use crate::assumption::Assumption;
 use crate::error::PlanError;
 use crate::inputs::assumed::{self, NodeSize, is_same, provide_prerequisites};
 use crate::inputs::data_nodes::{self, DataNodes};
+use crate::inputs::nearby::NearbyFiles;
 use crate::inputs::users::Users;
 use crate::inputs::{self, Gaps, Inputs, Neighbour, Sides};
 use crate::specs::existing_and_older;
@@ -126,6 +127,7 @@ pub(crate) struct Prepared {
     /// The placeholders for unset variables, templates and missing files.
     pub(crate) unknown: Unknown,
     pub(crate) gaps: Gaps,
+    pub(crate) nearby: Arc<NearbyFiles>,
     /// The nodes with the data of each service of the dump.
     pub(crate) data_nodes: BTreeMap<String, DataNodes>,
     /// The stacks that are planned together with it.
@@ -276,6 +278,7 @@ impl Question<'_> {
         let unknown_files =
             unread.map(|spec| format!("{} {}", spec.kind.name(), spec.annotations.name)).collect();
         Ok(Prepared {
+            nearby: Arc::new(NearbyFiles::read(&deploy, &unknown, self.client)),
             was,
             load: self.load.iter().map(|(service, rate)| (format!("{name}_{service}"), *rate)).collect(),
             was_stack: was_stack.map(Arc::new),

@@ -1,0 +1,62 @@
+//! Files beside a stack that docker does not read, but that show which hosts its services connect to.
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use scenarios::dump::internal::Secret;
+use sim_core::model::command::StackDeploy;
+use sim_core::model::spec::MountKind;
+use stacks::Client;
+
+use super::relative;
+use crate::unknown::{Missing, Unknown};
+
+/// The endings of mounted files that are read.
+const CONFIG_ENDINGS: [&str; 9] =
+    [".conf", ".cfg", ".ini", ".json", ".template", ".toml", ".yaml", ".yml", "Caddyfile"];
+/// What the example of a private file has after the name of that file.
+const EXAMPLE_ENDINGS: [&str; 4] = [".example", ".sample", ".template", ".dist"];
+
+/// One such file.
+#[derive(Clone, Debug)]
+pub(crate) struct NearbyFile {
+    /// Its path from the folder of the stack.
+    pub(crate) name: String,
+    pub(crate) text: Secret,
+}
+
+/// Those that can be read. The deployment needs none of them on this machine, so the others are no error.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct NearbyFiles {
+    /// Configuration files below the folder of the stack, by the source of their bind mount.
+    pub(crate) mounted: BTreeMap<String, NearbyFile>,
+    /// The examples of missing files, by the names of those.
+    pub(crate) examples: BTreeMap<String, NearbyFile>,
+}
+
+impl NearbyFiles {
+    pub(crate) fn read(deploy: &StackDeploy, unknown: &Unknown, client: &Client<'_>) -> Self {
+        let mounts = deploy.services.iter().flat_map(|create| &create.spec.task.container.mounts);
+        let mut sources: BTreeSet<&String> =
+            mounts.filter(|mount| mount.kind == MountKind::Bind).map(|mount| &mount.source).collect();
+        sources.retain(|path| {
+            Path::new(path).starts_with(&client.folder)
+                && CONFIG_ENDINGS.iter().any(|ending| path.ends_with(ending))
+        });
+        client.with_file_budget(|client| {
+            let read = |path: &str| {
+                let text = String::from_utf8((client.files)(path).ok()?).ok()?;
+                Some(NearbyFile { name: relative(&client.folder, path), text: Secret::new(text) })
+            };
+            let example = |missing: &Missing| {
+                let Missing::File(name) = missing else { return None };
+                let file =
+                    EXAMPLE_ENDINGS.iter().find_map(|ending| read(&(client.path_of(name) + ending)))?;
+                Some((name.clone(), file))
+            };
+            NearbyFiles {
+                mounted: sources.iter().filter_map(|path| Some(((*path).clone(), read(path)?))).collect(),
+                examples: unknown.all().into_iter().filter_map(example).collect(),
+            }
+        })
+    }
+}
