@@ -3,10 +3,12 @@ use std::collections::BTreeSet;
 
 use scenarios::advice::internal::{has_word, is_migration};
 use scenarios::advice::keeps_data;
-use sim_core::model::Setup;
+use scenarios::known_images;
 use sim_core::model::command::ServiceCreate;
+use sim_core::model::{ServiceSpec, Setup};
 
 use crate::dump::has_digest;
+use crate::inputs::users::label_proxy;
 use crate::unknown::Unknown;
 
 /// Words in the name of a variable or secret, or in a URL, that point to a database.
@@ -50,6 +52,9 @@ impl<'a> Databases<'a> {
     /// does not know. A value that is unknown or concealed may name a database.
     pub(crate) fn may_be_migrated_by(&self, create: &ServiceCreate) -> bool {
         let container = &create.spec.task.container;
+        if is_proxy(&create.spec, self.setup) {
+            return false;
+        }
         let files = container.secrets.iter().chain(&container.configs).map(|file| &file.name);
         let mut texts = container.env.iter().chain(files).chain(&container.command).chain(&container.args);
         keeps_data(self.setup, &create.spec)
@@ -58,4 +63,11 @@ impl<'a> Databases<'a> {
             || texts
                 .any(|text| has_word(text, &DATABASE_WORDS) || self.unknown.is_in(text) || has_digest(text))
     }
+}
+
+/// True for a reverse proxy. It has no schema, even if it keeps certificates or shares a network with a database.
+pub(crate) fn is_proxy(spec: &ServiceSpec, setup: &Setup) -> bool {
+    let known = known_images::of_reference(&spec.task.container.image);
+    label_proxy(spec, setup).is_some()
+        || known.is_some_and(|image| ["traefik", "caddy", "haproxy"].contains(&image.name()))
 }
