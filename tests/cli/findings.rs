@@ -25,13 +25,14 @@ use crate::common::{files, folder, run};
 use crate::serve::Served;
 
 /// The kinds that no run can show, and why.
-const WITHOUT_RUN: [(&str, &str); 11] = [
+const WITHOUT_RUN: [(&str, &str); 12] = [
     ("data-not-checked", "it says that no rule tells whether the data is readable, so a run has none either"),
     ("old-files-invalid", "it is about the input of the plan, not about the deployment"),
     ("file-missing", "it is about the files in Git; docker deploys nothing without the file"),
     ("not-mounted", "simulated programs open no files"),
     ("path-of-client", "simulated hosts have every path"),
     ("image-suspect", "it guesses what the author meant"),
+    ("memory-unbounded", "simulated programs do not size their heap by the node"),
     ("user-changes", "simulated files have no owners"),
     ("variable-ignored", "simulated databases have no users or passwords"),
     ("variable-suspect", "it guesses what the author meant"),

@@ -28,6 +28,7 @@ mod limits;
 mod list;
 mod loop_and_placement;
 mod losses;
+mod mistakes;
 mod network_and_raft;
 mod new;
 mod news;

@@ -63,15 +63,35 @@ pub(crate) struct Call {
     pub(crate) resolves: bool,
 }
 
+/// Services by their names and aliases.
+pub(crate) struct Directory<'a>(BTreeMap<String, Vec<&'a ServiceCreate>>);
+
+impl<'a> Directory<'a> {
+    pub(crate) fn of(services: &[&'a ServiceCreate]) -> Self {
+        let mut by_name: BTreeMap<String, Vec<&ServiceCreate>> = BTreeMap::new();
+        for service in services {
+            let aliases = service.networks.iter().flat_map(|network| &network.aliases);
+            for name in aliases.chain([&service.spec.annotations.name]) {
+                by_name.entry(name.to_ascii_lowercase()).or_default().push(service);
+            }
+        }
+        Directory(by_name)
+    }
+
+    /// The other service that a caller means by a host, and whether the name resolves.
+    pub(crate) fn find(&self, caller: &ServiceCreate, host: &str) -> Option<(&'a ServiceCreate, bool)> {
+        let container = &caller.spec.task.container;
+        let name = host.strip_prefix("tasks.").unwrap_or(host).to_ascii_lowercase();
+        let is_local = container.hostname == host
+            || container.hosts.iter().any(|line| line.split([' ', ':']).any(|word| word == host));
+        let owners = self.0.get(&name).filter(|_| !is_local);
+        meant(caller, &name, owners?)
+    }
+}
+
 /// The calls among these services, by caller. Of several variables with the same host and port, the first one counts.
 pub(crate) fn of(services: &[&ServiceCreate]) -> Vec<Call> {
-    let mut by_name: BTreeMap<String, Vec<&ServiceCreate>> = BTreeMap::new();
-    for service in services {
-        let aliases = service.networks.iter().flat_map(|network| &network.aliases);
-        for name in aliases.chain([&service.spec.annotations.name]) {
-            by_name.entry(name.to_ascii_lowercase()).or_default().push(service);
-        }
-    }
+    let directory = Directory::of(services);
     let mut calls: Vec<Call> = Vec::new();
     for caller in services {
         let (first, container) = (calls.len(), &caller.spec.task.container);
@@ -79,11 +99,7 @@ pub(crate) fn of(services: &[&ServiceCreate]) -> Vec<Call> {
         for ((variable, host, port), is_address) in
             addresses.chain(namesakes(container).map(|found| (found, false)))
         {
-            let name = host.strip_prefix("tasks.").unwrap_or(host).to_ascii_lowercase();
-            let is_local = container.hostname == host
-                || container.hosts.iter().any(|line| line.split([' ', ':']).any(|word| word == host));
-            let owners = by_name.get(&name).filter(|_| !is_local);
-            let Some((service, resolves)) = owners.and_then(|owners| meant(caller, &name, owners)) else {
+            let Some((service, resolves)) = directory.find(caller, host) else {
                 continue;
             };
 
@@ -155,7 +171,7 @@ fn meant<'a>(
 }
 
 /// What may be host names in the value of a variable, each with its port.
-fn addresses<'a>(variable: &str, value: &'a str) -> Vec<(&'a str, Option<u16>)> {
+pub(crate) fn addresses<'a>(variable: &str, value: &'a str) -> Vec<(&'a str, Option<u16>)> {
     let variable = variable.to_ascii_uppercase();
     let words: Vec<&str> = variable.split(['_', '.', '-']).collect();
     let last = words.iter().rfind(|word| word.parse::<u32>().is_err()).copied().unwrap_or_default();

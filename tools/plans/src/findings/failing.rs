@@ -12,11 +12,13 @@ pub(crate) struct Failing {
     problems: Vec<ProxyProblem>,
     /// None for all routes.
     urls: Option<Vec<RequestUrl>>,
+    /// The requests to other services that fail with them, by full name.
+    others: Vec<(String, Failing)>,
 }
 
 impl Failing {
     pub(crate) fn at_proxy(problems: &[ProxyProblem]) -> Self {
-        Failing { problems: problems.to_vec(), urls: None }
+        Failing { problems: problems.to_vec(), urls: None, others: Vec::new() }
     }
 
     pub(crate) fn at_task() -> Self {
@@ -29,6 +31,16 @@ impl Failing {
             self.urls.get_or_insert_default().extend_from_slice(&route.urls);
         }
         self
+    }
+
+    /// Adds requests to another service.
+    pub(crate) fn add(&mut self, service: &str, requests: Failing) {
+        self.others.push((service.to_owned(), requests));
+    }
+
+    /// As [`Failing::includes`], for requests to another service.
+    pub(crate) fn includes_other(&self, service: &str, url: &RequestUrl, cause: Cause) -> bool {
+        self.others.iter().any(|(name, requests)| name == service && requests.includes(url, cause))
     }
 
     /// True if requests for a URL that have failed in this way are among them.

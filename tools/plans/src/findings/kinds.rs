@@ -15,6 +15,8 @@ pub(crate) mod image_may_have_moved;
 pub(crate) mod image_suspect;
 pub(crate) mod key_ignored;
 pub(crate) mod memory_too_low;
+pub(crate) mod memory_unbounded;
+pub(crate) mod migration_repeats;
 pub(crate) mod must_exist;
 pub(crate) mod needs_label;
 pub(crate) mod needs_room;
@@ -41,6 +43,7 @@ pub(crate) mod route_changed;
 pub(crate) mod route_conflict;
 pub(crate) mod scaled_to_zero;
 pub(crate) mod setting_removed;
+pub(crate) mod stale_address;
 pub(crate) mod starts_without_data;
 pub(crate) mod stays_behind;
 pub(crate) mod stops_at_once;
@@ -52,6 +55,7 @@ pub(crate) mod variable_missing;
 pub(crate) mod variable_suspect;
 pub(crate) mod volume_left_behind;
 pub(crate) mod volume_options_ignored;
+pub(crate) mod volume_suspect;
 pub(crate) mod wrong_port;
 
 use super::Kind;
@@ -75,6 +79,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &proxy_in_other_stack::KIND,
     &wrong_port::KIND,
     &peer_unreachable::KIND,
+    &stale_address::KIND,
     &cut_off::KIND,
     &route_changed::KIND,
     &port_exposed::KIND,
@@ -96,6 +101,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &file_missing::KIND,
     &undoes_manual_change::KIND,
     &not_mounted::KIND,
+    &volume_suspect::KIND,
     &path_of_client::KIND,
     &image_suspect::KIND,
     &user_changes::KIND,
@@ -103,7 +109,9 @@ pub(crate) const KINDS: &[&Kind] = &[
     &variable_missing::KIND,
     &variable_suspect::KIND,
     &command_suspect::KIND,
+    &migration_repeats::KIND,
     &memory_too_low::KIND,
+    &memory_unbounded::KIND,
     &setting_removed::KIND,
     &one_node_only::KIND,
     &stays_behind::KIND,

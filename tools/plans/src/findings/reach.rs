@@ -1,5 +1,6 @@
 //! Who can reach whom, as far as the specs of services show it. The kinds of findings about reachability judge a [`Layout`],
 //! and compare it with the one before the deployment.
+pub(crate) mod files;
 pub(crate) mod listening;
 pub(crate) mod mentions;
 mod proxies;
@@ -9,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::model::Setup;
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
-use stacks::{IgnoredNetworking, Stack};
+use stacks::IgnoredNetworking;
 
 pub(crate) use self::proxies::{Proxy, Routed, in_labels};
 use crate::findings::deployed::earlier_services;
@@ -47,7 +48,8 @@ pub(crate) struct Layout<'a> {
     pub(crate) is_whole: bool,
     pub(crate) setup: &'a Setup,
     pub(crate) unknown: &'a Unknown,
-    files: Option<&'a Stack>,
+    /// The deployment that leads to it, if any.
+    pub(crate) prepared: Option<&'a Prepared>,
     pub(crate) proxies: Vec<Proxy<'a>>,
     /// The services with labels for a proxy, by name.
     pub(crate) routed: Vec<Routed<'a>>,
@@ -113,7 +115,7 @@ pub(crate) fn in_plan(evidence: &Evidence<'_>, check: Check) -> Vec<ReportedFind
 }
 
 /// The cluster before and after a deployment.
-fn layouts(prepared: &Prepared) -> (Layout<'_>, Layout<'_>) {
+pub(crate) fn layouts(prepared: &Prepared) -> (Layout<'_>, Layout<'_>) {
     let (stack, deploy) = (prepared.deploy.stack.as_str(), &prepared.deploy);
     let before: BTreeMap<_, _> =
         earlier_services(prepared).map(|create| (full_name(create), create)).collect();
@@ -132,7 +134,7 @@ fn layouts(prepared: &Prepared) -> (Layout<'_>, Layout<'_>) {
     let [before, after] = [before, after].map(|services| {
         Layout::new(stack, services.into_values().collect(), is_whole, &prepared.setup, &prepared.unknown)
     });
-    (before, Layout { orphans, files: Some(&*prepared.stack), ..after })
+    (before, Layout { orphans, prepared: Some(prepared), ..after })
 }
 
 impl<'a> Layout<'a> {
@@ -153,7 +155,7 @@ impl<'a> Layout<'a> {
             is_whole,
             setup,
             unknown,
-            files: None,
+            prepared: None,
             proxies: Vec::new(),
             routed: Vec::new(),
         };
@@ -205,8 +207,8 @@ impl<'a> Layout<'a> {
 
     /// What the files say about the networking of a service, and Swarm ignores.
     pub(crate) fn ignored(&self, service: &ServiceCreate) -> IgnoredNetworking {
-        let own = self.files.filter(|_| belongs(&service.spec.annotations.labels, self.stack));
-        own.and_then(|files| files.ignored_networking(key(self.stack, full_name(service))))
+        let own = self.prepared.filter(|_| belongs(&service.spec.annotations.labels, self.stack));
+        own.and_then(|own| own.stack.ignored_networking(key(self.stack, full_name(service))))
             .unwrap_or_default()
     }
 
@@ -240,6 +242,10 @@ pub(crate) fn full_name(service: &ServiceCreate) -> &str {
 /// The full names of the networks of a service.
 pub(crate) fn networks(service: &ServiceCreate) -> Vec<&str> {
     service.networks.iter().map(|network| network.network.as_str()).collect()
+}
+
+pub(crate) fn share_network(one: &ServiceCreate, other: &ServiceCreate) -> bool {
+    one.networks.iter().any(|own| other.networks.iter().any(|theirs| theirs.network == own.network))
 }
 
 /// True if a network has the prefix of the stack of a service. Other stacks rarely join such a network.

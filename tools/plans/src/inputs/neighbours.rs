@@ -16,7 +16,9 @@ use crate::words::key;
 #[derive(Clone, Debug)]
 pub struct Neighbour {
     pub(crate) stack: String,
-    /// Its published ports, each with its service.
+    /// The folder of its files.
+    pub(crate) folder: String,
+    /// Its published ports, each with its service. Some may stand for unknown ones.
     pub(crate) ports: Vec<(String, PortConfig)>,
     /// Its proxies that read the labels of services.
     pub(crate) proxies: Vec<ServiceCreate>,
@@ -37,12 +39,19 @@ impl Neighbour {
                 (key(name, &spec.annotations.name), image_name(&spec.task.container.image));
             images.insert(service.to_owned(), (!unknown.is_in(image)).then(|| image.to_owned()));
             let all = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
-            let known = all.filter(|port| port.published_port != 0 && !unknown.is_port(port.published_port));
-            ports.extend(known.map(|port| (service.to_owned(), port.clone())));
+            let fixed = all.filter(|port| port.published_port != 0);
+            ports.extend(fixed.map(|port| (service.to_owned(), port.clone())));
         }
         let proxies =
             deploy.services.into_iter().filter(|create| polling_kind(&create.spec).is_some()).collect();
-        Some(Neighbour { stack: name.to_owned(), ports, proxies, unknown, images })
+        Some(Neighbour {
+            stack: name.to_owned(),
+            folder: client.folder.clone(),
+            ports,
+            proxies,
+            unknown,
+            images,
+        })
     }
 
     /// If a dump has no stack of its name, takes that of the only other one that has most of its services with their images.

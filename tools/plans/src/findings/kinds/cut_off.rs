@@ -50,7 +50,12 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
         let is_wide =
             |code| [super::proxy_settings::KIND.code, super::route_conflict::KIND.code].contains(&code);
         let explains = |other: &ReportedFinding| {
-            other.service.as_ref() == Some(&cut.owner) || source.route().is_some() && is_wide(other.code)
+            let is_dependent = source.route().zip(other.failing.as_ref()).is_some_and(|(route, failing)| {
+                failing.includes_other(&source.service, &route.url, cut.cause)
+            });
+            other.service.as_ref() == Some(&cut.owner)
+                || is_dependent
+                || source.route().is_some() && is_wide(other.code)
         };
         if rests_on_unknown || named.iter().any(explains) {
             return None;

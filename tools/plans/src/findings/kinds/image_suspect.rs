@@ -30,7 +30,10 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let moved: Vec<(&str, (&str, &str))> =
         services.iter().filter_map(|service| Some((service.name, service.images()?))).collect();
     let findings = services.iter().filter_map(|service| {
-        of_sibling(service, &services).or_else(|| new_tag(service)).or_else(|| left_behind(service, &moved))
+        of_sibling(service, &services)
+            .or_else(|| copied(service, &services))
+            .or_else(|| new_tag(service))
+            .or_else(|| left_behind(service, &moved))
     });
     findings.map(|finding| finding.at_keys(&["image"])).collect()
 }
@@ -38,10 +41,6 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
 /// A service leaves the image that is named after it for that of another service, and runs it in the same way.
 fn of_sibling(service: &Deployed<'_>, services: &[Deployed<'_>]) -> Option<ReportedFinding> {
     let (old, new) = (&service.old_container()?.image, &service.container().image);
-    let is_named_after = |image: &str, name: &str| {
-        let program = file_name(image_name(image.split('@').next().unwrap_or(image)));
-        program.contains(name) || name.contains(program)
-    };
     if !is_named_after(old, service.name)
         || is_named_after(new, service.name)
         || service.known_image().is_some()
@@ -56,6 +55,46 @@ fn of_sibling(service: &Deployed<'_>, services: &[Deployed<'_>]) -> Option<Repor
     let text =
         format!("{} goes from {} to {}, the image of {}.", service.name, shown(old), shown(new), owner.name);
     Some(service.finding(&KIND, text, &["Both have the same command, so they run the same program."]))
+}
+
+fn is_named_after(image: &str, name: &str) -> bool {
+    let program = file_name(image_name(image.split('@').next().unwrap_or(image)));
+    program.contains(name) || name.contains(program)
+}
+
+/// A new service runs the image of another one in the same way, although the others from that source each have their own.
+fn copied(service: &Deployed<'_>, services: &[Deployed<'_>]) -> Option<ReportedFinding> {
+    let own = service.container();
+    if service.before.is_some() || service.known_image().is_some() || is_named_after(&own.image, service.name)
+    {
+        return None;
+    }
+    let source = &own.image[..=own.image.rfind('/')?];
+    let related = || {
+        services
+            .iter()
+            .filter(|other| other.name != service.name && other.container().image.starts_with(source))
+    };
+    if related().count() < 2 || !related().all(|other| is_named_after(&other.container().image, other.name)) {
+        return None;
+    }
+    let original = related().find(|other| {
+        let theirs = other.container();
+        (&theirs.image, &theirs.env, &theirs.mounts, &theirs.configs, &theirs.secrets)
+            == (&own.image, &own.env, &own.mounts, &own.configs, &own.secrets)
+            && commands::words(theirs) == commands::words(own)
+    })?;
+    let text = format!(
+        "The new service {} has {}, the image of {}.",
+        service.name,
+        shown(&own.image),
+        original.name
+    );
+    Some(service.finding(
+        &KIND,
+        text,
+        &["Both have the same command, variables and files, so they run the same program."],
+    ))
 }
 
 fn new_tag(service: &Deployed<'_>) -> Option<ReportedFinding> {

@@ -1,4 +1,6 @@
 //! The labels of a service ask for a route, and the proxy does not make one of them.
+mod dependents;
+
 use std::collections::BTreeSet;
 
 use reports::proxy_sentence;
@@ -49,7 +51,17 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
             all.filter(|finding| subjects.insert(finding.subject.clone())).collect();
         if all.is_empty() { Vec::from_iter(case.missing_resolver()) } else { all }
     };
-    after.routed.iter().filter(|routed| routed.is_meant()).flat_map(judge).collect()
+    let mut findings = after.routed.iter().filter(|routed| routed.is_meant()).flat_map(judge).collect();
+    dependents::merge(&mut findings, after, before);
+    findings
+}
+
+/// The subject of the finding for a notice of the proxy.
+fn subject(problem: ProxyProblem, about: &str) -> String {
+    match MISSING.contains(&problem) {
+        true => format!("{} {}", problem.name(), about.to_ascii_lowercase()),
+        false => problem.name().to_owned(),
+    }
 }
 
 /// True if a finding is about a middleware that one of these services uses.
@@ -248,11 +260,7 @@ impl Case<'_> {
         let is_unread = problem == ProxyProblem::InvalidValue && !routes.is_empty();
         let failing =
             Failing::at_proxy(&[if is_unread { ProxyProblem::NoRoute } else { problem }]).on(routes);
-        let subject = match MISSING.contains(&problem) {
-            true => format!("{} {}", problem.name(), about.to_ascii_lowercase()),
-            false => problem.name().to_owned(),
-        };
-        Some(self.finding(level, &subject, &label, (text, remedy))?.fails(failing))
+        Some(self.finding(level, &subject(problem, about), &label, (text, remedy))?.fails(failing))
     }
 
     fn port_remedy(&self, service: &str) -> String {
@@ -263,7 +271,9 @@ impl Case<'_> {
             .or_else(|| layout.ignored(routed.service).expose.first()?.parse().ok())
             .or_else(|| Some(listening::of_settings(routed.service).first()?.0));
         let port = port.map_or_else(|| "PORT".to_owned(), |port| port.to_string());
-        format!("Add {}={port} to deploy.labels.", Section::Services.key(service, PORT))
+        let any =
+            if self.routes().is_empty() { " If it only defines middlewares, any port will do." } else { "" };
+        format!("Add {}={port} to deploy.labels.{any}", Section::Services.key(service, PORT))
     }
 
     /// A service, middleware or entry point that no known labels or flags define.

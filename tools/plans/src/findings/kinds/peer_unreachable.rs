@@ -1,4 +1,6 @@
 //! A service names another one, and the name does not lead there.
+mod in_files;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios::suggest::closest;
@@ -6,7 +8,9 @@ use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 use sim_core::model::spec::{Mount, MountKind};
 
 use crate::findings::reach::mentions::{self, Mention};
-use crate::findings::reach::{self, Layout, full_name, is_private, listening, networks, variable};
+use crate::findings::reach::{
+    self, Layout, full_name, is_private, listening, networks, share_network, variable,
+};
 use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
 use crate::words::{key, list, plain};
 
@@ -17,6 +21,7 @@ pub(crate) const KIND: Kind = Kind {
     meaning: &[
         "the environment or command of a service names one with which it shares no network, one that is gone, a name that \
               nearly matches, or `localhost`; or a service leaves a network, or loses an alias, by which others reached it",
+        "A warning if the name is in a [configuration file](#configuration-files)",
     ],
     find: |evidence| reach::in_plan(evidence, check),
 };
@@ -39,13 +44,7 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
         let caller = full_name(mention.caller);
         let was = earlier.get(&(caller, mention.setting.as_str())).map_or(&[][..], Vec::as_slice);
         let case = Case { layout: after, before, mention, was, siblings: &stacks[stack_of(mention.caller)] };
-        let doubt = match mention.callee {
-            Some((callee, resolves)) => case.of_service(callee, resolves),
-            None if mention.is_local() => case.local(),
-            None if mention.is_for_swarm() => case.nobody(),
-            None => None,
-        };
-        let Some((level, subject, texts)) = doubt else { continue };
+        let Some((level, subject, texts)) = case.doubt() else { continue };
         explained.extend(
             [Some(caller), mention.callee.map(|(callee, _)| full_name(callee))].into_iter().flatten(),
         );
@@ -53,6 +52,10 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
             findings
                 .push(after.finding(&KIND, level, mention.caller, &mention.keys(), texts).about(&subject));
         }
+    }
+    for ([caller, callee], finding) in in_files::check(after, before) {
+        explained.extend([caller, callee]);
+        findings.extend(seen.insert((caller, finding.subject.clone())).then_some(finding));
     }
     for service in after.services.iter().filter(|service| !explained.contains(full_name(service))) {
         findings.extend(left_network(service, before, after).or_else(|| missing_socket(service, after)));
@@ -75,10 +78,6 @@ fn own_name(service: &ServiceCreate) -> &str {
     key(stack_of(service), full_name(service))
 }
 
-fn share_network(one: &ServiceCreate, other: &ServiceCreate) -> bool {
-    one.networks.iter().any(|own| other.networks.iter().any(|theirs| theirs.network == own.network))
-}
-
 /// One host in the settings of a service. Sentences quote it only if it is the name of a service.
 struct Case<'a> {
     layout: &'a Layout<'a>,
@@ -91,6 +90,15 @@ struct Case<'a> {
 }
 
 impl Case<'_> {
+    fn doubt(&self) -> Option<Doubt> {
+        match self.mention.callee {
+            Some((callee, resolves)) => self.of_service(callee, resolves),
+            None if self.mention.is_local() => self.local(),
+            None if self.mention.is_for_swarm() => self.nobody(),
+            None => None,
+        }
+    }
+
     /// The service that the setting led to before, by this name or by another one.
     fn reached(&self, by_same_name: bool) -> Option<&ServiceCreate> {
         let is_new = self.was.iter().all(|old| old.host != self.mention.host);

@@ -1,4 +1,5 @@
 //! Two stacks that are planned together publish the same port.
+use scenarios::advice::internal::has_word;
 use sim_core::model::{PortConfig, PublishMode};
 
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
@@ -8,7 +9,10 @@ pub(crate) const KIND: Kind = Kind {
     code: "port-in-other-stack",
     level: Level::Problem,
     topic: Topic::Reachability,
-    meaning: &["another of the given stacks publishes the same port, so a cluster cannot have both"],
+    meaning: &[
+        "another of the given stacks publishes the same port, so a cluster cannot have both",
+        "A warning if both take it from the same unset variable",
+    ],
     find,
 };
 
@@ -16,10 +20,10 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let prepared = evidence.runs.prepared;
     let stack = &prepared.deploy.stack;
     let others = prepared.neighbours.iter().filter(|other| other.stack != *stack);
-    let ports = others.flat_map(|other| {
-        other.ports.iter().map(|(service, port)| (format!("{}_{service}", other.stack), port))
-    });
-    let others: Vec<(String, &PortConfig)> = ports.collect();
+    let others: Vec<_> = others
+        .flat_map(|other| other.ports.iter().map(move |(service, port)| (other, service, port)))
+        .collect();
+    let folder = prepared.neighbours.iter().find(|own| own.stack == *stack).map(|own| &own.folder);
     // If the cluster has the other port already, the runs show the refusal.
     let is_deployed = |name: &str, port: &PortConfig| {
         let specs = prepared.setup.initial.existing.services.iter().map(|service| &service.create.spec);
@@ -30,15 +34,36 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     for spec in prepared.deploy.services.iter().map(|create| &create.spec) {
         let service = plain(key(stack, &spec.annotations.name));
         for port in spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports) {
-            let other = others.iter().find(|(name, other)| collide(port, other) && !is_deployed(name, port));
-            let Some((other, _)) = other.filter(|_| !prepared.unknown.is_port(port.published_port)) else {
-                continue;
+            let (number, is_known) =
+                (port.published_port.to_string(), !prepared.unknown.is_port(port.published_port));
+            let written = prepared.unknown.show(&number);
+            let mut same = others.iter().filter(|(_, _, theirs)| collide(port, theirs));
+            let other = same.find_map(|(other, name, _)| {
+                // Stacks in different folders, and instances of one stack, often have their own value of `${PORT}`.
+                let shares_value = **name != service
+                    && (folder == Some(&other.folder) || has_word(&written, &[name, &service]));
+                let name = format!("{}_{name}", other.stack);
+                (other.unknown.show(&number) == written
+                    && (is_known || shares_value)
+                    && !is_deployed(&name, port))
+                .then_some(name)
+            });
+            let Some(other) = other else { continue };
+            let (level, condition) = if is_known {
+                (KIND.level, "On one cluster")
+            } else {
+                (Level::Warning, "If both get the same value")
             };
-            let number = port.published_port.to_string();
-            let text = format!("{service} publishes port {number}, and so does {}", plain(other));
-            let text = claim(text, ". On one cluster, docker refuses the stack that is deployed later.");
+            let text = plain(&format!("{service} publishes port {written}, and so does {other}"));
+            let text =
+                claim(text, &format!(". {condition}, docker refuses the stack that is deployed later."));
             let subject = format!("{number}/{}", port.protocol.name());
-            findings.push(KIND.finding(Some(&service), text).about(&subject).at_keys(&["ports", &number]));
+            findings.push(
+                KIND.finding(Some(&service), text)
+                    .at_level(level)
+                    .about(&subject)
+                    .at_keys(&["ports", &number]),
+            );
         }
     }
     findings

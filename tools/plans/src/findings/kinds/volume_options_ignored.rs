@@ -2,6 +2,7 @@
 use sim_core::model::LOCAL_DRIVER;
 use sim_core::model::spec::Mount;
 
+use super::volume_suspect::has_wrong_driver;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::{is_external, is_same_volume};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
@@ -25,7 +26,8 @@ fn find(service: &Deployed<'_>) -> Vec<ReportedFinding> {
             .iter()
             .find(|old| is_same_volume(old, new) && !is_external(old) && !is_external(new))?;
         let differs = driver(old) != driver(new) || old.options.driver != new.options.driver;
-        differs.then(|| finding(service, old, new))
+        // No node has created a volume with a driver that does not exist.
+        (differs && !has_wrong_driver(old) && !has_wrong_driver(new)).then(|| finding(service, old, new))
     };
     let mut findings: Vec<ReportedFinding> = service.container().mounts.iter().filter_map(changed).collect();
     findings.dedup_by(|left, right| left.subject == right.subject);
@@ -45,7 +47,11 @@ fn finding(service: &Deployed<'_>, old: &Mount, new: &Mount) -> ReportedFinding 
     let Some((had, gets)) = service.place(old).zip(service.place(new)).filter(|(old, new)| old != new) else {
         return finding.because(["Docker never changes a volume. Under a new name it is created anew."]);
     };
-    let why = format!("There it still uses {had}, and on other nodes {gets}.");
+    let why = if driver(old) != driver(new) && had.source == gets.source {
+        plain(&format!("There it still uses the driver {}, and on other nodes {}.", driver(old), driver(new)))
+    } else {
+        format!("There it still uses {had}, and on other nodes {gets}.")
+    };
     let remedy = "Stop the service, copy the data, and give the volume a new name.";
     let is_declared =
         service.data_mounts(service.after).iter().any(|kept| kept.is_declared && kept.mount == new);

@@ -1,0 +1,56 @@
+//! Elasticsearch sizes its heap by the memory of its node, because nothing else tells it a size.
+use scenarios::advice::internal::has_word;
+use scenarios::known_images::tag_of;
+
+use crate::findings::commands::{self, file_name};
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
+use crate::specs::memory_limit;
+
+pub(crate) const KIND: Kind = Kind {
+    code: "memory-unbounded",
+    level: Level::Warning,
+    topic: Topic::Settings,
+    meaning: &["Elasticsearch 7.11 or later has neither a heap size nor a memory limit or reservation"],
+    find: |evidence| deployed::each(evidence, find),
+};
+
+/// The first version without a fixed default heap.
+const AUTOMATIC_HEAP: (u32, u32) = (7, 11);
+
+fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    service.known_image().filter(|image| image.name() == "elasticsearch")?;
+    let container = service.container();
+    let mut numbers = tag_of(&container.image).split(['.', '-']).map_while(|part| part.parse::<u32>().ok());
+    let version = (numbers.next()?, numbers.next().unwrap_or(0));
+    let files = container.configs.iter().chain(&container.secrets).flat_map(|file| &file.target);
+    let mut targets =
+        files.map(|target| &target.name).chain(container.mounts.iter().map(|mount| &mount.target));
+    let may_set_heap = |(name, value): (&str, &str)| {
+        service.is_unknown(name)
+            || has_word(name, &["java"])
+                && (value.is_empty()
+                    || service.is_unknown(value)
+                    || has_word(value, &["Xmx", "Xms", "MaxHeapSize"]))
+    };
+    let mut reservations = service.after.task.resources.iter().flat_map(|own| &own.reservations);
+    let is_sized = memory_limit(service.after).is_some()
+        || service.is_unknown_setting("deploy.resources.limits.memory")
+        || reservations.any(|own| own.memory_bytes > 0)
+        || commands::variables(container).any(may_set_heap)
+        || targets
+            .any(|path| path.contains("jvm.options") || file_name(path.trim_end_matches('/')) == "config");
+    // With a command of its own, the image mostly runs one of its tools.
+    if version < AUTOMATIC_HEAP || is_sized || !commands::words(container).is_empty() {
+        return None;
+    }
+    let text = claim(
+        format!("{} has neither a heap size nor a memory limit", service.name),
+        ": Elasticsearch then takes about half of the memory of its node, up to 31g.",
+    );
+    Some(service.finding(
+        &KIND,
+        text,
+        &["Set deploy.resources.limits.memory, or -Xms and -Xmx in ES_JAVA_OPTS."],
+    ))
+}

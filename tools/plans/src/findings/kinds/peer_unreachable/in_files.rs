@@ -1,0 +1,58 @@
+//! A configuration file names a service, and the name does not lead there.
+use std::collections::BTreeSet;
+
+use sim_core::model::command::ServiceCreate;
+
+use super::{Case, KIND, Mention, share_network};
+use crate::calls::Directory;
+use crate::findings::reach::{Layout, files, full_name};
+use crate::findings::{Level, ReportedFinding};
+
+/// The findings, each after the full names of the two services. They are warnings, as a program may not use all of a file.
+pub(super) fn check<'a>(after: &Layout<'a>, before: &Layout<'a>) -> Vec<([&'a str; 2], ReportedFinding)> {
+    let Some(prepared) = after.prepared else { return Vec::new() };
+    let [now, earlier] = [after, before].map(|layout| Directory::of(&layout.services));
+    let callers = || prepared.deploy.services.iter();
+    let mut findings = Vec::new();
+    for (caller, file) in
+        callers().flat_map(|own| files::of(own, prepared).into_iter().map(move |file| (own, file)))
+    {
+        // Services often share a file of which each uses a part.
+        let is_own = || {
+            let mut others = callers().filter(|other| full_name(other) != full_name(caller));
+            file.target.is_some()
+                && others.all(|other| files::of(other, prepared).iter().all(|own| own.name != file.name))
+        };
+        let mut seen = BTreeSet::new();
+        for (host, port) in file.hosts() {
+            let callee = now.find(caller, host);
+            let old = before.service(full_name(caller)).and_then(|old| earlier.find(old, host));
+            let old = old.filter(|(_, resolves)| *resolves);
+            let Some((meant, resolves)) = callee.or(old) else { continue };
+            let has_hostname = |other: &&ServiceCreate| {
+                other.spec.task.container.hostname.eq_ignore_ascii_case(host) && share_network(other, caller)
+            };
+            if old.is_none() && (resolves || port.is_none() || !is_own())
+                || !seen.insert(full_name(meant))
+                || after.services.iter().any(has_hostname)
+            {
+                continue;
+            }
+            let host = host.strip_prefix("tasks.").unwrap_or(host).to_ascii_lowercase();
+            let [mention, was] = [callee, old].map(|callee| Mention {
+                caller,
+                setting: format!("The {}", file.name),
+                host: host.clone(),
+                port,
+                callee,
+            });
+            let case = Case { layout: after, before, mention: &mention, was: &[&was], siblings: &[] };
+            if let Some((_, subject, texts)) = case.doubt() {
+                let finding =
+                    after.finding(&KIND, Level::Warning, caller, &[file.key], texts).about(&subject);
+                findings.push(([full_name(caller), full_name(meant)], finding));
+            }
+        }
+    }
+    findings
+}

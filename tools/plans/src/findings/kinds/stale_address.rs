@@ -1,0 +1,168 @@
+//! nginx or HAProxy keeps the addresses of tasks that the deployment replaces.
+use scenarios::advice::internal::has_word;
+use scenarios::known_images;
+use sim_core::model::EndpointMode;
+use sim_core::model::command::ServiceCreate;
+use sim_core::model::setup::image_name;
+
+use crate::calls::{self, Directory};
+use crate::findings::commands::file_name;
+use crate::findings::deployed::{self, Deployed};
+use crate::findings::reach::files::{self, ConfigFile, hosts_in};
+use crate::findings::reach::{self, full_name, listening, share_network};
+use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
+use crate::specs::replicas;
+use crate::words::{grouped, list};
+
+pub(crate) const KIND: Kind = Kind {
+    code: "stale-address",
+    level: Level::Warning,
+    topic: Topic::Reachability,
+    meaning: &[
+        "tasks behind `dnsrr` or `tasks.NAME` are replaced, and nginx or HAProxy [keeps their old addresses](reference/proxies.md#4-nginx-and-haproxy)",
+    ],
+    find,
+};
+
+#[derive(Clone, Copy, PartialEq)]
+enum Program {
+    Nginx,
+    HaProxy,
+}
+
+/// When a proxy looks up a name, unless it does so often.
+#[derive(Clone, Copy, PartialEq)]
+enum Lookup {
+    AtStart,
+    /// When the answer of Docker's DNS expires.
+    OnExpiry,
+    Unknown,
+}
+
+struct Proxy<'a> {
+    service: &'a ServiceCreate,
+    program: Program,
+    files: Vec<ConfigFile<'a>>,
+}
+
+fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+    let (prepared, services) = (evidence.runs.prepared, deployed::all(evidence));
+    let (_, layout) = reach::layouts(prepared);
+    let directory = Directory::of(&layout.services);
+    let mut findings = Vec::new();
+    for &service in &layout.services {
+        let is_restarted =
+            |own: &Deployed<'_>| own.after.annotations.name == full_name(service) && own.plan.kept == 0;
+        let Some(program) = program(service) else { continue };
+        if services.iter().any(is_restarted) || replicas(&service.spec) == Some(0) {
+            continue;
+        }
+        let proxy = Proxy { service, program, files: files::of(service, prepared) };
+        let stale =
+            services.iter().filter(|own| own.plan.replaced > 0 && !own.runs_once()).filter_map(|own| {
+                let backend = layout.service(&own.after.annotations.name)?;
+                let ports = listening::of_image(backend, &layout).unwrap_or_default();
+                let is_database = ports.iter().any(|port| listening::inner_program(*port).is_some());
+                let is_likely = !is_database || program == Program::HaProxy;
+                Some((proxy.lookup(backend, &directory, is_likely)?, own.name))
+            });
+        let name = layout.name(service);
+        findings.extend(
+            grouped(stale).iter().map(|(lookup, backends)| finding(&name, program, *lookup, backends)),
+        );
+    }
+    findings
+}
+
+/// By the end of the name of its image, which leaves out `nginx-exporter` and proxies that watch the engine.
+fn program(service: &ServiceCreate) -> Option<Program> {
+    let image = file_name(image_name(service.spec.task.container.image.split('@').next()?));
+    match image
+        .rsplit(['-', '_'])
+        .find(|word| !["alpine", "debian", "ubuntu", "unprivileged"].contains(word))?
+    {
+        "nginx" | "openresty" => Some(Program::Nginx),
+        "haproxy" => Some(Program::HaProxy),
+        _ => None,
+    }
+}
+
+impl Proxy<'_> {
+    /// None if it keeps no addresses of the tasks. `is_likely` says that an unknown configuration may well name the service.
+    fn lookup(&self, backend: &ServiceCreate, directory: &Directory<'_>, is_likely: bool) -> Option<Lookup> {
+        let is_dnsrr =
+            backend.spec.endpoint.iter().any(|endpoint| endpoint.mode == EndpointMode::DnsRoundRobin);
+        let gives_tasks = |host: &str| {
+            (is_dnsrr || host.starts_with("tasks."))
+                && directory
+                    .find(self.service, host)
+                    .is_some_and(|(own, resolves)| resolves && full_name(own) == full_name(backend))
+        };
+        let settings = || self.files.iter().flat_map(ConfigFile::settings);
+        let hosts: Vec<_> =
+            self.files.iter().flat_map(ConfigFile::hosts).filter(|(host, _)| gives_tasks(host)).collect();
+        let mut uses =
+            settings().filter(|setting| hosts_in(*setting).iter().any(|host| hosts.contains(host)));
+        let resolver = settings().find(|(name, _)| ["resolver", "resolvers"].contains(name));
+        let is_fixed = |(name, value): (&str, &str)| match self.program {
+            Program::Nginx => {
+                name.ends_with("_pass") && !value.contains('$')
+                    || name == "server" && !has_word(value, &["resolve"])
+            }
+            Program::HaProxy => {
+                name.starts_with("server") && !settings().any(|(_, value)| has_word(value, &["resolvers"]))
+            }
+        };
+        if uses.any(is_fixed) {
+            return Some(Lookup::AtStart);
+        }
+        if let Some((_, options)) = resolver {
+            let is_set =
+                |(name, value): (&str, &str)| name == "set" && value.split([' ', '"']).any(gives_tasks);
+            let is_named = !hosts.is_empty() || settings().any(is_set);
+            return (self.program == Program::Nginx && is_named && !options.contains("valid="))
+                .then_some(Lookup::OnExpiry);
+        }
+        let is_in_variable =
+            calls::hosts(&self.service.spec.task.container).iter().any(|(_, host, _)| gives_tasks(host));
+        let is_near =
+            is_dnsrr && share_network(self.service, backend) && full_name(backend) != full_name(self.service);
+        (is_in_variable || is_likely && is_near && self.has_unknown_configuration())
+            .then_some(Lookup::Unknown)
+    }
+
+    /// True if it mounts a configuration that cannot be read, or if its image may have one built in.
+    fn has_unknown_configuration(&self) -> bool {
+        let container = &self.service.spec.task.container;
+        let files = container.configs.iter().chain(&container.secrets).flat_map(|file| &file.target);
+        let mut targets =
+            files.map(|target| &target.name).chain(container.mounts.iter().map(|mount| &mount.target));
+        let is_unread = |path: &String| {
+            (has_word(file_name(path), &["conf", "cfg", "templates", "sites"])
+                || ["/etc/nginx", "/etc/haproxy"].iter().any(|end| path.trim_end_matches('/').ends_with(end)))
+                && self.files.iter().all(|file| file.target != Some(path))
+        };
+        targets.any(is_unread)
+            || self.files.is_empty() && known_images::of_reference(&container.image).is_none()
+    }
+}
+
+fn finding(proxy: &str, program: Program, lookup: Lookup, backends: &[&str]) -> ReportedFinding {
+    let (verb, rest) = match lookup {
+        Lookup::AtStart => {
+            ("keeps", " until it is restarted: it looks up their addresses only at its start.")
+        }
+        Lookup::OnExpiry => ("keeps", " for up to 10 min: its resolver has no valid=."),
+        Lookup::Unknown => ("may keep", ": by default, it looks up their addresses only at its start."),
+    };
+    let setting = match program {
+        Program::Nginx => "`resolver 127.0.0.11 valid=10s` and the name in a variable",
+        Program::HaProxy => "`resolvers` and `server-template`",
+    };
+    let text = claim(format!("{proxy} {verb} sending requests to the old tasks of {}", list(backends)), rest);
+    let remedy = format!("Use the name of the service with endpoint_mode: vip, or give {proxy} {setting}.");
+    KIND.finding(backends.first().copied(), text)
+        .at_keys(&["deploy", "endpoint_mode"])
+        .about(proxy)
+        .because([remedy])
+}

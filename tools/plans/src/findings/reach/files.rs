@@ -1,0 +1,90 @@
+//! The configuration files of a service whose text is known, and the hosts in them. They are searched, not parsed.
+use std::collections::BTreeSet;
+
+use sim_core::model::FileKind;
+use sim_core::model::command::ServiceCreate;
+
+use crate::calls::addresses;
+use crate::findings::commands::variable;
+use crate::inputs::Prepared;
+use crate::words::key;
+
+/// A config, a mounted file, or the example of a missing env file.
+pub(crate) struct ConfigFile<'a> {
+    /// `config site` or `file api.env.example`.
+    pub(crate) name: String,
+    /// The key of the service that refers to it.
+    pub(crate) key: &'static str,
+    /// Its path in the container. None for an example.
+    pub(crate) target: Option<&'a str>,
+    service: &'a ServiceCreate,
+    text: &'a str,
+}
+
+/// Those of a service. Secrets are never searched.
+pub(crate) fn of<'a>(service: &'a ServiceCreate, prepared: &'a Prepared) -> Vec<ConfigFile<'a>> {
+    let (container, Prepared { deploy, nearby, unknown, .. }) = (&service.spec.task.container, prepared);
+    let configs = container.configs.iter().filter_map(|own| {
+        let file = deploy
+            .files
+            .iter()
+            .find(|file| file.kind == FileKind::Config && file.annotations.name == own.name)?;
+        let text =
+            std::str::from_utf8(&file.data).ok().filter(|_| unknown.file_with(&file.data).is_none())?;
+        let name = format!("config {}", key(&deploy.stack, &own.name));
+        Some(ConfigFile { name, key: "configs", target: Some(&own.target.as_ref()?.name), service, text })
+    });
+    let mounted = container.mounts.iter().filter_map(|mount| {
+        Some((nearby.mounted.get(&mount.source)?, "volumes", Some(mount.target.as_str())))
+    });
+    let examples = container.env.iter().filter_map(|entry| {
+        Some((nearby.examples.get(unknown.file_with(entry.as_bytes())?)?, "env_file", None))
+    });
+    let others = mounted.chain(examples).map(|(file, key, target)| ConfigFile {
+        name: format!("file {}", file.name),
+        key,
+        target,
+        service,
+        text: file.text.expose(),
+    });
+    configs.chain(others).collect()
+}
+
+impl<'a> ConfigFile<'a> {
+    /// Its settings without comments, each as its first word and the rest.
+    pub(crate) fn settings(&self) -> impl Iterator<Item = (&'a str, &'a str)> + use<'a> {
+        let lines = self.text.lines().filter_map(|line| line.trim().split('#').next());
+        let lines = lines.filter(|line| !line.starts_with(';') && !line.starts_with("//"));
+        lines.flat_map(|line| line.split(';')).flat_map(|part| part.split("{ ")).map(|setting| {
+            let setting = setting.trim_start_matches([' ', '\t', '}']);
+            match setting.split_once([' ', '\t', '=']) {
+                Some((name, rest)) => {
+                    (name.trim_matches(['"', ':']), rest.trim_matches([' ', '\t', '=', '{']))
+                }
+                None => ("", setting),
+            }
+        })
+    }
+
+    /// What may be hosts, each with its port. They are parts of values that may be secret.
+    pub(crate) fn hosts(&self) -> BTreeSet<(&'a str, Option<u16>)> {
+        let is_overridden =
+            |name| self.target.is_none() && variable(&self.service.spec.task.container, name).is_some();
+        let settings = self.settings().filter(|(name, _)| !is_overridden(*name));
+        let mut hosts: BTreeSet<_> = settings.flat_map(hosts_in).collect();
+        // nginx refers to a group of servers as if it were a host.
+        for (_, group) in self.settings().filter(|(name, _)| *name == "upstream") {
+            hosts.remove(&(group, None));
+        }
+        hosts
+    }
+}
+
+/// What may be hosts in one setting.
+pub(crate) fn hosts_in<'a>((name, value): (&str, &'a str)) -> Vec<(&'a str, Option<u16>)> {
+    // In HAProxy's `server LABEL HOST:PORT`, the label is no host.
+    let name = if name == "server" && value.contains([' ', '\t']) { "" } else { name };
+    let words = value.split(|c: char| c.is_whitespace() || ",\"'[]".contains(c));
+    let tasks = words.filter(|word| word.starts_with("tasks.")).map(|host| (host, None));
+    addresses(name, value).into_iter().chain(tasks).collect()
+}
