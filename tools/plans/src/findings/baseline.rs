@@ -121,7 +121,9 @@ fn may_be_preexisting(finding: &ReportedFinding, evidence: &Evidence<'_>) -> boo
         !matches!(service.action, Action::Update | Action::None)
             || is_failure && !service.converges && is_touched(service) && service.before() > 0
     };
-    finding.topic() != Some(Topic::Refusal) && !service_of(finding, evidence).is_some_and(is_always_new)
+    finding.topic() != Some(Topic::Refusal)
+        && finding.code != kinds::stale_address::KIND.code
+        && !service_of(finding, evidence).is_some_and(is_always_new)
 }
 
 fn service_of<'a>(finding: &ReportedFinding, evidence: &Evidence<'a>) -> Option<&'a ServicePlan> {
