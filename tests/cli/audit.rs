@@ -1,5 +1,6 @@
 //! `swarm-sim audit`.
 mod fixes;
+mod inherent;
 mod rows;
 mod timing;
 

@@ -12,6 +12,8 @@ mod model;
 mod remedy;
 mod rows;
 mod scenario;
+mod sharing;
+mod site;
 mod stack_files;
 mod start;
 mod summary;
@@ -123,6 +125,8 @@ pub struct Risk {
     pub is_of_data: bool,
     /// True if one of its services has users, or is named by a service that has.
     pub is_noticed: bool,
+    /// True if it comes with having one node, or with a service that has data. Such risks are notes, and come last.
+    pub is_inherent: bool,
     /// The services that suffer. Empty if only the swarm does.
     pub services: Vec<String>,
     /// What happens and when, in one sentence.

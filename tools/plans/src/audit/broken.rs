@@ -182,7 +182,7 @@ fn unreachable(model: &Model, findings: &[&(ReportedFinding, String)]) -> Risk {
     let (first, about) = findings.iter().find(|own| silent(&own.0).is_some()).unwrap_or(&findings[0]);
     let others = findings.iter().map(|own| &own.0).filter(|finding| !std::ptr::eq(*finding, first));
     let cases = std::iter::once(first).chain(others).map(|finding| {
-        let sites = silent(finding).map(Site::name).into_iter().collect();
+        let sites = model.silent_sites.iter().filter(|site| site.confirms(finding)).map(Site::name).collect();
         case(finding.service.as_deref().unwrap_or_default(), sites, finding.text.clone())
     });
     let cases: Vec<RiskCase> = cases.collect();
@@ -236,6 +236,7 @@ fn risk(
         code,
         level: Level::Problem,
         is_of_data: false,
+        is_inherent: false,
         is_noticed: services.iter().any(is_noticed),
         services: services.into_iter().collect(),
         scenario,

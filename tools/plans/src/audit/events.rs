@@ -8,6 +8,7 @@ use sim_core::model::setup::image_name;
 use sim_core::model::{Availability, ServiceMode};
 
 use super::model::{Host, Model, Service};
+use super::sharing::paths_that_look_shared;
 use crate::words::grouped;
 
 /// A kind of event.
@@ -185,7 +186,12 @@ pub(super) fn all(model: &Model) -> Vec<Event> {
         update(kind, names(&|service| !is_alone(service)));
     }
     // The scheduler prefers another node for the new task, which hides what happens if the two tasks meet.
-    for name in names(&|service| service.can_leave_data && service.starts_first()) {
+    let may_miss_data = |service: &Service| {
+        service.can_leave_data
+            || service.eligible.len() > service.hosts.len()
+                && paths_that_look_shared(&model.setup, &service.spec).next().is_some()
+    };
+    for name in names(&|service| may_miss_data(service) && service.starts_first()) {
         let service = &model.services[&name];
         let paused = service.eligible.iter().filter(|host| !service.hosts.contains(host)).cloned().collect();
         events.push(Event { services: vec![name], paused, ..Event::of(Kind::Update) });

@@ -11,6 +11,7 @@ use super::events::{Event, Kind};
 use super::harm::{self, Case, Harm};
 use super::remedy::{Change, Remedy, workers_to_promote};
 use super::rows::{Family, Row};
+use super::sharing::has_only_shared_data;
 use super::trial::{self, Outcome};
 use crate::trial::in_parallel;
 
@@ -142,7 +143,7 @@ impl Attempt {
         let is_applied = !self.applied.is_refused && name.iter().all(|name| self.fix.changes(name));
         let by_commands = (trials.model.services.iter())
             .filter(|(own, _)| !row.remedy.leaves_data_behind() && name.iter().all(|name| name == *own))
-            .find_map(|(own, service)| Some(harm::data_harm(own, service, &self.applied)?.0));
+            .find_map(|(own, service)| Some(harm::data_harm(trials.model, own, service, &self.applied)?.0));
         // Harm to data may only remain if the same event did it before, and the row is about something else.
         let is_tolerable = |case: &&Case| {
             let is_same =
@@ -194,8 +195,11 @@ fn promotion(trials: &Trials<'_>, all: &[Case], events: &BTreeSet<usize>) -> Opt
         let Some(event) = events.iter().map(|index| &trials.events[*index]).find(is_hit) else { continue };
         let has_role = service.has_constraint("node.role");
         let can_move = service.is_judged && !service.is_pinned() && (service.eligible.len() > 1 || has_role);
-        // A pin does nothing for data that each restart loses.
-        if can_move && !harm::loses_data_on_restart(all, name) {
+        // A pin does nothing for data that each restart loses, or that all nodes have.
+        if can_move
+            && !has_only_shared_data(&model.setup, &service.spec)
+            && !harm::loses_data_on_restart(all, name)
+        {
             if service.unclear_data.is_some() {
                 return None;
             }

@@ -10,6 +10,7 @@ use sim_core::model::{DataCertainty, DataEvent, Storage};
 
 use super::events::{Event, Kind};
 use super::model::{Model, Service};
+use super::sharing;
 use super::trial::{FINAL_WINDOW, Outcome, REQUEST_TIMEOUT, Second};
 use crate::specs::restarts_always;
 
@@ -154,7 +155,7 @@ pub(super) fn cases(model: &Model, (index, event): (usize, &Event), outcome: &Ou
             continue;
         }
         // A broken program writes nothing, and where the old one comes back is what an update shows.
-        let data = data_harm(name, service, outcome).filter(|_| event.kind.bad_tag().is_none());
+        let data = data_harm(model, name, service, outcome).filter(|_| event.kind.bad_tag().is_none());
         if let Some((harm, cause, note)) = &data {
             let place = note.fact.copy.source.to_string();
             cases.push(Case { place, ..case(Some(name), *harm, *cause, Proof::Data) });
@@ -302,6 +303,7 @@ fn outage(seconds: &[Second], round: usize, outcome: &Outcome) -> Option<Outage>
 
 /// The worst that has happened to the data of a service.
 pub(super) fn data_harm<'a>(
+    model: &Model,
     name: &str,
     service: &Service,
     outcome: &'a Outcome,
@@ -322,12 +324,25 @@ pub(super) fn data_harm<'a>(
                 None => Harm::TwoWriters,
             };
             let is_update = service.starts_first() && service.hosts.windows(2).all(|pair| pair[0] != pair[1]);
-            return Some((harm, if is_update { Cause::StartFirst } else { Cause::SharedByReplicas }, note));
+            let is_shared = sharing::is_shared_by_replicas(&model.setup, service, &own.source);
+            // An update adds nothing where several tasks write all the time.
+            if is_update
+                && harm == Harm::TwoWriters
+                && (is_shared || sharing::has_other_writer(model, service, &own.source))
+            {
+                return None;
+            }
+            return Some((
+                harm,
+                if is_update && !is_shared { Cause::StartFirst } else { Cause::SharedByReplicas },
+                note,
+            ));
         }
         let left = &note.fact.event.left()?.copy;
         let cause = match left.storage {
             Storage::AnonymousVolume | Storage::Container => Cause::InContainer,
             _ if left.folder != own.folder || left.host == own.host => Cause::FolderPerHostname,
+            _ if sharing::looks_shared(&model.setup, left.storage, &left.source) => return None,
             Storage::HostPath => Cause::HostPath,
             Storage::NamedVolume | Storage::NetworkShare | Storage::SharedFolder | Storage::Plugin | _ => {
                 Cause::LocalVolume

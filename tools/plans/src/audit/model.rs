@@ -9,16 +9,18 @@ use scenarios::cluster::secs;
 use scenarios::known_images::{self, ImagesFile};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::ServiceCreate;
-use sim_core::model::setup::{HostSetup, RequestUrl, SecondWriter, SwarmPart};
+use sim_core::model::setup::{HostSetup, SecondWriter, SwarmPart};
 use sim_core::model::{
     Availability, FailureAction, HostId, Labels, NodeState, PublishMode, RestartCondition, ServiceId,
-    ServiceSpec, Setup, Storage, TaskState, constraint,
+    ServiceSpec, Setup, TaskState, constraint,
 };
 use sim_core::record::Keep;
 
 use super::dead::{self, Death, Outlook, Symptom};
+pub(super) use super::site::Site;
+use super::site::sites;
 use super::start::{Input, Start};
-use super::trial;
+use super::{sharing, trial};
 use crate::databases::Databases;
 use crate::error::PlanError;
 use crate::findings::kinds::{no_route, proxy_network};
@@ -27,7 +29,7 @@ use crate::inputs::users::{Users, Way, label_proxy};
 use crate::inputs::{NODES_WITH_REQUESTS, data_nodes};
 use crate::specs::{existing, restart_policy, runs_once, starts_first};
 use crate::trial::exits::has_ended_unhealthy;
-use crate::trial::{Base, Cause, eligible_nodes, start_cluster};
+use crate::trial::{Base, eligible_nodes, start_cluster};
 use crate::words::Names;
 
 pub(super) struct Model {
@@ -108,36 +110,6 @@ pub(super) struct Service {
     pub(super) callers: BTreeSet<String>,
     /// True if it has users, or one of its callers is noticed.
     pub(super) is_noticed: bool,
-}
-
-/// A host name behind a proxy, or a published port.
-#[derive(Clone)]
-pub(super) struct Site {
-    /// The name of its source of requests.
-    pub(super) source: String,
-    /// The service that answers.
-    pub(super) service: String,
-    /// The service that publishes the port: the same, or a proxy.
-    pub(super) entry: String,
-    pub(super) port: u16,
-    pub(super) is_host_port: bool,
-    pub(super) url: Option<RequestUrl>,
-    /// Why its requests fail although nothing has happened.
-    causes: Vec<Cause>,
-}
-
-impl Site {
-    /// True if its requests fail because of a finding.
-    pub(super) fn confirms(&self, finding: &ReportedFinding) -> bool {
-        let (Some(failing), Some(url)) = (&finding.failing, &self.url) else { return false };
-        finding.service.as_ref() == Some(&self.service)
-            && self.causes.iter().any(|cause| failing.includes(url, *cause))
-    }
-
-    /// `shop.example` or `port 8080`. A path may be secret, and is left out.
-    pub(super) fn name(&self) -> String {
-        self.url.as_ref().map_or_else(|| format!("port {}", self.port), |url| url.host.clone())
-    }
 }
 
 impl Service {
@@ -409,30 +381,6 @@ fn creates(setup: &Setup) -> Vec<&ServiceCreate> {
     existing(setup).collect()
 }
 
-/// One site for each port, and for each host name of a service.
-fn sites(users: &Users) -> Vec<Site> {
-    let mut seen = BTreeSet::new();
-    let mut sites = Vec::new();
-    for source in &users.sources {
-        let (entry, port, url) = match &source.way {
-            Way::Port(port) => (&source.service, port, None),
-            Way::Route(route) => (&route.proxy, &route.port, Some(route.url.clone())),
-            Way::Call(_) => continue,
-        };
-        let site = Site {
-            source: format!("users-{}", sites.len() + 1),
-            service: source.service.clone(),
-            entry: entry.clone(),
-            port: port.published,
-            is_host_port: port.mode == PublishMode::Host,
-            url,
-            causes: Vec::new(),
-        };
-        sites.extend(seen.insert((site.service.clone(), site.name())).then_some(site));
-    }
-    sites
-}
-
 fn hostname_of(host: &HostSetup) -> &String {
     host.hostname.as_ref().unwrap_or(&host.name)
 }
@@ -477,9 +425,10 @@ fn services(
         let second_writer = setup.extensions().data_of(&container.image).and_then(|data| data.second_writer);
         let (hosts, eligible): (_, Vec<String>) =
             (trial::hosts_of(cluster, name), allowed().map(name_of).collect());
-        let is_local = |storage| matches!(storage, Storage::NamedVolume | Storage::HostPath);
-        let has_local_data =
-            cluster.volumes().replicas_of(name).any(|replica| is_local(replica.copy.storage));
+        let has_local_data = cluster
+            .volumes()
+            .replicas_of(name)
+            .any(|replica| sharing::is_local(setup, replica.copy.storage, &replica.copy.source));
         let service = Service {
             id: stored.id,
             can_leave_data: has_local_data && eligible.iter().any(|host| !hosts.contains(host)),

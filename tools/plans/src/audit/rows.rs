@@ -62,10 +62,16 @@ impl Row {
         self.services().iter().any(|(name, _)| model.services[*name].is_noticed)
     }
 
+    /// True if it comes with having one node, or with a service that has data.
+    pub(super) fn is_inherent(&self, model: &Model) -> bool {
+        self.cases.iter().all(|case| is_inherent(model, case, self.remedy))
+    }
+
     pub(super) fn level(&self, model: &Model) -> Level {
         let is_certain = !self.rests_on_assumption && self.family != Family::Registry;
         let is_database = self.services().iter().any(|(name, _)| model.services[*name].is_database);
         match self.harm() {
+            _ if self.is_inherent(model) => Level::Note,
             Harm::DataLost if self.cause == Cause::HostPath => Level::Warning,
             Harm::DataLost if self.cause == Cause::InContainer && !is_database => Level::Warning,
             Harm::DataLost | Harm::DataDamaged => Level::Problem,
@@ -95,12 +101,20 @@ pub(super) fn of(trials: &Trials<'_>, cases: &[Case]) -> (Vec<Row>, usize) {
         let weight = (level, harm.is_of_data(), is_noticed || row.cause == Cause::NoQuorum && is_lasting);
         let is_single_fault = row.family != Family::Registry;
         (
+            row.is_inherent(model),
             Reverse((weight, is_single_fault, is_lasting)),
             row.family,
             Reverse((is_proxy && is_noticed, harm, row.cases.len())),
         )
     });
     (rows, count)
+}
+
+fn is_inherent(model: &Model, case: &Case, remedy: Remedy) -> bool {
+    let has_data = case.service.iter().any(|name| model.services[name].has_data);
+    let is_of_release = matches!(case.cause, Cause::NoRollback | Cause::SlowRollback);
+    is_of_release && has_data && matches!(remedy, Remedy::Withheld(Reason::MayMigrateData | Reason::HasData))
+        || case.cause == Cause::Tied && model.setup.hosts.len() == 1
 }
 
 fn family(case: &Case, event: &Event) -> Family {
@@ -160,7 +174,7 @@ fn merged(trials: &Trials<'_>, all: &[Case]) -> Vec<Row> {
                 }
                 Family::Registry => false,
             };
-            (class, is_apart)
+            (class, is_apart, is_inherent(model, case, remedy))
         });
         rows.entry((family, cause, remedy, rests_on_assumption, kind)).or_default().push(case.clone());
     }

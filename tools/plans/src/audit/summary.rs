@@ -115,6 +115,7 @@ fn risk(trials: &Trials<'_>, row: &Row, place: (usize, &mut Pins)) -> Risk {
         code: row.cause.code(),
         level: row.level(model),
         is_of_data: row.harm().is_of_data(),
+        is_inherent: row.is_inherent(model),
         is_noticed: row.is_noticed(model),
         services: row.services().iter().map(|(name, _)| (*name).to_owned()).collect(),
         text: wording.text(),
@@ -247,6 +248,7 @@ fn caveats(trials: &Trials<'_>) -> Vec<String> {
     let mut caveats = Vec::new();
 
     caveats.extend(super::broken::caveats(model));
+    caveats.extend(super::sharing::caveat(model));
     caveats.extend(unchecked_data(model));
     let unknown = model.input.unknown.all().len();
     caveats.extend(match unknown {

@@ -37,7 +37,8 @@ pub(super) enum Medium<'a> {
 
 pub(super) fn document(audit: &Audit, medium: Medium<'_>) -> Document {
     let fitting = if let Medium::Screen { shown, .. } = medium { Some(shown) } else { None };
-    let (shown, mut footnote) = (fitting.unwrap_or(audit.risks.len()), basis(audit));
+    let all = if matches!(medium, Medium::Comment { .. }) { rows(audit) } else { audit.risks.len() };
+    let (shown, mut footnote) = (fitting.unwrap_or(all), basis(audit));
     footnote.extend(audit.assumptions.iter().filter(|_| fitting.is_none()).cloned());
     let mut blocks = vec![match medium {
         Medium::Screen { .. } | Medium::Terminal => Block::Paragraph(Tone::Heading, headline(audit)),
@@ -59,13 +60,33 @@ pub(super) fn document(audit: &Audit, medium: Medium<'_>) -> Document {
     if !audit.fine.is_empty() {
         blocks.push(Block::Paragraph(Tone::Good, format!("Fine: {}.", audit.fine.join("; "))));
     }
+    blocks.extend(inherent(audit).map(Block::plain));
     blocks.push(Block::Footnote(footnote));
     Document { name: "audit".to_owned(), blocks }
 }
 
+/// The number of risks that the owner can act on. They come first.
+fn rows(audit: &Audit) -> usize {
+    audit.risks.iter().filter(|risk| !risk.is_inherent).count()
+}
+
+/// The other risks, in one sentence.
+fn inherent(audit: &Audit) -> Option<String> {
+    let cases = audit.risks.iter().filter(|risk| risk.is_inherent).flat_map(|risk| &risk.cases);
+    let (of_releases, of_node): (Vec<_>, Vec<_>) =
+        cases.partition(|case| ["broken-image", "missing-image"].contains(&case.event));
+    let services: BTreeSet<&String> = of_releases.iter().flat_map(|case| &case.service).collect();
+    let node = (!of_node.is_empty()).then(|| "nothing runs while the only node is down".to_owned());
+    let release = Names(audit.stack.as_deref())
+        .any(services)
+        .map(|names| format!("a bad release interrupts a service with data ({})", plain(&names)));
+    let parts: Vec<String> = node.into_iter().chain(release).collect();
+    (!parts.is_empty()).then(|| format!("Inherent in this setup: {}.", parts.join("; ")))
+}
+
 /// As much as fits on a screen. Every problem is shown, and the first three rows are explained, even if that takes more.
 pub(super) fn screen(audit: &Audit) -> Document {
-    let all = audit.risks.len();
+    let all = rows(audit);
     let problems =
         audit.risks.iter().rposition(|risk| risk.level == Level::Problem).map_or(0, |last| last + 1);
     let version = |explained, shown| document(audit, Medium::Screen { explained, shown });
@@ -84,7 +105,7 @@ pub(super) fn screen(audit: &Audit) -> Document {
     };
     let hint = format!("--details shows {more}; --scenarios DIR writes the runs.");
     let mut document = version(explained, shown);
-    document.blocks.extend((all > 0).then_some(Block::Paragraph(Tone::Faint, hint)));
+    document.blocks.extend((!audit.risks.is_empty()).then_some(Block::Paragraph(Tone::Faint, hint)));
     document
 }
 
@@ -139,12 +160,13 @@ fn headline(audit: &Audit) -> String {
         false => counted((audit.managers + audit.workers) as u64, "node"),
     };
     let count = |level: Level| {
-        let count = audit.risks.iter().filter(|risk| risk.level == level).count() as u64;
+        let count = audit.risks.iter().filter(|risk| risk.level == level && !risk.is_inherent).count() as u64;
         (count > 0).then(|| counted(count, level.name()))
     };
     let counts: Vec<String> =
         [Level::Problem, Level::Warning, Level::Note].into_iter().filter_map(count).collect();
-    let found = if counts.is_empty() { "no harm found".to_owned() } else { counts.join(", ") };
+    let nothing = if audit.risks.is_empty() { "no harm found" } else { "only inherent risks" };
+    let found = if counts.is_empty() { nothing.to_owned() } else { counts.join(", ") };
     let stack = audit.stack.as_ref().map(|stack| format!(" of {}", plain(stack))).unwrap_or_default();
     // Those that are broken already are not judged.
     let reported = audit.risks.iter().flat_map(|risk| &risk.services);

@@ -9,6 +9,7 @@ use crate::audit::harm::{Cause, Harm};
 use crate::audit::model::Service;
 use crate::audit::remedy::{Reason, Remedy};
 use crate::audit::rows::Family;
+use crate::databases::is_proxy;
 use crate::inputs::data_nodes::CHECK_COPIES;
 use crate::words::list;
 
@@ -66,6 +67,7 @@ impl Wording<'_> {
                 "back up the data first, as the change starts {it} empty. Then {change}{and_pin}, and restore the data"
             )
         };
+        let are_proxies = self.members().all(|service| is_proxy(&service.spec, &self.model.setup));
         match remedy {
             Remedy::Pin => pin,
             Remedy::Volume => by_hand(&format!("mount a named volume{}", self.data_paths())),
@@ -99,6 +101,10 @@ impl Wording<'_> {
             Remedy::Restart => format!(
                 "restart_policy with condition: any and no max_attempts, which restarts {it}{and_pin}"
             ),
+            Remedy::Rollback if are_proxies => "failure_action: rollback".to_owned(),
+            Remedy::RollbackStartFirst if are_proxies => {
+                format!("failure_action: rollback and order: start-first, if {it} can run twice")
+            }
             Remedy::Rollback => "failure_action: rollback, unless releases migrate a database".to_owned(),
             Remedy::RollbackStartFirst => {
                 format!(

@@ -34,6 +34,7 @@ fn risk(risk: &Risk) -> Value {
         "level": risk.level.name(),
         "data": risk.is_of_data,
         "noticed": risk.is_noticed,
+        "inherent": risk.is_inherent,
         "services": risk.services,
         "text": risk.text,
         "cause": risk.cause,

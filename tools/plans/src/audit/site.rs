@@ -1,0 +1,65 @@
+//! Where users send their requests.
+use std::collections::BTreeSet;
+
+use sim_core::model::PublishMode;
+use sim_core::model::setup::RequestUrl;
+
+use crate::findings::ReportedFinding;
+use crate::inputs::users::{Users, Way};
+use crate::trial::Cause;
+
+/// A host name behind a proxy, or a published port.
+#[derive(Clone)]
+pub(super) struct Site {
+    /// The name of its source of requests.
+    pub(super) source: String,
+    /// The service that answers.
+    pub(super) service: String,
+    /// The service that publishes the port: the same, or a proxy.
+    pub(super) entry: String,
+    pub(super) port: u16,
+    pub(super) is_host_port: bool,
+    pub(super) url: Option<RequestUrl>,
+    /// Why its requests fail although nothing has happened.
+    pub(super) causes: Vec<Cause>,
+}
+
+impl Site {
+    /// True if its requests fail because of a finding.
+    pub(super) fn confirms(&self, finding: &ReportedFinding) -> bool {
+        let (Some(failing), Some(url)) = (&finding.failing, &self.url) else { return false };
+        let is_own = finding.service.as_ref() == Some(&self.service);
+        self.causes.iter().any(|cause| {
+            is_own && failing.includes(url, *cause) || failing.includes_other(&self.service, url, *cause)
+        })
+    }
+
+    /// `shop.example` or `port 8080`. A path may be secret, and is left out.
+    pub(super) fn name(&self) -> String {
+        self.url.as_ref().map_or_else(|| format!("port {}", self.port), |url| url.host.clone())
+    }
+}
+
+/// One site for each port, and for each host name of a service.
+pub(super) fn sites(users: &Users) -> Vec<Site> {
+    let mut seen = BTreeSet::new();
+    let mut sites = Vec::new();
+    for source in &users.sources {
+        let (entry, port, url) = match &source.way {
+            Way::Port(port) => (&source.service, port, None),
+            Way::Route(route) => (&route.proxy, &route.port, Some(route.url.clone())),
+            Way::Call(_) => continue,
+        };
+        let site = Site {
+            source: format!("users-{}", sites.len() + 1),
+            service: source.service.clone(),
+            entry: entry.clone(),
+            port: port.published,
+            is_host_port: port.mode == PublishMode::Host,
+            url,
+            causes: Vec::new(),
+        };
+        sites.extend(seen.insert((site.service.clone(), site.name())).then_some(site));
+    }
+    sites
+}
