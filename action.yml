@@ -5,10 +5,10 @@ inputs:
     description: Stack files or patterns, separated by spaces or lines. Each file is a stack.
     default: ""
   arguments:
-    description: Further arguments of `swarm-sim plan`, separated by spaces or lines, such as `--stack shop -c base.yml -c prod.yml`.
+    description: Further arguments of `swarm-sim plan`, with quotes as in a shell, such as `--stack shop -c base.yml -c prod.yml`.
     default: ""
   base:
-    description: The branch, tag or commit that is deployed now.
+    description: The branch, tag or commit that is deployed now. The target branch of a pull request counts as it was when the checkout was merged.
     default: ${{ github.base_ref || github.event.before }}
   fail-on:
     description: When the step fails, as for `--fail-on`.

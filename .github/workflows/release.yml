@@ -5,9 +5,17 @@ on:
   workflow_dispatch:
 permissions: { contents: read }
 jobs:
+  describe:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+      - if: github.ref_type == 'tag'
+        run: bash .ci/describe-release "$GITHUB_REF_NAME"
   full:
+    needs: describe
     uses: ./.github/workflows/full.yml
   build:
+    needs: describe
     strategy:
       fail-fast: false
       matrix:
@@ -34,5 +42,6 @@ jobs:
       - uses: actions/download-artifact@v5
         with: { path: target/packages, merge-multiple: true }
       - run: bash .ci/describe-release "$GITHUB_REF_NAME"
+      - run: cd target/packages && sha256sum swarm* >SHA256SUMS
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file target/notes.md target/packages/*
         env: { GH_TOKEN: "${{ github.token }}" }

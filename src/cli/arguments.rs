@@ -277,6 +277,9 @@ pub(crate) struct PlanArguments {
     /// File with variables for the stack files; may be repeated. Unset ones are taken to stay the same
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub(crate) env_file: Vec<String>,
+    /// Shell command that prints the stack file, run for both sides; it gets the files as "$@"
+    #[arg(long, value_name = "COMMAND", conflicts_with = "fix", value_hint = ValueHint::CommandString)]
+    pub(crate) render: Option<String>,
     /// Name of the stack [default: the one in the dump that has these services, or the folder of the file]
     #[arg(long, value_name = "NAME")]
     pub(crate) stack: Option<String>,
@@ -393,7 +396,7 @@ pub(crate) struct ImportArguments {
     /// Files from `swarm-sim dump` or `docker inspect`; - for standard input
     #[arg(value_name = "DUMP", value_hint = ValueHint::FilePath)]
     pub(crate) files: Vec<String>,
-    /// Also copy the values of environment variables, credentials in labels and arguments, and the content of configs
+    /// Also copy the values of environment variables, labels and arguments, and the content of configs
     #[arg(long)]
     pub(crate) values: bool,
 }

@@ -76,6 +76,9 @@ impl Runner {
             .env("GITHUB_STEP_SUMMARY", self.0.join("summary"));
         command.envs([("GITHUB_REPOSITORY", "shop/stacks"), ("GH_TOKEN", "hunter2")]);
         command
+            .envs([("GITHUB_EVENT_NAME", "pull_request"), ("GITHUB_BASE_REF", "main")])
+            .env_remove("GITHUB_SHA");
+        command
     }
 
     fn plan(&self, inputs: &[(&str, &str)]) -> ProgramOutput {
@@ -178,4 +181,42 @@ fn the_action_takes_only_its_own_release_with_the_right_checksum() {
     runner.write("release/SHA256SUMS", &sums);
     let ran = runner.download("v9.9.9");
     assert!(program.exists() && !runner.read("output").contains("key="), "{ran:?}");
+}
+
+#[test]
+fn the_action_is_silent_about_what_others_have_merged() {
+    let runner = Runner::with_change("action-moved", &format!("# A comment\n{STACK}"));
+    runner.shell(
+        "cd origin; git config user.name a; git config user.email a@example.com
+        git checkout -qb merge main; git merge -q --no-ff change -m merge; git checkout -q main
+        sed s/web:1/web:2/ ../old.yml >stacks/shop.yml; git commit -qam other; git tag deployed",
+    );
+    for branch in ["change", "merge"] {
+        runner.shell(&format!(
+            "rm -rf checkout; git clone -q --depth 1 -b {branch} file://$PWD/origin checkout"
+        ));
+        let ran = runner.plan(&[]);
+        assert!(
+            runner.read("summary").contains("nothing changes") && runner.read("comment").is_empty(),
+            "{ran:?}"
+        );
+    }
+    runner.plan(&[("BASE", "deployed")]);
+    let comment = runner.read("comment");
+    assert!(comment.contains("web:2"), "{comment}");
+    runner
+        .write("comments", &format!("3\tci[bot]\tBot\t{}\n", comment.lines().next().expect("it has a mark")));
+    runner.plan(&[]);
+    assert!(runner.read("comment").contains("nothing changes"));
+}
+
+#[test]
+fn the_action_reads_quotes_and_patterns_as_a_shell_does() {
+    let runner = Runner::with_change("action-inputs", &STACK.replace("web:1", "web:2"));
+    let arguments = "--stack \"store\"\n--render 'sed s/shop/mall/ \"$1\"'";
+    let ran = runner.plan(&[("FILES", "stacks/*.{yml,yaml}"), ("ARGUMENTS", arguments)]);
+    let comment = runner.read("comment");
+    assert!(comment.contains("### store:") && comment.contains("mall/web:2"), "{ran:?}");
+    assert_eq!(runner.plan(&[("FILES", "*.yaml")]).code, 2);
+    assert!(runner.plan(&[("ARGUMENTS", "--stack 'a")]).stderr.contains("Close the quote"));
 }

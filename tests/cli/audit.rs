@@ -273,7 +273,7 @@ fn the_text_fits_a_screen_and_what_users_write_stays_text() {
     assert!(text.lines().count() <= 30 && text.lines().all(|line| line.chars().count() <= 100), "{text}");
     assert!(text.contains("/srv/<b>@x|y") && text.contains("EDGE"), "{text}");
     let markdown = said("markdown");
-    assert!(markdown.contains("/srv/&lt;b&gt;") && !markdown.contains("<b>@x|y"), "{markdown}");
+    assert!(markdown.contains(r"`/srv/<b>@x\|y`") && !markdown.contains("<b>@x|y"), "{markdown}");
     let page = said("html");
     assert!(
         page.contains("/srv/&lt;b&gt;@x|y")

@@ -1,4 +1,7 @@
 //! What `swarm-sim plan` reads: commits, unknown values, refused files and several stacks.
+#[cfg(unix)]
+mod old_side;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -333,7 +336,9 @@ fn an_invalid_new_file_is_a_finding_and_an_invalid_old_one_a_first_deployment() 
     assert_eq!(project.plan("bad.yml --was good.yml --fail-on never").code, 0);
     let ran = project.plan("bad.yml --was bad.yml --fail-on new");
     says(&ran, "bad.yml:4");
-    assert_eq!(ran.code, 1);
+    assert_eq!(ran.code, 0);
+    assert_eq!(project.plan("late.yml --was late.yml --fail-on new").code, 0);
+    assert_eq!(project.plan("late.yml --was bad.yml --fail-on new").code, 1);
     for old in ["bad.yml", "late.yml"] {
         let plan = project.json(&format!("good.yml --was {old}"));
         assert!(finding(&plan, "old-files-invalid").is_some() && plan["services"][0]["action"] == "create");

@@ -21,6 +21,7 @@ mod load;
 mod networking;
 mod placeholders;
 mod ports;
+mod preprocessed;
 mod printer;
 mod schema;
 mod source;

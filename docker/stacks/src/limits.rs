@@ -44,6 +44,8 @@ limits! {
         "check that the path names the right file";
     REFERENCED_FILES: Bytes(128 * MIB), "total size of the files that a scenario or stack refers to",
         "use smaller files: each one counts every time it is named";
+    RENDERED_COMMIT: Bytes(2048 * MIB), "total size of the files that `--render` copies",
+        "render the old side yourself, and give it to `--was`";
     DUMP_FILES: Bytes(256 * MIB), "total size of the files of a dump", "leave out the tasks that have ended";
     SWEEP_FILE: Bytes(256 * MIB), "size of a shard or `sweep.json`", "check that the path names the right file";
     SWEEP_RESULTS: Bytes(4096 * MIB), "size of the results of a sweep", "split the sweep into smaller ones";

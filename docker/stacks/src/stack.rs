@@ -12,7 +12,7 @@ use crate::load::{self, StackFile};
 use crate::placeholders::Placeholders;
 use crate::source::Position;
 use crate::value::{Node, Sources, Value};
-use crate::{image, printer};
+use crate::{image, preprocessed, printer};
 
 /// The files of a stack, read and merged.
 #[derive(Debug)]
@@ -56,8 +56,10 @@ impl Stack {
         placeholders: Option<&dyn Placeholders>,
     ) -> Result<Self, DetailedError> {
         let mut warnings = Vec::new();
-        let (compose, sources) =
-            client.with_file_budget(|client| load::load(files, client, placeholders, &mut warnings))?;
+        let loaded = client.with_file_budget(|client| load::load(files, client, placeholders, &mut warnings));
+        let content_of =
+            |name: &str| files.iter().find(|file| file.name == name).map(|file| &file.contents[..]);
+        let (compose, sources) = loaded.map_err(|error| preprocessed::explain(error, content_of))?;
         Ok(Stack { compose, sources, warnings })
     }
 

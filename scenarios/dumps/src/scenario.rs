@@ -51,8 +51,8 @@ impl Dump {
                 || labels.any(|name| !name.starts_with("com.docker."))
         };
         if self.services.iter().any(has_free_text) {
-            let remark = "credentials were removed where their name or form shows them; read the commands, \
-                          health checks and labels before you share the file";
+            let remark = "commands, health checks and labels have lost what may be secret; names, paths and the labels \
+                          of nodes remain, so read the file before you share it";
             imported.remarks.push(remark.to_owned());
         }
         imported

@@ -1,10 +1,9 @@
 //! Keeps values that may be secret out of dumps, imports, plans and audits.
 //!
 //! `places` knows where a cluster has such values, and hands out each as a [`Secret`]. `dump` puts digests in their place
-//! (`conceal`), `import` removes credentials (`remove`), and plans print what is `readable` of them.
+//! (`conceal`), `import` removes the same values (`remove`), and plans print what is `readable` of them.
 mod arguments;
 mod conceal;
-mod credentials;
 mod errors;
 mod places;
 pub(crate) mod proxies;

@@ -1,7 +1,11 @@
 //! `swarm-sim plan`: what a deployment of a stack will do, before it is done.
+mod checkout;
+mod commit;
 mod git;
 pub(crate) mod names;
 mod older;
+mod past;
+mod render;
 mod sarif;
 pub(crate) mod variables;
 
@@ -27,14 +31,27 @@ use crate::files::{STANDARD, label, read_input};
 use crate::source::{client, read_images, refusal};
 use crate::{ExitStatus, output, progress};
 
+/// The last line of a comment that a job need not post.
+const UNCHANGED_MARK: &str = "<!-- swarm-sim unchanged -->\n";
+
 pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     let mut stacks = names::stacks(&arguments.compose_file, &arguments.stacks, arguments.stack.as_deref())?;
     check_inputs(arguments, &stacks)?;
     fix::check(stacks.iter().flat_map(|stack| &stack.files).filter(|_| arguments.fix))?;
-    let mut older = Older::of(&arguments.was, stacks.len())?;
-    let files = stacks.iter().map(|stack| read_files(&stack.files)).collect::<Result<Vec<_>, _>>()?;
+    let mut older = Older::of(&arguments.was, arguments.render.as_deref(), stacks.len())?;
+    let mut files = stacks.iter().map(|stack| read_files(&stack.files)).collect::<Result<Vec<_>, _>>()?;
     let env_files = EnvFiles::read(&arguments.env_file)?;
     let variables = env_files.variables()?;
+    let old_sides =
+        stacks.iter().zip(&files).map(|(stack, files)| older.read(&stack.files, files, &env_files));
+    let old_sides = old_sides.collect::<Result<Vec<_>, _>>()?;
+    // This removes its temporary files before the runs, which the user may interrupt.
+    drop(older);
+    if let Some(command) = &arguments.render {
+        for (NamedStack { files: names, .. }, files) in stacks.iter().zip(&mut files) {
+            *files = vec![render::run(command, Path::new("."), names, &variables, &names[names.len() - 1])?];
+        }
+    }
     let client_of = |stack: &NamedStack| Client { variables: variables.clone(), ..client(&stack.files[0]) };
     let dump = (!arguments.cluster.is_empty()).then(|| read_dump(&arguments.cluster)).transpose()?;
     let name = |path: &String| {
@@ -60,11 +77,11 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         options.inputs.neighbours = neighbours.into_iter().flatten().collect();
         options.inputs.skips_unchanged = stacks.len() > 1;
     }
-    let mut reports = Vec::new();
-    for (stack, files) in stacks.iter().zip(&files) {
+    let (mut reports, mut is_untouched) = (Vec::new(), true);
+    for ((stack, files), old) in stacks.iter().zip(&files).zip(&old_sides) {
         let (client, mut options) = (client_of(stack), options.clone());
         options.inputs.is_name_guessed = stack.is_guessed;
-        let was = older.read((&stack.files, files), &client.folder, &env_files, &mut options.inputs)?;
+        old.describe(&mut options.inputs, &variables);
         let question = Question {
             files,
             client: &client,
@@ -73,7 +90,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
                 Some(dump) => Target::Dump { dump, name: &name },
                 None => Target::Nodes { managers: arguments.managers, workers: arguments.workers },
             },
-            was: &was,
+            was: &old.files,
             images: None,
             load: arguments.load.iter().cloned().collect(),
             prune: arguments.prune,
@@ -82,12 +99,16 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         let fixed = arguments.fix.then(|| fix::apply(&question, &options)).transpose()?;
         let question = Question { files: fixed.as_deref().unwrap_or(files), ..question };
         let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
-        reports.push(guarded(&bar, || plans::plan_report(&question, &options, &|| bar.inc(1)))?);
+        let mut report = guarded(&bar, || plans::plan_report(&question, &options, &|| bar.inc(1)))?;
+        old.qualify(&mut report);
+        is_untouched &= old.is_untouched(question.files, &report);
+        reports.push(report);
     }
     let set = PlanSet::new(reports);
     set.check_services(&arguments.accept).map_err(refusal)?;
     match arguments.format {
         PlanFormat::Text => output::print(&set.to_text(arguments.details))?,
+        PlanFormat::Markdown if is_untouched => output::print_plain(&(set.to_markdown() + UNCHANGED_MARK))?,
         PlanFormat::Markdown => output::print_plain(&set.to_markdown())?,
         PlanFormat::Json => output::print_plain(&format!("{:#}\n", set.to_json()))?,
         PlanFormat::Sarif => output::print_plain(&format!("{:#}\n", sarif::of(&set)))?,
@@ -109,6 +130,12 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
 fn check_inputs(arguments: &PlanArguments, stacks: &[NamedStack]) -> Result<(), CliError> {
     if stacks.len() > 1 && !arguments.load.is_empty() {
         return Err(CliError::refused("--load names a service of one stack", "plan that stack alone"));
+    }
+    let mut sources = stacks.iter().flat_map(|stack| &stack.files).chain(&arguments.was);
+    let is_stream =
+        |name: &String| name == STANDARD || Path::new(name).metadata().is_ok_and(|data| !data.is_file());
+    if arguments.render.is_some() && sources.any(is_stream) {
+        return Err(CliError::refused("--render needs regular files", "give the path of the template"));
     }
     let others = [&arguments.was, &arguments.env_file, &arguments.cluster].into_iter().flatten();
     let names = stacks.iter().flat_map(|stack| &stack.files).chain(others);

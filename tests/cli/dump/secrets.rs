@@ -204,15 +204,17 @@ fn no_output_and_no_error_has_a_planted_secret() {
 }
 
 #[test]
-fn an_import_treats_a_default_rule_like_the_rule_of_a_label() {
+fn an_import_conceals_arguments_as_a_dump_does() {
     let stub = Stub::new("default-rule", &[]);
     let (flag, rule) = ("--providers.swarm.defaultRule", "Host(`{{ .Name }}.test`) && Query(`k`, `hunter2`)");
-    let (next, kept) = ("--core.defaultRuleSyntax=v2", ".test`) && Query(`(removed)`, `(removed)`)");
+    let (next, kept) = ("--core.defaultRuleSyntax=", "(removed)");
     for (arguments, kept) in [
         (json!([format!("{flag}={rule}"), next]), kept),
         (json!(["--providers.docker.defaultrule", rule, next]), kept),
         (json!(["sh", "-c", format!("traefik '{flag}={rule}' {flag} '{rule}' {next}")]), kept),
         (json!([format!("{flag}=Query(`k`, `a --hunter2"), next]), "defaultRule=(removed)"),
+        (json!(["hunter2", "http://a.test/?t=hunter2", next]), kept),
+        (json!(["--tokenhunter2", "--db-passwordhunter2==", next]), "--token(removed)"),
     ] {
         let task = json!({ "ContainerSpec": { "Image": "traefik:v3.4", "Args": arguments } });
         let dump = json!([

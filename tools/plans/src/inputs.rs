@@ -29,7 +29,7 @@ pub use self::neighbours::Neighbour;
 pub use self::question::{Basis, Question, Target};
 pub(crate) use self::question::{NAME_MAX, NODES_WITH_REQUESTS, Prepared};
 pub use self::reader::relative;
-pub(crate) use self::reader::{ReadStack, read_stack};
+pub(crate) use self::reader::{ReadStack, has_same_refusal, read_stack};
 use self::reader::{Reader, Side};
 use crate::assumption::Assumption;
 use crate::dump::{name_predefined_networks, recognize, take_unknown};
@@ -53,6 +53,9 @@ pub struct Inputs {
     pub old_folder: Option<String>,
     /// The variables that had another value for the old files.
     pub old_variables: BTreeMap<String, String>,
+    /// The variables that were unset for the old files.
+    #[doc(hidden)]
+    pub added_variables: Vec<String>,
     /// The stacks that are planned together, for the same cluster.
     pub neighbours: Arc<[Neighbour]>,
     /// True if the name of the stack is a guess, which its labels may correct.

@@ -170,7 +170,7 @@ pub fn plan_report(
 ) -> Result<PlanReport, PlanError> {
     let mut prepared = match question.prepare(options.images.as_ref(), &options.inputs, NodeSize::AsNeeded) {
         Err(PlanError::Stack(error)) if options.inputs.reports_refusals => {
-            return Ok(without_runs::of_refusal(question, &error));
+            return Ok(without_runs::of_refusal(question, &options.inputs, &error));
         }
         prepared => prepared?,
     };

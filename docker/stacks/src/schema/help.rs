@@ -1,5 +1,6 @@
 //! How to fix a key or a type that the format does not allow.
 use super::{Format, Schema, Type};
+use crate::preprocessed::RENDER;
 use crate::value::{Node, Value};
 
 /// Help for a value of the wrong type.
@@ -50,11 +51,10 @@ pub(super) fn of_key(schema: &Schema, key: &str, minor: u8) -> String {
     let distance = |name: &str| strsim::damerau_levenshtein(key, name);
     match known.map(|known| (distance(known.name), known.name)).min() {
         Some((distance, name)) if distance <= (key.len() / 3).max(1) => format!("did you mean `{name}`?"),
-        _ if matches!(
-            key,
-            "name" | "include" | "profiles" | "scale" | "devices" | "content" | "pull_policy"
-        ) =>
-        {
+        _ if key == "include" => {
+            format!("this file needs `docker compose config` for its `include`: {RENDER}")
+        }
+        _ if matches!(key, "name" | "profiles" | "scale" | "devices" | "content" | "pull_policy") => {
             format!("only `docker compose` knows `{key}`: remove it")
         }
         _ if since_as("x-").is_some_and(|since| since <= minor) => {

@@ -6,6 +6,7 @@ use super::cursor::Mark;
 use super::scanner::{Placed, Scanner, Token};
 use super::{DEPTH_MAX, wording};
 use crate::limits::{self, Budget};
+use crate::preprocessed::RENDER;
 use crate::source::{Fault, Position};
 
 /// A node of the syntax tree. Others refer to it by its index.
@@ -157,7 +158,9 @@ impl Parser<'_> {
             Token::Alias(name) if !has_properties => {
                 self.scanner.take()?;
                 let Some(target) = self.anchors.get(&name).copied() else {
-                    let help = format!("write `&{name}` before the value that this alias stands for");
+                    let help = format!(
+                        "define `&{name}` above, or if this file gets its anchors from another one, {RENDER}"
+                    );
                     let at = wording::position(start, end);
                     return Err(super::fault(at, &format!("unknown anchor '{name}' referenced"), &help));
                 };

@@ -2,6 +2,7 @@
 //! flags, the programs of known images, and the outline of a shell script.
 use scenarios_core::known_images;
 
+use super::readable::credential_ends;
 use super::{HIDDEN, proxies};
 
 const SHELLS: [&str; 4] = ["sh", "bash", "ash", "dash"];
@@ -68,6 +69,11 @@ fn judge<'a>(word: &'a str, next: &mut Next) -> Around<'a> {
         let (name, value) = flag.split_once('=').map_or((flag, None), |(name, value)| (name, Some(value)));
         let is_name = name.starts_with(|c: char| c.is_ascii_lowercase())
             && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-[]".contains(c));
+        // In `--tokenVALUE`, the separator is missing. After a dot, proxies have names that users choose.
+        let mut ends = credential_ends(name.split('.').next().unwrap_or(name)).into_iter();
+        if is_name && let Some(end) = ends.find(|end| name[*end..].starts_with(char::is_alphanumeric)) {
+            return Some((&word[.."--".len() + end], ""));
+        }
         match value {
             None if is_name => {
                 *next = Next::ValueOf(name.to_owned());

@@ -45,7 +45,7 @@ type Digest<'a> = &'a dyn Fn(&str, &[u8]) -> String;
 struct Concealer<'a> {
     digest: Digest<'a>,
     addresses: &'a Addresses,
-    readers: Readers,
+    readers: &'a Readers,
     /// The variables with which known images move their data.
     data_variables: BTreeSet<&'static str>,
     next: Next,
@@ -54,9 +54,7 @@ struct Concealer<'a> {
 /// Replaces the values of a dump that may be secret by digests.
 pub fn conceal(dump: &mut Dump, digest: Digest<'_>, addresses: &Addresses) {
     let readers = Readers::of(dump);
-    let data_variables = known_images::all().iter().flat_map(|image| image.data_values("variable")).collect();
-    let mut concealer = Concealer { digest, addresses, readers, data_variables, next: Next::Anything };
-    visit_dump(dump, &mut |place, value| concealer.value(place, value));
+    visit_dump(dump, &mut concealer(digest, addresses, &readers));
     dump.secrets.iter_mut().for_each(|secret| secret.data.clear());
     for config in dump.configs.iter_mut().filter(|config| !config.data.is_empty()) {
         config.data = digest(CONFIG, &config.data).into_bytes();
@@ -71,6 +69,17 @@ pub fn conceal(dump: &mut Dump, digest: Digest<'_>, addresses: &Addresses) {
     for message in nodes.chain(updates).chain(tasks) {
         *message = Some(readable_error(message)).filter(|readable| readable != HIDDEN).unwrap_or_default();
     }
+}
+
+/// The visitor that gives each place what may be shown of its value.
+pub(super) fn concealer<'a>(
+    digest: Digest<'a>,
+    addresses: &'a Addresses,
+    readers: &'a Readers,
+) -> impl FnMut(Place<'_>, Secret) -> String {
+    let data_variables = known_images::all().iter().flat_map(|image| image.data_values("variable")).collect();
+    let mut concealer = Concealer { digest, addresses, readers, data_variables, next: Next::Anything };
+    move |place, value| concealer.value(place, value)
 }
 
 impl Concealer<'_> {

@@ -1,5 +1,4 @@
 //! The flags and labels from which the routes of Traefik and Caddy follow. They stay readable in dumps and plans.
-use super::credentials::REMOVED;
 use super::{HIDDEN, Secret};
 use crate::Dump;
 
@@ -148,12 +147,6 @@ impl Readers {
         is_readable.then(|| value.to_owned())
     }
 
-    /// True for the name of a label that configures a proxy.
-    pub(super) fn configures(&self, name: &str) -> bool {
-        let block = without_number(name.split('.').next().unwrap_or(name));
-        block.eq_ignore_ascii_case("traefik") || block == "caddy" || self.prefixes.contains(&block)
-    }
-
     fn is_caddy_route(&self, name: &str, value: &str) -> bool {
         let parts: Vec<String> = name.split('.').map(without_number).collect();
         let Some((block, directives)) = parts.split_first() else { return false };
@@ -198,39 +191,6 @@ impl Secret {
             false => rule(text, HIDDEN).unwrap_or_else(|| HIDDEN.to_owned()),
         }
     }
-}
-
-/// A word of a command line, which may be a script, with only what is readable of each `--providers.*.defaultRule`.
-/// `is_rule` says that the word before has ended with that flag, and then says so of this word.
-pub(super) fn with_readable_rules(word: &str, is_rule: &mut bool) -> String {
-    const FLAG: &str = ".defaultrule";
-    let is_padding = |c: char| c.is_whitespace() || "='\"\\".contains(c);
-    let readable = |text: &str| match text.trim_matches(is_padding) {
-        "" => text.to_owned(),
-        value => text.replacen(
-            value,
-            &rule(value, HIDDEN).unwrap_or_else(|| HIDDEN.to_owned()).replace(HIDDEN, REMOVED),
-            1,
-        ),
-    };
-    let lower = word.to_ascii_lowercase();
-    if std::mem::replace(is_rule, lower.ends_with(FLAG)) {
-        return readable(word);
-    }
-    let (mut shown, mut end) = (String::new(), 0);
-    for start in lower.match_indices(FLAG).map(|(at, _)| at + FLAG.len()) {
-        let rest = &word[start..];
-        if start > end && rest.starts_with(is_padding) {
-            // In a script, all up to the next flag is taken for the rule.
-            let begins_flag =
-                |at: &usize| rest[..*at].trim_end_matches(['"', '\'']).ends_with(char::is_whitespace);
-            let next = rest.match_indices("--").map(|(at, _)| at).find(begins_flag);
-            let length = next.filter(|_| word[..start].contains(char::is_whitespace)).unwrap_or(rest.len());
-            shown.extend([&word[end..start], &readable(&rest[..length])]);
-            end = start + length;
-        }
-    }
-    shown + &word[end..]
 }
 
 /// A rule without the arguments of other functions than [`RULE_FUNCTIONS`]. None if it is not made of functions.

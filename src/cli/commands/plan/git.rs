@@ -1,12 +1,9 @@
-//! Reads a commit through the user's `git`. No command changes the repository.
-use std::collections::{BTreeMap, BTreeSet};
-use std::io::{self, Write};
+//! Runs the user's `git`. No command changes the repository.
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
-use std::sync::OnceLock;
+use std::{env, io};
 
 use scenarios::limits::{self, Limit};
-use stacks::FileError;
 
 use crate::child;
 use crate::failure::CliError;
@@ -15,123 +12,59 @@ use crate::files::canonical;
 /// How much of git's standard error is kept.
 const ERROR_BYTES_MAX: u64 = 1_000;
 
-/// A commit, and how the files of its work tree differ from it.
-#[derive(Debug)]
-pub(super) struct Commit {
-    /// The top of the work tree. All other paths are relative to it.
-    top: PathBuf,
-    id: String,
-    files: BTreeSet<String>,
-    /// Those of its files that are edited, moved or deleted in the work tree.
-    changed: BTreeSet<String>,
-    /// The path that each moved file had.
-    moved: OnceLock<BTreeMap<String, String>>,
-}
+/// What git sets for a hook. These hold only in the folder where the hook starts.
+pub(super) const HOOK_VARIABLES: [&str; 5] =
+    ["GIT_DIR", "GIT_WORK_TREE", "GIT_COMMON_DIR", "GIT_INDEX_FILE", "GIT_PREFIX"];
 
-impl Commit {
-    /// The commit that a reference names in the repository of a folder.
-    pub(super) fn find(folder: &Path, reference: &str) -> Result<Self, CliError> {
-        if reference.is_empty() || reference.starts_with('-') {
-            let problem = format!("`git:{reference}` names no branch, tag or commit");
-            return Err(CliError::refused(problem, "write for example `--was git:origin/main`"));
-        }
-        let top = text(folder, &["rev-parse", "--show-toplevel"])?.map_err(|error| {
-            let problem = format!("git finds no repository for {}: {error}", folder.display());
-            CliError::refused(problem, "run this in a clone, or give --was the old file")
-        })?;
-        let top = canonical(Path::new(top.trim_end_matches(['\r', '\n'])));
-        let id = text(&top, &["rev-parse", "--verify", "--quiet", &format!("{reference}^{{commit}}")])?;
-        let id = id.ok().map(|id| id.trim().to_owned());
-        let Some(id) = id.filter(|id| id.bytes().all(|byte| byte.is_ascii_hexdigit())) else {
-            return Err(unknown_reference(&top, reference));
-        };
-        let listing = |arguments: &[&str]| {
-            text(&top, arguments)?.map_err(|error| {
-                CliError::refused(
-                    format!("`git {}` fails: {error}", arguments[0]),
-                    "check the repository with `git status`",
-                )
-            })
-        };
-        let files = listing(&["ls-tree", "-r", "-z", "--name-only", &id])?;
-        let changed = listing(&["diff", "--name-only", "-z", "--no-renames", "--no-ext-diff", &id, "--"])?;
-        let paths = |listing: String| listing.split_terminator('\0').map(str::to_owned).collect();
-        let (files, changed, moved) = (paths(files), paths(changed), OnceLock::new());
-        Ok(Commit { top, id, files, changed, moved })
-    }
-
-    /// True if a folder belongs to its work tree, and not to a repository inside that.
-    pub(super) fn covers(&self, folder: &Path) -> bool {
-        canonical(folder).ancestors().find(|folder| folder.join(".git").exists()) == Some(&self.top)
-    }
-
-    /// The names that the repository has for a file: its own, and that of the file to which it is a link.
-    fn names(&self, path: &Path) -> Vec<String> {
-        let folder = path.ancestors().skip(1).find(|folder| folder.exists()).unwrap_or(path);
-        let own = canonical(folder).join(path.strip_prefix(folder).unwrap_or(path));
-        let name = |path: PathBuf| {
-            let parts = path.strip_prefix(&self.top).ok()?.iter().map(|part| part.to_string_lossy());
-            Some(parts.collect::<Vec<_>>().join("/"))
-        };
-        [own, canonical(path)].into_iter().filter_map(name).collect()
-    }
-
-    /// True if a file is inside the work tree.
-    pub(super) fn is_inside(&self, path: &Path) -> bool {
-        !self.names(path).is_empty()
-    }
-
-    /// True if the commit has a file.
-    pub(super) fn has(&self, path: &Path) -> bool {
-        self.names(path).first().is_some_and(|name| self.files.contains(name))
-    }
-
-    /// Where a file was, if it has moved.
-    pub(super) fn old_path(&self, path: &Path) -> Option<PathBuf> {
-        let name = self.names(path).into_iter().next().filter(|name| !self.files.contains(name))?;
-        Some(self.top.join(self.moved.get_or_init(|| self.find_moved()).get(&name)?))
-    }
-
-    /// A partial clone may lack the contents by which git finds files that were also edited.
-    fn find_moved(&self) -> BTreeMap<String, String> {
-        let listing = ["--find-renames", "--find-renames=100%"].into_iter().find_map(|flag| {
-            let arguments =
-                ["diff", "--name-status", "-z", flag, "--diff-filter=R", "--no-ext-diff", &self.id, "--"];
-            text(&self.top, &arguments).ok()?.ok()
-        });
-        let fields: Vec<&str> = listing.iter().flat_map(|listing| listing.split_terminator('\0')).collect();
-        fields.chunks_exact(3).map(|moved| (moved[2].to_owned(), moved[1].to_owned())).collect()
-    }
-
-    /// The content of a file in the commit, if it differs from that in the work tree. Only git can tell that, because it
-    /// may convert line ends or decrypt files when it checks them out.
-    pub(super) fn changed_file(&self, path: &Path) -> Result<Vec<u8>, FileError> {
-        let names = self.names(path);
-        let is_changed = names.iter().any(|name| self.changed.contains(name));
-        let name =
-            names.first().filter(|name| is_changed && !name.contains('\n')).ok_or(FileError::NotFound)?;
-        let (arguments, input) =
-            (["cat-file", "--batch", "--follow-symlinks"], format!("{}:{name}\n", self.id));
-        let output = git(&self.top, &arguments, &input, &limits::STACK_FILE)
-            .unwrap_or_else(|error| Err(error.to_string()));
-        let output = output.map_err(FileError::Other)?;
-        let (head, content) =
-            output.split_at(output.iter().position(|byte| *byte == b'\n').map_or(0, |end| end + 1));
-        match String::from_utf8_lossy(head).split(' ').nth(1) {
-            Some("blob") => Ok(content.strip_suffix(b"\n").unwrap_or(content).to_vec()),
-            Some("tree") => Err(FileError::IsFolder),
-            _ if self.files.contains(name) && head.ends_with(b" missing\n") => {
-                Err(FileError::Other("the clone does not have its old content".to_owned()))
-            }
-            _ => Err(FileError::NotFound),
+/// The top of the work tree with a folder. A submodule counts as a part of the project that contains `here`.
+pub(super) fn top(folder: &Path, here: &Path) -> Result<PathBuf, CliError> {
+    let path = |line: String| canonical(Path::new(line.trim_end_matches(['\r', '\n'])));
+    let own = text(folder, &["rev-parse", "--show-toplevel"])?.map(path).map_err(|error| {
+        let problem = format!("git finds no repository for {}: {error}", folder.display());
+        CliError::refused(problem, "run this in a clone, or give --was the old file")
+    })?;
+    let mut top = own.clone();
+    while !canonical(here).starts_with(&top) {
+        match listing(&top, &["rev-parse", "--show-superproject-working-tree"])?.pop() {
+            Some(outer) => top = path(outer),
+            None => return Ok(own),
         }
     }
+    Ok(top)
 }
 
-/// True if a folder is in a repository that ignores a file, given by its absolute path.
-pub(super) fn is_ignored(folder: &Path, path: &Path) -> bool {
-    let arguments = ["check-ignore", "--quiet", "--no-index", "--", &path.to_string_lossy()];
-    matches!(text(folder, &arguments), Ok(Ok(_)))
+/// The ID of the commit that a reference names.
+pub(super) fn commit_id(top: &Path, reference: &str) -> Result<String, CliError> {
+    if reference.is_empty() || reference.starts_with('-') {
+        let problem = format!("`git:{reference}` names no branch, tag or commit");
+        return Err(CliError::refused(problem, "write for example `--was git:origin/main`"));
+    }
+    let id = text(top, &["rev-parse", "--verify", "--quiet", &format!("{reference}^{{commit}}")])?;
+    let id = id.ok().map(|id| id.trim().to_owned());
+    id.filter(|id| id.bytes().all(|byte| byte.is_ascii_hexdigit()))
+        .ok_or_else(|| unknown_reference(top, reference))
+}
+
+/// True if the repository around a file ignores it.
+pub(super) fn is_ignored(path: &Path) -> bool {
+    ask_about(path, &["check-ignore", "--quiet", "--no-index"]).is_some()
+}
+
+/// True if the index of the repository around a file has it.
+pub(super) fn is_tracked(path: &Path) -> bool {
+    ask_about(path, &["--literal-pathspecs", "ls-files", "--error-unmatch"]).is_some()
+}
+
+/// True for a file that a sparse checkout leaves out.
+pub(super) fn is_skipped(path: &Path) -> bool {
+    ask_about(path, &["--literal-pathspecs", "ls-files", "-t"]).is_some_and(|line| line.starts_with('S'))
+}
+
+/// Runs a command in the folder nearest to a file, because git looks neither behind links nor into submodules.
+fn ask_about(path: &Path, arguments: &[&str]) -> Option<String> {
+    let folder = path.ancestors().skip(1).find(|folder| folder.is_dir())?;
+    let name = path.strip_prefix(folder).ok()?.to_string_lossy();
+    text(folder, &[arguments, &["--", &name]].concat()).ok()?.ok()
 }
 
 fn unknown_reference(top: &Path, reference: &str) -> CliError {
@@ -151,31 +84,59 @@ fn unknown_reference(top: &Path, reference: &str) -> CliError {
     CliError::refused(format!("the repository has no branch, tag or commit `{reference}`"), help)
 }
 
+/// The fields that a command with `-z` prints.
+pub(super) fn listing(folder: &Path, arguments: &[&str]) -> Result<Vec<String>, CliError> {
+    let listing = text(folder, arguments)?.map_err(|error| failure(arguments[0], &error))?;
+    Ok(listing.split_terminator('\0').map(str::to_owned).collect())
+}
+
+/// Writes the files of a commit into a folder, by way of a temporary index.
+pub(super) fn export(top: &Path, id: &str, folder: &Path, index: &Path) -> Result<(), CliError> {
+    let prefix = format!("--prefix={}/", folder.display());
+    for arguments in [&["read-tree", id][..], &["checkout-index", "--all", &prefix]] {
+        let mut git = command(top);
+        git.args(["-c", "core.sparseCheckout=false", "-c", "core.splitIndex=false"]);
+        let ran = run(git.args(arguments).env("GIT_INDEX_FILE", index), &limits::REFERENCED_FILES);
+        ran.unwrap_or_else(|error| Err(error.to_string())).map_err(|error| failure(arguments[0], &error))?;
+    }
+    Ok(())
+}
+
+fn failure(command: &str, error: &str) -> CliError {
+    CliError::refused(format!("`git {command}` fails: {error}"), "check the repository with `git status`")
+}
+
+/// The file that a command prints, or the first line of its error.
+pub(super) fn content(folder: &Path, arguments: &[&str]) -> Result<Vec<u8>, String> {
+    run(command(folder).args(arguments), &limits::STACK_FILE).unwrap_or_else(|error| Err(error.to_string()))
+}
+
 /// What a command prints, or the first line of its error.
 fn text(folder: &Path, arguments: &[&str]) -> Result<Result<String, String>, CliError> {
-    let output = git(folder, arguments, "", &limits::REFERENCED_FILES).map_err(|error| {
+    let output = run(command(folder).args(arguments), &limits::REFERENCED_FILES).map_err(|error| {
         CliError::refused(format!("cannot run git: {error}"), "install git, or give --was the old file")
     })?;
     Ok(output.map(|bytes| String::from_utf8_lossy(&bytes).into_owned()))
 }
 
-/// Runs git with a short input.
-fn git(
-    folder: &Path,
-    arguments: &[&str],
-    input: &str,
-    limit: &'static Limit,
-) -> io::Result<Result<Vec<u8>, String>> {
+fn command(folder: &Path) -> Command {
     let mut command = Command::new("git");
+    command.arg("-C").arg(folder).env("GIT_TERMINAL_PROMPT", "0").env("GIT_OPTIONAL_LOCKS", "0");
+    for name in HOOK_VARIABLES {
+        command.env_remove(name);
+    }
+    // Only these variables lead from the work tree of a bare repository to it.
+    let path = |name| env::var_os(name).map(|path| canonical(Path::new(&path)));
+    if let Some((repository, top)) = path("GIT_DIR").zip(path("GIT_WORK_TREE"))
+        && canonical(folder).ancestors().find(|own| *own == top || own.join(".git").exists()) == Some(&top)
+    {
+        command.env("GIT_DIR", repository).env("GIT_WORK_TREE", top);
+    }
     command
-        .arg("-C")
-        .arg(folder)
-        .args(arguments)
-        .env("GIT_TERMINAL_PROMPT", "0")
-        .env("GIT_OPTIONAL_LOCKS", "0");
-    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
-    // If git has ended already, its error says why.
-    let _ = child.stdin.take().expect("it is piped").write_all(input.as_bytes());
+}
+
+fn run(command: &mut Command, limit: &'static Limit) -> io::Result<Result<Vec<u8>, String>> {
+    let child = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
     let Output { status, stdout, stderr } = child::output(child, limit, ERROR_BYTES_MAX)?;
     let error = String::from_utf8_lossy(&stderr);
     let error = error.lines().next().unwrap_or_default().trim_start_matches("fatal: ");

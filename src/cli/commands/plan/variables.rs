@@ -8,7 +8,7 @@ use super::read_files;
 use crate::failure::CliError;
 use crate::source::variables;
 
-type Variables = BTreeMap<String, String>;
+pub(crate) type Variables = BTreeMap<String, String>;
 
 /// Files with variables. Later ones override earlier ones, and the environment overrides all.
 pub(crate) struct EnvFiles(Vec<StackFile>);
@@ -23,7 +23,7 @@ impl EnvFiles {
         self.parse(true)
     }
 
-    /// The same with the old content of each file that has changed. Lines that have been repaired since are skipped.
+    /// The same with the old content of each file, if it is known. Lines that have been repaired since are skipped.
     pub(super) fn old_variables(
         &self,
         old_content: impl Fn(&str) -> Result<Option<Vec<u8>>, CliError>,

@@ -7,7 +7,9 @@ use scenarios::{deploy_of_objects, stack_deploy};
 use sim_core::model::Labels;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::template::{self, TemplateValues};
-use stacks::{Client, DetailedError, FileError, Objects, Placeholders, Stack, StackError, StackFile};
+use stacks::{
+    Client, DetailedError, ErrorKind, FileError, Objects, Placeholders, Stack, StackError, StackFile,
+};
 
 use super::fit::Fitter;
 use super::{Inputs, placeholders};
@@ -72,6 +74,7 @@ impl<'a> Reader<'a> {
         let (mut folder, mut variables) = (self.client.folder.clone(), self.client.variables.clone());
         if side == Side::Old {
             folder = self.inputs.old_folder.clone().unwrap_or(folder);
+            variables.retain(|name, _| !self.inputs.added_variables.contains(name));
             variables.extend(self.inputs.old_variables.clone());
         }
         for name in &self.required {
@@ -189,6 +192,28 @@ impl<'a> Reader<'a> {
         let may_have_script = || old.is_empty() || has_any(old) && mistake(Side::Old, old, false).is_some();
         self.inputs.allows_unknown && (helps(Side::Old, old) || helps(Side::New, new) && may_have_script())
     }
+}
+
+/// True if the client refuses the old and the new files for the same mistake, wherever its line has moved.
+pub(crate) fn has_same_refusal(
+    name: &str,
+    [new, old]: [&[StackFile]; 2],
+    client: &Client<'_>,
+    inputs: &Inputs,
+) -> bool {
+    let mut reader = Reader::new(client, inputs);
+    reader.fills_placeholders = reader.needs_filling(new, old, false);
+    reader.require_variables(Side::New, new);
+    reader.require_variables(Side::Old, old);
+    let mistake = |side, files: &[StackFile]| {
+        let read = reader.stack(side, files);
+        let read =
+            read.and_then(|(stack, _)| deploy_of_objects(name, &stack, reader.objects(side, &stack, name)?));
+        let StackError { kind, message, at, .. } = read.err()?.error;
+        // A message about YAML has the number of a line, and does not say what is in it.
+        Some((kind, at.filter(|_| kind == ErrorKind::Yaml).map_or(message, |at| at.excerpt)))
+    };
+    !old.is_empty() && mistake(Side::New, new).is_some_and(|new| Some(new) == mistake(Side::Old, old))
 }
 
 /// The first value that managers refuse as a template.

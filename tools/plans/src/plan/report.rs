@@ -66,10 +66,11 @@ impl PlanReport {
         self.news().any(|finding| finding.is_new && finding.level == Level::Problem)
     }
 
-    /// True for a finding that is printed in full: a new one, or certain harm that this very deployment does to data.
+    /// True for a finding that is printed in full: a new one, a refusal, or certain harm that this very deployment does to data.
     fn is_news(&self, finding: &ReportedFinding) -> bool {
         let is_updated = || self.service(finding.service.as_deref()).is_some_and(|own| own.replaced > 0);
         finding.is_new
+            || finding.topic() == Some(Topic::Refusal)
             || finding.level == Level::Problem && finding.topic() == Some(Topic::Data) && is_updated()
     }
 

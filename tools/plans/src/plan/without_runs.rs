@@ -1,20 +1,31 @@
-//! The plans that need no runs: the client refuses the files, or they have not changed.
+//! The plans that need no runs: the client refuses the files, or they have not changed. Also what no run has compared.
 use sim_core::kernel::SimTime;
 use sim_core::model::command::StackDeploy;
 use stacks::{Client, ErrorKind, StackError};
 
 use super::{Plan, PlanReport};
+use crate::assumption::Assumption;
 use crate::findings::ReportedFinding;
 use crate::findings::kinds::refused;
 use crate::inputs::refusal::message;
-use crate::inputs::{Basis, Inputs, Prepared, Question, Target};
-use crate::words::{key, plain};
+use crate::inputs::{Basis, Inputs, Prepared, Question, Target, has_same_refusal, shown};
+use crate::unknown::Missing;
+use crate::words::{key, list, plain};
+
+/// The code of the assumption that lists the files whose old version is unknown.
+const UNCOMPARED: &str = "uncompared-files";
 
 /// The answer for new files that the client refuses. Nothing is simulated.
-pub(super) fn of_refusal(question: &Question<'_>, error: &StackError) -> PlanReport {
-    let finding = finding(error, question.client);
-    let mut report =
-        empty_report(question, question.stack.map_or_else(|| question.folder_name(), str::to_owned));
+pub(super) fn of_refusal(question: &Question<'_>, inputs: &Inputs, error: &StackError) -> PlanReport {
+    let name = question.stack.map_or_else(|| question.folder_name(), str::to_owned);
+    let mut finding = finding(error, question.client);
+    if has_same_refusal(&name, [question.files, question.was], question.client, inputs) {
+        finding.is_new = false;
+        finding
+            .reasons
+            .push("It refuses the old files for the same reason, so nothing was compared.".to_owned());
+    }
+    let mut report = empty_report(question, name);
     report.plan.findings.push(finding.finding.clone());
     report.findings.push(finding);
     report
@@ -28,10 +39,40 @@ pub(super) fn unchanged(question: &Question<'_>, inputs: &Inputs, prepared: &Pre
     let is_same =
         has_same_text && StackDeploy { prune: prepared.deploy.prune, ..was.clone() } == prepared.deploy;
     let names = was.services.iter().map(|create| key(&was.stack, &create.spec.annotations.name).to_owned());
+    let lacks_file = prepared.unknown.all().iter().any(|missing| matches!(missing, Missing::File(_)));
     is_same.then(|| PlanReport {
+        assumptions: shown::summary(&prepared.unknown, true).filter(|_| lacks_file).into_iter().collect(),
         skipped_services: names.collect(),
         ..empty_report(question, was.stack.clone())
     })
+}
+
+impl PlanReport {
+    /// Names the files whose old version is unknown, and the stack files that only the old side has.
+    #[doc(hidden)]
+    pub fn add_uncompared(&mut self, unknown: &[String], deleted: &[String]) {
+        if !unknown.is_empty() {
+            let subjects: Vec<String> = unknown.iter().map(|name| plain(name)).collect();
+            let text = format!("Unknown on the old side, and not compared: {}.", list(&subjects));
+            self.assumptions.push(Assumption { code: UNCOMPARED, subjects, text });
+        }
+        for name in deleted.iter().map(|name| plain(name)) {
+            let text =
+                format!("{name} was deleted. If it was deployed, its services run until you remove them.");
+            self.assumptions.push(Assumption { code: "deleted-file", subjects: vec![name], text });
+        }
+    }
+
+    pub(crate) fn has_uncompared(&self) -> bool {
+        self.assumptions.iter().any(|assumption| assumption.code == UNCOMPARED)
+    }
+
+    /// True if nothing changes and no finding is new. Of refused files, only the text can be compared.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_uneventful(&self, has_same_text: bool) -> bool {
+        if self.is_refused() { has_same_text && !self.has_new_problem() } else { !self.has_news() }
+    }
 }
 
 fn empty_report(question: &Question<'_>, stack: String) -> PlanReport {

@@ -30,6 +30,8 @@ fn refusal(runs: &Runs<'_>) -> Option<ReportedFinding> {
     let text =
         format!("Docker refuses the deployment{often}: {}.", plain(first.to_string().trim_end_matches('.')));
     let mut finding = KIND.finding(None, text);
+    let Prepared { gaps, unknown, .. } = runs.prepared;
+    finding.is_new = !refusals.iter().any(|own| gaps.old_refusal == Some(unknown.show(&own.to_string())));
     if let Refusal::Errors { errors, done } = first {
         if let Some(attempt) = errors.iter().find_map(|error| error.attempt.as_ref()) {
             let section = format!("{}s", attempt.kind);

@@ -57,7 +57,11 @@ fn line(spans: &[Span]) -> String {
         Span::Strong(text) => format!("**{}**", escape(text)),
         Span::Code(text) => code(text),
     };
-    spans.iter().map(span).collect()
+    // The delimiters of two code spans must not touch.
+    spans.iter().map(span).fold(String::new(), |line, next| {
+        let gap = if line.ends_with('`') && next.starts_with('`') { " " } else { "" };
+        line + gap + &next
+    })
 }
 
 fn list(items: impl Iterator<Item = String>) -> String {
@@ -70,7 +74,10 @@ fn table(header: &[&str], rows: impl Iterator<Item = String>) -> String {
 }
 
 fn fold(title: &str, blocks: &[Block]) -> String {
-    format!("<details><summary>{}</summary>\n\n{}</details>\n\n", escape(title), write(blocks))
+    // Markdown is not read in this line.
+    let html = |text: &str| text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+    let title = sentence(title, html, |value| format!("<code>{}</code>", html(value)));
+    format!("<details><summary>{title}</summary>\n\n{}</details>\n\n", write(blocks))
 }
 
 fn change(row: &Change) -> String {
@@ -114,22 +121,44 @@ fn code(value: &str) -> String {
     format!("{ticks}{gap}{value}{gap}{ticks}")
 }
 
-/// Escapes a sentence, but keeps its code spans if they are harmless however they are parsed.
 fn escape(text: &str) -> String {
-    let parts: Vec<&str> = text.split('`').collect();
-    let is_plain_span = |pair: &[&str]| {
-        (pair[0].ends_with([' ', '(']) && !pair[1].is_empty())
-            && !pair[1].contains(['<', '@', '|', '\\', '('])
-    };
-    if parts.len().is_multiple_of(2) || !parts.chunks_exact(2).all(is_plain_span) {
-        return escape_all(text);
-    }
-    let part =
-        |(index, part): (usize, &&str)| if index % 2 == 1 { format!("`{part}`") } else { escape_all(part) };
-    parts.iter().enumerate().map(part).collect()
+    sentence(text, escape_all, code)
 }
 
-/// Escapes Markdown and HTML, and `@` so that it mentions nobody.
+/// Writes the code spans of a sentence and the values in it as code, where they are neither mentions nor links.
+fn sentence(mut text: &str, words: impl Fn(&str) -> String, code: impl Fn(&str) -> String) -> String {
+    const CLOSING: [char; 6] = ['.', ',', ':', ';', '?', ')'];
+    let mut written = String::new();
+    while let Some(start) = text.find(|c: char| !c.is_whitespace() && c != '(') {
+        written.push_str(&text[..start]);
+        text = &text[start..];
+        let ends_word =
+            |rest: &str| rest.trim_start_matches(CLOSING).chars().next().is_none_or(char::is_whitespace);
+        let span = text.strip_prefix('`').and_then(|rest| rest.split_once('`'));
+        if let Some((value, rest)) = span.filter(|(value, rest)| !value.is_empty() && ends_word(rest)) {
+            written.push_str(&code(value));
+            text = rest;
+            continue;
+        }
+        let (word, rest) = text.split_at(text.find(char::is_whitespace).unwrap_or(text.len()));
+        let value = word.trim_end_matches(CLOSING);
+        written.push_str(&if is_value(value) { code(value) + &word[value.len()..] } else { words(word) });
+        text = rest;
+    }
+    written + text
+}
+
+/// True for a path, an address or an image, and for what GitHub or GitLab may take for a mention, a reference or a formula.
+fn is_value(word: &str) -> bool {
+    let lower = word.to_ascii_lowercase();
+    word.trim_end_matches(['%', '!'])
+        .trim_end_matches("/s")
+        .contains(['@', '#', '/', ':', '$', '!', '%', '&', '~', '`'])
+        || lower.contains("www.")
+        || lower.split("gh-").skip(1).any(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
+}
+
+/// Escapes Markdown and HTML.
 fn escape_all(text: &str) -> String {
     let mut escaped = String::new();
     for c in text.chars() {
@@ -138,7 +167,6 @@ fn escape_all(text: &str) -> String {
             '<' => escaped.push_str("&lt;"),
             '>' => escaped.push_str("&gt;"),
             '&' => escaped.push_str("&amp;"),
-            '@' => escaped.push_str("&#64;"),
             _ => escaped.push(c),
         }
     }
@@ -155,9 +183,13 @@ mod tests {
 
     #[test]
     fn what_users_write_stays_text() {
-        assert_eq!(escape("<b>*a*</b> @all"), "&lt;b&gt;\\*a\\*&lt;/b&gt; &#64;all");
+        assert_eq!(
+            escape("<b>*a* @all, (#12) GH-1 https://a.test."),
+            "&lt;b&gt;\\*a\\* `@all`, (`#12`) `GH-1` `https://a.test`."
+        );
+        assert!(fold("<b>@all", &[]).contains("<code>&lt;b&gt;@all</code>"));
         assert_eq!(escape("pass `--a_b` to x_y"), "pass `--a_b` to x\\_y");
-        assert_eq!(escape("a `<b>`"), "a \\`&lt;b&gt;\\`");
+        assert_eq!(escape("a `<b>` `a`@b"), "a `<b>` `` `a`@b ``");
         assert_eq!(code("a`b|c"), "`` a`b\\|c ``");
         assert_eq!(longest_run("a ``` b ` c", '`'), 3);
     }

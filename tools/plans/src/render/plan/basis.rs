@@ -59,7 +59,9 @@ fn unknown(assumption: &Assumption, has_before: bool) -> Option<String> {
         "unknown" if shown < names.len() => {
             Some(format!("{}.", listing(&names[..shown], names.len(), has_before)))
         }
-        "unknown" | "unknown-tag" | "uncompared-values" => Some(assumption.text.clone()),
+        "unknown" | "unknown-tag" | "uncompared-values" | "uncompared-files" | "deleted-file" => {
+            Some(assumption.text.clone())
+        }
         _ => None,
     }
 }

@@ -47,7 +47,13 @@ impl PlanReport {
             let is_undone = self.news().any(|own| own.code == kinds::rolled_back::KIND.code);
             return format!(
                 "{stack}: {}",
-                if is_undone { "the update is rolled back" } else { "nothing changes" }
+                if is_undone {
+                    "the update is rolled back"
+                } else if self.has_uncompared() {
+                    "nothing changes in what was compared"
+                } else {
+                    "nothing changes"
+                }
             );
         }
         let kinds = [
@@ -179,6 +185,7 @@ pub(super) fn heading_of_all(reports: &[&PlanReport], detail: Detail) -> Block {
     let count = |has: fn(&PlanReport) -> bool| reports.iter().filter(|report| has(report)).count() as u64;
     let all = counted(reports.len() as u64, "stack");
     let changes = match count(|report| report.plan.changes() || report.is_refused()) {
+        0 if count(PlanReport::has_uncompared) > 0 => format!("None of {all} changes in what was compared"),
         0 => format!("None of {all} changes"),
         changed => format!("{changed} of {all} {}", plural(changed, "changes", "change")),
     };

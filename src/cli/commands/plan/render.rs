@@ -1,0 +1,52 @@
+//! `--render`: the user's command that makes a stack file from its sources.
+use std::io::IsTerminal;
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+use scenarios::limits;
+use stacks::StackFile;
+
+use super::git::HOOK_VARIABLES;
+use super::variables::Variables;
+use crate::child;
+use crate::failure::CliError;
+
+/// Follows the name of a source, because lines are counted in the output of the command.
+pub(super) const SUFFIX: &str = " (rendered)";
+/// How much of the command's standard error is kept.
+const ERROR_BYTES_MAX: u64 = 4_000;
+
+/// Runs a command in a folder, with the sources as its arguments. Messages call them `name`.
+pub(super) fn run(
+    command: &str,
+    folder: &Path,
+    sources: &[String],
+    variables: &Variables,
+    name: &str,
+) -> Result<StackFile, CliError> {
+    let mut shell = Command::new("sh");
+    shell.args(["-ec", command, "sh"]).args(sources).current_dir(folder).envs(variables).env_remove("PWD");
+    for name in HOOK_VARIABLES {
+        shell.env_remove(name);
+    }
+    let failure = |why: &str, help| CliError::refused(format!("--render fails for {name}: {why}"), help);
+    let child = shell.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
+    let child = child.map_err(|error| failure(&format!("cannot run sh: {error}"), "put `sh` on the PATH"))?;
+    let usage = "the command must print one stack file; it gets the sources as \"$@\"";
+    let output = child::output(child, &limits::STACK_FILE, ERROR_BYTES_MAX)
+        .map_err(|error| failure(&error.to_string(), usage))?;
+    if !output.status.success() {
+        let (status, errors) = (output.status.to_string(), String::from_utf8_lossy(&output.stderr));
+        return Err(match std::io::stderr().is_terminal() {
+            true => failure(format!("{status}\n{errors}").trim_end(), usage),
+            false => failure(
+                &status,
+                "run this in a terminal to see the command's errors, which may quote secrets",
+            ),
+        });
+    }
+    if output.stdout.trim_ascii().is_empty() {
+        return Err(failure("it prints nothing", usage));
+    }
+    Ok(StackFile { name: format!("{name}{SUFFIX}"), contents: output.stdout })
+}
