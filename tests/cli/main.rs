@@ -35,6 +35,7 @@ mod news;
 mod open;
 mod plan;
 mod plan_inputs;
+mod plan_verdicts;
 mod public_reports;
 mod released;
 mod run;

@@ -3,6 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, SystemTime};
 
 use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop};
+use sim_core::model::task::NonZeroExit;
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{TaskState, UpdateState};
 
@@ -145,11 +146,20 @@ impl<'a> ReplicaHistory<'a> {
         }
     }
 
+    /// True if it runs, and its earlier tasks have ended as they do when their host restarts.
+    #[must_use]
+    pub fn may_have_rebooted(&self) -> bool {
+        let fits = |end: &TaskRecord<'_>| {
+            NonZeroExit::of(end.error()).is_some_and(|exit| exit.code == 255) && end.lifetime() > STEP_MAX
+        };
+        self.tasks[0].runs() && !self.ends.is_empty() && self.ends.iter().all(fits)
+    }
+
     /// True if a further task would end like the last ones.
     #[must_use]
     pub fn keeps_failing(&self) -> bool {
         let is_sure = |end: &TaskRecord<'_>| self.ends.len() > 1 || !end.may_have_run();
-        self.condition == Condition::Looping
+        self.condition == Condition::Looping && !self.may_have_rebooted()
             || self.condition == Condition::Ended
                 && self.ends.first().is_some_and(|end| end.state != TaskState::Complete && is_sure(end))
     }

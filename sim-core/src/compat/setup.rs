@@ -118,7 +118,7 @@ pub(crate) fn programs(setup: &Setup) -> BTreeMap<String, ImageBehaviour> {
     let behaviour = |image: &String| ImageBehaviour {
         needs: extensions.needs_of(image).clone(),
         memory: extensions.memory_of(image),
-        data: extensions.data_of(image).cloned(),
+        data: extensions.data_or_variables_of(image).cloned(),
         on_stop: extensions.on_stop_of(image),
         proxy: extensions.proxy_of(image).cloned(),
         token_lifetime: by_image(token_lifetimes, image).copied(),

@@ -29,8 +29,8 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
     let stacks = names::stacks(&[], &arguments.files, None)?;
     let files = read(&stacks)?;
     let mut options = AuditOptions::default();
-    options.managers = arguments.managers.unwrap_or(options.managers);
-    options.workers = arguments.workers.unwrap_or(options.workers);
+    let AuditArguments { managers, workers, .. } = *arguments;
+    options.cluster = Some(plans::internal::ClusterFlags { managers, workers, resolve_image: None });
     options.images = arguments.images.as_deref().map(read_images).transpose()?;
     arguments.scenarios.iter().try_for_each(|folder| files::check_folder(folder, "the scenarios"))?;
     let variables = EnvFiles::read(&arguments.env_file)?.variables()?;

@@ -79,14 +79,15 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         options.inputs.neighbours = neighbours.into_iter().flatten().collect();
         options.inputs.skips_unchanged = stacks.len() > 1;
     }
-    let (mut reports, mut is_untouched) = (Vec::new(), true);
-    for ((stack, files), old) in stacks.iter().zip(&files).zip(&old_sides) {
-        let (client, mut options) = (client_of(stack), options.clone());
+    let clients: Vec<Client<'_>> = stacks.iter().map(client_of).collect();
+    let mut questions = Vec::new();
+    for (((stack, files), old), client) in stacks.iter().zip(&files).zip(&old_sides).zip(&clients) {
+        let mut options = options.clone();
         options.inputs.is_name_guessed = stack.is_guessed;
         old.describe(&mut options.inputs, &variables);
         let question = Question {
             files,
-            client: &client,
+            client,
             stack: stack.name.as_deref(),
             cluster: match &dump {
                 Some(dump) => Target::Dump { dump, name: &name },
@@ -98,10 +99,17 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
             prune: arguments.prune,
             now: Some(SystemTime::now()),
         };
-        let fixed = arguments.fix.then(|| fix::apply(&question, &options)).transpose()?;
-        let question = Question { files: fixed.as_deref().unwrap_or(files), ..question };
+        questions.push((question, options));
+    }
+    let fixed = if arguments.fix { fix::apply(&questions)? } else { files.clone() };
+    let (mut reports, mut is_untouched) = (Vec::new(), true);
+    for (((question, options), files), old) in questions.into_iter().zip(&fixed).zip(&old_sides) {
+        let (before, question) = (question.files, Question { files, ..question });
         let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
         let mut report = guarded(&bar, || plans::plan_report(&question, &options, &|| bar.inc(1)))?;
+        if arguments.fix {
+            fix::list_unwritten(&report, before, files);
+        }
         old.qualify(&mut report);
         is_untouched &= old.is_untouched(question.files, &report);
         reports.push(report);

@@ -31,7 +31,7 @@ impl Attempt {
 }
 
 pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
-    let SizeArguments { keep: target, managers, most, days, jobs, .. } = arguments;
+    let SizeArguments { keep: target, most, days, jobs, .. } = arguments;
     let (fewest, most) = arguments.workers.map_or((1, *most), |only| (only, only));
     let stack = Input::read(&arguments.stack, true)?;
     let bar = progress::bar(u64::from(most), "{pos} workers tried, {elapsed}");
@@ -65,7 +65,7 @@ pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
          With {}. Each host fails {often}, never two at once, and is back after an hour.\n{assumption}",
         answer(last, &scenario, *target, most),
         remarks(last, &scenario, arguments.count_limits),
-        counted(u64::from(*managers), "manager")
+        counted(scenario.setup.managers().count() as u64, "manager")
     ))?;
     let is_enough = last.part().is_some_and(|part| part >= *target);
     Ok(if is_enough { ExitStatus::Passed } else { ExitStatus::Failed })

@@ -61,7 +61,7 @@ pub(crate) fn canonical(path: &Path) -> PathBuf {
 }
 
 /// True if two paths lead to the same existing file.
-pub(super) fn is_same_file(first: &Path, second: &Path) -> bool {
+pub(crate) fn is_same_file(first: &Path, second: &Path) -> bool {
     #[cfg(unix)]
     let id = |path: &Path| {
         use std::os::unix::fs::MetadataExt;

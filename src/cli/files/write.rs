@@ -35,22 +35,6 @@ impl NewFile {
         Self::with_mode(path, 0o600)
     }
 
-    /// A file that takes the place of a regular one, with its permissions and, as far as that is allowed, its owner.
-    pub(crate) fn replacing(path: &Path) -> Result<Self, CliError> {
-        let path = target(path);
-        let error = |error| CliError::file(&path, "write", error);
-        let old = fs::metadata(&path).map_err(error)?;
-        let (file, temporary) = create_temporary(&path, 0o600).map_err(error)?;
-        #[cfg(unix)]
-        {
-            use std::os::unix::fs::{MetadataExt, fchown};
-            let _ = fchown(&file, Some(old.uid()), Some(old.gid()))
-                .or_else(|_| fchown(&file, None, Some(old.gid())));
-        }
-        let kept = file.set_permissions(old.permissions());
-        Ok(NewFile { temporary: Some(temporary), writer: Box::new(file), error: kept.err(), path })
-    }
-
     fn with_mode(path: &Path, mode: u32) -> Result<Self, CliError> {
         if is_standard_output(path) {
             let writer = Box::new(BufWriter::new(io::stdout()));

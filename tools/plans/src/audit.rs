@@ -77,11 +77,14 @@ pub struct AuditOptions {
     pub images: Option<ImagesFile>,
     #[doc(hidden)]
     pub engine: LocalEngine,
+    /// If set, these flags and the files replace the numbers of nodes.
+    #[doc(hidden)]
+    pub cluster: Option<crate::internal::ClusterFlags>,
 }
 
 impl Default for AuditOptions {
     fn default() -> Self {
-        AuditOptions { managers: 3, workers: 5, images: None, engine: LocalEngine::default() }
+        AuditOptions { managers: 3, workers: 5, images: None, engine: LocalEngine::default(), cluster: None }
     }
 }
 

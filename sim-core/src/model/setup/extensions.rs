@@ -62,6 +62,11 @@ impl Extensions {
         by_image(&self.data, reference).filter(|data| !data.paths.is_empty() || !data.volumes.is_empty())
     }
 
+    /// The same, also for an image of which only the required variables are known.
+    pub(crate) fn data_or_variables_of(&self, reference: &str) -> Option<&DataBehaviour> {
+        self.data_of(reference).or(by_image(&self.data, reference).filter(|data| !data.requires.is_empty()))
+    }
+
     /// What the program of an image does after the stop signal. An entry for the full reference takes precedence over one
     /// for the name.
     #[must_use]

@@ -13,11 +13,12 @@ use sim_core::model::{FileSpec, GenericResource, ServiceSpec, Setup, TaskState};
 use sim_core::record::Keep;
 use stacks::api;
 
-use super::start::{Input, parse};
+use super::start::Input;
 use super::{AuditOptions, AuditedStack};
 use crate::error::PlanError;
 use crate::inputs::assumed::{self, is_same, provide_prerequisites};
 use crate::inputs::labels::stack_in_labels;
+use crate::inputs::stated::{ClusterFlags, StatedCluster};
 use crate::inputs::users::{Port, published_ports};
 use crate::inputs::{NAME_MAX, ReadStack, read_stack};
 use crate::specs::existing;
@@ -53,13 +54,24 @@ pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> R
         uncertain.extend(names.filter(|own| unknown.is_setting(key(name, own), "deploy.replicas")).cloned());
         read.push(stack);
     }
+    let mut stated = StatedCluster::default();
+    read.iter().try_for_each(|own| stated.add(&StatedCluster::of(&own.stack)?, &own.deploy.stack))?;
+    stated.flags = options.cluster.unwrap_or(ClusterFlags::nodes(options.managers, options.workers));
     loop {
-        let (setup, assumptions) = assumed_cluster(&read, options)?;
+        let (setup, assumptions) = assumed_cluster(&read, (&stated, &unknown), options)?;
         match deploy(&setup, &read) {
             Ok(cluster) => {
                 let stack = (stacks.len() == 1).then(|| read[0].deploy.stack.clone());
                 let input = described(&cluster, &setup, &read);
-                return Ok(Input { stack, unknown, uncertain, refused, assumptions, ..input });
+                return Ok(Input {
+                    stack,
+                    unknown,
+                    uncertain,
+                    refused,
+                    assumptions,
+                    shared_folders: stated.shared_folders(),
+                    ..input
+                });
             }
             Err((index, refusal)) => {
                 let (stack, reason) = (read.remove(index).deploy.stack, unknown.show(&refusal.to_string()));
@@ -79,11 +91,10 @@ pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> R
 /// A cluster with all that the stacks need, and what that assumes.
 fn assumed_cluster(
     read: &[ReadStack],
+    (stated, unknown): (&StatedCluster, &Unknown),
     options: &AuditOptions,
 ) -> Result<(Arc<Setup>, Vec<String>), PlanError> {
-    let AuditOptions { managers, workers, images, .. } = options;
-    let mut setup =
-        parse(&format!("name: cluster\ncluster:\n  managers: {managers}\n  workers: {workers}\n"))?;
+    let mut setup = stated.setup()?;
     let Some(all) = merged(read) else {
         return Err(PlanError::refused(
             "there are no services to audit",
@@ -95,12 +106,12 @@ fn assumed_cluster(
         &mut setup,
         &all,
         None,
-        (&Default::default(), &Default::default()),
+        (stated, unknown),
         assumed::NodeSize::AsNeeded,
         &mut assumptions,
     );
     let specs: Vec<ServiceSpec> = all.services.iter().map(|create| create.spec.clone()).collect();
-    if let Some(images) = images {
+    if let Some(images) = &options.images {
         images.add_to(&mut setup, &specs).map_err(PlanError::Cluster)?;
     }
     let described: BTreeSet<String> = setup.images.listed.keys().cloned().collect();

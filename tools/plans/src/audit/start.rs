@@ -24,6 +24,7 @@ use crate::unknown::Unknown;
 pub(super) struct Input {
     pub(super) dump: Dump,
     pub(super) is_assumed: bool,
+    pub(super) shared_folders: Vec<String>,
     /// The name of the stack, if it has only one.
     pub(super) stack: Option<String>,
     /// Entries of `images` for assumed proxies, whose services have the same names.
@@ -97,7 +98,8 @@ pub(super) struct Start {
 impl Start {
     /// Also returns the set-up with all values.
     pub(super) fn of(input: &Input, own: Option<&ImagesFile>) -> Result<(Self, Setup), PlanError> {
-        let whole = parse(&input.dump.to_scenario(Values::Keep).text)?;
+        let mut whole = parse(&input.dump.to_scenario(Values::Keep).text)?;
+        whole.extensions_mut().shared_folders.clone_from(&input.shared_folders);
         let mut dump = input.dump.clone();
         // Nothing is rolled back by hand, and no config is read.
         dump.services.iter_mut().for_each(|service| service.previous_spec = None);
@@ -113,6 +115,9 @@ impl Start {
         dump.tasks.extend(tasks);
         let mut file =
             with_single_dollars(edit::value(&dump.to_scenario(Values::Keep).text).unwrap_or_default());
+        if !input.shared_folders.is_empty() {
+            file["cluster"]["shared_folders"] = json!(input.shared_folders);
+        }
         let mut start = Start {
             cluster: file["cluster"].take(),
             images: Map::new(),

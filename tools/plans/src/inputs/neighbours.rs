@@ -49,7 +49,8 @@ impl Neighbour {
             deploy.services.into_iter().filter(|create| polling_kind(&create.spec).is_some()).collect();
         Some(Neighbour {
             stack: name.to_owned(),
-            folder: client.folder.clone(), stated,
+            folder: client.folder.clone(),
+            stated,
             ports,
             proxies,
             unknown,

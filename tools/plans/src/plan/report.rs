@@ -74,7 +74,7 @@ impl PlanReport {
     /// True if the change brings about a problem that is not accepted.
     #[must_use]
     pub fn has_new_problem(&self) -> bool {
-        self.news().any(|finding| finding.level == Level::Problem)
+        self.news().any(|finding| finding.is_new && finding.level == Level::Problem)
     }
 
     /// The advice that [`fix`](crate::fix) does not write, a line with the reason for each service.
@@ -94,12 +94,12 @@ impl PlanReport {
 
     /// The findings that a plan leads with and that are not accepted, the worst first.
     pub(crate) fn news(&self) -> impl Iterator<Item = &ReportedFinding> {
-        self.findings.iter().filter(|finding| finding.is_new && !finding.is_accepted)
+        self.findings.iter().filter(|finding| is_news(finding) && !finding.is_accepted)
     }
 
     /// The other findings that are not accepted, the worst first.
     pub(crate) fn standing(&self) -> impl Iterator<Item = &ReportedFinding> {
-        self.findings.iter().filter(|finding| !finding.is_new && !finding.is_accepted)
+        self.findings.iter().filter(|finding| !is_news(finding) && !finding.is_accepted)
     }
 
     /// True if anything changes, docker refuses the stack, or there is a new finding.
@@ -141,6 +141,11 @@ impl PlanReport {
         let starting = self.service(finding.service.as_deref()).filter(|own| own.new + own.replaced > 0);
         finding.is_passing && starting.map_or(!self.assumed_times.is_empty(), is_assumed)
     }
+}
+
+/// True for a finding that is printed in full.
+fn is_news(finding: &ReportedFinding) -> bool {
+    finding.is_new || finding.topic() == Some(Topic::Refusal)
 }
 
 /// The plans of several stacks, which are printed together. A single one is printed as it is alone.

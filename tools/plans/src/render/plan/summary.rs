@@ -15,7 +15,9 @@ pub(super) const ASSUMED_TIMES: &str = "(assumed pull and start times)";
 pub(super) const ASSUMED_NODES: &str = "(on the assumed nodes)";
 
 /// The kinds of warnings that new tasks may fail, for a reason that runs do not have.
-const NOT_SIMULATED: [&str; 6] = [
+const NOT_SIMULATED: [&str; 8] = [
+    kinds::migration_repeats::KIND.code,
+    kinds::volume_suspect::KIND.code,
     kinds::check_fails::KIND.code,
     kinds::check_too_strict::KIND.code,
     kinds::command_suspect::KIND.code,
@@ -58,7 +60,16 @@ impl PlanReport {
         }
         if !plan.changes() {
             let may_move = self.news().any(|own| own.code == kinds::image_may_have_moved::KIND.code);
-            return format!("{stack}: {}", if may_move { "no setting changes" } else { "nothing changes" });
+            return format!(
+                "{stack}: {}",
+                if may_move {
+                    "no setting changes"
+                } else if self.has_uncompared() {
+                    "nothing changes in what was compared"
+                } else {
+                    "nothing changes"
+                }
+            );
         }
         let ending = |own: &ServicePlan, ending: Ending| self.endings.get(&own.name) == Some(&ending);
         let again = plan

@@ -1,0 +1,204 @@
+//! Verdicts of `plan` against their own runs, the cluster that a file states, and what `--fix` leaves alone.
+use std::fs;
+use std::path::PathBuf;
+use std::process::Command;
+
+use serde_json::Value;
+
+const DATABASE: &str = "image: postgres:16, environment: {POSTGRES_PASSWORD: x, V: VERSION}, volumes: ['data:/var/lib/postgresql/data']";
+const WEB: &str = "image: 'web:VERSION', ports: ['80:80']";
+const ONE_NODE: &str = "x-swarm-sim: {managers: 1}";
+
+/// A folder with `old.yml` and `new.yml`, which differ in VERSION.
+struct Change(PathBuf);
+
+impl Change {
+    fn of(name: &str, top: &str, service: &str) -> Self {
+        let change = Change(PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("verdict-{name}")));
+        let _ = fs::remove_dir_all(&change.0);
+        fs::create_dir_all(&change.0).unwrap();
+        let text = format!("{top}\nservices:\n  app: {{{service}}}\nvolumes: {{data: {{}}}}\n");
+        change.write("old.yml", &text.replace("VERSION", "16"));
+        change.write("new.yml", &text.replace("VERSION", "17"));
+        change
+    }
+
+    fn write(&self, name: &str, text: &str) {
+        fs::write(self.0.join(name), text).unwrap();
+    }
+
+    fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.0.join(name)).unwrap()
+    }
+
+    /// Checks the exit code of a command, and parts of its output. Returns all of it on one line.
+    #[track_caller]
+    fn says(&self, line: &str, code: i32, parts: &[&str]) -> String {
+        let line = line.replace("PLAN", "plan -c new.yml --was old.yml --stack s --fail-on new");
+        let output = Command::new(env!("CARGO_BIN_EXE_swarm-sim"))
+            .args(line.split(' '))
+            .current_dir(&self.0)
+            .output()
+            .unwrap();
+        let text = String::from_utf8([output.stdout, output.stderr].concat())
+            .unwrap()
+            .split_whitespace()
+            .collect::<Vec<_>>()
+            .join(" ");
+        assert!(
+            output.status.code() == Some(code) && parts.iter().all(|part| text.contains(part)),
+            "{}: {text}",
+            output.status
+        );
+        text
+    }
+}
+
+#[test]
+fn two_servers_on_one_volume_fail_the_gate_although_the_old_file_had_them() {
+    let deploy = "deploy: {update_config: {order: start-first}, restart_policy: {condition: on-failure}}";
+    let change = Change::of("overlap", ONE_NODE, &format!("{DATABASE}, {deploy}"));
+    let text = change.says("PLAN", 1, &["damages its data", "exit with code 0", "without end"]);
+    assert_eq!(text.matches("PROBLEM").count(), 1, "{text}");
+    change.says("PLAN --fix", 0, &["stop-first", "No problem besides the pause"]);
+}
+
+#[test]
+fn redis_holds_data_with_an_append_only_file() {
+    for (value, code) in [("yes", 1), ("no", 0)] {
+        let service = format!(
+            "image: 'redis:7.2.VERSION', command: redis-server --appendonly {value}, volumes: ['data:/data'], deploy: {{update_config: {{order: start-first}}}}"
+        );
+        Change::of("redis", ONE_NODE, &service).says("PLAN", code, &["damages its data"]);
+    }
+}
+
+#[test]
+fn a_change_that_is_rolled_back_and_a_job_are_in_the_table() {
+    let service = format!(
+        "{}, deploy: {{update_config: {{failure_action: rollback}}}}",
+        DATABASE.replace("16", "VERSION")
+    );
+    let change = Change::of("undone", ONE_NODE, &service);
+    change.says(
+        "PLAN",
+        1,
+        &["changes and is rolled back", "postgres:16 -> postgres:17", "No task of app runs"],
+    );
+    let json: Value = serde_json::from_str(&change.says("PLAN --format json", 1, &[])).unwrap();
+    assert!(
+        json["changed"] == true
+            && json["services"][0]["outcome"] == "rolled-back"
+            && json["findings"][0]["seed"] == 1
+    );
+    Change::of("job", "", "image: 'alpine:3', command: sleep 1, deploy: {mode: replicated-job}").says(
+        "PLAN",
+        0,
+        &["app runs again"],
+    );
+}
+
+#[test]
+fn a_database_without_a_password_exits_everywhere() {
+    let change = Change::of("password", "", "image: postgres:16");
+    change.says("plan -c new.yml", 1, &["app exits, because it does not get POSTGRES_PASSWORD"]);
+    change.says("run new.yml", 1, &["POSTGRES_PASSWORD is not set"]);
+    change.says("test new.yml", 1, &["FAIL"]);
+    Change::of("unset", "", "image: postgres:16, environment: ['POSTGRES_PASSWORD=${NOT_SET_HERE}']").says(
+        "test new.yml",
+        0,
+        &[],
+    );
+}
+
+#[test]
+fn the_playground_requires_the_variables_of_the_known_images() {
+    let playground = scenarios::edit::value(scenarios::lab::PLAYGROUND).unwrap();
+    for image in
+        scenarios::known_images::all().iter().filter(|image| image.required_variables().next().is_some())
+    {
+        assert_eq!(
+            playground["images"][image.name()]["data"]["requires"],
+            image.required_variables().collect::<Value>()
+        );
+    }
+}
+
+#[test]
+fn a_finding_is_a_problem_once_its_nodes_are_known() {
+    Change::of("assumed", "", DATABASE).says(
+        "PLAN",
+        0,
+        &["(on the assumed nodes)", "x-swarm-sim: {managers: 1"],
+    );
+    let change = Change::of("stated", "x-swarm-sim: {managers: 1, workers: 2}", DATABASE);
+    change.says("PLAN", 1, &["PROBLEM app may start on another node", "1 manager and 2 workers,"]);
+    assert!(!change.says("PLAN --workers 0", 0, &[]).contains("another node"));
+    change.says("audit new.yml", 1, &["1 manager and 2 workers"]);
+}
+
+#[test]
+fn stated_nodes_keep_their_sizes_and_labels() {
+    let top = "x-swarm-sim: {managers: [m], workers: [{name: w, labels: {disk: v16}}], memory: 16g, shared_folders: [/nfs]}";
+    let change = Change::of(
+        "label",
+        top,
+        &format!("{WEB}, deploy: {{placement: {{constraints: [node.labels.disk==vVERSION]}}}}"),
+    );
+    change.says("PLAN", 1, &["PROBLEM The update of app never ends"]);
+    change.says("new old.yml", 0, &["{name: w, memory: 16g, labels: {disk: v16}}", "shared_folders: ["]);
+    Change::of("size", top, &format!("{WEB}, deploy: {{resources: {{reservations: {{memory: VERSIONg}}}}}}"))
+        .says("PLAN", 1, &["never ends"]);
+    for (top, error) in [
+        ("worker: 2", "`workers`"),
+        ("memory: much", "much"),
+        ("workers: -1", "-1"),
+        ("resolve_image: x", "always"),
+    ] {
+        Change::of("mistake", &format!("x-swarm-sim: {{{top}}}"), WEB).says("PLAN", 2, &["new.yml:1", error]);
+    }
+}
+
+#[test]
+fn fix_keeps_what_the_author_has_written() {
+    for more in [
+        "deploy: {update_config: {order: stop-first}}",
+        "volumes: ['data:/up'], deploy: {update_config: {order: start-first}}",
+    ] {
+        let change = Change::of("authored", ONE_NODE, &format!("{WEB}, {more}"));
+        let before = change.read("new.yml");
+        change.says("PLAN --fix", 0, &["Not written to new.yml", "a value that you have written"]);
+        assert_eq!(change.read("new.yml"), before);
+    }
+}
+
+#[test]
+fn fix_of_several_stacks_spares_shared_files_and_writes_all_or_nothing() {
+    let change = Change::of("shared", ONE_NODE, WEB);
+    let base = change.read("new.yml");
+    change.write("new.yml", &change.read("old.yml"));
+    change.write("prod.yml", "services:\n  app:\n    volumes: ['data:/up']\n");
+    let own = "services:\n  app:\n    user: test\n";
+    ["a.yml", "b.yml"].iter().for_each(|name| change.write(name, own));
+    for line in ["init", "add .", "-c user.name=test -c user.email=test@example.com commit -m old"] {
+        assert!(
+            Command::new("git")
+                .args(line.split(' '))
+                .current_dir(&change.0)
+                .output()
+                .unwrap()
+                .status
+                .success()
+        );
+    }
+    change.write("new.yml", &base);
+    let fix = "plan --was git:HEAD --fix --fail-on never plain=new.yml prod=new.yml,prod.yml a=new.yml,a.yml";
+    let mut permissions = fs::metadata(change.0.join("b.yml")).unwrap().permissions();
+    permissions.set_readonly(true);
+    fs::set_permissions(change.0.join("b.yml"), permissions).unwrap();
+    change.says(&format!("{fix} b=new.yml,b.yml"), 2, &["b.yml is read-only"]);
+    assert_eq!(change.read("a.yml"), own);
+    change.says(fix, 0, &["Not written to new.yml, because prod reads it too", "Changed a.yml"]);
+    assert_eq!(change.read("new.yml"), base);
+    assert!(!change.says(fix, 0, &[]).contains("Changed"));
+}
