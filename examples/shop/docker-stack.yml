@@ -10,6 +10,7 @@ services:
     ports: ["8080:8080"]
   db:
     image: postgres:17
+    environment: { POSTGRES_PASSWORD: example }
     volumes: ["data:/var/lib/postgresql/data"]
     deploy: { placement: { constraints: [node.labels.disk == ssd] } }
 volumes:

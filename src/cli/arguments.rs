@@ -265,13 +265,13 @@ pub(crate) struct PlanArguments {
     #[arg(long, value_name = "DUMP", value_delimiter = ',', conflicts_with_all = ["managers", "workers", "was"])]
     #[arg(value_hint = ValueHint::FilePath)]
     pub(crate) cluster: Vec<String>,
-    /// As for `docker stack deploy`: always, changed or never [default: as under x-swarm-sim, or always]
+    /// As for `docker stack deploy`: always, changed or never; overrides x-swarm-sim [default: always]
     #[arg(long, value_name = "WHEN", value_parser = plans::internal::resolve_image)]
     pub(crate) resolve_image: Option<sim_core::model::command::ResolveImage>,
-    /// Number of managers, if there is no dump [default: as under x-swarm-sim, or 3]
+    /// Number of managers, if there is no dump; overrides x-swarm-sim [default: 3]
     #[arg(long, value_name = "N", value_parser = whole_number(1, 99_u16))]
     pub(crate) managers: Option<u16>,
-    /// Number of workers, if there is no dump [default: as under x-swarm-sim, or 5]
+    /// Number of workers, if there is no dump; overrides x-swarm-sim [default: 5]
     #[arg(long, value_name = "N", value_parser = whole_number(0, 10_000_u16))]
     pub(crate) workers: Option<u16>,
     /// What is deployed now, if there is no dump: git:REF, or the old stack file; may be repeated
@@ -381,11 +381,11 @@ pub(crate) struct NewArguments {
     /// The same as STACK; may be repeated
     #[arg(long, value_name = "FILE", group = "stack_files", value_delimiter = ',', value_hint = ValueHint::FilePath)]
     pub(crate) stack: Vec<String>,
-    /// Number of managers for the stack [default: as under x-swarm-sim, or 3]
+    /// Number of managers for the stack; overrides x-swarm-sim [default: 3]
     #[arg(long, value_name = "N", value_parser = whole_number(1, 99_u16))]
     #[arg(requires = "stack_files")]
     pub(crate) managers: Option<u16>,
-    /// Number of workers for the stack [default: as under x-swarm-sim, or 5]
+    /// Number of workers for the stack; overrides x-swarm-sim [default: 5]
     #[arg(long, value_name = "N", value_parser = whole_number(0, 10_000_u16))]
     #[arg(requires = "stack_files")]
     pub(crate) workers: Option<u16>,

@@ -187,7 +187,7 @@ fn leaks_that_fill_a_host_and_a_loop_with_a_long_delay() {
     let said = plan("", "memory: { grows: 100M/m }");
     assert!(said.contains("assuming that it has a node of 8g to itself"), "{said}");
     let said = plan("replicas: 2, update_config: { failure_action: rollback }", "missing: true");
-    assert!(said.contains(": the update is rolled back."), "{said}");
+    assert!(said.contains(": 1 service changes and is rolled back."), "{said}");
     let said = plan("", "missing: true");
     assert!(said.contains("No task of web runs from") && said.contains("without end"), "{said}");
     let said = plan("", "exit: { code: 1, after: 1s }");

@@ -3,7 +3,7 @@ use std::fs;
 
 use crate::common::{folder, run};
 
-const POSTGRES: &str = "volumes: ['dd:/var/lib/postgresql/data']";
+const POSTGRES: &str = "environment: [POSTGRES_PASSWORD=x], volumes: ['dd:/var/lib/postgresql/data']";
 const PINNED: &str = "deploy: { placement: { constraints: [node.labels.db==1] } }";
 
 /// The output of a command in a folder with these files, on one line.

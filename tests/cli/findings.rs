@@ -41,11 +41,9 @@ const WITHOUT_RUN: [(&str, &str); 12] = [
 ];
 
 /// The kinds whose case the run contradicts, because only the rule knows what the program does.
-const CONTRADICTED: [(&str, &str); 4] = [
+const CONTRADICTED: [(&str, &str); 2] = [
     ("placeholder-check", "a simulated health check passes, whichever program it names"),
-    ("check-fails", "likewise"),
     ("check-too-strict", "the check of a service passes before its known image listens"),
-    ("variable-missing", "PostgreSQL starts without a password"),
 ];
 
 #[derive(Clone, Copy)]

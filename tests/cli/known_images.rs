@@ -15,7 +15,7 @@ fn with_files(name: &str, files: &[(&str, &str)]) -> PathBuf {
 
 fn database(tag: &str) -> String {
     format!(
-        "services:\n  db:\n    image: postgres:{tag}\n    volumes: ['db:/var/lib/postgresql/data']\n    \
+        "services:\n  db:\n    image: postgres:{tag}\n    environment: [POSTGRES_PASSWORD=x]\n    volumes: ['db:/var/lib/postgresql/data']\n    \
          deploy: {{ placement: {{ constraints: [node.labels.db==yes] }} }}\nvolumes: {{ db: {{}} }}\n"
     )
 }

@@ -60,7 +60,7 @@ fn two_servers_on_one_volume_fail_the_gate_although_the_old_file_had_them() {
     let change = Change::of("overlap", ONE_NODE, &format!("{DATABASE}, {deploy}"));
     let text = change.says("PLAN", 1, &["damages its data", "exit with code 0", "without end"]);
     assert_eq!(text.matches("PROBLEM").count(), 1, "{text}");
-    change.says("PLAN --fix", 0, &["stop-first", "No problem besides the pause"]);
+    change.says("PLAN --fix", 0, &["stop-first", "No new problem"]);
 }
 
 #[test]
@@ -151,8 +151,8 @@ fn stated_nodes_keep_their_sizes_and_labels() {
         .says("PLAN", 1, &["never ends"]);
     for (top, error) in [
         ("worker: 2", "`workers`"),
-        ("memory: much", "much"),
-        ("workers: -1", "-1"),
+        ("memory: much", "expected a size"),
+        ("workers: -1", "x-swarm-sim"),
         ("resolve_image: x", "always"),
     ] {
         Change::of("mistake", &format!("x-swarm-sim: {{{top}}}"), WEB).says("PLAN", 2, &["new.yml:1", error]);

@@ -3,8 +3,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, SystemTime};
 
 use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop};
-use sim_core::model::task::NonZeroExit;
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
+use sim_core::model::task::NonZeroExit;
 use sim_core::model::{TaskState, UpdateState};
 
 use crate::Dump;

@@ -10,10 +10,10 @@ pub(crate) struct AuditArguments {
     /// The files of a dump, or stack files as FILE or NAME=FILE,FILE; - for standard input
     #[arg(value_name = "DUMP|STACK", required = true, value_hint = ValueHint::FilePath)]
     pub(crate) files: Vec<String>,
-    /// Number of managers, for stack files [default: as under x-swarm-sim, or 3]
+    /// Number of managers, for stack files; overrides x-swarm-sim [default: 3]
     #[arg(long, value_name = "N", value_parser = whole_number(1, 99_u16))]
     pub(crate) managers: Option<u16>,
-    /// Number of workers, for stack files [default: as under x-swarm-sim, or 5]
+    /// Number of workers, for stack files; overrides x-swarm-sim [default: 5]
     #[arg(long, value_name = "N", value_parser = whole_number(0, 10_000_u16))]
     pub(crate) workers: Option<u16>,
     /// File with variables for the stack files; may be repeated

@@ -86,10 +86,10 @@ pub(crate) struct SurviveArguments {
     /// Read the file as a stack file, even if it is not recognized as one
     #[arg(long)]
     pub(crate) stack: bool,
-    /// Number of managers, for a stack file [default: as under x-swarm-sim, or 3]
+    /// Number of managers, for a stack file; overrides x-swarm-sim [default: 3]
     #[arg(long, value_name = "N", value_parser = whole_number(1, 99_u16))]
     pub(crate) managers: Option<u16>,
-    /// Number of workers, for a stack file [default: as under x-swarm-sim, or 5]
+    /// Number of workers, for a stack file; overrides x-swarm-sim [default: 5]
     #[arg(long, value_name = "N", value_parser = whole_number(0, 1_000_u16))]
     pub(crate) workers: Option<u16>,
     /// Lose whole zones instead of hosts
@@ -122,7 +122,7 @@ pub(crate) struct SizeArguments {
     /// Target availability: the share of the time that tasks must run, on average
     #[arg(long, value_name = "PERCENT", default_value = "99.9%", value_parser = percentage)]
     pub(crate) keep: f64,
-    /// Number of managers [default: as under x-swarm-sim, or 3]
+    /// Number of managers; overrides x-swarm-sim [default: 3]
     #[arg(long, value_name = "N", value_parser = whole_number(1, 99_u16))]
     pub(crate) managers: Option<u16>,
     /// Try only this number of workers

@@ -1,4 +1,4 @@
-//! What the owner cannot change, or has solved already, is no problem.
+//! What the owner cannot change, or has solved already, is not a problem.
 use expect_test::expect;
 
 use super::{assert_has, audited, risk, risks, with_file};

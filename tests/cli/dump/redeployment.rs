@@ -192,8 +192,20 @@ pub(super) fn deployed(stacks: &[&str], content: &[u8]) -> Vec<(&'static str, Va
 fn assert_unchanged(stub: &Stub, stack: &str) {
     stub.write("stack.yml", stack);
     stub.write("site.conf", CONTENT);
-    let plan = stub.output("plan -c stack.yml --stack shop --cluster dump.json --fail-on never --details");
-    assert!(plan.starts_with("shop: nothing changes"), "{stack}\n{plan}");
+    let plan =
+        stub.output("plan -c stack.yml --stack shop --cluster dump.json --fail-on never --format json");
+    let json: Value = serde_json::from_str(&plan).expect("it is JSON");
+    let stays = |own: &Value| {
+        own["action"] == "none" || own["outcome"] == "runs-again" && own["fields"] == serde_json::json!([])
+    };
+    let services = json["services"].as_array().expect("a list");
+    assert!(
+        !services.is_empty()
+            && services.iter().all(stays)
+            && json["new_networks"] == 0
+            && json["new_problem"] == false,
+        "{stack}\n{plan}"
+    );
 }
 
 /// `PROPTEST_RNG_SEED` and `PROPTEST_CASES` choose other stacks, as in the other property tests.

@@ -197,7 +197,7 @@ fn no_output_and_no_error_has_a_planted_secret() {
                     })
                     .collect();
                 assert!(leaks.is_empty(), "{line}: {leaks:#?}");
-                assert!(text.contains(*sign), "{line} lacks {sign}: {text}");
+                assert!(text.replace("\\_", "_").contains(*sign), "{line} lacks {sign}: {text}");
             });
         }
     });

@@ -147,9 +147,11 @@ impl Cases {
                 cases.stuck.push((index, service));
             } else if overlaps.iter().any(|overlap| overlap.service == finding.service) {
                 // Only an update that replaces tasks shows what stop-first costs.
-                let is_updated = runs
-                    .of(&service)
-                    .any(|run| run.replaced > 0 || matches!(run.end, End::Paused | End::RolledBack));
+                let is_updated = runs.of(&service).any(|run| {
+                    run.stopped > 0 && run.has_new_task_run
+                        || run.replaced > 0
+                        || matches!(run.end, End::Paused | End::RolledBack)
+                });
                 if is_updated && is_overlap_in_update(finding, runs) {
                     cases.sharing.push((index, service));
                 }

@@ -9,6 +9,7 @@ use crate::findings::ReportedFinding;
 use crate::findings::kinds::refused;
 use crate::inputs::refusal::message;
 use crate::inputs::{Basis, Inputs, Prepared, Question, Target, has_same_refusal, shown};
+use crate::trial::Ending;
 use crate::unknown::Missing;
 use crate::words::{key, list, plain};
 
@@ -71,7 +72,17 @@ impl PlanReport {
     #[doc(hidden)]
     #[must_use]
     pub fn is_uneventful(&self, has_same_text: bool) -> bool {
-        if self.is_refused() { has_same_text && !self.has_new_problem() } else { !self.has_news() }
+        // A job runs again with any deployment.
+        let is_same = |own: &crate::ServicePlan| {
+            own.stays() || own.fields.is_empty() && self.endings.get(&own.name) == Some(&Ending::RunsAgain)
+        };
+        let only_runs_jobs =
+            self.plan.changes() && self.plan.services.iter().all(is_same) && self.news().next().is_none();
+        if self.is_refused() || only_runs_jobs {
+            has_same_text && !self.has_new_problem()
+        } else {
+            !self.has_news()
+        }
     }
 }
 

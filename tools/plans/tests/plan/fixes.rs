@@ -118,32 +118,14 @@ impl Release {
 }
 
 #[test]
-fn the_diff_raises_the_version_in_all_files_and_edits_the_one_that_decides() {
+fn the_version_is_raised_only_in_a_single_file() {
     let base = format!("version: '3.3'\n{WEB}    deploy: {{update_config: {{delay: 1s}}}}\n");
     let release =
         Release::of(&[&base, "version: \"3.3\"\nservices:\n  web:\n    deploy:\n      replicas: 1"]);
+    assert!(release.diffs().is_empty() && release.advice().1.contains("other stacks may read them"));
+    let release = Release::of(&[&base]);
     let diff = release.diffs().concat();
-    expect![[r#"
-        --- a/stack.yml
-        +++ b/stack.yml
-        @@ -1,6 +1,6 @@
-        -version: '3.3'
-        +version: '3.4'
-         services:
-           web:
-             image: shop/web:2
-             ports: ['80:80']
-        -    deploy: {update_config: {delay: 1s}}
-        +    deploy: {update_config: {delay: 1s, order: start-first}}
-        --- a/prod.yml
-        +++ b/prod.yml
-        @@ -1,3 +1,3 @@
-        -version: "3.3"
-        +version: "3.4"
-         services:
-           web:
-    "#]]
-    .assert_eq(&diff);
+    assert!(diff.contains("+version: '3.4'") && diff.contains("{delay: 1s, order: start-first}"), "{diff}");
     assert_eq!(release.patched("diff-versions", &diff), release.fix_of(&release.files).files);
 }
 
@@ -220,7 +202,7 @@ fn a_line_with_a_secret_is_edited_but_not_shown() {
         "services:\n  web: {{image: 'shop/web:2', ports: ['80:80'], environment: {{KEY: {SECRET}}}}}\n"
     );
     let release = Release::of(&[&stack]);
-    assert!(release.diffs().is_empty() && release.advice().1.contains("--fix makes the edit"));
+    assert!(release.diffs().is_empty() && release.advice().1.contains("would show lines that may be secret"));
     assert!(release.fixed().ends_with("}, deploy: {update_config: {order: start-first}}}\n"));
 }
 

@@ -44,24 +44,19 @@ fn a_first_deployment() {
 
               + api     1 task        on one of w1, w3
                                       port 8080
-              + db      1 task        on w1
+              + db      0 tasks
               ~ other   1 task kept
               + web     3 tasks       on w1, w2 and w3
                                       port 80
 
-            WARNING  db does not get POSTGRES_PASSWORD: postgres:16 exits if it starts without data.
-              [docker-stack.yml:15]
-
-            WARNING  db can run on w1 only: no other node has node.labels.disk == ssd. If w1 fails, db stays
-              down. [docker-stack.yml:15]
+            PROBLEM  db exits, because it does not get POSTGRES_PASSWORD: postgres:16 needs it to create its
+              data. [docker-stack.yml:15]
 
             WARNING  other was removed from the files but is still running. `--prune` removes it.
               [docker-stack.yml:2]
 
             NOTE  Swarm ignores `depends_on` of api: it starts at once, and does not wait for its
               dependencies. [docker-stack.yml:12]
-
-            It takes 11 s (assumed pull and start times).
 
             Based on cluster.json, 20 runs. Assumed: pulls take 5 s; the usual behaviour of postgres:16
             (--details).
@@ -112,7 +107,8 @@ fn a_new_image_for_a_single_replica() {
 #[test]
 fn a_standing_finding_is_not_cut_inside_a_path() {
     let stack = "services: {db: {image: 'postgres:16', volumes: ['/srv/No. 1:/var/lib/postgresql/data']}}";
-    let text = Case::was(stack).report(stack).to_text(false).to_string().replace('\n', " ");
+    let text =
+        Case::was(stack).report(&stack.replace("16", "16.4")).to_text(false).to_string().replace('\n', " ");
     assert!(text.contains("in the host path /srv/No. 1") && !text.contains("nothing pins it"), "{text}");
 }
 
@@ -136,8 +132,7 @@ fn several_stacks() {
 
         Unchanged: wiki.
 
-        Based on 3 managers and 3 workers (assumed; --cluster reads yours), 40 runs. Assumed: pulls take 5 s
-        (--details).
+        Based on 3 managers and 3 workers, 40 runs. Assumed: pulls take 5 s (--details).
     "#]]
     .assert_eq(&set.to_text(false).to_string());
     let markdown = set.to_markdown();
@@ -217,19 +212,19 @@ fn an_update_that_loses_requests() {
           shop/api:1.5 exits with an error after 1 s   api: 0 of 1     98 %, without end   pauses
           w2 fails meanwhile                           api: 0 of 1     100 % for 34 s      never ends
 
-        One of the runs, with the deployment at 10s:
+        The run with seed 13, with the deployment at 10s:
 
            10.000 s  m1$ docker stack deploy shop
-                       | Updating service shop_api (id: ujw9vkw7huzpufxad8fkwo8gb)
-                       | Updating service shop_db (id: gqse7egpw7rjgoh2ujd7h06sy)
-                       | Updating service shop_web (id: prg71a9jxtzigvx01kpirgu1p)
-           10.005 s  shop_api is being updated (new image and health check)
-           10.010 s    shop_api.1 is replaced
+                       | Updating service shop_db (id: 1vhddfom6r04x63g6oda27lhf)
+                       | Updating service shop_api (id: 4ehgjihwdus86np00ccjhyauz)
+                       | Updating service shop_web (id: 10rs898t4duohysj3vmen5rcq)
+           10.007 s  shop_api is being updated (new image and health check)
+           10.011 s    shop_api.1 is replaced
            10.066 s    the new shop_api.1 goes to w2
            10.166 s    the new shop_api.1 pulls its image
-           13.365 s    the old shop_api.1 has stopped
-           22.669 s    the new shop_api.1 is running
-           27.671 s  shop_api has completed its update
+           13.414 s    the old shop_api.1 has stopped
+           22.720 s    the new shop_api.1 is running
+           27.722 s  shop_api has completed its update
         ```
 
         </details>

@@ -110,14 +110,11 @@ fn standing_findings_are_words_and_only_those_that_matter() {
     let stack = "services:\n  web: {image: 'web:1', depends_on: [a]}\n  other: {image: 'o:1', command: 'a && b'}\n  \
                  a: {image: 'postgres:16', volumes: ['one:/var/lib/postgresql/data']}\n  \
                  b: {image: 'postgres:16', volumes: ['two:/var/lib/postgresql/data']}\nvolumes: {one: {}, two: {}}\n";
-    let risk = "As before, data is at risk: a may start on another node than its data in the volume shop_one, and 1 more like it.";
+
     let text = read(&Case::was(stack).report(&stack.replace("web:1", "web:2")), false);
-    says(&text, risk);
+    assert!(!text.contains("at risk"), "{text}");
     assert!(!text.contains("depends_on") && !text.contains("command"), "{text}");
-    assert_eq!(
-        read(&Case::was(stack).report(stack), false),
-        format!("shop: nothing changes. {risk} (--details)")
-    );
+    assert_eq!(read(&Case::was(stack).report(stack), false), "shop: nothing changes.");
 }
 
 #[test]

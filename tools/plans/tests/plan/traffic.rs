@@ -231,10 +231,16 @@ volumes: {data: {driver: rexray/ebs}}
 }
 
 #[test]
-fn too_few_assumed_nodes_are_not_a_problem() {
+fn too_small_assumed_nodes_are_not_a_problem() {
     let plan =
         Case::default().plan(&web("    deploy: {replicas: 9, placement: {max_replicas_per_node: 1}}\n"));
-    says(found(&plan, "never-converges"), "assumed nodes");
+    assert_eq!(found(&plan, "never-converges").level, Level::Problem);
+    let full = |tag| {
+        format!(
+            "services: {{web: {{image: 'web:{tag}', deploy: {{replicas: 6, update_config: {{order: start-first}}, resources: {{reservations: {{memory: 5g}}}}}}}}}}"
+        )
+    };
+    let plan = Case::was(&full(1)).plan(&full(2));
     assert_eq!(found(&plan, "never-converges").level, Level::Warning);
     let plan =
         Case::default().plan(&web("    deploy: {placement: {constraints: [node.platform.arch == amd64]}}\n"));

@@ -43,7 +43,8 @@ fn finding(service: &Deployed<'_>, old: &Mount, new: &Mount) -> ReportedFinding 
     let what = if driver(old) == driver(new) { "options" } else { "driver" };
     let text =
         format!("{name} does not get the new {what} of {volume} on a node that has this volume already.");
-    let finding = service.finding(&KIND, text, &[]).at_keys(&["volumes", &new.target]).about(&volume);
+    let finding =
+        service.finding(&KIND, text, &[]).at_keys(&["volumes", &new.target]).about(&volume).caused_by(volume);
     let Some((had, gets)) = service.place(old).zip(service.place(new)).filter(|(old, new)| old != new) else {
         return finding.because(["Docker never changes a volume. Under a new name it is created anew."]);
     };

@@ -82,7 +82,7 @@ impl<'a> ConfigFile<'a> {
 
 /// What may be hosts in one setting.
 pub(crate) fn hosts_in<'a>((name, value): (&str, &'a str)) -> Vec<(&'a str, Option<u16>)> {
-    // In HAProxy's `server LABEL HOST:PORT`, the label is no host.
+    // In HAProxy's `server LABEL HOST:PORT`, the label is not a host.
     let name = if name == "server" && value.contains([' ', '\t']) { "" } else { name };
     let words = value.split(|c: char| c.is_whitespace() || ",\"'[]".contains(c));
     let tasks = words.filter(|word| word.starts_with("tasks.")).map(|host| (host, None));

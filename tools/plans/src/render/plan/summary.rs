@@ -234,7 +234,9 @@ impl PlanReport {
 pub(super) fn heading_of_all(reports: &[&PlanReport], detail: Detail) -> Block {
     let count = |has: fn(&PlanReport) -> bool| reports.iter().filter(|report| has(report)).count() as u64;
     let all = counted(reports.len() as u64, "stack");
-    let changes = match count(|report| report.plan.changes() || report.is_refused()) {
+    let changes = match count(|report| {
+        report.plan.changes() || report.is_refused() && report.has_new_problem()
+    }) {
         0 if count(PlanReport::has_uncompared) > 0 => format!("None of {all} changes in what was compared"),
         0 => format!("None of {all} changes"),
         changed => format!("{changed} of {all} {}", plural(changed, "changes", "change")),
