@@ -151,6 +151,7 @@ fn stated_nodes_keep_their_sizes_and_labels() {
         .says("PLAN", 1, &["never ends"]);
     for (top, error) in [
         ("worker: 2", "`workers`"),
+        ("workers: [w, w]", "a name of its own"),
         ("memory: much", "expected a size"),
         ("workers: -1", "x-swarm-sim"),
         ("resolve_image: x", "always"),
@@ -201,4 +202,21 @@ fn fix_of_several_stacks_spares_shared_files_and_writes_all_or_nothing() {
     change.says(fix, 0, &["Not written to new.yml, because prod reads it too", "Changed a.yml"]);
     assert_eq!(change.read("new.yml"), base);
     assert!(!change.says(fix, 0, &[]).contains("Changed"));
+}
+
+#[test]
+fn a_new_order_is_judged_although_no_task_is_replaced() {
+    for (key, part) in [
+        ("rollback_config", "In a rollback, two tasks"),
+        ("update_config", "Not written to new.yml: app: stop-first"),
+    ] {
+        let change = Change::of("order", ONE_NODE, DATABASE);
+        change.write(
+            "new.yml",
+            &change
+                .read("old.yml")
+                .replace("image:", &format!("deploy: {{{key}: {{order: start-first}}}}, image:")),
+        );
+        change.says("PLAN --fix", 0, &["WARNING", part]);
+    }
 }

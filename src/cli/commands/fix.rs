@@ -46,7 +46,7 @@ pub(crate) fn apply(stacks: &[(Question<'_>, PlanOptions)]) -> Result<Vec<Vec<St
             if let Some(index) = all.iter().position(objects) {
                 let other = stacks[index].0.stack.unwrap_or("another stack");
                 remarks.push(format!(
-                    "Not written to {}, because {other} reads it too and has other advice:",
+                    "Not written to {}, because {other} reads it too, and was not tried with this edit:",
                     old.name
                 ));
             } else {

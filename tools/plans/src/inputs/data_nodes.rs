@@ -2,6 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios::dump::Dump;
+use scenarios::dump::internal::ErrorClass;
 
 use crate::words::{list, plain};
 
@@ -30,7 +31,8 @@ pub(crate) fn of(dump: &Dump) -> BTreeMap<String, DataNodes> {
         let present = &spec.task_template.container_spec.mounts;
         let mut sources = task.spec.container_spec.mounts.iter().map(|mount| &mount.source);
         let may_have_run =
-            matches!(task.status.state.as_str(), "running" | "complete" | "shutdown" | "failed" | "orphaned");
+            matches!(task.status.state.as_str(), "running" | "complete" | "shutdown" | "failed" | "orphaned")
+                || ErrorClass::of(&task.status.err) == Some(ErrorClass::Evicted);
         if task.is_running() {
             nodes.now.insert(node);
         } else if may_have_run && sources.any(|source| present.iter().any(|mount| mount.source == *source)) {

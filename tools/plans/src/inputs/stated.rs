@@ -90,8 +90,17 @@ impl StatedCluster {
                 _ => json!({ "managers": stated.keys.get("managers").unwrap_or(&json!(1)), key: value }),
             };
             if let Some(first) = parse(&alone).err().as_ref().and_then(|errors| errors.iter().next()) {
-                return Err(error(key, first.problem.to_string(), &first.help));
+                return Err(error(
+                    key,
+                    first.problem.to_string(),
+                    if key == "managers" && value == "0" { "a swarm needs a manager" } else { &first.help },
+                ));
             }
+        }
+        if let Err(PlanError::Cluster(errors)) = stated.setup()
+            && let Some(first) = errors.iter().next()
+        {
+            return Err(error("workers", first.problem.to_string(), "give each node a name of its own"));
         }
         Ok(stated)
     }

@@ -53,6 +53,9 @@ pub(crate) fn add_to(
         let untried =
             "With `order: stop-first`, the old task ends before the new one starts, at the price of a pause.";
         finding.reasons.push(untried.to_owned());
+        let is_open =
+            finding.level != Level::Note && !evidence.accepted.has(finding.service.as_deref(), finding.code);
+        finding.unwritten = is_open.then_some("no run of this deployment has confirmed it");
     }
     for finding in findings.iter_mut().filter(|finding| finding.is_about_requests()) {
         explain_missing_advice(finding, evidence);
@@ -97,9 +100,9 @@ fn try_remedies(
         let (mut helpful, mut applied) = (advice.into_iter(), Vec::new());
         for ((index, (remedy, goal)), verdict) in indices.into_iter().zip(candidates).zip(verdicts) {
             let finding = &mut findings[index];
+            // The last reason introduces the table of nodes.
+            let at = finding.reasons.len().saturating_sub(usize::from(!finding.nodes.is_empty()));
             if let Verdict::Harms(text) = verdict {
-                // The last reason introduces the table of nodes.
-                let at = finding.reasons.len().saturating_sub(usize::from(!finding.nodes.is_empty()));
                 finding
                     .reasons
                     .insert(at, format!("Tried, and not advised: {}. {text}", in_words(&remedy.settings())));
@@ -112,7 +115,7 @@ fn try_remedies(
                     finding.unwritten = patch.as_ref().err().copied().or(authored).map(Unwritten::why);
                     finding.diff = patch.as_ref().ok().and_then(|patch| files.diff(patch));
                     if finding.diff.is_none() {
-                        finding.reasons.extend(explain_missing_diff(files, patch.err(), remedy));
+                        finding.reasons.splice(at..at, explain_missing_diff(files, patch.err(), remedy));
                     }
                 }
                 if let Goal::FewerFailures(found) = goal {

@@ -85,7 +85,8 @@ impl PlanReport {
             Some(format!(
                 "{}: {} ({})",
                 plain(finding.service.as_ref()?),
-                in_short(&finding.advice.first()?.settings),
+                // The only advice that is given without a trial.
+                finding.advice.first().map_or("stop-first".to_owned(), |advice| in_short(&advice.settings)),
                 finding.unwritten?
             ))
         };

@@ -16,7 +16,7 @@ pub(crate) const KIND: Kind = Kind {
 
 fn find(runs: &Runs<'_>, service: &ServicePlan, seen: &[&ServiceOutcome]) -> Option<ReportedFinding> {
     let (first, often) = rollout::first_failure(seen, |end| matches!(end, End::Stuck(_) | End::Exits(..)))?;
-    let (name, is_update) = (&service.name, service.before() > 0);
+    let (name, is_update) = (&service.name, service.before() > 0 && !first.runs_again);
     let finding = match &first.end {
         End::Converged | End::Paused | End::RolledBack => return None,
         End::Exits(restart_loop, error) => {

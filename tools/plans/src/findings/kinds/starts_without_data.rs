@@ -7,6 +7,7 @@ use crate::findings::commands;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::{Kept, Place, contains, is_external, is_same_volume, mount_at};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::trial::End;
 use crate::words::{key, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -46,7 +47,9 @@ pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         service.data_mounts(before).into_iter().filter(|old| !old.is_declared || new_paths.is_empty());
     losses.extend(others.filter_map(|old| of_mount(service, &old)));
     let (first, more) = losses.split_first()?;
-    let finding = service.finding(&KIND, first.text.clone(), &[]).at_keys(&["volumes", &first.target]);
+    let is_undone = service.seen.iter().all(|run| run.end == End::RolledBack);
+    let text = format!("{}{}", if is_undone { "Until its update is rolled back, " } else { "" }, first.text);
+    let finding = service.finding(&KIND, text, &[]).at_keys(&["volumes", &first.target]);
     let reasons = more.iter().map(|loss| loss.text.as_str()).chain([first.remedy]);
     Some(finding.because(reasons).problem_if(first.is_certain && !service.is_cache()))
 }

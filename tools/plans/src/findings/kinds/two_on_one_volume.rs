@@ -8,7 +8,7 @@ use crate::findings::data::has_shown;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::Kept;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::specs::{replicas, runs_once};
+use crate::specs::{replicas, runs_once, starts_first};
 
 pub(crate) const KIND: Kind = Kind {
     code: "two-on-one-volume",
@@ -76,6 +76,17 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
             kept,
             service.finding(&KIND, text, &[]).at_keys(&["deploy", "update_config", "order"]).about("order"),
         )
+    } else if spec.rollback.unwrap_or_default().order == UpdateOrder::StartFirst {
+        let kept = service.data_mounts(spec).into_iter().filter(can_meet).find(|kept| kept.is_declared)?;
+        let text =
+            format!("In a rollback, two tasks of {name} can write to {} at once (start-first).", kept.place);
+        (
+            kept,
+            service
+                .finding(&KIND, text, &[])
+                .at_keys(&["deploy", "rollback_config", "order"])
+                .about("rollback"),
+        )
     } else {
         return None;
     };
@@ -90,6 +101,7 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     });
     // Whatever the nodes are, the new task either meets the old one or is away from its data.
     let is_harmed = finding.subject != REPLICAS
+        && starts_first(spec)
         && kept.is_declared
         && second_writer.is_some()
         && !service.is_cache()

@@ -45,8 +45,9 @@ impl<'a> Group<'a> {
         let were_sent = self.0.iter().all(|finding| report.was_sent_requests(finding.service.as_deref()));
         let service = finding.service.as_deref().unwrap_or_default();
         let is_price = finding.topic() == Some(Topic::Data);
-        let impact =
-            |advice| if is_price { price(advice, were_sent) } else { remaining_impact(advice, were_sent) };
+        let impact = |advice| {
+            if is_price { price(advice, were_sent) } else { result(report, finding, advice, were_sent) }
+        };
         // A proxy reads a label too late for the deployment that brings it.
         let has_label = advice.settings.iter().any(Setting::is_label) && advice.lost > 0;
         let tried = if has_label { "tried in one deployment with this change" } else { "tried" };
@@ -291,8 +292,11 @@ fn advice(report: &PlanReport, group: &Group<'_>) -> Vec<Block> {
         }
         alternatives => {
             let row = |advice: &Advice| {
-                let result =
-                    format!("done after {}, {}", span(advice.took), remaining_impact(advice, were_sent));
+                let result = format!(
+                    "done after {}, {}",
+                    span(advice.took),
+                    result(report, finding, advice, were_sent)
+                );
                 vec![in_words(&advice.settings), result]
             };
             let either =
@@ -302,6 +306,14 @@ fn advice(report: &PlanReport, group: &Group<'_>) -> Vec<Block> {
             let first = diff.map(|diff| [Block::Gap, Block::plain("The first of them:"), Block::Gap, diff]);
             [Block::plain(either), table].into_iter().chain(first.into_iter().flatten()).collect()
         }
+    }
+}
+
+/// What a piece of advice achieves.
+fn result(report: &PlanReport, finding: &ReportedFinding, advice: &Advice, were_sent: bool) -> String {
+    match report.service(finding.service.as_deref()).is_some_and(|own| own.before() == 0) && !were_sent {
+        true => "its tasks start".to_owned(),
+        false => remaining_impact(advice, were_sent),
     }
 }
 

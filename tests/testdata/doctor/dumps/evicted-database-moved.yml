@@ -1,0 +1,1 @@
+{"version": "3.8", "services": {"x": {"image": "postgres:16", "volumes": ["data:/var/lib/postgresql/data"], "environment": {"POSTGRES_PASSWORD": "hunter2"}, "deploy": {"placement": {"constraints": ["node.hostname==w2"]}}}}, "volumes": {"data": {}}}
