@@ -7,6 +7,7 @@ use scenarios::dump::{Dump, Values};
 use scenarios::{Cluster, Scenario, ScenarioOptions, known_images};
 use sim_core::Keep;
 use sim_core::kernel::SimTime;
+use sim_core::model::setup::Ties;
 use sim_core::model::{HostId, Service, Setup, constraint};
 
 use crate::specs::existing_and_older;
@@ -48,11 +49,19 @@ pub(super) fn parse(text: &str) -> Option<Setup> {
     Some(Setup { until: SimTime::FAR_FUTURE, without_gossip: true, ..setup })
 }
 
-pub(super) fn start(mut setup: Setup) -> Cluster {
+pub(super) fn start(setup: Setup) -> Cluster {
+    start_with_seed(setup, 0)
+}
+
+/// Any seed but 0 breaks ties at random.
+pub(super) fn start_with_seed(mut setup: Setup, seed: u64) -> Cluster {
+    if seed > 0 {
+        setup.settings.ties = Ties::Seeded;
+    }
     if setup.without_gossip {
         setup.extensions_mut().proxies.clear();
     }
-    start_cluster(Arc::new(setup), 0, Keep::Nothing)
+    start_cluster(Arc::new(setup), seed, Keep::Nothing)
 }
 
 pub(super) fn service<'a>(cluster: &'a Cluster, name: &str) -> Option<&'a Arc<Service>> {

@@ -29,6 +29,8 @@ const PATIENCE: SimDuration = secs(70);
 
 /// Over how many polls a route is watched, since a proxy may draw a network at each.
 const POLLS: u64 = 6;
+/// In how many orders of the replicas a repair must work, where that can matter.
+const ORDERS: u64 = 8;
 
 /// Why a candidate is not advised.
 enum Rejection {
@@ -50,7 +52,12 @@ pub(super) fn finish(
         if row.repairs.len() == REPAIRS_MAX {
             break;
         }
-        match run(case, &services, &candidate).unwrap_or(Err(Rejection::Useless)) {
+        let with_seed = |seed| run(case, &services, &candidate, seed).unwrap_or(Err(Rejection::Useless));
+        let mut others =
+            (1..ORDERS).filter(|_| !candidate.commands.is_empty() && depends_on_order(case, &services));
+        match with_seed(0)
+            .and_then(|tried| others.try_for_each(|seed| with_seed(seed).map(drop)).map(|()| tried))
+        {
             Ok(tried) => {
                 let mut repair = Repair { tried: Some(tried), ..candidate.repair };
                 repair.commands.extend(candidate.commands.iter().map(|words| line(words.iter().cloned())));
@@ -82,20 +89,33 @@ pub(super) fn finish(
     row
 }
 
+/// True if some tasks of a service wait for room that its others hold. An update that begins with one of them may hang.
+fn depends_on_order(case: &Case<'_>, services: &[String]) -> bool {
+    case.services.iter().filter(|own| services.iter().any(|name| name == own.name())).any(|own| {
+        own.tasks().any(|task| task.runs())
+            && own.tasks().any(|task| task.is_live() && task.state == TaskState::Pending)
+    })
+}
+
 fn line(words: impl Iterator<Item = String>) -> String {
     words.fold("docker".to_owned(), |line, word| format!("{line} {}", quote_for_terminal(&word)))
 }
 
 /// What a candidate achieves. None if that is nothing, or if it takes tasks from other services.
-fn run(case: &Case<'_>, services: &[String], candidate: &Candidate) -> Option<Result<String, Rejection>> {
+fn run(
+    case: &Case<'_>,
+    services: &[String],
+    candidate: &Candidate,
+    seed: u64,
+) -> Option<Result<String, Rejection>> {
     let copy = case.copy.as_ref()?;
     let mut cluster = match &candidate.change {
-        Some(change) => {
+        None if seed == 0 => copy.base.fork(),
+        change => {
             let mut setup = Setup::clone(&copy.setup);
-            change(&mut setup);
-            copy::start(setup)
+            change.iter().for_each(|change| change(&mut setup));
+            copy::start_with_seed(setup, seed)
         }
-        None => copy.base.fork(),
     };
     let (start, names) = (cluster.now(), node_names(&case.dump.nodes));
     let before = cluster.store()?.clone();

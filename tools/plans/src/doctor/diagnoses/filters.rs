@@ -393,27 +393,35 @@ fn smaller_reservation(group: &Group<'_, '_>, cluster: &Cluster) -> Option<Candi
         let reserved = |spec: &TaskSpec| {
             spec.resources.as_ref().and_then(|own| own.reservations.as_ref()).map_or(0, amount)
         };
-        let free = eligible_nodes(service, store, 0).filter_map(|node| {
-            let others = store.tasks_of_node(node.id).filter(|task| {
-                task.service != Some(service.id)
-                    && (TaskState::Assigned..=TaskState::Running).contains(&task.status.state)
-            });
-            Some(
-                others
-                    .fold(amount(node.description.as_ref()?.resources.as_ref()?), |free, task| {
-                        free.saturating_sub(reserved(&task.spec))
-                    })
-                    .max(0),
-            )
-        });
-        let (free, own): (Vec<i64>, _) = (free.collect(), reserved(&service.spec.task));
+        let free = |with_own: bool| -> Vec<i64> {
+            eligible_nodes(service, store, 0)
+                .filter_map(|node| {
+                    let others = store.tasks_of_node(node.id).filter(|task| {
+                        (with_own || task.service != Some(service.id))
+                            && (TaskState::Assigned..=TaskState::Running).contains(&task.status.state)
+                    });
+                    Some(
+                        others
+                            .fold(amount(node.description.as_ref()?.resources.as_ref()?), |free, task| {
+                                free.saturating_sub(reserved(&task.spec))
+                            })
+                            .max(0),
+                    )
+                })
+                .collect()
+        };
+        let (beside, free, own) = (free(true), free(false), reserved(&service.spec.task));
         let fits = |size: &i64| {
             *size > 0
                 && wanted(group.service()).map_or(free.iter().all(|free| free >= size), |count| {
                     free.iter().map(|free| (free / size) as u64).sum::<u64>() >= count
                 })
         };
-        (1..=HALVINGS_MAX).map(|times| (own >> times) / unit * unit).find(fits).filter(|_| !fits(&own))
+        // An update may begin with the replicas that wait, while the others still hold their room.
+        let waiting = group.service().replicas.iter().filter(|own| own.working().is_none()).count() as i64;
+        let fits_beside = |size: &i64| beside.iter().map(|free| free / size).sum::<i64>() >= waiting;
+        let mut sizes = (1..=HALVINGS_MAX).map(|times| (own >> times) / unit * unit).filter(fits);
+        sizes.clone().find(fits_beside).or(sizes.next()).filter(|_| !fits(&own))
     };
     let all = [
         ("--reserve-memory", fitting(|own| own.memory_bytes, 8 << 20).map(memory)),
