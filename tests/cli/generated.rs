@@ -3,6 +3,7 @@
 //! `PAIRS=2000` or `PAIRS=17..18` chooses the seeds, and `TESTED_PROGRAM` a faster build. The folder of a pair that fails stays.
 #![cfg(unix)]
 mod client;
+mod data_nodes;
 mod fixes;
 mod second_opinion;
 mod stacks;

@@ -8,6 +8,7 @@ pub(crate) mod data;
 mod deployed;
 mod failing;
 pub(crate) mod kinds;
+mod origin;
 mod places;
 pub(crate) mod reach;
 mod rollout;

@@ -1,6 +1,7 @@
 //! Questions about the spec of a service.
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::ServiceCreate;
+use sim_core::model::constraint::{Constraint, Operator};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{
     ContainerSpec, HostId, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, Setup, TaskSpec,
@@ -21,6 +22,12 @@ pub(crate) fn existing_and_older(setup: &Setup) -> impl Iterator<Item = &Service
 /// True if an update starts each new task before it stops the old one.
 pub(crate) fn starts_first(spec: &ServiceSpec) -> bool {
     spec.update.unwrap_or_default().order == UpdateOrder::StartFirst
+}
+
+/// True if a constraint asks for one node by its hostname or ID.
+pub(crate) fn names_node(constraint: &Constraint) -> bool {
+    constraint.operator() == Operator::Equal
+        && ["node.hostname", "node.id"].iter().any(|key| constraint.key().eq_ignore_ascii_case(key))
 }
 
 /// The number of tasks that a service wants; none if that depends on the nodes.

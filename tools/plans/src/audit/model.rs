@@ -12,7 +12,7 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{HostSetup, SecondWriter, SwarmPart};
 use sim_core::model::{
     Availability, FailureAction, HostId, Labels, NodeState, PublishMode, RestartCondition, ServiceId,
-    ServiceSpec, Setup, TaskState, constraint,
+    ServiceSpec, Setup, TaskState,
 };
 use sim_core::record::Keep;
 
@@ -119,9 +119,7 @@ impl Service {
 
     /// True if a constraint names its node.
     pub(super) fn is_pinned(&self) -> bool {
-        self.spec.task.constraints().iter().any(|own| {
-            matches!(own.key(), "node.hostname" | "node.id") && own.operator() == constraint::Operator::Equal
-        })
+        self.spec.task.constraints().iter().any(crate::specs::names_node)
     }
 
     pub(super) fn has_constraint(&self, key: &str) -> bool {

@@ -10,8 +10,7 @@ use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::{ContainerSpec, ServiceSpec, Storage};
 
 use super::deployed::Deployed;
-use crate::inputs::assumed::is_assumed;
-use crate::specs::{replicas, starts_first};
+use crate::specs::{names_node, replicas, starts_first};
 use crate::trial::quotations;
 use crate::words::plain;
 
@@ -186,9 +185,7 @@ impl<'a> Deployed<'a> {
     /// True if its replicas may share a node only because there are so few assumed ones.
     pub(super) fn is_crowding_assumed(&self) -> bool {
         let constraints = self.after.task.constraints();
-        let is_pinned = constraints
-            .iter()
-            .any(|one| is_assumed(one) && ["node.hostname", "node.id"].contains(&one.key()));
+        let is_pinned = constraints.iter().any(names_node);
         let (managers, workers) = self.prepared.basis.nodes;
         let has_more_nodes = !self.prepared.knows_nodes()
             || managers + workers > 1 && constraints.iter().any(|one| self.prepared.assumes(one));

@@ -4,7 +4,7 @@ use sim_core::internal::RestartLoop;
 use sim_core::model::ServiceMode;
 
 use super::{causes, how_often};
-use crate::inputs::assumed::is_assumed;
+use crate::specs::names_node;
 use crate::trial::{End, Obstacle, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
 /// The first run in which a service ends in a certain way, and how often that is so. None if its data is the cause, which is a
@@ -59,9 +59,7 @@ pub(super) fn lacks_assumed_node(runs: &Runs<'_>, seen: &ServiceOutcome) -> bool
         return false;
     };
     let constraints = spec.task.constraints();
-    let names_node = |key: &str| ["node.hostname", "node.id"].iter().any(|own| key.eq_ignore_ascii_case(own));
-    let is_tied = spec.mode == ServiceMode::Global
-        || constraints.iter().any(|one| is_assumed(one) && names_node(one.key()));
+    let is_tied = spec.mode == ServiceMode::Global || constraints.iter().any(names_node);
     let excluded_by = |filter: &str| nodes.iter().any(|reason| reason.filter == filter);
     let prepared = runs.prepared;
     let has_assumed_labels = constraints.iter().any(|one| prepared.assumes(one));

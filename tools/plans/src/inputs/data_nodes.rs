@@ -2,7 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios::dump::Dump;
-use scenarios::dump::internal::ErrorClass;
+use scenarios::dump::internal::{ReplicaHistory, ServiceHistory, TaskRecord, histories};
 
 use crate::words::{list, plain};
 
@@ -10,45 +10,57 @@ use crate::words::{list, plain};
 pub(crate) const CHECK_COPIES: &str =
     "Each node has its own copy, and a new one starts empty: check which copy is the right one";
 
-/// The nodes with a copy of the volumes and host paths of a service.
+/// Stands for the hostname of a node that has left the swarm. Its host may have joined again.
+pub(crate) const REMOVED_NODE: &str = "a removed node";
+
+/// The hostnames of the nodes with a copy of the volumes and host paths of a service.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DataNodes {
     /// Those on which its tasks run.
     pub(crate) now: BTreeSet<String>,
     /// The others on which an earlier task had one of its mounts.
     pub(crate) earlier: BTreeSet<String>,
+    /// Those on which a task may have worked. The tasks of a crash loop have not.
+    written: BTreeSet<String>,
 }
 
 /// The nodes of each service, by its full name.
 pub(crate) fn of(dump: &Dump) -> BTreeMap<String, DataNodes> {
     let hostnames: BTreeMap<&String, &String> =
         dump.nodes.iter().map(|node| (&node.id, &node.description.hostname)).collect();
-    let mut by_id: BTreeMap<_, _> =
-        dump.services.iter().map(|service| (&service.id, (&service.spec, DataNodes::default()))).collect();
-    for task in dump.tasks.iter().filter(|task| !task.node_id.is_empty()) {
-        let Some((spec, nodes)) = by_id.get_mut(&task.service_id) else { continue };
-        let node = plain(hostnames.get(&task.node_id).map_or("a removed node", |name| name.as_str()));
-        let present = &spec.task_template.container_spec.mounts;
-        let mut sources = task.spec.container_spec.mounts.iter().map(|mount| &mount.source);
-        let may_have_run =
-            matches!(task.status.state.as_str(), "running" | "complete" | "shutdown" | "failed" | "orphaned")
-                || ErrorClass::of(&task.status.err) == Some(ErrorClass::Evicted);
-        if task.is_running() {
-            nodes.now.insert(node);
-        } else if may_have_run && sources.any(|source| present.iter().any(|mount| mount.source == *source)) {
-            nodes.earlier.insert(node);
-        }
-    }
-    let named = by_id.into_values().map(|(spec, DataNodes { now, earlier })| {
-        (spec.name.clone(), DataNodes { earlier: &earlier - &now, now })
-    });
-    named.collect()
+    let node = |own: &TaskRecord<'_>| {
+        plain(hostnames.get(&own.task.node_id).map_or(REMOVED_NODE, |name| name.as_str()))
+    };
+    let nodes = |service: &ServiceHistory<'_>| {
+        let present = &service.service.spec.task_template.container_spec.mounts;
+        let has_mount = |own: &&TaskRecord<'_>| {
+            own.task
+                .spec
+                .container_spec
+                .mounts
+                .iter()
+                .any(|old| present.iter().any(|new| new.source == old.source))
+        };
+        let now: BTreeSet<String> =
+            service.replicas.iter().filter_map(ReplicaHistory::working).map(node).collect();
+        let all: BTreeSet<String> =
+            service.tasks().filter(|own| own.may_have_run()).filter(has_mount).map(node).collect();
+        let written =
+            service.replicas.iter().flat_map(ReplicaHistory::writers).filter(has_mount).map(node).collect();
+        (service.name().to_owned(), DataNodes { earlier: &all - &now, now, written })
+    };
+    histories(dump).iter().map(nodes).collect()
 }
 
 impl DataNodes {
     /// True if its tasks run, and none is known to have run elsewhere.
     pub(crate) fn is_certain(&self) -> bool {
         !self.now.is_empty() && self.earlier.is_empty()
+    }
+
+    /// The nodes that may have the copy which counts. None if the history shows no task that has run.
+    pub(crate) fn in_use(&self) -> Option<&BTreeSet<String>> {
+        [&self.now, &self.written, &self.earlier].into_iter().find(|nodes| !nodes.is_empty())
     }
 
     /// `db runs on w1 but ran on w3 before`.

@@ -7,14 +7,15 @@ use scenarios::advice::internal::data_notes;
 use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop, user_options};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{
-    Network, NetworkId, OomKill, Service, ServiceSpec, Setup, TaskId, TaskState, UpdateState, constraint,
+    Network, NetworkId, OomKill, Service, ServiceSpec, Setup, TaskId, TaskState, UpdateState,
 };
 use sim_core::record::Recording;
 use sim_core::{DataNote, Store};
 
 use super::exits::{DELAY_MAX, Fate, fates, has_ended_unhealthy, is_slow_loop, memory_kill, restart_loop};
 use super::progress::{
-    Progress, RunningCounts, eligible_nodes, free_memory, is_well, last_end, running_tasks, time_to_converge,
+    Progress, RunningCounts, allowed_nodes, eligible_nodes, free_memory, is_well, last_end, running_tasks,
+    takes_tasks, time_to_converge,
 };
 use super::{NodeMemory, Obstacle, Refusal, RequestLoss, STALL_TIMEOUT, Trial, WayOutcome};
 use crate::fields::differences;
@@ -70,10 +71,14 @@ pub(crate) struct ServiceOutcome {
     pub(crate) nodes_before: BTreeSet<String>,
     /// The number of ready nodes that meet its constraints.
     pub(crate) eligible: usize,
+    /// Their names, if it has a mount.
+    pub(crate) available: BTreeSet<String>,
+    /// The same with the nodes that take no tasks.
+    pub(crate) allowed: BTreeSet<String>,
+    /// The same for its constraints before the deployment.
+    pub(crate) allowed_before: BTreeSet<String>,
     /// The most memory that one of these nodes has free, in bytes, if the service is stuck.
     pub(crate) free_memory: Option<i64>,
-    /// True if its constraints exclude a node on which it has run.
-    pub(crate) excludes_old_node: bool,
     /// What has happened to its data since the deployment, each in a sentence.
     pub(crate) data: Vec<(DataNote, String)>,
     pub(crate) end: End,
@@ -181,6 +186,7 @@ pub(super) struct Snapshot {
     previous: Option<Arc<ServiceSpec>>,
     /// Its running tasks with their nodes.
     running: BTreeMap<TaskId, String>,
+    allowed: BTreeSet<String>,
     /// The number of its tasks that do not run, because they wait or have ended.
     idle: u64,
     has_converged: bool,
@@ -203,6 +209,7 @@ impl Snapshot {
                 previous: service.previous_spec.as_ref().filter(|_| !is_pinned).map(as_written),
                 idle: progress.desired.saturating_sub(running.len() as u64),
                 running,
+                allowed: allowed_nodes(&service.spec, cluster, trial.seed, |_| true),
                 has_converged: progress.has_converged(),
                 working: trial
                     .prepared
@@ -222,6 +229,8 @@ impl Snapshot {
             before: Some(self.spec),
             previous: self.previous,
             stopped: self.running.len() as u64,
+            nodes_before: self.running.into_values().collect(),
+            allowed_before: self.allowed,
             is_down: true,
             ..ServiceOutcome::default()
         }
@@ -307,7 +316,8 @@ impl Deployed<'_> {
     ) -> ServiceOutcome {
         let no_tasks = BTreeMap::new();
         let old_tasks = before.map_or(&no_tasks, |before| &before.running);
-        let after = as_written(&self.deployed_spec(service));
+        let deployed = self.deployed_spec(service);
+        let after = as_written(&deployed);
         let running = running_tasks(service.id, store, self.cluster, false);
         // Docker may have stored the same settings with other defaults or another digest.
         let is_same = |old: &ServiceSpec| {
@@ -347,23 +357,20 @@ impl Deployed<'_> {
         let is_stuck = matches!(end, End::Stuck(_));
         let eligible = || eligible_nodes(service, store, self.trial.seed);
         let (fewest, down) = counts.since(service.id, self.start, self.cluster.now());
-        let view = self.cluster.simulation().view();
-        let constraints = service.spec.task.constraints();
-        let allowed =
-            store.nodes().filter(|node| constraint::node_matches(&constraints, node, self.trial.seed));
-        let allowed: BTreeSet<&str> = allowed.map(|node| view.host_name(node.host)).collect();
         ServiceOutcome {
             seed: self.trial.seed,
             runs_again: service.spec.mode.is_job() && before.is_some() && new_tasks().next().is_some(),
             nodes_before: old_tasks.values().cloned().collect(),
             before: before.map(|before| Arc::clone(&before.spec)),
             previous: before.and_then(|before| before.previous.clone()),
+            available: allowed_nodes(&deployed, self.cluster, self.trial.seed, takes_tasks),
+            allowed: allowed_nodes(&deployed, self.cluster, self.trial.seed, |_| true),
+            allowed_before: before.map(|before| before.allowed.clone()).unwrap_or_default(),
             after: Some(after),
             kept,
             replaced,
             new: added - replaced,
             stopped: gone.saturating_sub(replaced),
-            excludes_old_node: old_tasks.values().any(|node| !allowed.contains(node.as_str())),
             is_down: tasks.is_empty(),
             nodes: tasks.into_values().collect(),
             eligible: eligible().count(),

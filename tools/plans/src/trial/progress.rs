@@ -1,5 +1,5 @@
 //! What the store and the metrics of a cluster tell about a service.
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use scenarios::Cluster;
@@ -8,8 +8,8 @@ use sim_core::internal::{FailureEnd, RestartLoop};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::{Label, METRICS, keys};
 use sim_core::model::{
-    Availability, Node, NodeState, Service, ServiceId, ServiceMode, Task, TaskId, TaskState, UpdateState,
-    constraint,
+    Availability, Node, NodeState, Service, ServiceId, ServiceMode, ServiceSpec, Task, TaskId, TaskState,
+    UpdateState, constraint,
 };
 use sim_core::record::Recording;
 
@@ -79,10 +79,25 @@ pub(crate) fn eligible_nodes<'a>(
     seed: u64,
 ) -> impl Iterator<Item = &'a Arc<Node>> {
     let constraints = service.spec.task.constraints();
-    let is_ready = |node: &&Arc<Node>| {
-        node.status.state == NodeState::Ready && node.spec.availability == Availability::Active
-    };
-    store.nodes().filter(is_ready).filter(move |node| constraint::node_matches(&constraints, node, seed))
+    store.nodes().filter(move |node| takes_tasks(node) && constraint::node_matches(&constraints, node, seed))
+}
+
+pub(super) fn takes_tasks(node: &Node) -> bool {
+    node.status.state == NodeState::Ready && node.spec.availability == Availability::Active
+}
+
+/// The names of the chosen nodes that meet the constraints of a spec. They only matter for mounts, so without one there are none.
+pub(super) fn allowed_nodes(
+    spec: &ServiceSpec,
+    cluster: &Cluster,
+    seed: u64,
+    is_chosen: fn(&Node) -> bool,
+) -> BTreeSet<String> {
+    let (view, constraints) = (cluster.simulation().view(), spec.task.constraints());
+    let nodes =
+        view.store().filter(|_| !spec.task.container.mounts.is_empty()).into_iter().flat_map(Store::nodes);
+    let allowed = nodes.filter(|node| is_chosen(node) && constraint::node_matches(&constraints, node, seed));
+    allowed.map(|node| view.host_name(node.host).to_owned()).collect()
 }
 
 /// The memory of all nodes, with what tasks reserve of it now.

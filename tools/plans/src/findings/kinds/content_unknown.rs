@@ -1,4 +1,6 @@
 //! The plan cannot tell if a secret or config has changed.
+use sim_core::model::FileKind;
+
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
 use crate::inputs::Prepared;
 use crate::words::{key, list, plain};
@@ -17,14 +19,23 @@ pub(crate) const KIND: Kind = Kind {
 fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
     let Prepared { unknown_files, gaps, deploy, .. } = evidence.runs.prepared;
     let mut findings = Vec::new();
-    for file in deploy.files.iter().filter(|file| gaps.uncompared.contains(&file.annotations.name)) {
-        let (kind, name) = (file.kind.name(), key(&deploy.stack, &file.annotations.name));
-        let text = format!(
-            "The {kind} {} gets another file under the same name, and one of the two is missing.",
-            plain(name)
-        );
+    for kind in FileKind::ALL {
+        let files = deploy.files.iter().filter(|file| file.kind == kind);
+        let names = files.map(|file| &file.annotations.name).filter(|name| gaps.uncompared.contains(name));
+        let (kind, names): (_, Vec<&str>) =
+            (kind.name(), names.map(|name| key(&deploy.stack, name)).collect());
+        let shown = list(&names.iter().map(|name| plain(name)).collect::<Vec<_>>());
+        let text = match names.len() {
+            0 => continue,
+            1 => format!(
+                "The {kind} {shown} gets another file under the same name, and one of the two is missing."
+            ),
+            _ => format!(
+                "The {kind}s {shown} each get another file under the same name, and one of the two is missing."
+            ),
+        };
         let why = format!("If they differ, docker refuses the deployment: give the {kind} a new name.");
-        let finding = KIND.finding(None, text).about(name).at_keys(&[&format!("{kind}s"), name]);
+        let finding = KIND.finding(None, text).about(names[0]).at_keys(&[&format!("{kind}s"), names[0]]);
         findings.push(finding.at_level(Level::Warning).because([why]));
     }
     if !unknown_files.is_empty() {

@@ -61,7 +61,8 @@ fn unreadable(service: &Deployed<'_>) -> Option<Place> {
         (service.before?, service.images().filter(|(old, new)| is_same_repository(old, new))?);
     let (written, behaviour) =
         (service.behaviour(before)?.version_of(old)?, service.behaviour(service.after)?);
-    let is_left = |place: &Place| service.seen[0].excludes_old_node && place.is_local();
+    let run = service.seen[0];
+    let is_left = |place: &Place| !run.nodes_before.is_subset(&run.allowed) && place.is_local();
     if !service.may_have_data() || behaviour.reads.allows(behaviour.version_of(new)?, written) {
         return None;
     }

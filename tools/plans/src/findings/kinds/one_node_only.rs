@@ -33,7 +33,7 @@ fn single_node(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let constraints: Vec<String> = constraints.map(|constraint| plain(constraint)).collect();
     let why = match constraints.is_empty() {
         true => String::new(),
-        false => format!(": no other node has {}", list(&constraints)),
+        false => format!(": no other available node has {}", list(&constraints)),
     };
     let text = claim(
         format!("{name} can run on {node} only"),

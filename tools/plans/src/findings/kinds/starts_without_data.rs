@@ -137,7 +137,7 @@ fn first_mount(service: &Deployed<'_>, new: &Kept<'_>) -> Option<Loss> {
 }
 
 /// True if the stack creates a local volume that no service has had.
-pub(super) fn is_new_volume(service: &Deployed<'_>, mount: &Mount, place: &Place) -> bool {
+fn is_new_volume(service: &Deployed<'_>, mount: &Mount, place: &Place) -> bool {
     let all = deployed::earlier_services(service.prepared);
     let mut mounts = all.flat_map(|create| &create.spec.task.container.mounts);
     place.storage == Storage::NamedVolume
