@@ -1545,7 +1545,7 @@ why-earlier-lines = { $hidden ->
    *[other] { $hidden } earlier lines not shown
   }
 why-no-events = no events so far
-why-only-routine = its spec has not changed since it was created
+why-only-routine = its spec has not changed during the run
 why-forgotten = { $forgotten } Counts, causes and numbers such as #2 leave them out; only ids stay the same.
 why-in-short = In short
 why-requests-fail = { $because ->

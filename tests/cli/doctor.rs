@@ -159,3 +159,27 @@ fn the_manual_has_all_diagnoses() {
     let introduction = page.split("\n## ").next().unwrap_or_default();
     expect_file!["../../docs/diagnoses.md"].assert_eq(&format!("{introduction}{}", diagnoses_page()));
 }
+
+#[test]
+fn a_later_question_about_a_dump_keeps_its_diagnoses() {
+    let arguments = ["why", "node-down.json", "shop_cache", "--until", "60s"];
+    let said = run(Path::new("tests/testdata/doctor/dumps"), &arguments).stdout;
+    assert!(said.contains("At the moment of the dump: shop_cache runs on"), "{said}");
+}
+
+#[test]
+fn an_image_that_docker_keeps_does_not_go_back() {
+    for (resolve, goes_back) in [("always", true), ("never", false)] {
+        let arguments =
+            ["plan", "-c", "by-hand-stack.yml", "--cluster", "by-hand.json", "--resolve-image", resolve];
+        let said = run(Path::new("tests/testdata/doctor/dumps"), &arguments).stdout;
+        assert_eq!(said.contains("to the older shop/app:1.0"), goes_back, "{said}");
+    }
+}
+
+#[test]
+fn start_first_does_no_harm_while_no_old_task_runs() {
+    let arguments = "plan -c orders.yml --stack orders --cluster two-postgres.json --fail-on new";
+    let ran = run(Path::new("tests/testdata/doctor/dumps"), &arguments.split(' ').collect::<Vec<_>>());
+    assert!(ran.code == 0 && ran.stdout.contains("As before, data is at risk"), "{}", ran.stdout);
+}

@@ -378,3 +378,45 @@ fn a_further_constraint_beside_a_pin_moves_nothing() {
     change.write("new.yml", &change.read("old.yml").replace("==w]", "==w, node.platform.os==linux]"));
     change.says("PLAN", 0, &["No problem found"]);
 }
+
+#[test]
+fn a_database_that_is_renamed_with_its_volume_does_not_get_its_data() {
+    let change = Change::of("both-renamed", ONE_NODE, DATABASE);
+    let renamed = change.read("new.yml").replace("app:", "pg:");
+    change.write("new.yml", &renamed);
+    assert!(!change.says("PLAN --prune", 1, &["pg damages its data"]).contains("does not get"));
+    change.write("new.yml", &renamed.replace("data:", "other:"));
+    change.says("PLAN --prune", 0, &["WARNING pg does not get the data that app has in the volume s_data"]);
+}
+
+#[test]
+fn a_named_node_is_known_although_others_are_only_counted() {
+    let top = "x-swarm-sim: {managers: 1, workers: [a, {name: b, labels: {db: y}}]}";
+    for (node, code, said) in [("a", 1, "PROBLEM The new constraint moves app"), ("b", 0, "No problem found")]
+    {
+        let service = format!("{DATABASE}, deploy: {{placement: {{constraints: [node.hostname=={node}]}}}}");
+        let change = Change::of("named", top, &service);
+        change
+            .write("new.yml", &change.read("old.yml").replace(&format!("hostname=={node}"), "labels.db==y"));
+        change.says("PLAN", code, &[said]);
+    }
+}
+
+#[test]
+fn a_new_port_in_a_label_reaches_the_old_tasks_and_not_their_check() {
+    let labels = "['traefik.http.routers.a.rule=Host(`a.example`)', traefik.http.services.a.loadbalancer.server.port=30VERSION]";
+    let service = |port: &str| {
+        format!(
+            "image: 'web:1', environment: {{PORT: {port}}}, healthcheck: {{test: 'curl localhost:{port}'}}, deploy: {{replicas: 2, labels: {labels}}}"
+        )
+    };
+    let both = Change::of("switch", "", &service("30VERSION"));
+    assert!(
+        !both.says("PLAN", 0, &["port 3017 of app at once, also to the old tasks"]).contains("No request")
+    );
+    let label =
+        Change::of("label-only", "", &service("3016").replace("PORT", "A").replace("A: 3016", "A: b"));
+    assert!(
+        !label.says("PLAN", 0, &["The labels send requests to port 3017"]).contains("The health check of")
+    );
+}

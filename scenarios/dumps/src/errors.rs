@@ -261,7 +261,10 @@ pub(crate) fn completed(error: &str) -> String {
     for start in starts.filter(|start| error.len() - start >= LETTERS_MIN) {
         let fitting: Vec<_> =
             phrases().filter(|phrase| phrase.starts_with(&error[start..]) && !phrase.contains('#')).collect();
-        if let Some(first) = fitting.first().filter(|first| fitting.iter().all(|other| other == *first)) {
+        // A detail may go on in ways that are not listed.
+        let is_certain =
+            |first: &&&str| fitting.iter().all(|other| other == *first) && !DETAILS.contains(first);
+        if let Some(first) = fitting.first().filter(is_certain) {
             return format!("{}{first} …", &error[..start]);
         }
     }

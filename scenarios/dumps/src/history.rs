@@ -6,6 +6,7 @@ use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::task::NonZeroExit;
 use sim_core::model::{TaskState, UpdateState};
+use stacks::api;
 
 use crate::Dump;
 use crate::defaults::task_without_defaults;
@@ -34,6 +35,8 @@ pub struct TaskRecord<'a> {
     pub took: Duration,
     /// False if its service asks for something else now.
     pub is_current: bool,
+    /// True if it has the previous spec of its service. Its placement may differ, which a task keeps.
+    pub is_previous: bool,
     /// True if its node is Down or was removed.
     pub is_on_lost_node: bool,
 }
@@ -341,6 +344,9 @@ pub fn histories(dump: &Dump) -> Vec<ServiceHistory<'_>> {
     for service in &dump.services {
         let wanted = task_without_defaults(&service.spec.task_template);
         let is_current = |task: &DumpedTask| task_without_defaults(&task.spec) == wanted;
+        let unplaced =
+            |spec| api::TaskSpec { placement: api::Placement::default(), ..task_without_defaults(spec) };
+        let previous = service.previous_spec.as_ref().map(|spec| unplaced(&spec.task_template));
         let mut own = tasks.remove(&service.id).unwrap_or_default();
         // The tasks of an imported cluster were all created at once.
         own.sort_by_cached_key(|task| {
@@ -368,6 +374,7 @@ pub fn histories(dump: &Dump) -> Vec<ServiceHistory<'_>> {
                     age: between(changed, dump.taken_at).unwrap_or_default(),
                     took: between(time(&task.created_at), changed).unwrap_or_default(),
                     is_current: is_current(task),
+                    is_previous: previous.as_ref().is_some_and(|spec| *spec == unplaced(&task.spec)),
                     is_on_lost_node: !task.node_id.is_empty()
                         && !dump.nodes.is_empty()
                         && !up.contains(&task.node_id),

@@ -21,11 +21,9 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
     let input = Input::read(&arguments.selection.file, arguments.selection.stack)?;
     let (source, mut scenario) = resolve(&input, &arguments.selection)?;
     // A question about a dump is about its moment, unless it names a later one.
-    let dump = input.dump.filter(|_| {
-        arguments.at.or(arguments.selection.until).is_none_or(|time| time == SimTime::ZERO)
-            && !arguments.also.has_kubernetes()
-    });
-    if dump.is_some() {
+    let is_about_dump = arguments.at.or(arguments.selection.until).is_none_or(|time| time == SimTime::ZERO)
+        && !arguments.also.has_kubernetes();
+    if input.dump.is_some() && is_about_dump {
         scenario.setup.until = SimTime::ZERO;
     }
     source.remark_on_images();
@@ -61,11 +59,16 @@ pub(crate) fn run(arguments: &WhyArguments) -> Result<ExitStatus, CliError> {
                 return Err(CliError::refused(format!("{unknown} up to {at}"), help));
             }
         };
-    if let Some(file) = dump {
+    if let Some(file) = input.dump {
         let (dump, engine) = parse_with_engine(&[file])?;
         let checkup = doctor::examine(&dump, &engine)?;
         let (summary, diagnoses) = checkup.about(&arguments.subject, &dump);
-        if !summary.is_empty() {
+        if !is_about_dump {
+            // The copy does not have all that a history shows, such as data on another node.
+            diagnoses
+                .iter()
+                .for_each(|own| text.plain(format!("\nAt the moment of the dump: {}\n", own.text)));
+        } else if !summary.is_empty() {
             text = Text::new();
             text.push(
                 Tone::Heading,

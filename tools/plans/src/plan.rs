@@ -264,6 +264,7 @@ pub fn plan_report(
         has_unknown_pull_time(&prepared, service)
             || service.new + service.replaced > 0 && known_images.contains(&service.image)
     });
+    let broken = present::judge(diagnoses, &findings, &runs);
     let mut report = PlanReport {
         findings,
         fixed,
@@ -272,7 +273,7 @@ pub fn plan_report(
         refuses_edit: runs.outcomes[0].refusal.as_ref().is_some_and(|refusal| refusal.edit().is_some()),
         endings: plan.services.iter().map(|service| (service.name.clone(), runs.ending(service))).collect(),
         ends: plan.services.iter().map(|service| (service.name.clone(), runs.ends(service))).collect(),
-        broken: present::judge(diagnoses, &runs),
+        broken,
         intended: refused::intended(&runs),
         against_bad_release,
         known_images,

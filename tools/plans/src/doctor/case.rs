@@ -11,6 +11,7 @@ use scenarios::dump::internal::{
 use scenarios::dump::{Dump, DumpedNode};
 use scenarios::known_images;
 use sim_core::model::command::ServiceCreate;
+use sim_core::model::setup::SecondWriter;
 use sim_core::model::spec::Mount;
 use sim_core::model::{HostId, RestartCondition, ServiceSpec, Storage, TaskState};
 
@@ -72,11 +73,13 @@ impl<'a> Case<'a> {
     }
 
     pub(super) fn caveats(&self) -> Vec<String> {
+        let is_sound_manager =
+            self.engine.is_manager && self.engine.state == "active" && self.engine.error.is_empty();
         let caveat = match self.pasted {
             Some(_) => "This follows from the text alone. On a manager, `swarm-sim doctor` reads the whole cluster and tries repairs.".to_owned(),
             None if self.copy.is_some() => return Vec::new(),
             None if self.is_whole() => "No repair was tried, because the cluster cannot be simulated: `swarm-sim run DUMP` says why.".to_owned(),
-            None if !self.dump.nodes.is_empty() || !self.services.is_empty() => "The input lacks nodes, services or tasks: `swarm-sim dump` writes them all.".to_owned(),
+            None if !self.dump.nodes.is_empty() || !self.services.is_empty() || is_sound_manager => "The input lacks nodes, services or tasks: `swarm-sim dump` writes them all.".to_owned(),
             None if self.engine.is_manager || self.engine.state != "active" => "Nodes and services cannot be read here until this is repaired.".to_owned(),
             None => {
                 let manager = self.engine.managers.first().map_or("MANAGER".to_owned(), |own| own.ip().to_string());
@@ -124,6 +127,16 @@ impl<'a> Case<'a> {
         mounts.find(|mount| matches!(mount.place(setup).0, Storage::NamedVolume | Storage::HostPath))
     }
 
+    /// What the program of a service does if another one has its data open. None if that is not known.
+    pub(super) fn second_writer(&self, service: &str) -> Option<SecondWriter> {
+        self.copy
+            .as_ref()?
+            .setup
+            .extensions()
+            .data_of(&self.spec(service)?.task.container.image)?
+            .second_writer
+    }
+
     /// The IDs of the nodes on which a service has last written local data, as far as its history shows.
     pub(super) fn data_nodes(&self, service: &ServiceHistory<'a>) -> BTreeSet<&'a str> {
         let writers = service.replicas.iter().filter_map(|replica| replica.writers().next());
@@ -161,10 +174,11 @@ impl<'a> Case<'a> {
         let container = &spec.task.container;
         let has_own_program =
             container.command.is_empty() && container.args.first().is_none_or(|word| word.starts_with('-'));
+        let data = self.copy.as_ref().and_then(|copy| copy.setup.extensions().data_of(&container.image));
         let is_restarted = restart_policy(&spec.task).condition != RestartCondition::None;
         spec.endpoint.iter().any(|endpoint| !endpoint.ports.is_empty())
-            || known_images::of_reference(&container.image)
-                .is_some_and(|known| has_own_program || known.keeps_data(spec))
+            || has_own_program && known_images::of_reference(&container.image).is_some()
+            || data.is_some_and(|data| !data.paths_of(container).is_empty())
             || container.health.iter().any(|check| check.test.len() > 1)
             || self.calls.iter().any(|call| call.service == service.name() && call.caller != service.name())
             || spec.annotations.labels.keys().any(|label| label.contains(".routers."))
@@ -220,7 +234,11 @@ impl<'a> Case<'a> {
             own.condition == Condition::Starting
                 && own.ends.first().is_none_or(|end| end.state != TaskState::Complete)
         });
-        if let Some(end) = replicas().find(has_just_failed).map(|own| &own.ends[0]) {
+        if replicas().any(|own| own.condition == Condition::Looping && own.may_have_rebooted()) {
+            Some(format!(
+                "tasks of {name} have ended several times with the code 255, as they do when their host restarts"
+            ))
+        } else if let Some(end) = replicas().find(has_just_failed).map(|own| &own.ends[0]) {
             Some(format!("a task has just failed ({})", plain(&self.evidence(service, end))))
         } else if service.is_updating() {
             Some(format!("{name} is being updated"))

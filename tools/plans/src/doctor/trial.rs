@@ -9,7 +9,8 @@ use scenarios::dump::internal::{Condition, ServiceHistory, node_names, with_node
 use scenarios::shell::quote_for_terminal;
 
 use sim_core::kernel::SimDuration;
-use sim_core::model::{DataCertainty, NodeState, Setup, TaskState};
+use sim_core::model::setup::SecondWriter;
+use sim_core::model::{DataCertainty, NodeState, Setup, Storage, TaskState, UpdateOrder, UpdateState};
 
 use super::case::Case;
 use super::copy::{self, allowed_hosts};
@@ -275,6 +276,24 @@ fn danger<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, cluster: &Cluster) 
     let allowed: BTreeSet<&str> =
         allowed_hosts(cluster, name).iter().map(|host| &*copy.nodes[host]).collect();
     let has_new_task = working(stored, cluster).any(|task| task.status.timestamp > Some(Default::default()));
+    // Whether the two meet depends on the moment in a restart loop at which the command comes.
+    let is_rollback =
+        stored.update_status.as_ref().is_some_and(|own| own.state == UpdateState::RollbackCompleted);
+    let order = if is_rollback { stored.spec.rollback } else { stored.spec.update }.unwrap_or_default().order;
+    if has_new_task
+        && order == UpdateOrder::StartFirst
+        && service.replicas.iter().any(|own| own.working().is_some())
+        && cluster.volumes().replicas_of(name).any(|own| {
+            own.certainty == DataCertainty::Declared
+                && own.copy.storage != Storage::AnonymousVolume
+                && own.copy.storage != Storage::Container
+        })
+        && case.second_writer(name).is_some_and(|own| own != SecondWriter::Shares)
+    {
+        return Some(format!(
+            "With start-first, a new task of {name} would open its data beside the old one. Before you remove the cause, update it with `--update-order stop-first`."
+        ));
+    }
     let may_move = has_new_task
         && service.replicas.len() == 1
         && match nodes.is_empty() {

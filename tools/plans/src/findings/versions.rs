@@ -2,6 +2,7 @@
 use std::cmp::Ordering;
 
 use scenarios::known_images::tag_of;
+use sim_core::model::command::ResolveImage;
 use sim_core::model::image::ImageReference;
 
 use super::deployed::Deployed;
@@ -60,7 +61,13 @@ impl<'a> Deployed<'a> {
     /// The old and the new image, if their names or tags are known to differ.
     pub(super) fn images(&self) -> Option<(&'a str, &'a str)> {
         let (old, new) = (self.old_container()?.image.as_str(), self.container().image.as_str());
-        let is_same = is_same_repository(old, new) && tag_of(old) == tag_of(new);
+        // Unless images are resolved, docker keeps one that was set by hand.
+        let is_kept = self
+            .seen
+            .iter()
+            .all(|run| run.after.as_ref().is_some_and(|spec| spec.task.container.image == old))
+            && self.prepared.deploy.resolve_image != ResolveImage::Always;
+        let is_same = is_kept || is_same_repository(old, new) && tag_of(old) == tag_of(new);
         // The registry of both may be unknown.
         let compared = if is_same_repository(old, new) { [tag_of(old), tag_of(new)] } else { [old, new] };
         (!is_same && !compared.iter().any(|text| self.is_unknown(text))).then_some((old, new))

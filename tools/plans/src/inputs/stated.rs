@@ -202,8 +202,15 @@ impl StatedCluster {
         let listed = || ROLES.iter().flat_map(|(key, ..)| self.listed(key));
         let key = constraint.key().to_ascii_lowercase();
         if key == "node.hostname" {
-            return listed().next().is_some()
-                && (0..2).all(|role| self.nodes(role).len() <= self.listed(ROLES[role].0).len());
+            let is_named = |node: &Value| {
+                node.as_str()
+                    .or(node["name"].as_str())
+                    .is_some_and(|name| name.eq_ignore_ascii_case(constraint.value()))
+            };
+            return listed().any(is_named)
+                && (0..2).flat_map(|role| self.nodes(role)).any(|node| is_named(&node))
+                || listed().next().is_some()
+                    && (0..2).all(|role| self.nodes(role).len() <= self.listed(ROLES[role].0).len());
         }
         [("node.labels.", "labels"), ("engine.labels.", "engine_labels"), ("node.platform.", "platform")]
             .into_iter()

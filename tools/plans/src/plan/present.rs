@@ -10,10 +10,10 @@ use sim_core::model::{ServiceSpec, TaskState};
 use crate::calls;
 use crate::doctor::{Checkup, Diagnosis, Topic};
 use crate::fields::differences;
-use crate::findings::Level;
+use crate::findings::{Level, ReportedFinding, kinds};
 use crate::inputs::Prepared;
 use crate::specs::{existing, replicas};
-use crate::trial::{Runs, ServiceOutcome};
+use crate::trial::{Runs, ServiceOutcome, full_name};
 use crate::words::list;
 
 /// A problem of the stack or of the nodes, or an update of the stack that was rolled back.
@@ -95,7 +95,7 @@ fn seen<'a>(diagnosis: &'a Diagnosis, runs: &'a Runs<'_>) -> Vec<&'a ServiceOutc
 }
 
 /// What the runs do about those diagnoses that concern the stack.
-pub(super) fn judge(diagnoses: Vec<Diagnosis>, runs: &Runs<'_>) -> Vec<Broken> {
+pub(super) fn judge(diagnoses: Vec<Diagnosis>, findings: &[ReportedFinding], runs: &Runs<'_>) -> Vec<Broken> {
     let broken = |diagnosis: Diagnosis| {
         let seen = seen(&diagnosis, runs);
         if diagnosis.level != Level::Problem {
@@ -104,8 +104,20 @@ pub(super) fn judge(diagnoses: Vec<Diagnosis>, runs: &Runs<'_>) -> Vec<Broken> {
         }
         let is_stopped =
             |run: &&ServiceOutcome| run.after.as_deref().is_none_or(|spec| replicas(spec) == Some(0));
-        let is_repaired = (!seen.iter().all(is_stopped) && diagnosis.topic != Topic::Data)
-            .then(|| seen.iter().all(|run| run.is_well || is_stopped(run)));
+        let runs_again = seen.iter().all(|run| run.is_well || is_stopped(run));
+        // A service that runs again without its data is not repaired.
+        let loses_data = |own: &ReportedFinding| {
+            [kinds::volume_left_behind::KIND.code, kinds::starts_without_data::KIND.code].contains(&own.code)
+                && own.level == Level::Problem
+                && own
+                    .service
+                    .as_ref()
+                    .is_some_and(|name| diagnosis.services.contains(&full_name(runs, name)))
+        };
+        let is_repaired = (!seen.iter().all(is_stopped)
+            && diagnosis.topic != Topic::Data
+            && !(runs_again && findings.iter().any(loses_data)))
+        .then_some(runs_again);
         let is_assumed = diagnosis.topic == Topic::FailingTasks
             && is_repaired == Some(true)
             && !seen.iter().all(|run| goes_back(run));

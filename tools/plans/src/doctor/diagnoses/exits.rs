@@ -93,17 +93,6 @@ pub(super) const UNKNOWN: Kind = Kind {
 pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
     let (case, task, replica) = (group.case, group.task(), group.members[0].1);
     let spec = case.spec(group.service().name());
-    if group.members.iter().all(|member| member.1.may_have_rebooted()) {
-        draft.row.level = Level::Warning;
-        draft.row.text = format!(
-            "Tasks of {} run now, but have ended several times with the code 255.",
-            group.service().name()
-        );
-        let text =
-            "Their host or its engine has restarted. Then the program has nothing to correct.".to_owned();
-        draft.row.causes.insert(0, Cause { text, check: Some("ssh NODE last reboot".to_owned()) });
-        return;
-    }
     if replica.condition == Condition::Looping
         && task.state == TaskState::Failed
         && replica.ends.len() >= LOOP_LENGTH_MIN

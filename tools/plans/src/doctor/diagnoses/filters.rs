@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 
 use scenarios::Cluster;
 use scenarios::advice::keeps_data;
-use scenarios::dump::internal::{ErrorClass, ServiceHistory, is_away};
+use scenarios::dump::internal::{ErrorClass, ServiceHistory, TaskRecord, is_away};
 use sim_core::model::constraint::{Operator, label_name};
 use sim_core::model::{GenericResource, Resources, Task, TaskSpec};
 use sim_core::model::{PublishMode, TaskState};
@@ -154,7 +154,14 @@ pub(super) fn explain(
     let (spec, node) = (case.spec(service.name())?, case.hostname(&nearest.node));
     let mut cause = format!("The nearest node is {node}: {}.", nearest.details.join("; "));
     let is_in_own_way = service.is_updating() && starts_first(spec) && group.members[0].1.working().is_some();
-    if is_in_own_way && ["resources", "host ports", "max replicas"].contains(&nearest.filter) {
+    let reserves = |own: &TaskRecord<'_>| {
+        own.runs() && own.task.spec.resources.reservations.iter().any(|own| *own != Default::default())
+    };
+    let holds = match nearest.filter {
+        "resources" => service.tasks().any(reserves),
+        filter => ["host ports", "max replicas"].contains(&filter),
+    };
+    if is_in_own_way && holds {
         cause += " With start-first, the old task keeps its place until the new one runs.";
         let text = "Stop each old task first, at the price of a short gap.";
         draft.candidates.push(group.updates(text, &["--update-order", "stop-first", "--force"]));

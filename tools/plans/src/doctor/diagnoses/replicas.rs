@@ -79,6 +79,7 @@ fn is_in_trouble<'a>(case: &Case<'a>, (service, replica): Member<'_, 'a>) -> boo
                 && !service.is_updating())
         }
         Condition::Stuck => true,
+        Condition::Looping if replica.may_have_rebooted() => false,
         Condition::Looping => {
             task.state != TaskState::Complete
                 || !service.is_job()

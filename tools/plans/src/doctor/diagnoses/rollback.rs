@@ -1,8 +1,9 @@
 //! Going back from an update that has failed, if that cannot harm data.
 use scenarios::advice::keeps_data;
-use scenarios::dump::internal::ServiceHistory;
+use scenarios::dump::internal::{ReplicaHistory, ServiceHistory, TaskRecord};
 use sim_core::model::setup::image_name;
 use sim_core::model::{TaskState, UpdateState};
+use stacks::api::ContainerSpec;
 
 use crate::databases::Databases;
 use crate::doctor::case::{Case, DAY};
@@ -44,6 +45,37 @@ pub(super) fn refuses_data_of(case: &Case<'_>, service: &ServiceHistory<'_>, old
     Some(!data.reads.allows(data.version_of(new)?, data.version_of(old.split('@').next()?)?))
 }
 
+/// Why the previous spec is not the way back, in a sentence. A trial would not show it.
+fn obstacle<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<String> {
+    let (name, previous) =
+        (service.name(), &service.service.previous_spec.as_ref()?.task_template.container_spec);
+    let files = |own: &'a ContainerSpec| {
+        let secrets = own.secrets.iter().map(|own| ("secret", &own.secret_name, &own.secret_id));
+        secrets.chain(own.configs.iter().map(|own| ("config", &own.config_name, &own.config_id)))
+    };
+    let exists = |(kind, name, id): &(&str, &String, &String)| {
+        let mut in_use =
+            case.dump.services.iter().flat_map(|own| files(&own.spec.task_template.container_spec));
+        // One that was created again has another ID.
+        match in_use.find(|own| (own.0, own.1) == (*kind, *name)) {
+            Some(own) => own.2 == *id,
+            None if *kind == "secret" => case.dump.secrets.iter().any(|own| own.name == **name),
+            None => case.dump.configs.iter().any(|own| own.name == **name),
+        }
+    };
+    if let Some((kind, file, _)) = files(previous).find(|own| !exists(own)) {
+        return Some(format!(
+            "A rollback of {name} needs its earlier {kind} {file}, which was not found. Create it again, and deploy the file that has worked."
+        ));
+    }
+    let older = || service.replicas.iter().flat_map(ReplicaHistory::writers).filter(|own| !own.is_current);
+    let is_running = older().any(TaskRecord::runs);
+    let mut worked = older().filter(|own| own.runs() || !is_running).peekable();
+    (worked.peek().is_some() && !worked.any(|own| own.is_previous)).then(|| {
+        format!("{name} was changed again since it last worked, so a rollback would not return to that. Deploy the file that has worked.")
+    })
+}
+
 /// Adds it to the candidates of a service whose update is unfinished or recent.
 pub(super) fn offer<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, draft: &mut Draft) -> Option<()> {
     let (name, setup, status) =
@@ -81,16 +113,45 @@ pub(super) fn offer<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, draft: &m
         may_have_migrated && Databases::of(existing(setup), setup, &unknown).may_be_migrated_by(create);
     let unless = if has_database { ", unless the new version has migrated a database" } else { "" };
     let with_image = old.map(|old| case.update(service, &["--image", old]));
-    // A rollback cannot add a constraint, and a second deployment has overwritten the previous spec.
-    let needs_image = old.is_some_and(|old| old != previous.image) || case.missing_pin(service).is_some();
-    let mut candidate = match with_image.filter(|_| needs_image) {
-        Some(command) => Candidate::new(format!("Go back to the image that has worked{unless}."), [command]),
-        None => Candidate::new(
+    let obstacle = obstacle(case, service);
+    // A rollback cannot add a constraint.
+    let needs_image = obstacle.is_some()
+        || old.is_some_and(|old| old != previous.image)
+        || case.missing_pin(service).is_some();
+    let running = service.tasks().find(|task| task.runs() && !task.is_current);
+    let mut candidate = match (with_image.filter(|_| needs_image), obstacle) {
+        (Some(command), _) => {
+            let candidate =
+                Candidate::new(format!("Go back to the image that has worked{unless}."), [command]);
+            let present = &service.service.spec.task_template.container_spec;
+            let differs = |task: &&TaskRecord<'_>| {
+                let own = &task.task.spec.container_spec;
+                (&own.command, &own.args, &own.env, &own.user, &own.mounts, &own.secrets, &own.configs)
+                    != (
+                        &present.command,
+                        &present.args,
+                        &present.env,
+                        &present.user,
+                        &present.mounts,
+                        &present.secrets,
+                        &present.configs,
+                    )
+            };
+            match running.filter(differs) {
+                Some(_) => candidate.assuming("that works with the other new settings"),
+                None => candidate,
+            }
+        }
+        (None, Some(obstacle)) => {
+            draft.row.notes.push(obstacle);
+            return None;
+        }
+        (None, None) => Candidate::new(
             format!("Go back to the previous spec{unless}."),
             [words(&["service", "rollback", name])],
         ),
     };
-    if !service.tasks().any(|task| task.runs() && !task.is_current) {
+    if running.is_none() {
         candidate = candidate.assuming(if changes_image {
             "that still works"
         } else {

@@ -101,10 +101,11 @@ fn candidate(case: &Case<'_>, name: &str) -> Option<Candidate> {
         ),
     };
     let (source, url) = (name.to_owned(), route.url.clone());
-    let mut candidate = Candidate::new("Give the proxy what it lacks.", [command]).changing(move |setup| {
-        (setup.expects_traffic, setup.without_gossip) = (true, false);
-        setup.extensions_mut().urls.insert(source.clone(), url.clone());
-    });
+    let mut candidate =
+        Candidate::new("Give the service what the proxy needs.", [command]).changing(move |setup| {
+            (setup.expects_traffic, setup.without_gossip) = (true, false);
+            setup.extensions_mut().urls.insert(source.clone(), url.clone());
+        });
     candidate.repair.assumption = port.map(|port| format!("the program listens on port {port}"));
     Some(Candidate { route: Some(route), ..candidate })
 }

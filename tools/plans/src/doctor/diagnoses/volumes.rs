@@ -59,10 +59,6 @@ pub(super) fn find(case: &Case<'_>) -> Vec<Draft> {
     two_writers(case, &cluster).into_iter().chain(lost).collect()
 }
 
-fn second_writer(case: &Case<'_>, service: &str) -> Option<SecondWriter> {
-    case.copy.as_ref()?.setup.extensions().data_of(&case.spec(service)?.task.container.image)?.second_writer
-}
-
 fn two_writers(case: &Case<'_>, cluster: &Cluster) -> Vec<Draft> {
     let runs = |task| {
         cluster
@@ -73,7 +69,7 @@ fn two_writers(case: &Case<'_>, cluster: &Cluster) -> Vec<Draft> {
     let open = cluster.volumes().replicas().filter(|own| {
         own.certainty == DataCertainty::Declared
             && runs(own.task)
-            && second_writer(case, own.service) == Some(SecondWriter::Damages)
+            && case.second_writer(own.service) == Some(SecondWriter::Damages)
     });
     let mut drafts = Vec::new();
     for (copy, names) in grouped(open.map(|own| (own.copy, own.service.to_owned())))
@@ -104,7 +100,7 @@ fn two_writers(case: &Case<'_>, cluster: &Cluster) -> Vec<Draft> {
 fn not_kept(case: &Case<'_>, service: &ServiceHistory<'_>, cluster: &Cluster) -> Option<Draft> {
     let (name, [replica]) = (service.name(), &service.replicas[..]) else { return None };
     let (now, before) = (replica.working().filter(|own| own.age < DAY)?, replica.writers().nth(1)?);
-    second_writer(case, name).filter(|own| {
+    case.second_writer(name).filter(|own| {
         *own != SecondWriter::Shares
             && known_images::of_reference(image(now)).is_some_and(|known| !known.is_cache())
     })?;
@@ -138,7 +134,7 @@ fn pushed_away<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<Draf
     let (name, [replica], mount) = (service.name(), &service.replicas[..], case.local_mount(service)?) else {
         return None;
     };
-    second_writer(case, name).filter(|own| *own != SecondWriter::Shares)?;
+    case.second_writer(name).filter(|own| *own != SecondWriter::Shares)?;
     let (now, last) = (replica.working().filter(|own| own.age < MOVE_AGE_MAX)?, replica.ends.last()?);
     let is_rejection = |own: &TaskRecord<'_>| !own.may_have_run() && own.task.node_id == last.task.node_id;
     if replica.ends.len() <= LOOP_LENGTH_MIN

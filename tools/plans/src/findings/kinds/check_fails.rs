@@ -127,14 +127,30 @@ fn other_port(service: &Deployed<'_>) -> Option<String> {
             let mut published = service.after.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
             let is_meant =
                 service.before.is_some_and(was_served) || published.any(|port| port.published_port == asked);
-            if is_meant { served_ports(service.after) } else { Vec::new() }
+            // A check that has passed goes on passing, whatever the labels say.
+            let is_unchanged = service.old_container().is_some_and(|old| {
+                (&old.image, &old.command, &old.args, &old.env, &old.health)
+                    == (
+                        &container.image,
+                        &container.command,
+                        &container.args,
+                        &container.env,
+                        &container.health,
+                    )
+            });
+            if is_meant && !is_unchanged { served_ports(service.after) } else { Vec::new() }
         }
     };
     ports.sort_unstable();
     ports.dedup();
     let texts: Vec<String> = ports.iter().map(u16::to_string).collect();
     (!ports.is_empty() && !ports.contains(&asked) && !ports.iter().copied().chain([asked]).any(is_unknown))
-        .then(|| format!("asks port {asked}, but its container is known to listen on {} only", list(&texts)))
+        .then(|| match profile.server.ports {
+            Some(_) => {
+                format!("asks port {asked}, but its container is known to listen on {} only", list(&texts))
+            }
+            None => format!("asks port {asked}, but requests go to {} only", list(&texts)),
+        })
 }
 
 fn port_of_check(spec: &ServiceSpec) -> Option<u16> {

@@ -1,21 +1,22 @@
 //! A change of the mounts takes its data from a service.
-use sim_core::model::Storage;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::spec::Mount;
+use sim_core::model::{ServiceSpec, Storage};
 
 use crate::findings::commands;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::places::{Kept, Place, contains, is_external, is_same_volume, mount_at};
+use crate::findings::versions::is_same_repository;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::trial::End;
-use crate::words::{key, plain};
+use crate::words::{belongs, key, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "starts-without-data",
     level: Level::Warning,
     topic: Topic::Data,
     meaning: &[
-        "a mount with data is renamed, removed, moved or made read-only",
+        "a mount with data is renamed, removed, moved or made read-only, or a new service replaces one with the same image and gets other mounts",
         "A problem if the image declares its data there, and is not a cache",
     ],
     find: |evidence| deployed::each(evidence, find),
@@ -33,7 +34,43 @@ struct Loss {
 const KEEP_OR_COPY: &str = "Keep the old mount, or stop the service and copy the data first.";
 
 pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
-    let before = service.before?;
+    let Some(before) = service.before else { return in_place_of_another(service) };
+    let losses = losses(service, before);
+    let (first, more) = losses.split_first()?;
+    let is_undone = service.seen.iter().all(|run| run.end == End::RolledBack);
+    let text = format!("{}{}", if is_undone { "Until its update is rolled back, " } else { "" }, first.text);
+    let finding = service.finding(&KIND, text, &[]).at_keys(&["volumes", &first.target]);
+    let reasons = more.iter().map(|loss| loss.text.as_str()).chain([first.remedy]);
+    Some(finding.because(reasons).problem_if(first.is_certain && !service.is_cache()))
+}
+
+/// A new service has the image of one that the files remove, and other places for its data: both may have been renamed.
+fn in_place_of_another(service: &Deployed<'_>) -> Option<ReportedFinding> {
+    let (deploy, new) = (&service.prepared.deploy, service.data_mounts(service.after));
+    let is_gone = |old: &&ServiceSpec| {
+        belongs(&old.annotations.labels, &deploy.stack)
+            && deploy.services.iter().all(|own| own.spec.annotations.name != old.annotations.name)
+            && is_same_repository(&old.task.container.image, &service.container().image)
+    };
+    let earlier = deployed::earlier_services(service.prepared).map(|create| &create.spec).filter(is_gone);
+    let mut kept: Vec<_> =
+        earlier.flat_map(|old| service.data_mounts(old).into_iter().map(move |own| (old, own))).collect();
+    kept.retain(|(_, old)| {
+        new.iter().any(|new| new.is_declared && old.is_declared || new.mount.target == old.mount.target)
+    });
+    if kept.iter().any(|(_, old)| new.iter().any(|new| service.may_be_same(&old.place, &new.place))) {
+        return None;
+    }
+    let (old, had) = kept.iter().find(|(_, old)| heir(service, old.mount).is_none())?;
+    let (name, old) = (service.name, plain(key(&deploy.stack, &old.annotations.name)));
+    let text = format!("{name} does not get the data that {old} has in {}.", had.place);
+    let remedy = format!(
+        "If {name} is the new name of {old}, keep the old mount, or stop {old} and copy the data first."
+    );
+    Some(service.finding(&KIND, text, &[&remedy]).at_keys(&["volumes", &new[0].mount.target]))
+}
+
+fn losses<'a>(service: &Deployed<'a>, before: &'a ServiceSpec) -> Vec<Loss> {
     let (old_paths, new_paths) = (service.data_paths(before), service.data_paths(service.after));
     let mut losses = Vec::new();
     for (old, new) in old_paths.iter().zip(&new_paths) {
@@ -46,12 +83,7 @@ pub(super) fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let others =
         service.data_mounts(before).into_iter().filter(|old| !old.is_declared || new_paths.is_empty());
     losses.extend(others.filter_map(|old| of_mount(service, &old)));
-    let (first, more) = losses.split_first()?;
-    let is_undone = service.seen.iter().all(|run| run.end == End::RolledBack);
-    let text = format!("{}{}", if is_undone { "Until its update is rolled back, " } else { "" }, first.text);
-    let finding = service.finding(&KIND, text, &[]).at_keys(&["volumes", &first.target]);
-    let reasons = more.iter().map(|loss| loss.text.as_str()).chain([first.remedy]);
-    Some(finding.because(reasons).problem_if(first.is_certain && !service.is_cache()))
+    losses
 }
 
 /// What becomes of a mount, if the image does not say where its data is.
@@ -90,7 +122,10 @@ fn compare(service: &Deployed<'_>, old: &Kept<'_>, new: Option<&Kept<'_>>, path:
             "{name} no longer sees the data in {had}; what it writes to {} ends with each task.",
             plain(path)
         );
-        return loss(text, KEEP_OR_COPY);
+        let has_new_path = service.container().mounts.contains(old.mount);
+        let moved =
+            "Its data has another path now. Mount a volume there, and move or convert the data first.";
+        return loss(text, if has_new_path { moved } else { KEEP_OR_COPY });
     };
     // New options of a volume are a finding of their own.
     let has_new_options =

@@ -105,7 +105,8 @@ fn find(service: &Deployed<'_>) -> Option<ReportedFinding> {
         && kept.is_declared
         && second_writer.is_some()
         && !service.is_cache()
-        && service.plan.replaced > 0;
+        && service.plan.replaced > 0
+        && service.seen.iter().any(|run| !run.nodes_before.is_empty());
     let elsewhere = "On another node, the new task starts without the data instead.";
     Some(finding.because((is_harmed && kept.place.is_local()).then_some(elsewhere)).problem_if(is_harmed))
 }

@@ -1,6 +1,7 @@
 //! The file has what the service had before its last change.
 use sim_core::model::ObjectId;
 
+use crate::fields::Change;
 use crate::findings::deployed::{self, Deployed};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
 use crate::words::list;
@@ -30,6 +31,7 @@ fn reverted_change(service: &Deployed<'_>) -> Option<ReportedFinding> {
     let name = service.name;
     let what = match &first.values {
         Some((now, then)) if others.is_empty() => format!("{} goes back from {now} to {then}", first.path),
+        None if others.is_empty() && first.change == Change::Removed => format!("{} is removed", first.path),
         None if others.is_empty() => format!("{} goes back", first.path),
         _ => format!("{} go back", list(&undone.iter().map(|field| field.path.clone()).collect::<Vec<_>>())),
     };

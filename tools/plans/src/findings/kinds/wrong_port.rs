@@ -7,6 +7,7 @@ use sim_core::model::command::ServiceCreate;
 use crate::findings::reach::mentions::{self, Mention};
 use crate::findings::reach::{self, Layout, Routed, full_name, listening};
 use crate::findings::{Failing, Kind, Level, ReportedFinding, Topic};
+use crate::specs::{replicas, starts_first};
 use crate::words::list;
 
 pub(crate) const KIND: Kind = Kind {
@@ -15,15 +16,21 @@ pub(crate) const KIND: Kind = Kind {
     topic: Topic::Reachability,
     meaning: &[
         "a label, a published port or the variable of another service names a port on which the program does not listen, \
-              or the port changes on one side only",
+              or the port changes on one side only, or while old tasks still get requests",
     ],
     find: |evidence| reach::in_plan(evidence, check),
 };
 
+/// The subject of a finding about requests that fail only during an update.
+pub(crate) const SWITCH: &str = "switch";
+
 pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
     let meant = after.routed.iter().filter(|routed| routed.is_meant());
-    let mut findings: Vec<ReportedFinding> =
-        meant.filter_map(|routed| of_labels(routed, before.counterpart(routed), after)).collect();
+    let of_route = |routed| {
+        let old = before.counterpart(routed);
+        of_labels(routed, old, after).or_else(|| during_update(routed, old?, before, after))
+    };
+    let mut findings: Vec<ReportedFinding> = meant.filter_map(of_route).collect();
     findings.extend(after.services.iter().filter_map(|service| of_ports(service, before, after)));
     let earlier = mentions::of(before);
     let mut seen = BTreeSet::new();
@@ -129,6 +136,37 @@ fn of_labels(routed: &Routed<'_>, old: Option<&Routed<'_>>, layout: &Layout<'_>)
         });
         let finding = layout.finding(&KIND, level, service, &keys, (text, remedy));
         Some(finding.about(&format!("label {port}")).fails(Failing::at_task().on(routes)))
+    })
+}
+
+/// The label and the program move to another port together. The proxy sends requests there while old tasks still run.
+fn during_update(
+    routed: &Routed<'_>,
+    old: &Routed<'_>,
+    before: &Layout<'_>,
+    layout: &Layout<'_>,
+) -> Option<ReportedFinding> {
+    let (service, name) = (routed.service, layout.name(routed.service));
+    let overlaps = replicas(&old.service.spec) != Some(1) || starts_first(&service.spec);
+    // Runs show it for a program whose ports are known.
+    if !overlaps
+        || listening::is_same_program(old.service, service)
+        || listening::of_image(old.service, before).is_some()
+    {
+        return None;
+    }
+    routed.used_ports().find_map(|declared| {
+        let (port, was) = (declared.port?, old.used_ports().find(|own| own.name == declared.name)?.port?);
+        if port == was || [port, was].into_iter().any(|own| layout.unknown.is_port(own)) || listening::mentions(old.service, port) {
+            return None;
+        }
+        let text = format!("The labels send requests to port {port} of {name} at once, also to the old tasks, which had them on {was}.");
+        let remedy = format!(
+            "{} get 502 from those until they are replaced. The runs do not show that. To avoid it, first let {name} listen on both ports.",
+            routed.requests()
+        );
+        let keys = ["deploy", "labels", &declared.label];
+        Some(layout.finding(&KIND, Level::Warning, service, &keys, (text, remedy)).about(SWITCH))
     })
 }
 

@@ -40,7 +40,15 @@ fn remedies(findings: &[&ReportedFinding]) -> Option<String> {
         .filter(|(advice, _)| advice.lost == 0)
         .map(|(advice, finding)| (in_short(&advice.settings), finding));
     let clause = |(settings, own): (String, Vec<&ReportedFinding>)| {
-        format!("with {settings}, no request to {} fails", list(&names(&own)))
+        let mut advised =
+            own.iter().flat_map(|finding| finding.advice.first()).flat_map(|advice| &advice.settings);
+        // The deployment that adds a label ends tasks before the proxy has read it.
+        let when = if advised.any(|own| own.path.starts_with("deploy.labels")) {
+            " once the label is deployed"
+        } else {
+            ""
+        };
+        format!("with {settings}, no request to {} fails{when}", list(&names(&own)))
     };
     let clauses: Vec<String> = grouped(remedies).into_iter().map(clause).collect();
     (!clauses.is_empty()).then(|| format!("Tried: {}.", clauses.join("; ")))

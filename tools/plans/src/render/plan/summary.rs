@@ -199,6 +199,8 @@ impl PlanReport {
             self.findings.iter().filter(own).any(|finding| {
                 // Requests that had no way to the service were sent, but say nothing about its update.
                 finding.is_about_requests()
+                    || (finding.code, &*finding.subject)
+                        == (kinds::wrong_port::KIND.code, kinds::wrong_port::SWITCH)
                     || [&kinds::port_changes::KIND, &kinds::stale_address::KIND]
                         .iter()
                         .any(|kind| kind.code == finding.code)
